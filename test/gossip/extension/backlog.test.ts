@@ -14,7 +14,7 @@ function setUp(cost = 10) {
     infosOf(backlog.take(room, false), records)
       .map(({ key, originStamp }) => `${key}${originStamp}`)
       .join();
-  return { store, backlog, write, take };
+  return { store, records, backlog, write, take };
 }
 
 test("each origin's infos leave in stamp order, and origins take turns", () => {
@@ -94,4 +94,13 @@ test("only an info that does not fit is split, and it holds up only its own orig
     ["56", true],
     "b2",
   ]);
+});
+
+test("a write that joins a round under way is not lost with it, and sent versions are freed", () => {
+  const { records, write, take } = setUp();
+  for (const key of "abc") write(key);
+  take();
+  write("a");
+  expect([take(), take(), take(), take()]).toEqual(["b2", "c3", "a4", ""]);
+  expect(records.infos.size).toBe(3);
 });

@@ -41,3 +41,9 @@ test("a forward has failed if one of the last 1,000 callers returns late, with t
     false,
   ]);
 });
+
+test("a forward fails 400 ms after the first one with that stamp, however often the caller returns", () => {
+  const forwards = new Forwards();
+  for (const now of [5e9, 5.3e9]) forwards.add(2, 5, now);
+  expect([5.399e9, 5.4e9].map((now) => forwards.hasFailed(2, 5, now))).toEqual([false, true]);
+});

@@ -189,3 +189,31 @@ test("a sender that stops frees its fragments, and the replaced versions that it
   sender.stop();
   expect(records.infos.size).toBe(1);
 });
+
+test("an urgent info that nothing holds up leaves at once beside a transfer, without a copy", () => {
+  const { write } = setUp();
+  write(["large"], 200_000);
+  expect(write(["urgent"], 1, 3).map(([keys, bits]) => [keys, Number(bits) & inAdvance])).toEqual([["urgent", 0]]);
+});
+
+test("a node that does not pace waits for no peer, and sets no flags", () => {
+  const { sender, extension, write } = setUp(null);
+  extension.pacing = null;
+  expect([sender.takeFlags(emptyDelta), write(["a"])]).toEqual([null, [["a", undefined]]]);
+  sender.heard(paces);
+  expect(sender.isPaced).toBe(false);
+});
+
+test("a leaving node asks for no receipt of a receipt", () => {
+  const { sender, extension, write, sent } = setUp();
+  write(["a"]);
+  extension.phase = "leaving";
+  sender.oweReceipt();
+  expect(sent()).toEqual([["", receipt + goodbye]]);
+});
+
+test("advance copies leave together, in the order of their keys", () => {
+  const { sender, sent } = setUp();
+  for (const key of ["b", "c", "a", "b"]) sender.sendInAdvance(info({ key }));
+  expect(sent().map(([keys]) => keys)).toEqual(["a,b,c"]);
+});

@@ -14,8 +14,8 @@ function fill(window: SendWindow, now: number): number {
 }
 
 /** The KiB that leave in each round trip. */
-function rounds(delays: number[], window = new SendWindow(250 * ms)): number[] {
-  let now = 0;
+function rounds(delays: number[], window = new SendWindow(250 * ms), start = 0): number[] {
+  let now = start;
   return delays.map((delay) => {
     const bytes = fill(window, now);
     now += delay * ms;
@@ -32,6 +32,12 @@ test("without queueing it grows from 16 KiB to 2 MiB, and an idle link starts ag
 
 test("a long link still doubles", () => {
   expect(rounds([900, 900, 900])).toEqual([16, 32, 64]);
+});
+
+test("an idle link forgets its round trip, and believes one of up to four target delays", () => {
+  const window = new SendWindow(1000 * ms);
+  rounds([1], window);
+  expect(rounds([3900, 3900, 3900], window, 5000 * ms)).toEqual([16, 32, 64]);
 });
 
 test("a queue shrinks it to what arrives in a round trip plus the target, and 4 KiB", () => {

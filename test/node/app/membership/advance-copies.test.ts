@@ -34,3 +34,17 @@ test("the copies of former members are dropped", () => {
   rig.wait(601);
   expect([...rig.replica.ahead.keys()]).toEqual([memberKey(2)]);
 });
+
+test("an oversized record cannot bypass the pacing", () => {
+  const [copies, key] = [new AdvanceCopies(new Rig(), () => {}), memberKey(2)];
+  expect(
+    [900, 1025].map((size) => copies.isUrgent(info({ key, value: madeAt(key, "v".repeat(size), 1) }).record)),
+  ).toEqual([true, false]);
+});
+
+test("a copy that is replaced before its turn is not reported", () => {
+  const [rig, times] = [new Rig(), [] as unknown[]];
+  const copies = new AdvanceCopies(rig, ({ value }) => times.push(value.time));
+  for (const time of [5, 6]) copies.received(copyAt(time), rig.link(2));
+  expect(rig.wait(0) ?? times).toEqual([6]);
+});

@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { memberKey } from "../../../../src/node/app/keys.ts";
 import { handOver } from "../../../../src/node/app/membership/handover.ts";
+import { timingOf } from "../../../../src/node/app/platform.ts";
 import { addressOf, second } from "../../../gossip/support.ts";
 import { empty, Rig } from "../rig.ts";
 
@@ -85,4 +86,19 @@ test("members that have said goodbye use up none of the eight dials", () => {
   handOver(rig, () => {});
   for (const id of ids) if (id !== 7) rig.replica.remove(memberKey(id));
   expect(rig.wait(1) ?? rig.dialled).toEqual([7]);
+});
+
+test("after a transfer has stalled, the wait lasts two failure timeouts", () => {
+  const { rig, done } = setUp();
+  rig.extension.transferredAt = rig.now;
+  expect([23.9, 0.2].map((seconds) => rig.wait(seconds) ?? done.mock.calls.flat())).toEqual([[], [true]]);
+});
+
+test("a link to a neighbour that leaves too does not end the wait for the join list, which is 1 s at most", () => {
+  const [rig, done] = [new Rig(), vi.fn()];
+  Object.assign(rig.platform, { join: [addressOf(3)], timing: timingOf(120 * second) });
+  rig.link(2);
+  rig.receive(memberKey(2), empty);
+  handOver(rig, done);
+  expect([1, 0.1].map((seconds) => rig.wait(seconds) ?? done.mock.calls.length)).toEqual([0, 1]);
 });

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { memberKey } from "../../../../src/node/app/keys.ts";
 import { IdGuard } from "../../../../src/node/app/membership/id-guard.ts";
 import { addressOf } from "../../../gossip/support.ts";
-import { Rig, unixTimeAt } from "../rig.ts";
+import { empty, Rig, unixTimeAt } from "../rig.ts";
 
 function setUp(record = {}) {
   const rig = new Rig(1, { isHolding: true });
@@ -68,4 +69,21 @@ test.each([{ address: "third:1" }, { startedAt: 5 }])("a record of yet another p
   guard.isFree(true);
   rig.receiveRecord(1, { address: "elsewhere:1", ...other });
   expect([guard.isFree(true), stops]).toEqual([false, []]);
+});
+
+test("a later record that was written before this node started is no sign of life", () => {
+  const [rig, stops] = [new Rig(1, { isHolding: true }), [] as boolean[]];
+  const guard = new IdGuard(rig, (error) => stops.push(error.stops));
+  for (const time of [98e9, 99e9]) {
+    rig.receiveRecord(1, { address: "elsewhere:1" }, { time });
+    guard.isFree(true);
+  }
+  expect([rig.wait(1.1) ?? guard.isFree(true), stops]).toEqual([true, []]);
+});
+
+test("the goodbye of a former owner frees the id, and is no rival", () => {
+  const { rig, guard, stops } = setUp();
+  rig.receive(memberKey(1), empty, { nodeId: 1 });
+  guard.contest(() => {});
+  expect([guard.isFree(false), stops]).toEqual([true, []]);
 });

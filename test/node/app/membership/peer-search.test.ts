@@ -106,3 +106,34 @@ test("a guest leaves the search to the core", () => {
   search.share();
   expect([dialsAfter(5), remember.mock.calls]).toEqual([[], []]);
 });
+
+test("a node that redials an unmet join address leaves former members to the holder", () => {
+  const { dialsAfter } = searching({ join: [addressOf(2)], remembered: [addressOf(3)] });
+  expect(Array.from({ length: 20 }, () => dialsAfter(1, false)).flat()).toEqual([2, 2]);
+});
+
+test.each([
+  [9, []],
+  [8, [2]],
+])("with only node 9 a member, a join address at which node %i answered is later redialled: %j", (peerId, dials) => {
+  const { rig, search, dialsAfter } = searching({ join: [addressOf(2)] });
+  search.share();
+  search.identify(rig.withMembers({ 9: 1 }).link(peerId, { dialled: addressOf(2) }));
+  rig.roster.remove(9, "failed");
+  expect(Array.from({ length: 10 }, () => dialsAfter(1, false)).flat()).toEqual(dials);
+});
+
+test("a changed join list is passed on, and only the holder dials its old and new addresses", () => {
+  const { rig, search, remember, dialsAfter } = searching({ join: [addressOf(2)] });
+  search.share();
+  Object.assign(rig.platform, { join: [addressOf(3)] });
+  expect(Array.from({ length: 20 }, () => dialsAfter(1, false)).flat()).toEqual([]);
+  expect(remember.mock.lastCall![0]).toContain(addressOf(3));
+  expect([1, 1].flatMap((seconds) => dialsAfter(seconds)).sort()).toEqual([2, 3]);
+});
+
+test("an unanswered dial does not erase who is at a join address", () => {
+  const { rig, dialsAfter } = searching({ join: [addressOf(2)] });
+  for (const id of [9, 0]) rig.withMembers({ 9: 1 }).link(id, { dialled: addressOf(2) });
+  expect([0, 5].flatMap((seconds) => dialsAfter(seconds))).toEqual([]);
+});

@@ -1,5 +1,7 @@
+import { getEventListeners } from "node:events";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { stampOfLife } from "../../../../src/gossip/extension/life.ts";
+import { Gossip } from "../../../../src/gossip/gossip.ts";
 import { AppNode } from "../../../../src/node/app/app-node.ts";
 import { auditKey, inventoryKey, memberKey, rollCallKey, suspectKey } from "../../../../src/node/app/keys.ts";
 import { limits } from "../../../../src/node/app/limits.ts";
@@ -109,6 +111,99 @@ test("the core learns who has children, how many keys there are, and whether it 
   ]);
   rig.platform.isGuest = () => true;
   expect([hooks.findsOwnPeers(), hooks.hasSentinel()]).toEqual([false, null]);
+});
+
+test("members are sorted by id", () => {
+  const { rig, node } = setUp();
+  for (const id of [10, 2, 3]) rig.receiveRecord(id);
+  expect(node.members().map(({ id }) => id)).toEqual([1, 2, 3, 10]);
+});
+
+test.each([
+  ["a tree", {}, [true, true]],
+  ["a legacy cluster", { isLegacy: true }, [false, true]],
+  ["CockroachDB's cluster", { isGuest: () => true }, [false, false]],
+])("whether the core avoids a member and a stranger in %s", (_, platform, avoided) => {
+  const avoid = vi.spyOn(Gossip.prototype, "avoid");
+  onTestFinished(() => avoid.mockRestore());
+  setUp(platform).rig.receiveRecord(2);
+  expect([2, 3].map((id) => avoid.mock.lastCall![0](id))).toEqual(avoided);
+});
+
+test.each<[string, (made: ReturnType<typeof setUp>) => unknown]>([
+  ["a step of its clock", ({ rig }) => Object.assign(rig, { clockOffset: 60 })],
+  ["a higher stamp of its own id", ({ hooks }) => hooks.heard(1, stampOfLife(900 * second, 3))],
+])("a node renews its record after %s", (_, happen) => {
+  const made = setUp();
+  expect(made.renews(() => [happen(made), made.rig.wait(2)])).toBe(true);
+});
+
+test("a node replaces a stale record of its id that arrives late", () => {
+  const { rig } = setUp();
+  rig.wait(1);
+  rig.receiveRecord(1, { address: "former:1" }, { originStamp: 1 });
+  expect(parseMemberRecord(rig.replica.stored(memberKey(1))!.value.bytes)!.address).toBe(addressOf(1));
+});
+
+test("a restarted node's record says how much of its former process it has received", () => {
+  const { rig } = setUp({ founds: false });
+  rig.receive("k", text("v"), { nodeId: 1, originStamp: 50 });
+  rig.extension.phase = "complete";
+  rig.wait(1);
+  expect(parseMemberRecord(rig.replica.stored(memberKey(1))!.value.bytes)!.inherited).toBe(50);
+});
+
+test("a node names a parent whose record arrives after its sentinel", () => {
+  const { rig, parent } = setUp();
+  rig.link(2);
+  rig.wait(0.1);
+  rig.receive("sentinel", new Uint8Array(16));
+  expect([parent(), rig.receiveRecord(2, {}, { hops: 0 }) ?? parent()]).toEqual([0, 2]);
+});
+
+test("the root remembers its first member at once, and redials it after it has left", () => {
+  const remember = vi.fn();
+  const { rig } = setUp({ remember });
+  rig.receiveRecord(2, { parent: 1 });
+  expect(remember).toHaveBeenCalledExactlyOnceWith([addressOf(2)]);
+  rig.receive(memberKey(2), empty);
+  expect(rig.wait(3) ?? rig.dialled).toEqual([2]);
+});
+
+test("a server's refusal is the reason why a node is not ready", () => {
+  const { rig, node, hooks } = setUp({ founds: false });
+  hooks.closed(rig.link(2, { dialled: "server:1" }), "notAdmitted");
+  expect(node.whyNotReady()).toBe("server:1 does not admit this node");
+});
+
+test("a signal that aborts later, or a fatal error, ends the wait for readiness and leaves no listener", () => {
+  const [{ node }, errors] = [setUp({ founds: false }), [] as string[]];
+  const [aborted, unused] = [new AbortController(), new AbortController()];
+  for (const { signal } of [aborted, unused]) node.ready({ signal }).then(null, ({ message }) => errors.push(message));
+  aborted.abort(new Error("aborted"));
+  node.fail(new Error("fatal"));
+  expect([errors, getEventListeners(unused.signal, "abort")]).toEqual([["aborted", "fatal"], []]);
+});
+
+test("clean-ups run once, last first, and may write; then the goodbye is the node's last word", () => {
+  const [{ rig, node }, order] = [setUp(), [] as string[]];
+  for (const key of ["k1", "k2"]) node.beforeLeaving(() => [order.push(key), node.addInfo(key, 1), node.stop()]);
+  node.stop();
+  expect([order, rig.published("k"), rig.replica.stored(memberKey(1))!.isEmpty]).toEqual([
+    ["k2", "k1"],
+    ["k1", "k2"],
+    true,
+  ]);
+  const publish = vi.spyOn(rig.platform, "publish");
+  expect(rig.wait(9) ?? publish).not.toHaveBeenCalled();
+});
+
+test("when a subscriber stops the node, later subscribers hear nothing", () => {
+  const [{ rig, node }, later] = [setUp(), vi.fn()];
+  for (const callback of [() => node.stop(), later]) node.subscribe("k", callback);
+  rig.wait(0);
+  rig.receive("k", text("v"));
+  expect([node.hasStopped, later.mock.calls]).toEqual([true, []]);
 });
 
 test("a limit on a link is an error", () => {

@@ -105,3 +105,19 @@ test.each([
   const { isSettledAfter } = setUp({ join: [addressOf(2)], timing: timingOf(timeout * second) });
   expect([0, seconds - 0.1, 0.1].map(isSettledAfter)).toEqual([false, false, true]);
 });
+
+test("a dial of the core delays the next one by 0.3 s, too", () => {
+  const { rig, isSettledAfter } = setUp();
+  rig.link(0, { dialled: addressOf(2) });
+  expect([isSettledAfter(0), isSettledAfter(0.2), rig.dialled]).toEqual([false, false, []]);
+  expect(rig.wait(0.1) ?? rig.dialled).toEqual([3]);
+});
+
+test("missing keys are awaited for a failure timeout after a transfer has paused", () => {
+  const { rig, isSettledAfter } = setUp();
+  rig.extension.phase = "complete";
+  rig.link(2, { keyCount: 1 });
+  rig.wait(10);
+  rig.extension.transferredAt = rig.now;
+  expect([12, 0.1].map(isSettledAfter)).toEqual([false, true]);
+});

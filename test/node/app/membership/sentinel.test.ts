@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { rollCallKey } from "../../../../src/node/app/keys.ts";
 import { RollCall } from "../../../../src/node/app/membership/roll-call.ts";
 import { Sentinel } from "../../../../src/node/app/membership/sentinel.ts";
@@ -123,4 +123,44 @@ test("a second copy does not renew the sentinel, and a leaving node does not mis
   expect(sentinel.isPresent).toBe(false);
   rig.extension.phase = "leaving";
   expect(sentinel.isPresent).toBe(true);
+});
+
+test("a new holder's first sentinel does not prune, even when it is the fifth", () => {
+  const { rig, sentinel, hear } = setUp();
+  for (const prunes of [true, false, false, false, false]) hear(prunes);
+  sentinel.takeOver();
+  expect([0, 1.5].map((seconds) => rig.wait(seconds) ?? rig.platform.gossip.getInfo("sentinel")!.length)).toEqual([
+    16, 17,
+  ]);
+});
+
+test("after a takeover, one timer publishes the sentinel every 1.5 s", () => {
+  const { rig, sentinel } = setUp();
+  const publish = vi.spyOn(rig.platform, "publish");
+  sentinel.start();
+  sentinel.takeOver();
+  expect(rig.wait(6) ?? publish).toHaveBeenCalledTimes(5);
+});
+
+test("the 2.25 s count from the latest sentinel", () => {
+  const { rig, sentinel, hear, link } = setUp();
+  sentinel.start();
+  rig.wait(1);
+  hear();
+  expect([2.2, 0.1].map((seconds) => rig.wait(seconds) ?? vi.mocked(link.ping).mock.calls.length)).toEqual([0, 1]);
+});
+
+test("a hub that holds no sentinel follows a leaf that does", () => {
+  const { sentinel, hear } = setUp({ 2: 0, 3: 1, 4: 1 });
+  hear();
+  expect(sentinel.holder).toBe(2);
+});
+
+test("in a fixed overlay, only the lowest id succeeds a holder that leaves", () => {
+  const rig = new Rig(4).withMembers({ 3: 0 });
+  Object.assign(rig.platform, { hasFixedOverlay: true });
+  const sentinel = Object.assign(new Sentinel(rig, new RollCall(rig)), { holder: 2 });
+  sentinel.start();
+  sentinel.memberLeft(2);
+  expect(sentinel.isHeld).toBe(false);
 });

@@ -134,3 +134,45 @@ test("the root neither searches nor takes a server for its parent", () => {
   upstream.search();
   expect([rig.wait(20) ?? upstream.parent, takeOver.mock.calls]).toEqual([0, []]);
 });
+
+test("a node stops waiting for a parent that answered and then hangs up", () => {
+  const { rig, upstream, parent, close } = setUp();
+  upstream.search();
+  rig.wait(0);
+  upstream.answered(parent);
+  close();
+  expect(rig.dialled).toEqual([1]);
+});
+
+test("a forward on another link does not disturb the wait for a parent that has answered", () => {
+  const { rig, upstream, parent, close } = setUp();
+  upstream.search();
+  rig.wait(0);
+  upstream.answered(parent);
+  close(rig.link(5), "forwarded");
+  expect(rig.wait(2.9) ?? rig.dialled).toEqual([]);
+});
+
+test("a node without a parent returns to a server whose first message was a forward", () => {
+  const { rig, close } = setUp();
+  close();
+  close(Object.assign(rig.linkTo(1), { peerId: 1 }), "forwarded");
+  expect(rig.wait(0.5) ?? rig.dialled).toEqual([1, 1]);
+});
+
+test("a neighbour is named as the parent only once it is a member", () => {
+  const { rig, upstream, parent } = setUp();
+  parent.hangUp("");
+  rig.link(7);
+  upstream.heardFrom(7);
+  expect(upstream.parent).toBe(2);
+  rig.withMembers({ 7: 1 });
+  expect(upstream.parent).toBe(7);
+});
+
+test("under a policy, a lost parent starts no search", () => {
+  const { rig, close } = setUp();
+  Object.defineProperty(rig.platform.gossip, "policyName", { value: "regional" });
+  close();
+  expect(rig.wait(5) ?? rig.dialled).toEqual([]);
+});

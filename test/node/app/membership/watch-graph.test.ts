@@ -34,3 +34,11 @@ test("with a member that names no parent, nothing counts as watched, and the suc
   const graph = graphOf({ ...tree, 9: null });
   expect([graph.isConnected, graph.succession(9)]).toEqual([false, [9, 1, 2, 3, 4, 5]]);
 });
+
+test("deleting a leaf leaves the rest connected, and equals succeed by id in any order of arrival", () => {
+  const graph = new WatchGraph();
+  for (const id of [1, 5, 4, 3, 2]) graph.set(id, id === 1 ? 0 : 1);
+  graph.delete(4);
+  expect([graph.isConnected, graph.childCount(1), graph.succession(1)]).toEqual([true, 3, [1, 2, 3, 5]]);
+  expect([graph.hasEdge(1, 2), graph.hasEdge(2, 1), graph.hasEdge(2, 3)]).toEqual([true, true, false]);
+});

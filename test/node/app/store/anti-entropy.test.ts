@@ -4,7 +4,7 @@ import { auditKey, rollCallKey } from "../../../../src/node/app/keys.ts";
 import { AntiEntropy } from "../../../../src/node/app/store/anti-entropy.ts";
 import { keyHash } from "../../../../src/node/app/store/checkpoint.ts";
 import { bucketOf, decodeInventory } from "../../../../src/node/app/store/digest.ts";
-import { dataOf } from "../../../../src/node/app/values.ts";
+import { dataOf, valueFrom } from "../../../../src/node/app/values.ts";
 import { second } from "../../../gossip/support.ts";
 import { Rig, text } from "../rig.ts";
 
@@ -139,4 +139,41 @@ test("an inventory that arrives during a transfer is ignored", () => {
   };
   wait(3);
   expect(one.rig.published()).toEqual([]);
+});
+
+test("an inventory carries the time of each of its keys", () => {
+  const [rig, times] = [new Rig(), [5, 6, 7]];
+  for (const time of times) rig.receive(`k${time}`, text("v"), { time });
+  expect(inventoryOf(rig, -1)!.times).toEqual(new Map(times.map((time) => [keyHash(`k${time}`), time])));
+});
+
+test("keys spread over all 32 buckets", () => {
+  expect(new Set(Array.from({ length: 500 }, (_, at) => bucketOf(`k${at}`))).size).toBe(32);
+});
+
+test("a difference that cannot be repaired is listed once in an audit, which then pauses", () => {
+  const { one, other, wait } = setUp();
+  const requests: unknown[] = [];
+  one.link.sendInAdvance = (sent) => {
+    if (sent.key === auditKey)
+      requests.push([one.rig.now / second - 100, valueFrom(auditKey, valueData(sent.value.bytes))]);
+    other.audits.received(sent, other.link);
+  };
+  one.write("k:expired", 1000, { ttlStamp: 5000 });
+  wait(22);
+  expect(requests).toEqual([
+    [2, 0],
+    [4, 0],
+    [6, 1 << bucketOf("k:expired")],
+    [21, 0],
+  ]);
+});
+
+test("the protocol's own infos are no recent writes", () => {
+  const { one, wait } = setUp();
+  wait(40);
+  one.write(rollCallKey, 1000);
+  vi.mocked(one.link.sendInAdvance).mockClear();
+  one.audits.memberFailed();
+  expect(wait(3) ?? one.link.sendInAdvance).not.toHaveBeenCalled();
 });

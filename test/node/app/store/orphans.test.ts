@@ -195,3 +195,46 @@ test("an old resend marker does not narrow a pending adoption", () => {
   rig.receive("gossip-resend:2", empty, { nodeId: 3, time: 15 * second });
   expect(adopted()).toEqual(["k10", "k20"]);
 });
+
+test("another origin's higher stamp does not make a node restamp its own values", () => {
+  const { rig, orphans, ownWereHidden } = setUp();
+  orphans.heard(2, stampAt(900, 1));
+  expect(rig.wait(5) ?? ownWereHidden).not.toHaveBeenCalled();
+});
+
+test("a node that first hears of an origin from its heir adopts nothing that was inherited", () => {
+  const { rig, adopted } = setUp();
+  rig.receive("k", text("v"), { nodeId: 3, originStamp: stampAt(10, 1) });
+  rig.receiveRecord(3, { startedAt: unixTimeAt(30), inherited: stampAt(10, 1) }, { originStamp: stampAt(30, 2) });
+  expect(adopted()).toEqual([]);
+});
+
+test("a restarted node publishes again only those of its former values that come after it has entered", () => {
+  const rig = new Rig(1, { isHolding: true });
+  const orphans = new Orphans(rig, () => {});
+  rig.onArrival = (arrived) => orphans.arrived(arrived);
+  const receive = (at: number) => rig.receive(`k${at}`, text("v"), { nodeId: 1, originStamp: stampAt(at, 1) });
+  const republish = vi.spyOn(rig.replica, "republish");
+  orphans.heard(1, stampAt(20, 1));
+  receive(10);
+  orphans.inherit();
+  rig.replica.release(() => {});
+  receive(20);
+  expect(rig.wait(5) ?? republish.mock.calls.map(([{ key }]) => key)).toEqual(["k20"]);
+});
+
+test("a resend marker that a node has already passed does not make it restamp again", () => {
+  const { rig, orphans, ownWereHidden } = setUp();
+  orphans.heard(1, stampAt(900, 3));
+  rig.wait(1);
+  for (const at of [800, 850]) rig.receive("gossip-resend:1", empty, { nodeId: 3, time: at * second });
+  expect(ownWereHidden).toHaveBeenCalledOnce();
+});
+
+test("the periodic clean-up keeps the gaps of origins that still have infos", () => {
+  const { rig, start, write, adopted } = setUp();
+  start(30, 2);
+  rig.wait(601);
+  write(21);
+  expect([adopted(), rig.published("gossip-resend")]).toEqual([["k10", "k20", "k21"], []]);
+});

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { never } from "../../../../src/gossip/stamp.ts";
+import { valueData } from "../../../../src/gossip/wire/checksum.ts";
 import { rollCallKey } from "../../../../src/node/app/keys.ts";
 import { limits } from "../../../../src/node/app/limits.ts";
 import { expiryOf } from "../../../../src/node/app/store/expiries.ts";
@@ -217,4 +218,53 @@ test("a value that arrives under a fast clock shows again when the clock is corr
   rig.receive("k", text("v"), { ttlStamp: rig.now + 10 * second });
   rig.clockOffset = 0;
   expect(rig.wait(9) ?? rig.replica.live("k")).toBeDefined();
+});
+
+test("before it has entered, a node reads the later of its own write and a peer's", () => {
+  const rig = new Rig(1, { isHolding: true });
+  for (const key of ["a", "b"]) rig.replica.write(key, text("own"), 0);
+  rig.receive("a", text("earlier"), { time: 1 });
+  rig.receive("b", text("later"), { time: rig.now + second });
+  expect(["a", "b"].map((key) => valueData(rig.replica.live(key)!.value.bytes))).toEqual([text("own"), text("later")]);
+});
+
+test("an early write does not come back when its tombstone is discarded", () => {
+  const { replica } = new Rig(1, { isHolding: true });
+  replica.write("k", text("v"), 0);
+  replica.release(() => {});
+  replica.remove("k");
+  replica.evict([replica.stored("k")!]);
+  expect(replica.live("k")).toBeUndefined();
+});
+
+test("replaced versions use up no capacity", () => {
+  limitTo({ totalBytes: 1000 });
+  const { replica } = new Rig();
+  for (const _ of [1, 2, 3]) replica.write("k", new Uint8Array(400), 0);
+  expect(() => replica.checkRoom("other", new Uint8Array(500))).not.toThrow();
+  expect(() => replica.checkRoom("other", new Uint8Array(600))).toThrow("at most 1000 bytes");
+});
+
+test("a simulation hears of the application's writes only", () => {
+  const [rig, keys] = [new Rig(), [] as string[]];
+  rig.platform.wrote = (key) => keys.push(key);
+  for (const key of ["k", rollCallKey]) rig.replica.write(key, text("v"), 0);
+  expect(keys).toEqual(["k"]);
+});
+
+test("a value whose time does not show its ttl survives a reader's fast clock", () => {
+  const rig = new Rig();
+  rig.clockOffset = 60;
+  rig.receive("k", text("v"), { time: 9000 * second, ttlStamp: rig.now + 10 * second - 1 });
+  rig.clockOffset = 0;
+  expect(rig.wait(9) ?? rig.replica.live("k")).toBeDefined();
+});
+
+test("a step of the clock retracts no value that has expired or been removed", () => {
+  const rig = new Rig();
+  for (const key of ["expired", "removed"]) rig.receive(key, text("v"), { ttlStamp: rig.now + second });
+  rig.replica.remove("removed");
+  rig.wait(2);
+  rig.replica.expiries.clockStepped();
+  expect(rig.replica.expiries.takeOverdue()).toEqual([]);
 });

@@ -67,3 +67,17 @@ test("a clock has stepped when it is 250 ms off, either way", () => {
   });
   expect(counts).toEqual([0, 1, 1, 2]);
 });
+
+test("a value without a ttl needs no timer", () => {
+  const { rig, toldIn } = setUp();
+  rig.receive("k", text("v"));
+  expect([toldIn(0), rig.environment.timers.size]).toEqual([["+k"], 0]);
+});
+
+test("any arrival reveals a step of the clock", () => {
+  const { rig, write, toldIn } = setUp();
+  write("k", 10);
+  rig.clockOffset = 60;
+  write("other", 100);
+  expect(toldIn(0)).toEqual(["+k", "-k"]);
+});

@@ -206,3 +206,64 @@ test("a checkpoint tells the life 0 from a lifespan of any life", () => {
   );
   expect(parseCheckpoint(value.bytes)!.lifespans).toEqual(lifespans);
 });
+
+test("a checkpoint spares each of the keys that it lists", () => {
+  const rig = setUp();
+  const [lifespans, keys] = [[{ origin: 2, from: 0, to: 60, life: null }], ["a", "b", "c", "d"]];
+  for (const key of keys) rig.receive(key, text("v"), { originStamp: 50 });
+  const checkpoint = { from: 0, covered: new Map([[2, 60]]), lifespans, keys: new Set(keys.slice(1).map(keyHash)) };
+  rig.receive("gossip-checkpoint:3:1", encodeCheckpoint(checkpoint), { nodeId: 3 });
+  expect(keys.filter((key) => rig.replica.live(key))).toEqual(["b", "c", "d"]);
+});
+
+test("a checkpoint of an unknown version is ignored", () => {
+  const data = encodeCheckpoint({ from: 0, covered: new Map(), lifespans: [], keys: new Set() });
+  expect(parseCheckpoint(new Rig().receive("k", data.with(0, data[0]! + 1)).value.bytes)).toBeNull();
+});
+
+test("a node with a slow clock writes above what a checkpoint covers of its id", () => {
+  const [rig, to] = [setUp(), 900 * second];
+  const checkpoint = {
+    from: 0,
+    covered: new Map([[1, to]]),
+    lifespans: [{ origin: 1, from: 0, to, life: null }],
+    keys: new Set<number>(),
+  };
+  rig.receive("gossip-checkpoint:2:1", encodeCheckpoint(checkpoint));
+  rig.replica.write("k", text("v"), 0);
+  expect(rig.wait(1) ?? rig.replica.live("k")).toBeDefined();
+});
+
+test("the two hours count from a value's expiry, not from its arrival", () => {
+  const rig = setUp();
+  rig.receive("k", text("v"), { ttlStamp: rig.now + 3 * hours * second });
+  expect([4.9, 0.4].map((span) => rig.wait(span * hours) ?? rig.replica.keys("k"))).toEqual([["k"], []]);
+});
+
+test("a node's second checkpoint replaces its first, and is not retracted with it", () => {
+  const rig = setUp();
+  for (const key of ["k1", "k2"]) {
+    rig.replica.remove(key);
+    rig.wait(3 * hours);
+  }
+  expect(rig.replica.keys("k")).toEqual([]);
+  expect(ownCheckpoint(rig).covered.get(1)).toBeGreaterThan(3 * hours * second);
+});
+
+test.each([2, 3])("a fast clock that only node %i shares discards no value whose ttl is unknown", (nodeId) => {
+  const rig = setUp();
+  rig.clockOffset = 48 * hours;
+  rig.receive("k", text("v"), { nodeId, time: 48 * hours * second, ttlStamp: 24 * hours * second });
+  expect(rig.wait(3 * hours) ?? rig.replica.keys("k")).toEqual(["k"]);
+});
+
+test("a former member's record counts as a thousandth of the budget, and a member's as nothing", () => {
+  const rig = setUp();
+  const [tombstones, reviews] = [new Tombstones(rig, new Lifespans(rig)), vi.spyOn(rig.replica, "evict")];
+  const reviewsAfter = (count: number, id: number) => {
+    const goodbye = rig.receive(memberKey(id), empty, { ttlStamp: rig.now });
+    for (let times = 0; times < count; times++) tombstones.arrived(goodbye);
+    return rig.wait(0) ?? reviews.mock.calls.length;
+  };
+  expect([reviewsAfter(501, 2), reviewsAfter(499, 9), reviewsAfter(2, 9)]).toEqual([0, 0, 1]);
+});
