@@ -1,5 +1,5 @@
 import type { Chart } from "chart.js";
-import type { Panel, PointLabel } from "./picture.ts";
+import type { Curve, Panel, Point } from "./picture.ts";
 import { colours, font } from "./style.ts";
 
 /**
@@ -105,7 +105,8 @@ export function drawMarkLabels(ctx: Context, { top, bottom, right: end }: Box, l
 }
 
 /** Writes labels beside their points where there is room. Earlier labels take precedence. */
-export function drawPointLabels(ctx: Context, { x, y, area }: PanelScales, labels: readonly PointLabel[]): void {
+export function drawPointLabels(ctx: Context, { x, y, area }: PanelScales, { labels = [], curves }: Panel): void {
+  if (labels.length === 0) return;
   const sized = labels.map(({ text, radius, isMain, ...point }) => {
     ctx.font = isMain ? font(13, "bold") : font(12);
     const { width } = ctx.measureText(text);
@@ -113,7 +114,9 @@ export function drawPointLabels(ctx: Context, { x, y, area }: PanelScales, label
   });
   ctx.textAlign = "left";
   ctx.textBaseline = "middle";
-  const boxes = placeLabels(sized, area);
+  const inPixels = (point: Point) => ({ x: x(point.x), y: y(point.y) });
+  const lines = curves.flatMap(lineSegmentsOf).map(([from, to]): LineSegment => [inPixels(from), inPixels(to)]);
+  const boxes = placeLabels(sized, area, lines);
   const placed = sized.flatMap((label, index) => (boxes[index] ? { label, box: boxes[index] } : []));
   ctx.strokeStyle = colours.ink;
   ctx.lineWidth = 0.8;
@@ -123,14 +126,38 @@ export function drawPointLabels(ctx: Context, { x, y, area }: PanelScales, label
     ctx.lineTo(...nearestIn(box, label));
     ctx.stroke();
   }
-  ctx.strokeStyle = "rgba(255, 255, 255, 0.85)";
-  ctx.lineWidth = 4;
   for (const { label, box } of placed) {
+    // Fades the grid, and any line that the label could not avoid.
+    ctx.fillStyle = "rgba(255, 255, 255, 0.85)";
+    ctx.fillRect(box.left - 1, box.top, label.width + 2, label.height);
     ctx.font = label.font;
     ctx.fillStyle = label.isMain ? colours.ink : colours.faint;
-    ctx.strokeText(label.text, box.left, (box.top + box.bottom) / 2);
     ctx.fillText(label.text, box.left, (box.top + box.bottom) / 2);
   }
+}
+
+type LineSegment = readonly [from: Point, to: Point];
+
+/** The straight pieces of a curve and of its error bars. */
+export function lineSegmentsOf({ points, kind, intervals = [] }: Curve): LineSegment[] {
+  return points.flatMap((point, index) => {
+    const { x, y } = point;
+    const [next, across, up] = [points[index + 1], intervals[index]?.x, intervals[index]?.y];
+    const segments: LineSegment[] = [];
+    if (next && kind === "line") segments.push([point, next]);
+    if (next && kind === "steps") segments.push([point, { x: next.x, y }], [{ x: next.x, y }, next]);
+    for (const end of across ?? []) segments.push([point, { x: end, y }]);
+    for (const end of up ?? []) segments.push([point, { x, y: end }]);
+    return segments;
+  });
+}
+
+/** Whether the segment's bounding box overlaps the box, and the box has corners on both sides of it. */
+function crosses([a, b]: LineSegment, box: Box): boolean {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  if (!overlap(box, around(a.x + dx / 2, a.y + dy / 2, Math.abs(dx) / 2, Math.abs(dy) / 2))) return false;
+  const sides = [box.left, box.right].flatMap((x) => [box.top, box.bottom].map((y) => dx * (y - a.y) - dy * (x - a.x)));
+  return Math.min(...sides) < 0 && Math.max(...sides) > 0;
 }
 
 /** The size of a text, and the position and radius of its point, in pixels. */
@@ -144,9 +171,13 @@ export interface SizedLabel {
 
 /**
  * A box for each label in the area, on no point and no other label; null where there is no room. It is beside its own
- * point and clearly farther from all others, or else set apart with a leader line.
+ * point and clearly farther from all others, or else set apart with a leader line. It avoids `lines` if it can.
  */
-export function placeLabels(labels: readonly SizedLabel[], area: Box): ((Box & { hasLeader: boolean }) | null)[] {
+export function placeLabels(
+  labels: readonly SizedLabel[],
+  area: Box,
+  lines: readonly LineSegment[] = [],
+): ((Box & { hasLeader: boolean }) | null)[] {
   const points = labels.map(({ x, y, radius }) => around(x, y, radius, radius));
   const taken = [...points];
   const place = (label: SizedLabel, lengths: readonly number[]) => {
@@ -155,12 +186,10 @@ export function placeLabels(labels: readonly SizedLabel[], area: Box): ((Box & {
     // A line cannot avoid the points that touch its own.
     const obstacles = taken.filter((other, index) => index >= points.length || gapBetween(other, label) > 0);
     const isReachable = (box: Box) => !leaderTo(box, label).some((dot) => obstacles.some((one) => overlap(dot, one)));
-    const beside = boxesAround(label, 0).find((box) => isFree(box) && isApart(box));
-    const box =
-      beside ??
-      lengths
-        .flatMap((length) => boxesAround(label, length))
-        .find((box) => isFree(box) && isApart(box) && isReachable(box));
+    const fitting = (length: number) => boxesAround(label, length).filter((box) => isFree(box) && isApart(box));
+    const clearest = (boxes: Box[]) => boxes.find((box) => !lines.some((line) => crosses(line, box))) ?? boxes[0];
+    const beside = clearest(fitting(0));
+    const box = beside ?? clearest(lengths.flatMap(fitting).filter(isReachable));
     if (box === undefined) return null;
     taken.push(box, ...(beside ? [] : leaderTo(box, label)));
     return { ...box, hasLeader: beside === undefined };

@@ -82,7 +82,7 @@ export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, 
         }),
         afterDatasetsDraw: draw((ctx, places) => {
           drawMarkLabels(ctx, places.area, labels);
-          drawPointLabels(ctx, places, panel.labels ?? []);
+          drawPointLabels(ctx, places, panel);
         }),
       },
     ],

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type Box, placeLabels } from "../../../src/report/charts/labels.ts";
+import { type Box, lineSegmentsOf, placeLabels } from "../../../src/report/charts/labels.ts";
 import { noise } from "../../studies/sweep/support.ts";
 
 it("labels are next to their points, inside the chart, and overlap nothing", () => {
@@ -32,4 +32,16 @@ it("a label keeps away from other points, or else has a leader line", () => {
   const [beside] = placeLabels([at(200, 200), at(297, 193)], area);
   expect(beside).toMatchObject({ hasLeader: false, top: 206 });
   expect(placeLabels([at(200, 200), at(203, 201)], area)).toMatchObject([{ hasLeader: true }, { hasLeader: true }]);
+});
+
+it.each([
+  ["a step", { kind: "steps" }, 400, 179],
+  ["a shallow line", { kind: "line" }, 210, 179],
+  ["an error bar", { kind: "dots", intervals: [{ x: [100, 300], y: null }] }, 400, 179],
+  ["nothing if a steep line passes it by", { kind: "line" }, 600, 192.5],
+] as const)("a label makes way for %s", (_, curve, endY, top) => {
+  const label = { x: 200, y: 200, radius: 4, width: 80, height: 15 };
+  const lines = lineSegmentsOf({ label: "", look: { colour: "" }, points: [label, { x: 400, y: endY }], ...curve });
+  // Level with the point, its top is at 200 - 15 / 2; above it, at 200 - 4 - 2 - 15.
+  expect(placeLabels([label], { left: 0, right: 400, top: 0, bottom: 600 }, lines)).toMatchObject([{ top }]);
 });
