@@ -28,5 +28,5 @@ export function decidingCaseText({ metric, value, case: { time, what } }: Decidi
   }
   if (subject !== null) return `${head}: node ${node} was the last to know, and heard of node ${subject} at ${at}.`;
   const arrived = newerFrom === null ? "it" : "a newer value";
-  return `${head}: so long after ${key} was published at ${exactTime(publishedAt)}, ${arrived} reached node ${node}.`;
+  return `${head}: that long after ${key} was published at ${exactTime(publishedAt)}, ${arrived} reached node ${node}.`;
 }

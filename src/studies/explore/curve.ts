@@ -12,7 +12,7 @@ export function explorationPicture({ name, goal, runs }: ExplorationResult): Pic
     return { x: index + 1, y: Number.isFinite(worst) ? Math.abs(worst) : Number.NaN };
   });
   const x = { title: "run", quantity: "count" } as const;
-  const title = goal.kind === "metric" ? goal.metric.name : "share of the nearest bound";
+  const title = goal.kind === "metric" ? goal.metric.name : "ratio to the nearest limit";
   return {
     file: "search",
     title: `the search for the worst run of ${name}`,
@@ -38,12 +38,12 @@ export function explorationPicture({ name, goal, runs }: ExplorationResult): Pic
         ],
       },
       {
-        title: "different situations seen",
+        title: "coverage: patterns of node and connection events seen so far",
         x,
-        y: { title: "situations", quantity: "count" },
+        y: { title: "patterns", quantity: "count" },
         curves: [
           {
-            label: "situations",
+            label: "coverage",
             kind: "steps",
             look: { colour: colours.first },
             points: runs.map(({ situations }, index) => ({ x: index + 1, y: situations })),

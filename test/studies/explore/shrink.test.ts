@@ -4,6 +4,7 @@ import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { writeScenario } from "../../../src/scenario/write.ts";
 import { plainValue } from "../../../src/scenario/written.ts";
 import { type Shrunk, shrink } from "../../../src/studies/explore/shrink.ts";
+import { formatNeeded } from "../../../src/studies/explore/text.ts";
 
 const text = `
 name: large
@@ -61,6 +62,16 @@ describe("shrinking", () => {
     `);
     expect(isMinimal).toBe(true);
     expect(runs).toBeLessThan(60);
+  });
+
+  test("names the needed parts by their values, not by their positions in a list", () => {
+    const tree = readLayers({ file: "large.yaml", text, read });
+    const needed = ["network.loss", "faults.0", "faults.1.partition.0.1", "faults.1.partition.1"];
+    expect(formatNeeded({ tree, needed, runs: 1, isMinimal: true }).slice(1)).toEqual([
+      "  network.loss: 1 %",
+      "  faults: { crash: 30, at: 7.5 s, restart: 3 s }",
+      "  faults.1.partition: 3, [25, 26]",
+    ]);
   });
 
   test("replaces the id of a removed node by that of a remaining one", { tags: "slow" }, async () => {

@@ -11,7 +11,7 @@ import { without } from "../../../studies/explore/edits.ts";
 import type { ExploredRun } from "../../../studies/explore/found.ts";
 import { badnessOf, expectationOf, type Goal } from "../../../studies/explore/goal.ts";
 import { type Shrunk, shrink } from "../../../studies/explore/shrink.ts";
-import { formatGoalValue } from "../../../studies/explore/text.ts";
+import { formatGoalValue, formatNeeded } from "../../../studies/explore/text.ts";
 import { explainMetric } from "../explain/explain-metric.ts";
 import type { Trials } from "./run-trials.ts";
 
@@ -70,11 +70,6 @@ export async function shrinkWorst(
   ];
   const pathOf = (path: string, file: string) => relative(folder, resolve(cwd, file, "..", path));
   return { shrunk, text: writeScenario(shrunk.tree, { comment, pathOf }) };
-}
-
-function formatNeeded({ needed, isMinimal }: Shrunk): string[] {
-  if (!isMinimal) return ["Parts of it may not be needed: there were too few runs to try them all."];
-  return needed.length === 0 ? [] : [`It does not happen without any one of these: ${needed.join(", ")}.`];
 }
 
 /** The scenario with the settings of that run, and an expectation that the run violates. */
