@@ -26,6 +26,12 @@ export function formatAssumedFor(scenario: Pick<BilledScenario, "assumed">, ...m
   return metrics.some(isBilledMetric) ? formatAssumed(scenario) : "";
 }
 
+/** The same as a note on a chart, since a long heading gets cut. */
+export function assumedNotes(scenario: Pick<BilledScenario, "assumed">, ...metrics: readonly string[]): string[] {
+  const assumed = formatAssumedFor(scenario, ...metrics);
+  return assumed === "" ? [] : [`traffic between sites rests on guesses${assumed}`];
+}
+
 /** `4,100 GB/month, costing 82.00 at 0.02 per GB`. */
 export function formatMonthlyBill(bytesPerSecond: number, scenario: BilledScenario): string {
   const { pricePerGB } = scenario.network;

@@ -39,6 +39,21 @@ test("compare says first that total and steady bytes disagree, and only if they 
   expect(verdict("200 kB").join()).not.toContain("hide a higher rate");
 });
 
+test("the verdict names a large saving across sites, unless that side delivered less", () => {
+  const report = reportOf({ seeds: 5, duration: "10 s", cluster: { nodes: 2 }, assumed: ["size"] });
+  const side = (name, rate, delivered = 1) => {
+    const changed = { "steady.crossSiteWirePerSecond": rate, "dissemination.delivered": delivered };
+    const runs = report.runs.map((run) => ({ ...run, metrics: { ...run.metrics, ...changed } }));
+    return { name, report: { ...report, runs } };
+  };
+  const verdict = (other) => formatRanking(sideBySide([side("flat", 900), other])).join("\n");
+  expect(verdict(side("zoned", 300))).toMatch(
+    /^least traffic across sites: zoned, 300 B\/s \(flat: 3(\.00)? ×\) \(assumed: size\)/,
+  );
+  expect(verdict(side("zoned", 850))).not.toContain("across sites");
+  expect(verdict(side("split", 0, 0.5))).toContain("least traffic across sites without delivering less: flat");
+});
+
 // Membership times have two modes a redial apart, and the lossy sides miss a delivery now and then.
 test.each([
   [{ preset: "cockroach-25.4" }, "0 %"],
@@ -79,8 +94,8 @@ test.each([
     });
     for (const command of ["compare", "sweep"]) {
       const share =
-        verdicts.filter((texts) => /fastest|fewest|behind|instead of|Pareto|best:/.test(texts[command])).length /
-        trials;
+        verdicts.filter((texts) => /fastest|fewest|least traffic|behind|instead of|Pareto|best:/.test(texts[command]))
+          .length / trials;
       expect.soft(share, `${command}: ${count} sides, ${seeds} seeds`).toBeLessThanOrEqual(0.05);
     }
   }

@@ -3,6 +3,7 @@ import { formatSeedsToShow, isSignificant, seedsToShow } from "../../measure/sig
 import { minSeedsForInterval } from "../../measure/statistics.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { crossSiteMetric, doubtAbout, formatAssumed } from "../cross-site.ts";
 import { formatMetric, isMilestone, shortList } from "../format.ts";
 import { kindIn, kindMetric, kindsOf, maxKinds } from "../run/key-kinds.ts";
 import { metricNamed } from "../run/record.ts";
@@ -56,7 +57,11 @@ export function winnersOf(table: SideBySide, metric: string): SideFigures[] {
  * gives no ranking.
  */
 export function formatRanking(table: SideBySide): string[] {
-  const lines = [steadyDisagreement(table), ...contestsIn(table).map((contest) => findingOn(table, contest))]
+  const lines = [
+    steadyDisagreement(table),
+    ...contestsIn(table).map((contest) => findingOn(table, contest)),
+    crossSiteFinding(table),
+  ]
     .filter((finding) => finding !== null)
     .sort((a, b) => b.factor - a.factor)
     .map(({ words }) => words);
@@ -81,6 +86,16 @@ function findingOn(table: SideBySide, { metric, topic, best }: Contest): { words
     words: `${best} ${topic}${isUndercut ? " without delivering less" : ""}: ${formatAgainst(leader, behind)}`,
     factor,
   };
+}
+
+/** Only for a difference of over 10 %: the bills below the table give the smaller ones. */
+function crossSiteFinding(table: SideBySide): ReturnType<typeof findingOn> {
+  const rates = entriesIn(table, crossSiteMetric).flatMap(({ figure }) => figure.value ?? []);
+  if (Math.max(...rates) <= 1.1 * Math.min(...rates)) return null;
+  const finding = findingOn(table, { metric: crossSiteMetric, topic: "traffic across sites", best: "least" });
+  const assumed = new Set(table.sides.map(({ report }) => formatAssumed(report.scenario)));
+  const caveats = [...assumed].join("") + doubtAbout(table.sides.flatMap(({ runs }) => runs));
+  return finding && { ...finding, words: finding.words + caveats };
 }
 
 function formatUnranked({ leader, rivals, behind }: Standing): string {
@@ -143,8 +158,9 @@ function contestsIn({ sides, columns }: SideBySide): Contest[] {
 
 function entriesIn({ columns, sides }: SideBySide, metric: string): Entry[] {
   const column = columns.findIndex((one) => one.metric === metric);
+  const isInTable = kindIn(metric) === null && metric !== crossSiteMetric;
   return sides.flatMap((side) => {
-    const figure = kindIn(metric) === null ? side.figures[column] : meanValueOf(side.runs, metricNamed(metric));
+    const figure = isInTable ? side.figures[column] : meanValueOf(side.runs, metricNamed(metric));
     return figure !== undefined && isApplicable(metric, side.report.scenario) ? { side, figure } : [];
   });
 }

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { readMemberlistConfiguration } from "../../../src/protocols/memberlist/import/read.ts";
 import { isConfiguration } from "../../../src/protocols/memberlist/import/recognise.ts";
+import { tuningPictures } from "../../../src/studies/tune/report/chart.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 import { configMap, ingester, release, samples, statefulSet } from "./import-samples.ts";
 
@@ -168,6 +169,8 @@ describe("the command", { tags: "slow" }, () => {
       expect(text).toMatch(/crossSiteWirePerSecond.*\(assumed: size/);
       expect(text).not.toMatch(/membership\.time.*assumed/);
     }
+    const tuned = JSON.parse(readFileSync(join(folder, "reports/a-tune/tuning.json"), "utf8"));
+    expect(tuningPictures(tuned, scenario.assumed)[0].notes.join()).toContain("(assumed: size)");
   });
 
   test("lays a folder's override over its base, and keeps the seed that it names", async () => {

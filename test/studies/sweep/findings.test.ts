@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { PointLevels } from "../../../src/scenario/sweep/sweep.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
+import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { findings } from "../../../src/studies/sweep/report/findings.ts";
 import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
@@ -18,34 +19,34 @@ describe("growth", () => {
 
   it("is an exponent with its interval", () => {
     expect(growth(([level]) => 5 * 4 ** level!)).toBe(
-      "bytes.total grows as cluster.nodes^2.00 (2.00 to 2.00; R² 1.000)",
+      "as cluster.nodes increases, bytes.total grows from 5 B to 80 B (power law, exponent 2.00 ± 0.00)",
     );
     expect(growth(([level]) => 500 / 2 ** level!)).toBe(
-      "bytes.total falls as cluster.nodes^-1.00 (-1.00 to -1.00; R² 1.000)",
+      "as cluster.nodes increases, bytes.total falls from 500 B to 125 B (power law, exponent -1.00 ± 0.00)",
     );
-    expect(growth(() => 7)).toBe("bytes.total does not change with cluster.nodes");
+    expect(growth(() => 7)).toBe("as cluster.nodes increases, bytes.total does not change");
     expect(growth((_, seed) => seed)).toMatch(
-      /^bytes.total does not clearly grow or fall with cluster.nodes \(2 B, 2 B, 2 B\)$/,
+      /^as cluster.nodes increases, bytes.total does not clearly grow or fall \(2 B, 2 B, 2 B\)$/,
     );
   });
 
-  it("mentions if a curve is no power law", () => {
+  it("gives the values if no curve fits", () => {
     expect(growth(([level]) => [100, 400, 800][level!]!)).toBe(
-      "bytes.total grows with cluster.nodes (100 B, 400 B, 800 B), neither as a logarithm nor as a power (exponents from level to level 2.00, 1.00)",
+      "as cluster.nodes increases, bytes.total grows (100 B, 400 B, 800 B)",
     );
   });
 
   it("gives the smallest and the largest of several", () => {
     expect(growth(([level, other]) => 2 ** (level! * (other! + 1)), [nodes, stamps])).toBe(
-      "bytes.total grows as cluster.nodes^1.00 (1.00 to 1.00; R² 1.000) at stamps full; " +
-        "it grows as cluster.nodes^2.00 (2.00 to 2.00; R² 1.000) at stamps delta",
+      "as cluster.nodes increases, bytes.total grows from 1 B to 4 B (power law, exponent 1.00 ± 0.00) at stamps full; " +
+        "it grows from 1 B to 16 B (power law, exponent 2.00 ± 0.00) at stamps delta",
     );
     const three = names("stamps", ["a", "b", "c"]);
     expect(growth(([level, other]) => 2 ** (level! * (other! + 1)), [nodes, three])).toMatch(
       /at stamps a; it grows .* at stamps c; 1 more combination in between$/,
     );
     expect(growth(([level]) => 2 ** level!, [nodes, stamps])).toMatch(
-      / at stamps full, and much the same at stamps delta$/,
+      / at stamps full, with a similar trend at stamps delta$/,
     );
     expect(growth((_, seed) => seed, [nodes, stamps])).toBe(
       "bytes.total does not clearly grow or fall with cluster.nodes in any of 2 combinations of the other axes",
@@ -86,4 +87,24 @@ it("failures to complete come first, with their settings", () => {
   const texts = found([stamps], ([level], seed) => ({ "bytes.total": level === 1 && seed > 1 ? null : seed }));
   expect(texts[0]).toBe("bytes.total has no value in 2 of 6 runs, at stamps delta (2 of 3)");
   expect(found([stamps], () => ({ "bytes.total": null }))).toEqual(["bytes.total has no value in any run"]);
+});
+
+it("findings and charts repeat an import's guesses wherever they show traffic between sites", () => {
+  const billed = "steady.crossSiteWirePerSecond";
+  const analysis = analyseSweep(
+    makeSweep(
+      { axes: [nodes, stamps], metrics: ["membership.time", billed], assumed: ["size"] },
+      ([size, kind], seed) => ({
+        "membership.time": 1e9 * (1 + size! + kind!) + seed,
+        [billed]: 1000 * 2 ** (size! - kind!) + seed,
+      }),
+    ),
+  );
+  const isMarked = (text: string) => text.includes("(assumed: size)");
+  const all = findings(analysis);
+  // Growth, the effect of each axis, the Pareto front and the range.
+  expect(all.filter(isMarked)).toHaveLength(5);
+  expect(all.filter(isMarked)).toEqual(all.filter((text) => text.includes(billed)));
+  const charts = sweepPictures(analysis).filter(({ notes }) => notes.some(isMarked));
+  expect(charts.map(({ file }) => file).sort()).toEqual([billed, "time-and-bytes"]);
 });

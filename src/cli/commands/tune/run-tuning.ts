@@ -135,7 +135,8 @@ async function writeTuning(
   const warn = (warning: string): void => {
     if (!quiet) io.err(`gossipsim: ${warning}\n`);
   };
-  const makePictures = async () => (await import("../../../studies/tune/report/chart.ts")).tuningPictures(result);
+  const makePictures = async () =>
+    (await import("../../../studies/tune/report/chart.ts")).tuningPictures(result, scenario.assumed);
   await drawCharts(makePictures, files, { charts, interrupted, warn });
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (json) io.out(text);

@@ -1,7 +1,7 @@
 import { sumBy } from "../../../kernel/sum.ts";
 import type { ChartAxis, Curve, Interval, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { categoryLooks, colours, looksOf, maxLines } from "../../../report/charts/style.ts";
-import { formatAssumedFor } from "../../../report/cross-site.ts";
+import { assumedNotes } from "../../../report/cross-site.ts";
 import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
@@ -80,8 +80,9 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
   return {
     file: name,
     title,
-    heading: sweepHeading(statistics, title + formatAssumedFor(statistics.sweep, name)),
+    heading: sweepHeading(statistics, title),
     notes: sweepNotes(statistics, [
+      ...assumedNotes(statistics.sweep, name),
       formatErrorBars(shown.flatMap(({ metrics }) => metrics.get(name) ?? [])),
       caveatsNote(shown),
       layout.fixed.length === 0 ? null : titleOf(statistics.points, layout.fixed),

@@ -1,6 +1,7 @@
 import { isWide } from "../../../report/charts/axis.ts";
 import type { ChartAxis, Curve, Interval, Picture } from "../../../report/charts/picture.ts";
 import { colours, looksOf } from "../../../report/charts/style.ts";
+import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
@@ -76,6 +77,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
     title,
     heading: sweepHeading(statistics, title.length > 66 ? "trade-off between traffic and speed" : title),
     notes: sweepNotes(statistics, [
+      ...assumedNotes(sweep, front.bytes),
       spots.some(({ intervals }) => intervals.x !== null)
         ? `thin lines: 95 % confidence intervals of the means${leaves ? ", with an arrow where they extend beyond the chart" : ""}`
         : null,

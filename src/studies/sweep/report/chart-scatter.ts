@@ -1,6 +1,7 @@
 import { isWide } from "../../../report/charts/axis.ts";
 import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
+import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
@@ -31,6 +32,7 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
     title,
     heading: sweepHeading(statistics, title),
     notes: sweepNotes(statistics, [
+      ...assumedNotes(sweep, name),
       countOf(points.length, "point"),
       caveatsNote(points),
       doubtful.length === 0 ? null : "triangles: censored, or delivered less",

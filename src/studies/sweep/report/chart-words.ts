@@ -6,7 +6,7 @@ import { formatIncomplete, formatSeedsPerPoint } from "./words.ts";
 
 /** "regions: settled against cluster.nodes", cut where it would not fit on one line. */
 export function sweepHeading({ sweep }: SweepStatistics, shows: string): string {
-  const what = shortened(shows, 66);
+  const what = shortened(shows, Math.max(66, 82 - sweep.name.length));
   return `${shortened(sweep.name, 82 - what.length)}: ${what}`;
 }
 

@@ -6,6 +6,7 @@ import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { formatRelative, signed } from "../../../report/compare/change-words.ts";
 import { deliveryGapOf, formatDeliveryGap, formatLoss } from "../../../report/compare/delivery-gap.ts";
 import { formatRankingNeeds } from "../../../report/compare/plain-difference.ts";
+import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { andMore, countOf, formatMetric } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
@@ -21,6 +22,8 @@ import { formatPoint, formatSomeLevels } from "./words.ts";
 export function findings(analysis: SweepAnalysis): string[] {
   const { axes, metrics } = analysis.sweep;
   const effects = axes.map((_, axis) => effectsOf(analysis, axis));
+  const ofEachMetric = (linesOf: (name: MetricName) => string[]) =>
+    metrics.flatMap((name) => linesOf(name).map((line) => line + formatAssumedFor(analysis.sweep, name)));
   return [
     ...(analysis.sweep.isInterrupted
       ? ["interrupted: these are the results so far, without verdicts or a ranking"]
@@ -29,11 +32,11 @@ export function findings(analysis: SweepAnalysis): string[] {
     ...(analysis.sweep.remarks ?? []),
     ...unsteadiness(analysis),
     ...metrics.flatMap((name) => [...absence(analysis, name), ...censoring(analysis, name)]),
-    ...axes.flatMap((_, axis) => metrics.flatMap((name) => growthAlong(analysis, axis, name))),
+    ...axes.flatMap((_, axis) => ofEachMetric((name) => growthAlong(analysis, axis, name))),
     ...effects.flatMap(({ clear }) => clear),
     ...front(analysis),
     ...effects.flatMap(({ unclear }) => unclear),
-    ...metrics.flatMap((name) => range(analysis, name)),
+    ...ofEachMetric((name) => range(analysis, name)),
   ];
 }
 
@@ -109,7 +112,7 @@ function effectsOf(
     const gap = plainDifference(metric, points[high], points[low]);
     if (gap === null) return [];
     const where = formatPoint(sweep, assertDefined(sweep.points[point]), axis);
-    const subject = `${metric}${where === "" ? "" : ` at ${where}`}: against ${variable} ${label(low)}, ${label(high)}`;
+    const subject = `${metric}${where === "" ? "" : ` at ${where}`}: compared with ${label(low)}, ${variable} ${label(high)}`;
     const words = `${subject} is ${gap}${caveat(found)}; ${formatRankingNeeds(evidence(found).seeds)}`;
     return { words, factor: Math.max(ratio, 1 / ratio) };
   };
@@ -117,12 +120,15 @@ function effectsOf(
     const all = differences.filter((found) => found.axis === axis && found.metric === name && found.interval !== null);
     const largest = largestOf(all.filter((found) => evidence(found).isShown));
     const [plain] = largest === null ? all.flatMap(unranked).sort((a, b) => b.factor - a.factor) : [];
+    const assumed = formatAssumedFor(sweep, name);
     if (largest !== null) {
       const change = `${variable} ${label(largest.point)} instead of ${label(largest.reference)} changes ${name}`;
       const where = formatPoint(sweep, assertDefined(sweep.points[largest.point]), axis);
-      clear.push(`${change} by ${formatEffect(largest)}${where === "" ? "" : ` at ${where}`}${caveat(largest)}`);
+      clear.push(
+        `${change} by ${formatEffect(largest)}${where === "" ? "" : ` at ${where}`}${caveat(largest)}${assumed}`,
+      );
     } else if (plain !== undefined) {
-      clear.push(plain.words);
+      clear.push(plain.words + assumed);
     } else if (all.length > 0 && !points.some((point) => isCensoredAt(metricAt(point, name)))) {
       const [seeds = null] = all.flatMap((found) => evidence(found).seeds ?? []).sort((a, b) => a - b);
       unclear.push(`${name} (${formatSeedsToShow(seeds)})`);
@@ -189,7 +195,7 @@ function front({ sweep, points, front }: SweepAnalysis): string[] {
     });
     return [...list, ...andMore(best, max)].join("; ");
   };
-  const optimal = `Pareto-optimal in ${front.time} and ${front.bytes}${key}`;
+  const optimal = `Pareto-optimal in ${front.time} and ${front.bytes}${formatAssumedFor(sweep, front.bytes)}${key}`;
   const [only] = front.groups;
   if (only !== undefined && front.groups.length === 1) return [`${optimal}: ${listOf(only, maxOnFront)}`];
   const lists = front.groups
@@ -217,5 +223,5 @@ function range({ sweep, points }: SweepAnalysis, name: MetricName): string[] {
   const [low, high] = [least, most].map(
     ({ levels, mean, less }) => `${words(mean)} at ${formatPoint(sweep, levels)}${less}`,
   );
-  return [`${name} goes from ${low} to ${high}${sweep.seeds.length > 1 ? " in the mean" : ""}`];
+  return [`${name} goes from ${low} to ${high}${sweep.seeds.length > 1 ? ", on average" : ""}`];
 }

@@ -4,7 +4,7 @@ import { metricNamed } from "../../../report/run/record.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import type { Growth } from "./growth.ts";
-import { formatExponent, type PowerLaw } from "./power-law.ts";
+import { formatExponent } from "./power-law.ts";
 import type { Trend } from "./trend.ts";
 import { formatPoint } from "./words.ts";
 
@@ -20,7 +20,7 @@ export function growthAlong({ sweep, growths }: SweepAnalysis, axis: number, nam
   if (least === undefined || most === undefined) return [];
   const variable = assertDefined(sweep.axes[axis]).name;
   const where = ({ points }: Fitted) => formatPoint(sweep, assertDefined(sweep.points[assertDefined(points[0])]), axis);
-  const first = `${name} ${formatGrowth(variable, least)}${where(least) === "" ? "" : ` at ${where(least)}`}`;
+  const first = `as ${variable} increases, ${name} ${formatGrowth(least)}${where(least) === "" ? "" : ` at ${where(least)}`}`;
   if (all.length === 1) return [first];
   if (all.every(({ trend }) => trend.shape === "unclear"))
     return [
@@ -29,36 +29,29 @@ export function growthAlong({ sweep, growths }: SweepAnalysis, axis: number, nam
   const isOneShape = all.every(({ trend }) => trend.shape === least.trend.shape);
   if (isOneShape && Math.round(10 * steepness(least)) === Math.round(10 * steepness(most))) {
     const others = all.length === 2 ? `at ${where(most)}` : `in all ${all.length} combinations of the other axes`;
-    return [`${first}, and much the same ${others}`];
+    return [`${first}, with a similar trend ${others}`];
   }
   const between = all.length === 2 ? "" : `; ${countOf(all.length - 2, "more combination")} in between`;
-  return [`${first}; it ${formatGrowth(variable, most)} at ${where(most)}${between}`];
+  return [`${first}; it ${formatGrowth(most)} at ${where(most)}${between}`];
 }
 
-function formatGrowth(variable: string, { metric, law, trend }: Fitted): string {
+function formatGrowth({ metric, law, trend }: Fitted): string {
   const { shape, alternative, direction, means, perDoubling } = trend;
   const format = (value: number) => describeMetric(metricNamed(metric), value);
   const verb = direction === 0 ? "goes up and down" : direction > 0 ? "grows" : "falls";
-  const values = endsOf(means.map(format));
-  const rival = alternative === "power" ? `${variable}^${formatExponent(law?.exponent ?? 0)}` : "a logarithm";
-  const doubt = alternative === null ? "" : `, though ${rival} fits too`;
+  const values = means.map(format);
+  const span = `from ${values[0]} to ${values.at(-1)}`;
+  const exponent = `exponent ${formatExponent(law?.exponent ?? 0)}`;
+  const rival = alternative === "power" ? `a power law with ${exponent}` : "a logarithm";
+  const doubt = alternative === null ? "" : `; ${rival} fits too`;
   if (shape === "constant")
-    return new Set(means).size === 1
-      ? `does not change with ${variable}`
-      : `is nearly constant in ${variable} (${values})`;
-  if (shape === "unclear") return `does not clearly grow or fall with ${variable} (${values})`;
-  if (shape === "logarithmic")
-    return `${verb} logarithmically with ${variable}, by ${format(Math.abs(perDoubling))} per doubling${doubt}`;
-  if (shape === "linear") return `${verb} linearly with ${variable} (${values})`;
-  if (shape === "power" && law !== null) return `${verb} as ${variable}^${formatPower(law)}${doubt}`;
-  const steps = law === null ? "" : ` (exponents from level to level ${endsOf(law.between.map(formatExponent))})`;
-  return `${verb} with ${variable} (${values}), neither as a logarithm nor as a power${steps}`;
-}
-
-function formatPower({ exponent, interval, r2, between }: PowerLaw): string {
-  const steps = between.map(formatExponent);
-  const bend = steps.every((step) => step === steps[0]) ? "" : `; from level to level ${endsOf(steps)}`;
-  return `${formatExponent(exponent)} (${interval.map(formatExponent).join(" to ")}${bend}; R² ${r2?.toFixed(3)})`;
+    return new Set(means).size === 1 ? "does not change" : `stays nearly constant (${endsOf(values)})`;
+  if (shape === "unclear") return `does not clearly grow or fall (${endsOf(values)})`;
+  if (shape === "logarithmic") return `${verb} logarithmically (${format(Math.abs(perDoubling))} per doubling${doubt})`;
+  if (shape === "linear") return `${verb} linearly ${span}`;
+  if (shape === "power" && law !== null)
+    return `${verb} ${span} (power law, ${exponent} ± ${formatExponent(law.interval[1] - law.exponent)}${doubt})`;
+  return `${verb} (${endsOf(values)})`;
 }
 
 function endsOf(items: readonly string[]): string {

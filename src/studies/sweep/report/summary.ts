@@ -93,10 +93,10 @@ function howToRead({ sweep, differences, growths, best }: SweepAnalysis): string
       ? "± and intervals are the 95 % confidence interval of a mean over seeds."
       : "With one seed there are no intervals, and a difference may be chance.",
     many && differences.length > 0
-      ? "A change is that over pairs of runs with the same seed, the largest of its axis."
+      ? "For each axis, the findings give the largest change, comparing runs with the same seed."
       : "",
     growths.some(({ trend }) => trend?.shape === "power")
-      ? "An exponent is that of a power law through all runs, with its 95 % interval; where the exponents from level to level drift, it is no power law."
+      ? "In a power law, doubling the setting multiplies the metric by 2 to the power of the exponent. It may not hold beyond the levels that were run."
       : "",
     best === null ? "" : "✓ marks the points that meet expect, ✗ the others.",
     `${code("sweep.csv")} has every run, ${code("sweep.json")} the statistics of every point.`,

@@ -1,14 +1,17 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import type { ChartAxis, Curve, Picture, Point } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
+import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
 import type { TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
 import { formatAim } from "./words.ts";
 
 /** The Pareto front of two objectives, or the course of the search for one. None if no candidate has a value. */
-export function tuningPictures(result: TuningResult): Picture[] {
+export function tuningPictures(result: TuningResult, assumed?: readonly string[]): Picture[] {
   if (result.candidates.every(({ means }) => means === null)) return [];
-  return [result.objectives.length > 1 ? frontPicture(result) : coursePicture(result)];
+  const chart = result.objectives.length > 1 ? frontPicture(result) : coursePicture(result);
+  const guesses = assumedNotes({ assumed }, ...result.objectives.map(({ metric }) => metric));
+  return [{ ...chart, notes: [...chart.notes, ...guesses] }];
 }
 
 function frontPicture(result: TuningResult): Picture {
