@@ -72,7 +72,7 @@ export const hostSchema = mapping({
   refusedSends: share()
     .exactOptional()
     .describe(
-      "Share of refused clients that still send their infos before they turn to another node; by default, those that are woken before the refusal arrives.",
+      "Share of refused clients that still send their updates before they turn to another node; by default, those that are woken before the refusal arrives.",
     ),
   persistAddresses: boolean()
     .prefault(defaults.persistAddresses)

@@ -20,6 +20,15 @@ const head = `# Scenario reference
 
 <!-- \`npm run schema\` writes this page from the schema. -->
 
+Use this page to look up a field of a scenario file. A scenario needs only four:
+
+\`\`\`yaml
+name: smallest
+duration: 10 s
+cluster: { nodes: 5 }
+network: { sites: { latency: 1 ms } }
+\`\`\`
+
 \`npx gossipsim validate FILE --print\` shows a scenario with every default filled in. For completion in an editor, install a YAML language server and begin the file with \`# yaml-language-server: $schema=…\`, as \`init\` does; \`npx gossipsim schema\` prints that schema.
 
 | type | written as |
