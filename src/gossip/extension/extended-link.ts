@@ -113,8 +113,8 @@ export class ExtendedLink implements Neighbour {
   #read(message: MessageId): MessageId {
     const { messages } = this.#node.records;
     const wasPromised = this.#has(flags.moreFollows);
-    this.#readStamps(message);
     this.#flags = flagsOf(messages, message);
+    this.#readStamps(message);
     this.sender.heard(this.#flags);
     if (this.#has(flags.wantsReceipt)) this.sender.oweReceipt();
     if (this.#flags >= flags.receipt) this.sender.confirmed(Math.floor(this.#flags / flags.receipt));

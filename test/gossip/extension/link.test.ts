@@ -218,7 +218,8 @@ describe("a client whose server is the test", () => {
     [flags.incomplete, []],
   ])("skips what a stamp covers only for a complete peer (flags: %i)", (bits, calls) => {
     const { client, receive } = setUpClient();
-    receive([[flagId, flags.paces + bits]]);
+    // The flags of the message itself count, not those of the one before.
+    receive([[flagId, flags.paces + flags.incomplete - bits]]);
     const cover = vi.spyOn(client.link().sender.backlog, "cover");
     receive([
       [flagId, flags.paces + bits],
