@@ -13,7 +13,7 @@ import type { ExtensionSettings } from "../gossip/extension/extension.ts";
 import { Gossip } from "../gossip/gossip.ts";
 import type { Info } from "../gossip/info.ts";
 import type { BootstrapStorage } from "../gossip/peers/bootstrap-addresses.ts";
-import { loopback } from "../gossip/peers/client.ts";
+import { routineReasons } from "../gossip/peers/close-reason.ts";
 import type { PolicyFactory } from "../gossip/policy/policy.ts";
 import type { GossipOptions } from "../gossip/releases/options.ts";
 import { later, type Stamp } from "../gossip/stamp.ts";
@@ -272,7 +272,7 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
 
   connection(event: ConnectionEvent): void {
     this.trace.connection(this.scheduler.now, this.id, event);
-    if (event.type === "hung-up" && event.reason === loopback && this.gossip.nodeId === 0) {
+    if (event.type === "hung-up" && event.reason === routineReasons.loopback && this.gossip.nodeId === 0) {
       this.options.onOutsider?.(event.address);
     }
   }

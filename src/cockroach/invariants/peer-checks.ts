@@ -1,4 +1,5 @@
 import type { ConnectionEvent } from "../../gossip/environment.ts";
+import { routineReasons } from "../../gossip/peers/close-reason.ts";
 import type { Response } from "../../gossip/wire/messages.ts";
 import type { NodeRecord, StreamRecord } from "./ledger.ts";
 import type { OverlayChecks } from "./overlay-checks.ts";
@@ -81,7 +82,7 @@ export class PeerChecks {
         this.#count(node, -1);
         this.#hungUp.set(`${node.id}->${event.peerId}`, time);
         if (!isOwnChoice && event.code === "forwarded") entry(this.#unfollowed, node, () => []).push(time);
-        if (event.reason !== "redundant") break;
+        if (event.reason !== routineReasons.redundant) break;
         must(
           event.peerId < node.id && server.incoming.ids().includes(event.peerId),
           "mutual connections",

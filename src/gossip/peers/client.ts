@@ -5,7 +5,7 @@ import type { Sleeper } from "../store/callback-queue.ts";
 import { type Inbound, type InboundHandler, PeerLink } from "../store/link.ts";
 import type { Alternate, Request, Response } from "../wire/messages.ts";
 import type { Breakers } from "./breaker.ts";
-import { closeCodeOf, closeTexts, isRejection } from "./close-reason.ts";
+import { closeCodeOf, closeTexts, isRejection, routineReasons } from "./close-reason.ts";
 import { Metrics } from "./metrics.ts";
 import type { NodeView } from "./node-view.ts";
 import type { ProbingBreakers } from "./probing-breaker.ts";
@@ -27,12 +27,6 @@ export interface ClientNode extends NodeView {
 
 /** The client sends after this long even without a Response (L3: servers before v2.1 may stay silent). */
 const firstSendAtLatest = 1_000_000_000;
-
-/**
- * Why a client hangs up that has reached its own node, or so it seems: nodes without an id take each other for
- * themselves.
- */
-export const loopback = "loopback";
 
 /**
  * A stream that this node opens to another one.
@@ -155,8 +149,9 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     }
     this.#node.responded();
     // One of two mutual connections survives: the one from the lower id to the higher.
-    if (this.peerId === this.#node.nodeId) this.close(loopback);
-    else if (this.#node.nodeId > this.peerId && this.#node.isIncoming(this.peerId)) this.close("redundant");
+    if (this.peerId === this.#node.nodeId) this.close(routineReasons.loopback);
+    else if (this.#node.nodeId > this.peerId && this.#node.isIncoming(this.peerId))
+      this.close(routineReasons.redundant);
     else if (this.#unregister === null && this.#maySend(hasInfos)) this.#sender?.signal();
   }
 

@@ -36,3 +36,16 @@ export function isRejection(code: CloseCode): boolean {
 export function isForward(code: CloseCode): boolean {
   return code === "forwarded" || code === "forwardedToPeer" || code === "forwardedNowhere";
 }
+
+/** Why a node closes a healthy stream. */
+export const routineReasons = {
+  /** A client has reached its own node, or so it seems: nodes without an id take each other for themselves. */
+  loopback: "loopback",
+  redundant: "redundant",
+  pruned: "pruned",
+  unneeded: "no longer needed",
+} as const;
+
+export function isRoutine(reason: unknown): boolean {
+  return Object.values<unknown>(routineReasons).includes(reason);
+}

@@ -1,5 +1,5 @@
 import type { IncomingHttpHeaders, ServerHttp2Stream } from "node:http2";
-import { closeCodeOf, closeTexts } from "../../gossip/peers/close-reason.ts";
+import { closeCodeOf, closeTexts, isRoutine } from "../../gossip/peers/close-reason.ts";
 import { afterReading } from "./after-reading.ts";
 import type { Log, OnLimit } from "./log.ts";
 import { MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
@@ -112,7 +112,7 @@ class Call implements OpenCall {
   /** Ends the call with an error before it has an answer. */
   refuse(error: unknown, httpStatus = 200): void {
     const status = statusOf(error);
-    this.#warn("call refused", status);
+    this.#logEnd("call refused", status);
     if (this.#stream.headersSent || this.#stream.destroyed || this.#stream.closed) return;
     this.#stream.respond({ ...this.#headers(), ":status": httpStatus, ...statusHeaders(status) }, { endStream: true });
     afterReading(() => this.#stream.close());
@@ -185,7 +185,7 @@ class Call implements OpenCall {
   #end(messages: MessageStream, status: Status): boolean {
     if (this.#status !== null) return false;
     this.#status = status;
-    if (status.message !== null && status !== serverEnds) this.#warn("stream ended", status);
+    if (status.message !== null && status !== serverEnds) this.#logEnd("stream ended", status);
     messages.close();
     const stream = this.#stream;
     if (stream.destroyed) return true;
@@ -214,9 +214,9 @@ class Call implements OpenCall {
     };
   }
 
-  #warn(event: string, { code, message }: Status): void {
+  #logEnd(event: string, { code, message }: Status): void {
     if (code === statusCode.resourceExhausted) this.#options.onLimit?.(String(message), this.#peer);
-    this.#options.log("warning", event, { peer: this.#peer, reason: message });
+    this.#options.log(isRoutine(message) ? "info" : "warning", event, { peer: this.#peer, reason: message });
   }
 }
 

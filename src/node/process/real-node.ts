@@ -1,6 +1,6 @@
 import { randomInt } from "node:crypto";
 import { lives } from "../../gossip/extension/life.ts";
-import { loopback } from "../../gossip/peers/client.ts";
+import { isRoutine, routineReasons } from "../../gossip/peers/close-reason.ts";
 import { pingIntervalOf } from "../../gossip/releases/versions.ts";
 import { second } from "../../kernel/time.ts";
 import { UserError } from "../../kernel/user-error.ts";
@@ -36,8 +36,9 @@ export class RealNode extends AppNode {
     let node: RealNode | null = null;
     let lastFailure: string | null = null;
     const log: Log = (level, event, details) => {
-      if (event === "hung-up") lastFailure = `${details?.address}: ${withHint(String(details?.reason))}`;
-      if (details?.reason === loopback) node?.platform.metLoopback();
+      if (event === "hung-up" && !isRoutine(details?.reason))
+        lastFailure = `${details?.address}: ${withHint(String(details?.reason))}`;
+      if (details?.reason === routineReasons.loopback) node?.platform.metLoopback();
       node?.listeners.guard(() => settings.log(level, event, details));
     };
     const failed = (error: unknown) =>

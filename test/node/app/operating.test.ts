@@ -38,6 +38,23 @@ test("metrics agree with the status, and do not walk the store", async () => {
   expect(gauges).toMatchObject({ infos: Object.keys(infos).length, outgoingConnections: 1 });
 });
 
+test("routine hang-ups are neither warnings nor a reason for not being ready", async () => {
+  const log = vi.fn();
+  const server = (await start({ mayFound: false, log })) as unknown as RealNode;
+  server.platform.dial(server.address);
+  const reason = (text: string) => expect.objectContaining({ reason: text });
+  await vi.waitFor(() => expect(log).toHaveBeenCalledWith("info", "hung-up", reason("loopback")), 30_000);
+  await expect(server.ready({ timeout: 1 })).rejects.toThrow("no cluster has been found, and mayFound is false");
+
+  const client = await start({ join: [server.address] });
+  const link = await vi.waitUntil(
+    () => [...server.platform.gossip.extension!.links].find(({ peerId }) => peerId === client.id),
+    30_000,
+  );
+  link.hangUp("pruned");
+  expect(log).toHaveBeenCalledWith("info", "stream ended", reason("pruned"));
+});
+
 test("node:events hears a node join, and leave at the end of its `await using` block", async () => {
   const first = await start();
   const [joined, leaves, removed] = [once(first, "join"), on(first, "leave"), vi.fn()];

@@ -30,11 +30,11 @@ function casesOf(nodes: number, count: number) {
   return fc.sample(fc.noBias(fc.record(fields)), isRelease ? 5 * count : count);
 }
 
-function leavesOf(nodes: number, seed: number, at: number, faults: object[]) {
+function leavesOf(nodes: number, seed: number, at: number, faults: object[], latency = "60 ms") {
   const scenario = {
     duration: `${at + 24_000} ms`,
     cluster: { nodes, join: { first: 3 }, start: { within: "2 s", order: "ids" } },
-    network: { sites: { latency: "60 ms" } },
+    network: { sites: { latency } },
     faults: faults.map((fault) => ({ at: `${at} ms`, ...fault })),
   };
   return watch(scenario, () => {}, seed).leaves;
@@ -57,4 +57,17 @@ test("a node that dies while a line forms is dropped by all within twice the fai
     const faults = [...shapes["a line"](ids).map((partition) => ({ partition })), { powerOff: ids[0] }];
     expect(leavesOf(30, seed, at, faults).map(({ member }) => member)).toEqual(Array(29).fill(ids[0]));
   }
+});
+
+// The relay reaches every node, so the first repairs go through it. The links connect the others without it.
+test.each([
+  { seed: 47, at: 6460, relay: 4, after: 5332, links: "10-7 10-6 10-5 7-1 6-9 1-8 8-2 2-3" },
+  { seed: 68, at: 7134, relay: 5, after: 5778, links: "9-10 9-3 9-2 9-1 10-6 3-8 3-4 6-7" },
+])("only relay $relay fails when it loses power during the search", ({ seed, at, relay, after, links }) => {
+  const ids = [...new Set(links.split(/\D/).map(Number))];
+  const isCut = (a: number, b: number) =>
+    a < b && !links.split(" ").some((link) => [`${a}-${b}`, `${b}-${a}`].includes(link));
+  const cuts = ids.flatMap((a) => ids.filter((b) => isCut(a, b)).map((b) => ({ partition: [[a], [b]] })));
+  const leaves = leavesOf(10, seed, at, [...cuts, { at: `${at + after} ms`, powerOff: relay }], "20 ms");
+  expect(leaves.map(({ member }) => member)).toEqual(Array(9).fill(relay));
 });

@@ -1,3 +1,4 @@
+import { routineReasons } from "../../peers/close-reason.ts";
 import { maxPeers } from "../../peers/node-set.ts";
 import type { LinkFacts, LinkPolicy } from "../link-policy.ts";
 import type { Admission, NodeFacts, Peer, Policy, PolicyFactory } from "../policy.ts";
@@ -88,7 +89,7 @@ class RegionalPolicy implements Policy, Place {
   }
 
   hungUp(address: string, reason: string): void {
-    if (reason !== "culled" && reason !== "redundant") this.choice.failed(address, this.node.elapsed());
+    if (reason !== "culled" && reason !== routineReasons.redundant) this.choice.failed(address, this.node.elapsed());
   }
 
   /** Make before break. A link to another policy's node stays, since it may be that node's only way in. */

@@ -1,4 +1,5 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
+import { routineReasons } from "../../../gossip/peers/close-reason.ts";
 import type { Member } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
 
@@ -33,6 +34,6 @@ export class Dials {
     if (this.#addresses.size === 0) return;
     const { pending } = this;
     this.#addresses.clear();
-    for (const link of pending) link.hangUp("no longer needed");
+    for (const link of pending) link.hangUp(routineReasons.unneeded);
   }
 }

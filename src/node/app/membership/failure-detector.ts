@@ -10,6 +10,7 @@ import { coverage } from "../repairs.ts";
 import { latest, timeBetween } from "../time.ts";
 import { Deadlines } from "./deadlines.ts";
 import { IndirectProbes } from "./indirect-probes.ts";
+import { LocalHealth } from "./local-health.ts";
 import { RollCall } from "./roll-call.ts";
 
 /**
@@ -22,6 +23,7 @@ import { RollCall } from "./roll-call.ts";
  */
 export class FailureDetector {
   readonly rollCall: RollCall;
+  readonly health: LocalHealth;
   readonly #parts: NodeParts;
   readonly #deadlines: Deadlines;
   readonly #probes: IndirectProbes;
@@ -35,6 +37,7 @@ export class FailureDetector {
     this.#answer = answer;
     this.rollCall = new RollCall(parts);
     this.#deadlines = new Deadlines(parts, (id) => this.#missed(id));
+    this.health = new LocalHealth(parts, this.#deadlines);
     this.#probes = new IndirectProbes(parts, this.#deadlines);
   }
 
@@ -53,6 +56,7 @@ export class FailureDetector {
     const [member, suspect] = [idAfter(memberPrefix, info.key), idAfter(suspectPrefix, info.key)];
     if (member !== null && member !== platform.id) this.#recordArrived(member, info);
     if (suspect !== null) this.#challenge(suspect, suspicion);
+    if (suspect !== null && this.#isSuspected(suspect)) this.health.heardSuspicion();
     if (info.key !== rollCallKey) return;
     this.rollCall.arrived();
     for (const { id } of [roster.self, ...roster.others()]) this.#challenge(id, rollCall);
@@ -117,11 +121,13 @@ export class FailureDetector {
     const { platform, roster } = this.#parts;
     const record = parseMemberRecord(info.value.bytes);
     const known = roster.get(id);
+    const wasLate = this.#probes.isLate(id);
     this.#deadlines.clear(id);
     if (known !== undefined && (known.startedAt !== record?.startedAt || known.address !== record.address)) {
       this.rollCall.requestIfUnwatched(info.value.time);
       this.#remove(id, info.isEmpty);
     } else {
+      if (wasLate) this.health.heardLateAnswer();
       this.#probes.heardFrom(id);
     }
     if (record !== null) {

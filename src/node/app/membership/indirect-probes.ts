@@ -30,6 +30,10 @@ export class IndirectProbes {
     else this.#probe(new Set(late));
   }
 
+  isLate(id: number): boolean {
+    return this.#missing.has(id) && this.#dueWithin(4).includes(id);
+  }
+
   /**
    * A member has renewed its record. If it was missing, a new link has joined two parts of the overlay. Others may lie
    * beyond that part, which only now learns of the suspicions and begins its own search. So their time starts again.

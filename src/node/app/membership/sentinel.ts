@@ -1,6 +1,7 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { sentinelKey } from "../../../gossip/keys.ts";
+import { routineReasons } from "../../../gossip/peers/close-reason.ts";
 import { type Stamp, unset } from "../../../gossip/stamp.ts";
 import { valueData } from "../../../gossip/wire/checksum.ts";
 import type { Duration } from "../../../kernel/time.ts";
@@ -8,6 +9,7 @@ import type { Cancel } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
 import { pruneEvery } from "../platform.ts";
 import { coverage } from "../repairs.ts";
+import type { LocalHealth } from "./local-health.ts";
 import type { RollCall } from "./roll-call.ts";
 import { keepsTree, Upstream } from "./upstream.ts";
 
@@ -24,6 +26,7 @@ export class Sentinel {
   readonly upstream: Upstream;
   readonly #parts: NodeParts;
   readonly #rollCall: RollCall;
+  readonly #health: LocalHealth;
   #last: { readonly time: Stamp; readonly origin: number } = { time: unset, origin: 0 };
   /** The sentinels of any holder since the last one that pruned. */
   #sincePruning = 0;
@@ -34,9 +37,10 @@ export class Sentinel {
   #enteredAt = 0;
   #cancel: Cancel | null = null;
 
-  constructor(parts: NodeParts, rollCall: RollCall) {
+  constructor(parts: NodeParts, { rollCall, health }: { readonly rollCall: RollCall; readonly health: LocalHealth }) {
     this.#parts = parts;
     this.#rollCall = rollCall;
+    this.#health = health;
     this.upstream = new Upstream(parts, this);
   }
 
@@ -61,6 +65,7 @@ export class Sentinel {
     const { platform, roster } = this.#parts;
     const { nodeId: origin, peerId, hops, value } = info;
     if (value.time === this.#last.time) return;
+    this.#health.heardSentinel(origin !== this.#last.origin);
     this.#last = { time: value.time, origin };
     this.#seenAt = platform.elapsed();
     this.#sincePruning = this.#prunes(info) ? 0 : this.#sincePruning + 1;
@@ -81,7 +86,7 @@ export class Sentinel {
     // Two nodes that have dialled each other form no cycle: the core closes one link, and this may be the other.
     if (info.peerId === link.peerId) return;
     coverage.mark?.("pruning");
-    timers.after(0, () => link.hangUp("pruned"));
+    timers.after(0, () => link.hangUp(routineReasons.pruned));
   }
 
   memberLeft(id: number): void {
@@ -149,6 +154,7 @@ export class Sentinel {
     const age = platform.elapsed() - Math.max(this.#seenAt, this.#enteredAt);
     const overdue = Math.round(0.75 * sentinelTtl);
     if (age < overdue) return overdue - age;
+    if (!roster.needsHeartbeats) this.#health.missedSentinel();
     const rank = roster.rank(this.holder);
     if (keepsTree(this.#parts)) this.upstream.search();
     else if (rank === 0 || age >= sentinelTtl + (2 + rank) * tick) this.takeOver();
