@@ -47,3 +47,11 @@ test("after the end only probes that can wait get events, and any of them keeps 
   probe.stored(2, 1, info({ key: "a" }));
   expect([probe.isWaiting({ time: 4 }), probe.isWaiting({ time: 5 }), seen]).toEqual([true, false, ["waiting"]]);
 });
+
+test("a write is passed on after the infos that were stored before it", () => {
+  const seen: string[] = [];
+  const probe = batched([{ stored: () => seen.push("stored"), wrote: () => seen.push("wrote") }]);
+  probe.stored(1, 1, info({ key: "a" }));
+  probe.wrote(2, 1, {});
+  expect(seen).toEqual(["stored", "wrote"]);
+});

@@ -4,7 +4,19 @@ import { metricValues } from "../../src/measure/metric-values.ts";
 import { everything, partOf } from "../../src/measure/part.ts";
 import { fanOut } from "../../src/simulation/trace.ts";
 import { measure } from "../running.ts";
-import { clusterOf, idle, ids, message, relayed, s, startAcquainted, version } from "./rig.ts";
+import {
+  clusterOf,
+  connect,
+  idle,
+  ids,
+  message,
+  partition,
+  relayed,
+  s,
+  start,
+  startAcquainted,
+  version,
+} from "./rig.ts";
 
 /** At 1, 2 and 3 s each of two nodes sends the other its updates of two keys, and accuses it. */
 function scripted(fields: object, kind: string) {
@@ -122,4 +134,40 @@ test("a run reports that it left its overlay, and a backlog at its end explains 
     bytes: { unsteady: { reason: "a link or a processor is saturated" } },
   });
   expect(metricValues(measured)["steady.needs"]).toBeNull();
+});
+
+test("a run's updates and connections reach the recovery and the impact of its fault", () => {
+  const workload = [{ key: "k", from: 1, size: "1 B", every: "1 s" }];
+  const measuring = measure(clusterOf(2, { workload, faults: [{ at: "40 s", partition: [[1], [2]], for: "2 s" }] }));
+  const [trace, fault] = [fanOut(measuring.probes), partition([1], [2])];
+  start(trace, [1, 2]);
+  trace.startsOver(0);
+  connect(trace, 0, 2, 1);
+  for (const time of ids(99).map((second) => second * s)) {
+    if (time === 40 * s || time === 42 * s) trace.fault(time, fault, time === 40 * s, 0);
+    const info = version("k", 1, time);
+    trace.stored(time, 1, info);
+    // Updates take 8 ns before the partition, 20 ns until 45 s, and then 6 ns.
+    if (time < 40 * s || time >= 42 * s)
+      trace.stored(time + (time < 40 * s ? 8 : time < 45 * s ? 20 : 6), 2, relayed(info));
+  }
+  trace.ended(100 * s);
+  expect(measuring.measurements().faults).toMatchObject([
+    {
+      recovery: { dissemination: 3 * s + 6 },
+      impact: { cutOff: { nodes: 1, longest: 2 * s }, spread: { before: 8, after: 6, recovered: true } },
+    },
+  ]);
+});
+
+test("the cold start costs what was sent until all nodes knew each other", () => {
+  const measuring = measure(clusterOf(2, memberlist));
+  const trace = fanOut(measuring.probes);
+  start(trace, [1, 2]);
+  trace.startsOver(0);
+  trace.messageSent(1, 1, message(30, [], { kind: "ping" }), 2, null);
+  for (const node of [1, 2]) for (const peer of [1, 2]) trace.viewChanged(2, node, peer, "alive");
+  trace.messageSent(3, 1, message(500, [], { kind: "ping" }), 2, null);
+  trace.ended(10 * s);
+  expect(measuring.measurements().bytes.coldStart).toMatchObject({ total: 30, perNode: 15 });
 });

@@ -149,3 +149,23 @@ test("overlapping crashes with kept memory are one outage, for views and gauges"
     { time: 4 * s, max: 2 },
   ]);
 });
+
+test("a return stays timed at its first notice, whatever is suspected later", () => {
+  const { probe, waits, noticed } = cluster(2);
+  probe.nodeDown(10, 2);
+  probe.viewChanged(12, 1, 2, "dead");
+  probe.nodeUp(20, 2);
+  probe.viewChanged(23, 1, 2, "alive");
+  probe.viewChanged(50, 1, 2, "suspect");
+  probe.ended(99);
+  expect([waits("returned"), noticed.length]).toEqual([["3 noticed"], 2]);
+});
+
+test("an observer that crashes after it has noticed does not notice for the others", () => {
+  const { probe, waits } = cluster();
+  probe.nodeDown(10, 3);
+  probe.viewChanged(11, 1, 3, "dead");
+  probe.nodeDown(12, 1);
+  probe.viewChanged(17, 2, 3, "dead");
+  expect(waits("dead")[0]).toBe("7 noticed");
+});

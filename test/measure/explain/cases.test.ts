@@ -133,3 +133,31 @@ test("there is no case without a value, for an event without a peer, or for a su
 test("a metric can have a value without a single case", () => {
   expect(caseOf(cockroach, "settled.time", (trace) => trace.connection(5, 1, dialled(3)))).toBeUndefined();
 });
+
+test("an arrival that took as long, but crossed another threshold, is not the case", () => {
+  const act = (trace) => {
+    for (const [time, ...delays] of [
+      [0, 1, 5],
+      [100, 5, 9],
+    ]) {
+      const info = version("k", 1, time);
+      trace.stored(time, 1, info);
+      for (const [index, delay] of delays.entries()) trace.stored(time + delay, index + 2, relayed(info));
+    }
+  };
+  expect(caseOf(cockroach, "dissemination.t50.max", act)).toMatchObject({ time: 105, what: { node: 2 } });
+});
+
+test.for([
+  ["recovery.membership", 33, 2],
+  ["recovery.connections", 35, 1],
+])("with a suspicion just after the return and one long after, %s is decided at %i s", ([metric, time, node]) => {
+  const act = (trace) => {
+    outage((_, ...event) => trace.viewChanged(...event))(trace);
+    for (const at of [34, 70]) {
+      trace.viewChanged(at * s, 1, 2, "suspect");
+      trace.viewChanged((at + 1) * s, 1, 2, "alive");
+    }
+  };
+  expect(caseOf(memberlist, metric, act)).toMatchObject({ time: time * s, what: { node } });
+});

@@ -117,3 +117,31 @@ test("of several splits the longest and the largest count, but none that takes n
   probe.ended(41);
   expect(impact().cutOff).toEqual({ nodes: 2, longest: 7, atEnd: [5] });
 });
+
+test("a neighbour that crashes too no longer has to notice", () => {
+  const { probe, begin } = line();
+  probe.nodeDown(10, 2);
+  const { impact } = begin(10, crash(2));
+  probe.connection(12, 1, hungUp(2));
+  probe.nodeDown(16, 3);
+  expect(impact().detection.time).toBe(6);
+});
+
+test("a partition is not noticed while a second connection across it is still held", () => {
+  const { probe, begin } = line();
+  const { impact } = begin(10, partition([3], [1, 2, 4, 5]));
+  for (const client of [2, 3]) {
+    probe.connection(10 + client, client, hungUp(client + 1));
+    probe.connection(10 + client, client + 1, { type: "left", peerId: client });
+  }
+  expect(impact().detection).toEqual({ severs: true, connections: 2, time: 3 });
+});
+
+test("a split is charged to the fault that has just ended, not to one that began in between", () => {
+  const { probe, begin } = line();
+  const [first, second] = [10, 20].map((time) => begin(time, { kind: "slow", nodes: [1] }));
+  first.end(30);
+  probe.connection(35, 1, hungUp(2));
+  probe.ended(40);
+  expect([first.impact().cutOff, second.impact().cutOff]).toEqual([{ nodes: 1, longest: 5, atEnd: [1] }, null]);
+});

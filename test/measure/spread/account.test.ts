@@ -235,3 +235,45 @@ test("an outranked update gets no time from a node that goes down, and is not ow
   probe.nodeUp(21, 2);
   expect([outcome(30), probe.measurement().t100.count]).toEqual(["1 underWay, 1 outranked", 0]);
 });
+
+test("an update is not owed to a node that went down before it", () => {
+  const { publish, outcome, probe } = tracking(3);
+  probe.nodeDown(5, 3);
+  publish(10)(14, 2);
+  expect([outcome(999), probe.measurement().t100.max]).toEqual(["1 done", 4]);
+});
+
+test("an update that expires before its renewal arrives is missed once, even if the node then crashes", () => {
+  const { publish, outcome, probe } = tracking(3);
+  const [expiring, renewal] = [publish(10, { ttlStamp: 200 }), publish(20)];
+  expiring(30, 3);
+  renewal(30, 3);
+  renewal(250, 2);
+  probe.nodeDown(300, 2);
+  expect(outcome(999)).toBe("3 done, 1 expired");
+});
+
+test("the run does not wait for a late node to get an update that expired before it started", () => {
+  const { publish, probe, isWaiting } = tracking(3, { up: [1, 2], selection: "all" });
+  publish(10, { key: "own", ttlStamp: 150 });
+  probe.nodeUp(200, 3);
+  probe.ended(210);
+  expect(isWaiting(210)).toBe(false);
+});
+
+test("a late node that gets an update before the end does not count as served after it", () => {
+  const { publish, probe, end } = tracking(2, { up: [1] });
+  const deliver = publish(10);
+  probe.nodeUp(20, 2);
+  deliver(30, 2);
+  expect(end(50).account).toMatchObject({ done: 1, afterEnd: 0 });
+});
+
+test("a restarted node that gets its own update back neither publishes it again nor is owed it", () => {
+  const { publish, probe, end } = tracking(2);
+  publish(10)(11, 2);
+  probe.nodeDown(20, 1);
+  probe.nodeUp(30, 1);
+  probe.stored(31, 1, relayed(version("k", 1, 10), 2));
+  expect(end(999)).toMatchObject({ published: 1, account: { owed: 1, done: 1 } });
+});

@@ -176,3 +176,18 @@ test("the bound of an update that a nearer writer's value replaced is that write
   publish(20, { origin: 3 })(22, 5);
   expect([end(99).t100.max, probe.samples().bound(0).time]).toEqual([12, 2]);
 });
+
+test("a second copy adds no hop, and each publication is announced once", () => {
+  const announced = [];
+  const { publish, probe } = tracking(3, { onPublish: (...event) => announced.push(event) });
+  const deliver = publish(10);
+  for (const hops of [1, 2]) deliver(10 + hops, 2, hops);
+  expect([probe.hops(), announced]).toEqual([[0, 1], [[10, 1]]]);
+});
+
+test("an update from before the window is no part of the median so far", () => {
+  const { publish, probe } = tracking(2, { part: { from: 20 } });
+  publish(10)(11, 2);
+  publish(20)(27, 2);
+  expect(probe.medianSoFar()).toBe(7);
+});

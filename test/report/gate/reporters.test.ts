@@ -46,6 +46,8 @@ test.each([
   ["nothing", "done", [checks.same]],
   ["notice", "none", [checks.better]],
   ["notice", "done", [checks.undecided]],
+  ["notice notice", "done", [checks.within, checks.unrecorded]],
+  ["error", "withheld", [checks.failed]],
   ["warning", "done", [tooNoisy]],
   ["error warning", "none", [checks.undecided, checks.worse]],
   ["error", "none", [checks.strict]],

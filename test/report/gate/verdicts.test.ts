@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
-import { failsCheck, hasDetails, stateOf, subjectLines } from "../../../src/report/check/checked.ts";
+import { failingMetrics, failsCheck, hasDetails, stateOf, subjectLines } from "../../../src/report/check/checked.ts";
 import { detailsOf } from "../../../src/report/check/details.ts";
 import { headline, overallOf } from "../../../src/report/check/headline.ts";
 import { checkedJunit } from "../../../src/report/check/junit.ts";
@@ -12,6 +12,7 @@ import {
   bytes,
   checkedWith,
   checks,
+  delivered,
   exact,
   fromHundred,
   gated,
@@ -260,4 +261,51 @@ test("a loss that the baseline had too is noted after the regression, or alone",
       .note;
   expect(note(101)).toContain("10 of 20 updates");
   expect(note(120)).toBe(`worse by more than 5 %: bytes.wire +20 %; ${note(101)}`);
+});
+
+test("--strict fails no scenario that passes, and still names the metrics of a regression", () => {
+  const [within, better, worse] = [checks.within, checks.better, checks.worse].map((one) => ({
+    ...one,
+    isStrict: true,
+  }));
+  expect([within, better, worse].map((one) => failsCheck(one, "none"))).toEqual([false, false, true]);
+  expect(failingMetrics(worse, "none").map(({ metric }) => metric.name)).toEqual([bytes]);
+});
+
+test("the headline and the seed to replay come from the metric that failed, not from one that passed", () => {
+  const before = { [time]: seeds(20, 100), [bytes]: seeds(20, 100) };
+  const checked = checkedWith(gated(before, { [time]: seeds(20, 100, 101), [bytes]: seeds(20, 120, 119, 121) }));
+  expect(headline(checked)).toBe("worse by more than 5 %: bytes.wire +20 %");
+  expect(detailsOf(checked, "none").advice[0]).toBe("replay: REPLAY 2");
+});
+
+test.each([[[time, bytes]], [["steady.wirePerSecond"]]])("a gate on %j is not said to gate no bytes", (names) => {
+  const columns = (value) => Object.fromEntries(names.map((name) => [name, seeds(3, value)]));
+  expect(headline(checkedWith(gated(columns(100), columns(101))))).toBe("no regression beyond the threshold of 5 %");
+});
+
+test.each([
+  [[], "no baseline to compare with"],
+  [[true], "meets its expectations"],
+  [[true, false, false, false], "violates e1 and 2 more expectations"],
+])("without a baseline, expectations met as %j give: %s", (results, text) => {
+  const expectations = results.map((met, index) => ({ label: `e${index}`, met, words: "" }));
+  expect(headline({ ...checks.unrecorded, expectations })).toBe(text);
+});
+
+test.each([
+  [0, true],
+  [1, false],
+])("with %i of 5 updates still incomplete, every update is said to arrive: %s", (left, isSaid) => {
+  const [before, after] = [5, left].map((count) => ({ "dissemination.incomplete": [count] }));
+  expect(headline(checkedWith(exact(before, after))).includes("every update")).toBe(isSaid);
+});
+
+test.each([
+  [[1, 1, 0.9], true],
+  [[1, 1, 0.8], false],
+  [[0.99, 0.99, 0.99], false],
+])("membership that falls to %j passes only if it may be chance, and its mean is within 5 %%: %s", (shares, passes) => {
+  const run = (values) => ({ [delivered]: seeds(3, 1), "membership.share": values });
+  expect(gated(run(seeds(3, 1)), run(shares), gateOn(delivered)).gate.result === "ok").toBe(passes);
 });

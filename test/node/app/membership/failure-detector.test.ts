@@ -55,6 +55,14 @@ test.each([
   expect(answer).toHaveBeenCalledTimes(count);
 });
 
+test("a suspect keeps its deadline when the last legacy member leaves", () => {
+  const { rig, goodbye } = setUp();
+  rig.receiveRecord(5, { foundedAt: null });
+  rig.receive(suspectKey(2), empty, { nodeId: 3 });
+  goodbye(5);
+  expect(rig.wait(5.1) ?? rig.leaves).toEqual(["5 left", "2 failed"]);
+});
+
 test("neither a spare link nor a child that has moved causes a suspicion", () => {
   const { rig, lose } = setUp();
   lose(4);

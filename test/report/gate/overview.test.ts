@@ -1,0 +1,105 @@
+import { describe, expect, test } from "vitest";
+import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
+import { formatBandwidth, formatStates, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
+import { bytes, checkedWith, checks, exact, payload, seeds, time } from "./support.ts";
+
+const rowOf = (checked, recording = "none") => overviewOf([checked], recording)[0];
+/** One seed, in which each metric was 100. */
+const changed = (values, fields = {}) => {
+  const columns = (pick) => Object.fromEntries(Object.keys(values).map((name) => [name, [pick(name)]]));
+  return checkedWith(
+    exact(
+      columns(() => 100),
+      columns((name) => values[name]),
+    ),
+    fields,
+  );
+};
+
+test("outcomes rank from a failed run down to a pass, and are counted in that order", () => {
+  const all = ["same", "undecided", "worse", "same", "violated", "failed"].map((name) => checks[name]);
+  expect(formatStates(overviewOf(all, "none"))).toBe("1 failed, 1 violated, 1 changed, 1 undecided, 2 ok");
+});
+
+test("the size of a regression ranks before that of an improvement beside it", () => {
+  const all = [
+    changed({ "bytes.total": 10 }, { name: "better" }),
+    changed({ [bytes]: 110, [time]: 80 }, { name: "worse outside the columns" }),
+    changed({ "bytes.total": 110, [time]: 10 }, { name: "10 % worse" }),
+    changed({ "bytes.total": 120 }, { name: "20 % worse" }),
+  ];
+  expect(worstFirst(all).map(({ name }) => name)).toEqual(all.map(({ name }) => name).reverse());
+});
+
+test("a cell has both values, and a direction unless the change is tolerated or a run failed", () => {
+  const worse = checkedWith(payload(101));
+  const cells = [worse, checks.tolerated, { ...worse, failed: checks.failed.failed }].map((one) => rowOf(one).cells[0]);
+  expect(cells).toMatchObject([
+    { before: { value: 100 }, after: { value: 101 }, change: "+1 %", direction: "worse" },
+    { change: "+1 %", direction: "neither" },
+    { before: null, after: null, change: "" },
+  ]);
+});
+
+test.each([
+  [{ "membership.time": [null, null], "membership.share": [0.5, null] }, true],
+  [{ "membership.time": [null], "membership.share": [null] }, false],
+  [{ "bytes.total": [1] }, false],
+])("with %j, membership has a cell: %s", (columns, hasCell) =>
+  expect(rowOf(checkedWith(exact(columns, columns))).cells[1].after !== null).toBe(hasCell),
+);
+
+test.each([
+  [{ "bytes.total": 120 }, /^$/],
+  [{ "bytes.total": 80 }, /^$/],
+  [{ [bytes]: 80 }, /^better: bytes on the wire -20 %$/],
+  [{ [bytes]: 120, [time]: 50 }, /^better and worse: bytes on the wire \+20 %/],
+])("the note on %j says only what the cells hide", (values, note) => expect(rowOf(changed(values)).note).toMatch(note));
+
+test("a baseline is called older only until it is recorded again", () => {
+  for (const checked of [checks.redefined, checkedWith({ ...payload(100), fingerprintsCompared: false })])
+    expect(["none", "withheld", "done"].map((mode) => rowOf(checked, mode).note.includes("older"))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+});
+
+test("the bandwidth has the wire's change beside the payload's, and needs a baseline", () => {
+  const both = [140, 160].map((size) => changed({ "bytes.total": size, [bytes]: 125 }));
+  expect(formatBandwidth(both)).toBe("200 B → 300 B of payload (+50 %, on the wire +25 %); up in 2 of 2 scenarios");
+  expect(formatBandwidth(seeds(2, checkedWith(payload(100))))).toBe("unchanged at 200 B of payload");
+  expect(formatBandwidth([checks.unrecorded])).toBeNull();
+});
+
+describe("a comment", () => {
+  test.each([
+    [0, 0, 10],
+    [1, 1, 8],
+    [5, 3, 4],
+  ])("on %i failures of 12 unfolds %i, shows %i rows, and folds the rest", (failures, unfolded, rows) => {
+    const all = seeds(12, checks.tolerated, ...seeds(failures, checkedWith(payload(120))));
+    const [top, rest] = checkedMarkdown(all, "none").split("<details>");
+    expect(top.match(/^❌/gm) ?? []).toHaveLength(unfolded);
+    expect([top, rest].map((part) => part.match(/^\|.*`a`/gm).length)).toEqual([rows, 12 - rows]);
+    expect(rest).toContain(`${12 - rows} more scenarios`);
+  });
+
+  test("on a pass has nothing but its title above one folded table", () => {
+    const [top, ...folded] = checkedMarkdown([checks.same], "none").split("<details>");
+    expect(top).toMatch(/gossipsim check: 1 ok\n\n$/);
+    expect(folded).toEqual([expect.stringContaining("<summary>1 scenario: 1 ok")]);
+  });
+
+  test("has the judged metrics and the advice of a gate that passes, in its details", () => {
+    const [, ...folded] = checkedMarkdown([checks.better], "none").split("<details>");
+    expect(folded).toEqual([expect.stringMatching(/`bytes\.wire`.*100.B.*80.B[\s\S]*RECORD/)]);
+  });
+
+  test("says when nothing was recorded", () =>
+    expect(
+      ["none", "done", "withheld"].filter((mode) =>
+        checkedMarkdown([checks.failed], mode).includes("nothing was recorded"),
+      ),
+    ).toEqual(["withheld"]));
+});
