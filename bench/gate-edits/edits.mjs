@@ -35,8 +35,8 @@ export const edits = {
       kind: "broken",
       name: "library waits an hour to suspect a peer",
       file: "dist/node/app/membership/failure-detector.js",
-      from: "0.4 * failureTimeout",
-      to: "400 * failureTimeout",
+      from: "Math.round(0.4 *",
+      to: "Math.round(400 *",
     },
   ],
   program: [
