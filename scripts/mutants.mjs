@@ -37,11 +37,14 @@ const scratch = mkdtempSync(join(tmpdir(), "gossipsim-mutants-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
 const inParts = mutate(sample(), "unit.config.ts");
-const left = inParts.filter(({ isNoticed }) => !isNoticed);
+const missed = inParts.filter(({ isNoticed }) => !isNoticed);
+// Code that runs in a file's set-up, such as the patches of Node.js, was mutated too late for that file's tests.
+const ofSetUps = missed.filter(({ isStatic }) => isStatic);
+const fromStart = ofSetUps.length === 0 ? [] : mutate(ofSetUps.map(placeOf), "unit.config.ts", { ignoreStatic: false });
+const left = withoutNoticed(missed, fromStart);
 const ofNodes = left.filter(({ file }) => /^src\/(?:gossip|network|kernel|node)\//.test(file));
 const inClusters = ofNodes.length === 0 ? [] : mutate(ofNodes.map(placeOf), "clusters.config.ts");
-const noticedInClusters = new Set(inClusters.filter(({ isNoticed }) => isNoticed).map(nameOf));
-const survivors = left.filter((mutant) => !noticedInClusters.has(nameOf(mutant)));
+const survivors = withoutNoticed(left, inClusters);
 const explained = survivors.map((mutant) => ({ ...mutant, why: reasonOf(mutant) }));
 const noticed = inParts.length - survivors.length;
 const unexplained = explained.filter(({ why }) => why === null);
@@ -88,7 +91,7 @@ function turnOf(text) {
  * Runs Stryker. Mutants that only the loading of a module would show, and those that the compiler refuses, are left out; so are assertions, which
  * hold as long as the rest is right.
  */
-function mutate(ranges, vitestConfig) {
+function mutate(ranges, vitestConfig, { ignoreStatic = true } = {}) {
   const report = join(scratch, "mutants.json");
   const config = join(scratch, "stryker.json");
   writeFileSync(
@@ -99,7 +102,7 @@ function mutate(ranges, vitestConfig) {
       vitest: { configFile: relative(root, join(tool, vitestConfig)) },
       plugins: [join(tool, "node_modules/@stryker-mutator/vitest-runner/dist/src/index.js")],
       coverageAnalysis: "perTest",
-      ignoreStatic: true,
+      ignoreStatic,
       mutator: { excludedMutations: ["StringLiteral", "ArrayDeclaration", "ObjectLiteral"] },
       // It would be rewritten with an interface that TypeScript 7 does not have, and nothing here reads it.
       tsconfigFile: "none",
@@ -123,17 +126,23 @@ function mutate(ranges, vitestConfig) {
   return Object.entries(files).flatMap(([file, { source, mutants }]) =>
     mutants
       .filter(({ status }) => status !== "Ignored" && status !== "CompileError")
-      .map(({ location, replacement, status }) => ({
+      .map(({ location, replacement, status, static: isStatic }) => ({
         file,
         line: location.start.line,
         location,
         code: textAt(source, location),
         text: source.split("\n")[location.start.line - 1].trim(),
         replacement: replacement.replace(/\s+/g, " "),
+        isStatic,
         isNoticed: status !== "Survived" && status !== "NoCoverage",
       }))
       .filter(({ text }) => !text.startsWith("assert(")),
   );
+}
+
+function withoutNoticed(mutants, retried) {
+  const noticed = new Set(retried.filter(({ isNoticed }) => isNoticed).map(nameOf));
+  return mutants.filter((mutant) => !noticed.has(nameOf(mutant)));
 }
 
 function textAt(source, { start, end }) {

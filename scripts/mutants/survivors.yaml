@@ -181,3 +181,7 @@
   code: this.#pacing?.policy
   to: this.#pacing.policy
   why: Only the compiler needs the check, since a link without pacing makes no pass.
+- file: src/runner/programs/published-values.ts
+  code: "this.#chosen.size === 0"
+  to: "false"
+  why: It only saves decoding the value; an empty map has no entry for it either.
