@@ -170,6 +170,31 @@ test("the root remembers its first member at once, and redials it after it has l
   expect(rig.wait(3) ?? rig.dialled).toEqual([2]);
 });
 
+test("a child whose link times out is suspected", () => {
+  const { rig, hooks } = setUp();
+  const link = rig.link(2);
+  rig.receiveRecord(2, { parent: 1 });
+  link.hangUp("");
+  hooks.closed(link, "keepaliveTimeout");
+  expect(rig.wait(1) ?? rig.published(suspectKey(2))).toEqual([suspectKey(2)]);
+});
+
+test("a joiner enters only after the callbacks of its first transfer have run", () => {
+  const { rig, calls } = setUp({ founds: false });
+  const isWaiting = vi.spyOn(rig.platform.gossip, "hasCallbacksWaiting", "get").mockReturnValue(true);
+  rig.extension.phase = "complete";
+  expect(rig.wait(1.1) ?? calls.admitted).not.toHaveBeenCalled();
+  isWaiting.mockReturnValue(false);
+  expect(rig.wait(0.025) ?? calls.admitted).toHaveBeenCalledOnce();
+});
+
+test("a node that stops before it has entered waits for no confirmation", () => {
+  const { rig, node, calls } = setUp({ founds: false });
+  rig.link(2, { isSending: true });
+  node.stop();
+  expect(rig.wait(0.1) ?? calls.exit).toHaveBeenCalledOnce();
+});
+
 test("a server's refusal is the reason why a node is not ready", () => {
   const { rig, node, hooks } = setUp({ founds: false });
   hooks.closed(rig.link(2, { dialled: "server:1" }), "notAdmitted");
