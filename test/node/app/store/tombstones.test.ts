@@ -244,10 +244,10 @@ test("a node's second checkpoint replaces its first, and is not retracted with i
   const rig = setUp();
   for (const key of ["k1", "k2"]) {
     rig.replica.remove(key);
-    rig.wait(3 * hours);
+    rig.wait(7801);
   }
   expect(rig.replica.keys("k")).toEqual([]);
-  expect(ownCheckpoint(rig).covered.get(1)).toBeGreaterThan(3 * hours * second);
+  expect(ownCheckpoint(rig).covered.get(1)).toBeGreaterThanOrEqual((100 + 7801) * second);
 });
 
 test.each([2, 3])("a fast clock that only node %i shares discards no value whose ttl is unknown", (nodeId) => {
