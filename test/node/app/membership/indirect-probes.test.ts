@@ -74,3 +74,11 @@ test.each([0, 0.5, 0.99])("the late member is dialled before those behind it (dr
   rig.platform.random = () => draw;
   expect(rig.wait(2) ?? rig.dialled[0]).toBe(2);
 });
+
+test("under a policy, a member behind the late one is dialled, but its record extends no deadline", () => {
+  const { rig, probes, extend } = setUp({ 2: 1, 3: 1, 4: 2 });
+  Object.defineProperty(rig.platform.gossip, "policyName", { value: "regional" });
+  rig.wait(2);
+  probes.heardFrom(4);
+  expect([rig.dialled, extend.mock.calls]).toEqual([[2, 4], []]);
+});
