@@ -17,6 +17,8 @@ export class IndirectProbes {
   readonly #dials: Dials;
   /** The late members and those behind them, as of the last tick. */
   #missing = new Set<number>();
+  /** The members that have renewed their records during this search. */
+  readonly #heard = new Set<number>();
 
   constructor(parts: NodeParts, deadlines: Pick<Deadlines, "dueWithin" | "extend">) {
     this.#parts = parts;
@@ -39,9 +41,11 @@ export class IndirectProbes {
    * beyond that part, which only now learns of the suspicions and begins its own search. So their time starts again.
    */
   heardFrom(id: number): void {
+    const isNews = !this.#heard.has(id);
+    if (this.#missing.size > 0) this.#heard.add(id);
     if (!this.#missing.delete(id)) return;
     if (this.#dueWithin(4).length === 0) this.#stop();
-    else this.#deadlines.extend(this.#parts.platform.timing.suspicion);
+    else if (isNews) this.#deadlines.extend(this.#parts.platform.timing.suspicion);
   }
 
   /** A member that answered is worth another dial: it may have taken this link for a duplicate of a dead one. */
@@ -51,6 +55,7 @@ export class IndirectProbes {
 
   #stop(): void {
     this.#missing.clear();
+    this.#heard.clear();
     this.#dials.cancel();
   }
 

@@ -82,3 +82,11 @@ test("under a policy, a member behind the late one is dialled, but its record ex
   probes.heardFrom(4);
   expect([rig.dialled, extend.mock.calls]).toEqual([[2, 4], []]);
 });
+
+test("a member that still seems missing extends the deadlines only once in each search", () => {
+  const { rig, due, probes, extend } = setUp({ 2: 1, 3: 1, 4: 2 });
+  const heardAfter = (seconds: number) => rig.wait(seconds) ?? probes.heardFrom(4) ?? extend.mock.calls.length;
+  expect([0, 2, 1].map(heardAfter)).toEqual([0, 1, 1]);
+  due.at = rig.now + 5 * second;
+  expect(heardAfter(2)).toBe(2);
+});
