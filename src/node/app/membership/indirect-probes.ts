@@ -15,9 +15,9 @@ export class IndirectProbes {
   readonly #parts: NodeParts;
   readonly #deadlines: Pick<Deadlines, "dueWithin" | "extend">;
   readonly #dials: Dials;
-  /** The late members and those behind them, as of the last tick. */
+  /** The late members and those behind them whose records would show a new path, as of the last tick. */
   #missing = new Set<number>();
-  /** The members that have renewed their records during this search. */
+  /** The members heard during this search. A split watch graph keeps them "missing". */
   readonly #heard = new Set<number>();
 
   constructor(parts: NodeParts, deadlines: Pick<Deadlines, "dueWithin" | "extend">) {
