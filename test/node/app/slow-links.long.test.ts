@@ -150,3 +150,15 @@ test.each([
     expect([[...nodes.values()].map((node) => node.getInfos("k").size), leaves]).toEqual([Array(6).fill(1), []]);
   },
 );
+
+test("a node that restarts before its crash is noticed downloads the values only once", () => {
+  const faults = [
+    { at: "5 s", degrade: { nodes: [3], rate: "1 Mbit/s" } },
+    { at: "6 s", crash: 3, restart: "1 s" },
+  ];
+  const { nodes } = watch({ duration: "40 s", cluster: { nodes: 12 }, faults }, (node) => {
+    for (let index = 0; node.id === 1 && index < 30; index++) node.addInfo(`k${index}`, new Uint8Array(50_000));
+  });
+  expect(nodes.get(3)!.getInfos("k").size).toBe(30);
+  expect(nodes.get(3)!.metrics().counters.bytesReceived).toBeLessThan(1.2 * 30 * 50_000);
+});

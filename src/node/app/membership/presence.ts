@@ -166,6 +166,7 @@ export class NodePresence implements ExtensionHooks {
 
   answered(link: Neighbour): void {
     this.#parts.timers.after(0, () => {
+      this.#seeds.answered(link);
       this.#sentinel.upstream.answered(link);
       this.#followParent();
     });
@@ -233,6 +234,8 @@ export class NodePresence implements ExtensionHooks {
   #enter(): void {
     const { platform, extension, replica, roster, timers } = this.#parts;
     const { heartbeat } = platform.timing;
+    if (extension.phase === "catching up")
+      platform.advise?.("the transfer of the cluster's values broke off, so the node starts with only some of them");
     extension.phase = "complete";
     this.#orphans.inherit();
     platform.admitted();

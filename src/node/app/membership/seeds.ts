@@ -1,3 +1,5 @@
+import type { Neighbour } from "../../../gossip/extension/extension.ts";
+import { routineReasons } from "../../../gossip/peers/close-reason.ts";
 import { shuffled } from "../../../gossip/store/shuffle.ts";
 import { type Duration, second } from "../../../kernel/time.ts";
 import type { NodeParts } from "../parts.ts";
@@ -34,6 +36,18 @@ export class Seeds {
     // Nodes that all wait for each other have no infos to send.
     this.#hasPeerSince = this.#peers() > 0 ? (this.#hasPeerSince ?? now) : null;
     return now - (this.#hasPeerSince ?? now) > 2 * tick && this.#hasSearched(now) && platform.doubt() === null;
+  }
+
+  /**
+   * Members that look for this node's previous process reach the new one, and each would send it all values. One
+   * transfer is enough. A policy or a fixed overlay would only dial again.
+   */
+  answered(link: Neighbour): void {
+    const { platform, extension } = this.#parts;
+    if (extension.phase !== "catching up" || platform.gossip.policyName !== null || platform.hasFixedOverlay) return;
+    const isSource = ({ keyCount, isTransferring }: Neighbour) => keyCount > 0 && isTransferring;
+    const hasSource = [...extension.links].some((other) => other.dialled !== null && isSource(other));
+    if (hasSource && link.dialled === null && link.keyCount > 0) link.hangUp(routineReasons.unneeded);
   }
 
   /**

@@ -441,3 +441,15 @@ test("waiting for readiness ends with a signal, a timeout or a stop, and says wh
   expect(() => node.ready(5 as never)).toThrow("expected an object");
   expect(() => node.ready({ signal: {} as never })).toThrow("expected an AbortSignal");
 });
+
+test.each([
+  ["empty", 0],
+  ["catching up", 1],
+] as const)("a node that founds a cluster while %s gives %i warnings", (phase, count) => {
+  const advise = vi.fn();
+  const { rig, calls } = setUp({ advise, join: [addressOf(2)] });
+  rig.extension.phase = phase;
+  rig.wait(20);
+  expect(calls.admitted).toHaveBeenCalledOnce();
+  expect(advise).toHaveBeenCalledTimes(count);
+});

@@ -121,3 +121,18 @@ test("missing keys are awaited for a failure timeout after a transfer has paused
   rig.extension.transferredAt = rig.now;
   expect([12, 0.1].map(isSettledAfter)).toEqual([false, true]);
 });
+
+test.each([
+  ["ends a caller's transfer", {}, {}, "catching up", false],
+  ["keeps a caller that has no values", {}, { keyCount: 0 }, "catching up", true],
+  ["keeps a link that it dialled", {}, { dialled: addressOf(3) }, "catching up", true],
+  ["keeps a caller if its own transfer has stopped", { isTransferring: false }, {}, "catching up", true],
+  ["keeps a caller if its server has no values", { keyCount: 0 }, {}, "catching up", true],
+  ["keeps a caller once it has all values", {}, {}, "complete", true],
+] as const)("a starting node %s", (_, server, caller, phase, isKept) => {
+  const { rig } = setUp();
+  rig.extension.phase = phase;
+  rig.link(2, { dialled: addressOf(2), keyCount: 9, isTransferring: true, ...server });
+  new Seeds(rig).answered(rig.link(3, { dialled: null, keyCount: 9, isTransferring: true, ...caller }));
+  expect(rig.extension.isLinked(3)).toBe(isKept);
+});
