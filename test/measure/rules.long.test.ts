@@ -35,8 +35,14 @@ function eventsOf(fields) {
   const exporter = eventLines({ scenario, from: 0, to: Number.POSITIVE_INFINITY }, (time, line) => {
     if (line.event !== "sent" && line.event !== "received") events.push({ time, ...line });
   });
-  run(scenario, { seed: fields.seed, probes: [...probes, exporter] });
-  return { events, deadlines: deadlinesOf(driverOf(scenario)), measured: measurements() };
+  // With `isWaiting` it also sees the extra time in which pending deliveries are decided, without prolonging it.
+  const isWaiting = ({ time }) => {
+    events.push({ time, event: "waited" });
+    return false;
+  };
+  run(scenario, { seed: fields.seed, probes: [...probes, { ...exporter, isWaiting }] });
+  const untilEnd = events.slice(0, events.findIndex(({ event }) => event === "ended") + 1);
+  return { events, untilEnd, deadlines: deadlinesOf(driverOf(scenario)), measured: measurements() };
 }
 
 describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
@@ -76,7 +82,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
       fields,
       ({ seed, nodes, times, outages, loss, limit }) => {
         const comesBack = (at, down) => at + down < 300 && (!isCockroach || seed % 2 === 0);
-        const { events, deadlines, measured } = eventsOf({
+        const { events, untilEnd, deadlines, measured } = eventsOf({
           seed,
           duration: "30 s",
           protocol: isCockroach ? { ...protocol, clientsInterval: "off" } : protocol,
@@ -99,7 +105,7 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
         });
         expect(measured.dissemination.account).toMatchObject(referenceDeliveries(events, deadlines));
         if (isModule || (isCockroach && seed % 2 === 0)) return;
-        const { account, longestOutage } = referenceDetections(events, deadlines, protocol.preset === "dskit");
+        const { account, longestOutage } = referenceDetections(untilEnd, deadlines, protocol.preset === "dskit");
         expect(measured.detection.account).toMatchObject(account);
         expect([longestOutage, null]).toContain((measured.protocol?.views.dead ?? measured.detection.connections).max);
       },
