@@ -42,7 +42,10 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   const folder = out === null ? null : comparisonFolder(sides, out, request);
   if (folder !== null) checkReportFolder(resolve(io.cwd, folder), folder);
   const remarks = new Remarks();
-  for (const side of sides) remarks.add(side.name, (side.kind === "report" ? side.report : side.loaded).scenario);
+  for (const side of sides) {
+    if (side.kind === "report") await presentStored([side.file], () => remarks.add(side.name, side.report.scenario));
+    else remarks.add(side.name, side.loaded.scenario);
+  }
   const shown = remarks.show(request, io);
 
   const cache = new RunCache(io, request);
