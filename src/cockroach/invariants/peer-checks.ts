@@ -13,6 +13,8 @@ import { must, seconds } from "./violation.ts";
 export class PeerChecks {
   /** Ids admitted and not yet gone, as the events say. */
   readonly #admitted = new Map<NodeRecord, Set<number>>();
+  /** Ids that a node has forwarded. */
+  readonly #refused = new Map<NodeRecord, Set<number>>();
   /** Ids that a node has had two clients to at one time: its set then forgets them too early (N2, #76121). */
   readonly #doubled = new Map<NodeRecord, Set<number>>();
   readonly #loopbackSince = new Map<NodeRecord, number>();
@@ -48,6 +50,13 @@ export class PeerChecks {
     if (!isPeer) entry(this.#forwards, node, () => [] as string[]).push(address);
   }
 
+  /** A library node takes up to twice its limit, and any caller whose forward led nowhere (forwarding.ts). */
+  #admissionLimit(node: NodeRecord, caller: number): number {
+    const { maxSize } = node.state.server.incoming;
+    if (!node.isLibrary) return maxSize;
+    return this.#refused.get(node)?.has(caller) ? Number.POSITIVE_INFINITY : 2 * maxSize;
+  }
+
   happened(time: number, node: NodeRecord, event: ConnectionEvent): void {
     const { outgoing, server } = node.state;
     const at = `at node ${node.id} at ${seconds(time)}`;
@@ -59,7 +68,7 @@ export class PeerChecks {
         must(event.peerId !== node.id, "loopback uncounted", () => `a place was taken ${at} (V4.1a)`);
         must(!admitted.has(event.peerId), "one place per node", () => `node ${event.peerId} again ${at} (V4.1b)`);
         must(
-          isOwnChoice || admitted.size < server.incoming.maxSize,
+          isOwnChoice || admitted.size < this.#admissionLimit(node, event.peerId),
           "admits only with free space",
           () => `${admitted.size} ${at} (V4.1c)`,
         );
@@ -72,6 +81,7 @@ export class PeerChecks {
         must(admitted.has(event.peerId), "duplicates are of peers", () => `node ${event.peerId} ${at} (V4.1b)`);
         break;
       case "refused":
+        entry(this.#refused, node, () => new Set<number>()).add(event.peerId);
         must(
           isOwnChoice || server.incoming.size >= server.incoming.maxSize,
           "refuses only when full",

@@ -65,3 +65,8 @@ test.each([
     expect(problemsOf(history as never, true)).toEqual([]);
   },
 );
+
+test("a root that accepts distant callers beyond its limit violates no invariant", () => {
+  const history = { nodes: 6, seed: 366, variant: "shipped", seeds: 3, lateStart: 0, incomingSlack: 0 };
+  expect(problemsOf({ ...history, writes: [], faults: [] } as never, true)).toEqual([]);
+});
