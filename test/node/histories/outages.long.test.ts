@@ -13,3 +13,12 @@ test("nobody fails while a path exists, the dead go in time, and a shallow tree 
   const numRuns = Number(process.env.HISTORIES ?? (isRelease ? 400 : 30));
   expect(await unreachedBy("outages", () => fc.assert(property, { numRuns }))).toEqual([]);
 });
+
+test("two roots that the members follow in turn settle on one", async () => {
+  const steps = [
+    { outage: "oneBridge", choice: 3424, rest: 1 },
+    { outage: "parentAndChildLost", choice: 0, rest: 1 },
+  ];
+  const cluster = { nodes: 22, seed: 998, policy: "shipped", latency: "60 ms", incomingSlack: 16 };
+  expect(await problemsInOutages({ ...cluster, steps })).toEqual([]);
+});

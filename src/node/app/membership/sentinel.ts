@@ -62,7 +62,7 @@ export class Sentinel {
 
   /** A sentinel has arrived, perhaps as an advance copy. */
   arrived(info: Info): void {
-    const { platform, roster } = this.#parts;
+    const { platform } = this.#parts;
     const { nodeId: origin, peerId, hops, value } = info;
     if (value.time === this.#last.time) return;
     this.#health.heardSentinel(origin !== this.#last.origin);
@@ -70,9 +70,7 @@ export class Sentinel {
     this.#seenAt = platform.elapsed();
     this.#sincePruning = this.#prunes(info) ? 0 : this.#sincePruning + 1;
     const isRival = this.isHeld && origin !== platform.id;
-    // Of two holders, the one that hears the other gives up, but a hub not for a leaf that was cut off.
-    if (isRival && keepsTree(this.#parts) && roster.graph.childCount(platform.id) > roster.graph.childCount(origin) + 1)
-      return;
+    if (isRival && this.#outranks(origin)) return;
     this.holder = origin;
     this.upstream.heardFrom(this.isHeld ? 0 : peerId);
     if (isRival && hops > 1) this.#shortcut();
@@ -105,6 +103,16 @@ export class Sentinel {
     platform.dial(former.address);
     const lastCall = this.#rollCall.time;
     timers.after(platform.timing.failureTimeout, () => this.#rollCall.requestIfUnwatched(lastCall));
+  }
+
+  /**
+   * Of two holders, the one that hears the other gives up, but a hub not for a leaf that was cut off. If the members
+   * follow each in turn, both look like the hub. Rivals never prune, so a long time without pruning ends the privilege.
+   */
+  #outranks(rival: number): boolean {
+    const { platform, roster } = this.#parts;
+    if (!keepsTree(this.#parts) || this.#sincePruning > 2 * pruneEvery) return false;
+    return roster.graph.childCount(platform.id) > roster.graph.childCount(rival) + 1;
   }
 
   #prunes({ isEmpty, value }: Info): boolean {
