@@ -147,6 +147,7 @@ const reportSchema = z.looseObject({
     // Names a folder under --out.
     name: z.string().regex(/^[a-z0-9][a-z0-9-]{0,99}$/),
     description: z.string(),
+    remarks: z.array(z.string()).optional(),
     cluster: z.looseObject({ nodes: z.int().min(1) }),
     protocol: z.looseObject({}),
   }),

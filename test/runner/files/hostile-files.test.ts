@@ -70,13 +70,17 @@ describe("hostile files", () => {
     );
   });
 
-  test("compare calls a report with a damaged workload damaged", { tags: "slow" }, async () => {
-    const folder = await project(["run", "tiny.yaml", ...plain]);
-    const report = JSON.parse(readFileSync(join(folder, "reports/tiny/report.json"), "utf8"));
-    report.scenario.workload = [null];
-    writeFileSync(join(folder, "bad.json"), JSON.stringify(report));
-    await survives(folder, ["compare", "reports/tiny", "bad.json", ...plain], [2]);
-  });
+  test.for([{ workload: [null] }, { remarks: "x" }])(
+    "compare refuses a report whose scenario has %j",
+    { tags: "slow" },
+    async (damage) => {
+      const folder = await project(["run", "tiny.yaml", ...plain]);
+      const report = JSON.parse(readFileSync(join(folder, "reports/tiny/report.json"), "utf8"));
+      Object.assign(report.scenario, damage);
+      writeFileSync(join(folder, "bad.json"), JSON.stringify(report));
+      await survives(folder, ["compare", "reports/tiny", "bad.json", ...plain], [2]);
+    },
+  );
 
   test.each([
     ["compare", "verdicts", " at verdicts;"],

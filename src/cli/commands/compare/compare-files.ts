@@ -57,7 +57,9 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
     // Failed runs, which have been reported, may have taken the last common seed.
     if (table.seeds.length === 0) return;
     const [first, ...later] = table.sides;
-    const pairs = table.isInterrupted ? [] : later.map((side) => pairOf(assertDefined(first), side, sides.length));
+    const pairs = await presentStored(stored, () =>
+      table.isInterrupted ? [] : later.map((side) => pairOf(assertDefined(first), side, sides.length)),
+    );
     // Real-time runs are not reproducible.
     const isLocated = pairs.length === 1 && !request.isReal;
     const compared = {
