@@ -64,7 +64,8 @@ export class IndirectProbes {
     const near = roster.graph.isKnown ? roster.graph.distancesFrom(platform.id, late) : null;
     const missing = roster.others().filter(({ id }) => late.has(id) || near?.has(id) === false);
     // A policy changes links as it likes, so a member that names a new parent may never have been out of reach.
-    this.#missing = new Set(platform.gossip.policyName === null ? missing.map(({ id }) => id) : late);
+    // It also causes suspicions, whose answers can take over a tick on full links.
+    this.#missing = new Set(platform.gossip.policyName === null ? missing.map(({ id }) => id) : this.#dueWithin(3));
     const share = Math.floor(this.#budget() / (roster.size + 1 - missing.length) + platform.random());
     const untried = missing.filter(({ address }) => !this.#dials.has(address));
     const targets = [...shuffled(untried, { uniform: () => platform.random() })];

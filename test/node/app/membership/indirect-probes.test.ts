@@ -81,6 +81,7 @@ test("under a policy, a member behind the late one is dialled, but its record ex
   rig.wait(2);
   probes.heardFrom(4);
   expect([rig.dialled, extend.mock.calls]).toEqual([[2, 4], []]);
+  expect([0, 1].map((seconds) => rig.wait(seconds) ?? probes.isLate(2))).toEqual([false, true]);
 });
 
 test("a member that still seems missing extends the deadlines only once in each search", () => {
