@@ -36,7 +36,11 @@ export class FailureDetector {
     this.#parts = parts;
     this.#answer = answer;
     this.rollCall = new RollCall(parts);
-    this.#deadlines = new Deadlines(parts, (id) => this.#missed(id));
+    this.#deadlines = new Deadlines(
+      parts,
+      (id) => this.#missed(id),
+      (id) => (this.#isSuspected(id) ? this.health.holdsUntil : Number.NEGATIVE_INFINITY),
+    );
     this.health = new LocalHealth(parts, this.#deadlines);
     this.#probes = new IndirectProbes(parts, this.#deadlines);
   }
@@ -91,6 +95,16 @@ export class FailureDetector {
     this.#deadlines.tick();
     this.#followRoster();
     this.#probes.tick();
+    this.#lookBehindHeld();
+  }
+
+  /** The dead behind a suspect must not get its extra time on top of their own, so the roll is called meanwhile. */
+  #lookBehindHeld(): void {
+    const { platform, roster } = this.#parts;
+    if (this.health.holdsUntil <= platform.elapsed()) return;
+    const held = new Set(this.#deadlines.dueWithin(0).filter((id) => this.#isSuspected(id)));
+    if (held.size === 0 || roster.graph.distancesFrom(platform.id, held).size + held.size > roster.size) return;
+    for (const id of held) this.rollCall.request(this.#timeOf(suspectKey(id)));
   }
 
   #grace(): number {

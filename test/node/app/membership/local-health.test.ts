@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { suspectKey } from "../../../../src/node/app/keys.ts";
+import { rollCallKey, suspectKey } from "../../../../src/node/app/keys.ts";
 import { FailureDetector } from "../../../../src/node/app/membership/failure-detector.ts";
 import { Sentinel } from "../../../../src/node/app/membership/sentinel.ts";
 import { second } from "../../../gossip/support.ts";
@@ -52,4 +52,19 @@ test.each<[string, number, Events]>([
   ["those, and one after the doubt has ended", 18, { 3: suspect(4), 6: answer(4), 13: suspect(5), 15: suspect(4) }],
 ])("after %s, a member suspected at 4 s fails at %d s", (_, expected, events) => {
   expect(failureTime({ 4: suspect(3), ...events })).toBe(expected);
+});
+
+test("a roll call gets no extra time", () => {
+  expect(failureTime({ 4: (rig) => rig.receive(rollCallKey, empty) }, (time) => (time <= 5 ? 2 : 0))).toBe(12);
+});
+
+test.each([
+  [3, 1],
+  [2, 0],
+])("during node 3's extra time, a member behind node %i causes %i roll calls", (parent, count) => {
+  const calls: number[] = [];
+  const look = (rig: Rig) => calls.push(rig.published(rollCallKey).length);
+  const events: Events = { 1: (rig) => rig.receiveRecord(5, { parent }), 4: suspect(3), 9: look, 12: look };
+  failureTime(events, (time) => (time <= 5 ? 2 : 0));
+  expect(calls).toEqual([0, count]);
 });
