@@ -42,6 +42,10 @@ export class ExtendedLink implements Neighbour {
     return this.#owner.dialled;
   }
 
+  get address(): string | null {
+    return this.#owner.address;
+  }
+
   get isPaced(): boolean {
     return this.sender.isPaced;
   }

@@ -17,6 +17,8 @@ export interface Neighbour {
   readonly peerId: number;
   /** The address that this node dialled; null if the peer did. */
   readonly dialled: string | null;
+  /** The address that was dialled, or that the caller has advertised; null until it has. */
+  readonly address: string | null;
   /** When the peer's first message came, as `Environment.elapsed`. */
   readonly since: number;
   /** From then to its next message; infinite before that. For a peer that dialled, about a round trip. */
@@ -39,7 +41,7 @@ export interface Neighbour {
 }
 
 /** The client or the server's stream that a link belongs to. */
-export interface LinkOwner extends Pick<Neighbour, "dialled" | "hangUp"> {
+export interface LinkOwner extends Pick<Neighbour, "dialled" | "address" | "hangUp"> {
   readonly stream: ClientStream | ServerStream | null;
 }
 

@@ -67,7 +67,7 @@ test.each([{ stop: 10, drain: "1 s" }, { crash: 10 }])(
 // Each pause of 4 s makes the children of that node move.
 test.each([
   ["2 s", 100],
-  ["4 s", 800],
+  ["4 s", 500],
 ])("frequent pauses of %s add no lasting links, and under %i B/s per node", (pause, rate) => {
   const faults = upTo(12).map((id) => ({
     pause: id,
@@ -76,9 +76,11 @@ test.each([
     until: "130 s",
     for: pause,
   }));
-  const result = watch({ duration: "150 s", cluster: { nodes: 12 }, faults });
-  expect([result.leaves, result.run.metrics["overlay.edges"]]).toEqual([[], 11]);
-  expect(costOf(result, 70, 130) / 60 / 12).toBeLessThan(rate);
+  for (const seed of upTo(5)) {
+    const result = watch({ duration: "150 s", cluster: { nodes: 12 }, faults }, () => {}, seed);
+    expect([result.leaves, result.run.metrics["overlay.edges"]]).toEqual([[], 11]);
+    expect(costOf(result, 70, 130) / 60 / 12, `seed ${seed}`).toBeLessThan(rate);
+  }
 });
 
 test.each(upTo(6))("nobody fails when two zones reach each other only through the third, with seed %i", (seed) => {

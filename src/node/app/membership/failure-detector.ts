@@ -83,8 +83,11 @@ export class FailureDetector {
     const wasBrief = now - since < Math.min(platform.timing.tick, second) && replica.known(memberKey(id))?.hops !== 1;
     const timedOut = code === "keepaliveTimeout";
     timers.after(timedOut ? 0 : this.#grace(), () => {
-      // A newer link may lead to another process with that id, which is waiting for this suspicion.
-      const isLinked = [...extension.links].some((other) => other.peerId === id && other.since <= now);
+      // A newer link may lead to another process with that id. At a new address, that one is waiting for this
+      // suspicion. At the same address, it replaces the record as soon as it has caught up.
+      const vouches = ({ since, address, isTransferring }: Neighbour) =>
+        since <= now || (address === member?.address && !isTransferring);
+      const isLinked = [...extension.links].some((other) => other.peerId === id && vouches(other));
       if (isLinked || (member !== undefined && member !== roster.get(id))) return;
       const isOwnDuty = timedOut || roster.graph.hasEdge(platform.id, id);
       if (isOwnDuty || !(wasBrief || isForward(code) || roster.graph.hasPath(platform.id, id))) this.#suspect(id);

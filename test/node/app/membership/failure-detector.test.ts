@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { memberKey, rollCallKey, suspectKey } from "../../../../src/node/app/keys.ts";
 import { FailureDetector } from "../../../../src/node/app/membership/failure-detector.ts";
-import { info, second } from "../../../gossip/support.ts";
+import { addressOf, info, second } from "../../../gossip/support.ts";
 import { empty, Rig, unixTimeAt } from "../rig.ts";
 
 /** Node 1 has the children 2 and 3, and node 3 has the child 4. */
@@ -173,6 +173,18 @@ test.each<[string, (rig: Rig) => unknown]>([
   lose(2);
   happen(rig);
   expect(rig.wait(4.9) ?? rig.published("gossip-suspect")).toEqual([]);
+});
+
+test.each([
+  [{ address: addressOf(2) }, false],
+  [{ address: addressOf(2), isTransferring: true }, true],
+  [{ address: "moved:1" }, true],
+])("a lost child that reconnects with %j is suspected: %s", (link, isSuspected) => {
+  const { rig, detector, lose } = setUp();
+  lose(2);
+  rig.wait(1);
+  rig.link(2, { since: rig.now, ...link });
+  expect(rig.wait(4) ?? detector.isChallenged(2)).toBe(isSuspected);
 });
 
 test("a record from another address is another member, and the oldest founding time counts", () => {
