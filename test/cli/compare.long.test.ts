@@ -241,6 +241,8 @@ describe("mistakes", () => {
       "gossipsim: empty: cannot read report.json: no such file or folder\n",
     );
     expect(await wrong(folder, "x.json", "reports/tiny")).toContain("x.json: not a gossipsim report");
+    writeFileSync(join(folder, "Y.JSON"), "[]");
+    expect(await wrong(folder, "Y.JSON", "reports/tiny")).toContain("Y.JSON: not a gossipsim report");
     writeFileSync(join(folder, "cut.json"), report.slice(0, report.length / 2));
     expect(await wrong(folder, "reports/tiny", "cut.json")).toBe(`gossipsim: cut.json: ${damaged}`);
     writeFileSync(join(folder, "cut.json"), JSON.stringify({ format: "gossipsim-report/2", runs: [] }));

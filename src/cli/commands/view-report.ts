@@ -22,7 +22,8 @@ export interface ViewRequest {
 
 /** Writes report.html for an existing report. Returns the exit code. */
 export async function viewReport({ report: shown, open, quiet }: ViewRequest, io: Io): Promise<number> {
-  const path = resolve(io.cwd, shown.endsWith(".json") ? shown : join(shown, "report.json"));
+  const isFile = /\.json$/i.test(shown);
+  const path = resolve(io.cwd, isFile ? shown : join(shown, "report.json"));
   for (const [name, kind] of otherReports)
     if (!existsSync(path) && existsSync(join(dirname(path), name)))
       throw new UserError(`${shown}: a ${kind}; its command in summary.md writes the page again`);
@@ -30,7 +31,7 @@ export async function viewReport({ report: shown, open, quiet }: ViewRequest, io
   const folder = dirname(path);
   const { pictures, command } = summaryParts(folder);
   const page = join(folder, "report.html");
-  const shownPage = join(shown.endsWith(".json") ? dirname(shown) : shown, "report.html");
+  const shownPage = join(isFile ? dirname(shown) : shown, "report.html");
   const options = { recording: readRecording(path, shown), pictures, command };
   const content = await presentStored([shown], () => runPage(report, options));
   writeReportFile(page, shownPage, renderPage(pageTemplate(), content));

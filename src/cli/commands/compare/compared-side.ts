@@ -128,7 +128,7 @@ function readSide(
 /** The path of the report; null when `file` is a scenario. */
 function reportFile(file: string, cwd: string): string | null {
   const path = resolve(cwd, file);
-  if (path.endsWith(".json")) return path;
+  if (/\.json$/i.test(path)) return path;
   return isFolder(path) ? join(path, "report.json") : null;
 }
 
