@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { memberKey } from "../../../../src/node/app/keys.ts";
 import { AdvanceCopies } from "../../../../src/node/app/membership/advance-copies.ts";
+import { timingOf } from "../../../../src/node/app/platform.ts";
 import { info, madeAt } from "../../../gossip/support.ts";
 import { Rig } from "../rig.ts";
 
@@ -47,4 +48,13 @@ test("a copy that is replaced before its turn is not reported", () => {
   const copies = new AdvanceCopies(rig, ({ value }) => times.push(value.time));
   for (const time of [5, 6]) copies.received(copyAt(time), rig.link(2));
   expect(rig.wait(0) ?? times).toEqual([6]);
+});
+
+test.each([
+  [12_000, 250],
+  [600, 100],
+])("with a failure timeout of %i ms, a transfer may delay a copy by %i ms", (timeout, delay) => {
+  const rig = new Rig();
+  Object.assign(rig.platform, { timing: timingOf(timeout * 1e6) });
+  expect(new AdvanceCopies(rig, () => {}).targetDelay).toBe(delay * 1e6);
 });

@@ -453,3 +453,11 @@ test.each([
   expect(calls.admitted).toHaveBeenCalledOnce();
   expect(advise).toHaveBeenCalledTimes(count);
 });
+
+test("a node that has not entered answers no challenge", () => {
+  const { rig } = setUp({ founds: false });
+  const write = vi.spyOn(rig.replica, "write");
+  rig.receive(suspectKey(1), empty);
+  rig.wait(1);
+  expect(write).not.toHaveBeenCalled();
+});
