@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [47356483]
   dissemination.t100.p99: [1359070983]
   dissemination.t100.max: [1920789915]
-  age.mean: [29354933648.771973]
+  dissemination.arrival.mean: [29836215.722422063]
+  dissemination.arrival.p50: [28311551]
+  dissemination.arrival.p90: [37748735]
+  dissemination.arrival.p99: [49283071]
+  dissemination.arrival.max: [1920789915]
+  dissemination.completeShare: [1]
+  age.mean: [29361284888.387505]
   age.p50: [10200547327]
   age.p90: [90194313215]
   age.p99: [115964116991]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [149808832]
   detection.undetected: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [46.07942105263158]
+  infos.perNodeAndUpdate: [34.681]
   workload.updates: [475]
   workload.sources: [40]
   workload.overtaken: [0]
@@ -216,4 +224,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "876b7e010c0c3298", events: 3170102, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwx8swRefwQ3KfTXn7neVO8gMLIW_u6RmTbWYpx_tLuMEKdyKZQp6anPy7XrHzDbINqrv-bI5iCEzwg_MgEsl-oD_j3zkJMhmKoYshiRHWKZSVmFINPnuFWOgoM4nEY0ZbUhfHMMVxgJ098doRJJDc3ssj2hUVQwBuXDVw3VAqUEevmabF4UUVK3jNz0XcyXB43" }
-digest: "aae639d6"
+digest: "620f4600"

@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [1165866451]
   dissemination.t100.p99: [1402329478]
   dissemination.t100.max: [1417804687]
-  age.mean: [1429972735.0159187]
+  dissemination.arrival.mean: [169384835.0355671]
+  dissemination.arrival.p50: [29360127]
+  dissemination.arrival.p90: [511705087]
+  dissemination.arrival.p99: [1174405119]
+  dissemination.arrival.max: [1417804687]
+  dissemination.completeShare: [1]
+  age.mean: [1430081309.9889631]
   age.p50: [1308622847]
   age.p90: [3019898879]
   age.p99: [3623878655]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.6661769070940932]
+  infos.perNodeAndUpdate: [4.276024636390621]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
@@ -214,4 +222,4 @@ metrics:
   infos.sent.system-db: [299]
 runs:
   - { seed: 1, fingerprint: "1b145ac5f47c4a19", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNZ5vKLhw0Eam3CHLh3Veagen7LLELyrH5OizpmxpKabg0z4xOSz6RCsLFt7M05-xX-BXWLLuW2MD9IYoB8PQI6pwFzzLoWACPdBx4LdmhRT_IfIbzl6svgTEwTwhTHXVFHjEGViDDKa5Yj6jSmmPxzSCE8MdcmBI3OcIjy5yQyPTuyjUWMEc7MsgqsV5wsRQLrPOxhI3OGbQFiwIXr5FrF" }
-digest: "aced4366"
+digest: "aa8cdc4f"

@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [390341909]
   dissemination.t100.p99: [616620899]
   dissemination.t100.max: [800020216]
-  age.mean: [17375970829.83559]
+  dissemination.arrival.mean: [66529313.009743586]
+  dissemination.arrival.p50: [44040191]
+  dissemination.arrival.p90: [123731967]
+  dissemination.arrival.p99: [385875967]
+  dissemination.arrival.max: [800020216]
+  dissemination.completeShare: [1]
+  age.mean: [17375971625.20936]
   age.p50: [8858370047]
   age.p90: [48318382079]
   age.p99: [59055800319]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [0.9991025641025642]
+  messages.perNodeAndUpdate: [9.926375]
+  infos.perNodeAndUpdate: [11.779375]
   workload.updates: [200]
   workload.sources: [40]
   workload.overtaken: [0]
@@ -216,4 +224,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "d4ee6f4e02b9a8d7", events: 400344, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvxu_ykO9o9MdZkVTyAtkIoezPekCFo7MHmk7s7XeDIwyHdsfOITCotMyNcIm561KwfH59dXlPx-e_QY23c1cVdvmJJLO8jyuVrF3N9kPv0Hbg3E7Z49IutrVGX5wN__Ufom2nzfnF1d451sR4ZkyuiGfmxexAX920SL4d7VpU2q4LzmctHx92n9X8sY9A850oXpLLmKY2fva7oxvM7SDsfpD6SUByzheDSJAoptw1y9yncbQEO9m" }
-digest: "c883aa88"
+digest: "d67ce15f"

@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [1936949539]
   dissemination.t100.p99: [2039975703]
   dissemination.t100.max: [2061401375]
-  age.mean: [8727297758.108234]
+  dissemination.arrival.mean: [107544380.94031955]
+  dissemination.arrival.p50: [21495807]
+  dissemination.arrival.p90: [36700159]
+  dissemination.arrival.p99: [1979711487]
+  dissemination.arrival.max: [2061401375]
+  dissemination.completeShare: [1]
+  age.mean: [8727783959.98725]
   age.p50: [4966055935]
   age.p90: [24159191039]
   age.p99: [29999512749]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [0.6831566548881036]
+  infos.perNodeAndUpdate: [0.8405967805261092]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
@@ -208,4 +216,4 @@ metrics:
   infos.sent.store: [270]
 runs:
   - { seed: 1, fingerprint: "94620b449e53f4f1", events: 11097, marks: "BxpsG7LdHeSICHMRVwTU1ZvrAU7tESg-J5mbIXIxhV5C5Cu9xYs6r-3O8BzdnUT7LeTcdge8ipOnvEZ7FinZLXUSVVizQOJvv-DHI9IpLRXWRUi-Qg2JMdciCffYzVwgAaoipcarf5VOgfGp48Zv6ykDSSTQHqejECzBQiHZsGgf8SF_xIZT4wrcIhcY__WxWdoJZBf0GuGhnvOlMu0fonN3Kh4SAGTNZix2cfBeWdUjb3pmJL09RZ48haTfXevvmawmt4snuNKwasBbPjL2wzysDKwdYbDc64frJHyR8cKcapgrLb63c5GqmPGf0chCKC4xthsTb8ltWaHCL9b_N5jbjtWxDVTaBkLw7Gr4TUnCnZbjn3rpoVzbMXfDfR2NRI8w47rK3E5XEtg" }
-digest: "7e98b05b"
+digest: "a14be370"

@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [1944162394]
   dissemination.t100.p99: [2049295435]
   dissemination.t100.max: [2071937200]
-  age.mean: [11661906512.32051]
+  dissemination.arrival.mean: [84509848.14245197]
+  dissemination.arrival.p50: [31981567]
+  dissemination.arrival.p90: [42991615]
+  dissemination.arrival.p99: [1979711487]
+  dissemination.arrival.max: [2071937200]
+  dissemination.completeShare: [1]
+  age.mean: [11662153922.359077]
   age.p50: [6308233215]
   age.p90: [32212254719]
   age.p99: [39999512749]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [0.999125304747548]
+  messages.perNodeAndUpdate: [3.2687392611683848]
+  infos.perNodeAndUpdate: [3.142271620847652]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
@@ -208,4 +216,4 @@ metrics:
   infos.sent.store: [32063]
 runs:
   - { seed: 1, fingerprint: "6298d09df6070b3b", events: 755040, marks: "BxpsG7LdHUpH7_anG_dA8427FM-_106sDcm_fAVqnlYLkzpk02MmJ3wQHwgFs_6bXyCN5BLKy-Ow2p3Sd4pNM9AMgDqOoBhOdEMJMpjInWiYn96rc2K2TnVp7jhMvkbwMwrJJ8USttiYd6bZ2SPOvlvClPEGWfhgd1oXfJoyiExTBGEdsQ41pvghx_n9Wuqvd9wjWIJWxMxc8cNFdxok85ljRFvbJ6krMr1Pzye8t2zHK0UQ7CL11D2_FgmHwgrbB1RNZFmJrRqzeYR3quWZkRcpiYB60crYQ1kF4YBdXKu95yA_gvg82K5Yvn7msEkEz75KL_Sid61mvhhjUZOHwZHL57f74_0MSqwbZeBqyNR0w2mmwkqeeI4fduF_-M2Nmg9LAMfrLRHBouiFRf6iBH8a30e-4XmSN24L5NE4j-6I-5Z0KwJHKXZTgkwoHzBRGWgkZTEVzD9K0fVfI-KNw0j5XQVgbYt83ue7PJShWs60uR4Emtk_fwc4lk_Hv7pdsFEX0E1CvtxpEJ9Re3jmdFu3AUJzD79csl_vaKg7jOHcFdHbY4PN8ZFReK6HwssZw1m7ktLmZgfA1XwoA_N4_gQ1VDndCN" }
-digest: "582eae3c"
+digest: "c5ce3bb5"

@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [1028649694]
   dissemination.t100.p99: [1100007902]
   dissemination.t100.max: [1100199949]
-  age.mean: [4145943163.625045]
+  dissemination.arrival.mean: [104881250.08104987]
+  dissemination.arrival.p50: [22020095]
+  dissemination.arrival.p90: [125829119]
+  dissemination.arrival.p99: [1006632959]
+  dissemination.arrival.max: [1100199949]
+  dissemination.completeShare: [1]
+  age.mean: [4145954007.4378586]
   age.p50: [3355443199]
   age.p90: [9395240959]
   age.p99: [11005853695]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.5912616719358871]
+  infos.perNodeAndUpdate: [1.026009116976693]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
@@ -214,4 +222,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "016ed4d566e83020", events: 171022, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDReoxbwsMy2A66ehY5dNSkxdjKi809eAJvk1qOaL1RmvEtXOBeGcROkvd2KpPIlw-wy5KcIB7N_egYHjLL-fBroJCSCSFmeSrkgacGpCGDGAkRs9m5XwSrXGttd2HHEajf59ay2SDWJm1-qpY_KDFhuDoZNfg9TG_pV46zWE3AXo29U7iVP0FMa_mGvE0lSh4TWuipjoUfz4p5umPargcfPyLg_Ik-mPo3q49YdJgshV-qHms0_w7nJ9Ibhz1Q04PHUfuHFSy7vL3y34Nvl5SPqT3EdRgu7o_nYthCBDx9_fAte5y47Q4_3YzomC1wEXCbJQVCZxIhnBDsfki0sLVNc2gWVTt" }
-digest: "7e6f2191"
+digest: "86ecabc5"

@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [71013192]
   dissemination.t100.p99: [71013192]
   dissemination.t100.max: [71013192]
-  age.mean: [5088594331.761421]
+  dissemination.arrival.mean: [34897049.3220339]
+  dissemination.arrival.p50: [35651583]
+  dissemination.arrival.p90: [52428799]
+  dissemination.arrival.p99: [71013192]
+  dissemination.arrival.max: [71013192]
+  dissemination.completeShare: [1]
+  age.mean: [5088637410.180336]
   age.p50: [3825205247]
   age.p90: [11811160063]
   age.p99: [13690208255]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [6907.783333333334]
+  infos.perNodeAndUpdate: [6354]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [0]
@@ -216,4 +224,4 @@ metrics:
   infos.sent.system-db: [78]
 runs:
   - { seed: 1, fingerprint: "07f1a132b8a5627b", events: 1488807, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHowtlg05fpPFYEj2rStpKEPGD8RpPWZm1jVsnEY1VNoTDuYVaM_nEwK0sjX7jO2nVyYZatLHP_7ZHdN0D_S8kDI-xJBUnGG1XXMVs0kpYzOGo3X7_CwXso0BvPRr5kmRCekMAGDqdu1wYoLGuq6mx_P8xL_DV0i3NSRxpnSyucvRWmZtmI-jq7fSl9cOm1YZRdgV-tzGtANBh4sJiwQ33mYOrkXRgX2tTO3_2UhJCcTqMsybeY7sms0A562mm11aThyzVvz_DIfk2Ijf36rKzZlkHjBhOrkl75CnKzeWaXyAKn0I6qL-jTFzy0dSAZsY_7II_v2bxO6jILUJroMIfTvX7eOrxkqmWVWDI9xZJW39hDkNluX4kcSEoQ759QemW4sT_bohK5yoeB5jGnsNu67yGMhy0VXDf678NPjazOdVvZZklEtJjHV-qw4PVn89jzFU2_0Ff2eTl8ZmY6AiQnxx1gPmWbgPr_T-JP3GQXjkb9PL4rmjzSTnjA2Oc0_PquCv7dbxNqTwWF5ga4Byi6iq1r5ZR5RYhk5pU7MnfHFe7frQYzTOUzlB9u6sj3jpi-irWqDl988I22aj8qu2XJOW5PSbyEa" }
-digest: "fd349a57"
+digest: "4d681890"

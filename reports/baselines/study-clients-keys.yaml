@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [999986851, 1015800538, 1015611621]
   dissemination.t100.p99: [1026200048, 1022188382, 1017215186]
   dissemination.t100.max: [1027153644, 1022188382, 1018183044]
-  age.mean: [3486831725.152945, 3424056041.425601, 3457341802.8651934]
+  dissemination.arrival.mean: [160339074.74251235, 193960249.53501427, 209155052.01928905]
+  dissemination.arrival.p50: [3735551, 4587519, 3932159]
+  dissemination.arrival.p90: [939524095, 1022188382, 973078527]
+  dissemination.arrival.p99: [1023410175, 1022188382, 1018183044]
+  dissemination.arrival.max: [1027153644, 1022188382, 1018183044]
+  dissemination.completeShare: [1, 1, 1]
+  age.mean: [3487693984.308797, 3425455838.671983, 3458401305.166565]
   age.p50: [2952790015, 2952790015, 2952790015]
   age.p90: [6979321855, 6979321855, 6979321855]
   age.p99: [7999512749, 7996538257, 7978619866]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null, null, null]
   detection.undetected: [0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1]
+  messages.perNodeAndUpdate: [1.1424566768603466, 1.5011384335154827, 1.3901072124756335]
+  infos.perNodeAndUpdate: [1.3847264695888548, 1.7229811778992108, 1.5958414554905782]
   workload.updates: [0, 0, 0]
   workload.sources: [0, 0, 0]
   workload.overtaken: [null, null, null]
@@ -216,4 +224,4 @@ runs:
   - { seed: 1, fingerprint: "124ca02c486f4211", events: 56725, marks: "BxpsG7LdHeSICHMRVwHL28otsK9wfzGSj1DZBMOBqijTtG4dyhtxeHNP3pqEiVzaOZQ9PrXRT35jc2gu7VF_RW1DrmIFqUUcKyDV3mK7OVf5r1vZ4LKxGmPO8M0L23KrPmZYBTureR13Ew4obh1OAFCaWggGGktKGRKOUNHkRunmnhnMRPCvcWkkBqXvQ61BXWIu4NUl6oyNvonyDjgMVNyKPzNAmo0q8tgiBS6r-iber5Goy4a1zQD31krPzhb4g6Lw-LzK5GZI-yVo8olZ-dtIM0KPxwAx5sevXYtgocS2iSlr9NI5ShBzXb8La04r_3cRNfvnS-j2Q4yCz7dFJySd1Op77qL0jxE8MN0ro-FZGMg9ruSGZ8LdrwCL701v5s7UK0qhTiNAPZ2Ic04S67DZ0WAyIp1XXfLAfeXGXogV7oeQHPuoCqF8pHdLsOdRValmhDDnuD6aZCk_ZmOq2d27-e-7psAK" }
   - { seed: 2, fingerprint: "b43684ae403da771", events: 79436, marks: "EGPyipBInD02wEnB6hbDcH0GEpRzf3FUD0ANqquQPv88YN5nzQG5I3S1iXC2uUTBEG6GNhq1GoFAz_mYxFdWaDHskE56ZsL_HLpEASShHSxNRWsfPb8O9C0_dbQGGCfnle6QZKHWduzbu5xqodYrP14apR-gReLH1G3a-Ry4YjPQOrEXwHM1UqmAq0T6IkvdMe309BoWhjavEu38zvDckT0IaO2j6pERzmzmZStQcZakfRkAXHpTGtiR2ErxiMwt307z-u1oOoOnK201kbpnjrhCjdF7Lyl_ib9uGtsV-J0mkndJ0YQQBxHpr7j4aG5UWjXaGg7GRdrFyE-mociHb7eOHrf8bCoGsVGtwU4674pxRtwbtRQ4OSW02vBWAGFUUu0KrpGXzMiCIcECmyJ8MZjdlyT7QhHqPzCOtTjwMMwkuQrnsgAKeB_hOQll-WsNQAkbJWwnn-_iJJcvwC1HOsKA-B5O4LUZiFDjSNqkk4nWuSo" }
   - { seed: 3, fingerprint: "37a5daa6dd9eabad", events: 69813, marks: "knklRl8bvVx9lFcuhU6U5ItYQ-nx3MD1mloZc8IPuicbG3revXivvb32--aim1vszkdsezjJXWLVPqbl0v528Vp9unqT5YgDyjmAqAEDuvxODBXSXqGMAzhO_Iga-YmfRDbZtmMZxAFK6eXT1_ZOcEHhdqZYhuyAivYHYCO2YWj0R2dympOGXAbcaNb9qNzXK7gwj2_KqSFxwCtBdwIOLgWpLeBw7P20jnX0aYaQ0X4DkyVD9HG_8EpJnCe6Qw5TUc0Hp2Zl22E_TR7zx8KqsF9z6oEsFmJaUetTAebO_rHTzbU1Olme0PUblLT3bknQfVjMiO0DMHY0lDWRRlAK78sGYGyXDxXlh7dMlYTd_vwOckJiOar0_TQiu3FMCA0SSHL7VtpIhsdTuMkIz3RIV6iZhKTAEl3yIRW_WSa0DOyzMm7oY2zAwRidUWUcHqSiswtBojGoF-_5bYBX3kIPirIyWo9jXi6v0zAOZgmqd" }
-digest: "d9ef36ee"
+digest: "e10f2654"

@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [57618308, 62154174, 50858327]
   dissemination.t100.p99: [62982542, 65187366, 52467364]
   dissemination.t100.max: [62982542, 65187366, 52467364]
-  age.mean: [2890911893.627149, 2881082495.2461185, 2844788889.403226]
+  dissemination.arrival.mean: [29538265.413533833, 33830024.165413536, 27597962.93068036]
+  dissemination.arrival.p50: [30408703, 32505855, 29360127]
+  dissemination.arrival.p90: [45088767, 52428799, 41943039]
+  dissemination.arrival.p99: [57671679, 62914559, 50331647]
+  dissemination.arrival.max: [62982542, 65187366, 52467364]
+  dissemination.completeShare: [1, 1, 1]
+  age.mean: [2891536325.7782807, 2882628030.7716894, 2845855519.580645]
   age.p50: [1979711487, 1979711487, 1979711487]
   age.p90: [6039797759, 6039797759, 6039797759]
   age.p99: [6999512749, 6996538257, 6976186279]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null, null, null]
   detection.undetected: [0, 0, 0]
   dissemination.beforeEnd: [1, 0.9887218045112782, 1]
+  messages.perNodeAndUpdate: [2.807142857142857, 2.0892857142857144, 3.3890243902439026]
+  infos.perNodeAndUpdate: [3.2071428571428573, 2.498809523809524, 3.892682926829268]
   workload.updates: [42, 42, 41]
   workload.sources: [20, 20, 20]
   workload.overtaken: [0, 0, 0]
@@ -202,4 +210,4 @@ runs:
   - { seed: 1, fingerprint: "2617e5b5227a7566", events: 11009, marks: "BxpsG7LdHeSIgKolsngrWPP4Bi-o1nwse3cH8jBv8Rv_gUp8WWrP8ybxNHqAo0KKqqf4WhOvarawfgxu7dvVoHQK3JavM48yRlKElT3xz3Dpj3ptqjaPSdVwq_fAE-tfcU4euC7nZqXVj8mLiG1cAdU38yt_oMQXIsIXIdzVnqQxs6lXx3Z7L4sUXqXSlfLqjzT0RS9m9c3QksMDVShQkL_LLP2ory-0ABouVRpSoAV78c3Bky8Hllzr1k7Ktyl58zwbWA7S8VIL0CukNSS7vMrLX8CmrpUdknoZ_moAO8GsAKcMPBRKjUe31JU3txDQOKhfbM6mD-dj4syUGpzVorM1q3y0zU10_QjqwgCH2lGK1ml5MmHHAbcfYmHkxw7H_DCLiqach3CI1W-" }
   - { seed: 2, fingerprint: "c14e79d1d8097531", events: 8777, marks: "EGPyipBInD02nf1_X98AzxkKgatK8vreQMJQbhQmhpcFI1G78hDfiu2j8JsepYjxpIRWEheZXgbxGpwhdoHTn4bQzVTzycvYm9XXCGey4vdtnVg7lFW82IUKGZjvmJp_2QaPDyg55_bF_J6xi3Rn3AhS5mm8uxThF0JcToQ1aS21UBuvDGehIBGK2paj0r7ZqEhmii5Jx7P_-DHf-i9_9AgKNXtrPO2cOqubVD8iesOElWigas5yqGHu0w30Ylg_GKmbdctpzi8HubTJv7YM4dQ_E8rMH_Ww7_SB3L9WjzuBBRYh8KTz5XiGLaFrLCbUswp7sJxd8e5iT-5l23HllZ8_-SjA-yCddh-Q4TGqeWKIYWJ59s5B9OdCiyymr-X0Rnn" }
   - { seed: 3, fingerprint: "999d029946914ec8", events: 12527, marks: "8tihjJv-Z22K3C_67ncDIyps0QLz5Im83mJfYHIh4JTjnEe7Li3nXGdleWM3jvYMTNWbY_J8q6br2VF98kE7RpNeOtuCEcNXgo2wpKtomNufNB4mr3Se1Uh8MZMKI0bpUn9b3rfSMHwMNDAT78uNfsuHBApS24uQ70v0l34cqekBMEXb2NW-LpOtPDGOHBdrbBBOORTAaki8SCTM7hgtc9TLELYAmmS-76_-p4VzEiIo25RGCrZXxVpN6zD3vYRvddnGwm-dyFXsxUE4WDJo6ecHxEvzKtZrgQTKi-5rcUtZM5OGwYbw5CEUBQgCKgL5sKAlkgxVipDvyRmNaBz-X7L0_Elk2GKUblQTdU1aiy9CzqefhKVYEtccMTWaeStj991qc9xAnbbaSMUlm5ZKQ" }
-digest: "0eea960e"
+digest: "e4f54286"

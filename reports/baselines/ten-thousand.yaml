@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [79575513]
   dissemination.t100.p99: [79575513]
   dissemination.t100.max: [79575513]
-  age.mean: [8761803267.737032]
+  dissemination.arrival.mean: [55937896.34273427]
+  dissemination.arrival.p50: [57671679]
+  dissemination.arrival.p90: [65011711]
+  dissemination.arrival.p99: [71303167]
+  dissemination.arrival.max: [79575513]
+  dissemination.completeShare: [1]
+  age.mean: [8762627265.714285]
   age.p50: [7113539583]
   age.p90: [18253611007]
   age.p99: [19967678172]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [11.2753]
+  infos.perNodeAndUpdate: [4.1981]
   workload.updates: [1]
   workload.sources: [1]
   workload.overtaken: [0]
@@ -198,4 +206,4 @@ metrics:
   infos.sent.sentinel: [20946]
 runs:
   - { seed: 1, fingerprint: "8f128d6c9b6dab0a", events: 1163288, marks: "ulZiwk349Z6NdUr-CKi7BwDxY6Bkypz8BVd0NNjvOv-3Ra-EGfYvWVrMOF29MrgfFvKyQzz8xQFIvCCuIZrDnSZ_dpOjNU05VQxeUQHLALpfK-WWrZJ4wMQyTogO8xWjlazwY5BvrWO59ikYDOkZpkG5zZcQZS84ZYRzA9IJKumZCS7pJoars6qz1_sdDjk_LIys3YcVx8houGzADrkF9crlHYDFPg-AbupnAL8jZ8mPpoJi2Li2Wi3tOL8sVYAtkNlAi5MmYw6rYU5hkWcsNX3_TCM4jXSmge8kHo0a73RBJ4p9fBkKo_9TS3Vt69wuCn1y8YjdV5sBjIj7zqthuliR_hWX93SiJDviW4KStwGTmm4ORG062GU36XFvTYzRgqJ5maaYfLdtXHL8p-xY6FNXpAB_FwxMNJwW3B5UHtWIFrJ1Qp6-HbnmGE20Okt3GvPl9WAYeeeozo-RH9moTVRlur4_SxYyeAPWUrLAHXAOmDASXnWvdkH02_4xckrNAlPFJu9bPtSCI0-BWAeYYVp1LZO0OoC7hfd-joWVx9mdmMi33FEOrYKSH8i9I5AtIjZWtzGRyTM9MDHoaDek5MOc4DC04dMKwYGTT_z43NAwOe6iISIs1o" }
-digest: "0bc98520"
+digest: "61f177d9"

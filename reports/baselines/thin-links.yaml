@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [3740448105]
   dissemination.t100.p99: [6325051306]
   dissemination.t100.max: [7669469093]
-  age.mean: [5751379061.948811]
+  dissemination.arrival.mean: [921255744.215258]
+  dissemination.arrival.p50: [603979775]
+  dissemination.arrival.p90: [2617245695]
+  dissemination.arrival.p99: [4294967295]
+  dissemination.arrival.max: [7669469093]
+  dissemination.completeShare: [1]
+  age.mean: [5751402033.789303]
   age.p50: [4429185023]
   age.p90: [13153337343]
   age.p99: [15300820991]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.5612098138747885]
+  infos.perNodeAndUpdate: [1.0439650310208686]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
@@ -214,4 +222,4 @@ metrics:
   infos.sent.system-db: [70]
 runs:
   - { seed: 1, fingerprint: "671e678418cb8765", events: 211027, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIDe1lUtkFW3K6R06iHaX9elg199C893MFjnvB42ozR123xj0baLgusxt2jifpMS4Gm6mzi_xNSgacTtMbx9wUcE0Cmm0BQhtATiEEG2su6CQHuePI7uHZcfchHouZRJApW6Cin5rS2nYXzHzWg0rQXkMvW3FeTdZj-JxS3wSuwU03roXEvVoSZQIyNy1Q9hJYpnPC7ouwVEIkkO-kx3js6sNvHi_YT7ZlNhOV8TsoItrlgd1HaV-3fEfG7RvfEem" }
-digest: "bc54649e"
+digest: "561392c8"

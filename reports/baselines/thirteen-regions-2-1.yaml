@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [2205669973]
   dissemination.t100.p99: [3503646221]
   dissemination.t100.max: [4279070144]
-  age.mean: [4860435074.026823]
+  dissemination.arrival.mean: [475856926.9203459]
+  dissemination.arrival.p50: [230686719]
+  dissemination.arrival.p90: [1308622847]
+  dissemination.arrival.p99: [2751463423]
+  dissemination.arrival.max: [4279070144]
+  dissemination.completeShare: [1]
+  age.mean: [4860450361.943364]
   age.p50: [3825205247]
   age.p90: [11005853695]
   age.p99: [12884901887]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.3474205391490046]
+  infos.perNodeAndUpdate: [0.9971199555341027]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
@@ -214,4 +222,4 @@ metrics:
   infos.sent.system-db: [198]
 runs:
   - { seed: 1, fingerprint: "90b929b32ebb2b8f", events: 1585526, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myII5X7eeX1p2Fs4yFZwqRdwMeELAeULhzFJLW7n3HN5GegXaVmEO2lNr_MwD5s8XXmqX5M62cZYLFiWZb9pmVgaBox-hh6LoeGFKHpMnaFCOYdJ4IHuqbMuL6c3XEuoF9eowVJK3tFGZ3roVBswpDya19V8yQUGVKlKIp97eO9K2a01O7LMeVknERXheWTT6icKXdq03IdDjJBjU5jnl7LNIaPyz2PZWAhIbXCqvgv5LHV3KMlfsZAFzlgMYwG_qLCkJKNf3AP-0uXIka2qONeyUy3VjZeFKxlff-K5yUgKF0ZZc9Bn1XyMCRlg_tTeCFeZOP0G2fiP2a9IooDGaNTBimvH7MEkA1giAhl2sNqLQQOnaNxsKjqvCWLxJTcLHVzmS" }
-digest: "d05ec4b4"
+digest: "3f41a69b"

@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [2035996411]
   dissemination.t100.p99: [2358363152]
   dissemination.t100.max: [4322386342]
-  age.mean: [4659098622.705357]
+  dissemination.arrival.mean: [300673548.5307042]
+  dissemination.arrival.p50: [167772159]
+  dissemination.arrival.p90: [771751935]
+  dissemination.arrival.p99: [1644167167]
+  dissemination.arrival.max: [4322386342]
+  dissemination.completeShare: [1]
+  age.mean: [4659114089.106343]
   age.p50: [3556769791]
   age.p90: [10468982783]
   age.p99: [12884901887]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.308829954112973]
+  infos.perNodeAndUpdate: [1.328615619181657]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
@@ -208,4 +216,4 @@ metrics:
   infos.sent.store: [94422]
 runs:
   - { seed: 1, fingerprint: "737d2690591e3b20", events: 790174, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDGzT4BbShrmspaYr8I2EkGKR2I1cSqF929VdyuULlKpjUd3YzEye9kbyQBsgNQz6b-HygDeJ9RCuV7K2kYg4uWw-1km5B_Fpd9GZBmLcGdX6k6W_y4l45r2E1LJFtz_B8NX-9XdW4QRPH0L0oh-ARZIY72U__FLImpcnDzEQv15A5o49EaIzwMRWo0RI9tI79DO3h5UDsMm_JfiNGpuOeU8xrinCZU_Y4fHLQe2vTM5854hWxVg2-6Cl8r0Sr9GrsHIRddZ-bUCWmrNcoeVqOFR57SXOoB7qfqhUKipiO7RUVLcgby81HFY2oZEBbfa-Y6duDqIpZdf-tnmvIb0cTjbPsh9-4pDmQ_Gy0GDQaS" }
-digest: "321395b6"
+digest: "82613e03"

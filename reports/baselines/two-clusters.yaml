@@ -43,7 +43,13 @@ metrics:
   dissemination.t100.p90: [3168973]
   dissemination.t100.p99: [1978180562]
   dissemination.t100.max: [2001388251]
-  age.mean: [8853754750.817934]
+  dissemination.arrival.mean: [29279158.238041643]
+  dissemination.arrival.p50: [1900543]
+  dissemination.arrival.p90: [2818047]
+  dissemination.arrival.p99: [1946157055]
+  dissemination.arrival.max: [2001388251]
+  dissemination.completeShare: [1]
+  age.mean: [8853755923.525751]
   age.p50: [3959422975]
   age.p90: [24159191039]
   age.p99: [28991029247]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [null]
   detection.undetected: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2]
+  infos.perNodeAndUpdate: [2.137]
   workload.updates: [200]
   workload.sources: [20]
   workload.overtaken: [0]
@@ -218,4 +226,4 @@ metrics:
   infos.sent.system-db: [18]
 runs:
   - { seed: 1, fingerprint: "287ba0e74e6873d2", events: 40566, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxVjvED8NeukPPi__luGWszkBM0OPnboFpzfH6djnOCi0cfrfXDThrB8Il67JPvxubup1OUzfo4x0057mSUTywdrLAq2-bV8TIsDQH-OsN618x6Hgo9msXE9Mly2S1Wo8RmA1W9UB_mJZ1yadl1qLkA459DFkgsl9wsy4A0JdPzIGtlUClEE0ezyNXzbc_EEgqlOLH2GNJbw9M5P7ttupwXEKYV8BTccUItms-O9FIc9w6AGEbA59uN5H2ITtUs_ZCuBJNBGwISGgUdfInoNSnAd96kLIRAcKIYw-DzYmiUXsvGdClpHeslxG09O58pyiyNsSKzsFTVeWjJ7n3-FRuMzGVzXRJVrj95nqRuhdCNE2pRPnD6" }
-digest: "a4a3cfab"
+digest: "11591c7c"

@@ -43,11 +43,17 @@ metrics:
   dissemination.t100.p90: [32116225]
   dissemination.t100.p99: [2722402424]
   dissemination.t100.max: [2722402424]
-  age.mean: [165643205914.5263]
-  age.p50: [42949672959]
-  age.p90: [515396075519]
-  age.p99: [790273982463]
-  age.max: [839956750446]
+  dissemination.arrival.mean: [40401740.0921659]
+  dissemination.arrival.p50: [12058623]
+  dissemination.arrival.p90: [23068671]
+  dissemination.arrival.p99: [989855743]
+  dissemination.arrival.max: [2722402424]
+  dissemination.completeShare: [1]
+  age.mean: [172217333585.01654]
+  age.p50: [44023414783]
+  age.p90: [541165879295]
+  age.p99: [807453851647]
+  age.max: [839967678172]
   bytes.total: [20125749]
   bytes.wire: [30804576]
   bytes.crossSite: [0]
@@ -173,6 +179,8 @@ metrics:
   detection.returned.max: [53500781]
   detection.undetected: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [95.29451137884872]
+  infos.perNodeAndUpdate: [90.99732262382865]
   workload.updates: [83]
   workload.sources: [1]
   workload.overtaken: [0]
@@ -212,4 +220,4 @@ metrics:
   infos.sent.store: [8901]
 runs:
   - { seed: 1, fingerprint: "d0d54727b920e35e", events: 367435, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecVyyNvrCr4qt3kBFMn_k_q44A5na5Gcmxk3ajL6giWI50rVG3S5scW0xuceSPrpQcECLiXJO1pn6ChdAxf_VK53qNsbBRUDrttQyDB0wmgAWOwXtc-mZxkDi87lRW6iCyRG2Yif_MbZvX4xwvXjhl9j0glDnitTTRF83rfsGGWeP7VTJ8s4BvCookom7RMRqFya1g-1WOQHxtHf9-9o8nYNzBkJ2ic7qgle3CpeZPrqHEqHMNUGYmIMi1erRRbLTGmo-wNm0fQttPp2qdjqagYNtE6-Qg5AIVolSuytMiFlWTP8TJmgc_9_xoatQuO1-zcMxc_VqYQrDjyOzNrzpjGw-GOsA0o2htKxNki_W21j3vt4t5JZkK3c0afwOdih36UA7gPZveYaBOMIwiY6rf2WG9KicWXOm3mKgYSge3japbXi52o2od3Kj3EZgCoI58Ep6VMvdbn-CR1dycrSCLQodFxMYp6f-NODpbdA3ZAMqPirWlhnZwQQ7qkyphS9uzsHwudMQdiKVDCC67fNBtmGiPkVtQncU" }
-digest: "07594f96"
+digest: "e225220a"

@@ -35,7 +35,8 @@ export interface MeanAge {
 /**
  * The age of the infos that nodes hold, at the end of each bin: the time since the last version that a node got was
  * published. A node whose version has expired while others are published, as behind a partition, still counts from that
- * one; a node that never got any counts from the first publication, or from its own start.
+ * one; a node that never got any counts from the first publication, or from its own start, but from the latest
+ * publication at least: lacking a key must not look fresher than holding it.
  *
  * Versions are looked at instead of nodes: of a key few are held at one time, by however many.
  */
@@ -75,11 +76,12 @@ export function ageProbe(options: {
       }
       if (holding >= live) continue;
       // Some nodes should hold the key and never got it.
+      const latest = assertDefined(held.times.at(-1));
       for (let node = 1; node < upSince.length; node++) {
         const start = assertDefined(upSince[node]);
         if (byNode[at + node] !== 0 || Number.isNaN(start) || !publishing.includes(assertDefined(clusters[node - 1])))
           continue;
-        add(Math.max(since, start), 1);
+        add(Math.min(Math.max(since, start), latest), 1);
       }
     }
     if (count > 0) series.push({ time: next, mean: sum / count });

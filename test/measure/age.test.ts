@@ -44,8 +44,22 @@ test("a node's age counts from its version, or without one from the first public
   for (const node of [2, 3, 4]) probe.nodeDown(32, node);
   probe.nodeUp(44, 2);
   probe.ended(50);
-  expect(meansOf(probe)).toEqual(["10: 8", "20: 13", "30: 18", "40: 28", "50: 22"]);
-  expect(probe.measurement()).toEqual(summarize([8, 8, 8, 18, 18, 18, 28, 38, 6]));
+  expect(meansOf(probe)).toEqual(["10: 8", "20: 13", "30: 18", "40: 28", "50: 38"]);
+  expect(probe.measurement()).toEqual(summarize([8, 8, 8, 18, 18, 18, 28, 38, 38]));
+});
+
+test.for([
+  [3, 7],
+  [6, 5],
+])("a node that starts at 5 and lacks the update of %i has the age %i at 10", ([time, age]) => {
+  const probe = ageProbe({ clusters: [1, 1], bin: 10, part: partOf({ keys: "k", nodes: [2], from: 0, to: 20 }) });
+  start(probe, [1]);
+  probe.stored(1, 1, version("k", 1, 1));
+  if (time > 5) probe.nodeUp(5, 2);
+  probe.stored(time, 1, version("k", 1, time));
+  if (time < 5) probe.nodeUp(5, 2);
+  probe.ended(10);
+  expect(probe.measurement()).toEqual(summarize([age]));
 });
 
 test.for([

@@ -155,6 +155,11 @@ const corrections: readonly Correction[] = [
     changes: /^recovery\.connections/,
     affects: ({ faults }) => faults.length > 0,
   },
+  {
+    since: "0.4.0",
+    reason: "a node that lacks a key no longer has a lower `age` than one that holds it",
+    changes: /^age\./,
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {

@@ -199,5 +199,8 @@ describe("corrections", () => {
   });
 
   test("excuse no event of the default scenario", () =>
-    expect(since("0.3.0", scenarioOf({}))).toMatchObject([{ reason: expect.stringContaining("open deliveries") }]));
+    expect(since("0.3.0", scenarioOf({}))).toMatchObject([
+      { reason: expect.stringContaining("open deliveries") },
+      { changes: /^age\./ },
+    ]));
 });
