@@ -181,12 +181,15 @@ describe.skipIf(!isWanted)("a worker", () => {
     const active = `gossipsim:${await queueNameOf(server)}:active`;
     while ((await redis.llen(active)) < 2);
     await worker.kill("SIGKILL");
-    expect(await redis.llen(active)).toBe(2);
+    const ids = await redis.lrange(active, 0, -1);
+    expect(ids).toHaveLength(2);
+    // A run returns once its lock has expired and two checks have seen that. Unlike a stopwatch, expiries ignore load.
+    const expiryOf = (key: string) => redis.pttl(active.replace(/active$/, key));
+    for (const id of ids) expect(await expiryOf(`${id}:lock`)).toBeLessThanOrEqual(8000);
+    expect(await expiryOf("stalled-check")).toBeLessThanOrEqual(4000);
     redis.disconnect();
-    const killedAt = performance.now();
     new Worker(["--queue", server.url]);
     expect(await all).toEqual(seeds(8).map((seed) => local(some, seed)));
-    if (isRelease) expect(performance.now() - killedAt).toBeLessThan(40_000);
   });
 
   test.runIf(isRelease)("of another version refuses jobs, and both sides report it", async () => {
