@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { openConnections } from "../../src/measure/open-connections.ts";
 import { fanOut, type Probe } from "../../src/simulation/trace.ts";
 import { measure, recorder, run } from "../running.ts";
 import { smallWorld } from "./support.ts";
@@ -17,4 +18,9 @@ test("an ordinary run copies no message, and measures the same as one that does"
   const [viewed, copied] = [runWith([]), runWith([{ messageReceived() {} }])];
   expect([viewed.copies, copied.copies]).toEqual([false, true]);
   expect(viewed.results).toEqual(copied.results);
+});
+
+test("no built-in probe asks for copies of messages", () => {
+  const scenario = smallWorld();
+  expect(fanOut([...measure(scenario).probes, recorder(scenario, 1), openConnections()]).keepsMessages).toBe(false);
 });

@@ -181,6 +181,7 @@ test.for([
     changed("connections", { overlay: { edges: [], diameter: 2, degrees: [1, 2, 1] } }).run,
     { "overlay.degree.max": 2 },
   ],
+  [changed("connections", { overlay: { edges: [], diameter: null, degrees: [] } }).run, { "overlay.degree.max": null }],
   [{ faults: [...recovered(3, 9, 5), { recovery: null }] }, { "recovery.membership": 9 }],
   [{ faults: recovered(null, 3) }, { "recovery.membership": null }],
   [{ faults: recovered(3), isSplit: true }, { "recovery.membership": null }],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
 import { formatBandwidth, formatStates, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
-import { bytes, checkedWith, checks, exact, payload, seeds, time } from "./support.ts";
+import { bytes, checkedWith, checks, exact, gated, gateOn, payload, seeds, time } from "./support.ts";
 
 const rowOf = (checked, recording = "none") => overviewOf([checked], recording)[0];
 /** One seed, in which each metric was 100. */
@@ -55,6 +55,15 @@ test.each([
   [{ [bytes]: 80 }, /^better: bytes on the wire -20 %$/],
   [{ [bytes]: 120, [time]: 50 }, /^better and worse: bytes on the wire \+20 %/],
 ])("the note on %j says only what the cells hide", (values, note) => expect(rowOf(changed(values)).note).toMatch(note));
+
+test.each([
+  [120, 0.5, /^worse[^;]*\+20 %[^;]*; [^;]*50 %[^;]*$/],
+  [101, 0.5, /^[^;]*50 %[^;]*$/],
+  [120, 1, /^$/],
+])("at %i bytes of 100, an unchanged membership of %d is not given as the cause", (size, share, note) => {
+  const columns = (total) => ({ "bytes.total": seeds(20, total), "membership.share": seeds(20, share) });
+  expect(rowOf(checkedWith(gated(columns(100), columns(size), gateOn("bytes.total")))).note).toMatch(note);
+});
 
 test("a baseline is called older only until it is recorded again", () => {
   for (const checked of [checks.redefined, checkedWith({ ...payload(100), fingerprintsCompared: false })])

@@ -9,7 +9,7 @@ import { promisify } from "node:util";
 import zlib from "node:zlib";
 import { afterEach, beforeAll, expect, test } from "vitest";
 import { virtualizeBuiltins } from "../../../src/runner/programs/builtins/install.ts";
-import { nodeBinding, symbolOn } from "../../../src/runner/programs/node-internals.ts";
+import { blockNativeHandles, nodeBinding, symbolOn } from "../../../src/runner/programs/node-internals.ts";
 import { basicChecks } from "../../../src/runner/programs/self-test/basics.ts";
 import { featureChecks } from "../../../src/runner/programs/self-test/features.ts";
 import { onLoop, saveBuiltins } from "./patched-thread.ts";
@@ -223,4 +223,11 @@ test("a check's own error is part of the message", async () => {
   await expect(onLoop(virtualizeBuiltins({ a: () => Promise.reject(new Error("b")) }))).rejects.toThrow(
     "(not working: a: b)",
   );
+});
+
+test("a blocked native handle refuses by name", () => {
+  blockNativeHandles((what) => {
+    throw new Error(what);
+  });
+  expect(() => nodeBinding("tcp_wrap").TCP.prototype.bind()).toThrow("a native TCP handle");
 });

@@ -8,6 +8,8 @@ import { limits } from "../../../../src/node/app/limits.ts";
 import { parseMemberRecord } from "../../../../src/node/app/member-record.ts";
 import { Seeds } from "../../../../src/node/app/membership/seeds.ts";
 import { timingOf } from "../../../../src/node/app/platform.ts";
+import { AntiEntropy } from "../../../../src/node/app/store/anti-entropy.ts";
+import { Replica } from "../../../../src/node/app/store/replica.ts";
 import { addressOf, info, madeAt, second } from "../../../gossip/support.ts";
 import { empty, Rig, text, unixTimeAt } from "../rig.ts";
 
@@ -48,9 +50,12 @@ test("within an hour the root renews its descriptor, and then calls the roll", (
 
 test.each([true, false])("a step of the clock reintroduces a node only if it has entered (%s)", (founds) => {
   const { rig, calls } = setUp({ founds });
+  const write = vi.spyOn(Replica.prototype, "write");
+  onTestFinished(() => write.mockRestore());
   rig.clockOffset = 60;
   rig.wait(3);
   expect(calls.describe).toHaveBeenCalledTimes(Number(founds));
+  expect(write.mock.calls.filter(([key]) => key === memberKey(1))).toHaveLength(Number(founds));
 });
 
 test("a value that outlives its ttl by a clock set back is removed for all", () => {
@@ -456,8 +461,16 @@ test.each([
 
 test("a node that has not entered answers no challenge", () => {
   const { rig } = setUp({ founds: false });
-  const write = vi.spyOn(rig.replica, "write");
+  const write = vi.spyOn(Replica.prototype, "write");
+  onTestFinished(() => write.mockRestore());
   rig.receive(suspectKey(1), empty);
   rig.wait(1);
   expect(write).not.toHaveBeenCalled();
+});
+
+test.each([0.25, 0.75])("the first tick comes a whole period and a random share (%d) after the start", (draw) => {
+  const { rig } = setUp({ random: () => draw });
+  const tick = vi.spyOn(AntiEntropy.prototype, "tick");
+  onTestFinished(() => tick.mockRestore());
+  expect([0.99 + draw, 0.02, 1].map((seconds) => rig.wait(seconds) ?? tick.mock.calls.length)).toEqual([0, 1, 2]);
 });

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { stampOfLife } from "../../../../src/gossip/extension/life.ts";
+import { lifeOf, stampOfLife } from "../../../../src/gossip/extension/life.ts";
 import { Orphans, randomWait } from "../../../../src/node/app/store/orphans.ts";
 import { info, madeAt, second } from "../../../gossip/support.ts";
 import { empty, Rig, text, unixTimeAt } from "../rig.ts";
@@ -237,4 +237,19 @@ test("the periodic clean-up keeps the gaps of origins that still have infos", ()
   rig.wait(601);
   write(21);
   expect([adopted(), rig.published("gossip-resend")]).toEqual([["k10", "k20", "k21"], []]);
+});
+
+test("the first stamp of a new process is no orphan", () => {
+  const { write, start, adopted } = setUp();
+  const life = lifeOf(30 * second);
+  start(30, life);
+  write(30, life);
+  expect(adopted()).toEqual(["k10", "k20"]);
+});
+
+test("a narrower gap, however often it is repeated, does not displace a wider one", () => {
+  const { rig, start, adopted } = setUp();
+  start(30, 2);
+  for (let step = 0; step < 40; step++) rig.receive("gossip-resend:2", empty, { nodeId: 3, time: 2 * second + step });
+  expect(adopted()).toEqual(["k10", "k20"]);
 });
