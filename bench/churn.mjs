@@ -1,5 +1,5 @@
 // @ts-check
-// Usage: churn [--nodes 50] [--parts events,rolling,root,writer,writes] [--of library,memberlist] [--seed 1] [--checkout DIR]
+// Usage: churn [--nodes 50] [--parts events,outages,rolling,root,writer,writes] [--of library,memberlist] [--seed 1] [--checkout DIR]
 // What changes of membership and writes cost the library, the library with `regional`, and the model of memberlist's LAN
 // preset. Simulated in three zones 1 ms apart (`root`: 20 ms). Wire bytes of the whole cluster, less idle traffic.
 import { resolve } from "node:path";
@@ -10,7 +10,7 @@ import { wholeNumber, words } from "./options.mjs";
 const { values } = parseArgs({
   options: {
     nodes: { type: "string", default: "50" },
-    parts: { type: "string", default: "events,rolling,root,writer,writes" },
+    parts: { type: "string", default: "events,outages,rolling,root,writer,writes" },
     of: { type: "string", default: "library,memberlist" },
     seed: { type: "string", default: "1" },
     checkout: { type: "string", default: resolve(import.meta.dirname, "..") },
@@ -97,6 +97,19 @@ function events(subject) {
   return [`idle ${Math.round(idleRate / nodes)} B/s per node`, ...texts].join("; ");
 }
 
+/** The seeds are the inner nodes of the tree. Each outage gets its own run, and is counted for 90 s. @param {Subject} subject */
+function outages(subject) {
+  const faults = {
+    "seeds lose power in turn": { powerOff: [1, 2, 3], each: "12 s", restart: "20 s" },
+    "seeds pause in turn": { pause: [1, 2, 3], each: "12 s", for: "8 s" },
+    "seeds pause together": { pause: [1, 2, 3], for: "8 s" },
+    partition: { partition: [["a"], ["b", "c"]], for: "30 s" },
+  };
+  return Object.entries(faults)
+    .map(([name, fault]) => `${name} ${kB(run(subject, 120, { faults: [{ at: "30 s", ...fault }] }).cost(30, 120))}`)
+    .join("; ");
+}
+
 /** A node every 5 s, from the last to the first. @param {Subject} subject */
 function rolling(subject) {
   const stop = Array.from({ length: subject.nodes }, (_, index) => subject.nodes - index);
@@ -141,7 +154,7 @@ function writes(subject) {
   return `${kB(each)} each, about ${kB((each * crossSite) / total)} across zones; t99 ${Math.round(t99 / 1e6)} ms`;
 }
 
-const parts = { events, rolling, root, writer, writes };
+const parts = { events, outages, rolling, root, writer, writes };
 const chosen = words("parts", values.parts, Object.keys(parts));
 for (const nodes of values.nodes.split(",").map((text) => wholeNumber("nodes", text))) {
   for (const [name, part] of Object.entries(parts).filter(([name]) => chosen.includes(name)))
