@@ -36,7 +36,8 @@ export function deliveryGapOf(runs: Delivery, others: Delivery): DeliveryGap | n
     if (lapse.metric === "workload.overtaken") return { isLoss: false, words: lapse.words };
     // A rival protocol need not have the gauge.
     if (lapse.duty === "converged" && meanOf(runs, lapse.metric) === null) return [];
-    if (isSameTask) return gapOf(lapse);
+    // Bytes that fall after the end are no saving, whatever the task.
+    if (isSameTask || lapse.metric === "dissemination.beforeEnd") return gapOf(lapse);
     return lapse.duty === "published" ? { isLoss: false, isLighter: true, words: lapse.words } : [];
   });
   const found = [lostVersions(runs, others), lostMembers(runs, others), ...lapses, lessToDeliver(runs, others)];
