@@ -18,6 +18,10 @@ export class Components {
     return this.#componentOf.size - this.#findLargest().size;
   }
 
+  insiders(): number[] {
+    return [...this.#findLargest()];
+  }
+
   outsiders(): number[] {
     const largest = this.#findLargest();
     return [...this.#componentOf.keys()].filter((node) => !largest.has(node)).sort((a, b) => a - b);

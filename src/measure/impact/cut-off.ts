@@ -12,12 +12,13 @@ interface Spell {
 
 /**
  * For how long running nodes are outside the largest component of `graph`. A split is charged to the faults that began
- * or ended last before it.
+ * or ended last before it, except that a node that returns behind a partition is charged to that partition.
  */
 export class CutOffWatch {
   readonly graph = new Components();
   readonly #spells = new Map<ActiveFault, Spell>();
   readonly #found = new Map<ActiveFault, CutOff>();
+  readonly #blocking = new Set<ActiveFault>();
   #suspects: ActiveFault[] = [];
   #suspectsSince: Time = 0;
   #now: Time = 0;
@@ -32,6 +33,8 @@ export class CutOffWatch {
 
   /** A fault began or ended. */
   changed(fault: ActiveFault): void {
+    if (fault.action === "blocks" && fault.to === null) this.#blocking.add(fault);
+    else this.#blocking.delete(fault);
     if (this.#now > this.#suspectsSince) this.#suspects = [];
     this.#suspectsSince = this.#now;
     this.#suspects.push(fault);
@@ -49,7 +52,8 @@ export class CutOffWatch {
 
   #look(): void {
     const { outside } = this.graph;
-    const earlier = this.#spells.size > 0 ? this.#outside : 0;
+    const before = this.#spells.size > 0 ? this.#outside : 0;
+    const earlier = outside > before ? Math.max(before, this.#chargeEarlierBlocks()) : before;
     for (const fault of this.#suspects) {
       const base = fault.action === "blocks" && fault.to === null ? 0 : earlier;
       if (outside > base && !this.#spells.has(fault)) this.#spells.set(fault, { from: this.#now, base });
@@ -60,6 +64,21 @@ export class CutOffWatch {
       if (outside <= base) this.#spells.delete(fault);
     }
     this.#outside = outside;
+  }
+
+  /** Returns how many nodes the earlier faults that still last keep from every node of the largest component. */
+  #chargeEarlierBlocks(): number {
+    const blocked = new Set<number>();
+    for (const fault of this.#blocking) {
+      if (this.#suspects.includes(fault)) continue;
+      const insiders = this.graph.insiders();
+      const own = this.graph.outsiders().filter((node) => insiders.every((other) => fault.hits(node, other)));
+      if (own.length === 0) continue;
+      if (!this.#spells.has(fault)) this.#spells.set(fault, { from: this.#now, base: 0 });
+      this.#note(fault, { longest: 0, nodes: own.length, atEnd: [] });
+      for (const node of own) blocked.add(node);
+    }
+    return blocked.size;
   }
 
   #note(fault: ActiveFault, { nodes, longest, atEnd }: CutOff): void {

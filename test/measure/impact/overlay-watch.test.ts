@@ -145,3 +145,18 @@ test("a split is charged to the fault that has just ended, not to one that began
   probe.ended(40);
   expect([first.impact().cutOff, second.impact().cutOff]).toEqual([{ nodes: 1, longest: 5, atEnd: [1] }, null]);
 });
+
+test.for([
+  ["alone behind a partition", partition([5], ids(4)), [{ nodes: 1, longest: 69, atEnd: [5] }, null]],
+  ["with another behind a partition", partition([4, 5], ids(3)), [{ nodes: 2, longest: 89, atEnd: [4, 5] }, null]],
+  ["while an unused path is blocked", partition([5], [1]), [null, { nodes: 1, longest: 69, atEnd: [5] }]],
+])("a node that restarts %s is charged to what keeps it out", ([, block, cutOffs]) => {
+  const { probe, begin } = line();
+  const cut = begin(10, block);
+  probe.nodeDown(20, 5);
+  const outage = begin(20, crash(5));
+  outage.end(30);
+  probe.nodeUp(30, 5);
+  probe.ended(99);
+  expect([cut, outage].map(({ impact }) => impact().cutOff)).toEqual(cutOffs);
+});
