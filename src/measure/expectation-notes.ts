@@ -19,7 +19,7 @@ interface Evidence {
 }
 
 /** Why the value of an expectation is provisional or missing; null if there is nothing to add. */
-export function noteOn({ metric, scope }: Expectation, found: ExpectedValue, evidence: Evidence): string | null {
+export function noteOn({ metric, scope, max }: Expectation, found: ExpectedValue, evidence: Evidence): string | null {
   const { scenario, whole, spread, unsteady } = evidence;
   if ("why" in found && found.why === "ended") return null;
   const gauge = gaugeIn(metric);
@@ -30,6 +30,8 @@ export function noteOn({ metric, scope }: Expectation, found: ExpectedValue, evi
     const window = metric === "recovery.bytes" ? everything : scope;
     return unsteady === undefined ? null : `not steady: ${formatUnsteady(unsteady, scenario, window.to)}`;
   }
+  if (metric.startsWith("age.") && scope.keys === null && max !== null && (found.value ?? 0) > max)
+    return "of all keys, even those that are never renewed; select some with `keys`";
   if (metric.startsWith("detection.") && found.value === null) return whyUnnoticed(whole);
   if (!metric.startsWith("dissemination.") || spread?.account === undefined) return null;
   if (found.value === null) return whyUntimed(spread);
@@ -38,11 +40,11 @@ export function noteOn({ metric, scope }: Expectation, found: ExpectedValue, evi
 }
 
 /**
- * Describes a lasting outage of all nodes that an expectation on delivery or detection covers; null without one. Such
- * nodes miss nothing, so their figures look perfect and must not count.
+ * Describes a lasting outage of all nodes that an expectation on delivery, age or detection covers; null without one.
+ * Such nodes miss nothing, so their figures look perfect and must not count.
  */
 export function totalOutage({ metric, scope }: Expectation, lastRunning: Time, endTime: Time): string | null {
-  if (!/^(?:dissemination\.(?!published)|detection\.|bound\.stretch)/.test(metric)) return null;
+  if (!/^(?:dissemination\.(?!published)|detection\.|age\.|bound\.stretch)/.test(metric)) return null;
   if (lastRunning >= Math.min(scope.to, endTime)) return null;
   return `${scope.nodes === null ? "no node" : "none of these nodes"} was running after ${formatDuration(lastRunning)}`;
 }

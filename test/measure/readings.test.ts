@@ -247,3 +247,17 @@ test("each censored statistic is listed by its metric's name", () => {
   ]);
   expect(runMetrics(measured)).not.toHaveProperty("censored");
 });
+
+test.each([
+  [6, null, true],
+  [7, null, false],
+  [6, "k", false],
+])("an age of 7 with the limit %i on the keys %s advises selecting keys: %s", (max, keys, advises) => {
+  const found = judged("age.max", {
+    max,
+    scope: { keys },
+    run: { age: summarize([7]) },
+    part: { metrics: { "age.max": 7 } },
+  });
+  expect(found).toEqual({ value: 7, note: advises ? expect.stringContaining("`keys`") : undefined });
+});

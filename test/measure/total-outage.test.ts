@@ -19,6 +19,7 @@ expect: { ${expectation} }`).verdicts[0];
     ["stop: all, each: 1 s", undefined],
     ["crash: all", "dissemination.incomplete: { max: 0 }"],
     ["crash: all", "dissemination.t99.max: { max: 10 s }"],
+    ["crash: all", "age: { max: 10 s, keys: sentinel }"],
     ["crash: all", "detection.undetected: { max: 0 }"],
     ["crash: 3", "dissemination.delivered: { min: 100 %, nodes: 3 }"],
   ])("is not met by nodes that have all stopped: %s, %s", (fault, expectation) => {
