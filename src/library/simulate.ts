@@ -17,6 +17,7 @@ import { readBaseline } from "./comparisons.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "./deprecated/results.ts";
 import { withGivenPolicy } from "./policy.ts";
 import { type AnyProtocol, withProtocol } from "./protocol.ts";
+import { checkResolved } from "./resolved-scenario.ts";
 
 export interface AppSimulateOptions {
   /**
@@ -73,6 +74,7 @@ export interface SimulateAllOptions extends AppSimulateOptions {
  * console.log(run.metrics["bytes.total"]);
  */
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
+  checkResolved("simulate", given);
   const { seed = assertDefined(given.seeds[0]) } = options;
   const scenario = withCode("simulate", given, options);
   checkSeed("simulate", seed);
@@ -110,6 +112,7 @@ function runHere(scenario: Scenario, seed: number, { app, protocol, policy }: Ap
  * assert(report.verdicts.every(({ met }) => met));
  */
 export async function simulateAll(given: Scenario, options: SimulateAllOptions = {}): Promise<PublicReport> {
+  checkResolved("simulateAll", given);
   const { jobs = availableParallelism(), signal, baseline } = options;
   const seeds = baseline === undefined ? given.seeds : seedsToCheck(given, readBaseline(baseline));
   const scenario = withCode("simulateAll", { ...given, seeds }, options);

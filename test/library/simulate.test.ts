@@ -1,5 +1,13 @@
 import { describe, expect, test } from "vitest";
-import { defineScenario, metricOf, parseScenario, serializeReport, simulate, simulateAll } from "../../src/index.ts";
+import {
+  defineScenario,
+  metricOf,
+  parseScenario,
+  Simulation,
+  serializeReport,
+  simulate,
+  simulateAll,
+} from "../../src/index.ts";
 import { folderWith, gossipsim, tiny } from "../cli/support.ts";
 
 const scenario = parseScenario(tiny, { set: ["seeds=[3, 1]"] });
@@ -60,5 +68,26 @@ describe("metricOf", () => {
     expect(() => metricOf(run, "bytes.totl")).toThrow(
       new RangeError('metricOf: unknown metric "bytes.totl"; did you mean "bytes.total"?'),
     );
+  });
+});
+
+describe("a scenario that is not resolved", () => {
+  test.each([
+    ["seeds", 3],
+    ["duration", "5 s"],
+    ["cluster", { nodes: 3 }],
+    ["network", { sites: { latency: "1 ms" } }],
+    ["workload", [{ key: "k", from: 1, size: "1 B" }]],
+    ["faults", [{ at: "1 s", crash: 2 }]],
+    ["expect", { "bytes.total": { max: "1 B" } }],
+  ])("in its %s is refused", async (field, value) => {
+    for (const run of [simulate, simulateAll, Simulation.start])
+      await expect(async () => run({ ...scenario, [field]: value })).rejects.toThrow(`\`${field}\` is written as in a`);
+  });
+
+  test("since it is a definition or went through JSON is refused, but an edit in base units runs", () => {
+    expect(() => simulate({ name: "x", duration: "1 s" })).toThrow("expected the result of defineScenario");
+    expect(() => simulate(JSON.parse(JSON.stringify(scenario)))).toThrow("copy it with structuredClone");
+    expect(simulate({ ...lonely, duration: 2e9 }).measurements.endTime).toBe(2e9);
   });
 });
