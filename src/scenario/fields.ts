@@ -386,7 +386,9 @@ function list(words: readonly string[]): string {
 
 function unknownKey(key: string, known: readonly string[]): string {
   const [section, ...rest] = key.split(".");
-  if (section !== undefined && rest.length > 0 && known.includes(section)) {
+  // Names of metrics have dots of their own.
+  const isDottedName = known.some((name) => name.startsWith(`${section}.`));
+  if (section !== undefined && rest.length > 0 && known.includes(section) && !isDottedName) {
     const nested = rest.reduceRight((inner, step) => `{ ${step}: ${inner} }`, "…");
     return `unknown key ${show(key)}; in a file it is written ${section}: ${nested}`;
   }

@@ -18,12 +18,21 @@ export function overridePath(text: string): string[] {
   if (parent !== "expect") return [...parent.split("."), rest];
   const steps = rest.split(".");
   if (isNestedMetric(rest)) return [parent, ...steps];
-  const isMetric = (name: string) => metricByName.has(name) || distributions.includes(name);
-  // `dissemination.t99.max` is the `max` of what is expected of `dissemination.t99`: something follows the name where
-  // it can.
-  const lengths = [...steps.keys()].reverse().concat(steps.length);
-  const length = lengths.find((count) => isMetric(steps.slice(0, count).join("."))) ?? 1;
+  const length = metricLength(steps);
   return [parent, steps.slice(0, length).join("."), ...steps.slice(length)];
+}
+
+/** How many of the steps after `expect` name the metric, or were meant to. */
+function metricLength(steps: readonly string[]): number {
+  const isMetric = (name: string) => metricByName.has(name) || distributions.includes(name);
+  const isField = (step = "") => /^(?:max|min|over|share|keys|nodes|from|to|\d+)$/.test(step);
+  const known = steps.map((_, index) => index + 1).filter((count) => isMetric(steps.slice(0, count).join(".")));
+  // `dissemination.t99.max` is the `max` of what is expected of `dissemination.t99`: a field follows the name where it
+  // can.
+  const beforeField = known.findLast((count) => isField(steps[count]));
+  if (beforeField !== undefined) return beforeField;
+  if (known.includes(steps.length)) return steps.length;
+  return isField(steps.at(-1)) ? Math.max(1, steps.length - 1) : (known.at(-1) ?? steps.length);
 }
 
 /** The schema cannot list the metrics that users name, so `expect` holds them as nested mappings. */
