@@ -282,3 +282,11 @@ describe("run --export", () => {
     expect(readdirSync(folder)).toEqual(["six.yaml"]);
   });
 });
+
+test("a window that begins after an early stop gets a warning", { tags: "slow" }, async () => {
+  const folder = folderWith({
+    "six.yaml": `${scenario.replace("4 s", "60 s")}stop: { when: membership, settle: 1 s }`,
+  });
+  const { err } = await gossipsim(folder, "run six.yaml --json --export a.jsonl --window 50s-55s".split(" "));
+  expect(err).toMatch(/--window: the run stopped at [\d.]+ s, before it begins/);
+});

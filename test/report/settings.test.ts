@@ -84,3 +84,13 @@ test("processing times, workers and order", () => {
   expect(host("{ cores: 2 }")).toMatch(/4 µs an info, on processors with 2 cores$/);
   expect(host("{ cores: 8, processor: shared }")).toMatch(/4 µs an info, on one processor with 8 cores for all nodes$/);
 });
+
+test("a changed rate has its unit, and a first fault is listed by its fields alone", () => {
+  const text = "name: x\nduration: 9 s\ncluster: { nodes: 2 }\nnetwork: { sites: { latency: 1 ms } }";
+  const after = (...overrides) => reportedScenario(parse(text, { overrides }));
+  expect(settingsDifferences(after(), after("network.host.up=8 kbit/s"))).toEqual([
+    { path: "network.host.up", before: "unlimited", after: "8 kbit/s" },
+  ]);
+  const paths = settingsDifferences(after(), after("faults=[{ at: 1 s, crash: 1 }]")).map(({ path }) => path);
+  expect([paths.includes("faults.0.at"), paths.includes("faults")]).toEqual([true, false]);
+});

@@ -1,4 +1,4 @@
-import { formatDuration } from "../../kernel/units.ts";
+import { formatDuration, formatRate } from "../../kernel/units.ts";
 import { formatShape } from "../../scenario/overlay/overlay-words.ts";
 import { shippedIn } from "../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
@@ -28,9 +28,12 @@ export function settingsDifferences(before: ReportedScenario, after: ReportedSce
     });
   const [a, b] = [leaves(before), leaves(after)];
   const paths = [...new Set([...a.keys(), ...b.keys()])].filter((path) => path !== "network.remarks");
-  return paths
-    .filter((path) => a.get(path) !== b.get(path))
-    .map((path) => ({ path, before: a.get(path) ?? "nothing", after: b.get(path) ?? "nothing" }));
+  return (
+    paths
+      // A list that gains its first items is described by those.
+      .filter((path) => (a.get(path) ?? "[]") !== (b.get(path) ?? "[]"))
+      .map((path) => ({ path, before: a.get(path) ?? "nothing", after: b.get(path) ?? "nothing" }))
+  );
 }
 
 /** `autoSentinel` comes and goes with the overlay and the protocol, so "true" would read as something the user wrote. */
@@ -75,10 +78,11 @@ function leavesOf(value: unknown, path = "", leaves = new Map<string, string>())
   return leaves;
 }
 
-/** Formats a value as in report.json, except that times get a unit. */
+/** Formats a value as in report.json, except that times and rates get a unit. */
 function shown(path: string, value: unknown): string {
   if (typeof value === "string") return shortened(visibleLine(value));
   if (typeof value === "number" && Number.isFinite(value) && times.test(path)) return formatDuration(value);
+  if (typeof value === "number" && Number.isFinite(value) && rates.test(path)) return formatRate(value);
   const text = writeJson({ [path.slice(path.lastIndexOf(".") + 1)]: value }).replace(
     /^\{ "(?:[^"\\]|\\.)*": ([\s\S]*) \}\n$/,
     "$1",
@@ -90,6 +94,8 @@ function shown(path: string, value: unknown): string {
 function shortened(text: string): string {
   return text.length > 60 ? `${text.slice(0, 59)}…` : text;
 }
+
+const rates = /^(?:network|faults)\..*\.(?:up|down|rate)$/;
 
 const times =
   /(?:duration|within|loopback|heartbeat|silence|Timeout|processing\.\w+|Interval|Ttl|Delay|DeadTime|joinAt|joinWithin|replay\.(?:first|last)|\.(?:settle|bin|at|every|ttl|for|restart|drain|each))$/;

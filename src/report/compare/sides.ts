@@ -142,7 +142,10 @@ export function formatCaveats({ sides, columns }: SideBySide): string[] {
   return [
     ...(new Set(keys).size > 1 ? [`the sides measure different keys: ${keys.join(" / ")} (\`measure.keys\`)`] : []),
     ...new Set(sides.flatMap(({ report }) => [...overlayFileRemarks(report.scenario), ...runRemarks(report)])),
-    ...ofRates.map(({ name, label, text, also }) => `${name} is ${label}: ${text}${also}`),
+    ...ofRates.map(
+      ({ name, label, text, also }) =>
+        `${name}${label === "saturated" || label === "not steady" ? ` is ${label}` : ""}: ${text}${also}`,
+    ),
   ];
 }
 

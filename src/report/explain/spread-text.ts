@@ -164,12 +164,12 @@ function totalDelays(spread: Spread): Delays {
   return sumOfDelays(spread.arrivals.flatMap(({ node }) => path(node).map(({ delays }) => delays)));
 }
 
-/** What took at least one percent. */
+/** What took at least one percent, or saved as much: jitter can make a hop faster than its mean latency. */
 function sharesOf(delays: Delays): string {
   const whole = sumOf(delays);
   const parts = delayCauses.map((cause): [DelayCause, number] => [cause, (delays[cause] ?? 0) / whole]);
   return parts
-    .filter(([, share]) => share >= 0.01)
+    .filter(([, share]) => Math.abs(share) >= 0.01)
     .sort(([, a], [, b]) => b - a)
     .map(([cause, share]) => `${causeWords[cause].short} ${formatPercent(share)}`)
     .join(", ");

@@ -37,7 +37,7 @@ function noticing(all: readonly Struck[]): string[] {
 
 function formatDetection(all: readonly Struck[]): string {
   const hit = all.filter(({ impact: { detection } }) => detection.connections > 0 || detection.by === "views");
-  if (hit.length === 0) return "it hit no open connection";
+  if (hit.length === 0) return "it hit no connection of a running node";
   const times = hit.flatMap(({ impact }) => impact.detection.time ?? []);
   const missed = hit.length - times.length;
   if (times.length === 0) {

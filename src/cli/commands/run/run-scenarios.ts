@@ -103,6 +103,10 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
         { out, warn },
       ) {
         if (runs.length === 0) return;
+        // With `stop`, the end is known only now.
+        const { endTime } = assertDefined(runs[0]).measurements;
+        if (request.exports.from > endTime)
+          warn(`--window: the run stopped at ${formatDuration(endTime)}, before it begins, so no event was exported`);
         const { reportScenario } = await import("./report-scenario.ts");
         const folder = folders[index];
         const command = reproduction(file, assertDefined(runs[0]).seed, request, io);
