@@ -94,7 +94,7 @@ function report(model) {
   const machine = `${availableParallelism()} cores (${processor}) with Node.js ${process.versions.node.split(".")[0]}`;
   const rows = results.map((result) => rowOf(result, model));
   const runs = rounds === 1 ? "One run each" : `Medians of ${rounds} runs in turn`;
-  const method = `${runs}, on ${machine}, at a load of ${loadavg()[2]?.toFixed(1)}. The model took ${model.toFixed(2)} µs for a message.`;
+  const method = `${runs}, on ${machine}, at a load of ${loadavg()[2]?.toFixed(1)}. The C++ model (see below) took ${model.toFixed(2)} µs for a message.`;
   const text = `${table("llrrrrrr", head, rows)}\n\n${method}`;
   console.log(text);
   if (options.write) publish({ block: "costs", text }, { check: false });
