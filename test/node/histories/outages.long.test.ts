@@ -22,3 +22,13 @@ test("two roots that the members follow in turn settle on one", async () => {
   const cluster = { nodes: 22, seed: 998, policy: "shipped", latency: "60 ms", incomingSlack: 16 };
   expect(await problemsInOutages({ ...cluster, steps })).toEqual([]);
 });
+
+test("a root that pauses just before it would drop a lost zone delays nobody else", async () => {
+  const steps = [
+    { outage: "twoZones", choice: 3168, rest: 15 },
+    { outage: "zoneLost", choice: 3234, rest: 15 },
+    { outage: "pause", choice: 1781, rest: 1 },
+  ];
+  const cluster = { nodes: 9, seed: 282, policy: "shipped", latency: "1 ms", incomingSlack: 16 };
+  expect(await problemsInOutages({ ...cluster, steps })).toEqual([]);
+});

@@ -78,6 +78,8 @@ class Cluster {
   readonly #model = new Model();
   readonly #running = new Map<number, { node: GossipNode; host: AppHost; startedAt: number }>();
   readonly #endedAt = new Map<number, number>();
+  /** A node judges nobody during its own pause, nor for twice as long afterwards, while it may be reconnecting. */
+  readonly #judgesFrom = new Map<number, number>();
   readonly #problems: string[] = [];
   #writes = 0;
 
@@ -87,7 +89,7 @@ class Cluster {
     node.on("leave", ({ id, startedAt }) => {
       const what = `node ${node.id} dropped ${id} at ${this.sim.now / 1e9} s`;
       if (this.#running.get(id)?.startedAt === startedAt) this.#problems.push(`${what}, which was running`);
-      else if (this.sim.now - Math.max(...this.#endedAt.values()) > 24e9) this.#problems.push(`${what}, too late`);
+      else if (this.sim.now > this.#latestDrop(node.id)) this.#problems.push(`${what}, too late`);
     });
   };
 
@@ -117,7 +119,8 @@ class Cluster {
     await this.writeFor(25);
   }
 
-  async interrupt(fault: object, choice: number): Promise<void> {
+  async interrupt(fault: { pause?: number; linkDown?: object }, choice: number): Promise<void> {
+    if (fault.pause !== undefined) this.#judgesFrom.set(fault.pause, this.sim.now + 3e6 * (5900 - choice));
     await this.sim.fault({ ...fault, for: `${5900 - choice} ms` } as never);
     await this.sim.advance("10 s");
   }
@@ -150,6 +153,11 @@ class Cluster {
     if (links > (isTree ? nodes.length - 1 : 3 * nodes.length)) problems.push(`${links} links, ${nodes.length} nodes`);
     if (isTree && Math.max(...depths) > 4) problems.push(`too deep: ${depths}`);
     return problems;
+  }
+
+  /** A node measures its pause from its last tick, so up to a second too long, and that is doubled too. */
+  #latestDrop(observer: number): number {
+    return Math.max(Math.max(...this.#endedAt.values()) + 24e9, (this.#judgesFrom.get(observer) ?? 0) + 2e9);
   }
 
   #sentinelAt(id: number) {
