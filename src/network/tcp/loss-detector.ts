@@ -110,9 +110,10 @@ export class LossDetector {
     if (isComplete) this.#isRecovering = false;
   }
 
-  /** The sender is gone. */
+  /** The sender is gone. Segments that are under way still arrive, possibly after the timer would have expired. */
   end(): void {
     this.#timer?.cancel();
+    this.#timer = null;
     this.#suspected?.timer.cancel();
   }
 
