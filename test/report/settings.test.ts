@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { settingsDifferences } from "../../src/report/compare/settings-difference.ts";
+import { readableDifference, settingsDifferences } from "../../src/report/compare/settings-difference.ts";
 import { reportedScenario } from "../../src/report/run/reported-scenario.ts";
 import { formatSettings } from "../../src/report/run/settings.ts";
 import { parse } from "../scenario/support.ts";
@@ -88,7 +88,7 @@ test("processing times, workers and order", () => {
 test("a changed rate has its unit, and a first fault is listed by its fields alone", () => {
   const text = "name: x\nduration: 9 s\ncluster: { nodes: 2 }\nnetwork: { sites: { latency: 1 ms } }";
   const after = (...overrides) => reportedScenario(parse(text, { overrides }));
-  expect(settingsDifferences(after(), after("network.host.up=8 kbit/s"))).toEqual([
+  expect(settingsDifferences(after(), after("network.host.up=8 kbit/s")).map(readableDifference)).toEqual([
     { path: "network.host.up", before: "unlimited", after: "8 kbit/s" },
   ]);
   const paths = settingsDifferences(after(), after("faults=[{ at: 1 s, crash: 1 }]")).map(({ path }) => path);

@@ -36,10 +36,13 @@ export function settingsDifferences(before: ReportedScenario, after: ReportedSce
   );
 }
 
-/** `autoSentinel` comes and goes with the overlay and the protocol, so "true" would read as something the user wrote. */
+/** For people; the JSON keeps the plain values. */
 export function readableDifference({ path, before, after }: SettingsDifference): SettingsDifference {
-  const readable = (value: string) =>
-    path !== "cluster.autoSentinel" ? value : value === "true" ? "on by default" : "not used";
+  const readable = (value: string) => {
+    // It comes and goes with the overlay and the protocol, so "true" would read as something the user wrote.
+    if (path === "cluster.autoSentinel") return value === "true" ? "on by default" : "not used";
+    return rates.test(path) && Number.isFinite(Number(value)) ? formatRate(Number(value)) : value;
+  };
   return { path, before: readable(before), after: readable(after) };
 }
 
@@ -78,11 +81,10 @@ function leavesOf(value: unknown, path = "", leaves = new Map<string, string>())
   return leaves;
 }
 
-/** Formats a value as in report.json, except that times and rates get a unit. */
+/** Formats a value as in report.json, except that times get a unit. */
 function shown(path: string, value: unknown): string {
   if (typeof value === "string") return shortened(visibleLine(value));
   if (typeof value === "number" && Number.isFinite(value) && times.test(path)) return formatDuration(value);
-  if (typeof value === "number" && Number.isFinite(value) && rates.test(path)) return formatRate(value);
   const text = writeJson({ [path.slice(path.lastIndexOf(".") + 1)]: value }).replace(
     /^\{ "(?:[^"\\]|\\.)*": ([\s\S]*) \}\n$/,
     "$1",
