@@ -224,4 +224,4 @@ metrics:
   infos.sent.system-db: [52]
 runs:
   - { seed: 1, fingerprint: "a99522f53ab11b88", events: 242359, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7uUK-pU08PieaQUcEG6FCRF4jnnPgM0XipTljxHQ4QiKf6LDbFY8HmUExi-62Rk8KXBleKy7B9k7YgaRErm3G9q6UpzwTfdtnTqqqidDrf8HdRbeLjczz5FjJ6q-Lq4rr7YEEwhe9VuxXkeIp7c7sAwVl1UF8Oo7J9RGbJ7VzTDpfsDK6KhO9TYAhjhHlouu-XdpEsbM4f2KuFf5ZSXDXNM4DXd2Ao5JTqW8Z-qRqgCCYMYv4TWKdXp0kMf3_SiJ4i9xQsQePrFCx77XjhDgEBSRU8dEFiC_DSfVkZe2VRyU83btI7nyFupTXS-aspSpy57KsSQSzx2z1MW9NlfsbFb5ctt4-1LS" }
-digest: "1f4bb991"
+digest: "7a8ab7ba"
