@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import fc from "../../property.ts";
 import { isRelease } from "../../tier.ts";
+import { watch } from "../app/watch.ts";
 import { unreachedBy } from "./coverage.ts";
 import { outageHistories, problemsInOutages } from "./outages.ts";
 
@@ -31,4 +32,27 @@ test("a root that pauses just before it would drop a lost zone delays nobody els
   ];
   const cluster = { nodes: 9, seed: 282, policy: "shipped", latency: "1 ms", incomingSlack: 16 };
   expect(await problemsInOutages({ ...cluster, steps })).toEqual([]);
+});
+
+// Undisturbed, all drop the zone after 19 s. The manual's limit is 24 s.
+test.each([
+  { pause: "2.5 s", min: 25, max: 27 },
+  { pause: "5.9 s", min: 35, max: 36 },
+])("a known miss: a node that pauses for $pause drops a lost zone after $min to $max s", ({ pause, min, max }) => {
+  const scenario = {
+    duration: "60 s",
+    cluster: { nodes: 9, join: { first: 9 } },
+    faults: [
+      { at: "20 s", powerOff: [1, 4, 7] },
+      { at: "38 s", pause: 2, for: pause },
+    ],
+  };
+  for (const seed of [1, 2, 3]) {
+    const { leaves } = watch(scenario, () => {}, seed);
+    expect(leaves.map(({ member }) => member).sort()).toEqual([1, 4, 7].flatMap((id) => Array(6).fill(id)));
+    const late = leaves.filter(({ second }) => second > 20 + 24);
+    expect(new Set(late.map(({ node }) => node))).toEqual(new Set([2]));
+    expect(late.at(-1)!.second - 20).toBeGreaterThan(min);
+    expect(late.at(-1)!.second - 20).toBeLessThan(max);
+  }
 });

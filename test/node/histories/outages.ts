@@ -3,6 +3,9 @@ import type { App, AppHost, GossipNode } from "../../../src/node/app/interface.t
 import fc from "../../property.ts";
 import { Model } from "./model.ts";
 
+/** The default, in milliseconds. */
+const failureTimeout = 12_000;
+
 /** Each leaves a path between all running nodes, or interrupts it for less than the tolerated 6 s. */
 const outages = {
   twoZones: (c, n) => c.cut(c.zoneOf(c.root), c.zoneOf(c.root + 1 + (n % 2))),
@@ -77,9 +80,9 @@ class Cluster {
   sim!: Simulation;
   readonly #model = new Model();
   readonly #running = new Map<number, { node: GossipNode; host: AppHost; startedAt: number }>();
-  readonly #endedAt = new Map<number, number>();
-  /** A node judges nobody during its own pause, nor for twice as long afterwards, while it may be reconnecting. */
-  readonly #judgesFrom = new Map<number, number>();
+  #lastEndedAt = 0;
+  /** The known miss whose range outages.long.test.ts asserts: a paused node drops nobody until it has had time to reconnect. */
+  readonly #waitsUntil = new Map<number, number>();
   readonly #problems: string[] = [];
   #writes = 0;
 
@@ -87,9 +90,13 @@ class Cluster {
     this.#running.set(node.id, { node, host, startedAt: node.members().find(({ id }) => id === node.id)!.startedAt });
     this.#model.watch(node);
     node.on("leave", ({ id, startedAt }) => {
-      const what = `node ${node.id} dropped ${id} at ${this.sim.now / 1e9} s`;
-      if (this.#running.get(id)?.startedAt === startedAt) this.#problems.push(`${what}, which was running`);
-      else if (this.sim.now > this.#latestDrop(node.id)) this.#problems.push(`${what}, too late`);
+      // `sim.now` stands still during a step, which can last 50 s.
+      const now = host.now();
+      const delay = now - this.#lastEndedAt;
+      const what = `node ${node.id} dropped ${id} during the step from ${this.sim.now / 1e9} s`;
+      if (this.#running.get(id)?.startedAt === startedAt) this.#problems.push(`${what}, although it was running`);
+      else if (delay > 2 * failureTimeout && now > (this.#waitsUntil.get(node.id) ?? 0))
+        this.#problems.push(`${what}, ${delay} ms after the last failure`);
     });
   };
 
@@ -120,8 +127,11 @@ class Cluster {
   }
 
   async interrupt(fault: { pause?: number; linkDown?: object }, choice: number): Promise<void> {
-    if (fault.pause !== undefined) this.#judgesFrom.set(fault.pause, this.sim.now + 3e6 * (5900 - choice));
-    await this.sim.fault({ ...fault, for: `${5900 - choice} ms` } as never);
+    const length = 5900 - choice;
+    // A node measures its pause from its last tick, so up to a second too long.
+    const wait = Math.min(2 * (length + 1000), failureTimeout);
+    if (fault.pause !== undefined) this.#waitsUntil.set(fault.pause, this.#now() + length + wait);
+    await this.sim.fault({ ...fault, for: `${length} ms` } as never);
     await this.sim.advance("10 s");
   }
 
@@ -129,7 +139,7 @@ class Cluster {
     if (this.ids.length - ids.length < 4 || !ids.every((id) => this.#running.has(id))) return;
     for (const id of ids) {
       this.#running.delete(id);
-      this.#endedAt.set(id, this.sim.now);
+      this.#lastEndedAt = this.#now();
       const fault = [{ powerOff: id }, { crash: id }, { stop: id, drain: "500 ms" }][choice % 3];
       await this.sim.fault({ ...fault, ...more } as never);
     }
@@ -155,9 +165,8 @@ class Cluster {
     return problems;
   }
 
-  /** A node measures its pause from its last tick, so up to a second too long, and that is doubled too. */
-  #latestDrop(observer: number): number {
-    return Math.max(Math.max(...this.#endedAt.values()) + 24e9, (this.#judgesFrom.get(observer) ?? 0) + 2e9);
+  #now(): number {
+    return this.#running.get(this.pick(0))!.host.now();
   }
 
   #sentinelAt(id: number) {

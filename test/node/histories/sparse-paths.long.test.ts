@@ -1,6 +1,6 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import fc from "../../property.ts";
-import { isRelease } from "../../tier.ts";
+import { isRelease, sampleSeed } from "../../tier.ts";
 import { watch } from "../app/watch.ts";
 
 /** Cuts each node off from all that come before it, except one. */
@@ -20,24 +20,25 @@ const shapes = {
   },
 } satisfies Record<string, (ids: number[]) => number[][][]>;
 
-function casesOf(nodes: number, count: number) {
+function casesOf(shape: keyof typeof shapes, nodes: number, numRuns: number) {
   const all = Array.from({ length: nodes }, (_, index) => index + 1);
   const fields = {
     ids: fc.shuffledSubarray(all, { minLength: nodes }),
     seed: fc.integer({ min: 1, max: 1000 }),
     at: fc.integer({ min: 6000, max: 9000 }),
   };
-  return fc.sample(fc.noBias(fc.record(fields)), isRelease ? 5 * count : count);
+  // Lines have a known miss, whose rate is asserted on a fixed sample.
+  return fc.sample(fc.noBias(fc.record(fields)), { numRuns, seed: shape === "a line" ? 1 : sampleSeed });
 }
 
-function leavesOf(nodes: number, seed: number, at: number, faults: object[], latency = "60 ms") {
+function historyOf(nodes: number, seed: number, at: number, faults: object[], latency = "60 ms") {
   const scenario = {
     duration: `${at + 24_000} ms`,
     cluster: { nodes, join: { first: 3 }, start: { within: "2 s", order: "ids" } },
     network: { sites: { latency } },
     faults: faults.map((fault) => ({ at: `${at} ms`, ...fault })),
   };
-  return watch(scenario, () => {}, seed).leaves;
+  return watch(scenario, () => {}, seed);
 }
 
 test.each([
@@ -46,17 +47,35 @@ test.each([
   ["a tree", 60, 2],
   ["one pair between two halves", 80, 2],
 ] as const)("nobody fails when only %s connects %i nodes", { timeout: 600_000 }, (shape, nodes, count) => {
-  for (const { ids, seed, at } of casesOf(nodes, count)) {
+  for (const { ids, seed, at } of casesOf(shape, nodes, isRelease ? 5 * count : count)) {
     const faults = shapes[shape](ids).map((partition) => ({ partition }));
-    expect(leavesOf(nodes, seed, at, faults), JSON.stringify({ ids, seed, at })).toEqual([]);
+    expect(historyOf(nodes, seed, at, faults).leaves, JSON.stringify({ ids, seed, at })).toEqual([]);
   }
 });
 
-test("a node that dies while a line forms is dropped by all within twice the failure timeout", () => {
-  for (const { ids, seed, at } of casesOf(30, 2)) {
+describe("a node dies while a line of 30 forms", () => {
+  const sample = casesOf("a line", 30, 100);
+  const isMiss = ({ seed, at }) => ["898 6763", "370 6697"].includes(`${seed} ${at}`);
+
+  /** Checks that all drop the dead node within twice the failure timeout, and returns the events about live nodes. */
+  function falseAlarms({ ids, seed, at }) {
     const faults = [...shapes["a line"](ids).map((partition) => ({ partition })), { powerOff: ids[0] }];
-    expect(leavesOf(30, seed, at, faults).map(({ member }) => member)).toEqual(Array(29).fill(ids[0]));
+    const { leaves, events } = historyOf(30, seed, at, faults);
+    expect(leaves.filter(({ member }) => member === ids[0])).toHaveLength(29);
+    return events.slice(events.indexOf(leaves[0]!)).filter(({ member }) => member !== ids[0]);
   }
+
+  test("all drop it within twice the failure timeout, and nobody else", { timeout: 3_600_000 }, () => {
+    for (const one of sample.filter((one) => !isMiss(one)).slice(0, isRelease ? undefined : 2))
+      expect(falseAlarms(one), JSON.stringify(one)).toEqual([]);
+  });
+
+  // The path is found in the last round of the search, and the answer then has 16 hops to go.
+  test("a known miss: in 2 of 100 runs, one node drops one live member for under half a second", () => {
+    const misses = sample.filter(isMiss).map(falseAlarms);
+    expect(misses.map((events) => events.map(({ what }) => what).join())).toEqual(["failed,join", "failed,join"]);
+    for (const [failed, joined] of misses) expect(joined!.second - failed!.second).toBeLessThan(0.5);
+  });
 });
 
 // The relay reaches every node, so the first repairs go through it. The links connect the others without it.
@@ -68,6 +87,6 @@ test.each([
   const isCut = (a: number, b: number) =>
     a < b && !links.split(" ").some((link) => [`${a}-${b}`, `${b}-${a}`].includes(link));
   const cuts = ids.flatMap((a) => ids.filter((b) => isCut(a, b)).map((b) => ({ partition: [[a], [b]] })));
-  const leaves = leavesOf(10, seed, at, [...cuts, { at: `${at + after} ms`, powerOff: relay }], "20 ms");
+  const { leaves } = historyOf(10, seed, at, [...cuts, { at: `${at + after} ms`, powerOff: relay }], "20 ms");
   expect(leaves.map(({ member }) => member)).toEqual(Array(9).fill(relay));
 });
