@@ -162,23 +162,38 @@ describe("baselines", () => {
     return folder;
   }
 
+  const signalAfter = (call: string, signal: string) => `import fs from "node:fs";
+    import { syncBuiltinESMExports } from "node:module";
+    const original = fs.${call};
+    let calls = 0;
+    fs.${call} = (path, ...rest) => {
+      original(path, ...rest);
+      if (!String(path).includes("baselines") || ++calls > 1) return;
+      fs.writeSync(2, "signalled");
+      process.kill(process.pid, "${signal}");
+    };
+    syncBuiltinESMExports();`;
+
   test.each(isRelease ? (["SIGINT", "SIGTERM", "SIGKILL"] as const) : (["SIGINT", "SIGKILL"] as const))(
-    "%s at any moment of recording leaves each as it was or as it shall be, and whole",
+    "%s in the middle of writing leaves each of them whole, either old or new",
     async (signal) => {
       const folder = await changed();
       const old = baselines(folder);
-      const kills = [50, 100, 150, 200, 250, 300, 350, 400];
-      for (const milliseconds of kills) {
-        const child = start(folder, ["check", ...files, "--update"]);
-        setTimeout(() => child.kill(signal), milliseconds);
-        const { code } = await outcome(child);
-        const now = baselines(folder);
-        const updated = now.filter((text, index) => text !== old[index]).length;
-        // Null: the signal came before the program listened for it, or when Node.js was already shutting down.
-        if (code !== 0 && signal !== "SIGKILL") expect(code === null ? [0, names.length] : [0]).toContain(updated);
-        if (updated > 0) break;
+      // A timer would miss the few milliseconds of writing, so the program signals itself after a call of `fs`.
+      const left = [];
+      for (const call of ["writeFileSync", "renameSync"]) {
+        for (const [index, file] of files.entries())
+          writeFileSync(join(folder, "reports/baselines", file), old[index]!);
+        writeFileSync(join(folder, "signal.mjs"), signalAfter(call, signal));
+        const { err } = await outcome(start(folder, ["check", ...files, "--update"], "--import=./signal.mjs"));
+        expect(err).toContain("signalled");
+        left.push(baselines(folder));
       }
       expect((await outcome(start(folder, ["check", ...files, "--update"]))).code).toBe(0);
+      const updated = baselines(folder);
+      expect(updated.filter((text) => old.includes(text))).toEqual([]);
+      expect(left).toEqual(signal === "SIGKILL" ? [old, [updated[0], ...old.slice(1)]] : [updated, updated]);
+      expect(readdirSync(join(folder, "reports/baselines"))).toEqual(files);
       const { code, out } = await outcome(start(folder, ["check", ...files]));
       expect({ code, out: out.split("\n").at(-3) }).toEqual({ code: 0, out: "4 scenarios: 4 ok" });
     },

@@ -62,8 +62,11 @@ async function killing(folder: string, signal: "SIGKILL" | "SIGINT", most: numbe
   for (let kill = 0; kill < most; kill++) {
     const before = (await kept(folder)).runs;
     const { child, ended } = start(folder);
-    // From before the first run to the last, most of it while runs are under way.
-    const after = 200 + random.below(1800);
+    // On a busy machine a timer alone always strikes during start-up, so every other kill first waits for a new run.
+    const waitsForRun = kill % 2 === 0;
+    while (waitsForRun && child.exitCode === null && (await kept(folder)).runs === before)
+      await new Promise((go) => setTimeout(go, 20));
+    const after = waitsForRun ? random.below(200) : 200 + random.below(1800);
     const timer = setTimeout(() => child.kill(signal), after);
     const { code } = await ended;
     clearTimeout(timer);
@@ -94,6 +97,7 @@ describe("a sweep that is killed at random moments", () => {
       const folder = folderWith({ "tiny.yaml": study });
       const table = await killing(folder, signal, kills);
       if (process.env.KILLS !== undefined) console.table(table);
+      expect(table[0]!.left).toBeGreaterThan(0);
       expect((await start(folder).ended).code).toBe(0);
       expect((await kept(folder)).runs).toBe(runs);
       expect(report(folder)).toEqual(undisturbed);
@@ -107,7 +111,7 @@ describe("a sweep that is killed at random moments", () => {
     const { child, ended } = start(folder);
     // A line in the journal is a run that is over for good; those that are not in it were under way, or not begun.
     while (!existsSync(join(folder, journal)) || (await kept(folder)).runs < 20)
-      await new Promise((go) => setTimeout(go, 5));
+      await new Promise((go) => setTimeout(go, 20));
     const seen = (await kept(folder)).runs;
     child.kill("SIGKILL");
     await ended;
@@ -149,7 +153,7 @@ describe("a sweep that is killed at random moments", () => {
   test("refuses a second sweep on the same journal, without affecting the first", async () => {
     const folder = folderWith({ "tiny.yaml": study });
     const { child, ended } = start(folder);
-    while ((await kept(folder)).runs === 0) await new Promise((go) => setTimeout(go, 5));
+    while ((await kept(folder)).runs === 0) await new Promise((go) => setTimeout(go, 20));
     // Stopped, the first cannot be done before the second has started.
     child.kill("SIGSTOP");
     const second = await start(folder).ended;
