@@ -16,9 +16,10 @@ interface Spell {
  */
 export class CutOffWatch {
   readonly graph = new Components();
+  /** The faults that block traffic now. */
+  readonly blocking = new Set<ActiveFault>();
   readonly #spells = new Map<ActiveFault, Spell>();
   readonly #found = new Map<ActiveFault, CutOff>();
-  readonly #blocking = new Set<ActiveFault>();
   #suspects: ActiveFault[] = [];
   #suspectsSince: Time = 0;
   #now: Time = 0;
@@ -32,9 +33,10 @@ export class CutOffWatch {
   }
 
   /** A fault began or ended. */
-  changed(fault: ActiveFault): void {
-    if (fault.action === "blocks" && fault.to === null) this.#blocking.add(fault);
-    else this.#blocking.delete(fault);
+  changed(time: Time, fault: ActiveFault): void {
+    this.advance(time);
+    if (fault.action === "blocks" && fault.to === null) this.blocking.add(fault);
+    else this.blocking.delete(fault);
     if (this.#now > this.#suspectsSince) this.#suspects = [];
     this.#suspectsSince = this.#now;
     this.#suspects.push(fault);
@@ -55,7 +57,7 @@ export class CutOffWatch {
     const before = this.#spells.size > 0 ? this.#outside : 0;
     const earlier = outside > before ? Math.max(before, this.#chargeEarlierBlocks()) : before;
     for (const fault of this.#suspects) {
-      const base = fault.action === "blocks" && fault.to === null ? 0 : earlier;
+      const base = this.blocking.has(fault) ? 0 : earlier;
       if (outside > base && !this.#spells.has(fault)) this.#spells.set(fault, { from: this.#now, base });
     }
     for (const [fault, { from, base }] of this.#spells) {
@@ -66,13 +68,14 @@ export class CutOffWatch {
     this.#outside = outside;
   }
 
-  /** Returns how many nodes the earlier faults that still last keep from every node of the largest component. */
+  /** Charges each older partition with the nodes that it separates from the largest component, and counts them. */
   #chargeEarlierBlocks(): number {
+    const older = [...this.blocking].filter((fault) => !this.#suspects.includes(fault));
+    if (older.length === 0) return 0;
+    const [insiders, outsiders] = [this.graph.insiders(), this.graph.outsiders()];
     const blocked = new Set<number>();
-    for (const fault of this.#blocking) {
-      if (this.#suspects.includes(fault)) continue;
-      const insiders = this.graph.insiders();
-      const own = this.graph.outsiders().filter((node) => insiders.every((other) => fault.hits(node, other)));
+    for (const fault of older) {
+      const own = outsiders.filter((node) => insiders.every((other) => fault.hits(node, other)));
       if (own.length === 0) continue;
       if (!this.#spells.has(fault)) this.#spells.set(fault, { from: this.#now, base: 0 });
       this.#note(fault, { longest: 0, nodes: own.length, atEnd: [] });

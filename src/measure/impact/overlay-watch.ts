@@ -16,7 +16,6 @@ export class OverlayWatch {
   readonly #cutOff = new CutOffWatch();
   readonly #noticing = new Map<ActiveFault, Noticing>();
   readonly #unnoticed = new Set<Noticing>();
-  readonly #blocking = new Set<ActiveFault>();
   /** Held by both ends, of which both run, with nothing in between that blocks them. */
   readonly #working = new Set<OverlayEdge>();
   readonly #connections = openConnections({
@@ -59,14 +58,13 @@ export class OverlayWatch {
     const noticing = new Noticing(fault, connections, (node) => this.#cutOff.graph.has(node));
     this.#noticing.set(fault, noticing);
     this.#unnoticed.add(noticing);
-    if (fault.action === "blocks") this.#blocking.add(fault);
+    this.#cutOff.changed(from, fault);
     this.#review(from, connections);
-    this.#cutOff.changed(fault);
   }
 
   ended(time: Time, fault: ActiveFault): void {
-    this.#review(time, this.#blocking.delete(fault) ? this.#connections.all() : []);
-    this.#cutOff.changed(fault);
+    this.#cutOff.changed(time, fault);
+    if (fault.action === "blocks") this.#review(time, this.#connections.all());
   }
 
   of(fault: ActiveFault): Pick<FaultImpact, "detection" | "cutOff"> {
@@ -90,12 +88,12 @@ export class OverlayWatch {
   }
 
   #review(time: Time, connections: Iterable<OverlayEdge>): void {
-    const { graph } = this.#cutOff;
+    const { graph, blocking } = this.#cutOff;
     this.#cutOff.advance(time);
     for (const connection of connections) {
       const { client, server, heldBy } = connection;
       const isHeld = heldBy.client && heldBy.server && graph.has(client) && graph.has(server);
-      this.#set(connection, isHeld && ![...this.#blocking].some(({ hits }) => hits(client, server)));
+      this.#set(connection, isHeld && ![...blocking].some(({ hits }) => hits(client, server)));
     }
   }
 
