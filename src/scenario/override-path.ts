@@ -1,3 +1,4 @@
+import { isExpectationField } from "./expect/schema.ts";
 import { distributions, metricByName } from "./metrics/catalog.ts";
 
 /**
@@ -25,7 +26,7 @@ export function overridePath(text: string): string[] {
 /** How many of the steps after `expect` name the metric, or were meant to. */
 function metricLength(steps: readonly string[]): number {
   const isMetric = (name: string) => metricByName.has(name) || distributions.includes(name);
-  const isField = (step = "") => /^(?:max|min|over|share|keys|nodes|from|to|\d+)$/.test(step);
+  const isField = (step = "") => isExpectationField(step) || /^\d+$/.test(step);
   const known = steps.map((_, index) => index + 1).filter((count) => isMetric(steps.slice(0, count).join(".")));
   // `dissemination.t99.max` is the `max` of what is expected of `dissemination.t99`: a field follows the name where it
   // can.

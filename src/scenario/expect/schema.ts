@@ -114,6 +114,21 @@ const shareField = once(() => ({
     .describe("The share of updates that must be within `max`. With `over: mean`, all seeds are pooled."),
 }));
 
+/** Whether an expectation can have this field, for any metric. */
+export function isExpectationField(name: string): boolean {
+  return [limitFields(anyNumber), scopeFields(), shareField()].some((fields) => Object.hasOwn(fields, name));
+}
+
+function limitFields(limit: (typeof bound)[MetricUnit]) {
+  return {
+    max: limit().exactOptional().describe("Upper limit, inclusive."),
+    min: limit().exactOptional().describe("Lower limit, inclusive."),
+    over: enumOf("worst", "mean", "median", "p95")
+      .prefault(defaults.over)
+      .describe("How several seeds are combined. With `p95`, 95 % of the seeds must meet the limit."),
+  };
+}
+
 function isSigned({ name, unit }: Pick<Metric, "name" | "unit">): boolean {
   return unit === "count" && name.startsWith("gauge.");
 }
@@ -128,11 +143,7 @@ function expectation({ name, unit, qualifiers }: Metric) {
     .map((key): [string, string] => [key, withoutQualifier(name, key, qualifiers)]);
   return mapping(
     {
-      max: limit().exactOptional().describe("Upper limit, inclusive."),
-      min: limit().exactOptional().describe("Lower limit, inclusive."),
-      over: enumOf("worst", "mean", "median", "p95")
-        .prefault(defaults.over)
-        .describe("How several seeds are combined. With `p95`, 95 % of the seeds must meet the limit."),
+      ...limitFields(limit),
       ...(kept as typeof scopes),
       ...((takesShare.test(name) ? shareField() : {}) as ReturnType<typeof shareField>),
     },
