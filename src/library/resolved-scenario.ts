@@ -1,8 +1,8 @@
 import type { Scenario } from "../scenario/scenario.ts";
 
 /**
- * Refuses what plain JavaScript easily passes for a scenario: its definition, a copy with sections in the definition's
- * notation, or a copy through JSON. The engine would ignore such a fault, and fail obscurely on the rest.
+ * Throws unless the scenario is fully resolved. Untyped callers may pass a raw definition, override a section in file
+ * notation, or copy through JSON. The engine would silently ignore unresolved faults, and crash on the other sections.
  */
 export function checkResolved(caller: string, scenario: Scenario): void {
   if (!Array.isArray(scenario?.tolerances))

@@ -35,10 +35,10 @@ export interface MeanAge {
 /**
  * The age of the infos that nodes hold, at the end of each bin: the time since the last version that a node got was
  * published. A node whose version has expired while others are published, as behind a partition, still counts from that
- * one; a node that never got any counts from the first publication, or from its own start, but from the latest
- * publication at least: lacking a key must not look fresher than holding it.
+ * one. A node without the key counts from the first publication or its own start, whichever is later, but is never
+ * fresher than a node with the latest version.
  *
- * Versions are looked at instead of nodes: of a key few are held at one time, by however many.
+ * Sampling iterates over versions, not nodes, since only a few versions of a key are held at any time.
  */
 export function ageProbe(options: {
   /** The cluster of each node, by its id - 1. */
