@@ -24,11 +24,16 @@ const compiled: Plugin = {
   },
 };
 
+/** Simulations make short-lived garbage, and the other workers leave no core for a parallel collector. */
+const collector = ["--min-semi-space-size=32", "--max-semi-space-size=64", "--single-threaded-gc"];
+
 const common = {
+  // Only a process accepts V8's flags.
+  execArgv: process.argv.includes("--pool=threads") ? [] : collector,
   env: { GOSSIPSIM_CACHE: "off" },
   tags: [{ name: "slow", description: "Takes more than a tenth of a second of processor time." }],
-  // What is built runs as it is, without Vite in between.
-  server: { deps: { external: [/\/dist\//] } },
+  // What is built runs as it is, without Vite in between, and so do the numbered copies that tests edit.
+  server: { deps: { external: [/\/dist(?:-\d+)?\//] } },
   // Only what hangs fails: a busy machine may be many times slower.
   testTimeout: 600_000,
   hookTimeout: 600_000,
@@ -40,7 +45,7 @@ export default defineConfig({
     ...common,
     // Long tests get two workers more, since those of queues and killed processes mostly wait.
     maxWorkers: availableParallelism() + (tier === "fast" ? 0 : 2),
-    globalSetup: "test/build.ts",
+    globalSetup: ["test/build.ts", "test/temporary-folder.ts"],
     projects: [
       // Most files take less time than loading and compiling the modules again for each.
       {

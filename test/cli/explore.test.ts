@@ -47,7 +47,7 @@ describe("explore", () => {
     ["50 ms, to: 400 ms", /found +\d.* as much, in run \d+\n/],
     ["100 ms, to: 130 ms", /found +\d.* as much \(no run is 1\.5 times as bad\), in run \d+\n/],
     ["1 ms, to: 2 ms", /found +no run is worse\n/],
-  ])("says whether latencies of %s make a difference", async (range, found) => {
+  ])("says whether latencies of %s make a difference", { tags: "slow" }, async (range, found) => {
     const folder = folderWith({ "three.yaml": scenario.replace("50 ms, to: 200 ms", range) });
     expect((await gossipsim(folder, [...args.slice(0, -3), "--shrink", "0", "--no-charts"])).out).toMatch(found);
   });

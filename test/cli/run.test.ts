@@ -216,7 +216,7 @@ describe("the report folder", () => {
 });
 
 describe("ending early", () => {
-  test("an interrupt leaves only the reports of finished scenarios", async () => {
+  test("an interrupt leaves only the reports of finished scenarios", { tags: "slow" }, async () => {
     const folder = folderWith({ "a.yaml": named("a"), "b.yaml": named("b") });
     const controller = new AbortController();
     const createSimulator = async (): Promise<Simulator> => {

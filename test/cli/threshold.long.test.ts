@@ -11,6 +11,7 @@ import {
   simulate,
   simulateAll,
 } from "../../src/index.ts";
+import { isRelease } from "../tier.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 const scenario = `name: app
@@ -42,7 +43,9 @@ function project(text = gated, app = appWith()) {
 }
 
 test("a threshold passes refactorings and improvements, and fails regressions, also in the library", async () => {
-  const { cli, read, write, folder } = project();
+  // Dissemination times are noisy here, and take many more seeds than bytes do.
+  const onBytes = gated.replace("5 %", "5 %, metrics: [bytes.wire, bytes.total, dissemination.delivered]");
+  const { cli, read, write, folder } = project(isRelease ? gated : onBytes);
   expect((await cli("check --update")).out).toMatch(
     /recorded \d+0 seeds; reliably detects a regression of [\d.]+ % in bytes\.wire/,
   );

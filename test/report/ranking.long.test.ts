@@ -6,6 +6,7 @@ import { analyseSweep } from "../../src/studies/sweep/report/analysis.ts";
 import { formatBest } from "../../src/studies/sweep/report/best.ts";
 import { findings } from "../../src/studies/sweep/report/findings.ts";
 import { reportOf } from "../measure/support.ts";
+import { isRelease } from "../tier.ts";
 
 test("too few seeds for a ranking still show a plain difference, and it comes first", () => {
   const report = reportOf({ seeds: 3, duration: "3 s", cluster: { nodes: 2 } });
@@ -72,7 +73,7 @@ test.each([
     ],
   });
   const random = new Random("sides");
-  const trials = 300;
+  const trials = isRelease ? 300 : 100;
   for (const [seeds, count] of [
     [1, 2],
     [2, 2],

@@ -3,9 +3,10 @@ import { join } from "node:path";
 import { queryObjects } from "node:v8";
 import { expect, test } from "vitest";
 import { folderWith, repository } from "../cli/support.ts";
+import { isRelease } from "../tier.ts";
 
 const churn = `name: churn
-duration: 16 min
+duration: ${isRelease ? 16 : 8} min
 cluster: { nodes: 6 }
 network: { sites: { latency: 5 ms } }
 faults:

@@ -139,6 +139,7 @@ test("the invariants notice connections that are not those of the overlay", () =
 
 test.each(["ids: round-trip, listen: at-start", "as: restart, within: 3 s, listen: at-start"])(
   "a fixed overlay comes up with start: { %s }",
+  { tags: "slow" },
   (start) => {
     const scenario = scenarioOf(
       `nodes: 6, overlay: ring, start: { ${start} }`,

@@ -100,7 +100,7 @@ to do                     12 runs, about 17 s on 1 thread
     expect(out).toMatch(/\nto do +12 runs, about 8 min on 2 threads\nto shorten +`protocol.preset.*\n +one seed .*\n$/);
   });
 
-  test("--dry-run rejects too many runs without enumerating them", async () => {
+  test("--dry-run estimates a sweep of 99,900 runs", async () => {
     const grid =
       "cluster.nodes: { from: 2, to: 1000, values: 999 }\n  protocol.maxHops: { from: 1, to: 100, values: 100 }";
     const folder = withStudy(`${tiny}sweep:\n  ${grid}\n`);

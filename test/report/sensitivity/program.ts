@@ -22,8 +22,11 @@ export class Workshop {
 
   /** With `change` made, or as it is. Throws when there is not exactly one place to change. */
   async program(change: Pick<ProgramChange, "file" | "from" | "to"> | null): Promise<Program> {
-    const folder = join(this.#folder, `copy-${++this.#copies}`);
-    cpSync(join(repository, "dist"), folder, { recursive: true });
+    const folder = join(this.#folder, `dist-${++this.#copies}`);
+    cpSync(join(repository, "dist"), folder, {
+      recursive: true,
+      filter: (path) => !/dist.(?:bundle|types)$/.test(path),
+    });
     if (change !== null) {
       const file = join(folder, change.file);
       const parts = readFileSync(file, "utf8").split(change.from);

@@ -125,7 +125,7 @@ describe("hostile files", () => {
     expect(codes).toContain(2);
   });
 
-  test("a baseline with a valid digest", async () => {
+  test("a baseline with a valid digest", { tags: "slow" }, async () => {
     const folder = await project(["check", "tiny.yaml", "--update", "--no-html"]);
     const file = join(folder, "reports/baselines/tiny.yaml");
     const [, body = ""] = /^([\s\S]*\n)digest: /.exec(readFileSync(file, "utf8")) ?? [];
@@ -145,7 +145,7 @@ describe("hostile files", () => {
     );
   });
 
-  test("a journal with valid checksums", async () => {
+  test("a journal with valid checksums", { tags: "slow" }, async () => {
     const folder = await project(["sweep", "study.yaml", ...plain]);
     const file = join(folder, "reports/study-sweep.journal");
     const [head, ...lines] = readFileSync(file, "utf8").trimEnd().split("\n");
@@ -161,7 +161,7 @@ describe("hostile files", () => {
     );
   });
 
-  test("the gossip state of a node", async () => {
+  test("the gossip state of a node", { tags: "slow" }, async () => {
     const status = JSON.parse(statusJson([1, 2, 3].flatMap((id) => infosOfNode(descriptorOf(id))))) as Json;
     const folder = folderWith({ "gossip.json": "" });
     await fc.assert(
