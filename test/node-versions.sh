@@ -38,9 +38,11 @@ for version in here $others; do
   fi
   for run in "${runs[@]}"; do
     read -r name options <<< "$run"
-    # Other versions only encode messages, unless a release is being checked.
-    wires="counted encoded"
-    [ "$version" = here ] || [ "${TEST_TIER:-}" = release ] || wires=encoded
+    # Counting here and encoding on the other versions covers both differences with one run each.
+    if [ "${TEST_TIER:-}" = release ] || [ -z "$others" ]; then wires="counted encoded"
+    elif [ "$version" = here ]; then wires=counted
+    else wires=encoded
+    fi
     for wire in $wires; do
       out="$work/$version-$wire"
       # shellcheck disable=SC2086 # several words

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { repository, tiny } from "../cli/support.ts";
 import { isRelease } from "../tier.ts";
 import { applicationBlocks, describeApplications } from "./applications.ts";
+import { describeInstallations } from "./installations.ts";
 import { describePrograms } from "./programs.ts";
 import { filesUnder, install, namedBlocks, pack, run } from "./support.ts";
 
@@ -126,6 +127,7 @@ describe("examples in the documentation", () => {
 
 describeApplications(project);
 describePrograms(project);
+describeInstallations(folder, () => tarball);
 
 describe("the library", () => {
   const forever = `

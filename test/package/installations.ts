@@ -1,11 +1,10 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { repository } from "../cli/support.ts";
 import { isRelease } from "../tier.ts";
-import { filesUnder, pack, run } from "./support.ts";
+import { filesUnder, run } from "./support.ts";
 
 // Installing from git installs all of gossipsim's tools, and pnpm has to be fetched, so those two run only before a release.
 
@@ -33,36 +32,28 @@ async function succeeds(cwd: string, [command, ...args]: readonly string[]): Pro
   expect(code, `${command} ${args.join(" ")}\n${out}${err}`).toBe(0);
 }
 
-describe("an installation", () => {
-  let folder: string;
-  let tarball: string;
-  let gitUrl: string;
+/** Commits the copy of the repository that `pack` has left in `folder`. */
+async function gitUrlOf(folder: string): Promise<string> {
+  const copy = join(folder, "repository");
+  const git = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com"];
+  for (const args of [["init"], ["add", "."], ["commit", "--message", "all"]]) await succeeds(copy, [...git, ...args]);
+  return `git+${pathToFileURL(copy)}`;
+}
 
-  beforeAll(async () => {
-    folder = mkdtempSync(join(tmpdir(), "gossipsim-installations-"));
-    tarball = await pack(folder);
-    const copy = join(folder, "repository");
-    const git = ["git", "-c", "user.name=test", "-c", "user.email=test@example.com"];
-    for (const args of [["init"], ["add", "."], ["commit", "--message", "all"]])
-      await succeeds(copy, [...git, ...args]);
-    gitUrl = `git+${pathToFileURL(copy)}`;
-  });
-
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
+export function describeInstallations(folder: string, tarball: () => string): void {
   const ways = [
-    ["from the tarball", () => [...npm, tarball]],
-    ["from a git URL", () => [...npm, gitUrl]],
-    ["with pnpm", () => [...pnpm, "add", tarball]],
+    ["from the tarball", () => [...npm, tarball()]],
+    ["from a git URL", async () => [...npm, await gitUrlOf(folder)]],
+    ["with pnpm", () => [...pnpm, "add", tarball()]],
   ] as const;
 
   test.each(isRelease ? ways : ways.slice(0, 1))(
-    "%s runs init, draws charts, finds a built-in scenario, and has types",
+    "an installation %s runs init, draws charts, finds a built-in scenario, and has types",
     async (name, install) => {
       const project = join(folder, name.replaceAll(" ", "-"));
       mkdirSync(project);
       writeFileSync(join(project, "package.json"), '{ "type": "module" }');
-      await succeeds(project, install());
+      await succeeds(project, await install());
 
       const gossipsim = ["npx", "--no-install", "gossipsim"];
       await succeeds(project, [...gossipsim, "init"]);
@@ -80,4 +71,4 @@ describe("an installation", () => {
       await succeeds(project, ["node", "program.js"]);
     },
   );
-});
+}
