@@ -1,8 +1,11 @@
 import { execFileSync } from "node:child_process";
+import { appendFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { commands } from "../../src/cli/cli.ts";
 import { nameOf } from "../../src/cli/command.ts";
 import { readArguments } from "../../src/cli/read-arguments.ts";
+import { isRelease } from "../tier.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 /** These need the reader's own servers or files, or never end, so only their arguments are checked. */
@@ -41,5 +44,8 @@ test.each(commands.map(nameOf))("the examples of %s can be pasted, in order, in 
     });
     // Finding a violation or a regression is what these are for.
     expect(/explore|check --set/.test(line) ? [0, 1] : [0], `${line}\n${out}${err}`).toContain(code);
+    // `check` has no option for its seeds, and would record 60.
+    if (name === "check" && line.includes(" init ") && !isRelease)
+      appendFileSync(join(folder, "scenarios/gate.yaml"), "seeds: 5\n");
   }
 });
