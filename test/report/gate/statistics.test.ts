@@ -98,6 +98,15 @@ describe("the sensitivity of a baseline", () => {
     expect(of([0, 0])).toMatchObject({ detectable: 0.05, unfinished: 0 });
   });
 
+  test.each([
+    [time, [">5", ">5"], null],
+    [time, [">5", 5], 0.05],
+    ["dissemination.delivered", [0, 0], null],
+    ["dissemination.delivered", [1, 1], 0.05],
+  ])("is not claimed for a dead cluster: %s of %j gives %s", (metric, values, detectable) => {
+    expect(sensitivityOf(runsOf({ [metric]: values }), gateOn(metric))).toMatchObject([{ detectable }]);
+  });
+
   test("asks for the seeds of the noisiest metric, which wrap around", () => {
     const runs = runsOf({ [bytes]: around100(20, 1), [time]: around100(20, 10) });
     const next = nextSeeds(runs, gateOn(bytes, time), 2 ** 32 - 21);

@@ -1,9 +1,9 @@
 import { maxSeed } from "../../../kernel/max-seed.ts";
 import { mean } from "../../../kernel/sum.ts";
 import type { Gate } from "../../../scenario/expect/threshold.ts";
-import type { RecordedRun } from "../../run/record.ts";
+import { metricNamed, type RecordedRun } from "../../run/record.ts";
 import { marginOfMean, studentT } from "./noise.ts";
-import { isUnfinished, valuesOf } from "./outliers.ts";
+import { isUnfinished, signOf, valuesOf } from "./outliers.ts";
 
 /** With this many seeds, a bug that strikes one seed in ten shows in 88 % of the checks. */
 export const minSeeds = 20;
@@ -17,7 +17,10 @@ const headroom = 1.1;
 /** What a baseline can detect in one metric, after a change that also shifts all random numbers. */
 export interface Sensitivity {
   readonly metric: string;
-  /** The relative regression that fails at least 99 % of the checks; null with fewer than two values. */
+  /**
+   * The relative regression that fails at least 99 % of the checks. Null with fewer than two values, with only lower
+   * bounds, or for a metric such as the delivery ratio that is already zero.
+   */
   readonly detectable: number | null;
   /** About how many seeds bring that down to twice the threshold. */
   readonly seedsNeeded: number;
@@ -36,9 +39,10 @@ export function sensitivityOf(runs: readonly RecordedRun[], { metrics, threshold
     const margin = (headroom * Math.SQRT2 * marginOfMean(values)) / (Math.abs(mean(values)) || 1);
     const excess =
       (margin / threshold) * (studentT(Math.max(values.length, minSeeds) - 1) / studentT(values.length - 1));
+    const cannotWorsen = mean(values) === 0 && signOf(metricNamed(metric)) < 0;
     return {
       metric,
-      detectable: Math.max(threshold, margin) + margin,
+      detectable: unfinished === runs.length || cannotWorsen ? null : Math.max(threshold, margin) + margin,
       seedsNeeded: Math.max(minSeeds, 10 * Math.ceil((runs.length * excess * excess) / 10)),
       isTooNoisy: margin > threshold,
       unfinished,
