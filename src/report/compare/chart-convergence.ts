@@ -87,7 +87,7 @@ function disseminationPanel(series: readonly Drawn[]): Panel {
   return {
     title: "dissemination",
     x,
-    y: { title: "deliveries done, of all updates", quantity: "share", to: 1 },
+    y: { title: "share of deliveries", quantity: "share", to: 1 },
     curves: [...curves, ...bounds],
   };
 }
