@@ -4,7 +4,8 @@ import { suggestion } from "../scenario/nearest-name.ts";
 
 /**
  * The value of a metric in its unit: nanoseconds, bytes, a fraction of one. Unlike `run.metrics`, which has null for
- * what never happened, this throws: in a test, `null < limit` would pass.
+ * what never happened, this throws: in a test, `null < limit` would pass. If updates never arrived, a dissemination
+ * time may be only a lower bound, so test `isCensored` too.
  *
  * @throws RangeError in one line when there is no such metric, or the run has no value for it.
  * @example
