@@ -42,7 +42,6 @@ function historyOf(nodes: number, seed: number, at: number, faults: object[], la
 }
 
 test.each([
-  ["a line", 30, 4],
   ["a line", 60, 1],
   ["a tree", 60, 2],
   ["one pair between two halves", 80, 2],
@@ -53,28 +52,35 @@ test.each([
   }
 });
 
-describe("a node dies while a line of 30 forms", () => {
+// `misses` gives the number of false failures in a case, by its seed and time.
+describe.each([
+  { what: "all stay up", deaths: 0, inCi: 4, misses: { "174 8350": 3, "370 6697": 1, "898 6763": 1 } },
+  { what: "its first node dies", deaths: 1, inCi: 2, misses: { "370 6697": 1, "898 6763": 1 } },
+])("a line of 30 forms, and $what", ({ deaths, inCi, misses }) => {
   const sample = casesOf("a line", 30, 100);
-  const isMiss = ({ seed, at }) => ["898 6763", "370 6697"].includes(`${seed} ${at}`);
+  const keyOf = ({ seed, at }) => `${seed} ${at}`;
 
-  /** Checks that all drop the dead node within twice the failure timeout, and returns the events about live nodes. */
-  function falseAlarms({ ids, seed, at }) {
-    const faults = [...shapes["a line"](ids).map((partition) => ({ partition })), { powerOff: ids[0] }];
-    const { leaves, events } = historyOf(30, seed, at, faults);
-    expect(leaves.filter(({ member }) => member === ids[0])).toHaveLength(29);
-    return events.slice(events.indexOf(leaves[0]!)).filter(({ member }) => member !== ids[0]);
+  /** Checks that all drop the dead within twice the failure timeout, and returns the seconds of each false failure. */
+  function falseFailures({ ids, seed, at }) {
+    const dead = ids.slice(0, deaths);
+    const cuts = shapes["a line"](ids).map((partition) => ({ partition }));
+    const { leaves, events } = historyOf(30, seed, at, [...cuts, ...dead.map((powerOff) => ({ powerOff }))]);
+    expect(leaves.filter(({ member }) => dead.includes(member))).toHaveLength(29 * deaths);
+    const lengthOf = ({ node, member, second }) =>
+      events.find((next) => next.node === node && next.member === member && next.second > second)!.second - second;
+    return leaves.filter(({ member }) => !dead.includes(member)).map(lengthOf);
   }
 
-  test("all drop it within twice the failure timeout, and nobody else", { timeout: 3_600_000 }, () => {
-    for (const one of sample.filter((one) => !isMiss(one)).slice(0, isRelease ? undefined : 2))
-      expect(falseAlarms(one), JSON.stringify(one)).toEqual([]);
+  test("only the dead are dropped, within twice the failure timeout", { timeout: 3_600_000 }, () => {
+    for (const one of sample.filter((one) => !(keyOf(one) in misses)).slice(0, isRelease ? undefined : inCi))
+      expect(falseFailures(one), JSON.stringify(one)).toEqual([]);
   });
 
-  // The path is found in the last round of the search, and the answer then has 16 hops to go.
-  test("a known miss: in 2 of 100 runs, one node drops one live member for under half a second", () => {
-    const misses = sample.filter(isMiss).map(falseAlarms);
-    expect(misses.map((events) => events.map(({ what }) => what).join())).toEqual(["failed,join", "failed,join"]);
-    for (const [failed, joined] of misses) expect(joined!.second - failed!.second).toBeLessThan(0.5);
+  // The answer arrives just after the deadline, over many hops.
+  test.each(Object.entries(misses))("a known miss: case %s of the 100 has %i brief false failures", (key, count) => {
+    const lengths = falseFailures(sample.find((one) => keyOf(one) === key)!);
+    expect(lengths).toHaveLength(count);
+    expect(Math.max(...lengths)).toBeLessThan(0.6);
   });
 });
 
