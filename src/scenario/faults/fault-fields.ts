@@ -69,7 +69,9 @@ export function faultFields() {
       ...timeFields(),
     }),
     crash: mapping({
-      crash: affected().describe("Kills these nodes' processes. Connections are reset, so peers notice at once."),
+      crash: affected().describe(
+        "Kills these nodes' processes. Connections are reset at once; failure detection may take longer.",
+      ),
       ...timeFields(),
       each,
       ...back,
@@ -81,7 +83,7 @@ export function faultFields() {
       restart: back.restart,
     }),
     stop: mapping({
-      stop: affected().describe("Shuts nodes down gracefully, so peers notice at once."),
+      stop: affected().describe("Shuts nodes down gracefully, and closes their connections."),
       ...timeFields(),
       each,
       drain: duration().prefault(defaults.drain).describe("Time between announcing the shutdown and stopping."),
@@ -155,7 +157,7 @@ export const timeFields = once(() => ({
     .exactOptional()
     .describe("Repeats the fault at this interval, by default until the run ends."),
   times: whole(1, maxTimes).exactOptional().describe("With `every`: the number of occurrences."),
-  until: positiveDuration().exactOptional().describe("With `every`: the latest start of an occurrence."),
+  until: positiveDuration().exactOptional().describe("With `every`: occurrences start only before this time."),
 }));
 
 const affected = once(() =>
@@ -170,7 +172,9 @@ const affected = once(() =>
             : typeof value === "string"
               ? "share"
               : { expected: 'a number of nodes or a percentage such as "5 %"' },
-        ).describe("Picks live nodes at random: a number, or a percentage of all nodes (at least one)."),
+        ).describe(
+          "Picks live nodes at random: a number, or a percentage of those in `of`, by default all (at least one).",
+        ),
         of: nodeNames().exactOptional().describe("The nodes they are drawn from (default: all)."),
       }),
       group: mapping({ group: text("the name of a group").describe("All nodes of a group, or of a site.") }),
