@@ -1,6 +1,7 @@
 import { sumBy } from "../kernel/sum.ts";
 import { type Duration, second } from "../kernel/time.ts";
 import { doublings, type Timing } from "../protocols/timing.ts";
+import { libraryNodesOf } from "../scenario/cockroach/library-nodes.ts";
 import { longestRoundTrip } from "../scenario/cockroach/longest-round-trip.ts";
 import { lowestRate } from "../scenario/network/rates.ts";
 import { hasOverlay } from "../scenario/protocol/settings.ts";
@@ -22,8 +23,11 @@ export function deadlinesOf({ scenario, timing }: Pick<Driver, "scenario" | "tim
   const { deadline } = scenario.measure;
   if (deadline !== undefined) return { delivery: deadline, join: 0, detection: deadline, isStrict: true };
   const derived = derivedDeadlines(scenario, timing);
+  // Library nodes take up to twice their failure timeout to drop several members.
+  const dropping = 2 * (libraryNodesOf(scenario)?.failureTimeout ?? 0);
+  const detection = Math.max(derived.detection, dropping + derived.delivery);
   // What gossip missed is not lost until the protocol's repair has had its turn.
-  return { ...derived, delivery: derived.delivery + roundedUp(timing.repair ?? 0) };
+  return { ...derived, detection, delivery: derived.delivery + roundedUp(timing.repair ?? 0) };
 }
 
 /** What a healthy cluster needs at most without repairs, whatever `measure.deadline` asks of it. */

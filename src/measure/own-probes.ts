@@ -1,4 +1,4 @@
-import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
+import { hasMemberLists, isLibraryCluster } from "../scenario/cockroach/library-nodes.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -36,6 +36,13 @@ export function ownProbes(driver: Driver, window: Part, deadlines: AccountDeadli
       ...{ firstSuspicion: alarm("firstSuspicion"), firstDeath: alarm("firstDeath"), paused: alarm("paused") },
     };
   };
+  const outcomes = () => {
+    if (!isLibraryCluster(driver.scenario))
+      return { undetected: detector.undetected(), account: detectionAccount(detector.waits(), deadlines) };
+    const waits = { ...views.waits(), returned: detector.waits().returned };
+    const undetected = [...waits.dead, ...waits.returned].filter(({ end }) => end !== "noticed").length;
+    return { undetected, account: detectionAccount(waits, deadlines) };
+  };
   const detection = () => {
     const { dead, firstSuspicion, firstDeath, paused, ...common } = times("reported");
     return {
@@ -44,8 +51,7 @@ export function ownProbes(driver: Driver, window: Part, deadlines: AccountDeadli
       ...((driver.hasOverlay ? hasLists : descriptors) && {
         alarms: { firstSuspicion, firstDeath, paused, accused: views.accused() },
       }),
-      undetected: detector.undetected(),
-      account: detectionAccount(detector.waits(), deadlines),
+      ...outcomes(),
     };
   };
   if (driver.hasOverlay)

@@ -73,6 +73,12 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.4.0",
+    reason: "library nodes have detected an outage only once `members()` no longer lists the node",
+    changes: /^detection\./,
+    affects: (scenario) => libraryNodesOf(scenario) !== undefined && scenario.faults.length > 0,
+  },
+  {
+    since: "0.4.0",
     reason: "TCP retransmits and queues as Linux does, after faults and on lossy or thin links",
     changes: "events",
     affects: (scenario) => scenario.faults.length > 0 || hasLossyOrThinLinks(scenario),
