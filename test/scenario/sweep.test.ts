@@ -45,6 +45,11 @@ describe("levels", () => {
     expect(inRange("{ from: 0, to: 1, values: 3 }", "network.jitter.sigma")).toEqual(["0", "0.5", "1"]);
   });
 
+  test("that round to the same integer are one level", () => {
+    expect(inRange("{ from: 2, to: 4, values: 6 }", "protocol.minPeers")).toEqual(["2", "3", "4"]);
+    expect(inRange("{ from: 2, to: 4, step: x1.2 }", "protocol.minPeers")).toEqual(["2", "3"]);
+  });
+
   test("have numbers, and a logarithmic scale if these are evenly spaced multiples", () => {
     const { axes } = study("sweep: { protocol.minPeers: [10, 20, 50, 100, 200], network.loss: [0 %, 1 %, 2 %] }").sweep;
     expect(axes.map(({ scale, unit }) => [scale, unit])).toEqual([

@@ -144,8 +144,8 @@ function singleAxis(
   if (values === null) {
     return add([path], 'expected how many levels, "values" or "step": only random samples can do without');
   }
-  // Random values may well be the same when they are whole.
-  const distinct = range.values === null ? withoutRepeats(values) : values;
+  // Several values may round to the same integer.
+  const distinct = withoutRepeats(values);
   const axis = axisOf(
     { name: path, paths: [path], rows: distinct.map((value) => [value]), labels: null, ...(scale && { scale }) },
     [path],
