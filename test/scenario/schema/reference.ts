@@ -59,7 +59,7 @@ const tableOf = (rows: readonly Row[]) => table("llll", ["field", "type", "defau
 
 function fieldAt(key: string, path: string, outline: Outline, form = ""): Field {
   const { kind } = outline;
-  const inner = kind.type === "list" ? `${path}[]` : path;
+  const inner = kind.type === "list" ? `${path}[]` : kind.type === "any keys" ? `${path}.NAME` : path;
   const children = (of: Outline, form: string) =>
     (key === path ? sectionParts(of) : partsOf(of)).map(([key, child]) => fieldAt(key, `${inner}.${key}`, child, form));
   const hasKinds = path === "protocol" && kind.type === "forms";

@@ -6,7 +6,6 @@ export function typeOf(outline: Outline): string {
   return spelled(outline)
     .replaceAll(/integer 1–\d+ or text or list of integer 1–\d+ or text/g, "nodes")
     .replaceAll(/list of integer 1–\d+ or text/g, "node lists")
-    .replaceAll("list of 2+ node lists", "2+ node lists")
     .replaceAll("list of value of that field", "list")
     .replaceAll("text or number or boolean", "scalar");
 }
@@ -16,7 +15,7 @@ function spelled({ kind }: Outline): string {
     case "mapping":
       return "mapping";
     case "list":
-      return `list of ${kind.least > 1 ? `${kind.least}+ ` : ""}${spelled(kind.item)}`;
+      return `list of ${spelled(kind.item)}`;
     case "any keys":
       return `mapping to ${spelled(kind.value)}`;
     case "forms":
