@@ -55,52 +55,72 @@ test("the verdict names a large saving across sites, unless that side delivered 
   expect(verdict(side("split", 0, 0.5))).toContain("least traffic across sites without delivering less: flat");
 });
 
+test("sides that deliver nothing win nothing", () => {
+  const verdict = (ttl) => {
+    const sides = ["1 kB", "9 kB"].map((size) => {
+      const workload = [{ key: "k:{node}", from: "all", at: "1 s", every: "1 s", size, ttl }];
+      const network = { sites: { latency: "50 ms" } };
+      return { name: size, report: reportOf({ seeds: 6, duration: "5 s", cluster: { nodes: 2 }, network, workload }) };
+    });
+    return formatRanking(sideBySide(sides)).join("\n");
+  };
+  expect(verdict("1 min")).toContain("fewest wire bytes: 1 kB");
+  const expired = verdict("30 ms");
+  expect(expired).toMatch(/^wire bytes: 1 kB, /m);
+  expect(expired).not.toMatch(/fewest|fastest/);
+});
+
 // Membership times have two modes a redial apart, and the lossy sides miss a delivery now and then.
-test.each([
+const equalSides = [
   [{ preset: "cockroach-25.4" }, "0 %"],
   [{ preset: "memberlist-lan", compression: false }, "20 %"],
   [{ module: "./push.mjs" }, "0 %"],
-])("equal sides of %j get a winner in at most 5 % of the comparisons, at any number of seeds", (protocol, loss) => {
-  const report = reportOf({
-    seeds: 120,
-    duration: "9 s",
-    protocol,
-    cluster: { nodes: 3 },
-    network: { sites: { latency: "5 ms" }, loss },
-    workload: [
-      { key: "sentinel", from: 1, size: "1 B" },
-      { key: "k:{node}", from: "all", at: "3 s", size: "9 B" },
-    ],
-  });
-  const random = new Random("sides");
-  const trials = isRelease ? 300 : 100;
-  for (const [seeds, count] of [
-    [1, 2],
-    [2, 2],
-    [3, 2],
-    [3, 4],
-    [4, 2],
-    [5, 2],
-    [5, 4],
-    [20, 2],
-  ]) {
-    const verdicts = Array.from({ length: trials }, () => {
-      const drawn = random.sample(report.runs, seeds * count).map((run, index) => ({ ...run, seed: index % seeds }));
-      const side = (_, index) => ({
-        name: `${index}`,
-        report: { ...report, runs: drawn.slice(index * seeds, (index + 1) * seeds) },
-      });
-      const sides = Array.from({ length: count }, side);
-      return { compare: formatRanking(sideBySide(sides)).join(), sweep: sweepVerdict(sides) };
+];
+
+test.each(equalSides.slice(0, isRelease ? undefined : 2))(
+  "equal sides of %j get a winner in at most 5 % of the comparisons, at any number of seeds",
+  (protocol, loss) => {
+    const report = reportOf({
+      seeds: 120,
+      duration: "9 s",
+      protocol,
+      cluster: { nodes: 3 },
+      network: { sites: { latency: "5 ms" }, loss },
+      workload: [
+        { key: "sentinel", from: 1, size: "1 B" },
+        { key: "k:{node}", from: "all", at: "3 s", size: "9 B" },
+      ],
     });
-    for (const command of ["compare", "sweep"]) {
-      const share =
-        verdicts.filter((texts) => /fastest|fewest|least traffic|behind|instead of|Pareto|best:/.test(texts[command]))
-          .length / trials;
-      expect.soft(share, `${command}: ${count} sides, ${seeds} seeds`).toBeLessThanOrEqual(0.05);
+    const random = new Random("sides");
+    const trials = isRelease ? 300 : 100;
+    for (const [seeds, count] of [
+      [1, 2],
+      [2, 2],
+      [3, 2],
+      [3, 4],
+      [4, 2],
+      [5, 2],
+      [5, 4],
+      [20, 2],
+    ]) {
+      const verdicts = Array.from({ length: trials }, () => {
+        const drawn = random.sample(report.runs, seeds * count).map((run, index) => ({ ...run, seed: index % seeds }));
+        const side = (_, index) => ({
+          name: `${index}`,
+          report: { ...report, runs: drawn.slice(index * seeds, (index + 1) * seeds) },
+        });
+        const sides = Array.from({ length: count }, side);
+        return { compare: formatRanking(sideBySide(sides)).join(), sweep: sweepVerdict(sides) };
+      });
+      for (const command of ["compare", "sweep"]) {
+        const share =
+          verdicts.filter((texts) => /fastest|fewest|least traffic|behind|instead of|Pareto|best:/.test(texts[command]))
+            .length / trials;
+        expect.soft(share, `${command}: ${count} sides, ${seeds} seeds`).toBeLessThanOrEqual(0.05);
+      }
     }
-  }
-});
+  },
+);
 
 function sweepVerdict(sides): string {
   const metrics = ["membership.time", "dissemination.t99.p50", "bytes.wire"];

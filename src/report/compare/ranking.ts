@@ -168,7 +168,7 @@ function entriesIn({ columns, sides }: SideBySide, metric: string): Entry[] {
 function standingIn(table: SideBySide, metric: string): Standing | null {
   const costOf = ({ figure }: Entry) => figure.value ?? Number.MAX_VALUE;
   const entries = entriesIn(table, metric).sort((a, b) => costOf(a) - costOf(b));
-  const leader = entries.find(({ side, figure }) => side.loss === null && figure.value !== null && !figure.isCensored);
+  const leader = entries.find(({ side, figure }) => mayWin(side) && figure.value !== null && !figure.isCensored);
   if (leader === undefined || entries.length < 2) return null;
   const tests = pairsAmong(entries.length);
   const others = entries
@@ -197,6 +197,11 @@ function standingIn(table: SideBySide, metric: string): Standing | null {
     behind: others.filter(({ isBehind }) => isBehind),
     isUndercut: others.some(({ isBehind, hasLost }) => hasLost && !isBehind),
   };
+}
+
+/** Two sides that delivered nothing lost no more than each other, but neither is the better one. */
+function mayWin({ loss, runs }: SideFigures): boolean {
+  return loss === null && runs.some(({ metrics }) => metrics["dissemination.delivered"] !== 0);
 }
 
 const deliveryMetrics = ["dissemination.delivered", "membership.share"];
