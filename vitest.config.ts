@@ -9,7 +9,10 @@ const runsLong = tier !== "fast" && !process.argv.includes("--tags-filter=slow")
 
 const long = "test/**/*.long.test.ts";
 /** These start servers and processes that the hooks of their modules must end, or measure their own heap. */
-const isolated = "test/{cli,gossip,node,package,report/web,runner/queue,studies/explore}/**/*.long.test.ts";
+const isolated = [
+  "test/{gossip,node/grpc,runner/queue,studies/explore}/**/*.long.test.ts",
+  "test/node/*/{deployment,fragments,real,start-up,transfers,twenty-nodes,upgrade}.long.test.ts",
+];
 
 /** Gives long tests the compiled modules. Vite reads each import through a getter, which slows simulations. */
 const compiled: Plugin = {
@@ -30,7 +33,12 @@ const collector = ["--min-semi-space-size=32", "--max-semi-space-size=64", "--si
 const common = {
   // Only a process accepts V8's flags.
   execArgv: process.argv.includes("--pool=threads") ? [] : collector,
-  env: { GOSSIPSIM_CACHE: "off" },
+  env: {
+    GOSSIPSIM_CACHE: "off",
+    // With extra certificates, each of several hundred processes would parse all root certificates as it starts.
+    NODE_EXTRA_CA_CERTS: "",
+    REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? "",
+  },
   tags: [{ name: "slow", description: "Takes more than a tenth of a second of processor time." }],
   // What is built runs as it is, without Vite in between, and so do the numbered copies that tests edit.
   server: { deps: { external: [/\/dist(?:-\d+)?\//] } },
@@ -43,8 +51,8 @@ const common = {
 export default defineConfig({
   test: {
     ...common,
-    // Long tests get two workers more, since those of queues and killed processes mostly wait.
-    maxWorkers: availableParallelism() + (tier === "fast" ? 0 : 2),
+    // Each worker optimizes the same code again, so there is a spare one only for the long tests, some of which mostly wait.
+    maxWorkers: availableParallelism() + (runsLong ? 1 : 0),
     globalSetup: ["test/build.ts", "test/temporary-folder.ts"],
     projects: [
       // Most files take less time than loading and compiling the modules again for each.
@@ -54,13 +62,13 @@ export default defineConfig({
           ...common,
           name: "shared",
           include: ["test/**/*.test.ts"],
-          exclude: [runsLong ? isolated : long],
+          exclude: runsLong ? isolated : [long],
           isolate: false,
         },
       },
       {
         plugins: [compiled],
-        test: { ...common, name: "isolated", include: runsLong ? [isolated] : [] },
+        test: { ...common, name: "isolated", include: runsLong ? isolated : [] },
       },
     ],
   },

@@ -10,8 +10,11 @@ const repository = fileURLToPath(new URL("../", import.meta.url));
 /** Builds the program once, before any test file: each that starts it would otherwise rebuild it. */
 export default function build(): void {
   // Only the long tests start the program from single modules, which take most of the time.
-  const script = tier === "fast" ? "build:program" : "build";
-  if (script === "build:program" && isBuilt()) return;
+  if (tier !== "fast") runScript("build:modules");
+  if (!isBuilt()) runScript("build:program");
+}
+
+function runScript(script: string): void {
   const { status } = spawnSync("npm", ["run", script, "--silent"], {
     cwd: repository,
     stdio: "inherit",

@@ -4,7 +4,7 @@ import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { repository } from "../cli/support.ts";
 import { isRelease } from "../tier.ts";
-import { filesUnder, run } from "./support.ts";
+import { commandIn, filesUnder, run } from "./support.ts";
 
 // Installing from git installs all of gossipsim's tools, and pnpm has to be fetched, so those two run only before a release.
 
@@ -55,7 +55,7 @@ export function describeInstallations(folder: string, tarball: () => string): vo
       writeFileSync(join(project, "package.json"), '{ "type": "module" }');
       await succeeds(project, await install());
 
-      const gossipsim = ["npx", "--no-install", "gossipsim"];
+      const gossipsim = isRelease ? ["npx", "--no-install", "gossipsim"] : [commandIn(project)];
       await succeeds(project, [...gossipsim, "init"]);
       await succeeds(project, [...gossipsim, "run", "scenario.yaml", "--seed", "1", "--set", "name=own"]);
       await succeeds(project, [...gossipsim, "run", "quickstart", "--seed", "1"]);

@@ -8,7 +8,7 @@ import { isRelease } from "../tier.ts";
 import { applicationBlocks, describeApplications } from "./applications.ts";
 import { describeInstallations } from "./installations.ts";
 import { describePrograms } from "./programs.ts";
-import { filesUnder, install, namedBlocks, pack, run } from "./support.ts";
+import { commandIn, filesUnder, install, namedBlocks, pack, run } from "./support.ts";
 
 /**
  * The package as a user gets it from the tarball: its files, the program, the library, and every example of the documentation, each with
@@ -74,13 +74,13 @@ describe("the program", () => {
   test("suggests `init` first in an empty folder", async () => {
     const { code, out, err } = await run(project, "npx", ["--no-install", "gossipsim"]);
     expect({ code, out, err }).toEqual({ code: 2, out: "", err: expect.stringMatching(/npx gossipsim init /) });
-    expect(await run(project, "npx", ["--no-install", "gossipsim", "init"])).toMatchObject({ code: 0, err: "" });
-    expect((await run(project, "npx", ["--no-install", "gossipsim", "check", "--update"])).code).toBe(0);
-    expect((await run(project, "npx", ["--no-install", "gossipsim", "check"])).code).toBe(0);
+    expect(await run(project, commandIn(project), ["init"])).toMatchObject({ code: 0, err: "" });
+    expect((await run(project, commandIn(project), ["check", "--update"])).code).toBe(0);
+    expect((await run(project, commandIn(project), ["check"])).code).toBe(0);
   });
 
   test("runs a scenario and draws its charts", async () => {
-    const { code, err } = await run(project, "npx", ["--no-install", "gossipsim", "run", "tiny.yaml"]);
+    const { code, err } = await run(project, commandIn(project), ["run", "tiny.yaml"]);
     expect({ code, err }).toEqual({ code: 0, err: expect.not.stringContaining("gossipsim: ") });
     expect(filesUnder(join(project, "reports/tiny"))).toEqual(
       expect.arrayContaining(["bandwidth.png", "report.json", "summary.md"]),

@@ -16,7 +16,9 @@ export function run(folder: string, command: string, args: readonly string[], va
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^(VITEST|TEST$|NODE_ENV$|NODE_OPTIONS$)/.test(name),
   );
-  const env = { ...Object.fromEntries(inherited), NO_COLOR: "1", ...variables };
+  // The registry may need the certificates that vitest.config.ts withholds.
+  const certificates = /^np[mx]$/.test(command) ? { NODE_EXTRA_CA_CERTS: process.env.REGISTRY_CA_CERTS } : {};
+  const env = { ...Object.fromEntries(inherited), ...certificates, NO_COLOR: "1", ...variables };
   const program = command === "node" ? process.execPath : command;
   return new Promise<Outcome>((resolve) => {
     execFile(program, args, { cwd: folder, env, shell, maxBuffer: 1 << 28 }, (error, out, err) => {
@@ -24,6 +26,9 @@ export function run(folder: string, command: string, args: readonly string[], va
     });
   });
 }
+
+/** What `npx gossipsim` runs in a project, without the seconds that npx takes to find it. */
+export const commandIn = (project: string) => join(project, "node_modules/.bin/gossipsim");
 
 /** Packs a copy of the repository, so that its dist stays as it is, into `folder`, and gives the path of the tarball. */
 export async function pack(folder: string): Promise<string> {
