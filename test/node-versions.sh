@@ -16,13 +16,13 @@ fi
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# The third takes long in full: its first 600 ms have every part of the protocol in them.
+# The second takes long in full: its first 600 ms have every part of the protocol in them.
 runs=(
   "quickstart"
-  "partition --set duration=35s"
   "thirteen-regions --set duration=600ms --set stop=null"
   "research-network --set duration=1s --set stop=null"
 )
+[ "${TEST_TIER:-}" != release ] || runs+=("partition --set duration=35s")
 failed=0
 
 here=$(node -p 'process.versions.node.split(".")[0]')
@@ -46,7 +46,7 @@ for version in here $others; do
     for wire in $wires; do
       out="$work/$version-$wire"
       # shellcheck disable=SC2086 # several words
-      "$node" dist/bundle/gossipsim.js run "scenarios/$name.yaml" $options --wire "$wire" --no-charts --quiet --out "$out"
+      "$node" dist/bundle/gossipsim.js run "scenarios/$name.yaml" $options --wire "$wire" --no-charts --no-html --quiet --out "$out"
       if cmp "$work/here-counted/$name/report.json" "$out/$name/report.json"; then
         echo "same: $name, Node.js $("$node" --version), $wire"
       else

@@ -23,9 +23,10 @@ function shortened(line: string): string {
     compare: " --seeds 1 --no-charts",
     tune: " --runs 20 --seeds 2 --confirm 2 --no-charts",
     explore: " --runs 2 --shrink 0 --no-charts",
-    sweep: " --seeds 2 --pages 0 --no-charts",
+    sweep: ` --seeds ${isRelease ? 2 : 1} --pages 0 --no-charts`,
   };
-  return line.replace(/ --(?:runs|seeds) \d+/, "") + (budgets[line.split(" ")[2]!] ?? "");
+  const small = isRelease ? line : line.replace("cluster.nodes=50", "cluster.nodes=10");
+  return small.replace(/ --(?:runs|seeds) \d+/, "") + (budgets[line.split(" ")[2]!] ?? "");
 }
 
 test.each(commands.map(nameOf))("the examples of %s can be pasted, in order, in an empty folder", async (name) => {

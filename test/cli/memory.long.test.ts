@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { isRelease } from "../tier.ts";
 import { folderWith, repository, tiny } from "./support.ts";
 
-const program = join(repository, "dist/cli/main.js");
+const program = join(repository, "dist/bundle/gossipsim.js");
 
 /** Prints the peak memory of a process when it ends. */
 const measuring = `data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS/1024))`;

@@ -151,13 +151,14 @@ describe("the gossipsim process", () => {
 describe("baselines", () => {
   const names = ["a", "b", "c", "d"];
   const files = names.map((name) => `${name}.yaml`);
+  const check = ["check", ...files, "--no-html", "-j", "1"];
   const baselines = (folder: string) =>
     names.map((name) => readFileSync(join(folder, "reports/baselines", `${name}.yaml`), "utf8"));
 
   /** Recorded with two nodes; the files now say three. */
   async function changed(): Promise<string> {
     const folder = folderWith(Object.fromEntries(names.map((name) => [`${name}.yaml`, named(name)])));
-    await outcome(start(folder, ["check", ...files, "--update"]));
+    await gossipsim(folder, [...check, "--update"]);
     for (const name of names) writeFileSync(join(folder, `${name}.yaml`), named(name).replace("nodes: 2", "nodes: 3"));
     return folder;
   }
@@ -185,28 +186,28 @@ describe("baselines", () => {
         for (const [index, file] of files.entries())
           writeFileSync(join(folder, "reports/baselines", file), old[index]!);
         writeFileSync(join(folder, "signal.mjs"), signalAfter(call, signal));
-        const { err } = await outcome(start(folder, ["check", ...files, "--update"], "--import=./signal.mjs"));
+        const { err } = await outcome(start(folder, [...check, "--update"], "--import=./signal.mjs"));
         expect(err).toContain("signalled");
         left.push(baselines(folder));
       }
-      expect((await outcome(start(folder, ["check", ...files, "--update"]))).code).toBe(0);
+      expect((await gossipsim(folder, [...check, "--update"])).code).toBe(0);
       const updated = baselines(folder);
       expect(updated.filter((text) => old.includes(text))).toEqual([]);
       expect(left).toEqual(signal === "SIGKILL" ? [old, [updated[0], ...old.slice(1)]] : [updated, updated]);
       expect(readdirSync(join(folder, "reports/baselines"))).toEqual(files);
-      const { code, out } = await outcome(start(folder, ["check", ...files]));
+      const { code, out } = await gossipsim(folder, check);
       expect({ code, out: out.split("\n").at(-3) }).toEqual({ code: 0, out: "4 scenarios: 4 ok" });
     },
   );
 
   test("survive several processes that update and check at the same time", async () => {
     const folder = await changed();
-    const recording = [1, 2, 3].map(() => outcome(start(folder, ["check", ...files, "--update"])));
-    const checking = [1, 2].map(() => outcome(start(folder, ["check", ...files])));
+    const recording = [1, 2, 3].map(() => outcome(start(folder, [...check, "--update"])));
+    const checking = [1, 2].map(() => outcome(start(folder, check)));
     for (const { code, err } of await Promise.all(recording)) expect({ code, err }).toMatchObject({ code: 0 });
     // They may have found the old baselines, but never half a one.
     for (const { code, err } of await Promise.all(checking)) expect([0, 1], err).toContain(code);
-    expect((await outcome(start(folder, ["check", ...files]))).code).toBe(0);
+    expect((await gossipsim(folder, check)).code).toBe(0);
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(files);
   });
 });
@@ -286,16 +287,17 @@ describe("several runs at a time", () => {
   test("give byte-identical reports to one run at a time, even if the second finishes first", async () => {
     const slow = named("slow").replace("nodes: 2", "nodes: 20");
     const folder = folderWith({ "slow.yaml": slow, "fast.yaml": named("fast") });
-    const args = ["run", "slow.yaml", "fast.yaml", "--seeds", "5", "--quiet", "--no-charts"];
-    for (const jobs of ["1", "2", "4"]) {
+    const args = ["run", "slow.yaml", "fast.yaml", "--seeds", isRelease ? "5" : "2", "--quiet", "--no-charts"];
+    const threads = isRelease ? ["1", "2", "4"] : ["1", "3"];
+    for (const jobs of threads) {
       const { code, out, err } = await outcome(start(folder, [...args, "-j", jobs, "--out", jobs]));
       expect({ code, out, err }).toEqual({ code: 0, out: "", err: "" });
     }
     for (const file of ["slow/report.json", "slow/summary.md", "fast/report.json", "fast/summary.md"]) {
-      const [one, ...others] = ["1", "2", "4"].map((jobs) => readFileSync(join(folder, jobs, file), "utf8"));
+      const [one, ...others] = threads.map((jobs) => readFileSync(join(folder, jobs, file), "utf8"));
       for (const other of others) expect(other).toBe(one);
     }
-    const json = [...args, "--json", "-j", "2"];
+    const json = [...args, "--json", "-j", threads[1]];
     const { out } = await outcome(start(folder, json));
     const names = (JSON.parse(out) as { scenario: { name: string } }[]).map(({ scenario }) => scenario.name);
     expect(names).toEqual(["slow", "fast"]);

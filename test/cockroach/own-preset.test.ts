@@ -6,6 +6,7 @@ import { parseScenario } from "../../src/scenario/parse.ts";
 import { shippedProtocols } from "../../src/scenario/protocol/registry.ts";
 import { run } from "../../src/simulation/run.ts";
 import { Recorder, second } from "../simulation/support.ts";
+import { isRelease } from "../tier.ts";
 
 const plain = { name: "own", duration: "6 s", cluster: { nodes: 4 }, network: { sites: { latency: "1 ms" } } };
 const own = (fields: object = {}) => defineScenario({ ...plain, protocol: { preset: "gossipsim" }, ...fields });
@@ -67,9 +68,11 @@ describe("preset: gossipsim", () => {
     expect(() => simulate(long)).toThrow(/^own: node 2 at 1 s: the key .* at most 1024/);
   });
 
-  test("200 nodes settle, and deliver everything", { tags: "slow" }, () => {
+  const many = isRelease ? 200 : 100;
+
+  test(`${many} nodes settle, and deliver everything`, { tags: "slow" }, () => {
     const result = simulate(
-      own({ duration: "20 s", cluster: { nodes: 200 }, network: { sites: { latency: "5 ms" } }, workload: [status] }),
+      own({ duration: "20 s", cluster: { nodes: many }, network: { sites: { latency: "5 ms" } }, workload: [status] }),
     );
     expect(result.metrics).toMatchObject({ "membership.share": 1, "membership.lost": 0, "dissemination.delivered": 1 });
     expect(metricOf(result, "settled.time")).toBeLessThan(5 * second);

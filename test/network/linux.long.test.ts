@@ -33,7 +33,7 @@ const misses: Record<string, number> = {
 
 /** At least one case of each mechanism. */
 const sample =
-  /^(fan-(64k|host)|one-(host|1500k)|crowd|both-256k|over-150|nagle.*|burst-40-0|cut-40-(5|30)|cutdial-20|(steady|delta|rr)-40-5|bulk1000-4-2)$/;
+  /^(fan-(64k|host)|one-(host|1500k)|crowd|both-256k|over-150|nagle.*|burst-40-0|cut-40-(5|30)|cutdial-20|(delta|rr)-40-5|bulk1000-4-2)$/;
 const cases = [...new Set(comparisons.map(({ recording }) => recording))].filter(
   ({ id }) => isRelease || sample.test(id),
 );
@@ -59,7 +59,9 @@ test.each(slowNodes)("a node that needs $ms ms a packet accuses its peers (Lifeg
   expect(deaths).toBeLessThanOrEqual(Math.max(...setUp.recorded) + margin);
 });
 
-test.each(slowNodeMeans)("Lifeguard helps a node that needs $ms ms a packet as recorded", ({ ms, swim, lifeguard }) => {
+const speeds = slowNodeMeans.filter((_, index) => isRelease || index % 3 === 1);
+
+test.each(speeds)("Lifeguard helps a node that needs $ms ms a packet as recorded", ({ ms, swim, lifeguard }) => {
   const deaths = (hasLifeguard: boolean) =>
     mean(Array.from({ length: 10 }, (_, index) => falseDeaths(library, { ms, hasLifeguard }, index + 1)));
   expect(Math.abs(deaths(false) - swim)).toBeLessThan(1.2 + 0.1 * swim);

@@ -5,8 +5,9 @@ import { replayWindow } from "../../src/runner/replay-window.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { dump } from "../measure/dump.ts";
-import fc, { cases } from "../property.ts";
+import fc from "../property.ts";
 import { run } from "../running.ts";
+import { isRelease } from "../tier.ts";
 
 /** What settings are laid over; short keys, so that no line is cut. */
 const base = `
@@ -90,7 +91,7 @@ describe("the first difference of two runs", () => {
         const back = await firstDifference(b, a);
         expect(back).toEqual({ ...found, a: found.b, b: found.a });
       }),
-      { numRuns: cases(25) },
+      { numRuns: isRelease ? 25 : 5 },
     );
   });
 

@@ -190,12 +190,14 @@ function* spoilt(text: string): Generator<{ path: string; text: string }> {
     if (isMap(node)) for (const { key, value } of node.items) collect(value, [...path, String((key as Scalar).value)]);
     if (isSeq(node)) for (const [index, item] of node.items.slice(0, 3).entries()) collect(item, [...path, index]);
   };
-  collect(parseDocument(text).contents, []);
+  const document = parseDocument(text);
+  collect(document.contents, []);
   for (const path of paths) {
+    const original = document.getIn(path, true);
     for (const value of strange) {
-      const document = parseDocument(text);
       document.setIn(path, document.createNode(value, { flow: true }));
       yield { path: `${path.join(".")}: ${JSON.stringify(value)}`, text: document.toString({ lineWidth: 0 }) };
     }
+    document.setIn(path, original);
   }
 }

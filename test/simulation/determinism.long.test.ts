@@ -7,6 +7,7 @@ import { buildReport, serializeReport } from "../../src/report/run/report.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { measure, run } from "../running.ts";
+import { isRelease } from "../tier.ts";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "../..");
 
@@ -55,7 +56,10 @@ function counted(name: string, overrides: readonly string[], seed = 1) {
   return reports.get(key)!;
 }
 
-it.each(cases)("%s gives byte-identical reports with messages counted or encoded", (name, overrides) => {
+/** Encoding is slow, and test/node-versions.sh also compares a run of thirteen regions. */
+const encoded = cases.filter(([name]) => isRelease || name !== "thirteen-regions-2-1");
+
+it.each(encoded)("%s gives byte-identical reports with messages counted or encoded", (name, overrides) => {
   const scenario = load(name, overrides);
   expect(report(scenario, 1, "encoded").text).toBe(counted(name, overrides).text);
 });

@@ -19,17 +19,24 @@ faults:
  */
 const limits = { Client: 3, Stream: 3, Connection: 4, Event: 40, InfoRecord: 50, facts: 50, messages: 5, stamps: 16 };
 
+/** Each takes a heap snapshot per class. A leak is largest in the last one, at the end of the run. */
+const samples = isRelease ? 4 : 1;
+
 test.skipIf(queryObjects === undefined)(
   "a cluster with repeated crashes does not leak streams, timers or records",
   () => {
     const folder = folderWith({ "churn.yaml": churn });
     const script = join(repository, "test/simulation/held-objects.mjs");
-    const { stdout, stderr } = spawnSync(process.execPath, ["--no-warnings", script, join(folder, "churn.yaml")], {
-      encoding: "utf8",
-    });
+    const { stdout, stderr } = spawnSync(
+      process.execPath,
+      ["--no-warnings", script, join(folder, "churn.yaml"), `${samples}`],
+      {
+        encoding: "utf8",
+      },
+    );
     expect(stderr).toBe("");
     const counts = JSON.parse(stdout) as Record<string, number>[];
-    expect(counts.length).toBeGreaterThanOrEqual(4);
+    expect(counts.length).toBeGreaterThanOrEqual(samples);
     for (const { Gossip: nodes = 0, ...held } of counts) {
       expect(nodes).toBeLessThanOrEqual(6 + 5);
       for (const [name, limit] of Object.entries(limits)) {

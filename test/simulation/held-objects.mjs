@@ -1,4 +1,4 @@
-// Prints how many objects and records of the core a run holds after each quarter of its time, as JSON: held-objects.mjs FILE
+// Prints how many objects and records of the core a run holds at even intervals, as JSON: held-objects.mjs FILE COUNT
 
 import { readFileSync } from "node:fs";
 import { queryObjects } from "node:v8";
@@ -13,7 +13,7 @@ import { parseScenario } from "../../dist/scenario/parse.js";
 import { begin } from "../../dist/simulation/run.js";
 
 const classes = { Client, Gossip, InfoRecord, Event, Connection, Stream };
-const [, , file = ""] = process.argv;
+const [, , file = "", count] = process.argv;
 const scenario = parseScenario({ file, text: readFileSync(file, "utf8"), read: () => "" });
 const counts = [];
 const visit = () =>
@@ -24,7 +24,7 @@ const visit = () =>
 const { scheduler, world } = begin(driverOf(scenario), {
   seed: 1,
   probes: [],
-  inspection: { interval: scenario.duration / 4, visit },
+  inspection: { interval: scenario.duration / Number(count), visit },
 });
 scheduler.run(scenario.duration);
 process.stdout.write(JSON.stringify(counts));

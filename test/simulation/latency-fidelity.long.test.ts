@@ -21,7 +21,8 @@ describe.each([
   { id: "no-wait-9", median: 0.02, mean: 0.05 },
   { id: "in-phase-9-dilated", median: 0.005, mean: 0.04 },
 ])("$id", ({ id, median, mean }) => {
-  const runs = Array.from({ length: seeds }, (_, index) => wholeRun(load(id), index + 1));
+  const scenario = load(id);
+  const runs = Array.from({ length: seeds }, (_, index) => wholeRun(scenario, index + 1));
   const { rows } = compared({ id }, recordings, runs);
 
   test("the medians are close to the recorded ones", () => {
@@ -47,7 +48,8 @@ test.each([
 ])("joins with other options are as recorded: $variant", ({ variant, mean }) => {
   const id = `${variant}staggered-9-dilated`;
   const { file, set } = scenarioOf(id);
-  const runs = Array.from({ length: 50 }, (_, index) => joinOnly(load(file, set), index + 1));
+  const scenario = load(file, set);
+  const runs = Array.from({ length: 50 }, (_, index) => joinOnly(scenario, index + 1));
   const off = summary(compared({ id }, recordings, runs).rows);
   expect(off.median).toBeLessThanOrEqual(0.005);
   expect(off.mean).toBeLessThanOrEqual(mean);
@@ -58,7 +60,8 @@ test.each(["in-phase-16-slowest", "staggered-27-slowest"])(
   "on average, larger clusters join as recorded within 5 %: %s",
   (id) => {
     const { file, set, endsWhenJoined } = scenarioOf(id);
-    const runs = Array.from({ length: 60 }, (_, index) => joinOnly(load(file, set), index + 1, { endsWhenJoined }));
+    const scenario = load(file, set);
+    const runs = Array.from({ length: 60 }, (_, index) => joinOnly(scenario, index + 1, { endsWhenJoined }));
     const recorded = recordings.runs.filter(({ setup }) => setup === id);
     const mean = (all: readonly { joining: unknown }[], name: string) =>
       all.reduce((sum, { joining }) => sum + (joining as Record<string, number>)[name]!, 0) / all.length;

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Info } from "../../src/gossip/info.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import { run } from "../running.ts";
+import { isRelease } from "../tier.ts";
 import { millisecond, type ScenarioParts, scenario, second } from "./support.ts";
 
 const background = ["{ use: cockroach-2.1 }"];
@@ -127,10 +128,12 @@ describe.each([1, 2])("a cluster whose nodes restart, seed %i", (seed) => {
     expect(restartOfNode1({ nodes, stored, seed })).toBeLessThan(limit);
   });
 
-  test("D.3 50: within a hundred rounds a dead node disappears from all views, and all views agree, also after its return", () => {
+  const rounds = isRelease ? 100 : 20;
+
+  test(`D.3 50: within ${rounds} rounds a dead node disappears from all views, and all views agree, also after its return`, () => {
     const pause = 20;
     const faults = Array.from(
-      { length: 100 },
+      { length: rounds },
       (_, i) => `{ crash: { random: 1 }, at: ${pause * (2 * i + 1)} s, restart: ${pause} s }`,
     );
     /** By the time at which a node came or went, how long it took until all views were equal and spoke of live nodes only, and all. */
@@ -145,8 +148,11 @@ describe.each([1, 2])("a cluster whose nodes restart, seed %i", (seed) => {
       const others = live.slice(1).map((node) => now.view(node, time).join());
       if (others.every((view) => view === first.join())) agreed.set(now.changedAt, time - now.changedAt);
     });
-    run(scenario({ nodes: 9, faults, duration: `${pause * 201} s`, workload: background }), { seed, probes: [stores] });
-    expect(agreed.size).toBe(200);
+    run(scenario({ nodes: 9, faults, duration: `${pause * (2 * rounds + 1)} s`, workload: background }), {
+      seed,
+      probes: [stores],
+    });
+    expect(agreed.size).toBe(2 * rounds);
     // Of the dead node its peers hear at once, and what it said last lives for 4 s; the rest is as above.
     expect(Math.max(...agreed.values())).toBeLessThan(withoutStored(1));
   });

@@ -5,6 +5,7 @@ import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import type { TracedStreamEnd } from "../../src/simulation/traced.ts";
 import { run } from "../running.ts";
+import { isRelease } from "../tier.ts";
 import { reference } from "./reference.ts";
 import { millisecond, second, scenario as small } from "./support.ts";
 
@@ -124,13 +125,13 @@ describe("fact 1: the race at a refused stream determines the overlay", () => {
   test("L3: so 27 nodes form an overlay with cycles, but with `firstSend: at-once` a tree with a third of the traffic", () => {
     const joined = (seed: number, ...set: string[]) =>
       new Watch(reference("in-phase-27.yaml", "duration=14 s", ...set), seed, 0.9 * second);
-    const after = seeds(10).map((seed) => joined(seed));
+    const after = seeds(isRelease ? 10 : 3).map((seed) => joined(seed));
     const atOnce = seeds(10).map((seed) => joined(seed, "protocol.firstSend=at-once"));
     // Before node 1 turns an edge round (fact 7), which may close one cycle. One of 30 runs makes no tree: a message was read late.
     expect(share(atOnce, ({ earlyEdges }) => earlyEdges === 26)).toBeGreaterThanOrEqual(0.9);
     for (const { earlyEdges } of after) expect(earlyEdges).toBeGreaterThan(40);
     const traffic = (watches: Watch[]) =>
-      watches.reduce((sum, watch) => sum + bytes(watch.between(6 * second, 14 * second)), 0);
+      watches.reduce((sum, watch) => sum + bytes(watch.between(6 * second, 14 * second)), 0) / watches.length;
     // Recorded: 186 kB/s in a tree, 525 and 631 kB/s in graphs with 46 and 55 edges.
     const ratio = traffic(after) / traffic(atOnce);
     expect(ratio).toBeGreaterThan(2.5);

@@ -5,6 +5,7 @@ import { UserError } from "../../../src/kernel/user-error.ts";
 import { JournalReader, JournalWriter } from "../../../src/runner/jobs/journal.ts";
 import { metrics } from "../../../src/scenario/metrics/catalog.ts";
 import { type JournalEntry, sweepFormat } from "../../../src/studies/sweep/plan/sweep-journal.ts";
+import { isRelease } from "../../tier.ts";
 import { folderWith } from "../support.ts";
 
 const entry = (key: string): JournalEntry => ({
@@ -63,7 +64,9 @@ describe("a journal", () => {
     const path = await journalWith("a", "b");
     const whole = readFileSync(path);
     const secondLine = whole.lastIndexOf("\n", whole.length - 2) + 1;
-    for (let length = secondLine; length < whole.length - 1; length += 7) {
+    // The checksum is at the start of a line, and the closing brackets are at its end.
+    const stepAt = (length) => (isRelease || length < secondLine + 100 || length > whole.length - 200 ? 7 : 97);
+    for (let length = secondLine; length < whole.length - 1; length += stepAt(length)) {
       writeFileSync(path, whole);
       truncateSync(path, length);
       const torn = await read(path);

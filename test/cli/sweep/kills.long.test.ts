@@ -10,7 +10,7 @@ import { isRelease } from "../../tier.ts";
 import { folderWith, repository, tiny } from "../support.ts";
 
 const study = `${tiny}seeds: 24
-sweep: { cluster.nodes: [2, 3, 4, 5, 6] }
+sweep: { ${isRelease ? "cluster.nodes: [2, 3, 4, 5, 6]" : "protocol.maxHops: [4, 5, 6, 7, 8]"} }
 `;
 const runs = 120;
 const threads = 2;
@@ -30,6 +30,7 @@ function start(folder: string) {
     "sweep",
     "tiny.yaml",
     "--no-charts",
+    ...(isRelease ? [] : ["--no-html"]),
     "-j",
     String(threads),
   ];

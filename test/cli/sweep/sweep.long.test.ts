@@ -16,8 +16,9 @@ sweep:
 `;
 
 const withStudy = (text = study) => folderWith({ "tiny.yaml": text });
+/** With one point's page, since a page takes longer than a run. */
 const sweep = (folder: string, args: readonly string[] = [], overrides: Parameters<typeof gossipsim>[2] = {}) =>
-  gossipsim(folder, ["sweep", "tiny.yaml", "--no-charts", ...args], {
+  gossipsim(folder, ["sweep", "tiny.yaml", "--no-charts", "--pages", "1", ...args], {
     createSimulator: watched().createSimulator,
     ...overrides,
   });
@@ -47,7 +48,7 @@ describe("sweep", () => {
   test("runs every point with every seed, prints a summary and writes the report", async () => {
     const folder = withStudy();
     const { createSimulator, runs } = watched();
-    const { code, out, err } = await sweep(folder, [], { createSimulator });
+    const { code, out, err } = await gossipsim(folder, ["sweep", "tiny.yaml", "--no-charts"], { createSimulator });
     expect(code).toBe(0);
     expect(runs()).toBe(12);
     expect(err).toBe(`tiny: 6 points × 2 seeds = 12 runs
@@ -251,7 +252,7 @@ describe("parts", () => {
     expect(runs).toBe(12);
     expect(readdirSync(join(folder, "reports")).filter((name) => !name.endsWith(".journal"))).toEqual([]);
     const journals = ["1", "2", "3"].map((part) => `reports/tiny-sweep.${part}-of-3.journal`);
-    const merged = await gossipsim(folder, ["sweep", "merge", "tiny.yaml", ...journals, "--no-charts"]);
+    const merged = await gossipsim(folder, ["sweep", "merge", "tiny.yaml", ...journals, "--no-charts", "--pages", "1"]);
     expect(merged.code).toBe(0);
     expect(report(folder)).toEqual(report(whole));
   });

@@ -108,7 +108,7 @@ test("full links neither delay the detection of a failure nor cause a false one"
     const held = (given.fault === "powerOff" ? others : ids).map((id) => nodes.get(id)!.getInfos("k").size);
     expect(new Set(held)).toEqual(new Set([writer === victim && given.fault !== "partition" ? held[0] : values]));
   });
-  fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (isRelease ? 60 : 8)) });
+  fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)) });
 });
 
 test("under more writes than a link carries, every key still advances, and a node can join and leave", () => {

@@ -42,11 +42,11 @@ function historyOf(nodes: number, seed: number, at: number, faults: object[], la
 }
 
 test.each([
-  ["a line", 60, 1],
-  ["a tree", 60, 2],
-  ["one pair between two halves", 80, 2],
+  ["a line", 60, 5],
+  ["a tree", 60, 10],
+  ["one pair between two halves", 80, 10],
 ] as const)("nobody fails when only %s connects %i nodes", { timeout: 600_000 }, (shape, nodes, count) => {
-  for (const { ids, seed, at } of casesOf(shape, nodes, isRelease ? 5 * count : count)) {
+  for (const { ids, seed, at } of casesOf(shape, nodes, isRelease ? count : 1)) {
     const faults = shapes[shape](ids).map((partition) => ({ partition }));
     expect(historyOf(nodes, seed, at, faults).leaves, JSON.stringify({ ids, seed, at })).toEqual([]);
   }

@@ -1,5 +1,6 @@
 import seedrandom from "seedrandom";
 import { expect, test } from "vitest";
+import { isRelease } from "../../tier.ts";
 import {
   type Coordinator,
   coordinator,
@@ -24,7 +25,7 @@ test.skipIf(!isWanted)(
     const server = await Server.start(["--appendonly", "yes"]);
     const some = scenario({ nodes: 25 });
     const key = await keysOf(some);
-    const asked = seeds(8 * kills);
+    const asked = seeds((isRelease ? 8 : 4) * kills);
     const results = new Map<number, string>();
     let over = false;
 

@@ -29,7 +29,7 @@ describe.skipIf(!isWanted)("runs in a queue (needs redis-server or valkey-server
     const server = await Server.start();
     const runner = await coordinator(server.url);
     const workers = [1, 2].map(() => new Worker(["--queue", server.url, "--jobs", "1", "--idle", "2s"]));
-    const some = scenario({ nodes: 20 });
+    const some = scenario({ nodes: isRelease ? 20 : 8 });
     expect(await runAll(runner, some, seeds(12))).toEqual(seeds(12).map((seed) => local(some, seed)));
     let done = 0;
     for (const { ended } of workers) {
