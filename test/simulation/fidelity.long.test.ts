@@ -12,21 +12,38 @@ import { reference } from "./reference.ts";
  * rules of scripts/fidelity/verdict.mjs, but for the known misses.
  */
 
-/** By section, the metrics that are known not to fit. */
-const knownMisses: Readonly<Record<string, readonly string[]>> = {
+/** By section, the metrics that are known not to fit: simulated ÷ recorded median. */
+const knownMisses: Readonly<Record<string, Record<string, number>>> = {
   // Join time is bimodal, and these 50 seeds happen to be slow: the medians of 400 lie within the recorded range.
-  "joining 27": ["ms to all node keys", "messages"],
+  "joining 27": { "ms to all node keys": 1.32, messages: 1.307 },
   // Two of the three recorded runs have a ninth edge, and a quarter of the simulated ones.
-  "steady 9": ["messages/s", "Response(delta)/s", "bytes/s", "fresh/s", "mean hops"],
+  "steady 9": {
+    "messages/s": 0.826,
+    "Response(delta)/s": 0.928,
+    "bytes/s": 0.815,
+    "fresh/s": 0.986,
+    "mean hops": 0.982,
+  },
   // The one recorded tree is deeper than nearly all simulated ones.
-  "steady 9, 8 edges": ["infos per delta message", "mean hops"],
+  "steady 9, 8 edges": { "infos per delta message": 1.015, "mean hops": 0.965 },
   // The recorded process had two threads, so more copies of an info overtook each other on a cycle.
-  "steady 9, 9 edges": ["Request(delta)/s", "Response(ack)/s", "infos received/s", "fresh/s", "mean hops"],
-  // 1.3 % too large, for an unknown reason.
-  "steady 27": ["bytes per Request(delta)"],
+  "steady 9, 9 edges": {
+    "Request(delta)/s": 1.023,
+    "Response(ack)/s": 1.023,
+    "infos received/s": 1.008,
+    "fresh/s": 0.981,
+    "mean hops": 0.96,
+  },
+  // Too large, for an unknown reason.
+  "steady 27": { "bytes per Request(delta)": 1.035 },
   // The three recorded runs are so alike that a median half a per cent away is outside their range.
-  "steady 9-staggered": ["Response(delta)/s", "infos received/s", "fresh/s", "infos per delta message"],
-  "steady 9-staggered, 8 edges": ["infos per delta message"],
+  "steady 9-staggered": {
+    "Response(delta)/s": 1.006,
+    "infos received/s": 1.006,
+    "fresh/s": 1.006,
+    "infos per delta message": 0.999,
+  },
+  "steady 9-staggered, 8 edges": { "infos per delta message": 1.0 },
 };
 
 /** A second of 27 nodes costs much, so their window is short; they need as many seeds, as they join in one of two ways. */
@@ -79,9 +96,11 @@ describe.each(sections)("$title", ({ id, rows }) => {
 
   test.each(asked)("$name: fits, or is a known miss", (row) => {
     expect(row.simulated).not.toBeNull();
-    if (knownMisses[id]?.includes(row.name)) return;
     const { recorded, simulated, rule } = row;
-    if (rule === "inside") {
+    const miss = knownMisses[id]?.[row.name];
+    if (miss !== undefined) {
+      expect(simulated!.median / recorded!.median).toBeCloseTo(miss, 2);
+    } else if (rule === "inside") {
       expect(simulated!.median).toBeGreaterThanOrEqual(recorded!.min);
       expect(simulated!.median).toBeLessThanOrEqual(recorded!.max);
     } else {
