@@ -9,19 +9,24 @@ const program = join(repository, "dist/bundle/gossipsim.js");
 /** Prints the peak memory of a process when it ends. */
 const measuring = `data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS/1024))`;
 
-test.each([
+const shapes = [
   ["publications", "workload:\n", "  - { key: abcde, from: 1, at: 1 s, size: 8 B }\n", ""],
   ["the shortest values", "sweep: { cluster.nodes: [", "1,", "1] }\n"],
   ["the shortest mappings", "workload: [", "{a: },", "{}]\n"],
   ["empty mappings, each of which is a mistake", "faults: [", "{},", "{}]\n"],
-])("reading 256 KiB of %s takes less than 300 MiB", (_, start, item, end) => {
-  const room = 256 * 1024 - tiny.length - start.length - end.length;
-  const folder = folderWith({ "large.yaml": tiny + start + item.repeat(Math.floor(room / item.length)) + end });
-  const args = ["--import", measuring, program, "validate", "large.yaml"];
-  const { status, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
-  expect([0, 2]).toContain(status);
-  expect(Number(/^peak (\d+)/m.exec(stderr)?.[1])).toBeLessThan(300);
-});
+];
+
+test.each(shapes.filter((_, index) => isRelease || index % 2 === 1))(
+  "reading 256 KiB of %s takes less than 300 MiB",
+  (_, start, item, end) => {
+    const room = 256 * 1024 - tiny.length - start.length - end.length;
+    const folder = folderWith({ "large.yaml": tiny + start + item.repeat(Math.floor(room / item.length)) + end });
+    const args = ["--import", measuring, program, "validate", "large.yaml"];
+    const { status, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+    expect([0, 2]).toContain(status);
+    expect(Number(/^peak (\d+)/m.exec(stderr)?.[1])).toBeLessThan(300);
+  },
+);
 
 const duration = isRelease ? "24 h" : "2 h";
 

@@ -13,7 +13,9 @@ const scenario = (protocol: object, more: object = {}) =>
     ...more,
   });
 
-test("a pause beyond protocol.failureTimeout is a false death at each other node, and a crash is none", () => {
+test("a pause beyond protocol.failureTimeout is a false death at each other node, and a crash is none", {
+  tags: "slow",
+}, () => {
   const deaths = (protocol: object, more?: object) =>
     metricOf(simulate(scenario(protocol, more)), "membership.falseDeaths");
   expect(deaths({})).toBe(0);

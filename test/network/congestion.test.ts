@@ -67,7 +67,7 @@ describe("1 MiB over 100 ms one way at 1 Gbit/s", () => {
     expect(mean).toBeGreaterThan(3 * 6.5 * roundTrip);
   });
 
-  test("with 1 % loss, has the average window of the square-root law in the long run", () => {
+  test("with 1 % loss, has the average window of the square-root law in the long run", { tags: "slow" }, () => {
     const bytes = 30 * mebibyte;
     const time = transferTime(bytes, { loss: 0.01, ...link });
     const window = bytes / fullSegment / (time / roundTrip);
@@ -118,7 +118,7 @@ test("the window shrinks to its initial size when idle", () => {
   expect(times(20 * roundTrip)).toEqual([3.5, 3.5]);
 });
 
-test("every message arrives once and in order, despite losses, partitions and limits", () => {
+test("every message arrives once and in order, despite losses, partitions and limits", { tags: "slow" }, () => {
   for (let seed = 0; seed < 20; seed++) {
     const random = new Random(`order ${seed}`);
     const world = distant({ loss: 0.1, random, up: 50_000_000, down: 20_000_000 });

@@ -6,7 +6,7 @@ import { NetworkWorld, second } from "./support.ts";
 setFlagsFromString("--expose-gc");
 const collectGarbage = runInNewContext("gc") as () => void;
 
-test("a connection that lives on forgets the streams that have ended", async () => {
+test("a connection that lives on forgets the streams that have ended", { tags: "slow" }, async () => {
   const world = new NetworkWorld({ transport: "grpc" });
   const ended = [1, 2, 3].map(() => {
     const [near] = world.connected(1, 2);

@@ -189,7 +189,7 @@ describe("segments after a lost one", () => {
     }
   });
 
-  test("arrive once and in order, whichever segments are lost", () => {
+  test("arrive once and in order, whichever segments are lost", { tags: "slow" }, () => {
     for (let seed = 0; seed < 40; seed++) {
       const random = new Random(`order ${seed}`);
       const world = lossy(0.3, 0.3, { random, up: 50_000_000, down: 20_000_000, transport: "grpc" });

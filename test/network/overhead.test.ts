@@ -92,7 +92,7 @@ describe("gRPC's framed snappy", () => {
     expect(framedSnappyLength(new Uint8Array(100))).toBe(18 + 1 + 2 + 3 + 3);
   });
 
-  test("stores data uncompressed if it saves exactly an eighth", () => {
+  test("stores data uncompressed if it saves exactly an eighth", { tags: "slow" }, () => {
     const all = Array.from({ length: 200 * 40 }, (_, index) => {
       const [different, same] = [20 + Math.floor(index / 40), index % 40];
       return Uint8Array.from({ length: different + same }, (_, i) => (i < different ? i + 1 : 0));

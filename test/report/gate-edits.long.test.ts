@@ -6,9 +6,10 @@ import { modules } from "../measure/modules.ts";
 import { run } from "../package/support.ts";
 
 test("the gate judges a sample of the benchmark's edits rightly", async () => {
-  const only = "pads its|sends in another order|skips one pair|ignores one origin";
+  // cli/threshold.long.test.ts edits an application, and the release checks run the whole benchmark.
+  const only = "sends in another order|skips one pair|ignores one origin";
   const { code, out, err } = await run(repository, "node", ["bench/gate-edits.mjs", "--only", only]);
-  expect([code, out.match(/\| [01] \|/g)], out + err).toEqual([0, ["| 1 |", "| 0 |", "| 1 |", "| 1 |"]]);
+  expect([code, out.match(/\| [01] \|/g)], out + err).toEqual([0, ["| 0 |", "| 1 |", "| 1 |"]]);
 });
 
 test("no command prefers an application that publishes less without saying so first", async () => {

@@ -99,7 +99,7 @@ describe("shortcuts", () => {
   });
 });
 
-test("a run tells its median and its traffic while it is under way", () => {
+test("a run tells its median and its traffic while it is under way", { tags: "slow" }, () => {
   const seen = [];
   const scenario = ring("cluster.nodes=30", "workload.0.at=2s", "workload.0.phase=random", "workload.0.every=8s");
   const { run } = simulateSeed({ scenario, seed: 1, wire: "counted" }, (_, __, interim) => seen.push(interim));

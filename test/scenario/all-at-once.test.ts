@@ -65,7 +65,9 @@ test("mistakes in single fields do not hide those in what refers to others", () 
   ]);
 });
 
-test("a long list has its mistakes in their places, and is checked only until there are a thousand", () => {
+test("a long list has its mistakes in their places, and is checked only until there are a thousand", {
+  tags: "slow",
+}, () => {
   const found = (wrong: number) => {
     const seeds = [...Array.from({ length: 250 }, (_, seed) => seed), ...Array(wrong).fill("x")];
     const text = `name: x\nduration: 9 s\ncluster: { nodes: 3 }\nnetwork: { sites: { latency: 1 ms } }\nseeds:\n`;

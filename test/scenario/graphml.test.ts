@@ -346,7 +346,7 @@ describe("mistakes", () => {
     expect(refused(text)).toBe(`${path}:${message}`);
   });
 
-  test("malicious files", () => {
+  test("malicious files", { tags: "slow" }, () => {
     expect(refused("<__proto__/>")).toMatch(/^scenarios\/n\.graphml:1:1: not XML that can be read: /);
     expect(refused("<graphml><graph><node>".repeat(1000))).toBe(
       `${path}:1:1: not valid XML: the file ends before all of its elements do.`,
@@ -423,7 +423,7 @@ describe("the bundled research network", () => {
     );
   });
 
-  test("and after truncation at any place", () => {
+  test("and after truncation at any place", { tags: "slow" }, () => {
     fc.assert(
       fc.property(fc.nat(text.length), fields, (length, options) => expectSense(text.slice(0, length), options)),
       { numRuns: cases(100) },

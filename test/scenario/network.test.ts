@@ -189,7 +189,7 @@ describe("jitter", () => {
     expect(empirical(csv)).toEqual(expected);
   });
 
-  test("measured: many values are reduced to a thousand quantiles", () => {
+  test("measured: many values are reduced to a thousand quantiles", { tags: "slow" }, () => {
     const values = Array.from({ length: 20_001 }, (_, index) => index);
     const read = empirical(`ms\n${values.join("\n")}\n`);
     const kept = read.kind === "empirical" ? read.quantiles : [];

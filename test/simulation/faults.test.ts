@@ -323,7 +323,7 @@ describe("times", () => {
   });
 });
 
-test("a run that stops at complete membership waits for all faults to end", () => {
+test("a run that stops at complete membership waits for all faults to end", { tags: "slow" }, () => {
   const parts = { duration: "100 s", stop: "{ when: membership, settle: 1 s }" };
   const endOf = (...faults: string[]) => logOf({ ...parts, faults }).endTime / second;
   expect(endOf("{ at: 10 s, for: 20 s, slow: { node: 1, factor: x2 } }")).toBe(31);

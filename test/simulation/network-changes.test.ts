@@ -81,7 +81,7 @@ describe("latency changes", () => {
     expect([19, 21].map((time) => to(3).get(time))).toEqual([20, 50]);
   });
 
-  test("that repeat the current latencies change nothing", () => {
+  test("that repeat the current latencies change nothing", { tags: "slow" }, () => {
     const same = delays({ network: `${three}, latencyChanges: l.csv`, ...changes("time,from,to,latency\n15,a,b,10") });
     expect([...same(2)]).toEqual([...delays({ network: three })(2)]);
   });

@@ -59,7 +59,7 @@ describe("two and three nodes", () => {
     ]);
   });
 
-  test("D.3 32: a second client from one node to another is closed as a duplicate", () => {
+  test("D.3 32: a second client from one node to another is closed as a duplicate", { tags: "slow" }, () => {
     // Without a sentinel all dial on, also whom a forward has led them to already (T3).
     const recorder = record({ nodes: 6, duration: "5 s" });
     const duplicates = recorder.events("duplicate");
@@ -105,7 +105,7 @@ describe("more nodes", () => {
 });
 
 describe("faults", () => {
-  test("a crashed node returns without memory, and knows all nodes again within seconds", () => {
+  test("a crashed node returns without memory, and knows all nodes again within seconds", { tags: "slow" }, () => {
     const recorder = record({
       nodes: 5,
       workload: background,
@@ -145,7 +145,7 @@ describe("faults", () => {
     for (const node of [1, 2]) expect(recorder.storedAt(node, "node:3", 15 * second)).toBeLessThan(18 * second);
   });
 
-  test("B.14: a partition is noticed after 6 to 9 s, and the sides reconnect when it heals", () => {
+  test("B.14: a partition is noticed after 6 to 9 s, and the sides reconnect when it heals", { tags: "slow" }, () => {
     const faults = ["{ partition: [[1, 2, 3], [4, 5, 6]], at: 10.5 s, for: 20 s }"];
     const recorder = record({ nodes: 6, workload: background, duration: "60 s", faults });
     const ends = recorder.events("hung-up").filter(({ event }) => event.reason === "keepalive timed out");

@@ -13,7 +13,7 @@ const complete = (text: string, more = "") => {
   return time === null ? null : time / second;
 };
 
-test("a new cluster is complete one to two seconds after a late first node", () => {
+test("a new cluster is complete one to two seconds after a late first node", { tags: "slow" }, () => {
   const late = "{ groups: [{ name: first, nodes: 1, startDelay: 12 s }, { name: rest, nodes: 4 }] }";
   expect(complete(late)).toBeGreaterThan(12);
   expect(complete(late)).toBeLessThan(14.2);

@@ -42,7 +42,7 @@ describe("sizes", () => {
     expect(Math.abs(mean(sizes) - 1024)).toBeLessThan((4 * deviation) / Math.sqrt(sizes.length));
   });
 
-  test("do not affect the times, which have their own random stream", () => {
+  test("do not affect the times, which have their own random stream", { tags: "slow" }, () => {
     const every = "every: { kind: exponential, mean: 1 s }";
     const fixed = published(`{ key: k, from: 1, size: 64 B, ${every} }`, "100 s");
     const drawn = published(`{ key: k, from: 1, size: { kind: uniform, min: 1 B, max: 99 B }, ${every} }`, "100 s");

@@ -98,7 +98,7 @@ test.each([10, 1_000_000])(
   },
 );
 
-test("a stream that ends within a message is an error", async () => {
+test("a stream that ends within a message is an error", { tags: "slow" }, async () => {
   expect((await call(paths.gossip, firstRequest().subarray(0, 7))).fields["grpc-status"]).toBe("13");
 });
 

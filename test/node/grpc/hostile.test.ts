@@ -122,7 +122,7 @@ describe("a hostile peer", () => {
   test.each([
     ["opens a stream and says nothing", Buffer.alloc(0)],
     ["stops in the middle of a message", withHead(new Uint8Array(1000), false).subarray(0, 500)],
-  ])("that %s loses the stream", async (_, begin) => {
+  ])("that %s loses the stream", { tags: "slow" }, async (_, begin) => {
     const { node, lines } = await victim({ limits: { timeoutMs: 200 } });
     const stream = rawStream(node);
     if (begin.length > 0) stream.write(begin);
@@ -150,7 +150,7 @@ describe("a hostile peer", () => {
     await stillServes(node);
   });
 
-  test("that does not read uses at most one message beyond the quota, and is cut off", async () => {
+  test("that does not read uses at most one message beyond the quota, and is cut off", { tags: "slow" }, async () => {
     const { node, lines } = await victim({ limits: { timeoutMs: 300 } });
     node.gossip.start([]);
     const stream = rawStream(node);

@@ -40,7 +40,7 @@ async function settingsOf(files: Record<string, string>) {
 }
 
 describe("import of a configuration", () => {
-  test("takes Mimir's settings, says what it did not use, and writes a valid scenario", async () => {
+  test("takes Mimir's settings, says what it did not use, and writes a valid scenario", { tags: "slow" }, async () => {
     const { folder, out } = await imported({ "mimir.yaml": mimir });
     expect(out.split("\n").slice(0, 12)).toEqual([
       "settings of Mimir, over the preset dskit:",

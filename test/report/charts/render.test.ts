@@ -50,7 +50,7 @@ const picture: Picture = {
 };
 
 describe("a picture", () => {
-  it("is rendered as PNG, identical each time", async () => {
+  it("is rendered as PNG, identical each time", { tags: "slow" }, async () => {
     const png = await renderPng(picture);
     const header = new DataView(png.buffer, png.byteOffset);
     expect([...png.subarray(0, 4)]).toEqual([0x89, 0x50, 0x4e, 0x47]);
@@ -58,7 +58,7 @@ describe("a picture", () => {
     expect(Buffer.from(await renderPng(picture)).equals(Buffer.from(png))).toBe(true);
   });
 
-  it("is scaled down only if its size leaves the panels no room", async () => {
+  it("is scaled down only if its size leaves the panels no room", { tags: "slow" }, async () => {
     const scales = async (panels: Picture["panels"]) => {
       const svg = await renderSvg({ ...picture, panels, columns: panels.length, size: { width: 500, height: 380 } });
       return /<text [^>]*transform="scale\(0\.\d/.test(new TextDecoder().decode(svg));

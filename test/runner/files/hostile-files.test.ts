@@ -53,7 +53,7 @@ async function project(...commands: readonly (readonly string[])[]): Promise<str
 const plain = ["--no-charts", "--no-html"];
 
 describe("hostile files", () => {
-  test("a report.json", async () => {
+  test("a report.json", { tags: "slow" }, async () => {
     const folder = await project(["run", "tiny.yaml", ...plain]);
     const report = JSON.parse(readFileSync(join(folder, "reports/tiny/report.json"), "utf8")) as Json;
     let number = 0;
@@ -102,7 +102,7 @@ describe("hostile files", () => {
     });
   });
 
-  test("a recording.bin", async () => {
+  test("a recording.bin", { tags: "slow" }, async () => {
     const folder = await project(["run", "tiny.yaml", "--no-charts"]);
     const file = join(folder, "reports/tiny/recording.bin");
     const unpacked = inflateSync(readFileSync(file));
@@ -173,7 +173,7 @@ describe("hostile files", () => {
     );
   });
 
-  test("a debug zip", async () => {
+  test("a debug zip", { tags: "slow" }, async () => {
     const status = strToU8(statusJson([1, 2].flatMap((id) => infosOfNode(descriptorOf(id)))));
     const whole = zipSync({ "debug/nodes/1/gossip.json": status, "debug/nodes/2/gossip.json": status });
     const folder = folderWith({ "debug.zip": "" });
@@ -192,7 +192,7 @@ describe("hostile files", () => {
     expect(codes).toContain(2);
   });
 
-  test("events of another machine", async () => {
+  test("events of another machine", { tags: "slow" }, async () => {
     const folder = await project(["verify", "tiny.yaml", "--record", "events.json"]);
     const file = join(folder, "events.json");
     const events = JSON.parse(readFileSync(file, "utf8")) as Json;

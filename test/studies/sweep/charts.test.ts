@@ -49,7 +49,7 @@ it("all charts of a sweep, in outline", { tags: "slow" }, async () => {
 });
 
 describe("a metric against the parameters", () => {
-  it("has a line for each level of the second axis, with means and intervals", () => {
+  it("has a line for each level of the second axis, with means and intervals", { tags: "slow" }, () => {
     const statistics = sweepStatistics(byNodesAndVersion);
     const lines = linesOf(pictureOf(byNodesAndVersion, "membership.time"));
     expect(lines.map(({ label }) => label)).toEqual(["v2.0 (linear)", "v2.1 (linear)", "v2.1, delta (linear)"]);
@@ -70,7 +70,7 @@ describe("a metric against the parameters", () => {
     expect(picture.notes.join()).not.toContain("confidence");
   });
 
-  it("has a logarithmic y axis if the x axis is logarithmic and the values more than double", () => {
+  it("has a logarithmic y axis if the x axis is logarithmic and the values more than double", { tags: "slow" }, () => {
     const typesOf = (file: string) =>
       pictureOf(byNodesAndVersion, file).panels.map(({ x, y }) => [x, y].map(({ logarithmic }) => logarithmic));
     expect(typesOf("bytes.total")).toEqual([[true, true]]);

@@ -158,22 +158,26 @@ describe("growths", () => {
   });
 });
 
-it.each([3, 10])("a sweep of sizes by %i topologies opens with every point and every exponent", (count) => {
-  const sizes = [25, 50, 100, 200, 400];
-  const shapes = Array.from({ length: count }, (_, index) => `shape-${index}`);
-  const cost = (size: number, shape: number) => 1000 * size ** (1 + shape / 10);
-  const axes = [numbers("cluster.nodes", sizes), names("cluster.overlay", shapes)];
-  const analysis = analyseSweep(
-    makeSweep({ axes, metrics: ["bytes.total"] }, ([size, shape]) => ({ "bytes.total": cost(sizes[size], shape) })),
-  );
-  const none = () => "";
-  const page = sweepPage(analysis, { pictures: [], command: "", commandOf: none, setLine: none, pageOf: none });
-  const tops = [
-    page.body.text.split("<h2")[1],
-    ...[60, 100].map((width) => sweepTerminal(analysis, width, none).split("  - ")[0]),
-  ];
-  for (const text of tops)
-    for (const shape of shapes.keys())
-      for (const cell of [`1.${shape}0 ± 0.00`, ...sizes.map((size) => formatBytes(cost(size, shape)))])
-        expect(text).toContain(cell);
-});
+it.each([3, 10])(
+  "a sweep of sizes by %i topologies opens with every point and every exponent",
+  { tags: "slow" },
+  (count) => {
+    const sizes = [25, 50, 100, 200, 400];
+    const shapes = Array.from({ length: count }, (_, index) => `shape-${index}`);
+    const cost = (size: number, shape: number) => 1000 * size ** (1 + shape / 10);
+    const axes = [numbers("cluster.nodes", sizes), names("cluster.overlay", shapes)];
+    const analysis = analyseSweep(
+      makeSweep({ axes, metrics: ["bytes.total"] }, ([size, shape]) => ({ "bytes.total": cost(sizes[size], shape) })),
+    );
+    const none = () => "";
+    const page = sweepPage(analysis, { pictures: [], command: "", commandOf: none, setLine: none, pageOf: none });
+    const tops = [
+      page.body.text.split("<h2")[1],
+      ...[60, 100].map((width) => sweepTerminal(analysis, width, none).split("  - ")[0]),
+    ];
+    for (const text of tops)
+      for (const shape of shapes.keys())
+        for (const cell of [`1.${shape}0 ± 0.00`, ...sizes.map((size) => formatBytes(cost(size, shape)))])
+          expect(text).toContain(cell);
+  },
+);
