@@ -10,12 +10,13 @@ const repository = fileURLToPath(new URL("../", import.meta.url));
 /** Builds the program once, before any test file: each that starts it would otherwise rebuild it. */
 export default function build(): void {
   // Only the long tests start the program from single modules, which take most of the time.
-  if (tier !== "fast") runScript("build:modules");
+  // Checking them would take four times as long, and is left to `npm run types`.
+  if (tier !== "fast") runScript("build:modules", "--noCheck");
   if (!isBuilt()) runScript("build:program");
 }
 
-function runScript(script: string): void {
-  const { status } = spawnSync("npm", ["run", script, "--silent"], {
+function runScript(script: string, ...options: string[]): void {
+  const { status } = spawnSync("npm", ["run", script, "--silent", "--", ...options], {
     cwd: repository,
     stdio: "inherit",
     shell: process.platform === "win32",
