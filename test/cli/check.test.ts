@@ -267,7 +267,7 @@ describe("baselines are not updated", () => {
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["a.yaml", "b.yaml"]);
   });
 
-  test("when the command is interrupted", async () => {
+  test("when the command is interrupted", { tags: "slow" }, async () => {
     const folder = two();
     const controller = new AbortController();
     const inner = createInlineSimulator();

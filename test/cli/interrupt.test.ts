@@ -8,7 +8,9 @@ const limited = `${small}expect: { bytes.total: { max: 1 MB } }\n`;
 const read = (...path: string[]) => readFileSync(join(...path), "utf8");
 const run = ["run", "a.yaml", "--no-charts"];
 
-test("a run that is cut short reports what a run of that length measures, without verdicts", async () => {
+test("a run that is cut short reports what a run of that length measures, without verdicts", {
+  tags: "slow",
+}, async () => {
   const folder = folderWith({ "a.yaml": limited });
   const { code, out } = await cached(folder, run, 1);
   expect(code).toBe(130);

@@ -51,7 +51,7 @@ describe.each(releases)("what %s stored", (release) => {
     expect(baseline.runs).toHaveLength(2);
   });
 
-  test("a report opens with every metric, gets a page, and is compared", async () => {
+  test("a report opens with every metric, gets a page, and is compared", { tags: "slow" }, async () => {
     const folder = projectWith(release);
     const { runs } = JSON.parse(textOf(folder, "stored/report.json"));
     const read = readReport(join(folder, "stored/report.json"), "stored");
@@ -97,7 +97,7 @@ describe.each(releases)("what %s stored", (release) => {
     expect(entries).toMatchObject(lines.map((line) => JSON.parse(line.slice(9))));
   });
 
-  test("a journal is merged, and every value is written out", async () => {
+  test("a journal is merged, and every value is written out", { tags: "slow" }, async () => {
     const folder = projectWith(release);
     const command = "sweep merge sizes.yaml stored/sizes-sweep.journal --no-charts --no-html --json";
     const { code, out, err } = await gossipsim(folder, command.split(" "));
@@ -139,7 +139,9 @@ test("an old baseline does not fail for the metrics that it lacks, nor for its f
 describe("a journal", () => {
   const sweep = "sweep sizes.yaml --no-charts --no-html";
 
-  test("of version 1 is called older and stays as it is, while the sweep resumes from a new one", async () => {
+  test("of version 1 is called older and stays as it is, while the sweep resumes from a new one", {
+    tags: "slow",
+  }, async () => {
     const folder = projectWith();
     const old = textOf(samples, "2e5641a/sizes-sweep.journal");
     mkdirSync(join(folder, "reports"));
@@ -150,7 +152,9 @@ describe("a journal", () => {
     expect(textOf(folder, "reports/sizes-sweep.journal")).toBe(old);
   });
 
-  test("of another version merges with one of this version, unless the scenario was edited", async () => {
+  test("of another version merges with one of this version, unless the scenario was edited", {
+    tags: "slow",
+  }, async () => {
     const folder = projectWith();
     for (const shard of ["1/2", "2/2"]) await output(folder, `${sweep} --quiet --shard ${shard}`);
     const journals = [1, 2].map((shard) => `reports/sizes-sweep.${shard}-of-2.journal`);

@@ -56,7 +56,7 @@ function sentBytes(file: string): number {
   return [server, ...connections].reduce((sum, { metrics }) => sum + Number(metrics.bytesSent), 0);
 }
 
-test("a scenario made from real nodes sends as many bytes per second as they did", async () => {
+test("a scenario made from real nodes sends as many bytes per second as they did", { tags: "slow" }, async () => {
   const scenario = parse(scenarioText(await clusterIn(...statuses), { name: "real", source: "dumps", rtt: null }));
   const measured = measure(scenario);
   run(scenario, { seed: 1, probes: measured.probes });

@@ -60,7 +60,7 @@ describe("import of a configuration", () => {
     expect((await gossipsim(folder, ["import", "mimir.yaml"])).err).toContain("exists already");
   });
 
-  test("takes Consul's from HCL, and never shows the key", async () => {
+  test("takes Consul's from HCL, and never shows the key", { tags: "slow" }, async () => {
     expect(await settingsOf({ "consul.hcl": consul })).toEqual([
       "2 encryption: true",
       "6 gossipNodes: 4",

@@ -98,7 +98,7 @@ describe("shrinking", () => {
     `);
   });
 
-  test("does not shorten a run in which something never happens", async () => {
+  test("does not shorten a run in which something never happens", { tags: "slow" }, async () => {
     const tree = readLayers({ file: "large.yaml", text, read });
     const { tree: smaller } = await shrink(tree, { shows: async () => true, read, maxRuns: 200, keepsDuration: true });
     expect(writeScenario(smaller, { comment: [], pathOf: (path) => path })).toContain("duration: 90 s\n");

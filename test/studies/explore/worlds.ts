@@ -1,12 +1,12 @@
 import { it } from "vitest";
-import { isRelease, sampleSeeds, tier } from "../../tier.ts";
+import { isRelease, sampleSeeds } from "../../tier.ts";
 import { runWorld } from "./run-world.ts";
 
-const counts = { shipped: { fast: 4, ci: 12, release: 200 }[tier], regional: isRelease ? 200 : 6 };
+const counts = { shipped: isRelease ? 200 : 12, regional: isRelease ? 200 : 6 };
 
 /** One half of the random worlds; a file each, so that the halves run side by side. `gossipsim explore` tries as many as one likes. */
 export function worlds(half: 0 | 1, policy?: "regional"): void {
   const length = Number(process.env.WORLDS ?? counts[policy ?? "shipped"]);
   const seeds = sampleSeeds(length).filter((seed) => seed % 2 === half);
-  it.for(seeds)("every invariant holds in random world %i", (seed) => runWorld(seed, policy));
+  it.for(seeds)("every invariant holds in random world %i", { tags: "slow" }, (seed) => runWorld(seed, policy));
 }
