@@ -72,6 +72,11 @@ export function deliveryOf({ metrics, censored = [] }: RunMetrics): RunMetrics {
   return { metrics: Object.fromEntries(kept), censored: censored.filter(isKept) };
 }
 
+/** Holds whatever other runs did: sides that are all dead show no gap. */
+export function deliveredNothing(runs: Delivery): boolean {
+  return meanOf(runs, "dissemination.delivered") === 0;
+}
+
 /** What runs left live nodes without, whatever other runs did; null for nothing. */
 export function formatLoss(runs: Delivery): string | null {
   const known = meanOf(runs, "membership.share") ?? 1;

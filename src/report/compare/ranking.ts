@@ -11,7 +11,7 @@ import type { ReportedRun } from "../run/report.ts";
 import { formatPatterns } from "../subject.ts";
 import { formatRelative } from "./change-words.ts";
 import type { Change, Comparison } from "./comparison.ts";
-import { deliveryGapOf, gapLabel } from "./delivery-gap.ts";
+import { deliveredNothing, deliveryGapOf, gapLabel } from "./delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "./mean-value.ts";
 import { formatPlainDifference, formatRankingNeeds } from "./plain-difference.ts";
 import type { SideBySide, SideFigures } from "./sides.ts";
@@ -201,7 +201,7 @@ function standingIn(table: SideBySide, metric: string): Standing | null {
 
 /** Two sides that delivered nothing lost no more than each other, but neither is the better one. */
 function mayWin({ loss, runs }: SideFigures): boolean {
-  return loss === null && runs.some(({ metrics }) => metrics["dissemination.delivered"] !== 0);
+  return loss === null && !deliveredNothing(runs);
 }
 
 const deliveryMetrics = ["dissemination.delivered", "membership.share"];

@@ -59,6 +59,23 @@ describe("a point that delivered less", () => {
   });
 });
 
+test("no point is recommended where none delivered anything", () => {
+  const dead = makeSweep(
+    { axes: [names("protocol.policy", ["a", "b"])], metrics: ["bytes.total"] },
+    ([level], seed) => ({
+      "bytes.total": [2000, 1000][level!]! + seed,
+      "dissemination.published": 100,
+      "dissemination.incomplete": 100,
+      "dissemination.delivered": 0,
+    }),
+  );
+  const analysis = analyseSweep({ ...dead, expect: sweep.expect });
+  for (const text of [sweepTerminal(analysis, 120, String), sweepPage(analysis, options).body.text]) {
+    expect(text).toContain("no choice: protocol.policy b meets expect, but delivered no update");
+    expect(text).not.toMatch(/best:|verdict is-better|protocol\.policy=b/);
+  }
+});
+
 test("categories are not joined by a line, and each has its own bound", () => {
   const pictures = sweepPictures(analysis);
   const [bound, values] = pictures.find(({ file }) => file === "bytes.total")!.panels[0]!.curves;

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatSeedsToShow } from "../../../measure/significance.ts";
-import { deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
+import { deliveredNothing, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { formatRankingNeeds } from "../../../report/compare/plain-difference.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
@@ -58,6 +58,11 @@ export function bestOf({ sweep, points }: SweepStatistics): Best | null {
       };
     }),
   };
+}
+
+/** A dead cluster meets any limit on bytes, so meeting `expect` is not enough. */
+export function isRecommended(best: Best | null, { point, delivery }: PointStatistics): boolean {
+  return (best?.groups ?? []).some((group) => group.meets && group.point === point) && !deliveredNothing(delivery);
 }
 
 /** A metric with a limit only has to stay within it, so the others come first. Later ones break ties. */
@@ -130,6 +135,8 @@ export function formatBest({ sweep, points }: SweepStatistics, { meeting, object
       const name = formatPoint(sweep, point.levels);
       const less = point.loss === null ? "" : `; it delivered less: ${point.loss}`;
       if (!meets) return { words: `closest${where}: ${name}, but ${formatViolations(point)}${less}`, settings: null };
+      if (deliveredNothing(point.delivery))
+        return { words: `no choice${where}: ${name} meets expect, but delivered no update`, settings: null };
       const value =
         objective === null
           ? ""

@@ -8,6 +8,7 @@ import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { againstTitle } from "./axis-words.ts";
+import { isRecommended } from "./best.ts";
 import { formatBound } from "./chart-bounds.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
@@ -135,7 +136,7 @@ function spotOf({ sweep, best }: SweepAnalysis, statistics: PointStatistics, { t
   const labels = sweep.axes.flatMap((axis, index) =>
     axis.levels.length > 1 ? formatLevel(axis.levels[levels[index] ?? 0]?.label ?? "") : [],
   );
-  const isBest = best?.groups.some((group) => group.meets && group.point === point) ?? false;
+  const isBest = isRecommended(best, statistics);
   const meets = meetsExpect(statistics);
   const mark = meets === null ? "" : isBest ? "✓ best: " : meets ? "✓ " : "✗ ";
   const caveat = caveatOf(statistics, [time, bytes]);

@@ -11,7 +11,7 @@ import { dataTable } from "../../../report/html/tables.ts";
 import { withUnitsTied } from "../../../report/text-layout.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { formatBest, formatViolations, type SetLine } from "./best.ts";
+import { formatBest, formatViolations, isRecommended, type SetLine } from "./best.ts";
 import { pointsPicture } from "./chart-convergence.ts";
 import { linesPicture } from "./chart-lines.ts";
 import { choicesIn, isEnvironment, withoutLosers } from "./choices.ts";
@@ -78,7 +78,8 @@ function verdict(analysis: SweepAnalysis, setLine: SetLine): Markup | null {
     ({ words, settings }) =>
       html`<p>${withUnitsTied(words)}</p>${settings === null ? null : commandBlock(setLine(settings))}`,
   );
-  return html`<div class="verdict is-${best.meeting.length > 0 ? "better" : "worse"}">${lines}</div>`;
+  const tone = analysis.points.some((point) => isRecommended(best, point)) ? "better" : "worse";
+  return html`<div class="verdict is-${tone}">${lines}</div>`;
 }
 
 /** Rows of a page that people read; all points are in sweep.csv. */
