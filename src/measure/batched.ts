@@ -1,11 +1,12 @@
 import { assertDefined } from "../kernel/assert.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedInfo } from "../simulation/traced.ts";
+import type { LifeEvents } from "./liveness.ts";
 import { NumberLog } from "./number-log.ts";
 
 const batchSize = 8192;
 
-type BatchedProbe = Pick<Probe, "stored" | "wrote" | "nodeUp" | "nodeDown" | "fault" | "ended" | "isWaiting">;
+type BatchedProbe = Pick<Probe, "stored" | "wrote" | keyof LifeEvents | "fault" | "ended" | "isWaiting">;
 
 /**
  * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only the events
@@ -42,6 +43,14 @@ export function batched(all: readonly BatchedProbe[]) {
     nodeDown(...event) {
       flush();
       for (const probe of probes) probe.nodeDown?.(...event);
+    },
+    suspended(...event) {
+      flush();
+      for (const probe of probes) probe.suspended?.(...event);
+    },
+    resumed(...event) {
+      flush();
+      for (const probe of probes) probe.resumed?.(...event);
     },
     fault(...event) {
       flush();

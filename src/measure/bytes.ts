@@ -64,11 +64,12 @@ export function bytesProbe(options: {
     for (const moment of moments) if (time <= moment.time) moment.wire += bytes;
   };
   const received = new NodeSums(nodes);
+  const wireSent = new NodeSums(nodes);
   const links = new LinkBytes(nodes);
   const sites = Int32Array.from(places, ({ site }) => site);
   const hasSites = sites.some((site) => site !== sites[0]);
   let crossSite = 0;
-  let wholeBins = 0;
+  let length: Duration = 0;
   const series = new BinnedSums<keyof Sums>(bin, {
     infos: 0,
     stamps: 0,
@@ -84,6 +85,7 @@ export function bytesProbe(options: {
   const addWire = (time: Time, from: number, to: number, bytes: number) => {
     const sums = series.at(time - start);
     sums.wire += bytes;
+    wireSent.add(from, bytes);
     const isCrossSite = hasSites && sites[from - 1] !== sites[to - 1];
     if (isCrossSite) sums.crossSiteWire += bytes;
     if (network === null || from === to) return;
@@ -91,7 +93,7 @@ export function bytesProbe(options: {
     if (isBetweenHosts && backlog.carriesAtOnce(time - start, from, to, bytes)) return;
     const limits = network.limitsBetween(from, to);
     if (isBetweenHosts) backlog.noteHosts(from, to, limits);
-    if (limits.length > 0) backlog.add(time - start, limits, bytes, isCrossSite);
+    if (limits.length > 0) backlog.add(time - start, from, limits, bytes, isCrossSite);
   };
 
   return {
@@ -141,12 +143,12 @@ export function bytesProbe(options: {
       if (time <= lastMoment) addLate(time, bytes);
     },
     ended(time) {
-      const length = Math.max(0, Math.min(time, end) - start);
+      length = Math.max(0, Math.min(time, end) - start);
       series.extendTo(length);
-      wholeBins = Math.floor(length / bin);
       const backlogs = backlog.finish(length);
       postpone(backlogs, (index) => series.at(index * bin));
       takeOff(wire, backlogs.at(-1)?.wire ?? 0);
+      for (const [node, bytes] of backlog.waitingBySender()) wireSent.add(node, -bytes);
     },
     total,
     soFar(now) {
@@ -170,8 +172,10 @@ export function bytesProbe(options: {
       const perNode = (bytes: Float64Array) => summarize(bytes.filter((_, index) => isOf(index + 1)));
       const { byLink, bySitePair, sentPerNode } = sumsOf(links, sites, scenario.network.sites.length);
       const receivedPerNode = received.sums();
+      const wireRates = length === 0 ? new Float64Array() : wireSent.sums().map((bytes) => (bytes * 1e9) / length);
+      const wireRatePerNode = perNode(wireRates);
       const rates = (...names: (keyof Sums)[]) =>
-        summarize(series.sumsOf(names, wholeBins).map((sum) => (sum * 1e9) / bin));
+        summarize(series.sumsOf(names, Math.floor(length / bin)).map((sum) => (sum * 1e9) / bin));
       return {
         total: total(),
         messages: sumBy(byKind, ({ messages }) => messages),
@@ -184,6 +188,8 @@ export function bytesProbe(options: {
         receivedPerNode: [...receivedPerNode],
         perNode: perNode(sentPerNode),
         perNodeDown: perNode(receivedPerNode),
+        wireRatePerNode,
+        busiestNode: wireRatePerNode.max ? wireRates.indexOf(wireRatePerNode.max) + 1 : null,
         perLink: summarizeTally(byLink),
         perSitePair: summarize(bySitePair),
         rate: rates(...components),

@@ -22,6 +22,8 @@ export interface Conditions {
   readonly keys: KeyClasses;
   readonly wallTime: WallTime;
   readonly partitioned: Reach["partitioned"];
+  /** Whether a node's first start, at this time, belongs to the start of the cluster. */
+  isColdStart(time: Time, node: number): boolean;
   closing(time: Time, reason: Closing["reason"]): Closing;
   measurement(): Pick<Measurements, "isSplit" | "saturated" | "queueing" | "leftOverlay">;
 }
@@ -33,15 +35,18 @@ export function conditionsOf(driver: Driver): Conditions {
   const saturation = saturationProbe(driver);
   const clocks = clocksProbe();
   const queueing = queueingProbe();
+  const { nodes, start } = scenario.cluster;
+  const firstDelay = nodes.reduce((least, { startDelay }) => Math.min(least, startDelay), Number.POSITIVE_INFINITY);
   return {
     // Only CockroachDB's nodes and the library's read a wall clock.
     probes: [reach, paths, saturation, queueing, ...(driver.hasOverlay ? [clocks] : [])],
-    clusters: scenario.cluster.nodes.map(({ cluster }) => cluster),
+    clusters: nodes.map(({ cluster }) => cluster),
     bound: paths.bound,
     deadlines: deadlinesOf(driver),
     keys: keyClassesOf(scenario),
     wallTime: clocks.wallTime,
     partitioned: reach.partitioned,
+    isColdStart: (time, node) => nodes[node - 1]?.startDelay === firstDelay && time <= firstDelay + start.within,
     closing: (time, reason) => ({
       time,
       reason,

@@ -258,6 +258,8 @@ export interface DisseminationMeasurement {
   readonly t100: Summary<Duration>;
   /** Over the deliveries that were made and timed. Absent from reports before 0.4.0. */
   readonly arrival?: Summary<Duration>;
+  /** Over late starts and restarts: the time until the node held the data of that moment. Absent without any. */
+  readonly catchUp?: Summary<Duration>;
   /**
    * Share of the deliveries that were due, made within `time` of the publication; ascending. It ends below 1 where some
    * were not made.
@@ -333,6 +335,10 @@ export interface BytesMeasurement {
   /** Payload bytes sent per node; `perNodeDown` has those received. */
   readonly perNode: Summary<number>;
   readonly perNodeDown: Summary<number>;
+  /** Over the nodes: wire bytes sent per second of the measured time. Absent from reports before 0.5.0. */
+  readonly wireRatePerNode?: Summary<number>;
+  /** The id of the node with the highest such rate; null if none sent anything. */
+  readonly busiestNode?: number | null;
   /** Over the directed pairs of nodes of which the one ever sent to the other: payload bytes sent. */
   readonly perLink: Summary<number>;
   /** Payload bytes per directed pair of sites, including each site with itself. */

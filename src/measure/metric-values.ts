@@ -47,8 +47,9 @@ function censoredIn({ dissemination, detection, bound, protocol }: Omit<Measurem
   return [...censoredOfSpread(dissemination, bound), ...censoredOf("detection", times)];
 }
 
-export function censoredOfSpread(times: SpreadTimes, { stretch }: Measurements["bound"]): string[] {
-  return [...censoredOf("dissemination", byShare(times)), ...censoredOf("bound", { stretch })];
+export function censoredOfSpread(spread: Measurements["dissemination"], { stretch }: Measurements["bound"]): string[] {
+  const ofCatchUp = (spread.catchUp?.censored ?? []).map((statistic) => `catchUp.${statistic}`);
+  return [...censoredOf("dissemination", byShare(spread)), ...ofCatchUp, ...censoredOf("bound", { stretch })];
 }
 
 function censoredOf(name: string, summaries: Record<string, Summary<number>>): string[] {
@@ -138,6 +139,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "dissemination.beforeEnd": shareBeforeEnd(m),
     ...perUpdateValues({ messages: m.bytes.messages, infos: m.infos.sent }, m.nodes * m.dissemination.published),
     ...named("workload", m.workload ?? { updates: null, kinds: null, sources: null, overtaken: null }),
+    "workload.share": m.bytes.workload ? ratioOf(m.bytes.workload, m.bytes.total) : null,
     ...ageValues(m.age),
     ...bytesValues(m.bytes),
     "coldStart.bytes": coldStart?.total ?? null,
@@ -182,6 +184,8 @@ export function disseminationValues(measured: Measurements["dissemination"]): Va
     ...spreadTimeValues(measured),
     ...statisticsOf("dissemination.arrival", measured.arrival ?? summarize([])),
     "dissemination.completeShare": done + incomplete === 0 ? null : ratioOf(complete, complete + incomplete),
+    "dissemination.late": measured.account ? ratioOf(measured.account.late, deliveries) : null,
+    ...statisticsOf("catchUp", measured.catchUp ?? summarize([])),
   };
 }
 
@@ -247,6 +251,8 @@ export function bytesValues(
     ...statisticsOf("bytes.perSitePair", bytes.perSitePair),
     ...statisticsOf("bytes.perSecond", bytes.rate),
     ...statisticsOf("bytes.wirePerSecond", bytes.wireRate),
+    ...statisticsOf("bytes.wirePerSecondPerNode", bytes.wireRatePerNode ?? summarize([])),
+    "bytes.busiestNode": bytes.busiestNode ?? null,
     ...named("wire", wire),
   };
   for (const [kind, counter] of Object.entries(byKind)) {

@@ -4,6 +4,7 @@ import { measureWindow } from "../scenario/measure-window.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { wildcard } from "../scenario/wildcard.ts";
 import type { Probe } from "../simulation/trace.ts";
+import { lifeEvents } from "./liveness.ts";
 
 /** A part of a run: some of its keys, some of its nodes, and what happens in [from, to). */
 export interface Part {
@@ -44,8 +45,8 @@ export function within({ hasNode, from, to }: Part, probe: Probe): Probe {
     }) as Required<Probe>[Name];
   };
   for (const name of happenings) show(name);
-  for (const name of ["networkCreated", "nodeUp", "nodeDown", "ended"] as const) {
-    if (probe[name] !== undefined) shown[name] = probe[name] as never;
+  for (const name of ["networkCreated", ...lifeEvents, "ended"] as const) {
+    if (probe[name] !== undefined) shown[name] = probe[name].bind(probe) as never;
   }
   return shown;
 }

@@ -48,7 +48,7 @@ const prefixes = [
   ["callbackQueues", ["callbackQueue."]],
   ["connections", ["connections."]],
   ["steady", ["steady."]],
-  ["spread", ["dissemination.", "hops.", "bound."]],
+  ["spread", ["dissemination.", "catchUp.", "hops.", "bound."]],
   ["age", ["age."]],
 ] as const;
 

@@ -165,9 +165,16 @@ export const shareRate = once(() =>
 );
 
 /** Whole bytes within bounds, both included. */
-export function size(min: number, max: number) {
+export function size(min: number, max: number, adviceOnRate?: string) {
   const input = z.string(expected('a size with its unit such as "64 KiB"', "size"));
   return noted(input, "size", { name: "size", write: exactSize }, ["64 B", "4 KiB"]).transform((written, context) => {
+    if (adviceOnRate !== undefined && /\/|ps$/.test(written)) {
+      context.addIssue({
+        code: "custom",
+        message: `expected a size, found the rate ${show(written)}; ${adviceOnRate}`,
+      });
+      return z.NEVER;
+    }
     const bytes = quantity(parseSize, written, context);
     if (bytes < min || bytes > max) {
       const message = `expected a size from ${min} B to ${max} B, found ${show(written)}`;

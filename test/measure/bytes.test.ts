@@ -100,9 +100,9 @@ test.for([
 describe("the backlog", () => {
   test("of flows that share a link drains in order, and apart from that of other links", () => {
     const [backlog, shared] = [new WireBacklog(s, 2, 0), limit(100)];
-    backlog.add(0, [shared], 150, false);
-    backlog.add(0, [shared], 80, true);
-    backlog.add(0, [limit(10)], 25, false);
+    backlog.add(0, 1, [shared], 150, false);
+    backlog.add(0, 1, [shared], 80, true);
+    backlog.add(0, 1, [limit(10)], 25, false);
     expect(backlog.finish(2 * s)).toEqual([
       { wire: 50 + 80 + 15, crossSiteWire: 80 },
       { wire: 30 + 5, crossSiteWire: 30 },
@@ -111,16 +111,16 @@ describe("the backlog", () => {
 
   test("gets late acknowledgements only in the bins that had one", () => {
     const [backlog, link] = [new WireBacklog(s, 2, 0), limit(100)];
-    backlog.add(s, [link], 350, false);
+    backlog.add(s, 1, [link], 350, false);
     backlog.waitingAt(4 * s);
-    backlog.add(0.5 * s, [link], 1, false);
-    backlog.add(2.5 * s, [link], 7, false);
+    backlog.add(0.5 * s, 1, [link], 1, false);
+    backlog.add(2.5 * s, 1, [link], 7, false);
     expect(backlog.finish(4.25 * s).map(({ wire }) => wire)).toEqual([0, 250, 157, 57, 33]);
   });
 
   test("leaves at once when its limit is lifted", () => {
     const backlog = new WireBacklog(s, 2, 10 * s);
-    backlog.add(0, [limit(100, 12 * s)], 1000, false);
+    backlog.add(0, 1, [limit(100, 12 * s)], 1000, false);
     expect(backlog.finish(3 * s).map(({ wire }) => wire)).toEqual([900, 800, 0]);
   });
 

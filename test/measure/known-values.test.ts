@@ -61,6 +61,8 @@ const [x, y, ack] = [response + 2 * stamp + entry("x", 10), request + 2 * stamp 
 const round = x + y + ack;
 /** There is a heartbeat and its answer as well. Nothing answers x, the acknowledgement and that answer, so TCP acknowledges them alone. */
 const roundOnWire = round + 3 * framing + 5 * (tls + headers) + 2 * heartbeat + 3 * headers;
+/** The client sends y, the heartbeat, and the three bare acknowledgements. */
+const clientOnWire = y + framing + 2 * (tls + headers) + heartbeat + 3 * headers;
 
 /** The join of two nodes, with descriptors of 44 bytes, up to the client's first delta. */
 const descriptor = entry("node:1", 44);
@@ -97,6 +99,9 @@ const worlds: [string, object, Known][] = [
       "messages.response-ack": 10,
       ...statistics("bytes.perSecond", round),
       ...statistics("bytes.wirePerSecond", roundOnWire),
+      ...statistics("bytes.wirePerSecondPerNode", roundOnWire - clientOnWire, clientOnWire),
+      "bytes.busiestNode": 2,
+      "workload.share": (2 * entry("x", 10)) / round,
       "wire.protobuf": 10 * round,
       "wire.framing": 30 * framing,
       "wire.tls": 50 * tls,
@@ -174,6 +179,11 @@ const worlds: [string, object, Known][] = [
       "overlay.diameter": 2,
       "overlay.degree.max": 2,
     },
+  ],
+  [
+    "that info, with a deadline between one hop and two",
+    { ...line, workload: [publish("x", 1, "5 s")], measure: { deadline: "150 ms" } },
+    { "dissemination.late": 1 / 2 },
   ],
   [
     "that info later",
@@ -304,6 +314,7 @@ const worlds: [string, object, Known][] = [
       "recovery.connections": admitted,
       // The server still has the client's descriptor.
       "recovery.membership": admitted + latency + work,
+      ...statistics("catchUp", admitted + latency + work),
       // Its new descriptor takes as long as the first one did.
       "recovery.dissemination": admitted + 2 * latency + 4 * work,
     },

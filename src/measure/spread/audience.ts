@@ -1,4 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
+import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
 /**
@@ -35,7 +36,6 @@ export class Audience {
   }
 
   nodeDown(node: number): void {
-    if (!Number.isFinite(this.#upSince[node])) return;
     this.#upSince[node] = Number.POSITIVE_INFINITY;
     this.#startNumber[node] = Number.POSITIVE_INFINITY;
     this.#count(node, -1);
@@ -59,6 +59,12 @@ export class Audience {
   isLateFor(node: number, version: SpreadVersion): boolean {
     if (node === version.origin || this.#countsIn[node] !== this.#clusters[version.origin]) return false;
     return Number.isFinite(this.#startNumber[node]) && !this.hasRunSince(node, version);
+  }
+
+  /** Whether a live node holds the version, or one that replaces it. */
+  isHeld(version: SpreadVersion): boolean {
+    const holds = (since: Time, node: number) => Number.isFinite(since) && hasVersion(node, version);
+    return this.hasRunSince(version.origin, version) || this.#upSince.some(holds);
   }
 
   upSince(node: number): Time {

@@ -61,7 +61,7 @@ export class Deliveries {
 
   /** `isExact`: the node got this very version, and not a newer one. */
   arrived(time: Time, node: number, version: SpreadVersion, isExact: boolean): void {
-    const isLate = time - version.publishedAt > this.#deadlines.delivery && time > this.#dueAt(node, version);
+    const isLate = time - version.publishedAt > this.#deadlines.delivery;
     if (isLate) this.#counts.late++;
     if (isLate && this.#deadlines.isStrict) this.#miss("late", node, version);
     else this.#done(version, isExact, time > this.endTime);

@@ -1,8 +1,9 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { DrainMoment, Probe } from "../../simulation/trace.ts";
+import type { DrainMoment } from "../../simulation/trace.ts";
 import type { TracedInfo, TracedWrite } from "../../simulation/traced.ts";
 import { ByKey } from "../by-key.ts";
 import type { Conditions } from "../conditions.ts";
+import { LivenessProbe } from "../liveness.ts";
 import type { KeyClasses } from "../measured-keys.ts";
 import type { DisseminationMeasurement } from "../measurements.ts";
 import { everything } from "../part.ts";
@@ -13,17 +14,20 @@ import { versionAt, versionWith } from "./sequence.ts";
 import { SpreadTracker, type TrackerOptions } from "./tracker.ts";
 import type { TrackedKey } from "./version.ts";
 
-export interface DisseminationOptions extends TrackerOptions, Pick<Conditions, "keys" | "closing" | "partitioned"> {}
+export interface DisseminationOptions
+  extends TrackerOptions,
+    Pick<Conditions, "keys" | "closing" | "partitioned" | "isColdStart"> {}
 
 /**
  * How fast the versions of the measured keys spread. When limited to part of a run, it follows the versions of that
  * part's keys published in its window, among its nodes, and counts the hops of arrivals in that window. It keeps the
  * run going until each of their deliveries is decided.
  */
-export class DisseminationProbe implements Probe {
+export class DisseminationProbe extends LivenessProbe {
   readonly #options: DisseminationOptions;
   readonly #audience: Audience;
   readonly #isMeasured: (key: string) => boolean;
+  readonly #hasBeenDown = new Set<number>();
   #selection: KeyClasses["selection"];
   #tracker: SpreadTracker;
   /** Null for a key that is not measured. */
@@ -35,6 +39,7 @@ export class DisseminationProbe implements Probe {
   #closed: Pick<DrainMoment, "time" | "obstacle"> | null = null;
 
   constructor(options: DisseminationOptions) {
+    super();
     const { clusters, part, keys } = options;
     const hasOwnKeys = part.hasKey !== everything.hasKey;
     this.#options = options;
@@ -44,14 +49,13 @@ export class DisseminationProbe implements Probe {
     this.#tracker = new SpreadTracker(options, this.#audience);
   }
 
-  nodeUp(time: Time, node: number): void {
-    if (this.#endTime === null) this.#audience.nodeUp(time, node);
+  protected liveChanged(time: Time, node: number, isLive: boolean): void {
+    if (isLive) this.#enter(time, node);
+    else this.#leave(time, node);
   }
 
-  nodeDown(time: Time, node: number): void {
-    if (this.#closed !== null) return;
-    this.#tracker.nodeDown(node, this.#options.closing(time, "down"));
-    this.#audience.nodeDown(node);
+  protected override memoryLost(_: Time, node: number): void {
+    this.#tracker.memoryLost(node);
   }
 
   wrote(time: Time, node: number, write: TracedWrite): void {
@@ -110,7 +114,24 @@ export class DisseminationProbe implements Probe {
       ...(obstacle !== null && account.underWay > 0 && { obstacle }),
     });
     const keys = measured.byKey.flatMap(({ pattern, published }) => (pattern && published > 0 ? pattern : []));
-    return this.#selection === "some" ? { keys, ...measured } : measured;
+    const catchUp = this.#tracker.catchUps.times.summary();
+    return { ...(this.#selection === "some" && { keys }), ...measured, ...(catchUp.count > 0 && { catchUp }) };
+  }
+
+  #enter(time: Time, node: number): void {
+    if (this.#endTime !== null) return;
+    this.#audience.nodeUp(time, node);
+    const isLate = this.#hasBeenDown.has(node) || !this.#options.isColdStart(time, node);
+    if (isLate && this.#tracker.isInWindow(time)) this.#tracker.catchUps.begin(time, node, this.#tracker.keys.values());
+  }
+
+  #leave(time: Time, node: number): void {
+    // A node that started after the end never entered the audience.
+    if (this.#closed !== null || !Number.isFinite(this.#audience.upSince(node))) return;
+    this.#hasBeenDown.add(node);
+    this.#tracker.nodeDown(node, this.#options.closing(time, "down"));
+    this.#audience.nodeDown(node);
+    this.#tracker.catchUps.nodeDown(time, node);
   }
 
   #follow(text: string): TrackedKey | null {
@@ -148,6 +169,7 @@ export class DisseminationProbe implements Probe {
   #arrive(time: Time, node: number, info: TracedInfo, key: TrackedKey): void {
     const valueTime = info.record.time;
     const version = key.republished?.get(valueTime) ?? versionWith(key, info.nodeId, valueTime);
+    this.#tracker.catchUps.received(time, node, key, version?.valueTime ?? valueTime);
     if (version === undefined || !this.#tracker.arrive(time, node, version)) return;
     if (!this.#options.part.hasNode(node) || !this.#tracker.isInWindow(time)) return;
     const hops = this.#hops;
@@ -169,7 +191,7 @@ export class DisseminationProbe implements Probe {
       if (isFinal && isPartitioned(version.origin, node)) continue;
       if (this.#tracker.deliveries.isUndecided(time, node, version)) return true;
     }
-    return false;
+    return this.#tracker.catchUps.isUndecided(time);
   }
 
   #close({ time, isIdle, obstacle }: Omit<DrainMoment, "faultsOverSince">): void {

@@ -8,6 +8,7 @@ import { Histogram } from "../histogram.ts";
 import type { Part } from "../part.ts";
 import type { CompletedSpread } from "../spread-watch.ts";
 import type { Audience } from "./audience.ts";
+import { CatchUps } from "./catch-up.ts";
 import { type Closing, Deliveries, type OwedDelivery } from "./deliveries.ts";
 import { SpreadSamples } from "./samples.ts";
 import { hasVersion, heldIndex, positionAfter, sequenceOf } from "./sequence.ts";
@@ -38,6 +39,7 @@ export interface TrackerOptions extends Pick<Conditions, "clusters" | "bound" | 
 export class SpreadTracker {
   readonly samples = new SpreadSamples();
   readonly deliveries: Deliveries;
+  readonly catchUps: CatchUps;
   readonly keys = new Map<string, TrackedKey>();
   readonly #options: TrackerOptions;
   readonly #audience: Audience;
@@ -46,6 +48,8 @@ export class SpreadTracker {
   readonly #slabs = new Slabs<Int32Array>(Int32Array);
   /** For progress: `samples` gets the latest version of a key only at the end. */
   readonly #t99SoFar = new Histogram();
+  /** By node: the latest versions that it held when it went down, until it loses its memory. None is owed twice. */
+  readonly #kept = new Map<number, Set<SpreadVersion>>();
   #endTime: Time | null = null;
 
   constructor(options: TrackerOptions, audience: Audience) {
@@ -53,6 +57,7 @@ export class SpreadTracker {
     this.#audience = audience;
     this.#nodes = options.clusters.map((_, index) => index + 1);
     this.deliveries = new Deliveries(options, audience);
+    this.catchUps = new CatchUps(audience, options.deadlines);
   }
 
   /** The median time to 99 % of the nodes, of the versions that have got there. */
@@ -90,6 +95,7 @@ export class SpreadTracker {
       valueTime: write.time,
       // A stamp that is no number lies beyond all virtual time.
       expiry: Number(write.ttlStamp),
+      isTombstone: write.isEmpty,
       // A tombstone deletes its key however late it comes.
       isPerishable: key.isUsers && !write.isEmpty,
       isOutranked: !isNewest && newest.origin !== origin,
@@ -107,11 +113,12 @@ export class SpreadTracker {
       isMissed: false,
       shortfall: null,
     };
-    this.deliveries.owe(version, version.audience - Number(this.#options.part.hasNode(origin)));
+    this.deliveries.owe(version, version.audience - Number(this.#audience.awaits(origin, version)));
     if (version.group !== null) {
       version.group.published++;
       if (key.isUsers) key.group.byUser.set(origin, (key.group.byUser.get(origin) ?? 0) + 1);
     }
+    if (isNewest) this.catchUps.replacing(time, key, version);
     if (isNewest) key.newest = version;
     else if (newest.sequence !== sequence && newest.valueTime === write.time) newest.isOutranked = true;
     if (this.#endTime === null) {
@@ -153,8 +160,17 @@ export class SpreadTracker {
       }
       this.#retire(time, sequence);
     }
+    const kept = new Set<SpreadVersion>();
     for (const key of this.keys.values()) {
       this.#closeLate(key, [node], closing);
+      if (key.latest !== null && hasVersion(node, key.latest)) kept.add(key.latest);
+    }
+    this.#kept.set(node, kept);
+  }
+
+  memoryLost(node: number): void {
+    this.#kept.delete(node);
+    for (const key of this.keys.values()) {
       for (const sequence of key.sequences) sequence.held[sequence.heldAt + node] = 0;
     }
   }
@@ -176,6 +192,7 @@ export class SpreadTracker {
 
   /** Settles all that is left. */
   close(closing: Closing): void {
+    this.catchUps.close(closing.time);
     for (const key of this.keys.values()) {
       this.#closeLate(key, this.#nodes, closing);
       for (const version of key.sequences.flatMap(({ open }) => open)) {
@@ -201,15 +218,15 @@ export class SpreadTracker {
   #owedToLateNodes({ latest }: TrackedKey, time: Time): SpreadVersion | null {
     if (latest === null || latest.starts === this.#audience.starts) return null;
     if (latest.isOutranked || latest.expiry <= (this.#endTime ?? time)) return null;
-    const holds = (node: number) => hasVersion(node, latest);
-    return this.#audience.hasRunSince(latest.origin, latest) || this.#nodes.some(holds) ? latest : null;
+    return this.#audience.isHeld(latest) ? latest : null;
   }
 
   #closeLate(key: TrackedKey, nodes: readonly number[], closing: Closing): void {
     const version = this.#owedToLateNodes(key, closing.time);
     if (version === null) return;
     for (const node of nodes) {
-      if (this.#audience.isLateFor(node, version)) this.deliveries.closeLate(node, version, closing);
+      if (this.#audience.isLateFor(node, version) && !this.#kept.get(node)?.has(version))
+        this.deliveries.closeLate(node, version, closing);
     }
   }
 

@@ -38,6 +38,7 @@ export interface SpreadVersion {
   readonly starts: number;
   readonly valueTime: ClockTime;
   readonly expiry: Time;
+  readonly isTombstone: boolean;
   /** Whether it is missed at a node that has neither it nor a newer one by its expiry. */
   readonly isPerishable: boolean;
   /** Another node's value is as new and was not published later, so stores that hold it reject this one. */

@@ -7,6 +7,7 @@ import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
 import { type MetricUnit, metricByName } from "../../scenario/metrics/catalog.ts";
 import { gaugeIn } from "../../scenario/metrics/gauge-settings.ts";
+import { isMeanPerNode } from "../../scenario/metrics/wording.ts";
 import { crossSiteMetric, formatAssumed } from "../cross-site.ts";
 import { describeMetric, formatMetric } from "../format.ts";
 import { formatTally, tallyOf } from "./tally.ts";
@@ -173,7 +174,7 @@ function formatFinding(
     const whose = gaugeIn(metric) && without.length > 1 ? ` in seed ${without[0]?.seed}` : "";
     return `${why}${whose}${many ? ` (${whose && "no value in "}${formatSeeds(without, found.length)})` : ""}, ${expected}`;
   }
-  const said = `${many && over !== "worst" ? `${over} ` : ""}${describe(value, censored)}${monthly(value)}${formatAssumed(expectation)}, ${expected}`;
+  const said = `${many && over !== "worst" ? `${over} ` : ""}${describe(value, censored)}${monthly(value)}${isMeanPerNode(metric) ? " (mean of the nodes)" : ""}${formatAssumed(expectation)}, ${expected}`;
   const note = found.find((run) => run.expected.note !== undefined)?.expected.note;
   const miss = verdict.met ? "" : ` (${formatMiss(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
   return `${said}${miss}${note === undefined ? "" : `; ${note}`}`;
@@ -225,6 +226,7 @@ const neverText: readonly (readonly [string, string])[] = [
   ["overlay.diameter", "the overlay is not connected"],
   ["dissemination.delivered", "no update was due at another node"],
   ["dissemination.completeShare", "no update was due at another node"],
+  ["dissemination.late", "no update reached another node"],
   ["dissemination.arrival", "no update reached another node"],
   ["dissemination.", "no update reached {share} % of the nodes"],
   ["bound.overhead", "no info was delivered"],
@@ -237,6 +239,8 @@ const neverText: readonly (readonly [string, string])[] = [
 
 const nothingText: readonly (readonly [string, string])[] = [
   ["workload.overtaken", "none of your keys was delivered"],
+  ["workload.share", "no message is known to have carried your keys"],
+  ["catchUp.", "no node started late or restarted with data to catch up on"],
   ["workload.", "not counted in a scenario with `stop`"],
   ["dissemination.", "no info was published"],
   ["bound.overhead", "no info was delivered"],
@@ -245,6 +249,7 @@ const nothingText: readonly (readonly [string, string])[] = [
   ["hops.", "no info arrived"],
   ["callbackQueue.", "no callback took time"],
   ["redundancy", "no info was received"],
+  ["bytes.busiestNode", "no message was sent"],
   ["bytes.perLink", "no message was sent"],
   ["bytes.perSitePair", "no message was sent"],
   ["bytes.", "there was no whole bin"],

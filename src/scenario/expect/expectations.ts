@@ -118,7 +118,7 @@ function resolveScope(
 /** `keys: "*"` says nothing about a metric that covers all keys in any case. */
 function withoutNeedlessKeys(expectation: DeclaredExpectation, metric: string): DeclaredExpectation {
   const { keys = "", ...rest } = expectation;
-  return /^\*+$/.test(keys) && !/^(?:dissemination|hops|bound)\./.test(metric) ? rest : expectation;
+  return /^\*+$/.test(keys) && !/^(?:dissemination|catchUp|hops|bound)\./.test(metric) ? rest : expectation;
 }
 
 /** Rejects bounds that every run meets, or none. (A metric without a value violates any bound.) */

@@ -46,7 +46,7 @@ export function expectationFields() {
     ).exactOptional();
   };
   const fieldOf = (metric: Metric) => {
-    const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare.test(metric.name)} ${isSigned(metric)}`;
+    const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare.test(metric.name)} ${isSigned(metric)} ${rateFor(metric.name)}`;
     const kind = kinds.get(key) ?? kindOf(metric);
     kinds.set(key, kind);
     return kind.describe(`Limits on the metric "${wordingOf(metric)}".`);
@@ -133,8 +133,20 @@ function isSigned({ name, unit }: Pick<Metric, "name" | "unit">): boolean {
   return unit === "count" && name.startsWith("gauge.");
 }
 
-function expectation({ name, unit, qualifiers }: Metric) {
-  const limit: (typeof bound)[MetricUnit] = isSigned({ name, unit }) ? anyNumber : bound[unit];
+/** The metric that a user means who limits this size by a rate. */
+function rateFor(name: string): string | undefined {
+  if (name.startsWith("bytes.perNode.")) return name.replace("perNode", "wirePerSecondPerNode");
+  return { "bytes.total": "steady.bytesPerSecond", "bytes.wire": "steady.wirePerSecond" }[name];
+}
+
+function limitOf(metric: Metric): (typeof bound)[MetricUnit] {
+  const rate = rateFor(metric.name);
+  if (rate !== undefined) return () => size(0, Number.MAX_SAFE_INTEGER, `to limit a rate, use ${rate}`);
+  return isSigned(metric) ? anyNumber : bound[metric.unit];
+}
+
+function expectation(metric: Metric) {
+  const { name, qualifiers } = metric;
   const scopes = scopeFields();
   const has = (key: string) => qualifiers.includes(key === "from" || key === "to" ? "window" : (key as Qualifier));
   const kept = Object.fromEntries(Object.entries(scopes).filter(([key]) => has(key))) as Partial<typeof scopes>;
@@ -143,7 +155,7 @@ function expectation({ name, unit, qualifiers }: Metric) {
     .map((key): [string, string] => [key, withoutQualifier(name, key, qualifiers)]);
   return mapping(
     {
-      ...limitFields(limit),
+      ...limitFields(limitOf(metric)),
       ...(kept as typeof scopes),
       ...((takesShare.test(name) ? shareField() : {}) as ReturnType<typeof shareField>),
     },

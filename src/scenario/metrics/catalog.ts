@@ -62,6 +62,8 @@ const list = [
       ),
       ...distribution("dissemination.arrival", "ns", "time of the deliveries made", { max: "last" }),
       metric("dissemination.completeShare", "share", "complete broadcasts", { worse: "lower" }),
+      metric("dissemination.late", "share", "deliveries made after the deadline"),
+      ...distribution("catchUp", "ns", "catch-up after a start or restart", { max: "slowest" }),
       ...distribution("age", "ns", "age of what nodes hold"),
     ],
   ),
@@ -85,6 +87,11 @@ const list = [
       ...distribution("bytes.perSitePair", "B", "sent from one site to another, or within one"),
       ...distribution("bytes.perSecond", "B/s", "payload sent, bin by bin"),
       ...distribution("bytes.wirePerSecond", "B/s", "on the wire, bin by bin"),
+      ...distribution("bytes.wirePerSecondPerNode", "B/s", "rate on the wire per node", {
+        p50: "median node",
+        max: "busiest node",
+      }),
+      metric("bytes.busiestNode", "count", "id of the busiest node", { worse: "neither" }),
       ...always([
         ...cockroachKinds.flatMap((kind) => [
           metric(`bytes.${kind}`, "B", `messages of kind ${kind}`),
@@ -164,6 +171,7 @@ const list = [
   metric("workload.updates", "count", "updates of the workload's keys", { worse: "lower" }),
   metric("workload.sources", "count", "publishers, summed over the kinds of key", { worse: "lower" }),
   metric("workload.overtaken", "share", "deliveries that only a newer value made"),
+  metric("workload.share", "share", "the workload's share of the payload", { worse: "neither" }),
   ...always([metric("workload.kinds", "count", "kinds of key in the workload", { worse: "lower" })]),
   metric("recovery.membership", "ns", "membership complete after a fault, longest"),
   metric("recovery.connections", "ns", "settled after a fault, longest"),

@@ -8,6 +8,10 @@ const standardTerms = [
   ["age of what nodes hold", "age of stored values"],
   ["payload sent, bin by bin", "payload rate"],
   ["on the wire, bin by bin", "rate on the wire"],
+  ["cold start, per node", "cold start, mean per node"],
+  ["steady traffic, per node", "steady traffic, mean per node"],
+  ["messages per node and update", "messages per update, mean per node"],
+  ["infos sent per node and update", "infos sent per update, mean per node"],
   ["own publications refused", "updates rejected by their publisher"],
   ["wait of infos for slow callbacks", "callback queueing delay"],
   ["longest work without a pause", "longest busy period"],
@@ -18,6 +22,11 @@ const standardTerms = [
   ["time over the shortest possible", "time relative to the bound"],
   ["bytes over the fewest possible", "bytes relative to the bound"],
 ] as const;
+
+/** Whether a metric is a mean over the nodes, although its name does not say so. */
+export function isMeanPerNode(name: string): boolean {
+  return /^(?:steady|coldStart|messages|infos)\.\w*perNode/i.test(name);
+}
 
 /** A stored label as readers see it. */
 export function wordingOf({ name, label }: Pick<Metric, "name" | "label">): string {

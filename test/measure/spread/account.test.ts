@@ -54,7 +54,7 @@ test.for([
   [110, { isStrict: true }, "done", 0],
   [111, {}, "done", 1],
   [111, { isStrict: true }, "late", 1],
-  [130, { join: 30 }, "done", 0],
+  [130, { join: 30 }, "done", 1],
 ])("an arrival at %i with the deadlines %j is %s", ([time, deadlines, state, late]) => {
   const { publish, outcome, probe } = tracking(2, { deadlines });
   publish(10)(time, 2);

@@ -1,0 +1,126 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { ClockTime } from "../../simulation/traced.ts";
+import type { AccountDeadlines } from "../deadlines.ts";
+import { Sample } from "../sample.ts";
+import type { Audience } from "./audience.ts";
+import { hasVersion, heldIndex } from "./sequence.ts";
+import type { SpreadVersion, TrackedKey } from "./version.ts";
+
+/** A node that lacks some of the data that existed when it started. */
+interface CatchUp {
+  readonly since: Time;
+  /** The number of keys. */
+  lacking: number;
+  /** When it last got a key, or a key that it lacked ceased to exist. */
+  until: Time;
+  hasReceived: boolean;
+}
+
+/**
+ * Times how long a node takes from a late start or a restart until it holds each key's value of that moment, or a newer
+ * one. It stops waiting for a key that expires, is deleted, or goes down with its last holder.
+ */
+export class CatchUps {
+  readonly times = new Sample();
+  readonly #audience: Audience;
+  /** How long a node of a healthy cluster needs at most. */
+  readonly #deadline: Duration;
+  readonly #byNode = new Map<number, CatchUp>();
+  /** By key and node: the version that the node lacks. */
+  readonly #wanted = new Map<TrackedKey, Map<number, SpreadVersion>>();
+
+  constructor(audience: Audience, { join, delivery }: AccountDeadlines) {
+    this.#audience = audience;
+    this.#deadline = join + delivery;
+  }
+
+  begin(time: Time, node: number, keys: Iterable<TrackedKey>): void {
+    let lacking = 0;
+    for (const key of keys) {
+      const { newest } = key;
+      if (newest === null || newest.expiry <= time || !this.#audience.isLateFor(node, newest)) continue;
+      if (agreesWith(node, newest) || !this.#audience.isHeld(newest)) continue;
+      this.#wanted.set(key, (this.#wanted.get(key) ?? new Map()).set(node, newest));
+      lacking++;
+    }
+    if (lacking > 0) this.#byNode.set(node, { since: time, lacking, until: time, hasReceived: false });
+  }
+
+  /** Goes by the value's time, since the tracker no longer knows a version that is complete and replaced. */
+  received(time: Time, node: number, key: TrackedKey, valueTime: ClockTime): void {
+    const wanted = this.#wanted.size === 0 ? undefined : this.#wanted.get(key)?.get(node);
+    if (wanted === undefined || valueTime < wanted.valueTime) return;
+    this.#expire(time, key);
+    this.#release(time, node, key, true);
+  }
+
+  /** Call this before the version becomes the key's newest. */
+  replacing(time: Time, key: TrackedKey, version: SpreadVersion): void {
+    if (!this.#wanted.has(key)) return;
+    this.#expire(time, key);
+    this.#release(time, version.origin, key);
+    if (!version.isTombstone) return;
+    for (const node of this.#waitingFor(key)) if (agreesWith(node, version)) this.#release(time, node, key);
+  }
+
+  /** Call this once the node has left the audience. A catch-up that it cuts short counts only if it was overdue. */
+  nodeDown(time: Time, node: number): void {
+    this.#expireAll(time);
+    const waited = time - (this.#byNode.get(node)?.since ?? time);
+    if (waited > this.#deadline) this.times.addCensored(waited);
+    this.#byNode.delete(node);
+    for (const [key, versions] of this.#wanted) {
+      this.#release(time, node, key);
+      for (const [other, version] of versions) {
+        if (hasVersion(node, version) && !this.#audience.isHeld(version)) this.#release(time, other, key);
+      }
+    }
+  }
+
+  /** Whether a node may still get, in time, a key from outside the window. Others are awaited as deliveries. */
+  isUndecided(time: Time): boolean {
+    this.#expireAll(time);
+    const isInTime = (node: number) => time <= this.#audience.upSince(node) + this.#deadline;
+    return [...this.#wanted].some(([key, nodes]) => key.latest?.group === null && [...nodes.keys()].some(isInTime));
+  }
+
+  close(time: Time): void {
+    this.#expireAll(time);
+    for (const { since } of this.#byNode.values()) this.times.addCensored(time - since);
+  }
+
+  #waitingFor(key: TrackedKey): Iterable<number> {
+    return this.#wanted.get(key)?.keys() ?? [];
+  }
+
+  #expireAll(time: Time): void {
+    for (const key of this.#wanted.keys()) this.#expire(time, key);
+  }
+
+  #expire(time: Time, key: TrackedKey): void {
+    const expiry = key.newest?.expiry ?? time;
+    if (expiry <= time) for (const node of this.#waitingFor(key)) this.#release(expiry, node, key);
+  }
+
+  #release(time: Time, node: number, key: TrackedKey, isReceived = false): void {
+    const versions = this.#wanted.get(key);
+    if (!versions?.delete(node)) return;
+    if (versions.size === 0) this.#wanted.delete(key);
+    const catchUp = this.#byNode.get(node);
+    if (catchUp === undefined) return;
+    catchUp.until = Math.max(catchUp.until, time);
+    catchUp.hasReceived ||= isReceived;
+    if (--catchUp.lacking > 0) return;
+    this.#byNode.delete(node);
+    const took = catchUp.until - catchUp.since;
+    // A node that merely outlasted all the data has not caught up.
+    if (catchUp.hasReceived) this.times.add(took);
+    else if (took > this.#deadline) this.times.addCensored(took);
+  }
+}
+
+/** A node that has no value of a key needs no tombstone for it. */
+function agreesWith(node: number, version: SpreadVersion): boolean {
+  const { sequences } = version.sequence.key;
+  return hasVersion(node, version) || (version.isTombstone && sequences.every((one) => heldIndex(one, node) === 0));
+}
