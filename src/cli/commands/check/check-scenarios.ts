@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { notNull } from "../../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import {
   type CheckedScenario,
   failsCheck,
@@ -8,16 +8,21 @@ import {
   type Recording,
 } from "../../../report/check/checked.ts";
 import { checkedText } from "../../../report/check/text.ts";
+import type { ScenarioResults } from "../../../runner/batch-plan.ts";
 import { RunCache } from "../../../runner/cache/run-cache.ts";
+import { type PlannedCheck, recordCommand } from "../../../runner/check/plan.ts";
+import { runChecks } from "../../../runner/check/run-checks.ts";
+import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { BaselineFolder } from "../../../runner/files/baseline-folder.ts";
+import { removeInterrupted } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import { Remarks } from "../../remarks.ts";
+import { reportInterrupted } from "../interrupted-reports.ts";
 import { openFile } from "../open-file.ts";
-import { type CheckRequest, type PlannedCheck, planChecks, recordCommand } from "./plan.ts";
+import { type CheckRequest, planChecks } from "./plan.ts";
 import { Reporters } from "./reporters.ts";
-import { runChecks } from "./run-checks.ts";
 
 /**
  * Runs scenarios and compares them with their baselines, or records new ones. Mistakes of the user surface before the
@@ -32,7 +37,14 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
   const reporters = new Reporters(request, io);
   const cache = new RunCache(io, request);
   const shownRemarks = new Remarks(planned.map(({ loaded }) => loaded.scenario)).show(request, io);
-  const { code, results } = await runChecks(planned, { request, folder, simulator, cache, shownRemarks, io });
+  const { code, results } = await runChecks(planned, {
+    ...{ request, folder, simulator, cache, io },
+    reproduction: ({ file }, seed) => runCommand(file, seed, request.overrides, ...codeOption(io)),
+    onInterrupted: (begun) => reportBegun(begun, request, shownRemarks, io),
+    async onReport({ scenario, failed }) {
+      if (failed === undefined) await removeInterrupted(resolve(io.cwd, "reports", scenario.name));
+    },
+  });
   const done = results.map(({ checked }) => checked);
   const obstacle = update ? obstacleTo(done) : null;
   const recording = !update ? "none" : obstacle === null ? "done" : "withheld";
@@ -50,6 +62,22 @@ export async function checkScenarios(request: CheckRequest, simulator: Simulator
   if (request.open && written) await openFile(resolve(io.cwd, written), io);
   if (code !== exitCode.ok) return code;
   return done.some((one) => failsCheck(one, recording)) ? exitCode.violated : exitCode.ok;
+}
+
+async function reportBegun(
+  begun: readonly ScenarioResults[],
+  { update, quiet, overrides, html, reporters }: CheckRequest,
+  shownRemarks: readonly string[],
+  io: Io,
+): Promise<void> {
+  if (update && !quiet) io.err("gossipsim: baselines not updated: not all runs finished\n");
+  const json = reporters.some(({ name, file }) => name !== "text" && file === null);
+  for (const results of begun) {
+    const { file, scenario } = results.loaded;
+    const command = runCommand(file, assertDefined(results.runs[0]).seed, overrides, ...codeOption(io));
+    const folder = html ? `reports/${scenario.name}` : undefined;
+    await reportInterrupted(results, { folder, command, charts: ["png"], html: true, quiet, json, shownRemarks }, io);
+  }
 }
 
 /** Warns of baselines whose scenario was deleted or renamed. */

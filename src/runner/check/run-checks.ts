@@ -1,33 +1,32 @@
-import { resolve } from "node:path";
-import { assertDefined } from "../../../kernel/assert.ts";
-import type { Baseline } from "../../../report/check/baseline.ts";
-import { compareToBaseline, missingValues, seedsToCheck } from "../../../report/check/baseline-comparison.ts";
-import type { CheckedScenario } from "../../../report/check/checked.ts";
-import { gateRecord } from "../../../report/check/threshold/gate.ts";
-import { nextSeeds, sensitivityOf } from "../../../report/check/threshold/sensitivity.ts";
-import { formatMoreSeeds } from "../../../report/check/threshold/text.ts";
-import { recordOf } from "../../../report/run/record.ts";
-import { buildReport, type FailedRun, type Report, type Run } from "../../../report/run/report.ts";
-import { formatSubjectAndKeys } from "../../../report/subject.ts";
-import type { RunCache } from "../../../runner/cache/run-cache.ts";
-import { codeOption, runCommand } from "../../../runner/command-lines.ts";
-import { exitCode } from "../../../runner/exit-code.ts";
-import type { BaselineFolder } from "../../../runner/files/baseline-folder.ts";
-import { removeInterrupted } from "../../../runner/files/report-folder.ts";
-import type { Io } from "../../../runner/io.ts";
-import { runBatch } from "../../../runner/run-batch.ts";
-import type { Simulator } from "../../../runner/simulator.ts";
-import { reportInterrupted } from "../interrupted-reports.ts";
+import { assertDefined } from "../../kernel/assert.ts";
+import type { Baseline } from "../../report/check/baseline.ts";
+import { compareToBaseline, missingValues, seedsToCheck } from "../../report/check/baseline-comparison.ts";
+import type { CheckedScenario } from "../../report/check/checked.ts";
+import { gateRecord } from "../../report/check/threshold/gate.ts";
+import { nextSeeds, sensitivityOf } from "../../report/check/threshold/sensitivity.ts";
+import { formatMoreSeeds } from "../../report/check/threshold/text.ts";
+import { recordOf } from "../../report/run/record.ts";
+import { buildReport, type FailedRun, type Report, type Run } from "../../report/run/report.ts";
+import { formatSubjectAndKeys } from "../../report/subject.ts";
+import { exitCode } from "../exit-code.ts";
+import type { BaselineFolder } from "../files/baseline-folder.ts";
+import type { Io } from "../io.ts";
 import { locateDivergence } from "../locate-divergence.ts";
-import { type CheckRequest, type PlannedCheck, recordCommand } from "./plan.ts";
+import { type BatchRequest, runBatch } from "../run-batch.ts";
+import type { Simulator } from "../simulator.ts";
+import type { PlannedCheck } from "./plan.ts";
 
-interface CheckContext {
-  readonly request: CheckRequest;
+interface CheckContext extends Pick<BatchRequest, "cache" | "reproduction" | "onInterrupted"> {
+  readonly request: Pick<BatchRequest, "jobs" | "quiet" | "yes"> & {
+    readonly update: boolean;
+    readonly strict: boolean;
+  };
   readonly folder: BaselineFolder | null;
   readonly simulator: Simulator;
-  readonly cache: RunCache;
-  /** Printed before the runs. */
-  readonly shownRemarks: readonly string[];
+  /** Set where the runs depend on functions that the scenario does not hold, so that it cannot be replayed alone. */
+  readonly hasGivenCode?: boolean;
+  /** Gets each scenario's report. The results leave it out, since those of many scenarios would fill the memory. */
+  readonly onReport: (report: Report) => unknown;
   readonly io: Io;
 }
 
@@ -52,8 +51,8 @@ export async function runChecks(
   planned: readonly PlannedCheck[],
   context: CheckContext,
 ): Promise<{ code: number; results: CheckResult[] }> {
-  const { request, simulator, cache, shownRemarks, io } = context;
-  const { jobs, quiet, yes, overrides, update } = request;
+  const { request, simulator, cache, reproduction, onInterrupted, io } = context;
+  const { jobs, quiet, yes, update } = request;
   const results = new Map<PlannedCheck, CheckResult>();
   const pending = longestFirst(planned).map(
     (check): Pending => ({ check, seeds: firstSeeds(check, update), earlierRuns: [] }),
@@ -63,28 +62,12 @@ export async function runChecks(
     const round = pending.splice(0);
     const ofRound = await runBatch(
       {
-        ...{ jobs, quiet, yes, cache, wire: "counted" },
+        ...{ jobs, quiet, yes, cache, reproduction, onInterrupted, wire: "counted" },
         scenarios: round.map(({ check: { loaded }, seeds }) => ({
           ...loaded,
           scenario: { ...loaded.scenario, seeds },
         })),
-        reproduction: ({ file }, seed) => runCommand(file, seed, overrides, ...codeOption(io)),
-        async onInterrupted(begun) {
-          if (update && !quiet) io.err("gossipsim: baselines not updated: not all runs finished\n");
-          for (const results of begun) {
-            const { file, scenario } = results.loaded;
-            const command = runCommand(file, assertDefined(results.runs[0]).seed, overrides, ...codeOption(io));
-            const folder = request.html ? `reports/${scenario.name}` : undefined;
-            const json = request.reporters.some(({ name, file }) => name !== "text" && file === null);
-            await reportInterrupted(
-              results,
-              { folder, command, charts: ["png"], html: true, quiet, json, shownRemarks },
-              io,
-            );
-          }
-        },
-        async onDone({ loaded, index, runs: latest, failed }, { warn }) {
-          if (failed.length === 0) await removeInterrupted(resolve(io.cwd, "reports", loaded.scenario.name));
+        async onDone({ index, runs: latest, failed }, { warn }) {
           const { check, earlierRuns, seeds: latestSeeds } = assertDefined(round[index]);
           const runs = [...earlierRuns, ...latest];
           const seeds = [...earlierRuns.map(({ seed }) => seed), ...latestSeeds];
@@ -128,12 +111,13 @@ function furtherSeeds(
 async function judged(
   check: PlannedCheck,
   report: Report,
-  { request, folder, simulator, cache, io }: CheckContext,
+  { request, folder, simulator, cache, hasGivenCode, onReport }: CheckContext,
 ): Promise<CheckResult> {
   const { loaded, baseline, original, inputs } = check;
   const { file, scenario } = loaded;
   const { name, gate, seeds } = report.scenario;
-  const { update, overrides } = request;
+  const { update } = request;
+  await onReport(report);
   const current = recordOf(report);
   const record =
     folder === null ? null : { ...(gate === undefined ? folder.heldOf(current) : gateRecord(current, gate)), inputs };
@@ -147,7 +131,11 @@ async function judged(
   const divergence =
     comparison === null || update || gate !== undefined
       ? null
-      : await locateDivergence(comparison, { before: original, after: scenario }, cache.replaying(simulator));
+      : await locateDivergence(
+          comparison,
+          { before: original, after: hasGivenCode ? null : scenario },
+          cache.replaying(simulator),
+        );
   const checked: CheckedScenario = {
     ...{ name, file, seeds, current, comparison, divergence },
     subject: formatSubjectAndKeys([scenario]),
@@ -155,10 +143,7 @@ async function judged(
     isStrict: request.strict,
     expectations: report.verdicts.map(({ subject, met, finding }) => ({ label: subject, met, words: finding })),
     ...(update && gate !== undefined ? { sensitivity: sensitivityOf(current.runs, gate) } : {}),
-    commands: {
-      replay: (seed) => runCommand(file, seed, overrides, ...codeOption(io)),
-      record: overrides.length === 0 ? recordCommand(file, io, request.baselines) : null,
-    },
+    commands: check.commands,
   };
   return { checked, record };
 }

@@ -1,0 +1,74 @@
+import { type Baseline, BaselineError } from "../../report/check/baseline.ts";
+import { misfitOf } from "../../report/check/baseline-comparison.ts";
+import type { CheckedScenario } from "../../report/check/checked.ts";
+import { type Inputs, sectionDigests } from "../../report/check/inputs.ts";
+import { fnv1a } from "../../report/fnv.ts";
+import { packageVersion } from "../../report/package-folder.ts";
+import { reportedScenario } from "../../report/run/reported-scenario.ts";
+import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { applicationOf } from "../../scenario/workload/settings.ts";
+import { packagesOf } from "../code/packages.ts";
+import { codeOption } from "../command-lines.ts";
+import type { BaselineFolder } from "../files/baseline-folder.ts";
+import type { LoadedScenario } from "../files/load-scenarios.ts";
+import type { Io } from "../io.ts";
+import { shellCommand } from "../shell-command.ts";
+
+export interface PlannedCheck {
+  readonly inputs: Inputs;
+  readonly loaded: LoadedScenario;
+  /** Null when there is none, or baselines are off. */
+  readonly baseline: Baseline | null;
+  /** With `--set`: the scenario without it, if the baseline was recorded from that; else null. */
+  readonly original: Scenario | null;
+  readonly commands: NonNullable<CheckedScenario["commands"]>;
+}
+
+/** A scenario's baseline, and why it cannot be used. A missing or outdated one is no problem if it is to be replaced. */
+export function findBaseline(
+  { file, scenario }: LoadedScenario,
+  folder: BaselineFolder,
+  { update, record }: { readonly update: boolean; readonly record: string },
+): { readonly baseline: Baseline | null; readonly problem: string | null } {
+  const path = folder.fileOf(scenario.name);
+  const unlessUpdating = (why: string | null) =>
+    update || why === null ? null : `${path}: ${why}; record it with: ${record}`;
+  try {
+    const baseline = folder.read(scenario.name);
+    if (scenario.gate !== undefined && folder.isInTable(scenario.name))
+      return {
+        baseline,
+        problem: `${path}: ${scenario.name} has a threshold, and needs a baseline file; remove its rows`,
+      };
+    const misfit = baseline === null ? `no baseline of ${file}` : misfitOf(scenario, baseline, `${file} now has`);
+    return { baseline, problem: unlessUpdating(misfit) };
+  } catch (error) {
+    if (!(error instanceof BaselineError)) throw error;
+    return {
+      baseline: null,
+      problem: error.isReplaceable ? unlessUpdating(error.message) : `${path}: ${error.message}`,
+    };
+  }
+}
+
+export function recordCommand(file: string, io: Pick<Io, "code">, baselines: string | null = null): string {
+  const folder = baselines === null || baselines === "reports/baselines" ? [] : ["--baselines", baselines];
+  return shellCommand(["npx", "gossipsim", "check", file, "--update", ...folder, ...codeOption(io)]);
+}
+
+export function inputsOf(scenario: Scenario, cwd: string): Inputs {
+  const modules = [applicationOf(scenario)?.module, protocolModuleOf(scenario), scenario.customPolicy?.module].filter(
+    (module) => module != null,
+  );
+  const files = new Map<string, string>();
+  // An application and a policy may each have a file of one name.
+  for (const { path, text } of modules.flatMap((module) => module.files))
+    files.set(path, fnv1a((files.get(path) ?? "") + text));
+  return {
+    gossipsim: packageVersion(),
+    settings: sectionDigests(reportedScenario(scenario)),
+    modules: Object.fromEntries(files),
+    packages: Object.assign({}, ...modules.map((module) => packagesOf(module, cwd))),
+  };
+}
