@@ -50,7 +50,7 @@ test("released types keep their fields, and the unions that programs receive sta
     mkdirSync(join(samples, packageVersion()), { recursive: true });
     writeFileSync(fileOf(packageVersion()), present.map((node) => `${JSON.stringify(node)}\n`).join(""));
   }
-  expect(released).toContain("ad41d2d9");
+  expect(released).toEqual(expect.arrayContaining(["ad41d2d9", "53107137"]));
   for (const release of released) {
     const graph = readFileSync(fileOf(release), "utf8")
       .trim()

@@ -6,7 +6,7 @@ import { isRelease } from "../../tier.ts";
 import { crash } from "./clusters.ts";
 import { freePort } from "./proxy.ts";
 
-const release = "ad41d2d9";
+const release = "53107137";
 const slots = [0, 1, 2, 3, 4, 5];
 /** Milliseconds in which any silence becomes a failure: twice the default timeout. */
 const detectionTime = 24_000;
