@@ -21,6 +21,7 @@ import {
   type MetricValues,
   ownValues,
   perUpdateValues,
+  readableValues,
   receivedValues,
   spreadTimeValues,
   steadyValues,
@@ -29,6 +30,7 @@ import {
 import { everything, type Part, partOf, within } from "./part.ts";
 import type { Span } from "./phases.ts";
 import { protocolCountsProbe } from "./protocol-counts.ts";
+import { ReadableProbe } from "./readable/readable-probe.ts";
 import { type InstrumentName, ownReadingOf, type PartReading, type Readings } from "./readings.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
 import type { SteadyState } from "./steady.ts";
@@ -115,6 +117,10 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
     // These need events from outside their part of the run too, and select what counts themselves.
     spread: () => spreadInstrument(conditions, part, { keepsTimes: false }),
     times: () => spreadInstrument(conditions, part, { keepsTimes: true }),
+    readable() {
+      const probe = new ReadableProbe(driver, conditions.keys, part);
+      return { probes: [probe], read: () => ({ metrics: readableValues(probe.measurement()) }) };
+    },
     age: () => {
       const probe = ageProbe({ clusters, bin, part });
       return { probes: [probe], read: () => ({ metrics: ageValues(probe.measurement()) }) };

@@ -28,6 +28,7 @@ import { everything, measuredPart } from "./part.ts";
 import { runPhases, type Span, settledAt } from "./phases.ts";
 import { policyConductProbe } from "./policy-conduct.ts";
 import { processorsProbe } from "./processors.ts";
+import { ReadableProbe } from "./readable/readable-probe.ts";
 import { expectedValues, type Readings } from "./readings.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
 import { ratioOf } from "./statistics.ts";
@@ -98,6 +99,7 @@ export function measure(driver: Driver): {
     },
   });
   const inBatches = batched([dissemination, age]);
+  const readable = new ReadableProbe(driver, conditions.keys, window);
   const nodesAtEnd = nodesAtEndProbe(scenario);
   const appErrors = applicationOf(scenario) === undefined ? null : appErrorsProbe();
   const conduct = scenario.customPolicy === undefined ? null : policyConductProbe(nodes);
@@ -120,6 +122,7 @@ export function measure(driver: Driver): {
       settled,
       // Before `faults`, which has to hear of spreads and faults in their order.
       inBatches,
+      ...(conditions.keys.mayHaveUsers ? [readable] : []),
       whole.counts,
       whole.callbackQueues,
       // Without an overlay there are neither connections nor stamps to follow.
@@ -173,6 +176,7 @@ export function measure(driver: Driver): {
       const before = firstFault === undefined ? null : steadyIn({ from: 0, to: firstFault });
       const impacts = impact.impacts(phases, steadyIn);
       const spread = dissemination.samples();
+      const readableKinds = readable.measurement();
       const gauged = gauges.measurement();
       const measured = {
         endTime,
@@ -188,6 +192,7 @@ export function measure(driver: Driver): {
         ...circumstances,
         workload: { ...spread.workload(), ...(scenario.stop !== null && { updates: null, sources: null }) },
         dissemination: dissemination.measurement(),
+        ...(readableKinds && { readable: readableKinds }),
         age: windowed.age.measurement(),
         bytes: {
           ...byteCounts,

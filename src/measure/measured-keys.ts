@@ -9,6 +9,12 @@ import { groupOf } from "./key-group.ts";
 export interface KeyClasses {
   /** Whether the scenario names or replays the key, or its code may have published it. */
   isUsers(key: string): boolean;
+  /** Whether the workload lists the key without `{seq}`, so that there is a fixed number of its kind. */
+  isFixed(key: string): boolean;
+  /** False if `isUsers` holds for no key of a run. */
+  readonly mayHaveUsers: boolean;
+  /** Whether the user's keys are what is measured, even if none is ever published. */
+  readonly expectsUsers: boolean;
   /** Whether dissemination covers the key. */
   isMeasured(key: string): boolean;
   /** `"users if any"`: only the run can tell whether the user has keys, and without any, all keys are measured. */
@@ -36,6 +42,7 @@ export function keyClassesOf(scenario: Scenario): KeyClasses {
   const kindsOf = (keys: readonly string[]) => keys.map((key) => kindOfTemplate(key, scenario));
   const named = kindsOf(templates);
   const numbered = kindsOf(templates.filter((key) => groupOf(key).includes("{seq}")));
+  const fixed = kindsOf(templates.filter((key) => !key.includes("{seq}")));
   const patterns = [...(application?.keys.map(kindOfPattern) ?? []), ...(chosen ?? [])];
   const kinds = [...named, ...patterns.filter(({ pattern }) => pattern !== "*")];
   const isFromCode = isCockroach(scenario.protocol)
@@ -45,6 +52,9 @@ export function keyClassesOf(scenario: Scenario): KeyClasses {
   const isNamed = chosen !== undefined || listed.size + replayed.size > 0;
   return {
     isUsers,
+    isFixed: (key) => listed.has(key) || patternOf(key, fixed) !== undefined,
+    mayHaveUsers: application !== undefined || listed.size + replayed.size > 0 || !isCockroach(scenario.protocol),
+    expectsUsers: application !== undefined || (chosen === undefined && isNamed),
     isMeasured: chosen === undefined ? isUsers : (key) => patternOf(key, chosen) !== undefined,
     selection: scenario.measure.keys?.includes("*") ? "all" : isNamed ? "some" : "users if any",
     kindOf(key) {

@@ -8,6 +8,7 @@ import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { NodesAtEnd } from "./nodes-at-end.ts";
 import type { PolicyConduct } from "./policy-conduct.ts";
 import type { Queueing } from "./queueing.ts";
+import type { ReadableKind } from "./readable/readable-probe.ts";
 import type { Saturation } from "./saturation.ts";
 import type { Summary } from "./statistics.ts";
 
@@ -35,6 +36,8 @@ export interface Measurements {
   /** Absent from reports before 0.4.0. */
   readonly workload?: WorkloadMeasurement;
   readonly dissemination: DisseminationMeasurement;
+  /** Empty if nothing was published. Absent without an application or keys of the user's, and before 0.5.0. */
+  readonly readable?: readonly ReadableKind[];
   /**
    * At the end of each bin, for each live node and each unexpired info that it holds: the time since the publication of
    * the version that it holds. Quantiles are upper bounds, by less than a 32nd; mean and extremes are exact.

@@ -140,6 +140,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     ...perUpdateValues({ messages: m.bytes.messages, infos: m.infos.sent }, m.nodes * m.dissemination.published),
     ...named("workload", m.workload ?? { updates: null, kinds: null, sources: null, overtaken: null }),
     "workload.share": m.bytes.workload ? ratioOf(m.bytes.workload, m.bytes.total) : null,
+    ...readableValues(m.readable),
     ...ageValues(m.age),
     ...bytesValues(m.bytes),
     "coldStart.bytes": coldStart?.total ?? null,
@@ -229,6 +230,11 @@ export function steadyValues({ traffic: steady, unsteady }: SteadyState): Values
 
 export function callbackQueueValues({ wait, length }: Measurements["callbackQueues"]): Values {
   return { ...statisticsOf("callbackQueue.wait", wait), ...statisticsOf("callbackQueue.length", length) };
+}
+
+export function readableValues(kinds: Measurements["readable"]): Values {
+  const total = (name: "keys" | "growth") => (kinds === undefined ? null : sumBy(kinds, (kind) => kind[name]));
+  return { "readable.keys": total("keys"), "readable.growth": total("growth") };
 }
 
 export function ageValues(age: Measurements["age"]): Values {

@@ -50,6 +50,7 @@ const prefixes = [
   ["steady", ["steady."]],
   ["spread", ["dissemination.", "catchUp.", "hops.", "bound."]],
   ["age", ["age."]],
+  ["readable", ["readable."]],
 ] as const;
 
 export type InstrumentName = (typeof prefixes)[number][0] | "times";

@@ -327,6 +327,12 @@ const worlds: [string, object, Known][] = [
     },
     { "recovery.bytes": (round + x) / round },
   ],
+  // The keys of 2.5 s to 19.5 s are held for 9 s on average, and a hop less at the other node.
+  [
+    "a new key each second",
+    { workload: [sentinel, publish("z:{seq}", 1, "2.5 s", { every: "1 s" })] },
+    { "readable.keys": (18 * (2 * 9 * second - hop)) / (2 * 20 * second), "readable.growth": 60 },
+  ],
   // A whole period after the first publication ends at 62 s; the advice adds a bin, and rounds up to 5 s.
   [
     "a period that outlasts the run",

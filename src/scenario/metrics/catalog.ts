@@ -173,6 +173,13 @@ const list = [
   metric("workload.overtaken", "share", "deliveries that only a newer value made"),
   metric("workload.share", "share", "the workload's share of the payload", { worse: "neither" }),
   ...always([metric("workload.kinds", "count", "kinds of key in the workload", { worse: "lower" })]),
+  ...by(
+    ["keys", "nodes", "window"],
+    [
+      metric("readable.keys", "count", "keys that a live node can read", { worse: "lower" }),
+      metric("readable.growth", "count", "growth of readable keys per minute"),
+    ],
+  ),
   metric("recovery.membership", "ns", "membership complete after a fault, longest"),
   metric("recovery.connections", "ns", "settled after a fault, longest"),
   metric("recovery.dissemination", "ns", "infos as fast as before a fault, longest"),

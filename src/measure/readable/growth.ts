@@ -1,0 +1,88 @@
+import { sumBy } from "../../kernel/sum.ts";
+import { type Duration, minute, type Time } from "../../kernel/time.ts";
+
+/** The writes of one key, wherever they were made. Deliveries play no part, so catching up never looks like growth. */
+export class KeyHistory {
+  readonly creator: number;
+  readonly createdAt: Time;
+  writtenAt: Time;
+  /** When the last value expires, or was deleted. */
+  endsAt: Time = Number.POSITIVE_INFINITY;
+  /** The share of the live nodes that can read it at the end. */
+  readers = 0;
+
+  constructor(time: Time, creator: number) {
+    this.creator = creator;
+    this.createdAt = time;
+    this.writtenAt = time;
+  }
+
+  written(time: Time, expiry: Time): void {
+    this.writtenAt = time;
+    this.endsAt = expiry;
+  }
+
+  deleted(time: Time): void {
+    this.endsAt = Math.min(this.endsAt, time);
+  }
+}
+
+/** For this share of the run after its first key, a node is still setting up: joining nodes bring keys, but no leak. */
+const setUpShare = 0.1;
+/** So many short-lived kinds are one kind, whose keys vary before the separator, as `job-17:state` does. */
+const minPooledKinds = 10;
+
+/** For each kind, the keys per minute that a live node still gains for good at `end`. Keys are in order of creation. */
+export function growthByKind(kinds: readonly (readonly KeyHistory[])[], end: Time): number[] {
+  const isBrief = (keys: readonly KeyHistory[]) =>
+    (keys.at(-1)?.createdAt ?? end) - (keys[0]?.createdAt ?? 0) <= setUpShare * end;
+  const brief = kinds.filter(isBrief);
+  const pool = brief.length < minPooledKinds ? [] : brief.flat().sort((a, b) => a.createdAt - b.createdAt);
+  const pooled = growthOf(pool, end);
+  return kinds.map((keys) => (isBrief(keys) ? pooled / brief.length : growthOf(keys, end)));
+}
+
+/**
+ * A trend in the count would mistake a store that fills, or fluctuates, for one that leaks. So this counts only keys
+ * that have outlived every key that went away, of which a bounded store has no steady supply.
+ */
+function growthOf(keys: readonly KeyHistory[], end: Time): number {
+  const start = keys[0]?.createdAt ?? end;
+  const added = afterSetUp(keys, setUpShare * end);
+  const lifetime = Math.max(
+    longest(keys, ({ createdAt, endsAt }) => (endsAt <= end ? endsAt - createdAt : 0)),
+    longest(added, timeInUse),
+  );
+  if (lifetime >= (end - start) / 2) return 0;
+  const to = end - lifetime;
+  const kept = added.filter(({ endsAt, readers }) => endsAt > end && readers > 0);
+  // The later half shows a leak that begins late, and the whole time one that adds keys seldom.
+  return sustainedRate(kept, to / 2, to) || (start < to / 2 ? sustainedRate(kept, start, to) : 0);
+}
+
+function afterSetUp(keys: readonly KeyHistory[], setUp: Duration): KeyHistory[] {
+  const firsts = new Map<number, Time>();
+  for (const { creator, createdAt } of keys) if (!firsts.has(creator)) firsts.set(creator, createdAt);
+  return keys.filter(({ creator, createdAt }) => createdAt > (firsts.get(creator) ?? 0) + setUp);
+}
+
+/** Its ttl or, without one, for how long it was rewritten: keys that are drawn from a fixed pool come up again. */
+function timeInUse({ createdAt, writtenAt, endsAt }: KeyHistory): Duration {
+  return Number.isFinite(endsAt) ? endsAt - writtenAt : writtenAt - createdAt;
+}
+
+/** Keys per minute in (from, to]; 0 unless each third adds some, and they have neither tailed off nor stopped. */
+function sustainedRate(keys: readonly KeyHistory[], from: Time, to: Time): number {
+  const within = keys.filter(({ createdAt }) => createdAt > from && createdAt <= to);
+  const inThird = (third: number) =>
+    within.filter(({ createdAt }) => Math.ceil((3 * (createdAt - from)) / (to - from)) === third).length;
+  const [first, second, last] = [inThird(1), inThird(2), inThird(3)];
+  if (first === 0 || second === 0 || 2 * last < first) return 0;
+  const gap = longest(within, ({ createdAt }, at) => createdAt - (within[at - 1]?.createdAt ?? createdAt));
+  if (to - (within.at(-1)?.createdAt ?? from) > 2 * gap) return 0;
+  return (sumBy(within, ({ readers }) => readers) * minute) / (to - from);
+}
+
+function longest(keys: readonly KeyHistory[], of: (key: KeyHistory, at: number) => Duration): Duration {
+  return keys.reduce((most, key, at) => Math.max(most, of(key, at)), 0);
+}

@@ -1,0 +1,225 @@
+import { Slabs } from "../../kernel/slabs.ts";
+import { second, type Time } from "../../kernel/time.ts";
+import type { Driver } from "../../simulation/driver.ts";
+import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { TracedInfo, TracedWrite } from "../../simulation/traced.ts";
+import { ByKey } from "../by-key.ts";
+import { clocksProbe } from "../clocks.ts";
+import type { KeyClasses } from "../measured-keys.ts";
+import { everything, type Part } from "../part.ts";
+import { growthByKind, KeyHistory } from "./growth.ts";
+
+/** What live nodes can read of one kind of the user's keys: values that have neither expired nor been deleted. */
+export interface ReadableKind {
+  /** As in `dissemination.byKey`. */
+  readonly pattern: string;
+  /** The number of keys at one node, averaged over all the time for which nodes were live. */
+  readonly keys: number;
+  /** The mean over the nodes that are live at the end. */
+  readonly atEnd: number;
+  /** The keys per minute that a node still gains for good at the end; 0 for a bounded store. */
+  readonly growth: number;
+}
+
+interface Kind {
+  /** The time for which keys were readable, over all nodes. An interval subtracts its start, and later adds its end. */
+  keyTime: number;
+  atEnd: number;
+  /** Of the keys whose number the scenario does not fix. */
+  readonly histories: KeyHistory[];
+}
+
+interface HeldKey {
+  readonly kind: Kind;
+  readonly history: KeyHistory;
+  /** Whether an application writes it. What nodes publish under it otherwise is then a repair. */
+  isWritten: boolean;
+  /** By node id, from `at` on: when its value expires, by its own clock. */
+  readonly expiries: Float64Array;
+  /** Likewise: 1 while the end of an interval is still to be booked. */
+  readonly isOpen: Uint8Array;
+  readonly at: number;
+}
+
+/** The expiry of a value that is deleted, or has not arrived. */
+const absent = Number.NEGATIVE_INFINITY;
+
+/** Integrates the number of readable keys exactly. An expiry is booked when its key is next touched, so needs no timer. */
+export class ReadableProbe implements Probe {
+  readonly #nodes: number;
+  readonly #readsClocks: boolean;
+  readonly #classes: KeyClasses;
+  readonly #part: Part;
+  readonly #clocks = clocksProbe();
+  /** Both hand out the same offsets. */
+  readonly #expiries = new Slabs<Float64Array>(Float64Array);
+  readonly #flags = new Slabs<Uint8Array>(Uint8Array);
+  readonly #kinds = new Map<string, Kind>();
+  readonly #keys = new Map<string, HeldKey>();
+  readonly #byIndex = new ByKey<HeldKey | null>();
+  /** By node id: 1 while it is live. */
+  readonly #live: Uint8Array;
+  /** The time for which nodes were live, summed like `keyTime`. */
+  #nodeTime = 0;
+  #endTime: Time | null = null;
+
+  constructor({ scenario, hasOverlay }: Driver, classes: KeyClasses, part: Part) {
+    this.#nodes = scenario.cluster.nodes.length;
+    this.#readsClocks = hasOverlay;
+    this.#classes = classes;
+    this.#part = part;
+    this.#live = new Uint8Array(this.#nodes + 1);
+  }
+
+  nodeUp(time: Time, node: number): void {
+    if (!this.#isOver(time)) this.#setLive(time, node, true);
+  }
+
+  suspended(time: Time, node: number, isSuspended: boolean): void {
+    if (!this.#isOver(time)) this.#setLive(time, node, !isSuspended);
+  }
+
+  nodeDown(time: Time, node: number): void {
+    if (this.#isOver(time)) return;
+    this.#setLive(time, node, false);
+    for (const { expiries, at } of this.#keys.values()) expiries[at + node] = absent;
+  }
+
+  /** A node judges expiry by its own clock, so a step of that can hide values, or show them again. */
+  fault(time: Time, effect: FaultEffect, isActive: boolean, source: number): void {
+    if (effect.kind !== "clock" || !this.#readsClocks || this.#isOver(time)) return;
+    const live = effect.nodes.filter((node) => this.#live[node] === 1);
+    for (const node of live) this.#setLive(time, node, false);
+    this.#clocks.fault?.(time, effect, isActive, source);
+    for (const node of live) this.#setLive(time, node, true);
+  }
+
+  /** A node reads its own writes even before it may publish them. */
+  wrote(time: Time, node: number, write: TracedWrite): void {
+    const key = this.#follow(time, node, write.key);
+    if (key === null) return;
+    key.isWritten = true;
+    this.#record(time, node, key, expiryOf(write));
+    this.#hold(time, node, key, expiryOf(write));
+  }
+
+  stored(time: Time, node: number, info: TracedInfo): void {
+    let key = this.#byIndex.get(info.keyIndex);
+    if (key === undefined) {
+      key = this.#follow(time, node, info.key);
+      this.#byIndex.set(info.record.key, key);
+    }
+    if (key === null || this.#isOver(time)) return;
+    const expiry = expiryOf(info);
+    if (info.peerId === 0 && !key.isWritten) this.#record(time, node, key, expiry);
+    this.#hold(time, node, key, expiry);
+  }
+
+  ended(runEnd: Time): void {
+    if (this.#endTime !== null) return;
+    const time = Math.min(runEnd, this.#part.to);
+    this.#endTime = time;
+    const live = [...this.#live.keys()].filter((node) => this.#live[node] === 1);
+    this.#nodeTime += live.length * this.#elapsed(time);
+    for (const key of this.#keys.values()) {
+      key.history.readers = this.#closeAt(time, live, key) / Math.max(1, live.length);
+      key.kind.atEnd += key.history.readers;
+    }
+  }
+
+  /** Call this after the run. Undefined where the user has no keys, nor code that could publish any. */
+  measurement(): ReadableKind[] | undefined {
+    const isAsked = this.#classes.expectsUsers || this.#part.hasKey !== everything.hasKey;
+    if (this.#kinds.size === 0 && !isAsked) return undefined;
+    const kinds = [...this.#kinds];
+    const histories = kinds.map(([, kind]) => kind.histories);
+    const growth = growthByKind(histories, this.#endTime ?? 0);
+    return kinds.map(([pattern, { keyTime, atEnd }], index) => ({
+      pattern,
+      keys: this.#nodeTime > 0 ? keyTime / this.#nodeTime : 0,
+      atEnd,
+      growth: growth[index] ?? 0,
+    }));
+  }
+
+  #isOver(time: Time): boolean {
+    if (time >= this.#part.to) this.ended(time);
+    return this.#endTime !== null;
+  }
+
+  #follow(time: Time, node: number, text: string): HeldKey | null {
+    if (this.#isOver(time)) return null;
+    const known = this.#keys.get(text);
+    if (known !== undefined) return known;
+    const { isUsers, isMeasured, isFixed, kindOf } = this.#classes;
+    const { hasKey } = this.#part;
+    if (!(hasKey === everything.hasKey ? isUsers(text) && isMeasured(text) : hasKey(text))) return null;
+    const pattern = kindOf(text);
+    const kind = this.#kinds.get(pattern) ?? { keyTime: 0, atEnd: 0, histories: [] };
+    this.#kinds.set(pattern, kind);
+    const at = this.#expiries.take(this.#nodes + 1);
+    this.#flags.take(this.#nodes + 1);
+    const expiries = this.#expiries.current.fill(absent, at, at + this.#nodes + 1);
+    const key = {
+      kind,
+      history: new KeyHistory(time, node),
+      isWritten: false,
+      expiries,
+      isOpen: this.#flags.current,
+      at,
+    };
+    if (!isFixed(text)) kind.histories.push(key.history);
+    this.#keys.set(text, key);
+    return key;
+  }
+
+  #record(time: Time, node: number, { history }: HeldKey, expiry: Time): void {
+    if (expiry === absent) history.deleted(time);
+    else history.written(time, time + expiry - this.#clocks.wallTime(node, time));
+  }
+
+  #setLive(time: Time, node: number, isLive: boolean): void {
+    if (this.#live[node] === Number(isLive) || !this.#part.hasNode(node)) return;
+    this.#live[node] = Number(isLive);
+    this.#nodeTime += isLive ? -this.#elapsed(time) : this.#elapsed(time);
+    for (const key of this.#keys.values()) this.#hold(time, node, key, key.expiries[key.at + node] ?? absent);
+  }
+
+  #hold(time: Time, node: number, key: HeldKey, expiry: Time): void {
+    const now = this.#clocks.wallTime(node, time);
+    this.#close(time, now, node, key);
+    const isReadable = expiry > now && this.#live[node] === 1;
+    if (isReadable) key.kind.keyTime -= this.#elapsed(time);
+    key.expiries[key.at + node] = expiry;
+    key.isOpen[key.at + node] = isReadable ? 1 : 0;
+  }
+
+  /** Returns how many of the nodes can still read the key. */
+  #closeAt(time: Time, nodes: readonly number[], key: HeldKey): number {
+    let readers = 0;
+    for (const node of nodes) if (this.#close(time, this.#clocks.wallTime(node, time), node, key)) readers++;
+    return readers;
+  }
+
+  /** Books the end of the open interval, if any, and returns whether it has lasted. `now` is on the node's clock. */
+  #close(time: Time, now: Time, node: number, { kind, expiries, isOpen, at }: HeldKey): boolean {
+    if (isOpen[at + node] === 0) return false;
+    const expiry = expiries[at + node] ?? absent;
+    if (expiry > now) {
+      kind.keyTime += this.#elapsed(time);
+      return true;
+    }
+    const clockRate = (this.#clocks.wallTime(node, time + second) - now) / second;
+    kind.keyTime += this.#elapsed(time - (now - expiry) / clockRate);
+    return false;
+  }
+
+  #elapsed(time: Time): Time {
+    return Math.max(0, time - this.#part.from);
+  }
+}
+
+function expiryOf({ isEmpty, ttlStamp }: Pick<TracedInfo, "isEmpty" | "ttlStamp">): Time {
+  return isEmpty ? absent : Number(ttlStamp);
+}
