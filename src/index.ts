@@ -5,6 +5,8 @@
  */
 
 export { parseDuration, parseSize } from "./kernel/units.ts";
+export { assertScenario } from "./library/assertion/assert-scenario.ts";
+export type { AssertScenarioOptions } from "./library/assertion/options.ts";
 export { compareReports, compareWithBaseline, comparisonInWords } from "./library/comparisons.ts";
 export type { PublicDefinition as ScenarioDefinition } from "./library/deprecated/definitions.ts";
 export {

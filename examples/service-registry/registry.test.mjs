@@ -1,5 +1,5 @@
 // @ts-check
-import { loadScenario, metricOf, parseSize, simulateAll } from "gossipsim";
+import { assertScenario } from "gossipsim";
 import { expect, test } from "vitest";
 import app, { lookup } from "./registry.mjs";
 
@@ -13,11 +13,10 @@ test("200 nodes find each other's services through crashes, within the bandwidth
     nodes.set(node.id, node);
     return app(node, host);
   };
-  const { runs, verdicts } = await simulateAll(loadScenario(new URL("scenario.yaml", import.meta.url)), {
+  await assertScenario(new URL("scenario.yaml", import.meta.url), {
     app: watched,
+    set: ["expect.bytes.total.max=50MiB"],
   });
 
   expect([...nodes.values()].map((node) => lookup(node).length)).toEqual(Array(200).fill(200));
-  expect(verdicts.filter(({ met }) => !met).map(({ subject, finding }) => `${subject}: ${finding}`)).toEqual([]);
-  for (const run of runs) expect(metricOf(run, "bytes.total")).toBeLessThan(parseSize("50 MiB"));
 });

@@ -1,10 +1,15 @@
+import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { fileReader, readScenarioFile as load } from "../runner/files/load-scenario.ts";
-import type { ScenarioDefinition } from "../scenario/definition.ts";
-import { defineScenario as define, parseScenario as parse } from "../scenario/parse.ts";
+import { writtenDefinition } from "../scenario/definition.ts";
+import { layOverBase, readLayers, withOverrides } from "../scenario/layers.ts";
+import { completeScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import type { WrittenMapping } from "../scenario/written.ts";
 import { type PublicDefinition, withOneLineErrors } from "./deprecated/definitions.ts";
 import { type PublicScenario, publicScenario } from "./deprecated/results.ts";
+import { rememberResolved } from "./edited-scenario.ts";
+import { type Origin, rememberOrigin } from "./scenario-origin.ts";
 
 export interface LoadOptions {
   /** Values to replace, in this order, as `--set` on the command line: `"protocol.maxHops=4"`. */
@@ -26,7 +31,11 @@ export interface ParseOptions extends LoadOptions {
  * const scenario = loadScenario("my.yaml", { set: ["cluster.nodes=20"] });
  */
 export function loadScenario(file: string | URL, { set = [] }: LoadOptions = {}): PublicScenario {
-  return published(() => load(typeof file === "string" ? file : fileURLToPath(file), set, { cwd: process.cwd() }));
+  const path = typeof file === "string" ? file : fileURLToPath(file);
+  return published(
+    withOneLineErrors(() => load(path, set, { cwd: process.cwd() })),
+    { file: pathOf(file), set: [...set] },
+  );
 }
 
 /**
@@ -37,7 +46,8 @@ export function loadScenario(file: string | URL, { set = [] }: LoadOptions = {})
  * const scenario = parseScenario(await readFile("my.yaml", "utf8"), { file: "my.yaml" });
  */
 export function parseScenario(text: string, { file = "scenario", set = [], read }: ParseOptions = {}): PublicScenario {
-  return published(() => parse({ file, text, read: read ?? fileReader({ cwd: process.cwd() }), overrides: set }));
+  const source = { file, text, read: read ?? fileReader({ cwd: process.cwd() }), overrides: set };
+  return withOneLineErrors(() => fromTree(readLayers(source), source.read));
 }
 
 /**
@@ -54,9 +64,26 @@ export function parseScenario(text: string, { file = "scenario", set = [], read 
  * });
  */
 export function defineScenario(definition: PublicDefinition): PublicScenario {
-  return published(() => define(definition as ScenarioDefinition, fileReader({ cwd: process.cwd() })));
+  return defineWith(definition, []);
 }
 
-function published(read: () => Scenario): PublicScenario {
-  return publicScenario(withOneLineErrors(read));
+export function defineWith(definition: PublicDefinition, set: readonly string[]): PublicScenario {
+  const read = fileReader({ cwd: process.cwd() });
+  return withOneLineErrors(() => fromTree(withOverrides(layOverBase(writtenDefinition(definition), read), set), read));
+}
+
+/** A URL becomes a relative path, so that messages and baselines are the same in every checkout. */
+export function pathOf(file: string | URL): string {
+  return typeof file === "string" ? file : relative(process.cwd(), fileURLToPath(file)) || ".";
+}
+
+function fromTree(tree: WrittenMapping, read: (path: string) => string): PublicScenario {
+  return published(completeScenario(tree, read), { tree });
+}
+
+function published(resolved: Scenario, origin: Origin): PublicScenario {
+  const scenario = publicScenario(resolved);
+  rememberResolved(scenario);
+  rememberOrigin(scenario, origin);
+  return scenario;
 }

@@ -1,7 +1,6 @@
 import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
 import { assertDefined } from "../kernel/assert.ts";
-import { maxSeed } from "../kernel/max-seed.ts";
 import type { App, AppHost, FullGossipNode } from "../node/app/interface.ts";
 import type { GossipPolicy, PolicyOptions } from "../node/app/policy-types.ts";
 import type { OptionValue } from "../protocols/options.ts";
@@ -17,7 +16,7 @@ import { readBaseline } from "./comparisons.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "./deprecated/results.ts";
 import { withGivenPolicy } from "./policy.ts";
 import { type AnyProtocol, withProtocol } from "./protocol.ts";
-import { checkResolved } from "./resolved-scenario.ts";
+import { checkedScenario, checkSeed } from "./resolved-scenario.ts";
 
 export interface AppSimulateOptions {
   /**
@@ -74,9 +73,9 @@ export interface SimulateAllOptions extends AppSimulateOptions {
  * console.log(run.metrics["bytes.total"]);
  */
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
-  checkResolved("simulate", given);
-  const { seed = assertDefined(given.seeds[0]) } = options;
-  const scenario = withCode("simulate", given, options);
+  const plain = checkedScenario("simulate", given);
+  const { seed = assertDefined(plain.seeds[0]) } = options;
+  const scenario = withCode("simulate", plain, options);
   checkSeed("simulate", seed);
   const run = runHere(scenario, seed, options);
   // A single run has no verdicts, so a test would pass in spite of its failed assertion.
@@ -85,9 +84,14 @@ export function simulate(given: Scenario, options: SimulateOptions = {}): Public
   return publicRun(assertDefined(buildReport(scenario, [run]).runs[0]));
 }
 
-export function checkSeed(caller: string, seed: number): void {
-  if (Number.isInteger(seed) && seed >= 0 && seed <= maxSeed) return;
-  throw new RangeError(`${caller}: expected a whole number from 0 to ${maxSeed}, found ${seed}`);
+export function checkJobs(caller: string, jobs: number): void {
+  if (Number.isInteger(jobs) && jobs >= 1) return;
+  throw new RangeError(`${caller}: expected a number of parallel runs, at least 1, found ${jobs}`);
+}
+
+/** The functions that take the place of the scenario's modules; undefined without any. */
+export function givenCode({ app, protocol, policy }: AppSimulateOptions): GivenCode | undefined {
+  return (app ?? protocol ?? policy) === undefined ? undefined : ({ app, protocol, policy } as GivenCode);
 }
 
 /** The scenario as it runs with the given code. Throws if it has a module that may not run. */
@@ -112,18 +116,13 @@ function runHere(scenario: Scenario, seed: number, { app, protocol, policy }: Ap
  * assert(report.verdicts.every(({ met }) => met));
  */
 export async function simulateAll(given: Scenario, options: SimulateAllOptions = {}): Promise<PublicReport> {
-  checkResolved("simulateAll", given);
+  const plain = checkedScenario("simulateAll", given);
   const { jobs = availableParallelism(), signal, baseline } = options;
-  const seeds = baseline === undefined ? given.seeds : seedsToCheck(given, readBaseline(baseline));
-  const scenario = withCode("simulateAll", { ...given, seeds }, options);
-  if (!Number.isInteger(jobs) || jobs < 1) {
-    throw new RangeError(`simulateAll: expected a number of parallel runs, at least 1, found ${jobs}`);
-  }
+  const seeds = baseline === undefined ? plain.seeds : seedsToCheck(plain, readBaseline(baseline));
+  const scenario = withCode("simulateAll", { ...plain, seeds }, options);
+  checkJobs("simulateAll", jobs);
   signal?.throwIfAborted();
-  const runs =
-    (options.app ?? options.protocol ?? options.policy) === undefined
-      ? runInThreads(scenario, jobs, signal)
-      : runInTurn(scenario, options);
+  const runs = givenCode(options) === undefined ? runInThreads(scenario, jobs, signal) : runInTurn(scenario, options);
   return publicReport(buildReport(scenario, await runs));
 }
 

@@ -14,8 +14,8 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import { addressOf } from "../simulation/address.ts";
 import { type PublicReport, type PublicRun, publicReport } from "./deprecated/results.ts";
-import { checkResolved } from "./resolved-scenario.ts";
-import { checkSeed, type SimulateOptions, withCode } from "./simulate.ts";
+import { checkedScenario, checkSeed } from "./resolved-scenario.ts";
+import { type SimulateOptions, withCode } from "./simulate.ts";
 import { readFault, readSpan, steppedScenario } from "./simulation-input.ts";
 import type { FaultDefinition, FullSimulatedNode, NodeSelection, SimulationDefinition } from "./simulation-types.ts";
 
@@ -62,8 +62,7 @@ export class Simulation<Node = GossipNode> {
     definition: SimulationDefinition | Scenario,
     options: SimulationOptions = {},
   ): Promise<Simulation<Node>> {
-    const plain = steppedScenario(definition);
-    checkResolved("Simulation.start", plain);
+    const plain = checkedScenario("Simulation.start", steppedScenario(definition));
     const { seed = assertDefined(plain.seeds[0]), protocol, policy } = options;
     checkSeed("Simulation.start: seed", seed);
     const callTimeout = readSpan("callTimeout", options.callTimeout ?? "2 min");

@@ -23,9 +23,12 @@ export interface ScenarioSource {
  * `ScenarioError`.
  */
 export function readLayers(source: ScenarioSource): WrittenMapping {
-  let tree = layOverBase(readMapping(source.file, source.text), source.read);
-  for (const assignment of source.overrides ?? []) tree = override(tree, assignment);
-  return tree;
+  return withOverrides(layOverBase(readMapping(source.file, source.text), source.read), source.overrides ?? []);
+}
+
+/** Applies `--set` assignments in order. Throws `ScenarioError`. */
+export function withOverrides(tree: WrittenMapping, overrides: readonly string[]): WrittenMapping {
+  return overrides.reduce(override, tree);
 }
 
 /**

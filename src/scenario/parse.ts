@@ -1,8 +1,7 @@
 import type * as z from "zod";
 import { withPresentFields } from "./compat/old-scenario-fields.ts";
-import { type ScenarioDefinition, writtenDefinition } from "./definition.ts";
 import { uncompiled } from "./fields.ts";
-import { layOverBase, readLayers, type ScenarioSource } from "./layers.ts";
+import { readLayers, type ScenarioSource } from "./layers.ts";
 import { messageMarks } from "./message-marks.ts";
 import { sectionsWith } from "./outline.ts";
 import { Problems } from "./problems.ts";
@@ -22,11 +21,6 @@ import { type FieldPath, plainValue, show, type WrittenMapping, writtenAt } from
  */
 export function parseScenario(source: ScenarioSource): Scenario {
   return completeScenario(readLayers(source), source.read);
-}
-
-/** Resolves a scenario written in code. Errors give the path of a field in place of a line. */
-export function defineScenario(definition: ScenarioDefinition, read: (path: string) => string): Scenario {
-  return completeScenario(layOverBase(writtenDefinition(definition), read), read);
 }
 
 /** Resolves a scenario from layers that are already read and merged. */

@@ -12,6 +12,14 @@ export function describePrograms(project: string): void {
       expect(await run(project, "node", ["crash.test.mjs"])).toMatchObject({ code: 0, err: "" });
     });
 
+    test("the manual's assertion passes once its baseline is recorded", async () => {
+      const folder = join(project, "budget");
+      cpSync(join(project, "tiny.yaml"), join(folder, "scenario.yaml"));
+      writeFileSync(join(folder, "budget.test.mjs"), namedBlocks("docs/programs.md").get("budget.test.mjs")!);
+      const codeWith = async (env = {}) => (await run(folder, "node", ["budget.test.mjs"], env)).code;
+      expect([await codeWith(), await codeWith({ GOSSIPSIM_UPDATE: "1" }), await codeWith()]).toEqual([1, 0, 0]);
+    });
+
     test.runIf(isRelease)("the gate catches a larger D in js-libp2p's gossipsub", async () => {
       const example = join(project, "gossipsub");
       cpSync(join(project, "node_modules/gossipsim/examples/gossipsub"), example, { recursive: true });

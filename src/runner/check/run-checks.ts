@@ -30,7 +30,7 @@ interface CheckContext extends Pick<BatchRequest, "cache" | "reproduction" | "on
   readonly io: Io;
 }
 
-interface CheckResult {
+export interface CheckResult {
   readonly checked: CheckedScenario;
   /** What `--update` would store; null without baselines, or when all runs failed. */
   readonly record: Baseline | null;
@@ -148,11 +148,11 @@ async function judged(
   return { checked, record };
 }
 
-function failedCheck({ loaded: { file, scenario } }: PlannedCheck, runs: readonly FailedRun[]): CheckResult {
+function failedCheck({ loaded: { file, scenario }, commands }: PlannedCheck, runs: readonly FailedRun[]): CheckResult {
   const failed = runs.toSorted((a, b) => a.seed - b.seed);
   const unknown = { expectations: [], current: null, comparison: null, divergence: null };
   return {
-    checked: { name: scenario.name, file, seeds: failed.map(({ seed }) => seed), failed, ...unknown },
+    checked: { name: scenario.name, file, seeds: failed.map(({ seed }) => seed), failed, commands, ...unknown },
     record: null,
   };
 }

@@ -21,16 +21,19 @@ export class BaselineFolder {
   readonly shown: string;
   readonly #path: string;
   readonly #table: BaselineTable;
+  readonly #nameOf: (scenario: string) => string;
 
-  constructor(folder: string, cwd: string) {
+  /** With `file`, that file in the folder is the only baseline, whatever the scenario's name. */
+  constructor(folder: string, cwd: string, file?: string) {
     this.shown = folder.replace(/[/\\]+$/, "");
     this.#path = resolve(cwd, folder);
-    this.#table = this.#readTable();
+    this.#nameOf = (scenario) => file ?? `${scenario}.yaml`;
+    this.#table = file === undefined ? this.#readTable() : emptyTable;
   }
 
   /** The path of a scenario's baseline, as shown in messages. */
   fileOf(scenario: string): string {
-    return `${this.shown}/${this.#table.records.has(scenario) ? table : `${scenario}.yaml`}`;
+    return `${this.shown}/${this.#table.records.has(scenario) ? table : this.#nameOf(scenario)}`;
   }
 
   /** The part of a record that the baseline of this scenario contains. */
@@ -42,7 +45,7 @@ export class BaselineFolder {
   read(scenario: string): Baseline | null {
     const row = this.#table.records.get(scenario);
     if (row !== undefined) return row.runs.length === 0 ? null : row;
-    const text = this.#text(`${scenario}.yaml`);
+    const text = this.#text(this.#nameOf(scenario));
     if (text === null) return null;
     const recorded = parseBaseline(text);
     if (recorded.scenario === scenario) return recorded;
@@ -56,7 +59,7 @@ export class BaselineFolder {
   #readTable(): BaselineTable {
     try {
       const text = this.#text(table);
-      return text === null ? { metrics: [], records: new Map() } : parseBaselineTable(text);
+      return text === null ? emptyTable : parseBaselineTable(text);
     } catch (error) {
       if (!(error instanceof BaselineError)) throw error;
       throw new UserError(`${this.shown}/${table}: ${error.message}`);
@@ -102,7 +105,7 @@ export class BaselineFolder {
     const texts = new Map<string, string>();
     for (const { record, recordedBy } of baselines) {
       if (records.has(record.scenario)) records.set(record.scenario, record);
-      else texts.set(`${record.scenario}.yaml`, serializeBaseline(record, recordedBy));
+      else texts.set(this.#nameOf(record.scenario), serializeBaseline(record, recordedBy));
     }
     if (records.size > 0) texts.set(table, serializeBaselineTable({ ...this.#table, records }));
     const files = [...texts].map(([file, text]) => {
@@ -123,3 +126,4 @@ export class BaselineFolder {
 }
 
 const table = "table.txt";
+const emptyTable: BaselineTable = { metrics: [], records: new Map() };

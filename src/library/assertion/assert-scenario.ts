@@ -1,0 +1,98 @@
+import { AssertionError } from "node:assert";
+import { notNull } from "../../kernel/assert.ts";
+import { type CheckedScenario, isTooNoisy, outcomeOf } from "../../report/check/checked.ts";
+import { findBaseline, inputsOf, recordCommand } from "../../runner/check/plan.ts";
+import { hasModule } from "../../runner/code/permission.ts";
+import type { BaselineFolder } from "../../runner/files/baseline-folder.ts";
+import type { LoadedScenario } from "../../runner/files/load-scenarios.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { PublicDefinition } from "../deprecated/definitions.ts";
+import { type PublicReport, publicReport } from "../deprecated/results.ts";
+import { checkedScenario } from "../resolved-scenario.ts";
+import { type Origin, originOf } from "../scenario-origin.ts";
+import { defineWith, loadScenario } from "../scenarios.ts";
+import { givenCode, withCode } from "../simulate.ts";
+import { baselineFolder, claimBaseline, updateCommand, wantsUpdate } from "./baselines.ts";
+import { failureMessage } from "./failures.ts";
+import { type AssertScenarioOptions, checkOptions, isUrl } from "./options.ts";
+import { replayCommand } from "./replay.ts";
+import { runCheck } from "./run-check.ts";
+
+/**
+ * Runs every seed of a scenario (a file, its fields, or the result of `loadScenario`), and resolves to the report.
+ *
+ * Rejects with an `AssertionError`, which holds the results and a command that replays the worst seed, if `expect` is
+ * violated, your code throws, a delivery is missed that `expect` does not allow, the cluster did nothing, or the
+ * comparison with `baseline` fails as in `gossipsim check --strict`. A mistake in the scenario gives a `ScenarioError`.
+ *
+ * @example
+ * test("gossip stays within its budget", () => assertScenario("gossip.yaml", { baseline: true }));
+ */
+export async function assertScenario(
+  given: string | URL | PublicDefinition | Scenario,
+  options: AssertScenarioOptions = {},
+): Promise<PublicReport> {
+  checkOptions(options);
+  options.signal?.throwIfAborted();
+  const cwd = process.cwd();
+  const plain = scenarioOf(given, options);
+  const scenario = withCode("assertScenario", plain, options);
+  const origin = givenCode(options) === undefined ? originOf(plain) : undefined;
+  const loaded = asLoaded(scenario, origin);
+  const update = wantsUpdate(options);
+  const folder = baselineFolder(options, scenario.name, cwd);
+  const { baseline = null, problem } =
+    folder === null ? {} : findBaseline(loaded, folder, { update, record: updateCommand });
+  if (problem) throw failure(problem);
+  const commands = { replay: (seed: number) => replayCommand(scenario, origin, seed, cwd), record: updateCommand };
+  const check = { loaded, baseline, commands, inputs: inputsOf(scenario, cwd), original: null };
+  const result = await runCheck(check, folder, { ...options, update });
+  const message = failureMessage(scenario, result, { ...options, update });
+  if (message !== null) throw failure(message, result.cause);
+  if (update && folder !== null) {
+    const record = notNull(result.record);
+    if (options.update === undefined) claimBaseline(folder, record);
+    folder.prepare();
+    folder.write([{ record, recordedBy: recordedBy(scenario, origin, folder) }]);
+  }
+  warnOfNoise(result.checked, update);
+  return publicReport(notNull(result.report));
+}
+
+function scenarioOf(given: Parameters<typeof assertScenario>[0], { set = [], seed }: AssertScenarioOptions): Scenario {
+  const seeded = (scenario: Scenario) =>
+    checkedScenario("assertScenario", seed === undefined ? scenario : { ...scenario, seed });
+  if (typeof given === "string" || isUrl(given)) return seeded(loadScenario(given, { set }));
+  if (typeof given !== "object" || given === null)
+    throw new TypeError("assertScenario: expected a scenario's file, its fields, or the result of loadScenario");
+  if (!("remarks" in given)) return seeded(defineWith(given, set));
+  if (set.length > 0)
+    throw new TypeError("assertScenario: the scenario is already resolved; pass `set` to loadScenario");
+  const { seeds, gate } = given;
+  // Several seeds can only be the caller's choice, which holds as it would in the file.
+  return seeded(gate !== undefined && seeds.length > 1 ? { ...given, gate: { ...gate, hasFixedSeeds: true } } : given);
+}
+
+function asLoaded(scenario: Scenario, origin: Origin | undefined): LoadedScenario {
+  const file = origin !== undefined && "file" in origin ? origin.file : scenario.name;
+  const tuning = { objectives: [], runs: null, confirm: null, fields: [] };
+  return { file, scenario, tuning, study: null, readings: [], overlayReading: null, charts: {} };
+}
+
+/** Where the command could record the same baseline, both write the same header, so that neither causes a diff. */
+function recordedBy(scenario: Scenario, origin: Origin | undefined, folder: BaselineFolder): string {
+  const isPlainFile = origin !== undefined && "file" in origin && origin.set.length === 0;
+  if (!isPlainFile || !folder.fileOf(scenario.name).endsWith(`/${scenario.name}.yaml`)) return updateCommand;
+  return recordCommand(origin.file, { code: hasModule(scenario) ? "allowed" : "refused" });
+}
+
+function warnOfNoise(checked: CheckedScenario, isUpdate: boolean): void {
+  const warn = (text: string) => process.emitWarning(`${checked.name} ${text}`, { code: "GOSSIPSIM_UNDECIDED" });
+  if (isUpdate && isTooNoisy(checked)) warn("is too noisy for its threshold");
+  if (!isUpdate && outcomeOf(checked) === "undecided") warn("is undecided against its baseline");
+}
+
+function failure(message: string, cause?: unknown): AssertionError {
+  const error = new AssertionError({ message, operator: "fail", stackStartFn: failure });
+  return cause === undefined ? error : Object.assign(error, { cause });
+}

@@ -1,0 +1,65 @@
+import { sumBy } from "../../kernel/sum.ts";
+import { formatCount } from "../../kernel/units.ts";
+import { namedPatterns } from "../../measure/measured-keys.ts";
+import type { Measurements } from "../../measure/measurements.ts";
+import type { Run } from "../../report/run/report.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { wildcard } from "../../scenario/wildcard.ts";
+import { applicationOf } from "../../scenario/workload/settings.ts";
+
+/** A reason to fail, and the seed that shows it best. */
+export interface Failure {
+  readonly text: string;
+  readonly seed: number | undefined;
+}
+
+/** What a test demands even without `expect`: that the cluster did some work, and lost none of it. */
+export function deliveryFailures(scenario: Scenario, runs: readonly Run[], allowEmpty: boolean): Failure[] {
+  const empty = runs.flatMap(({ seed, measurements }) => {
+    const text = whyEmpty(scenario, measurements);
+    return text === null || allowEmpty ? [] : [{ text: `${text} (if that is intended, pass allowEmpty: true)`, seed }];
+  });
+  const worst = runs
+    .map(({ seed, measurements }) => ({ seed, missed: unexpectedMisses(scenario, measurements) }))
+    .reduce((a, b) => (b.missed > a.missed ? b : a));
+  if (worst.missed === 0) return empty.slice(0, 1);
+  const count = worst.missed === 1 ? "1 delivery was" : `${formatCount(worst.missed)} deliveries were`;
+  const text = `${count} missed with seed ${worst.seed} (to allow some, expect a min of dissemination.delivered)`;
+  return [{ text, seed: worst.seed }];
+}
+
+function whyEmpty(
+  scenario: Scenario,
+  { nodes, nodesAtEnd, workload, dissemination, bytes }: Measurements,
+): string | null {
+  const expectsNo = (...metrics: string[]) =>
+    scenario.expect.some(({ metric, max, scope }) => metrics.includes(metric) && max === 0 && isWhole(scope));
+  if (expectsNo("dissemination.deliveries", "dissemination.delivered")) return null;
+  if (nodesAtEnd?.down === nodes) return "every node is down at the end";
+  if (hasOwnKeys(scenario) && (dissemination.published === 0 || (workload?.kinds === 0 && !scenario.measure.keys)))
+    return expectsNo("dissemination.published", "workload.updates") ? null : "none of your keys was published";
+  const isIdle = dissemination.published > 0 ? dissemination.deliveries === 0 : bytes.messages === 0;
+  return nodes > 1 && isIdle ? "nothing reached another node" : null;
+}
+
+function isWhole({ keys, nodes, from, to }: Scenario["expect"][number]["scope"]): boolean {
+  return keys === null && nodes === null && from === 0 && to === Number.POSITIVE_INFINITY;
+}
+
+function hasOwnKeys(scenario: Scenario): boolean {
+  return applicationOf(scenario) !== undefined || namedPatterns(scenario).length > 0;
+}
+
+const lossMetrics = ["dissemination.delivered", "dissemination.completeShare", "dissemination.incomplete"];
+
+/** The missed deliveries of those keys whose losses `expect` does not limit itself. */
+function unexpectedMisses({ expect }: Scenario, { dissemination }: Measurements): number {
+  const limited = expect
+    .filter(({ metric, share }) => lossMetrics.includes(metric) || share !== undefined)
+    .map(({ scope }) => scope.keys ?? "*");
+  if (limited.includes("*")) return 0;
+  const allowed = dissemination.byKey.filter(({ key, pattern = `${key}*` }) =>
+    limited.some((keys) => wildcard(keys)(pattern) || wildcard(pattern)(keys)),
+  );
+  return dissemination.undelivered - sumBy(allowed, ({ deliveries }) => deliveries?.missed ?? 0);
+}

@@ -1,0 +1,56 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import { type CheckedScenario, failsCheck } from "../../report/check/checked.ts";
+import { suspectSeed } from "../../report/check/details.ts";
+import { checkedText } from "../../report/check/text.ts";
+import { briefSummary } from "../../report/run/brief.ts";
+import { visibleText } from "../../report/safe-text.ts";
+import { width } from "../../report/text-layout.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { deliveryFailures, type Failure } from "./deliveries.ts";
+import type { AssertScenarioOptions } from "./options.ts";
+import type { TestResult } from "./run-check.ts";
+
+/** Why the test fails, the scorecard, and how to replay the worst seed; null if it passes. */
+export function failureMessage(
+  scenario: Scenario,
+  result: TestResult,
+  { update, allowEmpty = false }: AssertScenarioOptions,
+): string | null {
+  const { checked, report } = result;
+  // Expectations are listed with the runs' summary.
+  const compared = { ...checked, expectations: [] };
+  const regressed = !update && checked.failed.length === 0 && failsCheck(compared, "none");
+  const failures = [...runFailures(scenario, result, allowEmpty), ...(regressed ? [baselineFailure(checked)] : [])];
+  if (failures.length === 0) return null;
+  const seed = failures.find(({ seed }) => seed !== undefined)?.seed ?? assertDefined(checked.seeds[0]);
+  const replay = `replay: ${assertDefined(checked.commands).replay(seed)}`;
+  const comparison = regressed ? checkedText([compared], "none") : "";
+  const blocks = [
+    failures.map(({ text }) => `${scenario.name}: ${text}`).join("\n"),
+    report === null || (regressed && failures.length === 1) ? "" : briefSummary(report, width, []),
+    comparison,
+    update ? "The baseline was not updated." : "",
+    comparison.includes(replay) ? "" : replay,
+  ];
+  return visibleText(
+    blocks
+      .filter(Boolean)
+      .map((block) => block.trimEnd())
+      .join("\n\n"),
+  );
+}
+
+function runFailures(scenario: Scenario, { checked, report }: TestResult, allowEmpty: boolean): Failure[] {
+  if (report === null || checked.failed.length > 0)
+    return checked.failed.slice(0, 1).map(({ seed, reason }) => ({ seed, text: `seed ${seed} failed: ${reason}` }));
+  const violated = report.verdicts
+    .filter(({ met }) => !met)
+    .map(({ subject, finding, bounds }) => ({ text: `${subject}: ${finding}`, seed: bounds[0]?.worstSeed }));
+  return [...violated, ...deliveryFailures(scenario, report.runs, allowEmpty)];
+}
+
+function baselineFailure({ comparison }: CheckedScenario): Failure {
+  const seed = comparison === null ? undefined : (suspectSeed(comparison) ?? comparison.divergences[0]?.seed);
+  if (comparison?.verdict === "undecided") return { seed, text: "the comparison with its baseline is undecided" };
+  return { seed, text: comparison?.gate === undefined ? "differs from its baseline" : "worse than its baseline" };
+}

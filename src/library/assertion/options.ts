@@ -1,0 +1,44 @@
+import { suggestion } from "../../scenario/nearest-name.ts";
+import type { LoadOptions } from "../scenarios.ts";
+import { checkJobs, type SimulateAllOptions } from "../simulate.ts";
+
+export interface AssertScenarioOptions extends LoadOptions, Omit<SimulateAllOptions, "baseline"> {
+  /** Runs this seed in place of the scenario's. */
+  readonly seed?: number;
+  /**
+   * The baseline to compare with: a `.yaml` file, a folder of baselines, or `true` for that of `gossipsim check`,
+   * `reports/baselines`. A missing one fails the assertion.
+   */
+  readonly baseline?: boolean | string | URL;
+  /** Records the baseline instead, if all else passes. By default, whether `GOSSIPSIM_UPDATE` is `1` or `true`. */
+  readonly update?: boolean;
+  /** With `false`, an undecided comparison gives a warning instead of failing. */
+  readonly strict?: boolean;
+  /** Passes a run that publishes or delivers nothing, or ends with every node down. */
+  readonly allowEmpty?: boolean;
+}
+
+const names = Object.keys({
+  ...{ set: 0, seed: 0, baseline: 0, update: 0, strict: 0, allowEmpty: 0, jobs: 0, signal: 0 },
+  ...{ allowCode: 0, app: 0, protocol: 0, protocolOptions: 0, policy: 0, policyOptions: 0 },
+} satisfies Record<keyof AssertScenarioOptions, 0>);
+
+/** A misspelt option must not turn a check off. */
+export function checkOptions(options: AssertScenarioOptions): void {
+  const { set = [], baseline, update, jobs = 1 } = options;
+  const unknown = Object.keys(options).find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new TypeError(`assertScenario: unknown option "${unknown}"${suggestion(unknown, names)}`);
+  if (!Array.isArray(set)) throw new TypeError('assertScenario: set: expected a list, such as ["cluster.nodes=20"]');
+  if (baseline === "" || (baseline && baseline !== true && typeof baseline !== "string" && !isUrl(baseline)))
+    throw new TypeError(
+      "assertScenario: baseline: expected true, a file or a folder; a threshold belongs in the scenario",
+    );
+  if (update && !baseline) throw new TypeError("assertScenario: update needs a baseline, as in { baseline: true }");
+  checkJobs("assertScenario", jobs);
+}
+
+/** Unlike `instanceof`, this also works in a test runner's sandbox. */
+export function isUrl(value: unknown): value is URL {
+  return typeof Object(value).href === "string";
+}
