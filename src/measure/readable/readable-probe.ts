@@ -2,10 +2,10 @@ import { Slabs } from "../../kernel/slabs.ts";
 import { second, type Time } from "../../kernel/time.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
-import type { Probe } from "../../simulation/trace.ts";
 import type { TracedInfo, TracedWrite } from "../../simulation/traced.ts";
 import { ByKey } from "../by-key.ts";
 import { clocksProbe } from "../clocks.ts";
+import { LivenessProbe } from "../liveness.ts";
 import type { KeyClasses } from "../measured-keys.ts";
 import { everything, type Part } from "../part.ts";
 import { growthByKind, KeyHistory } from "./growth.ts";
@@ -46,7 +46,7 @@ interface HeldKey {
 const absent = Number.NEGATIVE_INFINITY;
 
 /** Integrates the number of readable keys exactly. An expiry is booked when its key is next touched, so needs no timer. */
-export class ReadableProbe implements Probe {
+export class ReadableProbe extends LivenessProbe {
   readonly #nodes: number;
   readonly #readsClocks: boolean;
   readonly #classes: KeyClasses;
@@ -58,13 +58,14 @@ export class ReadableProbe implements Probe {
   readonly #kinds = new Map<string, Kind>();
   readonly #keys = new Map<string, HeldKey>();
   readonly #byIndex = new ByKey<HeldKey | null>();
-  /** By node id: 1 while it is live. */
+  /** By node id: 1 while it is live and belongs to the part. */
   readonly #live: Uint8Array;
   /** The time for which nodes were live, summed like `keyTime`. */
   #nodeTime = 0;
   #endTime: Time | null = null;
 
   constructor({ scenario, hasOverlay }: Driver, classes: KeyClasses, part: Part) {
+    super();
     this.#nodes = scenario.cluster.nodes.length;
     this.#readsClocks = hasOverlay;
     this.#classes = classes;
@@ -72,17 +73,11 @@ export class ReadableProbe implements Probe {
     this.#live = new Uint8Array(this.#nodes + 1);
   }
 
-  nodeUp(time: Time, node: number): void {
-    if (!this.#isOver(time)) this.#setLive(time, node, true);
+  protected liveChanged(time: Time, node: number, isLive: boolean): void {
+    if (!this.#isOver(time)) this.#setLive(time, node, isLive);
   }
 
-  suspended(time: Time, node: number, isSuspended: boolean): void {
-    if (!this.#isOver(time)) this.#setLive(time, node, !isSuspended);
-  }
-
-  nodeDown(time: Time, node: number): void {
-    if (this.#isOver(time)) return;
-    this.#setLive(time, node, false);
+  protected override memoryLost(_: Time, node: number): void {
     for (const { expiries, at } of this.#keys.values()) expiries[at + node] = absent;
   }
 
@@ -180,7 +175,7 @@ export class ReadableProbe implements Probe {
   }
 
   #setLive(time: Time, node: number, isLive: boolean): void {
-    if (this.#live[node] === Number(isLive) || !this.#part.hasNode(node)) return;
+    if (!this.#part.hasNode(node)) return;
     this.#live[node] = Number(isLive);
     this.#nodeTime += isLive ? -this.#elapsed(time) : this.#elapsed(time);
     for (const key of this.#keys.values()) this.#hold(time, node, key, key.expiries[key.at + node] ?? absent);
