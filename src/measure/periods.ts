@@ -3,6 +3,7 @@ import { type Duration, second, type Time } from "../kernel/time.ts";
 import type { PeriodicTraffic, Timing } from "../protocols/timing.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { applicationOf } from "../scenario/workload/settings.ts";
 import { type Volume, volumesOf } from "../scenario/workload/volume.ts";
 
 /** Periodic traffic, with its estimated share of all traffic. */
@@ -13,6 +14,8 @@ export interface TrafficSource extends PeriodicTraffic {
 /** What a scenario says, before it runs, about when its traffic is regular. */
 export interface Rhythm {
   readonly sources: readonly TrafficSource[];
+  /** Whether the user's code runs, which may have periods of its own. */
+  readonly hasUnknownTimers: boolean;
   /** When the workload changes the traffic, and when it is regular again. */
   readonly disturbances: readonly { readonly at: Time; readonly over: Time }[];
 }
@@ -39,6 +42,9 @@ export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
   const matters = (volume: Volume) => bytesOf(volume) / (volume.every ?? 10 * second) > (total * minShare) / 2;
   return {
     sources: periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
+    hasUnknownTimers:
+      applicationOf(scenario) !== undefined ||
+      (!isCockroach(scenario.protocol) && scenario.protocol.module !== undefined),
     disturbances: volumes.filter(matters).map(({ at, every, phases, ttl }) => {
       if (every === null) return { at, over: at + spread + second + (resends ? ttl : 0) };
       return { at, over: at + (resends ? spread + (phases > 1 && !timing.sendsOnce ? every : 0) : 0) };
@@ -81,9 +87,14 @@ export function bestFit(sources: readonly TrafficSource[], room: Duration, bin: 
   return best?.length ?? null;
 }
 
+/** The longest period that a window has to cover. */
+export function slowestPeriod(sources: readonly TrafficSource[]): Duration {
+  return Math.max(0, ...sources.map(({ share, period }) => (share >= minShare ? period : 0)));
+}
+
 /** The shortest window of whole bins, from `least` on, that fits all sources. */
 export function shortestFit(sources: readonly TrafficSource[], least: Duration, bin: Duration): Duration {
-  const slowest = Math.max(least, ...sources.map(({ share, period }) => (share >= minShare ? period : 0)));
+  const slowest = Math.max(least, slowestPeriod(sources));
   const step = Math.ceil(slowest / bin / 1000) * bin;
   let length = Math.ceil(slowest / bin) * bin;
   while (misfit(sources, length) !== undefined) length += step;

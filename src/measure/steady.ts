@@ -7,7 +7,8 @@ import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
 import { type AccountDeadlines, derivedDeadlines } from "./deadlines.ts";
 import type { SteadyTraffic, Unsteady } from "./measurements.ts";
-import { bestFit, misfit, type Rhythm, rhythmOf, shortestFit, type TrafficSource } from "./periods.ts";
+import { ObservedTraffic } from "./observed-period.ts";
+import { bestFit, misfit, type Rhythm, rhythmOf, shortestFit, slowestPeriod, type TrafficSource } from "./periods.ts";
 import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
 import type { Uptime } from "./uptime.ts";
 
@@ -59,17 +60,20 @@ export class SteadyRates {
     const from = roundUp(isSettled ? regular : Math.max(regular, (rest + to) / 2), bin);
     const length = bestFit(sources, to - from, bin);
     if (length !== null && to - from >= minLength) {
-      const span = { from: to - length, to };
-      const reason = this.#whyChanging(span, until);
+      const { span, change } = this.#windowIn({ from, to }, length);
+      const reason = this.#whySaturated(until) ?? this.#whyIncomplete(until) ?? change;
       return { traffic: this.#trafficIn(span), ...(reason !== null && { unsteady: { reason, needs: null } }) };
     }
     const needed = shortestFit(sources, minLength, bin);
-    const reason = this.#whyChanging(null, until);
+    const reason = this.#whySaturated(until);
+    const subject = window.from > 0 || until < this.#run.phases.endTime ? "the measured time" : "the run";
     const needs = roundUp(Math.max(regular + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
     return {
       traffic: this.#provisional(roundUp(isSettled ? rest : Math.max(rest, to / 2), bin), to),
       unsteady:
-        reason === null ? { reason: whatIsMissing(sources, { from, to }, needed), needs } : { reason, needs: null },
+        reason === null
+          ? { reason: tooShort(subject, misfit(sources, Math.max(minLength, to - from))), needs }
+          : { reason, needs: null },
     };
   }
 
@@ -112,21 +116,42 @@ export class SteadyRates {
     return this.#trafficIn({ from: to - (bestFit(fast, to - from, this.#scenario.measure.bin) ?? to - from), to });
   }
 
-  #whyChanging(span: Span | null, until: Time): string | null {
-    const { phases, isSaturated, between } = this.#run;
-    const { cluster, measure } = this.#scenario;
-    if (isSaturated && until === phases.endTime) return "a link or a processor is saturated";
-    if (span === null) return null;
+  #whySaturated(until: Time): string | null {
+    const { phases, isSaturated } = this.#run;
+    return isSaturated && until === phases.endTime ? "a link or a processor is saturated" : null;
+  }
+
+  #whyIncomplete(until: Time): string | null {
+    const { known, faultChanges } = this.#run.phases;
+    const { cluster } = this.#scenario;
     // Separate clusters never learn each other's nodes, so their membership cannot complete.
     const canComplete = cluster.descriptors && !cluster.nodes.some((node) => node.cluster > 1);
-    if (canComplete && (phases.known ?? until) >= until && phases.faultChanges.length === 0)
-      return "membership is not complete";
-    const half = bestFit(this.#rhythm.sources, (span.to - span.from) / 2, measure.bin);
-    if (half === null) return null;
-    const [first, last] = [between(span.from, span.from + half).total, between(span.to - half, span.to).total];
-    if (Math.max(first, last) <= maxDrift * Math.min(first, last)) return null;
-    const rate = (bytes: number) => `${formatBytes((bytes * second) / half)}/s`;
-    return `the rate is still changing, from ${rate(first)} to ${rate(last)} of payload`;
+    return canComplete && (known ?? until) >= until && faultChanges.length === 0 ? "membership is not complete" : null;
+  }
+
+  /** The end of `room` that spans whole periods, and how the rate changes there. `length` fits the declared periods. */
+  #windowIn(room: Span, length: Duration): { span: Span; change: string | null } {
+    const { bin } = this.#scenario.measure;
+    const { sources, hasUnknownTimers } = this.#rhythm;
+    const bytesBetween = (from: Time, to: Time) => this.#run.between(from, to).total;
+    const observed = hasUnknownTimers ? new ObservedTraffic(room, bin, bytesBetween) : null;
+    const period = observed?.periodBetterThan(length / 2) ?? null;
+    const periods = period === null ? 0 : Math.floor((room.to - room.from) / period) * period;
+    const repeats = periods >= Math.max(minLength, slowestPeriod(sources));
+    const span = { from: room.to - (repeats ? periods : length), to: room.to };
+    const half = repeats ? period : bestFit(sources, length / 2, bin);
+    const drift =
+      half === null
+        ? null
+        : formatChange(
+            "is still changing,",
+            bytesBetween(span.from, span.from + half),
+            bytesBetween(span.to - half, span.to),
+            half,
+          );
+    // Two halves can agree by chance, when they cut a period of the user's code.
+    const extremes = observed?.extremes(half ?? length);
+    return { span, change: drift ?? (extremes ? formatChange("varies", ...extremes, half ?? length) : null) };
   }
 
   #trafficIn({ from, to }: Span): SteadyTraffic {
@@ -187,11 +212,16 @@ export function formatUnsteady(
   return `${reason}; ${advice.join(" and ") || `run until ${time}`}`;
 }
 
-/** `needed` is the shortest window that fits. It spans whole bins, so it may exceed both a period and `minLength`. */
-function whatIsMissing(sources: readonly TrafficSource[], { from, to }: Span, needed: Duration): string {
-  const source = misfit(sources, Math.max(minLength, to - from));
-  const purpose = source ? ` to average out ${source.name} (${formatDuration(source.period)})` : "";
-  return `measuring starts at ${formatDuration(from)} and needs ${formatDuration(needed)}${purpose}`;
+function tooShort(subject: string, slowest: TrafficSource | undefined): string {
+  const period = slowest ? `, given ${slowest.name} (${formatDuration(slowest.period)})` : "";
+  return `${subject} is too short for a long-term rate${period}`;
+}
+
+/** Null if the bytes of two windows of this length are about equal. */
+function formatChange(verb: string, first: number, last: number, length: Duration): string | null {
+  if (Math.max(first, last) <= maxDrift * Math.min(first, last)) return null;
+  const rate = (bytes: number) => `${formatBytes((bytes * second) / length)}/s`;
+  return `the rate ${verb} from ${rate(first)} to ${rate(last)} of payload`;
 }
 
 function roundUp(time: Time, step: Duration): Time {

@@ -74,23 +74,16 @@ test.for([
 });
 
 test.for([
-  ["5 s and needs 4 s", 10, 5, { window: { to: 8 * s } }],
-  ["6 s and needs 4 s", 15, undefined, { window: { from: 6 * s, to: 6.5 * s } }],
-  [
-    "5 s and needs 30 s to average out sync (30 s)",
-    40,
-    10,
-    { window: { to: 20 * s }, timing: { periodic: [every(30), every(10)] } },
-  ],
-  [
-    "11 s and needs 30 s to average out sync (30 s)",
-    65,
-    10,
-    { window: { to: 20 * s }, timing: { periodic: [every(30)] }, phases: { quiet: [] } },
-  ],
-])("a rate that needs %s asks for %i s, and is provisional from %s s", ([text, needs, from, options]) => {
+  ["", 10, 5, { window: { to: 8 * s } }],
+  ["", 15, undefined, { window: { from: 6 * s, to: 6.5 * s } }],
+  [", given sync (30 s)", 40, 10, { window: { to: 20 * s }, timing: { periodic: [every(30), every(10)] } }],
+  [", given sync (30 s)", 65, 10, { window: { to: 20 * s }, timing: { periodic: [every(30)] }, phases: { quiet: [] } }],
+])("a window that is too short%s asks for %i s, and is provisional from %s s", ([text, needs, from, options]) => {
   const state = steady(options);
-  expect(state.unsteady).toEqual({ reason: `measuring starts at ${text}`, needs: needs * s });
+  expect(state.unsteady).toEqual({
+    reason: `the measured time is too short for a long-term rate${text}`,
+    needs: needs * s,
+  });
   expect([state.traffic?.from, steadyRate(state)]).toEqual([from && from * s, undefined]);
 });
 
