@@ -18,6 +18,8 @@ export function runUnderWay(scenario: Scenario, seed: number, name: string): Run
 
 export function formatUnderWay({ scenario, label, progress: [time, membership, interim] }: RunUnderWay): string {
   if (time === 0) return label;
+  if (time > scenario.duration)
+    return `waiting for the last deliveries, ${formatMetric(time - scenario.duration, "ns")} after the end (${label})`;
   const known = scenario.cluster.descriptors ? [`membership ${Math.floor(membership * 100)} %`] : [];
   const figures = [...known, ...(interim ? formatInterim(interim) : [])].join(", ");
   return `${figures} at ${formatMetric(time, "ns")} of ${formatMetric(scenario.duration, "ns")} (${label})`.trim();

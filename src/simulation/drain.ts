@@ -1,6 +1,6 @@
 import type { Resumable } from "../kernel/resumable.ts";
-import { type Duration, millisecond, minute } from "../kernel/time.ts";
-import { formatDuration } from "../kernel/units.ts";
+import { type Duration, millisecond, minute, type Time } from "../kernel/time.ts";
+import { formatCount, formatDuration } from "../kernel/units.ts";
 import { UserError } from "../kernel/user-error.ts";
 import type { FaultTimeline } from "./faults/timeline.ts";
 import { runEvents } from "./run-events.ts";
@@ -15,6 +15,27 @@ export function* drain(world: World, faults: FaultTimeline, onStep: () => void, 
   const { scheduler, trace } = world;
   const end = scheduler.now;
   const limit = longestDrain(end);
+  const maxEvents = mostEvents(scheduler.executed, world.machines.length);
+  const lastEvent = scheduler.executed + maxEvents;
+
+  /** Returns why the run cannot go on, or null. One step may hold any amount of work, so it is done in slices. */
+  function* runUntil(until: Time): Resumable<string | null> {
+    for (;;) {
+      onStep();
+      const pauseAt = Math.min(lastEvent, scheduler.executed + eventsPerSlice);
+      try {
+        yield* runEvents(world, until, () => scheduler.executed >= pauseAt);
+      } catch (error) {
+        // The user's code was only meant to work until `duration`, and what was measured until then stands.
+        if (!(error instanceof UserError)) throw error;
+        return `the run could not go on (${error.message})`;
+      }
+      if (scheduler.executed >= lastEvent)
+        return `the nodes were still busy ${formatCount(maxEvents)} events after the end of the run`;
+      if (scheduler.executed < pauseAt || isHalted()) return null;
+    }
+  }
+
   let obstacle: string | null = null;
   trace.beginDrain();
   for (;;) {
@@ -23,15 +44,18 @@ export function* drain(world: World, faults: FaultTimeline, onStep: () => void, 
     const isIdle = scheduler.isIdle && obstacle === null;
     if (time - end >= limit) obstacle ??= `they were not yet due ${formatDuration(limit)} after the end of the run`;
     if (!trace.isWaiting({ time, isIdle, faultsOverSince: faults.overSince, obstacle }) || obstacle !== null) return;
-    onStep();
-    try {
-      yield* runEvents(world, Math.min(end + limit, time + Math.max(millisecond, Math.floor((time - end) / 16))));
-    } catch (error) {
-      // The user's code was only meant to work until `duration`, and what was measured until then stands.
-      if (!(error instanceof UserError)) throw error;
-      obstacle = `the run could not go on (${error.message})`;
-    }
+    obstacle = yield* runUntil(Math.min(end + limit, time + Math.max(millisecond, Math.floor((time - end) / 16))));
   }
+}
+
+const eventsPerSlice = 4096;
+
+/**
+ * Traffic that multiplies would never reach the limit on time. Events are the same on every machine. The minimum lets
+ * a run that was almost idle spread what it published at the last moment.
+ */
+function mostEvents(ofRun: number, nodes: number): number {
+  return Math.max(10 * ofRun, 500_000, 1000 * nodes);
 }
 
 /** A deadline can be hours away, and a short run must not turn into one of that length. */

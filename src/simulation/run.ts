@@ -30,7 +30,7 @@ export interface RunOptions {
   readonly wire?: "counted" | "encoded";
   /**
    * Called every few thousand events with the virtual time, the share of membership known and the events so far; it
-   * cannot change the run.
+   * cannot change the run. The time passes `duration` while the run waits for its last deliveries.
    */
   readonly onProgress?: (time: Time, membership: number, events: number) => void;
   /** Asked every few hundred events of a run with `onProgress`: whether to end it at once. */
@@ -96,7 +96,12 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
     trace.queues(endTime, network.limitedQueues());
     trace.ended(endTime);
     if (drains)
-      yield* drain(world, faults.timeline, () => onProgress?.(endTime, membership.share, scheduler.executed), isHalted);
+      yield* drain(
+        world,
+        faults.timeline,
+        () => onProgress?.(scheduler.now, membership.share, scheduler.executed),
+        isHalted,
+      );
     world.protocol.finish?.(endTime);
     return { endTime, events };
   }

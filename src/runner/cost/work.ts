@@ -57,7 +57,7 @@ export function workMeter(scenario: Scenario): (time: Time, membership: number) 
   const formedAt = scenario.cluster.start.within + usualJoin;
   let formed = scenario.cluster.descriptors ? 0 : 1;
   return (now, membership) => {
-    const time = Math.max(now, 1);
+    const time = Math.min(Math.max(now, 1), scenario.duration);
     // Time counts too: nodes stay busy while membership stalls, and those that never meet leave no work behind.
     formed = Math.max(formed, 1 - (1 - membership) * Math.max(0, 1 - time / formedAt));
     const end = endOf(time, Math.max(membership, Math.min(0.5, time / formedAt)));

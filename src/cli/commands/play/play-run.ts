@@ -84,7 +84,7 @@ function runSeeds(scenario: Scenario, isLimited: boolean, onShare: (share: numbe
       onProgress(time, _, events) {
         if (isLimited && earlierEvents + events > unasked.events)
           throw new TooLarge(`over ${formatCount(unasked.events)} events`);
-        onShare((index + time / duration) / seeds.length);
+        onShare((index + Math.min(1, time / duration)) / seeds.length);
       },
       onGrowth(bytes) {
         if (isLimited && bytes > unasked.bytes) throw new TooLarge("it needs a lot of memory");
