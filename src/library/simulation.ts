@@ -13,6 +13,7 @@ import { isCockroach, isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import { addressOf } from "../simulation/address.ts";
+import { standInApp } from "../simulation/driver.ts";
 import { type PublicReport, type PublicRun, publicReport } from "./deprecated/results.ts";
 import { checkedScenario, checkSeed } from "./resolved-scenario.ts";
 import { type SimulateOptions, withCode } from "./simulate.ts";
@@ -67,7 +68,7 @@ export class Simulation<Node = GossipNode> {
     checkSeed("Simulation.start: seed", seed);
     const callTimeout = readSpan("callTimeout", options.callTimeout ?? "2 min");
     const needsApp = isCockroach(plain.protocol) && protocol === undefined && applicationOf(plain)?.module == null;
-    const app = options.app ?? (needsApp ? () => {} : undefined);
+    const app = options.app ?? (needsApp ? standInApp : undefined);
     const scenario = {
       ...withCode("Simulation.start", plain, { ...options, ...(app && { app }) }),
       seeds: [seed],

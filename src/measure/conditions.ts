@@ -43,7 +43,7 @@ export function conditionsOf(driver: Driver): Conditions {
     clusters: nodes.map(({ cluster }) => cluster),
     bound: paths.bound,
     deadlines: deadlinesOf(driver),
-    keys: keyClassesOf(scenario),
+    keys: keyClassesOf(scenario, driver.hasStandInApp),
     wallTime: clocks.wallTime,
     partitioned: reach.partitioned,
     isColdStart: (time, node) => nodes[node - 1]?.startDelay === firstDelay && time <= firstDelay + start.within,

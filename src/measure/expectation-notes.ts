@@ -4,6 +4,7 @@ import type { Expectation } from "../scenario/expect/settings.ts";
 import { gaugeIn } from "../scenario/metrics/gauge-settings.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { applicationOf } from "../scenario/workload/settings.ts";
 import { formatUndecided } from "./account.ts";
 import { formatGaugeEnd, formatGaugeTolerance } from "./gauges/gauge-words.ts";
 import type { DisseminationMeasurement, ExpectedValue, Measurements, Unsteady } from "./measurements.ts";
@@ -12,7 +13,7 @@ import { formatUnsteady } from "./steady.ts";
 
 interface Evidence {
   readonly scenario: Scenario;
-  readonly whole: Pick<Measurements, "bytes" | "detection" | "endTime" | "gauges">;
+  readonly whole: Pick<Measurements, "bytes" | "detection" | "endTime" | "gauges" | "readable">;
   /** Dissemination in the expectation's part of the run. */
   readonly spread: DisseminationMeasurement | undefined;
   readonly unsteady: Unsteady | undefined;
@@ -37,6 +38,25 @@ export function noteOn({ metric, scope, max }: Expectation, found: ExpectedValue
   if (found.value === null) return whyUntimed(spread);
   if (metric.startsWith("dissemination.arrival.") && spread.undelivered > 0) return "of the nodes reached";
   return "censored" in found ? null : formatUndecided([spread.account]);
+}
+
+/**
+ * What an expectation on updates finds if the application published none; null if it did, or there is no application.
+ * Nothing is late or incomplete then, which must not meet a limit. Counts that show the silence keep their value.
+ */
+export function ofSilentApplication(
+  { metric, scope, min }: Expectation,
+  found: ExpectedValue,
+  { scenario, whole, spread }: Evidence,
+): ExpectedValue | null {
+  if (applicationOf(scenario) === undefined || whole.readable?.length !== 0 || spread?.published !== 0) return null;
+  if ("why" in found && found.why === "ended") return null;
+  const isOfAll = scope.keys === null && scenario.measure.keys === undefined;
+  const note = `the application published nothing${isOfAll ? "" : " under the measured keys"}`;
+  if (/^(?:dissemination\.(?:published|deliveries)|readable\.keys|workload\.)/.test(metric))
+    return found.value === null || found.value < (min ?? 0) ? { ...found, note } : found;
+  const isOfUpdates = /^(?:dissemination\.|catchUp\.|hops\.|bound\.|recovery\.dissemination)/.test(metric);
+  return isOfUpdates ? { value: null, why: "nothing", note } : null;
 }
 
 /**

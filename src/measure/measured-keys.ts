@@ -17,7 +17,7 @@ export interface KeyClasses {
   readonly expectsUsers: boolean;
   /** Whether dissemination covers the key. */
   isMeasured(key: string): boolean;
-  /** `"users if any"`: only the run can tell whether the user has keys, and without any, all keys are measured. */
+  /** `"users if any"`: a test may yet publish keys of its own, and until then all keys are measured. */
   readonly selection: "all" | "some" | "users if any";
   /** The pattern of the key's kind, such as `load:*`. */
   kindOf(key: string): string;
@@ -33,7 +33,7 @@ interface KeyKind {
   readonly fits: (key: string) => boolean;
 }
 
-export function keyClassesOf(scenario: Scenario): KeyClasses {
+export function keyClassesOf(scenario: Scenario, hasStandInApp = false): KeyClasses {
   const { listed, replayed } = namedKeys(scenario);
   const application = applicationOf(scenario);
   const chosen = scenario.measure.keys?.map(kindOfPattern);
@@ -49,14 +49,15 @@ export function keyClassesOf(scenario: Scenario): KeyClasses {
     ? (key: string) => application !== undefined && !isHousekeepingKey(key, scenario)
     : (key: string) => !isProtocolsOwn(key);
   const isUsers = (key: string) => literals.has(key) || patternOf(key, named) !== undefined || isFromCode(key);
+  const hasOwnApp = application !== undefined && !hasStandInApp;
   const isNamed = chosen !== undefined || listed.size + replayed.size > 0;
   return {
     isUsers,
     isFixed: (key) => listed.has(key) || patternOf(key, fixed) !== undefined,
     mayHaveUsers: application !== undefined || listed.size + replayed.size > 0 || !isCockroach(scenario.protocol),
-    expectsUsers: application !== undefined || (chosen === undefined && isNamed),
+    expectsUsers: hasOwnApp || (chosen === undefined && isNamed),
     isMeasured: chosen === undefined ? isUsers : (key) => patternOf(key, chosen) !== undefined,
-    selection: scenario.measure.keys?.includes("*") ? "all" : isNamed ? "some" : "users if any",
+    selection: scenario.measure.keys?.includes("*") ? "all" : isNamed || hasOwnApp ? "some" : "users if any",
     kindOf(key) {
       const kind = listed.has(key) ? key : (patternOf(key, kinds) ?? patternByPrefix(key));
       // `measure.keys` may choose only a part of a kind.

@@ -4,7 +4,7 @@ import type { Expectation, Scope } from "../scenario/expect/settings.ts";
 import { measureWindow } from "../scenario/measure-window.ts";
 import { metricByName } from "../scenario/metrics/catalog.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import { leftUndecided, noteOn, totalOutage } from "./expectation-notes.ts";
+import { leftUndecided, noteOn, ofSilentApplication, totalOutage } from "./expectation-notes.ts";
 import type { ExpectedValue, Measurements, Unsteady } from "./measurements.ts";
 import { isCensored, type MetricValues, type RunMetrics, runMetrics } from "./metric-values.ts";
 import { countWithin, type SampleCounts } from "./sample.ts";
@@ -102,10 +102,13 @@ export function expectedValues(
   return scenario.expect.map((expectation) => {
     const reading = readingFor(expectation);
     const found = expectedValue(expectation, reading, whole);
+    const evidence = { scenario, whole, spread: reading.spread, unsteady: reading.unsteady };
+    const ofSilence = ofSilentApplication(expectation, found, evidence);
+    if (ofSilence !== null) return ofSilence;
     const doubt =
       totalOutage(expectation, reading.lastRunning, whole.endTime) ?? leftUndecided(expectation, reading.spread);
     if (found.value !== null && doubt !== null) return { value: null, why: "never", note: doubt };
-    const note = noteOn(expectation, found, { scenario, whole, spread: reading.spread, unsteady: reading.unsteady });
+    const note = noteOn(expectation, found, evidence);
     return note === null ? found : { ...found, note };
   });
 }

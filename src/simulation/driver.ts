@@ -14,6 +14,8 @@ export interface Driver
   readonly timing: Timing;
   /** A test drives the run, and may add to `scenario.faults` at any time. */
   readonly isStepped?: true;
+  /** The application is `standInApp`, so it is no mistake if nothing is published. */
+  readonly hasStandInApp?: boolean;
   /** Watches what `expect.invariants` asks for. */
   invariants(): InvariantWatch;
 }
@@ -31,3 +33,6 @@ export function createDriver(scenario: Scenario, code: ProtocolCode): Driver {
     invariants: () => code.watch?.() ?? declaredInvariants(scenario),
   };
 }
+
+/** Gives library nodes to a test that brings no application. */
+export function standInApp(): void {}

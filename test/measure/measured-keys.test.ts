@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { Simulation } from "../../src/library/simulation.ts";
 import { keyClassesOf } from "../../src/measure/measured-keys.ts";
 import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
@@ -30,10 +31,45 @@ describe("the user's keys", () => {
     expect([keys, published]).toEqual([["job*", "load:*"], 2 + 3 * 2]);
   });
 
-  test("give way to all keys only if there are none, which the summary says", () => {
-    const report = reportOf({ ...small, workload: [{ module: "./app.mjs", options: { every: "1 h" } }] }, modules);
-    expect(report.measurements.dissemination.byKey.map(({ key }) => key)).toContain("node");
-    expect(rows(report, "keys")).toEqual(["the protocol's own, since no other was published"]);
+  test("never give way to housekeeping if an application publishes none, so no limit on updates is met", () => {
+    const silent = { ...small, workload: [{ module: "./app.mjs", options: { every: "1 h" } }] };
+    const limits = {
+      "dissemination.published": { min: 1 },
+      "dissemination.delivered": { min: "100 %" },
+      "dissemination.incomplete": { max: 0 },
+      "dissemination.t99": { max: "1 s", from: "1 s" },
+      "readable.keys": { min: 1 },
+    };
+    const { metrics, measurements, verdicts } = reportOf({ ...silent, expect: limits }, modules);
+    expect(metrics).toMatchObject({ "dissemination.published": 0, "dissemination.t99.p50": null, "readable.keys": 0 });
+    expect(verdicts.map(({ met }) => met)).toEqual(Array(5).fill(false));
+    expect(measurements.expected.map(({ note }) => note)).toEqual(Array(5).fill("the application published nothing"));
+
+    const ofWatcher = {
+      "membership.share": { min: "100 %" },
+      "dissemination.published": { max: 0 },
+      "dissemination.delivered": { min: "100 %", keys: "node:*" },
+    };
+    expect(reportOf({ ...silent, expect: ofWatcher }, modules).verdicts.map(({ met }) => met)).toEqual([
+      true,
+      true,
+      true,
+    ]);
+  });
+
+  test("give way to housekeeping in a stepped run only if the test brings no application", {
+    tags: "slow",
+  }, async () => {
+    const published = async (options: object) => {
+      const simulation = await Simulation.start(
+        { cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } } },
+        options,
+      );
+      await simulation.advance("2 s");
+      return (await simulation.stop()).runs[0].metrics["dissemination.published"];
+    };
+    expect(await published({})).toBeGreaterThan(0);
+    expect(await published({ app() {} })).toBe(0);
   });
 
   test("measure.keys chooses others, and changes neither events nor bytes", () => {

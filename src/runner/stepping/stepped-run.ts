@@ -7,6 +7,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { durationOfSpan } from "../../node/app/time.ts";
 import type { Fault } from "../../scenario/faults/settings.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
+import { standInApp } from "../../simulation/driver.ts";
 import type { HostedProcess } from "../../simulation/hosted/process.ts";
 import { type BegunRun, begin } from "../../simulation/run.ts";
 import { runEvents } from "../../simulation/run-events.ts";
@@ -52,7 +53,11 @@ export class SteppedRun implements Stepper {
     };
     const onProgramError = (error: unknown) =>
       this.#fail(Object.assign(Object(error), { message: `${Object(error).message} (seed ${job.seed})` }));
-    const driver = { ...driverOf(scenario, { ...job.given, onAppError, onProgramError }), isStepped: true as const };
+    const driver = {
+      ...driverOf(scenario, { ...job.given, onAppError, onProgramError }),
+      isStepped: true as const,
+      hasStandInApp: job.given?.app === standInApp,
+    };
     const { options, result } = observed(driver, { ...job, scenario }, () => {}, { exporters: [], statuses: null });
     this.#run = begin(driver, options);
     this.#result = result;
