@@ -238,6 +238,7 @@ const neverText: readonly (readonly [string, string])[] = [
 ];
 
 const nothingText: readonly (readonly [string, string])[] = [
+  ["readable.", "none of your keys is measured"],
   ["workload.overtaken", "none of your keys was delivered"],
   ["workload.share", "no message is known to have carried your keys"],
   ["catchUp.", "no node started late or restarted with data to catch up on"],
