@@ -6,6 +6,7 @@ import type { ClockTime, TracedInfo } from "../simulation/traced.ts";
 import { ByKey } from "./by-key.ts";
 import { HeldVersions } from "./held-versions.ts";
 import { Histogram } from "./histogram.ts";
+import { followLiveness } from "./liveness.ts";
 import { everything, type Part } from "./part.ts";
 import type { Summary } from "./statistics.ts";
 
@@ -116,19 +117,32 @@ export function ageProbe(options: {
     if (!held.clusters.includes(cluster)) held.clusters = held.clusters.concat(cluster);
   };
 
+  /** By node: what it held when it went down, until it loses its memory. */
+  const kept = new Map<number, (readonly [Held, valueTime: ClockTime, publishedAt: Time])[]>();
+  const setAside = (node: number) => {
+    const own = [...keys.values()].filter(({ byNode, at }) => byNode[at + node] !== 0);
+    kept.set(
+      node,
+      own.map((held) => [held, ...held.versions.timesOf(held.byNode[held.at + node] ?? 0)]),
+    );
+    for (const held of own) release(held, node);
+  };
+  const restore = (node: number) => {
+    for (const [{ byNode, at, versions }, valueTime, publishedAt] of kept.get(node) ?? [])
+      byNode[at + node] ||= versions.hold(valueTime) ?? versions.add(valueTime, publishedAt);
+    kept.delete(node);
+  };
+  const liveChanged = (time: Time, node: number, isLive: boolean) => {
+    catchUp(time);
+    if (!part.hasNode(node)) return;
+    live += isLive ? 1 : -1;
+    upSince[node] = isLive ? time : Number.NaN;
+    if (isLive) restore(node);
+    else setAside(node);
+  };
+
   return {
-    nodeUp(time, node) {
-      catchUp(time);
-      if (!part.hasNode(node)) return;
-      if (Number.isNaN(assertDefined(upSince[node]))) live++;
-      upSince[node] = time;
-    },
-    nodeDown(time, node) {
-      catchUp(time);
-      if (!Number.isNaN(assertDefined(upSince[node]))) live--;
-      upSince[node] = Number.NaN;
-      for (const held of keys.values()) release(held, node);
-    },
+    ...followLiveness(liveChanged, (_, node) => kept.delete(node)),
     stored(time, node, info) {
       if (part !== everything && !part.hasKey(info.key)) return;
       catchUp(time);

@@ -50,7 +50,7 @@ export function conditionsOf(driver: Driver): Conditions {
     closing: (time, reason) => ({
       time,
       reason,
-      isCutOff: reach.cutOff(),
+      isCutOff: reach.cutOff(reason === "down" ? time : undefined),
       isSaturated: saturation.measurement().some(({ atEnd }) => atEnd),
     }),
     measurement: () => ({

@@ -1,6 +1,7 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { diameterOf } from "./diameter.ts";
+import { followLiveness } from "./liveness.ts";
 import type { ConnectionsMeasurement } from "./measurements.ts";
 import { openConnections } from "./open-connections.ts";
 
@@ -33,8 +34,14 @@ export function connectivityProbe(options: { nodes: number; bin: Duration }): Pr
     },
   });
 
+  const liveness = followLiveness(
+    (_, node, isLive) => (isLive ? live.add(node) : live.delete(node)),
+    connections.nodeDown,
+  );
+
   return {
     borrowsMessages: true,
+    ...liveness,
     messageReceived: connections.messageReceived,
     connection(time, node, event) {
       connections.connection(time, node, event);
@@ -44,12 +51,8 @@ export function connectivityProbe(options: { nodes: number; bin: Duration }): Pr
       else if (event.type === "refused" || event.type === "duplicate" || event.type === "culled") counts[event.type]++;
     },
     nodeUp(time, node, ...rest) {
-      live.add(node);
+      liveness.nodeUp(time, node);
       connections.nodeUp(time, node, ...rest);
-    },
-    nodeDown(time, node) {
-      live.delete(node);
-      connections.nodeDown(time, node);
     },
     ended(time) {
       catchUp(time);

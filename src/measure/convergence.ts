@@ -1,7 +1,7 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import { Membership } from "../simulation/membership.ts";
 import type { Probe } from "../simulation/trace.ts";
-import type { Quiet } from "./faults.ts";
+import { followLiveness } from "./liveness.ts";
 import type { MembershipMeasurement } from "./measurements.ts";
 
 /** The share of known pairs is recorded whenever it has changed by this much. */
@@ -58,11 +58,7 @@ export function membershipProbe(options: {
 
   return {
     membership,
-    nodeUp: (time, node) => membership.nodeUp(time, node),
-    leaving: (time, node) => membership.leaving(time, node),
-    resumed: (time, node) => membership.resumed(time, node),
-    startsOver: (time) => membership.startsOver(time),
-    nodeDown: (time, node) => membership.nodeDown(time, node),
+    ...livesIn(membership),
     stored: (time, node, info) => membership.stored(time, node, info),
     viewChanged: (time, node, peer, state) => membership.viewChanged(time, node, peer, state),
     memberChanged: (time, node, peer, state) => membership.memberChanged(time, node, peer, state),
@@ -75,24 +71,19 @@ export function membershipProbe(options: {
   };
 }
 
-/**
- * When the cluster was at rest: no connection was opened, closed or refused, and no view changed, for the settle span.
- */
-export function settledProbe(options: { settle: Duration }): Probe & {
-  /** All spans of at least that length, in their order. */
-  quiet(): readonly Quiet[];
-} {
-  const quiet: Quiet[] = [];
-  let last: Time = 0;
-  const look = (time: Time) => {
-    if (time - last >= options.settle) quiet.push({ from: last, to: time });
-    last = time;
-  };
+/** The part of a probe that tells `membership` which nodes count. */
+export function livesIn(membership: Membership) {
+  const liveness = followLiveness(
+    (time, node, isLive) => membership.setLive(time, node, isLive),
+    (_, node) => membership.forget(node),
+  );
   return {
-    connection: look,
-    viewChanged: look,
-    formerViewChanged: look,
-    ended: look,
-    quiet: () => quiet,
-  };
+    ...liveness,
+    resumed(time, node) {
+      liveness.resumed(time, node);
+      membership.resumed(time, node);
+    },
+    leaving: (time, node) => membership.leaving(time, node),
+    startsOver: (time) => membership.startsOver(time),
+  } satisfies Probe;
 }

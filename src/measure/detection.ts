@@ -3,6 +3,7 @@ import type { Probe } from "../simulation/trace.ts";
 import type { TracedInfo, TracedVersion } from "../simulation/traced.ts";
 import type { Wait, Waits } from "./detection-account.ts";
 import type { Case } from "./explain/case.ts";
+import { followLiveness } from "./liveness.ts";
 
 /**
  * A record of this key, renewed at even intervals, says that the node lives. It counts for two intervals: 9 s for 4.5
@@ -42,6 +43,8 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   const upSince = new Map<number, Time>();
   /** By node: the live nodes at the other ends of its connections, with the number of these. */
   const peers = new Map<number, Map<number, number>>();
+  /** Nodes that have lost their memory. One that keeps it has no new life to announce. */
+  const startsAfresh = new Set<number>();
   const renewedAt = new Map<number, Time>();
   let renewalInterval: Duration = Number.POSITIVE_INFINITY;
   const outages = new Map<number, Outage>();
@@ -100,29 +103,34 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     outages.delete(node);
   };
 
+  const cameUp = (time: Time, node: number) => {
+    const outage = outages.get(node);
+    if (outage !== undefined) endOutage(time, node, outage, "reversed");
+    if (startsAfresh.delete(node) && live.size > 0) returns.set(node, { since: time, unaware: new Set(live) });
+    upSince.set(node, time);
+    live.add(node);
+  };
+  const wentDown = (time: Time, node: number) => {
+    live.delete(node);
+    const back = returns.get(node);
+    if (back !== undefined) returned.push({ time: time - back.since, end: "reversed" });
+    returns.delete(node);
+    for (const subject of returns.keys()) arrived(time, node, subject, null);
+    const connected = new Set([...live].filter((other) => peers.get(other)?.has(node)));
+    for (const outage of outages.values()) {
+      if (outage.connected.delete(node) && outage.connected.size === 0)
+        byConnections.push({ time: time - outage.since, end: "noticed" });
+    }
+    outages.set(node, { since: time, connected });
+    peers.delete(node);
+    if (connected.size === 0) byConnections.push({ time: 0, end: "noticed" });
+  };
+
   return {
-    nodeUp(time, node) {
-      const outage = outages.get(node);
-      if (outage !== undefined) endOutage(time, node, outage, "reversed");
-      if (upSince.has(node) && live.size > 0) returns.set(node, { since: time, unaware: new Set(live) });
-      upSince.set(node, time);
-      live.add(node);
-    },
-    nodeDown(time, node) {
-      live.delete(node);
-      const back = returns.get(node);
-      if (back !== undefined) returned.push({ time: time - back.since, end: "reversed" });
-      returns.delete(node);
-      for (const subject of returns.keys()) arrived(time, node, subject, null);
-      const connected = new Set([...live].filter((other) => peers.get(other)?.has(node)));
-      for (const outage of outages.values()) {
-        if (outage.connected.delete(node) && outage.connected.size === 0)
-          byConnections.push({ time: time - outage.since, end: "noticed" });
-      }
-      outages.set(node, { since: time, connected });
-      peers.delete(node);
-      if (connected.size === 0) byConnections.push({ time: 0, end: "noticed" });
-    },
+    ...followLiveness(
+      (time, node, isLive) => (isLive ? cameUp : wentDown)(time, node),
+      (_, node) => startsAfresh.add(node),
+    ),
     connection(time, node, event) {
       if (event.type === "accepted") {
         connect(node, event.peerId, 1);

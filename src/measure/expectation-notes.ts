@@ -94,11 +94,13 @@ function whyUnnoticed({ detection: { account }, endTime }: Evidence["whole"]): s
 }
 
 /** Why updates were published and none of them has a time; null if the account does not tell. */
-export function whyUntimed({ published, account }: DisseminationMeasurement): string | null {
+export function whyUntimed({ published, account, catchUp }: DisseminationMeasurement): string | null {
   if (published === 0 || account === undefined) return null;
   if (account.underWay > 0) return formatUndecided([account]);
   if (account.outranked > 0)
     return "several nodes wrote one key at the same instant, so no value won everywhere; use `phase: random`";
+  if (catchUp?.max != null && catchUp.censored === undefined)
+    return `the data was there ${formatDuration(catchUp.max)} after a later start (limit that with \`catchUp\`)`;
   return account.done > 0 && account.missed === 0
     ? "published before the other nodes started, so there is no time to measure; publish later (`at`)"
     : null;

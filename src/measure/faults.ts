@@ -1,6 +1,7 @@
 import type { Duration, Time } from "../kernel/time.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Probe } from "../simulation/trace.ts";
+import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { FaultMeasurement, MembershipMeasurement, RecoveryTimes } from "./measurements.ts";
 import { type CompletedSpread, SpreadWatch } from "./spread-watch.ts";
 
@@ -36,7 +37,17 @@ export function faultsProbe(format: (effect: FaultEffect) => string): Probe & {
   };
 }
 
-/** A span in which no connection was opened, closed or refused. */
+/** One fast update is no recovery while the fault leaves others incomplete. */
+export function withImpact(fault: FaultMeasurement, impact: FaultImpact): FaultMeasurement {
+  const isLasting = impact.spread.incomplete !== undefined && impact.spread.recovered === false;
+  return {
+    ...fault,
+    ...(isLasting && fault.recovery && { recovery: { ...fault.recovery, dissemination: null } }),
+    impact,
+  };
+}
+
+/** A span in which the cluster was at rest (settled.ts). */
 export interface Quiet {
   readonly from: Time;
   readonly to: Time;

@@ -1,4 +1,4 @@
-import { InvariantError } from "../kernel/assert.ts";
+import { assertDefined, InvariantError } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
 import type { ClockTime } from "../simulation/traced.ts";
 
@@ -46,6 +46,12 @@ export class HeldVersions {
     if (place < 0) return null;
     this.#cells[place * width + holdersAt] = this.holdersOf(place) + 1;
     return Number(this.#cells[place * width + serialAt]);
+  }
+
+  /** The arguments with which `add` would restore a version. */
+  timesOf(serial: number): [valueTime: ClockTime, publishedAt: Time] {
+    const place = this.#find(serialAt, serial);
+    return [assertDefined(this.#cells[place * width + valueTimeAt]), this.publicationOf(place)];
   }
 
   /** Counts one holder less, and forgets a version with its last one. */

@@ -11,11 +11,11 @@ import { appErrorsProbe } from "./app-errors.ts";
 import { batched } from "./batched.ts";
 import type { BytesSoFar } from "./bytes.ts";
 import { conditionsOf } from "./conditions.ts";
-import { membershipProbe, settledProbe } from "./convergence.ts";
+import { membershipProbe } from "./convergence.ts";
 import type { DigestTrail } from "./digest-trail.ts";
 import { measureExpectations } from "./expectations.ts";
 import { faultWords } from "./fault-words.ts";
-import { faultsProbe } from "./faults.ts";
+import { faultsProbe, withImpact } from "./faults.ts";
 import { fingerprint } from "./fingerprint.ts";
 import { gaugesProbe } from "./gauges/gauges-probe.ts";
 import { impactProbes } from "./impact/impact-probe.ts";
@@ -30,6 +30,7 @@ import { policyConductProbe } from "./policy-conduct.ts";
 import { processorsProbe } from "./processors.ts";
 import { ReadableProbe } from "./readable/readable-probe.ts";
 import { expectedValues, type Readings } from "./readings.ts";
+import { SettledProbe } from "./settled.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
 import { ratioOf } from "./statistics.ts";
 import { SteadyRates, steadyRate } from "./steady.ts";
@@ -80,7 +81,7 @@ export function measure(driver: Driver): {
         },
       })
     : noMembership;
-  const settled = settledProbe({ settle });
+  const settled = new SettledProbe(settle);
   const faults = faultsProbe(faultWords(scenario));
   const own = ownProbes(driver, window, deadlines);
   const impact = impactProbes(
@@ -93,6 +94,7 @@ export function measure(driver: Driver): {
     ...conditions,
     part: window,
     onPublish: impact.published,
+    onLacking: impact.lacking,
     onSpread(time, spread) {
       faults.spread(time, spread);
       impact.spread(spread);
@@ -174,8 +176,9 @@ export function measure(driver: Driver): {
       const steadyIn = (within: Span) => rates.in(within);
       const steady = steadyIn(window);
       const before = firstFault === undefined ? null : steadyIn({ from: 0, to: firstFault });
-      const impacts = impact.impacts(phases, steadyIn);
+      // This closes the account, from which the impacts learn what stayed incomplete.
       const spread = dissemination.samples();
+      const impacts = impact.impacts(phases, steadyIn, bytes.between);
       const readableKinds = readable.measurement();
       const gauged = gauges.measurement();
       const measured = {
@@ -212,7 +215,7 @@ export function measure(driver: Driver): {
         connections: { ...connections, ...windowed.connectivity.counts() },
         bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),
-        faults: happened.map((fault, index) => ({ ...fault, impact: assertDefined(impacts[index]) })),
+        faults: happened.map((fault, index) => withImpact(fault, assertDefined(impacts[index]))),
         ...own.measurement(),
         ...(gauged.length > 0 && { gauges: gauged }),
       };

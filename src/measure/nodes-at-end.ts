@@ -2,6 +2,7 @@ import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedNode } from "../simulation/traced.ts";
+import { followLiveness } from "./liveness.ts";
 
 /** The state of the nodes when a run ends: the evidence for why it did not converge. */
 export interface NodesAtEnd {
@@ -20,6 +21,10 @@ export interface NodesAtEnd {
 
 export function nodesAtEndProbe({ cluster: { nodes }, faults }: Scenario): Probe & { measurement(): NodesAtEnd } {
   const live = new Array<TracedNode | null>(nodes.length).fill(null);
+  const states = live.slice();
+  const liveness = followLiveness((_, node, isLive) => {
+    live[node - 1] = isLive ? (states[node - 1] ?? null) : null;
+  });
   let allStarted = false;
   let withoutId = 0;
   let sentinelExpiry: Time | null = null;
@@ -31,11 +36,10 @@ export function nodesAtEndProbe({ cluster: { nodes }, faults }: Scenario): Probe
   return {
     // Only a fault stops its publishers, and other runs are spared a call for each info.
     ...(faults.length > 0 ? sentinel : {}),
-    nodeUp(_, node, state) {
-      live[node - 1] = state;
-    },
-    nodeDown(_, node) {
-      live[node - 1] = null;
+    ...liveness,
+    nodeUp(time, node, state) {
+      states[node - 1] = state;
+      liveness.nodeUp(time, node);
     },
     startsOver() {
       allStarted = true;

@@ -1,10 +1,12 @@
 import { assertDefined } from "../kernel/assert.ts";
+import type { Time } from "../kernel/time.ts";
 import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedNode } from "../simulation/traced.ts";
 import { isRerouted } from "./impact/active-fault.ts";
+import { followLiveness } from "./liveness.ts";
 import { cutsOf } from "./recording/cuts.ts";
 
 /** Which live nodes can reach each other over connections that work: now, or when the run ended. */
@@ -13,9 +15,10 @@ export interface Reach {
   isSplit(): boolean;
   /**
    * Tells whether a fault cuts a live node off from an info's origin. If the origin is down, the info may be anywhere,
-   * so any split separates them.
+   * so any split separates them. A node that goes down with its memory is paused first, so a pause that begins at `time`
+   * does not count.
    */
-  cutOff(): (origin: number, node: number) => boolean;
+  cutOff(time?: Time): (origin: number, node: number) => boolean;
   /** Tells whether a partition leaves no path between two nodes, in either direction and over any relay. */
   partitioned(): (a: number, b: number) => boolean;
 }
@@ -23,7 +26,10 @@ export interface Reach {
 /** The nodes themselves take seconds to notice that a connection is dead, so the faults are consulted as well. */
 export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
   const live = new Map<number, TracedNode>();
-  const frozen = new Set<number>();
+  const states = new Map<number, TracedNode>();
+  const pausedSince = new Map<number, Time>();
+  const frozenBefore = (time = Number.POSITIVE_INFINITY) =>
+    new Set([...pausedSince].flatMap(([node, since]) => (live.has(node) && since < time ? node : [])));
   const cuts = new Map<FaultEffect, Set<number>[][]>();
   const { nodes, overlay } = scenario.cluster;
   const isFixed = hasOverlay && overlay !== undefined;
@@ -31,7 +37,10 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
   let isSplit = false;
 
   /** `peers`: whom each node has dialled; null if any node may turn to any other. */
-  const componentsOver = (peers: ReadonlyMap<number, Pick<TracedNode, "clientPeers">> | null) => {
+  const componentsOver = (
+    peers: ReadonlyMap<number, Pick<TracedNode, "clientPeers">> | null,
+    frozen: ReadonlySet<number>,
+  ) => {
     const all = [...cuts.values()].flat();
     const isCut = (a: number, b: number) => all.some(([one, other]) => one?.has(a) && other?.has(b));
     const runs = (node: number) => live.has(node) && !frozen.has(node);
@@ -44,17 +53,26 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
     const neighbours = overlayNeighbours(assertDefined(overlay), nodes.length);
     return new Map([...live.keys()].map((node) => [node, { clientPeers: () => neighbours[node - 1]?.dials ?? [] }]));
   };
-  const hasCuts = () => cuts.size > 0 || frozen.size > 0;
+  const liveness = followLiveness(
+    (_, node, isLive) => {
+      if (isLive) live.set(node, assertDefined(states.get(node)));
+      else live.delete(node);
+      wasAnyDown ||= !isLive;
+    },
+    (_, node) => pausedSince.delete(node),
+  );
 
   return {
-    nodeUp: (_, node, state) => void live.set(node, state),
-    nodeDown(_, node) {
-      live.delete(node);
-      frozen.delete(node);
-      wasAnyDown = true;
+    ...liveness,
+    nodeUp(time, node, state) {
+      states.set(node, state);
+      liveness.nodeUp(time, node);
     },
-    paused: (_, node) => void frozen.add(node),
-    resumed: (_, node) => void frozen.delete(node),
+    paused: (time, node) => void pausedSince.set(node, pausedSince.get(node) ?? time),
+    resumed(time, node) {
+      pausedSince.delete(node);
+      liveness.resumed(time, node);
+    },
     fault(_, effect, isActive) {
       const isTotal = effect.kind === "degrade" && effect.loss >= 1;
       const own =
@@ -69,9 +87,10 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
         );
     },
     ended() {
-      if (!hasOverlay && !hasCuts()) return;
+      const frozen = frozenBefore();
+      if (!hasOverlay && cuts.size + frozen.size === 0) return;
       const clusters = new Set([...live.keys()].map((node) => nodes[node - 1]?.cluster));
-      isSplit = new Set(componentsOver(hasOverlay ? live : null).values()).size > clusters.size;
+      isSplit = new Set(componentsOver(hasOverlay ? live : null, frozen).values()).size > clusters.size;
     },
     isSplit: () => isSplit,
     isWaiting: () => false,
@@ -83,9 +102,10 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
       });
       return (a, b) => total.some((sideOf) => sideOf.get(a) !== sideOf.get(b));
     },
-    cutOff() {
-      if (!hasCuts() && !(isFixed && wasAnyDown)) return () => false;
-      const components = componentsOver(isFixed ? fixedPeers() : null);
+    cutOff(time) {
+      const frozen = frozenBefore(time);
+      if (cuts.size + frozen.size === 0 && !(isFixed && wasAnyDown)) return () => false;
+      const components = componentsOver(isFixed ? fixedPeers() : null, frozen);
       const hasParts = new Set(components.values()).size > 1;
       return (origin, node) => (components.has(origin) ? components.get(origin) !== components.get(node) : hasParts);
     },

@@ -20,7 +20,7 @@ export interface Saturation extends Pick<LimitedQueue, "ends"> {
 }
 
 /** Senders that shed load, or wait for answers, leave short pauses on a link that is full. */
-const maxShare = 0.8;
+export const maxBusyShare = 0.8;
 
 /**
  * A link or a processor is saturated if it is busy most of the time, or has had no pause for as long as a delivery may
@@ -32,7 +32,7 @@ export function saturationProbe({ scenario, timing }: Driver): Probe & { measure
   const found = new Map<Saturation["kind"], Saturation>();
   const note = (end: Time, kind: Saturation["kind"], ends: readonly number[], load: ProcessorLoad | QueueLoad) => {
     const busyShare = Math.min(1, load.busy / end);
-    if (load.backlog < limit && (end < limit || busyShare < maxShare)) return;
+    if (load.backlog < limit && (end < limit || busyShare < maxBusyShare)) return;
     const own = { kind, ends, busyFor: load.backlog, busyShare, atEnd: load.currentBacklog >= limit };
     const others = found.get(kind) ?? { ...own, count: 0, queuedBytes: 0 };
     const queuedBytes = others.queuedBytes + ("queuedBytes" in load ? load.queuedBytes : 0);

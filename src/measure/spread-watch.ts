@@ -7,6 +7,13 @@ export interface CompletedSpread {
   readonly took: Duration;
 }
 
+/** A version that a live node has missed, and still lacks at the end. */
+export interface LackingVersion {
+  /** Its publication, or the later start of the node. */
+  readonly since: Time;
+  readonly isExpired: boolean;
+}
+
 interface WatchedFault {
   /** The time that 99 % of the versions before the fault took to reach every node. */
   usual: Duration | null;

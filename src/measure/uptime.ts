@@ -1,34 +1,38 @@
 import { sumBy } from "../kernel/sum.ts";
 import type { Time } from "../kernel/time.ts";
-import type { Probe } from "../simulation/trace.ts";
+import { LivenessProbe } from "./liveness.ts";
 import type { Span } from "./phases.ts";
 import { quantile } from "./statistics.ts";
 
-/** When nodes were up. */
-export class Uptime implements Probe {
+/** When nodes were live. */
+export class Uptime extends LivenessProbe {
   readonly #lives: { readonly from: Time; to: Time }[] = [];
   readonly #current = new Map<number, { to: Time }>();
   /** When each node last went down or was paused; infinity while it runs. */
   readonly #runsUntil = new Map<number, Time>();
 
-  nodeUp(from: Time, node: number): void {
-    this.#runsUntil.set(node, Number.POSITIVE_INFINITY);
-    const life = { from, to: Number.POSITIVE_INFINITY };
-    this.#lives.push(life);
-    this.#current.set(node, life);
+  protected liveChanged(time: Time, node: number, isLive: boolean): void {
+    if (isLive) {
+      const life = { from: time, to: Number.POSITIVE_INFINITY };
+      this.#lives.push(life);
+      this.#current.set(node, life);
+    } else {
+      const life = this.#current.get(node);
+      if (life !== undefined) life.to = time;
+      this.paused(time, node);
+    }
   }
 
-  nodeDown(time: Time, node: number): void {
-    const life = this.#current.get(node);
-    if (life !== undefined) life.to = time;
-    this.paused(time, node);
+  override nodeUp(time: Time, node: number): void {
+    this.resumed(time, node);
   }
 
   paused(time: Time, node: number): void {
     this.#runsUntil.set(node, Math.min(time, this.#runsUntil.get(node) ?? 0));
   }
 
-  resumed(_: Time, node: number): void {
+  override resumed(time: Time, node: number): void {
+    super.resumed(time, node);
     this.#runsUntil.set(node, Number.POSITIVE_INFINITY);
   }
 

@@ -2,9 +2,9 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { PeerState } from "../protocols/protocol.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import { isMemberState } from "../simulation/membership.ts";
-import type { Probe } from "../simulation/trace.ts";
 import { Alarms, victimsOf } from "./alarms.ts";
 import type { Wait, Waits } from "./detection-account.ts";
+import { LivenessProbe } from "./liveness.ts";
 import type { AlarmsMeasurement, ViewCounts } from "./measurements.ts";
 import { everything, type Part } from "./part.ts";
 
@@ -28,15 +28,14 @@ interface FormerMember {
 }
 
 /** Compares the nodes' views with the ground truth, to measure false positives and detection times. */
-export class ViewsProbe implements Probe {
+export class ViewsProbe extends LivenessProbe {
   readonly alarms = new Alarms();
   readonly #part: Part;
   /** By observer, while its process lives: by subject, an index into `states`. */
   readonly #views = new Map<number, Uint8Array>();
   /** By subject: the other observers that see it alive or suspect. */
   readonly #believers: Int32Array;
-  /** Nodes that have crashed or stopped with their memory kept. */
-  readonly #suspended = new Set<number>();
+  #live = 0;
   readonly #counts = { suspicions: 0, falseSuspicions: 0, falseDeaths: 0 };
   readonly #deaths: Change[] = [];
   readonly #returns: Change[] = [];
@@ -54,24 +53,25 @@ export class ViewsProbe implements Probe {
 
   /** `part` restricts the counts. `onNoticed` is called when the last live node has noticed a death or a return. */
   constructor(nodes: number, part: Part = everything, onNoticed?: (subject: number, took: Duration) => void) {
+    super();
     this.#part = part;
     this.#onNoticed = onNoticed;
     this.#believers = new Int32Array(nodes + 1);
   }
 
-  nodeUp(time: Time, node: number): void {
-    this.#views.set(node, new Uint8Array(this.#believers.length));
-    if (this.#hasRun.has(node)) this.#begin(time, node, this.#returns);
+  protected liveChanged(time: Time, node: number, isLive: boolean): void {
+    this.#live += isLive ? 1 : -1;
+    this.#countView(node, isLive ? 1 : -1);
+    if (!this.#views.has(node)) this.#views.set(node, new Uint8Array(this.#believers.length));
+    if (this.#hasRun.has(node)) this.#begin(time, node, isLive ? this.#returns : this.#deaths);
     this.#hasRun.add(node);
+    if (!isLive) for (const key of this.#former.keys()) this.#dropFormer(time, node, key);
   }
 
-  nodeDown(time: Time, node: number): void {
-    if (!this.#suspended.delete(node)) this.#countView(node, -1);
+  protected override memoryLost(_: Time, node: number): void {
     this.#views.delete(node);
     this.#paused.delete(node);
     this.#struck.add(node);
-    this.#begin(time, node, this.#deaths);
-    for (const key of this.#former.keys()) this.#dropFormer(time, node, key);
   }
 
   replaced(_: Time, node: number, life: number): void {
@@ -111,17 +111,10 @@ export class ViewsProbe implements Probe {
     this.alarms.begin(time, node, "paused");
   }
 
-  resumed(time: Time, node: number): void {
+  override resumed(time: Time, node: number): void {
+    super.resumed(time, node);
     this.#paused.delete(node);
     this.alarms.end(time, node, "reversed");
-  }
-
-  suspended(time: Time, node: number, isSuspended: boolean): void {
-    if (isSuspended) this.#suspended.add(node);
-    else this.#suspended.delete(node);
-    this.#countView(node, isSuspended ? -1 : 1);
-    if (isSuspended) for (const key of this.#former.keys()) this.#dropFormer(time, node, key);
-    this.#begin(time, node, isSuspended ? this.#deaths : this.#returns);
   }
 
   fault(_: Time, effect: FaultEffect): void {
@@ -134,7 +127,7 @@ export class ViewsProbe implements Probe {
     if (view === undefined || peer === node || state === before) return;
     view[peer] = states.indexOf(state);
     const change = Number(isMemberState(state)) - Number(before !== undefined && isMemberState(before));
-    if (!this.#suspended.has(node)) this.#believers[peer] = (this.#believers[peer] ?? 0) + change;
+    if (this.isLive(node)) this.#believers[peer] = (this.#believers[peer] ?? 0) + change;
     this.#review(time, peer);
     this.alarms.seen(time, peer, state);
     if (state === "dead" && this.#isPauseNoticed(peer)) this.alarms.raise(time, peer, "paused");
@@ -179,16 +172,12 @@ export class ViewsProbe implements Probe {
   /** Whether `observer` is live, and sees `peer` alive or suspect. */
   takesForMember(observer: number, peer: number): boolean {
     const state = states[this.#views.get(observer)?.[peer] ?? 0];
-    return state !== undefined && isMemberState(state) && !this.#suspended.has(observer);
+    return state !== undefined && isMemberState(state) && this.isLive(observer);
   }
 
   /** Whether a live node still sees this former incarnation of a node alive or suspect. */
   lingers(node: number, life: number): boolean {
     return this.#former.has(`${node} ${life}`);
-  }
-
-  isLive(node: number): boolean {
-    return this.#views.has(node) && !this.#suspended.has(node);
   }
 
   #countFalseDeath(node: number): void {
@@ -228,7 +217,7 @@ export class ViewsProbe implements Probe {
   #review(time: Time, subject: number): void {
     const change = this.#pending.size === 0 ? undefined : this.#pending.get(subject);
     if (change === undefined) return;
-    const due = this.isLive(subject) ? this.#views.size - this.#suspended.size - 1 : 0;
+    const due = this.isLive(subject) ? this.#live - 1 : 0;
     if (this.#believers[subject] !== due) return;
     change.took = time - change.since;
     this.#pending.delete(subject);

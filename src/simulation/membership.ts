@@ -87,24 +87,32 @@ export class Membership {
   }
 
   nodeUp(time: Time, node: number): void {
-    this.advance(time);
-    if (this.#leaving.has(node)) this.resumed(time, node);
-    else this.setbacks++;
-    if (!this.#isLive(node)) this.#live++;
-    this.#isUp[node] = 1;
-    this.#started?.add(node);
-    // Descriptors from an earlier life that others still hold count again.
-    this.#known += this.#liveHolders(node);
-    this.#changed(time);
+    this.setLive(time, node, true);
   }
 
   nodeDown(time: Time, node: number): void {
+    this.setLive(time, node, false);
+    this.forget(node);
+  }
+
+  /** What the node knows, and the descriptors of it that others still hold, count only while it is live. */
+  setLive(time: Time, node: number, isLive: boolean): void {
     this.advance(time);
-    this.#known -= this.#liveHolders(node);
-    if (this.#isLive(node)) this.#live--;
-    this.#isUp[node] = 0;
-    this.#known -= this.#pairs.removeHolder(node, (subject) => this.#isLive(subject));
+    if (isLive && this.#leaving.has(node)) this.resumed(time, node);
+    else if (isLive) this.setbacks++;
+    const change = Number(isLive) - Number(this.#isLive(node));
+    this.#isUp[node] = 1;
+    const subjects = this.#pairs.countSubjects(node, (subject) => subject !== node && this.#isLive(subject));
+    this.#known += change * (this.#liveHolders(node) + subjects);
+    this.#live += change;
+    this.#isUp[node] = Number(isLive);
+    this.#started?.add(node);
     this.#changed(time);
+  }
+
+  /** A node that is no longer live has lost its memory. */
+  forget(node: number): void {
+    this.#pairs.removeHolder(node);
   }
 
   stored(time: Time, node: number, info: TracedInfo): void {
@@ -132,8 +140,9 @@ export class Membership {
     this.advance(time);
     const knew = this.#pairs.has(node, subject);
     const knows = expiry > time;
-    if (knows !== knew && this.#isLive(subject)) this.#known += knows ? 1 : -1;
-    if (knew && !knows && this.#isLive(subject) && !this.#leaving.has(subject)) this.setbacks++;
+    const counts = this.#isLive(node) && this.#isLive(subject);
+    if (knows !== knew && counts) this.#known += knows ? 1 : -1;
+    if (knew && !knows && counts && !this.#leaving.has(subject)) this.setbacks++;
     if (knows) {
       this.#pairs.set(node, subject, expiry);
       if (this.#watched[subject] !== expiry) this.#watch(expiry, subject);
@@ -160,7 +169,7 @@ export class Membership {
   }
 
   #expire(subject: number, expiry: Time): void {
-    const lost = this.#pairs.removeUntil(subject, expiry);
+    const lost = this.#pairs.removeUntil(subject, expiry, (holder) => this.#isLive(holder));
     if (this.#isLive(subject)) this.#known -= lost;
     if (this.#isLive(subject)) this.setbacks += lost;
     this.#watched[subject] = Number.NaN;
@@ -225,23 +234,24 @@ class Pairs {
     if (this.has(holder, subject)) this.set(holder, subject, Number.NaN);
   }
 
-  /** Takes out a subject's pairs that end by then; returns how many did. */
-  removeUntil(subject: number, time: Time): number {
+  /** Takes out a subject's pairs that end by then; returns how many of their holders are such. */
+  removeUntil(subject: number, time: Time, is: (holder: number) => boolean): number {
     let removed = 0;
     for (let holder = 0; holder < this.#expiries.length; holder++) {
       if (!(this.#expiry(holder, subject) <= time)) continue;
       this.remove(holder, subject);
-      removed++;
+      if (is(holder)) removed++;
     }
     return removed;
   }
 
-  /** Takes out all that a node holds; returns how many of its subjects are such. */
-  removeHolder(holder: number, is: (subject: number) => boolean): number {
-    const row = this.#expiries[holder] ?? noPairs;
-    const count = sumBy(row, (expiry, subject) => Number(!Number.isNaN(expiry) && is(subject)));
-    row.fill(Number.NaN);
-    return count;
+  removeHolder(holder: number): void {
+    this.#expiries[holder]?.fill(Number.NaN);
+  }
+
+  /** How many of a holder's subjects are such. */
+  countSubjects(holder: number, is: (subject: number) => boolean): number {
+    return sumBy(this.#expiries[holder] ?? noPairs, (expiry, subject) => Number(!Number.isNaN(expiry) && is(subject)));
   }
 
   /** How many of a subject's holders are such. */

@@ -5,6 +5,7 @@ import type { Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
 import { UserError } from "../kernel/user-error.ts";
 import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
+import { keepsMemory } from "../scenario/faults/settings.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
@@ -73,7 +74,9 @@ export interface BegunRun {
 /** Prepares a run, for a caller that runs its scheduler. */
 export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun {
   const { seed, probes, wire = "counted", onProgress, onGrowth, isHalted = () => false } = options;
-  const tracked = probes.find((probe) => probe.membership !== undefined)?.membership;
+  // Unlike the metrics, `stop` also waits for a node that is down with its memory kept. Fingerprints depend on that.
+  const canShare = scenario.stop === null || !scenario.faults.some(keepsMemory);
+  const tracked = probes.find((probe) => canShare && probe.membership !== undefined)?.membership;
   const membership = tracked ?? new Membership(scenario.cluster.nodes.length, hasMemberLists(scenario));
   const isNeeded = scenario.stop !== null || (onProgress !== undefined && scenario.cluster.descriptors);
   const trace = fanOut(isNeeded && tracked === undefined ? [...probes, membership] : probes);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { membershipProbe, settledProbe } from "../../src/measure/convergence.ts";
+import { membershipProbe } from "../../src/measure/convergence.ts";
 import { convergenceCurves } from "../../src/measure/convergence-curves.ts";
+import { SettledProbe } from "../../src/measure/settled.ts";
 import { ids, startAcquainted } from "./rig.ts";
 
 function acquainted(nodes: number) {
@@ -68,7 +69,7 @@ test("a series of over 50,000 points keeps every other one", () => {
 });
 
 test("a quiet span lasts at least the settle time", () => {
-  const probe = settledProbe({ settle: 5 });
+  const probe = new SettledProbe(5);
   probe.connection(4);
   probe.viewChanged(9);
   probe.formerViewChanged(13);
@@ -113,4 +114,15 @@ test("a curve has at most 80 points", () => {
     [98, 1],
   ]);
   expect(curvesOf([], { bins: 80 }).bytes).toEqual([0, ...ids(40)].map((at) => [10 * at, 20 * at]));
+});
+
+test("what a node knows counts again when it returns with its memory", () => {
+  const probe = membershipProbe({ nodes: 3, rejoin: 10, onFirstComplete() {} });
+  startAcquainted(probe, 3);
+  probe.startsOver(0);
+  probe.suspended(10, 3, true);
+  probe.viewChanged(20, 1, 3, "dead");
+  expect(probe.measurement()).toMatchObject({ complete: true, down: 1 });
+  probe.resumed(30, 3);
+  expect(probe.membership.share).toBe(8 / 9);
 });

@@ -72,9 +72,21 @@ describe("a run goes on", () => {
       const { scheduler, finish } = begin(scenario, { seed: 1, probes: stopped.probes });
       scheduler.run(scenario.duration);
       finish();
+      // How many updates a fault left incomplete is a part of the account.
+      const uncounted = ({ impact, ...fault }) => ({
+        ...fault,
+        ...impact,
+        spread: { ...impact.spread, incomplete: 0 },
+      });
       const rest = ({ measurements, fingerprint }) => [
         fingerprint(),
-        { ...measurements(), dissemination: 0, bound: 0, workload: measurements().workload.updates },
+        {
+          ...measurements(),
+          faults: measurements().faults.map(uncounted),
+          dissemination: 0,
+          bound: 0,
+          workload: measurements().workload.updates,
+        },
       ];
       expect(rest(drained)).toEqual(rest(stopped));
       expect(drained.measurements().dissemination.account.closedAt).toBeGreaterThan(9e9);

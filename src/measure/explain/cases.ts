@@ -8,6 +8,7 @@ import { isMemberState, Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedVersion } from "../../simulation/traced.ts";
 import { conditionsOf } from "../conditions.ts";
+import { livesIn } from "../convergence.ts";
 import { detectionProbe } from "../detection.ts";
 import { measure } from "../measure.ts";
 import type { Measurements } from "../measurements.ts";
@@ -112,11 +113,7 @@ function membershipCases({ scenario }: Driver, add: (found: Case) => void): Prob
     membership.viewChanged(time, node, peer, state);
   };
   return {
-    nodeUp: (time, node) => membership.nodeUp(time, node),
-    leaving: (time, node) => membership.leaving(time, node),
-    resumed: (time, node) => membership.resumed(time, node),
-    startsOver: (time) => membership.startsOver(time),
-    nodeDown: (time, node) => membership.nodeDown(time, node),
+    ...livesIn(membership),
     stored(time, node, info) {
       const subject = info.record.key.nodeId;
       if (subject !== null) {
@@ -176,6 +173,7 @@ function noticedCases(ofReturns: boolean): CaseProbe {
       nodeUp: (time, node) => views.nodeUp(time, node),
       nodeDown: (time, node) => views.nodeDown(time, node),
       suspended: (time, node, isSuspended) => views.suspended(time, node, isSuspended),
+      resumed: (time, node) => views.resumed(time, node),
       replaced: (time, node, life) => views.replaced(time, node, life),
       formerViewChanged: viewChanged,
       viewChanged,

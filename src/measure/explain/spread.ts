@@ -6,6 +6,7 @@ import type { MessageWaypoint, Probe } from "../../simulation/trace.ts";
 import type { TracedInfo, TracedMessage, TracedStreamEnd, TracedVersion } from "../../simulation/traced.ts";
 import { boundProbe } from "../bound.ts";
 import { faultWords } from "../fault-words.ts";
+import { followLiveness } from "../liveness.ts";
 import { type Delays, delaysOf } from "./delays.ts";
 
 /** How one version of a key reached the nodes of a cluster. Plain data. */
@@ -146,13 +147,15 @@ export function spreadProbe(
     version.arrivals.set(node, { time, hops: 0, copy: null });
   };
 
+  const liveness = followLiveness((_, node, isLive) => (isLive && !hasEnded ? live.add(node) : live.delete(node)));
+
   return {
+    ...liveness,
     nodeUp(time, node) {
-      if (!hasEnded) live.add(node);
+      liveness.nodeUp(time, node);
       upAt.set(node, time);
       if (node === restarted && version !== null) version.afterRestart = null;
     },
-    nodeDown: (_time, node) => void live.delete(node),
     stored(time, node, info) {
       if (info.peerId === 0 && !hasEnded) keys.add(info.key);
       if (info.key !== key) return;

@@ -3,6 +3,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { defaultGauge } from "../../scenario/metrics/gauge-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
+import { followLiveness } from "../liveness.ts";
 import { Gauge, type GaugeMeasurement } from "./gauge.ts";
 
 /** Each gauge gets a chart. A run with more has probably put a node id or a key in their names. */
@@ -28,12 +29,9 @@ export function gaugesProbe({ cluster, measure }: Scenario): Probe & { measureme
   };
 
   return {
-    nodeUp: (time, node) => setLive(time, node, true),
-    nodeDown(time, node) {
-      setLive(time, node, false);
+    ...followLiveness(setLive, (time, node) => {
       for (const gauge of gauges.values()) gauge.set(time, node, Number.NaN);
-    },
-    suspended: (time, node, isSuspended) => setLive(time, node, !isSuspended),
+    }),
     gauged(time, node, name, value) {
       // A probe must not throw into the user's code, which might swallow the error.
       if (gauges.size >= maxGauges && !gauges.has(name)) excess ??= name;

@@ -16,12 +16,21 @@ export interface FaultImpact {
   readonly traffic: BeforeAndAfter;
   /** Traffic before and after the fault, steady or not. Absent from reports before 0.3.0. */
   readonly observedTraffic?: BeforeAndAfter;
+  /** Wire bytes per second in the spans of `observedTraffic`, and in between. Absent from reports before 0.5.0. */
+  readonly wire?: BeforeAndAfter & {
+    /** Over the bins that the fault touches; null for none. */
+    readonly during: number | null;
+    /** The same from the first time that its source struck, as for a whole rolling restart. */
+    readonly sinceFirst: number | null;
+  };
   /** Whether the cluster settled only after later faults, which then have their share in the values `after`. */
   readonly includesLater: boolean;
   /** The 75th percentile of the time to all nodes, over the versions published in the same two spans. */
   readonly spread: BeforeAndAfter & {
     /** Null: there is nothing to compare, or too few versions to tell a slowdown from chance. */
     readonly recovered: boolean | null;
+    /** The versions that live nodes have lacked since the fault. Absent if there are none, or no more than usual. */
+    readonly incomplete?: number;
   };
 }
 

@@ -1,17 +1,15 @@
-import type { Duration, Time } from "../../kernel/time.ts";
+import { second, type Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { Probe } from "../../simulation/trace.ts";
-import { NumberLog } from "../number-log.ts";
+import { followLiveness } from "../liveness.ts";
 import { type RunPhases, type Span, settledAt } from "../phases.ts";
-import { fisherTail, type Proportion } from "../significance.ts";
-import type { CompletedSpread } from "../spread-watch.ts";
-import { rankOf } from "../statistics.ts";
-import { type SteadyState, steadyRate } from "../steady.ts";
+import type { CompletedSpread, LackingVersion } from "../spread-watch.ts";
+import { type SteadyState, steadyRate, type TrafficRecord } from "../steady.ts";
 import { type ActiveFault, activeFaultOf } from "./active-fault.ts";
 import type { FaultImpact } from "./fault-impact.ts";
-import { timeTolerance } from "./fault-impact.ts";
 import { OverlayWatch } from "./overlay-watch.ts";
+import { SpreadLog } from "./spread-log.ts";
 import type { ViewWatch } from "./view-watch.ts";
 
 /** The steady state in which a span ends. */
@@ -24,13 +22,15 @@ export interface ImpactProbes {
   published(time: Time, origin: number): void;
   /** To be called when a version that was published in the measured window has reached every node. */
   spread(spread: CompletedSpread): void;
+  lacking(version: LackingVersion): void;
   /** In the order in which the faults began. */
-  impacts(phases: RunPhases, steadyIn: SteadyIn): FaultImpact[];
+  impacts(phases: RunPhases, steadyIn: SteadyIn, between: TrafficRecord["between"]): FaultImpact[];
 }
 
 /** Measures what each fault does to the cluster. */
 export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch, isStepped = false): ImpactProbes {
-  if (scenario.faults.length === 0 && !isStepped) return { probes: [], published() {}, spread() {}, impacts: () => [] };
+  if (scenario.faults.length === 0 && !isStepped)
+    return { probes: [], published() {}, spread() {}, lacking() {}, impacts: () => [] };
   const overlay = watch ?? new OverlayWatch(scenario);
   const spreads = new SpreadLog();
   const { published, ...liveNodes } = publications(scenario, window, spreads);
@@ -54,25 +54,38 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
     probes: [overlay.probe, faultProbe, liveNodes],
     published,
     spread: (spread) => spreads.completed(spread),
-    impacts(phases, steadyIn) {
+    lacking: (version) => spreads.lacking(version),
+    impacts(phases, steadyIn, between) {
+      const { bin } = scenario.measure;
+      const wireRate = (start: Time, end: Time | null) => {
+        const [from, to] = [Math.floor(start / bin) * bin, Math.ceil((end ?? phases.endTime) / bin) * bin];
+        const length = Math.min(to, phases.endTime) - from;
+        return length > 0 ? (between(from, to).wire * second) / length : null;
+      };
       const around = steadyStates(faults, phases, steadyIn);
       const compared = new Map<string, FaultImpact["spread"]>();
       return faults.map((fault) => {
         const { effect, source } = fault;
-        const { before, after } = around(fault);
-        const spans = `${before.traffic?.to} ${after.traffic?.to}`;
-        const spread = compared.get(spans) ?? spreads.compare(before.traffic, after.traffic);
+        const { before, after, struck } = around(fault);
+        const spans = `${before.traffic?.to} ${after.traffic?.to} ${struck.from} ${struck.to}`;
+        const spread = compared.get(spans) ?? spreads.compare(before.traffic, after.traffic, struck);
         compared.set(spans, spread);
         const traffic = { before: steadyRate(before) ?? null, after: steadyRate(after) ?? null };
         const observedTraffic = {
           before: before.traffic?.bytesPerSecond ?? null,
           after: after.traffic?.bytesPerSecond ?? null,
         };
+        const wire = {
+          before: before.traffic?.wireBytesPerSecond ?? null,
+          during: wireRate(fault.from, fault.to),
+          sinceFirst: wireRate(struck.from, fault.to),
+          after: after.traffic?.wireBytesPerSecond ?? null,
+        };
         const nodes = "nodes" in effect ? effect.nodes : [];
         const includesLater = faults.some(
           (other) => other.source !== source && other.from > fault.from && other.from < (after.traffic?.to ?? 0),
         );
-        return { source, nodes, ...overlay.of(fault), traffic, observedTraffic, includesLater, spread };
+        return { source, nodes, ...overlay.of(fault), traffic, observedTraffic, wire, includesLater, spread };
       });
     },
   };
@@ -92,6 +105,10 @@ function steadyStates(faults: readonly ActiveFault[], phases: RunPhases, steadyI
   return ({ source, from, to }: ActiveFault) => ({
     before: nearest(states.filter(({ end }) => end <= (began.get(source) ?? 0)).reverse()),
     after: nearest(states.filter(({ end }) => end > (to ?? from))),
+    struck: {
+      from: began.get(source) ?? from,
+      to: ends.find((end) => end > (to ?? from) && end < phases.endTime) ?? Number.POSITIVE_INFINITY,
+    },
   });
 }
 
@@ -107,74 +124,10 @@ function publications(
     live.set(cluster, (live.get(cluster) ?? 0) + change);
   };
   return {
-    nodeUp: (_, node) => count(node, 1),
-    nodeDown: (_, node) => count(node, -1),
+    ...followLiveness((_, node, isLive) => count(node, isLive ? 1 : -1)),
     published(time, node) {
       if (time < window.from || time >= window.to) return;
       if ((live.get(nodes[node - 1]?.cluster) ?? 0) > 1) log.published(time);
     },
   };
-}
-
-/** Well below 5 %, since versions that travel together are not independent samples. */
-const falseAlarms = 0.01;
-
-/** When each version was published, and how long those took that reached every node. */
-class SpreadLog {
-  readonly #published = new NumberLog();
-  readonly #completed = { publishedAt: new NumberLog(), took: new NumberLog() };
-
-  published(time: Time): void {
-    this.#published.push(time);
-  }
-
-  completed({ publishedAt, took }: CompletedSpread): void {
-    this.#completed.publishedAt.push(publishedAt);
-    this.#completed.took.push(took);
-  }
-
-  /**
-   * Versions that never arrived count as the slowest, unless they were published too late in `after` to be overdue at
-   * its end.
-   */
-  compare(before: Span | null, after: Span | null): FaultImpact["spread"] {
-    const earlier = before === null ? [] : this.#times(before).filter(({ end }) => end <= before.to);
-    const usual = upperQuartile(earlier, earlier.length);
-    if (before === null || usual === null || after === null) return { before: usual, after: null, recovered: null };
-    const limit = usual * timeTolerance;
-    const late = this.#lateIn(after, limit);
-    const time = upperQuartile(this.#times({ from: after.from, to: after.to - limit }), late.count);
-    if (time !== null && time <= limit) return { before: usual, after: time, recovered: true };
-    const isClear = fisherTail(this.#lateIn(before, limit), late) < falseAlarms;
-    return { before: usual, after: time, recovered: isClear ? false : null };
-  }
-
-  /** Of the versions that had `limit` to spread within the span, those that did not. */
-  #lateIn({ from, to }: Span, limit: Duration): Proportion {
-    const judged = { from, to: to - limit };
-    let count = 0;
-    for (let at = 0; at < this.#published.length; at++) if (isIn(judged, this.#published.at(at))) count++;
-    return { count, hits: Math.max(0, count - this.#times(judged).filter(({ took }) => took <= limit).length) };
-  }
-
-  #times(span: Span): { readonly took: Duration; readonly end: Time }[] {
-    const times: { took: Duration; end: Time }[] = [];
-    for (let at = 0; at < this.#completed.took.length; at++) {
-      const [publishedAt, took] = [this.#completed.publishedAt.at(at), this.#completed.took.at(at)];
-      if (isIn(span, publishedAt)) times.push({ took, end: publishedAt + took });
-    }
-    return times;
-  }
-}
-
-function isIn({ from, to }: Span, time: Time): boolean {
-  return time >= from && time < to;
-}
-
-/**
- * The upper quartile of the times of `count` versions, of which these arrived. The median jumps between numbers of
- * hops, and the tail of a few seconds is noise.
- */
-function upperQuartile(arrived: readonly { readonly took: Duration }[], count: number): Duration | null {
-  return count === 0 ? null : (arrived.map(({ took }) => took).sort((a, b) => a - b)[rankOf(75, count) - 1] ?? null);
 }

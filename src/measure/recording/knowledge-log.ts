@@ -1,5 +1,6 @@
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { TracedInfo } from "../../simulation/traced.ts";
+import { LivenessProbe } from "../liveness.ts";
 import { NumberLog } from "../number-log.ts";
 
 /**
@@ -7,12 +8,13 @@ import { NumberLog } from "../number-log.ts";
  * `maxChanges` of these counts, they are kept for each step of time only, and steps become twice as long until there
  * are few enough.
  */
-export class KnowledgeLog {
+export class KnowledgeLog extends LivenessProbe {
   readonly #nodes: number;
   readonly #maxChanges: number;
   #step: Duration = 0;
   /** By holder and subject: when what it holds expires; 0 while it holds none. */
   readonly #expiries: Float64Array;
+  /** Unlike `isLive`, this changes only after the expiries up to that moment. */
   readonly #live: Uint8Array;
   readonly #counts: Int32Array;
   /** By node: its latest entry. */
@@ -23,6 +25,7 @@ export class KnowledgeLog {
   readonly #count = new NumberLog();
 
   constructor(nodes: number, maxChanges: number) {
+    super();
     this.#nodes = nodes;
     this.#maxChanges = maxChanges;
     this.#expiries = new Float64Array((nodes + 1) * (nodes + 1));
@@ -31,16 +34,14 @@ export class KnowledgeLog {
     this.#latest = new Int32Array(nodes + 1).fill(-1);
   }
 
-  nodeUp(time: Time, node: number): void {
+  protected liveChanged(time: Time, node: number, isLive: boolean): void {
     this.advance(time);
-    this.#live[node] = 1;
-    this.#countSubject(time, node, 1);
+    this.#live[node] = Number(isLive);
+    this.#countSubject(time, node, isLive ? 1 : -1);
   }
 
-  nodeDown(time: Time, node: number): void {
+  protected override memoryLost(time: Time, node: number): void {
     this.advance(time);
-    this.#countSubject(time, node, -1);
-    this.#live[node] = 0;
     const first = node * (this.#nodes + 1);
     this.#expiries.fill(0, first, first + this.#nodes + 1);
     this.#set(time, node, 0);

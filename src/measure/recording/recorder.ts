@@ -86,7 +86,14 @@ export function recorder(
       knowledge?.nodeDown(time, node);
     },
     paused: (time, node) => life(time, node, "paused"),
-    resumed: (time, node) => life(time, node, "up"),
+    resumed(time, node) {
+      life(time, node, "up");
+      knowledge?.resumed(time, node);
+    },
+    suspended(time, node, isSuspended) {
+      if (isSuspended) life(time, node, "suspended");
+      knowledge?.suspended(time, node, isSuspended);
+    },
     stored(time, node, info) {
       const subject = info.record.key.nodeId;
       if (subject !== null && followsDescriptors) knowledge?.stored(time, node, info, subject);

@@ -125,7 +125,8 @@ export type ColumnName = (typeof columnNames)[number];
 
 export type RecordingColumns = Readonly<Record<ColumnName, ArrayLike<number>>>;
 
-export const nodeStates = ["down", "up", "paused"] as const;
+/** `suspended`: down with its memory kept. */
+export const nodeStates = ["down", "up", "paused", "suspended"] as const;
 
 export const linkCauses = ["bootstrap", "forward", "tighten", "call", "policy"] as const;
 

@@ -6,7 +6,7 @@ import type { Conditions } from "../conditions.ts";
 import type { Case } from "../explain/case.ts";
 import { Histogram } from "../histogram.ts";
 import type { Part } from "../part.ts";
-import type { CompletedSpread } from "../spread-watch.ts";
+import type { CompletedSpread, LackingVersion } from "../spread-watch.ts";
 import type { Audience } from "./audience.ts";
 import { CatchUps } from "./catch-up.ts";
 import { type Closing, Deliveries, type OwedDelivery } from "./deliveries.ts";
@@ -29,6 +29,7 @@ export interface TrackerOptions extends Pick<Conditions, "clusters" | "bound" | 
   readonly onPublish?: (time: Time, origin: number) => void;
   /** Called when a version, of the window or not, has reached every node before the end of the run. */
   readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
+  readonly onLacking?: (version: LackingVersion) => void;
   /**
    * Called when a version of the window has reached so many nodes by an arrival, and for each that is censored there.
    */
@@ -200,9 +201,9 @@ export class SpreadTracker {
           if (!hasVersion(node, version) && this.#audience.awaits(node, version))
             this.deliveries.close(node, version, closing);
         }
-        this.#finish(closing.time, version);
+        this.#finishAtClose(closing.time, version);
       }
-      if (key.latest !== null && isSettled(key.latest)) this.#finish(closing.time, key.latest);
+      if (key.latest !== null && isSettled(key.latest)) this.#finishAtClose(closing.time, key.latest);
     }
   }
 
@@ -335,6 +336,19 @@ export class SpreadTracker {
     for (const threshold of thresholds.slice(event.crossed, version.times.length)) {
       this.#options.onReached?.(threshold, { time, took: time - publishedAt, what });
     }
+  }
+
+  #finishAtClose(time: Time, version: SpreadVersion): void {
+    this.#finish(time, version);
+    if (!version.isMissed || this.#options.onLacking === undefined) return;
+    const audience = this.#audience;
+    const isOwedLate = (version.shortfall?.late ?? 0) > 0;
+    const upSince = this.#nodes.reduce((first, node) => {
+      const isOwed = audience.awaits(node, version) || (isOwedLate && audience.isLateFor(node, version));
+      return isOwed && !hasVersion(node, version) ? Math.min(first, audience.upSince(node)) : first;
+    }, Number.POSITIVE_INFINITY);
+    if (Number.isFinite(upSince))
+      this.#options.onLacking({ since: Math.max(upSince, version.publishedAt), isExpired: version.expiry <= time });
   }
 
   #finish(time: Time, version: SpreadVersion): void {

@@ -1,6 +1,7 @@
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import { fastRate } from "../../network/fabric/host-queue.ts";
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
+import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -153,7 +154,7 @@ const corrections: readonly Correction[] = [
     since: "0.4.0",
     reason: "a node that keeps its memory counts as down until the last of its overlapping outages ends",
     changes: /^(?:detection\.|membership\.false)/,
-    affects: ({ faults }) => faults.some((fault) => "memory" in fault && fault.memory === "kept"),
+    affects: ({ faults }) => faults.some(keepsMemory),
   },
   {
     since: "0.4.0",
@@ -165,6 +166,25 @@ const corrections: readonly Correction[] = [
     since: "0.4.0",
     reason: "a node that lacks a key no longer has a lower `age` than one that holds it",
     changes: /^age\./,
+  },
+  {
+    since: "0.5.0",
+    reason: "a node that is down with `memory: kept` no longer counts as live",
+    changes:
+      /^(?:dissemination|workload|hops|bound|age|membership|coldStart|settled|steady|detection|recovery|overlay)\./,
+    affects: ({ faults }) => faults.some(keepsMemory),
+  },
+  {
+    since: "0.5.0",
+    reason: "a cluster has not settled while a suspicion is pending, or an outage is yet to be noticed",
+    changes: /^(?:settled\.|steady\.|recovery\.(?:connections|bytes))/,
+    affects: ({ protocol, cluster }) => !isCockroach(protocol) && cluster.descriptors,
+  },
+  {
+    since: "0.5.0",
+    reason: "dissemination has not recovered from a fault that leaves updates incomplete",
+    changes: /^recovery\.dissemination/,
+    affects: ({ faults }) => faults.length > 0,
   },
 ];
 

@@ -1,4 +1,5 @@
 import { second, type Time } from "../../kernel/time.ts";
+import { followLiveness } from "../../measure/liveness.ts";
 import { openConnections } from "../../measure/open-connections.ts";
 import { hasMemberLists } from "../../scenario/cockroach/library-nodes.ts";
 import { Membership } from "../../simulation/membership.ts";
@@ -32,7 +33,6 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
   const views = new Map(["alive", "suspect", "dead", "left"].map((state) => [state, 0]));
   const counters = new Map(Object.keys(metrics).map((name) => [name, 0]));
   const infos = { received: 0, fresh: 0 };
-  const up = new Set<number>();
   const connections = openConnections();
   let faults = 0;
   const add = (counts: Map<string, number>, name: string, count: number) =>
@@ -40,7 +40,7 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
   const one = (read: () => number) => () => [["", read()] as const];
 
   const all: Family[] = [
-    { name: "nodes_up", type: "gauge", help: "Nodes that are up.", label: null, read: one(() => up.size) },
+    { name: "nodes_up", type: "gauge", help: "Nodes that are up.", label: null, read: one(() => membership.live) },
     {
       name: "connections",
       type: "gauge",
@@ -131,18 +131,22 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
     }
   };
 
-  const probe: Probe = {
-    nodeUp(time, node, ...rest) {
+  const liveness = followLiveness(
+    (time, node, isLive) => {
       catchUp(time);
-      connections.nodeUp(time, node, ...rest);
-      up.add(node);
-      membership.nodeUp(time, node);
+      membership.setLive(time, node, isLive);
     },
-    nodeDown(time, node) {
+    (time, node) => {
       catchUp(time);
-      up.delete(node);
       connections.nodeDown(time, node);
-      membership.nodeDown(time, node);
+      membership.forget(node);
+    },
+  );
+  const probe: Probe = {
+    ...liveness,
+    nodeUp(time, node, ...rest) {
+      liveness.nodeUp(time, node);
+      connections.nodeUp(time, node, ...rest);
     },
     startsOver(time) {
       catchUp(time);

@@ -1,4 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
+import { followLiveness } from "../../measure/liveness.ts";
 import { openConnections } from "../../measure/open-connections.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
@@ -23,15 +24,16 @@ export function overlayExporter(format: "graphml" | "dot", { scenario, to, write
     (time: Time, ...event: Event) => {
       if (time < to) action(time, ...event);
     };
+  const liveness = followLiveness(
+    before((_, node: number, isLive: boolean) => (isLive ? up.add(node) : up.delete(node))),
+    before(connections.nodeDown),
+  );
   const probe: Probe = {
+    ...liveness,
     borrowsMessages: true,
     nodeUp: before((...event: Parameters<typeof connections.nodeUp>) => {
-      up.add(event[1]);
+      liveness.nodeUp(event[0], event[1]);
       connections.nodeUp(...event);
-    }),
-    nodeDown: before((time, node: number) => {
-      up.delete(node);
-      connections.nodeDown(time, node);
     }),
     messageReceived: before(connections.messageReceived),
     connection: before(connections.connection),

@@ -65,7 +65,8 @@ function unrestOfViews(run: Measurements, scenario: ReportedScenario): string {
   if (run.isSplit) return "the cluster ended split";
   const settle = `${formatDuration(scenario.measure.settle)} (\`measure.settle\`)`;
   if (hasChurnToEnd(run, scenario)) return "the churn went on until the end";
-  if (undisturbedTime(run) > scenario.measure.settle) return `no ${settle} passed without a change of some node's view`;
+  if (undisturbedTime(run) > scenario.measure.settle)
+    return `no ${settle} passed without a pending suspicion or a change of some node's view`;
   return `the run is too short, with ${formatDuration(undisturbedTime(run))} left to show ${settle} without a change; ${longerRun(run, scenario)}`;
 }
 
@@ -117,7 +118,7 @@ function causeOfMisses(run: Measurements, scenario: ReportedScenario): string {
   const { account } = run.dissemination;
   const miss = account?.misses[0];
   if (account === undefined || miss === undefined) return obstacleOf(run, scenario);
-  const found = directCauseOf(run, scenario) ?? evidentObstacle(run, scenario);
+  const found = directCauseOf(run, scenario) ?? evidentObstacle(run, scenario, dueAt(miss, run));
   if (found !== null) return found;
   const lacked = `node ${miss.node} never got ${formatUpdate(miss)}`;
   if (miss.reason === "startedLater")
@@ -128,7 +129,7 @@ function causeOfMisses(run: Measurements, scenario: ReportedScenario): string {
   if (miss.writers !== undefined)
     return `${lacked}; ${miss.writers} nodes write that key, and a node ignores values older than the one it holds`;
   if (miss.publishedAt < (run.membership.time ?? 0)) return `${lacked}, published before all nodes knew each other`;
-  if (run.policy !== undefined) return obstacleOf(run, scenario);
+  if (run.policy !== undefined) return obstacleOf(run, scenario, dueAt(miss, run));
   const loss = scenario.network.loss > 0 ? `, but ${formatPercent(scenario.network.loss)} of packets are lost` : "";
   return `${lacked} (deadline ${formatDuration(account.deadline)}); no fault or saturated link was in the way${loss}`;
 }
@@ -148,6 +149,17 @@ function directCauseOf(run: Measurements, scenario: ReportedScenario): string | 
   const fault = run.faults.find(({ from, impact }) => from >= miss.publishedAt && impact?.nodes.includes(miss.origin));
   const how = fault === undefined ? "" : ` (${fault.words})`;
   return `node ${miss.origin} went down${how} before it had passed on ${formatUpdate(miss)}`;
+}
+
+/** When a delivery became overdue. For a node that was down, the time runs from its return. */
+function dueAt({ publishedAt, node, reason }: Miss, { faults, dissemination, endTime }: Measurements): number {
+  const returned = faults.findLast(
+    ({ to, impact }) => to !== null && impact?.detection.severs && impact.nodes.includes(node),
+  )?.to;
+  return (
+    Math.max(publishedAt, returned ?? (reason === "startedLater" ? endTime : 0)) +
+    (dissemination.account?.deadline ?? 0)
+  );
 }
 
 /** A fault that concerned either end of a delivery before its deadline. */

@@ -20,11 +20,12 @@ export function formatImpact(bySeed: readonly (readonly FaultMeasurement[])[]): 
   const last = bySeed.map((struck) => struck.at(-1)).filter(isMeasured);
   const isSplit = all.some(({ impact }) => (impact.cutOff?.atEnd.length ?? 0) > 0);
   const traffic = worstBy(last, ({ impact }) => ratioOf(impact) ?? -1).impact;
+  const during = last.flatMap(({ impact }) => impact.wire?.[all.length > last.length ? "sinceFirst" : "during"] ?? []);
   const [time, bytes] = [timeOutcome(last, isSplit), bytesOutcome(traffic)];
   const outcomes = [time, bytes].filter((outcome) => outcome !== null);
   const recovery = outcomes.length === 0 ? [] : [outcomes.map(({ words }) => words).join(", ")];
   return {
-    effects: [...noticing(all), formatTraffic(traffic), ...recovery],
+    effects: [...noticing(all), formatTraffic(traffic, during), ...recovery],
     isLasting: outcomes.some(({ isWorse }) => isWorse),
   };
 }
@@ -64,14 +65,22 @@ function formatCutOff(all: readonly Struck[]): string {
   return `${countOf(nodes, "live node")} cut off for ${nodes > 1 || cuts.length > 1 ? "up to " : ""}${formatDuration(longest)}`;
 }
 
-function formatTraffic({ traffic, observedTraffic = traffic, includesLater }: FaultImpact): string {
-  const rates = (["before", "after"] as const).flatMap((when) => {
-    const rate = observedTraffic[when];
+/** `during`: the rate of each seed. Reports before 0.5.0 have only payload. */
+function formatTraffic(
+  { traffic, observedTraffic = traffic, wire, includesLater }: FaultImpact,
+  during: readonly number[],
+): string {
+  const steady = (when: "before" | "after") => {
+    const rate = (wire ?? observedTraffic)[when];
     if (rate === null) return [];
     const later = when === "after" && includesLater ? " it and later faults" : "";
     return `${formatMetric(rate, "B/s")} ${when}${later}${traffic[when] === null ? " (not steady)" : ""}`;
-  });
-  return rates.length === 0 ? "no steady rate before or after" : `payload ${rates.join(", ")}`;
+  };
+  const meanwhile = during.length === 0 ? [] : `${formatMetric(worstBy(during, Number), "B/s")} during`;
+  const rates = [steady("before"), meanwhile, steady("after")].flat();
+  return rates.length === 0
+    ? "no steady rate before or after"
+    : `${wire ? "on the wire" : "payload"} ${rates.join(", ")}`;
 }
 
 interface Outcome {
@@ -84,14 +93,22 @@ function timeOutcome(last: readonly Struck[], isSplit: boolean): Outcome | null 
   const spreads = last.map(({ impact }) => impact.spread);
   const slower = spreads.filter(({ recovered }) => recovered === false);
   const unclear = spreads.filter(({ recovered, after }) => recovered === null && after !== null);
+  const lossy = spreads.filter(({ incomplete }) => incomplete !== undefined);
+  const inSeeds = (some: typeof spreads) => (last.length === 1 ? "" : ` in ${some.length} of ${last.length} seeds`);
   const worstOf = (some: typeof spreads) => {
     const { before, after } = worstBy(some, (spread) => spread.after ?? Number.POSITIVE_INFINITY);
     const how =
       after === null ? "updates are not arriving" : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
-    return `${last.length === 1 ? "" : `in ${some.length} of ${last.length} seeds `}(${how})`;
+    return `${inSeeds(some)} (${how})`;
   };
-  if (slower.length > 0) return { words: `latency did not recover ${worstOf(slower)}`, isWorse: true };
-  if (unclear.length > 0) return { words: `too few updates to judge latency ${worstOf(unclear)}`, isWorse: false };
+  if (slower.some(({ incomplete }) => incomplete === undefined))
+    return { words: `latency did not recover${worstOf(slower)}`, isWorse: true };
+  if (lossy.length > 0) {
+    const { incomplete = 0 } = worstBy(lossy, (spread) => spread.incomplete ?? 0);
+    const lost = `${lossy.length > 1 ? "up to " : ""}${countOf(incomplete, "update")} stayed incomplete${inSeeds(lossy)}`;
+    return { words: slower.length > 0 ? `delivery did not recover (${lost})` : lost, isWorse: slower.length > 0 };
+  }
+  if (unclear.length > 0) return { words: `too few updates to judge latency${worstOf(unclear)}`, isWorse: false };
   return spreads.some(({ recovered }) => recovered) ? { words: "latency recovered", isWorse: false } : null;
 }
 
@@ -103,8 +120,10 @@ function bytesOutcome(impact: FaultImpact): Outcome | null {
   return { words: ratio < 1 / bytesTolerance ? `traffic stayed lower${factor}` : "traffic recovered", isWorse: false };
 }
 
-function ratioOf({ traffic: { before, after } }: FaultImpact): number | null {
-  if (before === null || after === null) return null;
+/** Null unless both rates are steady. */
+function ratioOf({ traffic, wire }: FaultImpact): number | null {
+  if (traffic.before === null || traffic.after === null) return null;
+  const [before, after] = [wire?.before ?? traffic.before, wire?.after ?? traffic.after];
   return before === after ? 1 : after / before;
 }
 

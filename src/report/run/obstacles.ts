@@ -1,4 +1,4 @@
-import { second } from "../../kernel/time.ts";
+import { second, type Time } from "../../kernel/time.ts";
 import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { namesOf } from "../../measure/fault-words.ts";
 import { Components } from "../../measure/impact/components.ts";
@@ -6,25 +6,29 @@ import type { FaultMeasurement, Measurements } from "../../measure/measurements.
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { strandedMembers } from "../../scenario/cluster/founder.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
+import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { countOf } from "../format.ts";
 import { policyAtWork, policyStoppedDialling } from "./policy-causes.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 import { formatQueueing, nameOfSaturated } from "./unfinished.ts";
 
-/** A cause that the run gives evidence for, with the setting behind it; null without evidence. */
-type Obstacle = (run: Measurements, scenario: ReportedScenario) => string | null;
+/**
+ * A cause that the run gives evidence for, with the setting behind it; null without evidence. `onset` is when the
+ * trouble began, which no later fault can have caused.
+ */
+type Obstacle = (run: Measurements, scenario: ReportedScenario, onset: Time) => string | null;
 
 /** What kept nodes from knowing each other. Without evidence of a cause, it says what the run does show. */
-export function obstacleOf(run: Measurements, scenario: ReportedScenario): string {
+export function obstacleOf(run: Measurements, scenario: ReportedScenario, onset = membershipOnset(run)): string {
   if (run.nodesAtEnd?.allStarted && run.nodesAtEnd.down === run.nodes) return "every node was down (`faults`)";
-  const found = evidentObstacle(run, scenario);
+  const found = evidentObstacle(run, scenario, onset);
   if (found !== null) return found;
   const end = formatDuration(run.endTime);
   const advice = isStillSpreading(run) ? `; ${longerRun(run, scenario)}` : "";
   if (!isCockroachRun(run)) {
     const deaths = run.protocol?.views?.falseDeaths ?? 0;
     const declared = deaths === 0 ? "" : `, but live nodes had been declared dead ${countOf(deaths, "time")}`;
-    return `nothing in the network kept nodes apart at ${end}${declared || advice}`;
+    return `nothing in the network kept nodes apart at ${run.faults.some(({ from }) => from > onset) ? formatDuration(onset) : end}${declared || advice}`;
   }
   const connected = `all live nodes were connected when the run ended at ${end}`;
   if (run.policy === undefined) return connected + advice;
@@ -33,10 +37,10 @@ export function obstacleOf(run: Measurements, scenario: ReportedScenario): strin
 }
 
 /** The first cause that the run gives evidence for. Those that a longer run would not remove are tried first. */
-export function evidentObstacle(run: Measurements, scenario: ReportedScenario): string | null {
+export function evidentObstacle(run: Measurements, scenario: ReportedScenario, onset: Time): string | null {
   const ofOverlay = [noPath, lastingCut, slowPaths, lossyPaths, apartByPolicy, lateStart, overload, noSentinel];
   const obstacles: readonly Obstacle[] = isCockroachRun(run)
-    ? [...ofOverlay, strandedByFault, slowJoining, lastingFault, overflow, splitOverlay]
+    ? [...ofOverlay, strandedByFault, slowJoining, lastingFault, overflow, laterCut, splitOverlay]
     : [
         lastingSplit,
         lossyPaths,
@@ -49,12 +53,31 @@ export function evidentObstacle(run: Measurements, scenario: ReportedScenario): 
         lostSeeds,
         addressConflicts,
         purgedPeers,
+        laterCut,
       ];
   for (const obstacle of obstacles) {
-    const found = obstacle(run, scenario);
+    const found = obstacle(run, scenario, onset);
     if (found !== null) return found;
   }
   return null;
+}
+
+/** When membership was lost for good or, if it was never complete, had stopped growing. */
+function membershipOnset({ membership: { complete, changes, series }, endTime }: Measurements): Time {
+  if (complete || series.length === 0) return endTime;
+  return changes.at(-1)?.time ?? series.reduce((a, b) => (b.share > a.share ? b : a)).time + standstill;
+}
+
+function begunBy({ faults }: Measurements, onset: Time): FaultMeasurement[] {
+  return faults.filter(({ from }) => from <= onset);
+}
+
+/** A split that did not start the trouble, but kept the cluster from getting over it. */
+function laterCut(run: Measurements, scenario: ReportedScenario, onset: Time) {
+  const cut = isCockroachRun(run)
+    ? (lastingCut(run, scenario, run.endTime) ?? strandedByFault(run, scenario, run.endTime))
+    : lastingSplit(run, scenario, run.endTime);
+  return cut === null ? null : `that began by ${formatDuration(onset)}, and later ${cut}`;
 }
 
 /** Whether nothing is overdue, and membership was still changing when the run ended. */
@@ -76,7 +99,7 @@ function lostSeeds(run: Measurements, { cluster: { join, overlay }, faults }: Re
   const outages = run.faults.flatMap(({ from, to, impact }) => {
     const fault = faults[impact?.source ?? -1];
     if (!impact?.detection.severs || !fault || fault.kind === "pause") return [];
-    if ("memory" in fault && fault.memory === "kept") return [];
+    if (keepsMemory(fault)) return [];
     return impact.nodes.map((node) => ({ node, from: from - (fault.kind === "stop" ? fault.drain : 0), to }));
   });
   const isDown = (id: number, time: number) =>
@@ -115,25 +138,25 @@ function addressConflicts(run: Measurements) {
     : `peers rejected a restarted node's new address ${countOf(count, "time")}, since they still listed its name at the old one (\`protocol.deadNodeReclaimTime\`, \`randomizeNodeName\`)`;
 }
 
-function lastingSplit(run: Measurements, scenario: ReportedScenario) {
+function lastingSplit(run: Measurements, scenario: ReportedScenario, onset: Time) {
   const isCutting = ({ to, impact }: FaultMeasurement) =>
     to === null &&
     impact?.detection.severs &&
     (impact.nodes.length === 0 || scenario.faults[impact.source]?.kind === "pause");
-  const cut = run.isSplit ? run.faults.find(isCutting) : undefined;
+  const cut = run.isSplit ? begunBy(run, onset).find(isCutting) : undefined;
   return cut === undefined ? null : lasted(cut, scenario);
 }
 
 /** Links that are down or degraded without splitting the cluster, such as those that block only UDP. */
-function lastingLinkFault(run: Measurements, scenario: ReportedScenario) {
-  return lastingOfKind(["linkDown", "degrade", "partition"], run, scenario);
+function lastingLinkFault(run: Measurements, scenario: ReportedScenario, onset: Time) {
+  return lastingOfKind(["linkDown", "degrade", "partition"], begunBy(run, onset), scenario);
 }
 
-function lastingSlowdown(run: Measurements, scenario: ReportedScenario) {
-  return lastingOfKind(["slow"], run, scenario);
+function lastingSlowdown(run: Measurements, scenario: ReportedScenario, onset: Time) {
+  return lastingOfKind(["slow"], begunBy(run, onset), scenario);
 }
 
-function lastingOfKind(kinds: readonly string[], { faults }: Measurements, scenario: ReportedScenario) {
+function lastingOfKind(kinds: readonly string[], faults: readonly FaultMeasurement[], scenario: ReportedScenario) {
   const open = faults.find(
     ({ to, impact }) => to === null && kinds.includes(scenario.faults[impact?.source ?? -1]?.kind ?? ""),
   );
@@ -171,23 +194,25 @@ function noPath({ nodes, nodesAtEnd }: Measurements, { cluster: { overlay, join,
 }
 
 /** A partition, a link that is down, or a pause. */
-function lastingCut({ faults }: Measurements, scenario: ReportedScenario) {
-  const cut = faults.find((fault) => {
+function lastingCut(run: Measurements, scenario: ReportedScenario, onset: Time) {
+  const cut = begunBy(run, onset).find((fault) => {
     const source = scenario.faults[fault.impact?.source ?? -1];
     if (fault.to !== null) return false;
     if (source === undefined) return true;
-    const isFrozen = source.kind === "pause" || ("memory" in source && source.memory === "kept");
-    return isFrozen || (!("nodes" in source) && fault.impact?.detection.severs && fault.impact.cutOff?.atEnd.length);
+    return (
+      source.kind === "pause" ||
+      (!("nodes" in source) && fault.impact?.detection.severs && fault.impact.cutOff?.atEnd.length)
+    );
   });
   return cut === undefined ? null : lasted(cut, scenario);
 }
 
 /** One that slows nodes or links, or sets a clock wrong. */
-function lastingFault({ faults, dissemination }: Measurements, scenario: ReportedScenario) {
-  const miss = dissemination.account?.misses[0];
+function lastingFault(run: Measurements, scenario: ReportedScenario, onset: Time) {
+  const miss = run.dissemination.account?.misses[0];
   const isInvolved = (nodes: readonly number[]) =>
     miss === undefined || nodes.length === 0 || nodes.includes(miss.node) || nodes.includes(miss.origin);
-  const open = faults.find(
+  const open = begunBy(run, onset).find(
     ({ to, impact }) => to === null && impact?.detection.severs === false && isInvolved(impact.nodes),
   );
   return open === undefined ? null : lasted(open, scenario);
@@ -242,12 +267,13 @@ function lateStart(run: Measurements, scenario: ReportedScenario) {
 /** Nodes redial within seconds of noticing; one that is still cut off after this long has nobody to dial. */
 const redialTimeout = 20 * second;
 
-function strandedByFault(run: Measurements, scenario: ReportedScenario) {
+function strandedByFault(run: Measurements, scenario: ReportedScenario, onset: Time) {
   const fault = run.faults.findLast(({ impact }) => impact?.cutOff?.atEnd.length);
   if (fault === undefined || (fault.to === null && fault.impact?.detection.severs === false)) return null;
   const who = namesOf(scenario).nodes(fault.impact?.cutOff?.atEnd ?? []);
   const split = predatesFaults(run, fault) ? splitOverlay(run, scenario) : null;
   if (split !== null) return `${who} had not joined before the first fault; ${split}`;
+  if (fault.from > onset) return null;
   const what = `${who} stayed cut off after the ${fault.words}`;
   const since = run.endTime - (fault.to ?? fault.from);
   if (fault.to === null && scenario.cluster.overlay !== undefined)

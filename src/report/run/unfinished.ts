@@ -1,8 +1,8 @@
 import { sumBy } from "../../kernel/sum.ts";
-import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
+import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type Account, formatUndecided } from "../../measure/account.ts";
 import type { Queueing } from "../../measure/queueing.ts";
-import type { Saturation } from "../../measure/saturation.ts";
+import { maxBusyShare, type Saturation } from "../../measure/saturation.ts";
 import { formatUnsteady } from "../../measure/steady.ts";
 import { manyAfterEnd } from "../compare/duties.ts";
 import { countOf } from "../format.ts";
@@ -91,10 +91,11 @@ export function rateWarnings(
 }
 
 export function formatSaturation(saturation: Saturation, scenario: ReportedScenario): string {
-  const { count, busyFor, busyShare, atEnd, queuedBytes } = saturation;
-  const others = count > 1 ? `; also ${formatCount(count - 1)} more` : "";
-  const queued = atEnd && queuedBytes > 0 ? `; ${formatBytes(queuedBytes)} of wire bytes still queued at the end` : "";
-  return `${nameOfSaturated(saturation, scenario)}, busy ${formatPercent(busyShare)} of the run and ${formatDuration(busyFor)} without a pause${others}${queued}`;
+  const { count, busyFor, busyShare, atEnd } = saturation;
+  const others = count > 1 ? ` (the worst of ${formatCount(count)})` : "";
+  const passing =
+    busyShare < maxBusyShare ? `was overloaded for ${formatDuration(busyFor)}` : `is ${formatPercent(busyShare)} busy`;
+  return `${nameOfSaturated(saturation, scenario)} ${atEnd ? "is overloaded" : passing}${others}`;
 }
 
 export function formatQueueing(queueing: Queueing, scenario: ReportedScenario): string {

@@ -241,6 +241,7 @@ const nothingText: readonly (readonly [string, string])[] = [
   ["readable.", "none of your keys is measured"],
   ["workload.overtaken", "none of your keys was delivered"],
   ["workload.share", "no message is known to have carried your keys"],
+  ["readable.", "none of your keys was published"],
   ["catchUp.", "no node started late or restarted with data to catch up on"],
   ["workload.", "not counted in a scenario with `stop`"],
   ["dissemination.", "no info was published"],

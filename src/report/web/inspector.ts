@@ -3,6 +3,7 @@ import { formatBytes, formatCount, formatDuration, formatPercent } from "../../k
 import type { RecordingHeader } from "../../measure/recording/recording.ts";
 import type { RunDataColumn } from "../html/run-data.ts";
 import { clockText } from "./clock-text.ts";
+import { deliveryTimes, timeToReach } from "./deliveries.ts";
 import { make } from "./dom.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
 import { slowMotionOf } from "./opening.ts";
@@ -253,15 +254,13 @@ export class Inspector {
     const { run } = this.#model;
     const version = run.versionAt(key, time);
     if (version === null) return this.#unknownKey(key);
-    const arrivals = run.arrivalsOf(version);
-    const reached = new Set(arrivals.filter((arrival) => arrival.time <= time).map(({ node }) => node)).size;
+    const owed = deliveryTimes(this.#model, key, new Set([version])).get(version) ?? [];
+    const times = owed.filter(Number.isFinite);
+    const reached = lastAtOrBefore(times, time) + 1;
     const versions = run.versionsOf(key);
-    const firstTimes = new Map(arrivals.toReversed().map(({ node, time }) => [node, time]));
-    const times = [...firstTimes.values()].sort((a, b) => a - b);
-    const all = times.length;
     const delayOf = (share: number) => {
-      const last = times[Math.ceil(share * Math.max(all, run.liveAt(version.time))) - 1];
-      return last === undefined ? "–" : formatDuration(last - version.time);
+      const took = timeToReach(version, owed, share);
+      return took === null ? "–" : formatDuration(took);
     };
     const jump = (label: string, to: Version | undefined) => {
       const made = make("button", { type: "button", disabled: to === undefined, "data-goto": label }, label);
@@ -278,10 +277,10 @@ export class Inspector {
       facts([
         ["update", `${place + 1} of ${versions.length}`],
         ["published", `${clockText(version.time, to - from)} by node ${version.origin}`],
-        ["received by", `${reached} of ${run.header.nodes} nodes so far, ${all} in total`],
+        ["received by", `${reached} of ${owed.length} nodes so far, ${times.length} in total`],
         ["to 50 / 99 / 100 %", `${delayOf(0.5)} / ${delayOf(0.99)} / ${delayOf(1)}`],
       ]),
-      ...convergenceCurve(times, run.header.nodes, time),
+      ...convergenceCurve(times, owed.length, time),
       make(
         "p",
         { class: "buttons" },

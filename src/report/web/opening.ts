@@ -33,12 +33,14 @@ export function spreadingUpdate(model: ReportedModel, after?: Time): Pick<View, 
   return { key: run.header.keys[version.key] ?? null, time };
 }
 
-/** When a version arrived at each node, up to the next version or the end of a fault that held it back. */
+/** When a version arrived at each node that was live, up to the next version or the end of a fault that held it back. */
 export function spreadTimes(run: RunModel, version: Version): Time[] {
   const next = run.versionsOf(run.header.keys[version.key] ?? "").find(({ time }) => time > version.time);
   const healed = run.header.faults.find(({ from, to }) => from <= version.time && version.time < (to ?? 0))?.to;
   const end = Math.min(next?.time ?? Number.POSITIVE_INFINITY, healed ?? Number.POSITIVE_INFINITY);
-  return run.arrivalsOf(version).flatMap(({ time }) => (time < end ? time : []));
+  return run
+    .arrivalsOf(version)
+    .flatMap(({ node, time }) => (time < end && run.staysLive(node, version.time, time) ? time : []));
 }
 
 /** Plays the spread of a version in four seconds, however long it took. */

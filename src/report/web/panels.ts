@@ -1,9 +1,10 @@
 import { sumBy } from "../../kernel/sum.ts";
-import type { Duration, Time } from "../../kernel/time.ts";
+import type { Time } from "../../kernel/time.ts";
 import { microsecond } from "../../kernel/time.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type ColumnName, messageKinds } from "../../measure/recording/recording.ts";
 import type { Series, TimePanel } from "./charts.ts";
+import { deliveryTimes, timeToReach } from "./deliveries.ts";
 import { kindGroups } from "./kind-groups.ts";
 import {
   components,
@@ -14,7 +15,7 @@ import {
   trafficSeries,
   upToTheEnd,
 } from "./reported-series.ts";
-import type { RunModel, Version } from "./run-model.ts";
+import type { RunModel } from "./run-model.ts";
 import { categoryCount } from "./theme.ts";
 
 /** The charts over time for one run, or for two compared ones. */
@@ -161,10 +162,10 @@ function connectionSeries({ run }: ReportedModel) {
 }
 
 function disseminationSeries(model: ReportedModel, index: number, runs: number): Series[] {
-  const { name, run } = model;
+  const { name } = model;
   let found: ReturnType<typeof spreadPoints> | undefined;
   const points = () => {
-    found ??= spreadPoints(run, measuredKeysOf(model));
+    found ??= spreadPoints(model);
     return found;
   };
   return [
@@ -216,12 +217,6 @@ function ratesOf(bytes: ArrayLike<number>, width: number) {
   };
 }
 
-interface Spread {
-  readonly time: Time;
-  /** Null: not by the end of the run. */
-  readonly took: Duration | null;
-}
-
 /** More points than there are pixels say no more. */
 const maxPoints = 4000;
 
@@ -229,42 +224,21 @@ const maxPoints = 4000;
  * By time of publication: how long versions took until 99 % of the nodes had them or a newer one, as in
  * `dissemination.t99`; and the age at the end of the run of those that never got so far.
  */
-function spreadPoints(run: RunModel, keys: readonly string[]): { readonly reached: Points; readonly missing: Points } {
+function spreadPoints(model: ReportedModel): { readonly reached: Points; readonly missing: Points } {
+  const [{ run }, keys] = [model, measuredKeysOf(model)];
   const { endTime, thinned } = run.header;
   const versions = keys.flatMap((key) => run.versionsOf(key)).sort((a, b) => a.time - b.time);
   const every = Math.ceil(versions.length / maxPoints);
   const shown = new Set(versions.filter((_, index) => index % every === 0));
-  const spreads = keys.flatMap((key) => spreadsOf(run, key, shown)).sort((a, b) => a.time - b.time);
+  const spreads = keys
+    .flatMap((key) => [...deliveryTimes(model, key, shown)])
+    .map(([version, times]) => ({ time: version.time, took: timeToReach(version, times, 0.99) }))
+    .sort((a, b) => a.time - b.time);
   const reached = spreads.flatMap(({ time, took }) => (took === null || took === 0 ? [] : { time, value: took }));
   const slowest = reached.reduce((most, { value }) => Math.max(most, value), 0);
   // Younger ones may be under way, and in a thinned recording the version that overtook one may be left out.
   const lost = spreads.filter(({ time, took }) => took === null && endTime - time > slowest && thinned.versions === 1);
   return { reached: pointsOf(reached), missing: pointsOf(lost.map(({ time }) => ({ time, value: endTime - time }))) };
-}
-
-function spreadsOf(run: RunModel, key: string, shown: ReadonlySet<Version>): Spread[] {
-  /** By node: when it first had the version or a newer one. */
-  const heldFrom = new Map<number, Time>();
-  return run
-    .versionsOf(key)
-    .toReversed()
-    .flatMap((version) => {
-      if (run.header.thinned.versions > 1) heldFrom.clear();
-      for (const { node, time } of run.arrivalsOf(version))
-        heldFrom.set(node, Math.min(time, heldFrom.get(node) ?? time));
-      return shown.has(version) ? { time: version.time, took: timeToReach(run, version.time, heldFrom) } : [];
-    });
-}
-
-/** Nodes count that were up at the publication, unless they went down without it. */
-function timeToReach(run: RunModel, published: Time, heldFrom: ReadonlyMap<number, Time>): Duration | null {
-  const arrivals: Time[] = [];
-  for (let node = 1; node <= run.header.nodes; node++) {
-    const time = heldFrom.get(node) ?? Number.POSITIVE_INFINITY;
-    if (run.remembers(node, published, time)) arrivals.push(time);
-  }
-  const last = arrivals.sort((a, b) => (a < b ? -1 : 1))[Math.ceil(arrivals.length * 0.99) - 1] ?? published;
-  return Number.isFinite(last) ? last - published : null;
 }
 
 function pointsOf(points: readonly { readonly time: Time; readonly value: number }[]): Points {

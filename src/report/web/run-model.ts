@@ -11,7 +11,7 @@ import {
 import type { FixedOverlay } from "../../scenario/overlay/settings.ts";
 import { lastAtOrBefore, NodeSteps } from "./steps.ts";
 
-export type NodeState = (typeof nodeStates)[number];
+export type NodeState = Exclude<(typeof nodeStates)[number], "suspended">;
 export type LinkCause = (typeof linkCauses)[number];
 export type LinkEnd = (typeof linkEnds)[number];
 
@@ -136,7 +136,8 @@ export class RunModel {
   }
 
   stateOf(node: number, time: Time): NodeState {
-    return nodeStates[this.#states.at(node, time)] ?? "down";
+    const state = nodeStates[this.#states.at(node, time)] ?? "down";
+    return state === "suspended" ? "down" : state;
   }
 
   /** Nodes that are up or paused. */
@@ -255,16 +256,21 @@ export class RunModel {
     return (this.#versionsOfKey[this.keyIndex(key)] ?? []).flatMap((index) => this.versions[index] ?? []);
   }
 
-  arrivalsOf({ firstArrival, endArrival, time }: Version): RecordedArrival[] {
+  /** Without the copies that had expired when they came, which no node could read. */
+  arrivalsOf({ firstArrival, endArrival, time, expires }: Version): RecordedArrival[] {
     const arrivals: RecordedArrival[] = [];
     for (let i = firstArrival; i < endArrival; i++) arrivals.push(this.#arrival(i, time));
-    return arrivals;
+    return arrivals.filter((arrival) => arrival.from === 0 || arrival.time < expires);
   }
 
   /** Whether a node still has at `time` what it took in at `arrival`: a restart empties its memory. */
   remembers(node: number, arrival: Time, time: Time): boolean {
     if (arrival > time || this.stateOf(node, time) === "down") return false;
-    return arrival >= this.#startedBefore(node, time);
+    return !this.#wasEver(["down"], node, arrival, time);
+  }
+
+  staysLive(node: number, from: Time, to: Time): boolean {
+    return !this.#wasEver(["down", "suspended"], node, from, to);
   }
 
   /** All that a node took in, in the order of time. */
@@ -286,14 +292,10 @@ export class RunModel {
     };
   }
 
-  /** When the life began that a node is in: pauses do not end one. */
-  #startedBefore(node: number, time: Time): Time {
-    let began = this.#states.since(node, time);
-    for (;;) {
-      const before = began - 1;
-      if (before < 0 || this.stateOf(node, before) === "down") return began;
-      began = this.#states.since(node, before);
-    }
+  #wasEver(states: readonly (typeof nodeStates)[number][], node: number, from: Time, to: Time): boolean {
+    for (let time = to; time >= from; time = this.#states.since(node, time) - 1)
+      if (states.includes(nodeStates[this.#states.at(node, time)] ?? "down")) return true;
+    return false;
   }
 }
 

@@ -147,3 +147,8 @@ export interface FaultTimes {
 
 /** Node ids, or how many to draw by seed from the live ones, or from those of `of` that live. */
 export type Affected = readonly number[] | { readonly random: number; readonly of: readonly number[] | null };
+
+/** Whether nodes come back from this outage with their memory. */
+export function keepsMemory(fault: object): boolean {
+  return "memory" in fault && fault.memory === "kept";
+}

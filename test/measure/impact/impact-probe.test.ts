@@ -22,7 +22,9 @@ function impactsOf(
     for (const [index, time] of times.entries()) trace.fault(time, effect, index === 0, source);
   }
   act(impact, trace);
-  return impact.impacts({ ...phases, faultChanges: faults.flatMap(([, ...times]) => times) }, steadyIn);
+  return impact.impacts({ ...phases, faultChanges: faults.flatMap(([, ...times]) => times) }, steadyIn, () => ({
+    wire: 0,
+  }));
 }
 
 test("only a run that can have faults gets probes", () => {

@@ -1,0 +1,101 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import { NumberLog } from "../number-log.ts";
+import type { Span } from "../phases.ts";
+import { fisherTail, type Proportion } from "../significance.ts";
+import type { CompletedSpread, LackingVersion } from "../spread-watch.ts";
+import { rankOf } from "../statistics.ts";
+import { type FaultImpact, timeTolerance } from "./fault-impact.ts";
+
+/** Well below 5 %, since versions that travel together are not independent samples. */
+const falseAlarms = 0.01;
+
+/** When each version was published, and how long those took that reached every node. */
+export class SpreadLog {
+  readonly #lacking: LackingVersion[] = [];
+  readonly #published = new NumberLog();
+  readonly #completed = { publishedAt: new NumberLog(), took: new NumberLog() };
+
+  published(time: Time): void {
+    this.#published.push(time);
+  }
+
+  completed({ publishedAt, took }: CompletedSpread): void {
+    this.#completed.publishedAt.push(publishedAt);
+    this.#completed.took.push(took);
+  }
+
+  lacking(version: LackingVersion): void {
+    this.#lacking.push(version);
+  }
+
+  /** `struck`: from the start of a fault until the next one that is judged apart, or infinity. */
+  compare(before: Span | null, after: Span | null, struck: Span): FaultImpact["spread"] {
+    const times = this.#compareTimes(before, after);
+    // What was under way when a fault struck is that fault's loss.
+    const margin = (times.before ?? 0) * timeTolerance;
+    const usual = this.#lackingIn({ from: 0, to: struck.from - margin }, 0);
+    const since = this.#lackingIn({ from: struck.from - margin, to: struck.to - margin }, after?.from ?? struck.to);
+    if (since.hits === 0) return times;
+    const isClear = fisherTail(usual, since) < falseAlarms;
+    if (usual.hits > 0 && !isClear) return times;
+    return { ...times, recovered: isClear || times.recovered === false ? false : null, incomplete: since.hits };
+  }
+
+  /** Nobody needs an expired version any more, so it counts only if it was lost in the calm, from `calmFrom` on. */
+  #lackingIn(span: Span, calmFrom: Time): Proportion {
+    const hits = this.#lacking.filter(
+      ({ since, isExpired }) => isIn(span, since) && (!isExpired || since >= calmFrom),
+    ).length;
+    return { hits, count: Math.max(hits, this.#publishedIn(span)) };
+  }
+
+  #publishedIn(span: Span): number {
+    let count = 0;
+    for (let at = 0; at < this.#published.length; at++) if (isIn(span, this.#published.at(at))) count++;
+    return count;
+  }
+
+  /**
+   * Versions that never arrived count as the slowest, unless they were published too late in `after` to be overdue at
+   * its end.
+   */
+  #compareTimes(before: Span | null, after: Span | null): FaultImpact["spread"] {
+    const earlier = before === null ? [] : this.#times(before).filter(({ end }) => end <= before.to);
+    const usual = upperQuartile(earlier, earlier.length);
+    if (before === null || usual === null || after === null) return { before: usual, after: null, recovered: null };
+    const limit = usual * timeTolerance;
+    const late = this.#lateIn(after, limit);
+    const time = upperQuartile(this.#times({ from: after.from, to: after.to - limit }), late.count);
+    if (time !== null && time <= limit) return { before: usual, after: time, recovered: true };
+    const isClear = fisherTail(this.#lateIn(before, limit), late) < falseAlarms;
+    return { before: usual, after: time, recovered: isClear ? false : null };
+  }
+
+  /** Of the versions that had `limit` to spread within the span, those that did not. */
+  #lateIn({ from, to }: Span, limit: Duration): Proportion {
+    const judged = { from, to: to - limit };
+    const count = this.#publishedIn(judged);
+    return { count, hits: Math.max(0, count - this.#times(judged).filter(({ took }) => took <= limit).length) };
+  }
+
+  #times(span: Span): { readonly took: Duration; readonly end: Time }[] {
+    const times: { took: Duration; end: Time }[] = [];
+    for (let at = 0; at < this.#completed.took.length; at++) {
+      const [publishedAt, took] = [this.#completed.publishedAt.at(at), this.#completed.took.at(at)];
+      if (isIn(span, publishedAt)) times.push({ took, end: publishedAt + took });
+    }
+    return times;
+  }
+}
+
+function isIn({ from, to }: Span, time: Time): boolean {
+  return time >= from && time < to;
+}
+
+/**
+ * The upper quartile of the times of `count` versions, of which these arrived. The median jumps between numbers of
+ * hops, and the tail of a few seconds is noise.
+ */
+function upperQuartile(arrived: readonly { readonly took: Duration }[], count: number): Duration | null {
+  return count === 0 ? null : (arrived.map(({ took }) => took).sort((a, b) => a - b)[rankOf(75, count) - 1] ?? null);
+}
