@@ -28,9 +28,16 @@ import { worker } from "./commands/worker.ts";
 import { readArguments } from "./read-arguments.ts";
 
 const others: readonly Command[] = [
-  ...[withCache(run), withCache(sweep), tune, withCache(check), withCache(compare), explain, explore, verify].map(
-    withAllowCode,
-  ),
+  ...[
+    withCache(run),
+    withCache(sweep),
+    withCache(tune),
+    withCache(check),
+    withCache(compare),
+    explain,
+    withCache(explore),
+    verify,
+  ].map(withAllowCode),
   play,
   view,
   validate,
@@ -88,13 +95,13 @@ function withAllowCode(command: Command): Command {
 
 /** Gives a command that reuses finished runs the option `--no-cache`. */
 function withCache(command: Command): Command {
-  const describe = "Do not use the cache of finished runs (set GOSSIPSIM_CACHE to a folder, or to off)";
+  const describe = "Simulate every run afresh, instead of reusing finished ones";
   return {
     ...command,
     options: { ...command.options, "no-cache": { type: "boolean", describe } },
     prepare(given) {
       const action = command.prepare(given);
-      return given.flag("no-cache") ? (io) => action({ ...io, env: { ...io.env, GOSSIPSIM_CACHE: "off" } }) : action;
+      return given.flag("no-cache") ? (io) => action({ ...io, noCache: true }) : action;
     },
   };
 }

@@ -11,6 +11,8 @@ export interface Io {
   readonly onRead?: (path: string) => void;
   /** Whether the modules of scenarios may run: only with `--allow-code`. */
   readonly code?: "allowed" | "refused";
+  /** Set by `--no-cache`: no finished run is reused, whether from the cache, a journal or a queue. */
+  readonly noCache?: boolean;
   /** Environment variables. */
   readonly env: Readonly<Record<string, string | undefined>>;
   /** Standard output: results and nothing else. */

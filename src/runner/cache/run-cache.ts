@@ -38,8 +38,8 @@ export class RunCache {
   readonly #keys = new WeakMap<Scenario, (seed: number) => string>();
   #warn: ((text: string) => void) | null;
 
-  constructor(io: Pick<Io, "env" | "cwd" | "err">, { quiet }: { readonly quiet: boolean }) {
-    const folder = cacheFolder(io);
+  constructor(io: Pick<Io, "env" | "cwd" | "err" | "noCache">, { quiet }: { readonly quiet: boolean }) {
+    const folder = io.noCache ? null : cacheFolder(io);
     this.#store = folder === null ? null : new EntryStore(folder);
     this.#warn = quiet ? null : io.err;
   }

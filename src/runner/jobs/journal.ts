@@ -50,16 +50,20 @@ export class JournalReader<Entry extends Keyed> {
     this.dropped = found.dropped;
   }
 
-  /** Null when there is no such file. Rejects with a `UserError` when it cannot be read or is not a journal. */
+  /**
+   * Ignores the lines before `offset`. Null when there is no such file. Rejects with a `UserError` when it cannot be
+   * read or is not a journal.
+   */
   static async open<Entry extends Keyed>(
     path: string,
     shown: string,
     format: JournalFormat<Entry>,
+    offset = 0,
   ): Promise<JournalReader<Entry> | null> {
     try {
       const file = openRegularFile(path);
       try {
-        return new JournalReader(shown, file, format, await findLines(file, shown, format));
+        return new JournalReader(shown, file, format, await findLines(file, shown, format, offset));
       } catch (error) {
         closeSync(file);
         throw error;
@@ -181,6 +185,7 @@ async function findLines<Entry extends Keyed>(
   file: number,
   shown: string,
   format: JournalFormat<Entry>,
+  offset: number,
 ): Promise<{ lines: Map<string, Line>; dropped: number }> {
   const lines = new Map<string, Line>();
   let dropped = 0;
@@ -189,6 +194,7 @@ async function findLines<Entry extends Keyed>(
       checkFormat(`${bytes}`.trimEnd(), shown, format.name);
       continue;
     }
+    if (start < offset) continue;
     const entry = bytes === null ? null : entryOf(bytes.toString("utf8"), format);
     if (entry !== null && bytes !== null) lines.set(entry.key, { start, length: bytes.length });
     // A newline after a torn line may make an empty one.

@@ -1,10 +1,13 @@
 import { resolve } from "node:path";
-import { UserError } from "../../kernel/user-error.ts";
-import { type JournalFormat, JournalReader, type Keyed } from "./journal.ts";
+import { SystemError, UserError } from "../../kernel/user-error.ts";
+import { withLock } from "../files/lock.ts";
+import type { Io } from "../io.ts";
+import { FreshStart, unfinishedMark } from "./fresh-start.ts";
+import { type JournalFormat, JournalReader, JournalWriter, type Keyed } from "./journal.ts";
 
 /**
  * Opens journals for as long as `action` lasts; `cwd` is what their paths are relative to. Rejects with `UserError`
- * when one is missing.
+ * when one is missing. Leaves out the runs that an unfinished command is replacing.
  */
 export async function withJournals<Entry extends Keyed, Result>(
   journals: readonly string[],
@@ -14,7 +17,8 @@ export async function withJournals<Entry extends Keyed, Result>(
   const readers: JournalReader<Entry>[] = [];
   try {
     for (const shown of journals) {
-      const reader = await JournalReader.open(resolve(cwd, shown), shown, format);
+      const path = resolve(cwd, shown);
+      const reader = await JournalReader.open(path, shown, format, unfinishedMark(path)?.offset);
       if (reader === null) throw new UserError(`cannot read ${shown}: no such file or folder`);
       readers.push(reader);
     }
@@ -22,4 +26,37 @@ export async function withJournals<Entry extends Keyed, Result>(
   } finally {
     await Promise.all(readers.map((reader) => reader.close()));
   }
+}
+
+/**
+ * Locks the journal of a search for as long as `action` lasts. The reader has the runs that may be reused. The search
+ * counts as finished afterwards, unless it was interrupted or the machine failed it.
+ */
+export function withSearchJournal<Entry extends Keyed, Result>(
+  shown: string,
+  { format, hasCode }: { readonly format: JournalFormat<Entry>; readonly hasCode: boolean },
+  { cwd, noCache, interrupted }: Io,
+  action: (
+    journal: { reader: JournalReader<Entry> | null; writer: JournalWriter<Entry> },
+    start: FreshStart,
+  ) => Promise<Result>,
+): Promise<Result> {
+  const path = resolve(cwd, shown);
+  return withLock(path, shown, async () => {
+    const start = new FreshStart(shown, cwd, { noCache, hasCode });
+    const writer = await JournalWriter.open(path, shown, format);
+    let reader = null;
+    try {
+      reader = await JournalReader.open(path, shown, format, start.offset);
+      start.begin();
+      const result = await action({ reader, writer }, start);
+      start.finish();
+      return result;
+    } catch (error) {
+      if (!interrupted.aborted && !(error instanceof SystemError)) start.finish();
+      throw error;
+    } finally {
+      await Promise.all([reader?.close(), writer.close()]);
+    }
+  });
 }

@@ -16,4 +16,6 @@ export interface SweepJob {
   readonly key: string;
   readonly scenario: Scenario;
   readonly seed: number;
+  /** A stored result counts only if it was requested at this time or later, in milliseconds since the epoch. */
+  readonly notBefore?: number;
 }

@@ -49,7 +49,8 @@ export async function queueRunner(
     const id = jobIdOf(run.job.key);
     const found = await queue.getJob(id);
     const state = found === undefined ? ({ kind: "absent" } as const) : runStateOf(found, signer);
-    if (state.kind === "done") {
+    const isStale = run.askedAt === null && (found?.timestamp ?? 0) < (run.job.notBefore ?? 0);
+    if (state.kind === "done" && !isStale) {
       keepRun(redis, id).catch(connection.refusals.note);
       return run.end(() => run.resolve(state.summary));
     }
@@ -60,7 +61,7 @@ export async function queueRunner(
     }
     await scenarios.put(run.job.scenario);
     if (state.kind !== "under way") {
-      // A run that failed before this sweep asked for it gets another try.
+      // A run that is stale, or failed before this sweep asked for it, gets another try.
       await found?.remove();
       const request: QueuedRun = { scenario: scenarios.hashOf(run.job.scenario), seed: run.job.seed };
       await queue.add("run", signer.sign("request", id, request), { jobId: id });

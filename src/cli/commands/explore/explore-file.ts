@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { Random } from "../../../kernel/random.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import { hasModule } from "../../../runner/code/permission.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Io } from "../../../runner/io.ts";
@@ -35,7 +36,8 @@ export async function exploreFile(
   const folder = folderFor(request, space.scenario.name);
   new Remarks([space.scenario]).show(request, io);
   if (!request.quiet) warnIfTooLarge(space.scenario, io);
-  return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (trials) => {
+  const hasCode = hasModule(space.scenario);
+  return withTrials({ ...request, folder, hasCode, total: request.runs }, simulator, io, async (trials) => {
     const { runs, crashed } = await search(space, goal, trials, request, io);
     const asWritten = worstOf(runs.filter(isAsWritten));
     const found = worstOf(runs);

@@ -1,9 +1,9 @@
 import { resolve } from "node:path";
 import { timeLeftByPace } from "../../../runner/cost/time-left.ts";
-import { withLock } from "../../../runner/files/lock.ts";
 import { checkReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
-import { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
+import { resumeAdvice } from "../../../runner/jobs/fresh-start.ts";
+import { withSearchJournal } from "../../../runner/jobs/open-journals.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import { createSweepProgress } from "../../../studies/sweep/plan/sweep-progress.ts";
 import { createTrials, type Trials } from "./run-trials.ts";
@@ -17,6 +17,8 @@ export interface TrialsOptions {
   /** Runs at a time. */
   readonly jobs: number;
   readonly quiet: boolean;
+  /** Whether the runs have code of the user's. */
+  readonly hasCode?: boolean;
 }
 
 /**
@@ -24,17 +26,14 @@ export interface TrialsOptions {
  * was ended.
  */
 export async function withTrials<Result>(
-  { folder, total, jobs, quiet }: TrialsOptions,
+  { folder, total, jobs, quiet, hasCode = false }: TrialsOptions,
   simulator: Simulator,
   io: Io,
   action: (trials: Trials) => Promise<Result>,
 ): Promise<Result> {
   const journal = `${folder}.journal`;
-  const path = resolve(io.cwd, journal);
   checkReportFolder(resolve(io.cwd, folder), folder);
-  return withLock(path, journal, async () => {
-    const finished = await JournalReader.open(path, journal, trialFormat);
-    const writer = await JournalWriter.open(path, journal, trialFormat);
+  return withSearchJournal(journal, { format: trialFormat, hasCode }, io, async ({ reader: finished, writer }) => {
     const progress = createSweepProgress(io, { total, timeLeft: timeLeftByPace(total, io.now), quiet });
     const stop = () => void simulator.close();
     io.interrupted.addEventListener("abort", stop);
@@ -43,14 +42,11 @@ export async function withTrials<Result>(
       return await action(createTrials({ simulator, width: jobs, finished, journal: writer, onDone }));
     } catch (error) {
       progress.clear();
-      if (io.interrupted.aborted)
-        io.err(`gossipsim: finished runs are in ${journal}; rerun the same command to resume\n`);
+      if (io.interrupted.aborted) io.err(`gossipsim: finished runs are in ${journal}; ${resumeAdvice(io.noCache)}\n`);
       throw error;
     } finally {
       progress.clear();
       io.interrupted.removeEventListener("abort", stop);
-      await finished?.close();
-      await writer.close();
     }
   });
 }

@@ -2,11 +2,11 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { UserError } from "../../../kernel/user-error.ts";
 import { countOf } from "../../../report/format.ts";
-import { hasModule } from "../../../runner/code/permission.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { withLock } from "../../../runner/files/lock.ts";
 import { checkReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
+import { FreshStart, resumeAdvice } from "../../../runner/jobs/fresh-start.ts";
 import { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
 import { withJournals } from "../../../runner/jobs/open-journals.ts";
 import { type DoneRuns, doRuns } from "../../../studies/sweep/plan/do-runs.ts";
@@ -32,8 +32,6 @@ export interface RunSweepOptions {
 
 /** About what charts and pages take, which matters in a short sweep. */
 const drawingMs = 3000;
-
-const unwatchedInputs = "if a package or a file that your code reads has changed since, delete that journal";
 
 /** More runs than this may be a mistake. */
 const maxRuns = 10_000;
@@ -67,7 +65,8 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
     );
     const shownRemarks = remarks.show(output, io);
     const part = partOf(plan, shard);
-    const { missing, dropped } = await missingFrom(part, journal, io.cwd);
+    const start = new FreshStart(journal, io.cwd, { noCache: io.noCache, hasCode: plan.hasCode });
+    const { missing, dropped } = await missingFrom(part, journal, start, io.cwd);
     const points = missing.map(({ point }) => point);
     const needsEstimate = points.length > 0 && (dryRun || !output.quiet);
     const estimate = needsEstimate ? await executor.estimate([...new Set(points)]) : null;
@@ -77,7 +76,6 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
       ...(shard === null ? [] : [["this shard", countOf(part.length, "run")] as const]),
       ...(older === null ? [] : [["older", formatOlder(older, journal)] as const]),
       ...(finished === 0 ? [] : [["finished", `${countOf(finished, "run")} in ${journal}`] as const]),
-      ...(finished > 0 && hasModule(study.scenario) ? [["warning", unwatchedInputs] as const] : []),
       ...(dropped === 0 ? [] : [["damaged", `${countOf(dropped, "line")} of ${journal} ignored`] as const]),
       ...(options.executor.kind === "threads" ? tooLargeRows(plan, points) : []),
       ["to do", missing.length === 0 ? "nothing" : formatRuns(points, { seeds: 1, estimate, reportMs }, executor)],
@@ -89,9 +87,13 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
     }
     if (!output.quiet) io.err(announcement);
     const todo = { runs: missing, estimate, quiet: output.quiet };
-    const done = await withWriter(journal, io.cwd, (writer) => doRuns(sweep, todo, executor.runner, writer, io));
+    const done = await withWriter(journal, io.cwd, (writer) => {
+      start.begin();
+      return doRuns(sweep, todo, start.applyTo(executor.runner), writer, io);
+    });
     await report(plan, { part, shard, journal, failed: done.failed }, { ...output, shownRemarks }, io);
     io.interrupted.throwIfAborted();
+    start.finish();
     return done.code;
   });
 }
@@ -139,9 +141,10 @@ function partOf({ study, runs }: Plan, shard: Shard | null): readonly PlannedRun
 async function missingFrom(
   runs: readonly PlannedRun[],
   journal: string,
+  { offset }: FreshStart,
   cwd: string,
 ): Promise<{ readonly missing: readonly PlannedRun[]; readonly dropped: number }> {
-  const reader = await JournalReader.open(resolve(cwd, journal), journal, sweepFormat);
+  const reader = await JournalReader.open(resolve(cwd, journal), journal, sweepFormat, offset);
   if (reader === null) return { missing: runs, dropped: 0 };
   await reader.close();
   return { missing: runs.filter(({ key }) => !reader.has(key)), dropped: reader.dropped };
@@ -162,8 +165,9 @@ async function report(plan: Plan, { part, shard, journal, failed }: FinishedPart
     const isInterrupted = io.interrupted.aborted && finished + failed.length < part.length;
     if (shard === null && finished > 0) await finishSweep(plan, { finished: read, failed, isInterrupted }, output, io);
     else if (!output.quiet) io.out(`${journal}: ${saved}\n`);
-    if (finished < part.length && !output.quiet) {
-      io.err(`gossipsim: ${saved} saved in ${journal}; rerun the same command to resume\n`);
+    const isResumable = io.interrupted.aborted || !plan.hasCode;
+    if (finished < part.length && isResumable && !output.quiet) {
+      io.err(`gossipsim: ${saved} saved in ${journal}; ${resumeAdvice(io.noCache)}\n`);
     }
   });
 }

@@ -5,16 +5,18 @@ import { countOf } from "../../../report/format.ts";
 import { writeJson } from "../../../report/json.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { hanging } from "../../../report/text-layout.ts";
+import { hasModule } from "../../../runner/code/permission.ts";
 import type { TimeLeft } from "../../../runner/cost/time-left.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
-import { withLock } from "../../../runner/files/lock.ts";
 import { checkReportFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
-import { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
+import { resumeAdvice } from "../../../runner/jobs/fresh-start.ts";
+import { withSearchJournal } from "../../../runner/jobs/open-journals.ts";
 import { refuseIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import { reportFailure } from "../../../runner/report-failure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
+import { isCodeFile } from "../../../scenario/workload/code-file.ts";
 import { type Executor, type ExecutorChoice, withExecutor } from "../../../studies/sweep/plan/executor.ts";
 import { createSweepProgress } from "../../../studies/sweep/plan/sweep-progress.ts";
 import type { TuningMeans } from "../../../studies/tune/plan/candidate-runs.ts";
@@ -92,34 +94,19 @@ async function search(
   };
   try {
     const { tick, onRun } = progress;
-    const means = { runner, interrupted: io.interrupted, tick, onRun, onFailure, skipsTooLarge };
-    const result = await withJournal(journal, io.cwd, (opened) => tuneScenario(plan, { ...means, journal: opened }));
+    const means = { interrupted: io.interrupted, tick, onRun, onFailure, skipsTooLarge };
+    const hasCode = hasModule(plan.scenario) || plan.space.axes.some(({ values }) => values.some(isCodeFile));
+    const result = await withSearchJournal(journal, { format: tuningJournal, hasCode }, io, (opened, start) =>
+      tuneScenario(plan, { ...means, runner: start.applyTo(runner), journal: opened }),
+    );
     return { result, code };
   } finally {
     progress.clear();
     const { done, reused } = progress.counts;
     if (!quiet && reused > 0) io.err(visibleText(`gossipsim: took ${countOf(reused, "run")} from ${journal}\n`));
     if (!quiet && io.interrupted.aborted)
-      io.err(visibleText(`gossipsim: ${countOf(done, "run")} saved in ${journal}; rerun the same command to resume\n`));
+      io.err(visibleText(`gossipsim: ${countOf(done, "run")} saved in ${journal}; ${resumeAdvice(io.noCache)}\n`));
   }
-}
-
-function withJournal<Result>(
-  shown: string,
-  cwd: string,
-  action: (journal: NonNullable<TuningMeans["journal"]>) => Promise<Result>,
-): Promise<Result> {
-  const path = resolve(cwd, shown);
-  return withLock(path, shown, async () => {
-    const writer = await JournalWriter.open(path, shown, tuningJournal);
-    let reader = null;
-    try {
-      reader = await JournalReader.open(path, shown, tuningJournal);
-      return await action({ reader, writer });
-    } finally {
-      await Promise.all([reader?.close(), writer.close()]);
-    }
-  });
 }
 
 async function writeTuning(

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
 import { UserError } from "../../../kernel/user-error.ts";
+import { hasModule } from "../../../runner/code/permission.ts";
 import { codeOption, runCommand, sweepCommand } from "../../../runner/command-lines.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
@@ -32,6 +33,8 @@ export interface Plan extends SeededStudy {
   readonly runs: readonly PlannedRun[];
   /** The points that need far more memory than this machine has, with what they need. */
   readonly tooLarge: ReadonlyMap<number, string>;
+  /** Whether any point runs the user's code. */
+  readonly hasCode: boolean;
 }
 
 export interface PlannedRun {
@@ -72,9 +75,11 @@ export async function planRuns(
 ): Promise<Plan> {
   const keys: ((seed: number) => string)[] = [];
   const tooLarge = new Map<number, string>();
+  let hasCode = false;
   for (const point of sweep.study.sweep.points.keys()) {
     const scenario = expectingScenarioOf(sweep.study, point);
     onPoint?.(point, scenario);
+    hasCode ||= hasModule(scenario);
     keys.push(runKeys(scenario));
     const why = memoryShortfall(scenario);
     if (why !== null) tooLarge.set(point, why);
@@ -83,7 +88,7 @@ export async function planRuns(
     interrupted.throwIfAborted();
   }
   const runs = sweep.seeds.flatMap((seed) => keys.map((keyFor, point) => ({ point, seed, key: keyFor(seed) })));
-  return { ...sweep, runs, tooLarge };
+  return { ...sweep, runs, tooLarge, hasCode };
 }
 
 /** Points resolved between two checks for an interrupt. */
