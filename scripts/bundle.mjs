@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { build } from "rolldown";
 import { withPlainFields } from "./plain-fields.mjs";
-import { digestOf, root, sourceFiles, sourcePath } from "./sources.mjs";
+import { engineDigest, root, sourcePath } from "./sources.mjs";
 
 /** What is loaded in one go by nearly everybody. */
 const stages = {
@@ -27,8 +27,7 @@ let modulesOf;
  */
 export async function bundle(digest) {
   modulesOf = undefined;
-  // The engine is a digest of the code alone, so that it is the same wherever the package is built.
-  const engine = digestOf(sourceFiles().filter((file) => file.endsWith(".ts")));
+  const engine = engineDigest();
   const common = {
     cwd: root,
     platform: /** @type {const} */ ("node"),

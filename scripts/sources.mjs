@@ -102,3 +102,8 @@ export function sourcePath(name) {
   if (!existsSync(path)) throw new Error(`a build script names src/${name}, which does not exist`);
   return path;
 }
+
+/** A digest of the code alone, so that it is the same wherever the package is built. */
+export function engineDigest() {
+  return digestOf(sourceFiles().filter((file) => file.endsWith(".ts")));
+}

@@ -44,6 +44,20 @@ describe.skipIf(!isWanted)("runs in a queue (needs redis-server or valkey-server
     expect(done).toBe(12);
   });
 
+  test("are repeated for a command that started afresh, but not when it resumes", async () => {
+    const server = await Server.start();
+    const runner = await coordinator(server.url);
+    new Worker(["--queue", server.url, "--jobs", "1"]);
+    const job = { key: (await keysOf(scenario()))(1), scenario: scenario(), seed: 1 };
+    // The wall time tells one execution from another.
+    const execution = async (notBefore?: number) => (await runner.run({ ...job, notBefore }, () => {})).milliseconds;
+    const first = await execution();
+    const startedAt = Date.now();
+    const second = await execution(startedAt);
+    expect(second).not.toBe(first);
+    expect(await execution(startedAt)).toBe(second);
+  });
+
   test("report their progress", async () => {
     const server = await Server.start();
     const runner = await coordinator(server.url);
@@ -209,6 +223,11 @@ describe.skipIf(!isWanted)("a worker", () => {
     const ours = (await queueNameOf(server)).replace("runs-", "");
     expect(stranger.err).toContain(`\ngossipsim: the study "cold starts" waits for gossipsim ${ours}, and this is 0.`);
     expect(stranger.err).toContain("\n0 runs done in ");
+    // Modules and the bundle have different versions anyway, so check that the word alone makes a difference.
+    const print = 'import("./dist/runner/jobs/engine-version.js").then((m) => console.log(m.engineVersion()))';
+    expect(stranger.err).not.toContain(
+      String(execFileSync(process.execPath, ["-e", print], { cwd: repository })).trim(),
+    );
     expect(runner.warnings.join("\n")).toMatch(
       /^1 worker of another version \(0\.\S+\) connected, none of this \(0\.\S+\): runs wait for workers of exactly the same version$/m,
     );

@@ -5,6 +5,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach } from "vitest";
+import { engineDigest } from "../../../scripts/sources.mjs";
 import { hour } from "../../../src/kernel/time.ts";
 import type { SweepRunner } from "../../../src/runner/jobs/sweep-runner.ts";
 import { Signer } from "../../../src/runner/queue/signature.ts";
@@ -13,6 +14,10 @@ import type { RunSummary } from "../../../src/runner/simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { folderWith, repository, tiny } from "../../cli/support.ts";
+
+// Workers start from the bundle, which loads faster. They serve only their own version, so the modules that coordinate
+// here get the constant that the bundler defines.
+Object.assign(globalThis, { bundledEngine: engineDigest() });
 
 /** Either of these, whichever there is; QUEUE_SERVER asks for one. */
 const { QUEUE_SERVER } = process.env;
@@ -100,7 +105,7 @@ export class Worker {
   constructor(
     args: readonly string[],
     env: Readonly<Record<string, string>> = {},
-    main = join(repository, "dist/cli/main.js"),
+    main = join(repository, "dist/bundle/gossipsim.js"),
   ) {
     const child = spawn(process.execPath, [main, "worker", ...args], {
       env: { ...process.env, ...env },
@@ -131,7 +136,6 @@ export interface Coordinator extends SweepRunner {
   readonly warnings: string[];
 }
 
-/** As it is shipped, like the workers: only then are both of one version. */
 export async function coordinator(
   url: string,
   study = "study",

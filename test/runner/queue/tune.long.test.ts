@@ -8,7 +8,7 @@ import { isWanted, Server, Worker } from "./support.ts";
 
 /** As it is shipped, like the worker: only then are both of one version. */
 async function tuningJson(...more: string[]): Promise<string> {
-  const args = [join(repository, "dist/cli/main.js"), ...tuneStar, "--minimize", "bytes.total", "--json", "-q"];
+  const args = [join(repository, "dist/bundle/gossipsim.js"), ...tuneStar, "--minimize", "bytes.total", "--json", "-q"];
   const block = "tune: { protocol.options.copies: [1, 3], protocol.options.mode: [plain, throw] }";
   return (await promisify(execFile)(process.execPath, [...args, ...more], { cwd: starFolder(inTime + block) })).stdout;
 }
