@@ -67,8 +67,9 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
       return faults.map((fault) => {
         const { effect, source } = fault;
         const { before, after, struck } = around(fault);
-        const spans = `${before.traffic?.to} ${after.traffic?.to} ${struck.from} ${struck.to}`;
-        const spread = compared.get(spans) ?? spreads.compare(before.traffic, after.traffic, struck);
+        const drops = fault.action !== "slows" || "only" in effect || (effect.kind === "degrade" && effect.loss > 0);
+        const spans = `${before.traffic?.to} ${after.traffic?.to} ${source} ${struck.to}`;
+        const spread = compared.get(spans) ?? spreads.compare(before.traffic, after.traffic, struck, drops);
         compared.set(spans, spread);
         const traffic = { before: steadyRate(before) ?? null, after: steadyRate(after) ?? null };
         const observedTraffic = {

@@ -28,8 +28,11 @@ export class SpreadLog {
     this.#lacking.push(version);
   }
 
-  /** `struck`: from the start of a fault until the next one that is judged apart, or infinity. */
-  compare(before: Span | null, after: Span | null, struck: Span): FaultImpact["spread"] {
+  /**
+   * `struck`: from the start of a fault until the next one that is judged apart, or infinity. Gossip misses a node now
+   * and then, so a few losses count only against a fault that `drops` messages, in a cluster that had none before.
+   */
+  compare(before: Span | null, after: Span | null, struck: Span, drops: boolean): FaultImpact["spread"] {
     const times = this.#compareTimes(before, after);
     // What was under way when a fault struck is that fault's loss.
     const margin = (times.before ?? 0) * timeTolerance;
@@ -37,7 +40,7 @@ export class SpreadLog {
     const since = this.#lackingIn({ from: struck.from - margin, to: struck.to - margin }, after?.from ?? struck.to);
     if (since.hits === 0) return times;
     const isClear = fisherTail(usual, since) < falseAlarms;
-    if (usual.hits > 0 && !isClear) return times;
+    if (!isClear && (usual.hits > 0 || !drops)) return times;
     return { ...times, recovered: isClear || times.recovered === false ? false : null, incomplete: since.hits };
   }
 

@@ -1,5 +1,5 @@
 import { sumBy } from "../../kernel/sum.ts";
-import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
+import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type Account, formatUndecided } from "../../measure/account.ts";
 import type { Queueing } from "../../measure/queueing.ts";
 import { maxBusyShare, type Saturation } from "../../measure/saturation.ts";
@@ -91,11 +91,12 @@ export function rateWarnings(
 }
 
 export function formatSaturation(saturation: Saturation, scenario: ReportedScenario): string {
-  const { count, busyFor, busyShare, atEnd } = saturation;
+  const { count, busyFor, busyShare, atEnd, queuedBytes } = saturation;
   const others = count > 1 ? ` (the worst of ${formatCount(count)})` : "";
+  const queued = atEnd && queuedBytes > 0 ? `; ${formatBytes(queuedBytes)} still queued` : "";
   const passing =
     busyShare < maxBusyShare ? `was overloaded for ${formatDuration(busyFor)}` : `is ${formatPercent(busyShare)} busy`;
-  return `${nameOfSaturated(saturation, scenario)} ${atEnd ? "is overloaded" : passing}${others}`;
+  return `${nameOfSaturated(saturation, scenario)} ${atEnd ? "is overloaded" : passing}${others}${queued}`;
 }
 
 export function formatQueueing(queueing: Queueing, scenario: ReportedScenario): string {
