@@ -66,7 +66,7 @@ describe("the user's keys", () => {
         options,
       );
       await simulation.advance("2 s");
-      return (await simulation.stop()).runs[0].metrics["dissemination.published"];
+      return (await simulation.stop()).metrics["dissemination.published"];
     };
     expect(await published({})).toBeGreaterThan(0);
     expect(await published({ app() {} })).toBe(0);

@@ -8,8 +8,8 @@ export class KeyHistory {
   writtenAt: Time;
   /** When the last value expires, or was deleted. */
   endsAt: Time = Number.POSITIVE_INFINITY;
-  /** The share of the live nodes that can read it at the end. */
-  readers = 0;
+  /** The share of the live nodes that can read it at the end. Were it an integer at first, V8 would rebuild every history. */
+  readers = Number.NaN;
 
   constructor(time: Time, creator: number) {
     this.creator = creator;
@@ -47,6 +47,8 @@ export function growthByKind(kinds: readonly (readonly KeyHistory[])[], end: Tim
  * that have outlived every key that went away, of which a bounded store has no steady supply.
  */
 function growthOf(keys: readonly KeyHistory[], end: Time): number {
+  // A value that expires and was never renewed does not stay.
+  if (keys.every(({ createdAt, writtenAt, endsAt }) => writtenAt === createdAt && Number.isFinite(endsAt))) return 0;
   const start = keys[0]?.createdAt ?? end;
   const added = afterSetUp(keys, setUpShare * end);
   const lifetime = Math.max(

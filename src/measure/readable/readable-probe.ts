@@ -1,5 +1,6 @@
 import { Slabs } from "../../kernel/slabs.ts";
 import { second, type Time } from "../../kernel/time.ts";
+import { libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { TracedInfo, TracedWrite } from "../../simulation/traced.ts";
@@ -35,6 +36,8 @@ interface HeldKey {
   readonly history: KeyHistory;
   /** Whether an application writes it. What nodes publish under it otherwise is then a repair. */
   isWritten: boolean;
+  /** Until then no arrival is a tombstone, so its value need not be looked at. */
+  wasDeleted: boolean;
   /** By node id, from `at` on: when its value expires, by its own clock. */
   readonly expiries: Float64Array;
   /** Likewise: 1 while the end of an interval is still to be booked. */
@@ -56,7 +59,9 @@ export class ReadableProbe extends LivenessProbe {
   readonly #expiries = new Slabs<Float64Array>(Float64Array);
   readonly #flags = new Slabs<Uint8Array>(Uint8Array);
   readonly #kinds = new Map<string, Kind>();
-  readonly #keys = new Map<string, HeldKey>();
+  readonly #keys: HeldKey[] = [];
+  /** Only for library nodes, whose writes name no index. */
+  readonly #byText: Map<string, HeldKey> | null;
   readonly #byIndex = new ByKey<HeldKey | null>();
   /** By node id: 1 while it is live and belongs to the part. */
   readonly #live: Uint8Array;
@@ -70,6 +75,7 @@ export class ReadableProbe extends LivenessProbe {
     this.#readsClocks = hasOverlay;
     this.#classes = classes;
     this.#part = part;
+    this.#byText = libraryNodesOf(scenario) === undefined ? null : new Map();
     this.#live = new Uint8Array(this.#nodes + 1);
   }
 
@@ -78,7 +84,7 @@ export class ReadableProbe extends LivenessProbe {
   }
 
   protected override memoryLost(_: Time, node: number): void {
-    for (const { expiries, at } of this.#keys.values()) expiries[at + node] = absent;
+    for (const { expiries, at } of this.#keys) expiries[at + node] = absent;
   }
 
   /** A node judges expiry by its own clock, so a step of that can hide values, or show them again. */
@@ -106,9 +112,11 @@ export class ReadableProbe extends LivenessProbe {
       this.#byIndex.set(info.record.key, key);
     }
     if (key === null || this.#isOver(time)) return;
-    const expiry = expiryOf(info);
-    if (info.peerId === 0 && !key.isWritten) this.#record(time, node, key, expiry);
-    this.#hold(time, node, key, expiry);
+    if (info.peerId === 0) {
+      key.wasDeleted ||= info.isEmpty;
+      if (!key.isWritten) this.#record(time, node, key, expiryOf(info));
+    }
+    this.#hold(time, node, key, key.wasDeleted ? expiryOf(info) : Number(info.ttlStamp));
   }
 
   ended(runEnd: Time): void {
@@ -117,7 +125,7 @@ export class ReadableProbe extends LivenessProbe {
     this.#endTime = time;
     const live = [...this.#live.keys()].filter((node) => this.#live[node] === 1);
     this.#nodeTime += live.length * this.#elapsed(time);
-    for (const key of this.#keys.values()) {
+    for (const key of this.#keys) {
       key.history.readers = this.#closeAt(time, live, key) / Math.max(1, live.length);
       key.kind.atEnd += key.history.readers;
     }
@@ -145,11 +153,12 @@ export class ReadableProbe extends LivenessProbe {
 
   #follow(time: Time, node: number, text: string): HeldKey | null {
     if (this.#isOver(time)) return null;
-    const known = this.#keys.get(text);
+    const known = this.#byText?.get(text);
     if (known !== undefined) return known;
     const { isUsers, isMeasured, isFixed, kindOf } = this.#classes;
     const { hasKey } = this.#part;
-    if (!(hasKey === everything.hasKey ? isUsers(text) && isMeasured(text) : hasKey(text))) return null;
+    const isChosen = hasKey === everything.hasKey ? isMeasured : hasKey;
+    if (!isUsers(text) || (isChosen !== isUsers && !isChosen(text))) return null;
     const pattern = kindOf(text);
     const kind = this.#kinds.get(pattern) ?? { keyTime: 0, atEnd: 0, histories: [] };
     this.#kinds.set(pattern, kind);
@@ -160,12 +169,14 @@ export class ReadableProbe extends LivenessProbe {
       kind,
       history: new KeyHistory(time, node),
       isWritten: false,
+      wasDeleted: false,
       expiries,
       isOpen: this.#flags.current,
       at,
     };
     if (!isFixed(text)) kind.histories.push(key.history);
-    this.#keys.set(text, key);
+    this.#keys.push(key);
+    this.#byText?.set(text, key);
     return key;
   }
 
@@ -178,16 +189,20 @@ export class ReadableProbe extends LivenessProbe {
     if (!this.#part.hasNode(node)) return;
     this.#live[node] = Number(isLive);
     this.#nodeTime += isLive ? -this.#elapsed(time) : this.#elapsed(time);
-    for (const key of this.#keys.values()) this.#hold(time, node, key, key.expiries[key.at + node] ?? absent);
+    for (const key of this.#keys) this.#hold(time, node, key, key.expiries[key.at + node] ?? absent);
   }
 
   #hold(time: Time, node: number, key: HeldKey, expiry: Time): void {
     const now = this.#clocks.wallTime(node, time);
-    this.#close(time, now, node, key);
+    const cell = key.at + node;
     const isReadable = expiry > now && this.#live[node] === 1;
-    if (isReadable) key.kind.keyTime -= this.#elapsed(time);
-    key.expiries[key.at + node] = expiry;
-    key.isOpen[key.at + node] = isReadable ? 1 : 0;
+    const isRenewed = isReadable && key.isOpen[cell] === 1 && (key.expiries[cell] ?? absent) > now;
+    if (!isRenewed) {
+      this.#close(time, now, node, key);
+      if (isReadable) key.kind.keyTime -= this.#elapsed(time);
+      key.isOpen[cell] = isReadable ? 1 : 0;
+    }
+    key.expiries[cell] = expiry;
   }
 
   /** Returns how many of the nodes can still read the key. */
