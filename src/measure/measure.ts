@@ -100,8 +100,8 @@ export function measure(driver: Driver): {
       impact.spread(spread);
     },
   });
-  const inBatches = batched([dissemination, age]);
   const readable = new ReadableProbe(driver, conditions.keys, window);
+  const inBatches = batched([dissemination, age, ...(conditions.keys.mayHaveUsers ? [readable] : [])]);
   const nodesAtEnd = nodesAtEndProbe(scenario);
   const appErrors = applicationOf(scenario) === undefined ? null : appErrorsProbe();
   const conduct = scenario.customPolicy === undefined ? null : policyConductProbe(nodes);
@@ -124,7 +124,6 @@ export function measure(driver: Driver): {
       settled,
       // Before `faults`, which has to hear of spreads and faults in their order.
       inBatches,
-      ...(conditions.keys.mayHaveUsers ? [readable] : []),
       whole.counts,
       whole.callbackQueues,
       // Without an overlay there are neither connections nor stamps to follow.
