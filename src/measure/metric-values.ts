@@ -233,8 +233,9 @@ export function callbackQueueValues({ wait, length }: Measurements["callbackQueu
 }
 
 export function readableValues(kinds: Measurements["readable"]): Values {
-  const total = (name: "keys" | "growth") => (kinds === undefined ? null : sumBy(kinds, (kind) => kind[name]));
-  return { "readable.keys": total("keys"), "readable.growth": total("growth") };
+  const total = (name: "keys" | "pending" | "growth") =>
+    kinds === undefined ? null : sumBy(kinds, (kind) => kind[name]);
+  return { "readable.keys": total("keys"), "readable.pending": total("pending"), "readable.growth": total("growth") };
 }
 
 export function ageValues(age: Measurements["age"]): Values {

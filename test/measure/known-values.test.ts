@@ -331,7 +331,11 @@ const worlds: [string, object, Known][] = [
   [
     "a new key each second",
     { workload: [sentinel, publish("z:{seq}", 1, "2.5 s", { every: "1 s" })] },
-    { "readable.keys": (18 * (2 * 9 * second - hop)) / (2 * 20 * second), "readable.growth": 60 },
+    {
+      "readable.keys": (18 * (2 * 9 * second - hop)) / (2 * 20 * second),
+      "readable.pending": (2 * 2.5 * second + 18 * hop) / (2 * 20 * second),
+      "readable.growth": 60,
+    },
   ],
   // A whole period after the first publication ends at 62 s; the advice adds a bin, and rounds up to 5 s.
   [

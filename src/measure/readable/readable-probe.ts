@@ -17,6 +17,8 @@ export interface ReadableKind {
   readonly pattern: string;
   /** The number of keys at one node, averaged over all the time for which nodes were live. */
   readonly keys: number;
+  /** Likewise, the keys for whose first value the node was still waiting. */
+  readonly pending: number;
   /** The mean over the nodes that are live at the end. */
   readonly atEnd: number;
   /** The keys per minute that a node still gains for good at the end; 0 for a bounded store. */
@@ -26,6 +28,9 @@ export interface ReadableKind {
 interface Kind {
   /** The time for which keys were readable, over all nodes. An interval subtracts its start, and later adds its end. */
   keyTime: number;
+  pendingTime: number;
+  /** By publisher: when it created its first key. */
+  readonly firstWrites: Map<number, Time>;
   atEnd: number;
   /** Of the keys whose number the scenario does not fix. */
   readonly histories: KeyHistory[];
@@ -34,6 +39,8 @@ interface Kind {
 interface HeldKey {
   readonly kind: Kind;
   readonly history: KeyHistory;
+  /** A publisher's first keys are awaited from the start, so that the phase of its timer does not matter. */
+  readonly awaitedFrom: Time;
   /** Whether an application writes it. What nodes publish under it otherwise is then a repair. */
   isWritten: boolean;
   /** Until then no arrival is a tombstone, so its value need not be looked at. */
@@ -45,8 +52,9 @@ interface HeldKey {
   readonly at: number;
 }
 
-/** The expiry of a value that is deleted, or has not arrived. */
+/** The expiry of a value that is deleted, and of one that has not arrived. */
 const absent = Number.NEGATIVE_INFINITY;
+const unseen = -Number.MAX_VALUE;
 
 /** Integrates the number of readable keys exactly. An expiry is booked when its key is next touched, so needs no timer. */
 export class ReadableProbe extends LivenessProbe {
@@ -65,6 +73,7 @@ export class ReadableProbe extends LivenessProbe {
   readonly #byIndex = new ByKey<HeldKey | null>();
   /** By node id: 1 while it is live and belongs to the part. */
   readonly #live: Uint8Array;
+  readonly #liveSince: Float64Array;
   /** The time for which nodes were live, summed like `keyTime`. */
   #nodeTime = 0;
   #endTime: Time | null = null;
@@ -76,15 +85,17 @@ export class ReadableProbe extends LivenessProbe {
     this.#classes = classes;
     this.#part = part;
     this.#byText = libraryNodesOf(scenario) === undefined ? null : new Map();
+    this.#liveSince = new Float64Array(this.#nodes + 1);
     this.#live = new Uint8Array(this.#nodes + 1);
   }
 
   protected liveChanged(time: Time, node: number, isLive: boolean): void {
+    this.#liveSince[node] = time;
     if (!this.#isOver(time)) this.#setLive(time, node, isLive);
   }
 
   protected override memoryLost(_: Time, node: number): void {
-    for (const { expiries, at } of this.#keys) expiries[at + node] = absent;
+    for (const { expiries, at } of this.#keys) expiries[at + node] = unseen;
   }
 
   /** A node judges expiry by its own clock, so a step of that can hide values, or show them again. */
@@ -138,9 +149,10 @@ export class ReadableProbe extends LivenessProbe {
     const kinds = [...this.#kinds];
     const histories = kinds.map(([, kind]) => kind.histories);
     const growth = growthByKind(histories, this.#endTime ?? 0);
-    return kinds.map(([pattern, { keyTime, atEnd }], index) => ({
+    return kinds.map(([pattern, { keyTime, pendingTime, atEnd }], index) => ({
       pattern,
       keys: this.#nodeTime > 0 ? keyTime / this.#nodeTime : 0,
+      pending: this.#nodeTime > 0 ? pendingTime / this.#nodeTime : 0,
       atEnd,
       growth: growth[index] ?? 0,
     }));
@@ -160,14 +172,23 @@ export class ReadableProbe extends LivenessProbe {
     const isChosen = hasKey === everything.hasKey ? isMeasured : hasKey;
     if (!isUsers(text) || (isChosen !== isUsers && !isChosen(text))) return null;
     const pattern = kindOf(text);
-    const kind = this.#kinds.get(pattern) ?? { keyTime: 0, atEnd: 0, histories: [] };
+    const kind: Kind = this.#kinds.get(pattern) ?? {
+      keyTime: 0,
+      pendingTime: 0,
+      firstWrites: new Map(),
+      atEnd: 0,
+      histories: [],
+    };
     this.#kinds.set(pattern, kind);
+    const firstWrite = kind.firstWrites.get(node) ?? time;
+    kind.firstWrites.set(node, firstWrite);
     const at = this.#expiries.take(this.#nodes + 1);
     this.#flags.take(this.#nodes + 1);
-    const expiries = this.#expiries.current.fill(absent, at, at + this.#nodes + 1);
+    const expiries = this.#expiries.current.fill(unseen, at, at + this.#nodes + 1);
     const key = {
       kind,
       history: new KeyHistory(time, node),
+      awaitedFrom: time - firstWrite < second ? 0 : time,
       isWritten: false,
       wasDeleted: false,
       expiries,
@@ -200,6 +221,9 @@ export class ReadableProbe extends LivenessProbe {
     if (!isRenewed) {
       this.#close(time, now, node, key);
       if (isReadable) key.kind.keyTime -= this.#elapsed(time);
+      if (isReadable && key.expiries[cell] === unseen)
+        key.kind.pendingTime +=
+          this.#elapsed(time) - this.#elapsed(Math.max(key.awaitedFrom, this.#liveSince[node] ?? 0));
       key.isOpen[cell] = isReadable ? 1 : 0;
     }
     key.expiries[cell] = expiry;

@@ -177,6 +177,7 @@ const list = [
     ["keys", "nodes", "window"],
     [
       metric("readable.keys", "count", "keys that a live node can read", { worse: "lower" }),
+      metric("readable.pending", "count", "keys that a live node is still waiting for", { worse: "neither" }),
       metric("readable.growth", "count", "growth of readable keys per minute"),
     ],
   ),
