@@ -11,11 +11,11 @@ import { parseArgs } from "node:util";
 import seedrandom from "seedrandom";
 import { assertDefined } from "#built/kernel/assert";
 import { loadScenario } from "#built/library/scenarios";
+import { withKindMetrics } from "#built/measure/kind-metrics";
 import { runMetrics } from "#built/measure/metric-values";
 import { compareToBaseline } from "#built/report/check/baseline-comparison";
 import { gateRecord } from "#built/report/check/threshold/gate";
 import { maxSeeds, nextSeeds, sensitivityOf } from "#built/report/check/threshold/sensitivity";
-import { withKindMetrics } from "#built/report/run/key-kinds";
 import { alignedTable } from "#built/report/text-table";
 import { simulateSeed } from "#built/runner/simulate";
 

@@ -8,17 +8,19 @@ import {
   misfitOf,
   seedsToCheck,
 } from "../report/check/baseline-comparison.ts";
+import { checkScorecard } from "../report/check/check-scorecard.ts";
 import { comparisonDetails } from "../report/check/details.ts";
+import { formatChange } from "../report/check/headline.ts";
 import { sectionDigests } from "../report/check/inputs.ts";
 import { comparedLines } from "../report/check/text.ts";
-import { formatGateWith } from "../report/check/threshold/text.ts";
-import { compareRecords } from "../report/compare/comparison.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
-import { formatDeliveryGap } from "../report/compare/delivery-gap.ts";
+import { compareRuns, sideBySide } from "../report/compare/sides.ts";
 import { migratedReport } from "../report/migrations/old-reports.ts";
 import { packageVersion } from "../report/package-folder.ts";
 import { recordOf } from "../report/run/record.ts";
 import type { Report } from "../report/run/report.ts";
+import { scorecardLines } from "../report/scorecard/layout.ts";
+import { width } from "../report/text-layout.ts";
 import {
   type GivenTolerances,
   givenTolerances,
@@ -28,15 +30,18 @@ import {
 
 /**
  * Compares two reports seed by seed: which metrics changed, by how much, and whether for the better.
+ * Its `scorecard` is the table and the verdict of `gossipsim compare`.
  *
  * @throws RangeError when the two have no seed in common.
  * @example
  * const comparison = compareReports(await simulateAll(before), await simulateAll(after));
  */
 export function compareReports(before: Report, after: Report): PublicComparison {
-  const comparison = compareRecords(recordOf(migratedReport(before)), recordOf(migratedReport(after)));
-  if (comparison.seeds.length > 0) return publicComparison(comparison);
-  throw new RangeError("compareReports: the two reports have no seed in common");
+  const reports = { before: migratedReport(before), after: migratedReport(after) };
+  const comparison = compareRuns(reports.before, reports.after);
+  if (comparison.seeds.length === 0) throw new RangeError("compareReports: the two reports have no seed in common");
+  const { scorecard } = sideBySide(Object.entries(reports).map(([name, report]) => ({ name, report })));
+  return { ...publicComparison(comparison), scorecard };
 }
 
 /**
@@ -60,7 +65,8 @@ export function compareWithBaseline(
   const baseline = readBaseline(file);
   const migrated = migratedReport(report);
   const { scenario, runs, verdicts } = migrated;
-  const rules = tolerances === undefined ? scenario : { tolerances: givenTolerances(tolerances) };
+  const rules =
+    tolerances === undefined ? scenario : { tolerances: givenTolerances(tolerances), expect: scenario.expect };
   const checked = { ...rules, seeds: runs.map(({ seed }) => seed) };
   const misfit = misfitOf(checked, baseline, "the report has");
   if (misfit !== null) throw new BaselineError(`${file}: ${misfit}`);
@@ -72,7 +78,11 @@ export function compareWithBaseline(
   const inputs = { gossipsim: packageVersion(), settings: sectionDigests(scenario) };
   const comparison = compareToBaseline(baseline, { ...recordOf(migrated), inputs }, rules);
   const broken = verdicts.find(({ metric, met }) => metric === "app.errors" && !met);
-  return { ...publicComparison(comparison), ...(broken && { verdict: "changed", appError: broken.finding }) };
+  return {
+    ...publicComparison(comparison),
+    scorecard: checkScorecard(comparison),
+    ...(broken && { verdict: "changed", appError: broken.finding }),
+  };
 }
 
 /** Throws a `BaselineError` that names the file. */
@@ -91,14 +101,16 @@ export function readBaseline(file: string | URL): Baseline {
  * @example
  * console.log(comparisonInWords(compareReports(before, after)));
  */
-export function comparisonInWords(comparison: BaselineComparison & Pick<PublicComparison, "appError">): string {
-  const { verdict, shortfall, gate, appError, changedInputs } = comparison;
+export function comparisonInWords(
+  comparison: BaselineComparison & Pick<PublicComparison, "appError" | "scorecard">,
+): string {
+  const { verdict, appError, changedInputs, scorecard } = comparison;
   if (verdict === "same") return "";
   return [
     ...(appError === undefined ? [] : [`app.errors: ${appError}`]),
-    ...(gate === undefined ? [] : [formatGateWith(gate, shortfall)]),
-    ...(shortfall === null || gate !== undefined ? [] : [formatDeliveryGap(shortfall)]),
-    ...(changedInputs === undefined ? comparisonLines(comparison, null) : comparedLines(comparisonDetails(comparison))),
+    ...(changedInputs === undefined
+      ? [...(scorecard ? scorecardLines(scorecard, width) : []), ...comparisonLines(comparison, null)]
+      : comparedLines(comparisonDetails(comparison), [formatChange(comparison)], true)),
   ].join("\n");
 }
 

@@ -1,14 +1,17 @@
 import { mean, sampleVariance } from "../kernel/sum.ts";
-import { formatCount } from "../kernel/units.ts";
 
 /** Which difference is tested, and the number of comparisons from which it was picked (Bonferroni's correction). */
 export interface Hypothesis {
   readonly metric: string;
   readonly tests: number;
+  /** The two-sided significance level of all these tests together. */
+  readonly level?: number;
+  /** So many seeds may prove a difference, however many tests there are. */
+  readonly enoughSeeds?: number;
 }
 
-/** For one metric. A verdict covers up to four, and must name a winner among equals in at most 5 % of the cases. */
-const falseAlarms = 0.005;
+/** For one metric. A verdict covers about ten, and must name a winner among equals in at most 5 % of the cases. */
+const usualLevel = 0.005;
 
 const maxSeeds = 1000;
 
@@ -25,22 +28,13 @@ export function seedsToShow(differences: readonly number[], hypothesis: Hypothes
   return counts.find((count) => count > differences.length && wouldShow(effect, count, hypothesis)) ?? null;
 }
 
-export function formatSeedsToShow(seeds: number | null): string {
-  return seeds === null ? `may need over ${formatCount(maxSeeds)} seeds` : `try about ${formatCount(seeds)} seeds`;
+/** Whether `count` of `total` is more than half beyond chance, by the exact sign test. */
+export function isClearMajority(count: number, total: number, hypothesis: Hypothesis): boolean {
+  return 2 * upperTail(count, 0, total, (k) => (total - k) / (k + 1)) < levelOf(hypothesis);
 }
 
-/**
- * The ratio of the means if every value of `higher` plainly exceeds every value of `lower`, else null. The gap must be
- * 50 % or, from three values on, 10 % and wider than each side's own range. That may hold where the t test fails.
- */
-export function plainFactor(higher: readonly number[], lower: readonly number[]): number | null {
-  if (higher.length < 2 || higher.length !== lower.length || lower.some((value) => value <= 0)) return null;
-  const min = (values: readonly number[]) => values.reduce((a, b) => Math.min(a, b));
-  const max = (values: readonly number[]) => values.reduce((a, b) => Math.max(a, b));
-  const range = Math.max(max(higher) / min(higher), max(lower) / min(lower), 1.1);
-  return min(higher) / max(lower) >= (higher.length > 2 ? Math.min(range, 1.5) : 1.5)
-    ? mean(higher) / mean(lower)
-    : null;
+function levelOf({ level = usualLevel, tests }: Hypothesis): number {
+  return level / tests;
 }
 
 /** `hits` out of `count`. */
@@ -52,14 +46,18 @@ export interface Proportion {
 /** The chance that `b` gets at least its share of all hits if both have the same rate (Fisher's exact test). */
 export function fisherTail(a: Proportion, b: Proportion): number {
   const hits = a.hits + b.hits;
-  // Hypergeometric terms relative to the observed one, since factorials overflow.
   const step = (k: number) => ((hits - k) * (b.count - k)) / ((k + 1) * (a.count - hits + k + 1));
+  return upperTail(b.hits, Math.max(0, hits - a.count), Math.min(hits, b.count), step);
+}
+
+/** The chance of `observed` or more. `step(k)` is the chance of k + 1 over that of k, since factorials overflow. */
+function upperTail(observed: number, least: number, most: number, step: (k: number) => number): number {
   let [tail, rest] = [1, 0];
-  for (let k = b.hits, term = 1; k < Math.min(hits, b.count); k++) {
+  for (let k = observed, term = 1; k < most; k++) {
     term *= step(k);
     tail += term;
   }
-  for (let k = b.hits, term = 1; k > Math.max(0, hits - a.count); k--) {
+  for (let k = observed, term = 1; k > least; k--) {
     term /= step(k - 1);
     rest += term;
   }
@@ -83,10 +81,9 @@ function minSeeds({ metric, tests }: Hypothesis): number {
 }
 
 function wouldShow(effect: number, seeds: number, hypothesis: Hypothesis): boolean {
-  if (seeds < minSeeds(hypothesis)) return false;
+  if (seeds < Math.min(minSeeds(hypothesis), hypothesis.enoughSeeds ?? maxSeeds)) return false;
   return (
-    effect === Number.POSITIVE_INFINITY ||
-    studentTails(effect * Math.sqrt(seeds), seeds - 1) < falseAlarms / hypothesis.tests
+    effect === Number.POSITIVE_INFINITY || studentTails(effect * Math.sqrt(seeds), seeds - 1) < levelOf(hypothesis)
   );
 }
 

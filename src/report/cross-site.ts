@@ -1,5 +1,4 @@
-import { formatBytes, formatCount, formatMonthly, secondsPerMonth } from "../kernel/units.ts";
-import type { Measurements } from "../measure/measurements.ts";
+import { formatCount, formatMonthly, secondsPerMonth } from "../kernel/units.ts";
 import { isBilledMetric } from "../scenario/metrics/meaning.ts";
 import { visibleLine } from "./safe-text.ts";
 
@@ -9,7 +8,6 @@ export const crossSiteMetric = "steady.crossSiteWirePerSecond";
 interface BilledScenario {
   readonly assumed?: readonly string[] | undefined;
   readonly cluster: { readonly places: readonly { readonly site: string }[] };
-  readonly network: { readonly pricePerGB?: number };
 }
 
 export function spansSites({ cluster: { places } }: BilledScenario): boolean {
@@ -32,20 +30,21 @@ export function assumedNotes(scenario: Pick<BilledScenario, "assumed">, ...metri
   return assumed === "" ? [] : [`traffic between sites rests on guesses${assumed}`];
 }
 
-/** `4,100 GB/month, costing 82.00 at 0.02 per GB`. */
-export function formatMonthlyBill(bytesPerSecond: number, scenario: BilledScenario): string {
-  const { pricePerGB } = scenario.network;
-  const volume = formatMonthly(bytesPerSecond) + formatAssumed(scenario);
-  if (pricePerGB === undefined) return volume;
-  const cost = ((bytesPerSecond * secondsPerMonth) / 1e9) * pricePerGB;
-  return `${volume}, costing ${cost < 1000 ? cost.toFixed(2) : formatCount(cost)} at ${pricePerGB} per GB`;
-}
-
-export function formatBill(bytesPerSecond: number, scenario: BilledScenario): string {
-  return `${formatBytes(bytesPerSecond)}/s on the wire: ${formatMonthlyBill(bytesPerSecond, scenario)}`;
-}
-
-/** Follows a bill that extrapolates a month from a provisional rate. */
-export function doubtAbout(runs: readonly { readonly measurements: Measurements }[]): string {
-  return runs.some(({ measurements }) => measurements.bytes.unsteady) ? " (not steady)" : "";
+/** For each side's rate across sites, the volume in a month and, with a price, the bill. */
+export function monthlyRows(
+  rates: readonly { readonly value: number | null }[],
+  sides: readonly { readonly pricePerGB?: number | undefined }[],
+): [label: string, texts: string[]][] {
+  const volumes = rates.map(({ value }) => (value === null ? "–" : formatMonthly(value).replace("/month", "")));
+  const bills = rates.map(({ value }, side) => {
+    const price = sides[side]?.pricePerGB;
+    if (value === null || price === undefined) return "–";
+    const cost = ((value * secondsPerMonth) / 1e9) * price;
+    return cost < 1000 ? cost.toFixed(2) : formatCount(cost);
+  });
+  const rows: [string, string[]][] = [
+    ["across sites a month", volumes],
+    ["monthly bill", bills],
+  ];
+  return rows.filter(([, texts]) => texts.some((text) => text !== "–"));
 }

@@ -77,6 +77,12 @@ export function shortList(items: readonly string[], limit: number, suffix = ""):
   return [items.slice(0, limit).join(", "), ...andMore(items, limit, suffix)].join(" ");
 }
 
+/** "a, b and c"; of many items, the first three. */
+export function andList(items: readonly string[]): string {
+  if (items.length > 4 || items.length < 2) return shortList(items, 3);
+  return `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
+}
+
 /** Share of the whole, "0 %" of nothing. */
 export function shareOf(part: number, whole: number): string {
   return formatPercent(whole === 0 ? 0 : part / whole);

@@ -10,10 +10,12 @@ type Simulated = Scenario | ReportedScenario;
 
 /**
  * What was simulated: `cockroach-25.4, regional policy, self-organizing`. Where several scenarios differ, their values
- * stand side by side: `consul-lan / dskit, no overlay`.
+ * stand side by side: `consul-lan / dskit, no overlay`. The field `except` is left out, for a table that shows it.
  */
-export function formatSubject(scenarios: readonly Simulated[]): string {
-  const aspects = [releasesOf, policiesOf, overlayOf].map((of) => [...new Set(scenarios.flatMap(of))]);
+export function formatSubject(scenarios: readonly Simulated[], except = ""): string {
+  const aspects = Object.entries({ preset: releasesOf, policy: policiesOf, overlay: overlayOf }).map(([field, of]) =>
+    field === except ? [] : [...new Set(scenarios.flatMap(of))],
+  );
   const [releases, policies, overlays] = aspects.map((values) =>
     [...values.slice(0, maxValues), ...(values.length > maxValues ? ["…"] : [])].join(" / "),
   );

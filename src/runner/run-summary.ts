@@ -1,4 +1,5 @@
 import { convergenceCurves } from "../measure/convergence-curves.ts";
+import { withKindMetrics } from "../measure/kind-metrics.ts";
 import { runMetrics } from "../measure/metric-values.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { expectedById } from "./jobs/run-expectations.ts";
@@ -6,7 +7,10 @@ import type { RunSummary, SimulationResult } from "./simulator.ts";
 
 /** Keeps only what a sweep needs. */
 export function summaryOf(scenario: Scenario, { run, events, milliseconds }: SimulationResult): RunSummary {
-  const measured = runMetrics(run.measurements);
+  const { measurements: _, ...measured } = withKindMetrics({
+    ...runMetrics(run.measurements),
+    measurements: run.measurements,
+  });
   const metrics = Object.entries(measured.metrics).map(([name, value]) => [name, finite(value)]);
   return {
     fingerprint: run.fingerprint,

@@ -21,6 +21,7 @@ import { checkCallbacks, resolveGroupHosts, resolveHost } from "./host/host.ts";
 import { checkWindow } from "./measure-window.ts";
 import { resolveGauges } from "./metrics/gauges.ts";
 import { isBilledMetric } from "./metrics/meaning.ts";
+import { resolveScorecard } from "./metrics/named.ts";
 import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
 import { resolveOverlay } from "./overlay/overlay.ts";
@@ -144,6 +145,7 @@ export function resolve(
   for (const problem of invariants === "converge" ? rules.convergenceProblems(scenario, context) : [])
     problems.add(["expect", "invariants"], `cannot be converge: ${problem}`);
   const gate = resolveGate(declared, scenario, problems);
+  const scorecard = resolveScorecard(declared.scorecard, problems);
   const sweep = resolveSweep(declared.sweep, tree, problems);
   const exploration = resolveExploration(declared.explore, tree, problems);
   const tuning = resolveTuning(declared.tune, tree, problems);
@@ -156,6 +158,7 @@ export function resolve(
       expect: expect.map((one) => (assumed && isBilledMetric(one.metric) ? { ...one, assumed } : one)),
       invariants,
       ...gate,
+      ...scorecard,
     },
     sweep,
     exploration,

@@ -15,6 +15,7 @@ const inertFields = [
   "invariants",
   "tolerances",
   "gate",
+  "scorecard",
   "faultTargets",
   "remarks",
   "remarkCodes",

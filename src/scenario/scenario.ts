@@ -69,6 +69,8 @@ export interface Scenario extends WithRemarks {
   readonly tolerances: readonly { readonly metrics: string; readonly tolerance: number }[];
   /** The settings of the threshold check; absent without `baseline.threshold`. */
   readonly gate?: Gate;
+  /** Metrics that are added to the scorecard as rows; absent without any. */
+  readonly scorecard?: readonly string[];
   /**
    * The paths that the author wrote, such as `protocol.maxHops`, in the mappings whose defaults change when code adds an
    * application. Reports leave them out.

@@ -123,6 +123,12 @@ export const scenarioSchema = mapping({
   })
     .exactOptional()
     .describe("How runs are compared with the recorded baseline; by default, they must be exactly the same."),
+  scorecard: oneOf(
+    { one: text("the name of a metric"), several: listOf(text("the name of a metric"), "a list of metrics") },
+    (value) => (Array.isArray(value) ? "several" : "one"),
+  )
+    .exactOptional()
+    .describe("Metrics to add to the scorecard as rows, such as `[hops.max]` (guide.md#the-scorecard)."),
   charts: chartsSchema.exactOptional().describe("The title and size of the charts of `run`, `compare` and `sweep`."),
   sweep: sweepSchema
     .exactOptional()

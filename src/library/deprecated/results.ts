@@ -7,6 +7,7 @@ import type { BaselineFindings } from "../../report/check/baseline-comparison.ts
 import type { Change, Comparison } from "../../report/compare/comparison.ts";
 import type { Report, ReportedRun } from "../../report/run/report.ts";
 import type { Verdict } from "../../report/run/verdicts.ts";
+import type { Scorecard } from "../../report/scorecard/scorecard.ts";
 import type { cockroachKinds } from "../../scenario/cockroach/metrics.ts";
 import type { ProtocolSettings } from "../../scenario/cockroach/settings.ts";
 import {
@@ -94,6 +95,8 @@ type PublicRecord = With<Recorded, { readonly runs: readonly (Recorded["runs"][n
 export interface PublicComparison extends Comparison, BaselineFindings {
   /** From `compareWithBaseline`: the first unhandled error of the application, if it had any. */
   readonly appError?: string;
+  /** The table that `gossipsim compare` or `gossipsim check` prints for these two. */
+  readonly scorecard?: Scorecard;
   readonly before: PublicRecord;
   readonly after: PublicRecord;
   readonly changes: readonly PublicChange[];

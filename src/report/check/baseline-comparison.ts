@@ -4,6 +4,7 @@ import { gapOf } from "../compare/delivery-gap.ts";
 import { lapsesOf } from "../compare/duties.ts";
 import type { Baseline } from "./baseline.ts";
 import { type Correction, correctionsSince } from "./corrections.ts";
+import { whyEmpty } from "./empty-baseline.ts";
 import { changedInputs, changedKeys } from "./inputs.ts";
 import { compareWithThreshold, type GateResult } from "./threshold/gate.ts";
 import { minSeeds } from "./threshold/sensitivity.ts";
@@ -20,11 +21,15 @@ export interface BaselineFindings {
   readonly redefined?: readonly string[];
   /** The corrected results of later releases that may explain a difference. */
   readonly corrections?: readonly string[];
+  /** Why the baseline can show no regression in delivery. A check that would pass is undecided then. */
+  readonly empty?: string;
+  /** The metrics that the scenario adds to the scorecard. */
+  readonly addedRows?: readonly string[];
 }
 
 export interface BaselineComparison extends Comparison, BaselineFindings {}
 
-type Rules = Pick<Scenario, "tolerances" | "gate">;
+type Rules = Pick<Scenario, "tolerances" | "gate" | "scorecard"> & Partial<Pick<Scenario, "expect">>;
 
 /** The one verdict behind `gossipsim check` and `compareWithBaseline`. */
 export function compareToBaseline(
@@ -37,14 +42,24 @@ export function compareToBaseline(
   const changedInputs = causesOf(baseline, current, whole);
   const changedSections = changedKeys(baseline.inputs?.settings, current.inputs?.settings);
   const findings = { changedInputs, changedSections, ...correctedSince(baseline, current, whole, scenario) };
-  if (findings.redefined.length === 0 || !hasSameEvents(whole)) return { ...whole, ...findings };
-  const rest = compareBy(rules, remeasured(baseline, current, findings.redefined), current);
-  return { ...rest, shortfall: null, ...findings };
+  const isRemeasured = findings.redefined.length > 0 && hasSameEvents(whole);
+  const comparison = {
+    ...(isRemeasured
+      ? { ...compareBy(rules, remeasured(baseline, current, findings.redefined), current), shortfall: null }
+      : whole),
+    ...findings,
+    ...(rules.scorecard && { addedRows: rules.scorecard }),
+  };
+  const empty =
+    comparison.verdict === "changed" ? null : whyEmpty(comparison.before.runs, current.runs, rules.expect ?? []);
+  if (empty === null) return comparison;
+  const { gate } = comparison;
+  return { ...comparison, verdict: "undecided", empty, ...(gate && { gate: { ...gate, result: "undecided" } }) };
 }
 
-function compareBy({ gate, tolerances }: Rules, baseline: Baseline, current: Baseline): BaselineComparison {
-  if (gate !== undefined) return compareWithThreshold(baseline, current, gate);
-  const comparison = compareRecords(baseline, current, tolerances);
+function compareBy({ gate, tolerances, scorecard }: Rules, baseline: Baseline, current: Baseline): BaselineComparison {
+  if (gate !== undefined) return compareWithThreshold(baseline, current, gate, scorecard);
+  const comparison = compareRecords(baseline, current, { tolerances, isSameTask: true });
   // No tolerance excuses a lapse.
   const [lapse] = lapsesOf(current.runs, baseline.runs);
   if (lapse === undefined) return comparison;

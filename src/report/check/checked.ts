@@ -2,6 +2,7 @@ import type { ShownDivergence } from "../compare/comparison-text.ts";
 import type { Recorded } from "../run/record.ts";
 import type { FailedRun } from "../run/report.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
+import { isPartlyWorse } from "./overall.ts";
 import { openMetrics } from "./threshold/gate.ts";
 import type { JudgedMetric } from "./threshold/judge.ts";
 import type { Sensitivity } from "./threshold/sensitivity.ts";
@@ -27,6 +28,8 @@ export interface CheckedScenario {
   readonly failed: readonly FailedRun[];
   /** With `--update` and a threshold: what the new baseline can detect. */
   readonly sensitivity?: readonly Sensitivity[];
+  /** With `--update`: why the new baseline has no delivery. */
+  readonly empty?: string;
   /** With `--strict`: an undecided result fails the check. */
   readonly isStrict?: boolean;
   /** Shell commands for advice. `record` is null with `--set`. */
@@ -68,11 +71,11 @@ export function failsCheck(checked: CheckedScenario, recording: Recording): bool
 export function failingMetrics({ comparison, isStrict }: CheckedScenario, recording: Recording): JudgedMetric[] {
   const gate = comparison?.gate;
   if (gate === undefined || recording !== "none") return [];
-  if (isStrict && gate.result === "undecided") return [...openMetrics(gate.metrics)];
+  if (isStrict && gate.result === "undecided") return openMetrics(gate.metrics);
   return gate.metrics.filter(({ result }) => result === "worse");
 }
 
-/** With `--update`, what happened to the baseline; otherwise whether it matches. */
+/** With `--update`, what happened to the baseline; otherwise whether it matches. A regression is `failed` too. */
 export type State = Outcome | "tolerated" | "improved" | "new" | "as before" | "updated";
 
 export function stateOf(checked: CheckedScenario, recording: Recording): State {
@@ -83,6 +86,7 @@ export function stateOf(checked: CheckedScenario, recording: Recording): State {
   const { verdict, gate, before } = comparison;
   if (recording === "done")
     return verdict === "same" && before.runs.length === seeds.length && !isRedefined(checked) ? "as before" : "updated";
+  if (verdict === "changed" && isPartlyWorse(comparison)) return "failed";
   if (gate !== undefined) return gate.result === "better" ? "improved" : outcome;
   return verdict === "tolerated" ? verdict : outcome;
 }
@@ -101,6 +105,7 @@ export function hasDetails(checked: CheckedScenario): boolean {
     outcomeOf(checked) !== "ok" ||
     checked.comparison?.verdict === "tolerated" ||
     checked.sensitivity !== undefined ||
+    checked.empty !== undefined ||
     isRedefined(checked)
   );
 }

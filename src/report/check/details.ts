@@ -2,11 +2,14 @@ import { exactPercent } from "../../kernel/units.ts";
 import { attribute } from "../compare/attribution.ts";
 import type { Change } from "../compare/comparison.ts";
 import { formatAttribution, formatFirstDifference, someNames, uncomparedLines } from "../compare/comparison-text.ts";
-import { countOf } from "../format.ts";
+import { usualThreshold } from "../scorecard/rule.ts";
+import type { Scorecard } from "../scorecard/scorecard.ts";
 import { type BaselineComparison, hasSameEvents } from "./baseline-comparison.ts";
+import { checkScorecard, recordScorecard } from "./check-scorecard.ts";
 import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
-import { mayBeNoise, usualThreshold } from "./threshold/gate.ts";
-import { gateRow, isTotal, outlierLines, sensitivityLines, undecidedAdvice } from "./threshold/text.ts";
+import { emptyAdvice } from "./empty-baseline.ts";
+import { mayBeNoise } from "./threshold/gate.ts";
+import { isTotal, outlierLines, sensitivityLines, undecidedAdvice } from "./threshold/text.ts";
 
 /** What the reporters say about one scenario, in the order of reading. Each of them only lays it out. */
 export interface Details extends ComparisonDetails {
@@ -25,27 +28,29 @@ export interface Details extends ComparisonDetails {
 export interface ComparisonDetails {
   /** What changed since the recording, and what could not be compared. */
   readonly notes: readonly string[];
-  /** Under a threshold: a row of `gateColumns` for each metric. */
-  readonly gateRows: readonly (readonly string[])[];
+  /** Null where a run failed. */
+  readonly scorecard: Scorecard | null;
   /** Without a threshold: the metrics that differ. */
   readonly changes: readonly Change[];
   /** The seeds, message parts and keys that a change comes from. */
   readonly sources: readonly string[];
 }
 
-const nothing: Details = { problems: [], notes: [], gateRows: [], changes: [], sources: [], events: [], advice: [] };
+const nothing: Details = { problems: [], notes: [], scorecard: null, changes: [], sources: [], events: [], advice: [] };
 
 export function detailsOf(checked: CheckedScenario, recording: Recording): Details {
-  const { failed, expectations, comparison, divergence } = checked;
+  const { failed, expectations, comparison, current, divergence } = checked;
   if (failed.length > 0)
     return {
       ...nothing,
       problems: failed.map(({ seed, reason }) => ({ state: "failed", subject: `seed ${seed}`, text: reason })),
     };
-  const compared = comparison === null ? nothing : comparisonDetails(comparison);
+  const compared =
+    comparison === null
+      ? { ...nothing, scorecard: current && recordScorecard(current) }
+      : comparisonDetails(comparison);
   return {
     ...compared,
-    notes: [...compared.notes, ...unsteadyNotes(checked)],
     problems: expectations
       .filter(({ met }) => !met)
       .map(({ label, words }) => ({ state: "violated", subject: label, text: words })),
@@ -58,25 +63,15 @@ export function detailsOf(checked: CheckedScenario, recording: Recording): Detai
   };
 }
 
-/** A provisional rate may differ from its baseline only because the run ended too soon. */
-function unsteadyNotes({ comparison, current }: CheckedScenario): string[] {
-  const judged = comparison?.gate?.metrics ?? [];
-  if (!judged.some(({ metric, result }) => metric.name.startsWith("steady.") && result !== "ok")) return [];
-  const count = current?.runs.filter(({ metrics }) => metrics["steady.needs"] !== 0).length ?? 0;
-  return count === 0
-    ? []
-    : [`traffic is not steady in ${countOf(count, "seed")}, so its rates are provisional; \`run\` says why`];
-}
-
 export function comparisonDetails(comparison: BaselineComparison): ComparisonDetails {
   const { gate, verdict, changes } = comparison;
-  if (verdict === "same") return { ...nothing, notes: redefinitions(comparison) };
+  const scorecard = checkScorecard(comparison);
+  if (verdict === "same") return { ...nothing, scorecard, notes: redefinitions(comparison) };
   const notes = notesOn(comparison);
-  if (gate === undefined)
-    return { notes, gateRows: [], changes, sources: attribute(comparison).map(formatAttribution) };
+  if (gate === undefined) return { notes, scorecard, changes, sources: attribute(comparison).map(formatAttribution) };
   const bytesMoved = gate.metrics.some(({ metric, result }) => isTotal(metric) && result !== "ok");
   const sources = [...gate.metrics.flatMap(outlierLines), ...(bytesMoved ? gate.sources.map(formatAttribution) : [])];
-  return { notes, gateRows: gate.metrics.map(gateRow), changes: [], sources };
+  return { notes, scorecard, changes: [], sources };
 }
 
 function notesOn(comparison: BaselineComparison): string[] {
@@ -97,12 +92,15 @@ function redefinitions(comparison: BaselineComparison): string[] {
 
 function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
   const { comparison, sensitivity, seeds, commands } = checked;
+  if (recording === "done" && checked.empty !== undefined)
+    return [`${checked.empty}, so checks will be undecided`, emptyAdvice];
   if (recording === "done" && sensitivity !== undefined) return sensitivityLines(sensitivity, seeds.length);
   if (recording !== "none" || comparison === null || commands === undefined) return [];
   const { gate, redefined = [], changedSections = [] } = comparison;
   const seed = suspectSeed(comparison);
   const advice = seed === null ? [] : [`replay: ${commands.replay(seed)}`];
   if (outcomeOf(checked) === "violated") return advice;
+  if (comparison.empty !== undefined) return [emptyAdvice];
   if (gate?.result === "undecided") advice.push(undecidedAdvice(gate, seeds.length));
   if (gate?.isOutdated)
     advice.push(

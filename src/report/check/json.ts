@@ -50,6 +50,7 @@ function baselineFields(comparison: BaselineComparison) {
     changedInputs,
     redefined,
     corrections,
-    gate: gate && { threshold: gate.threshold, result: gate.result, metrics },
+    empty: comparison.empty,
+    gate: gate && { threshold: gate.threshold, result: gate.result, metrics, lapses: gate.lapses ?? [] },
   };
 }

@@ -4,7 +4,7 @@ import type { Change } from "../compare/comparison.ts";
 import { comparisonRows } from "../compare/comparison-text.ts";
 import { countOf } from "../format.ts";
 import { visibleLine, visibleText } from "../safe-text.ts";
-import { type CheckedScenario, failingMetrics, outcomeOf, type Recording } from "./checked.ts";
+import { type CheckedScenario, failingMetrics, failsCheck, outcomeOf, type Recording } from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { formatChange, headline } from "./headline.ts";
 import { comparedLines } from "./text.ts";
@@ -108,6 +108,11 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
     const message = recording === "none" ? "not compared with a baseline" : "there was no baseline to compare with";
     return baselineNames.map((name) => ({ "@name": name, skipped: { "@message": message } }));
   }
+  if (comparison.empty !== undefined) {
+    const names = comparison.gate?.metrics.map(({ metric }) => `threshold: ${metric.name}`) ?? baselineNames;
+    const result = { [failsCheck(checked, recording) ? "failure" : "skipped"]: { "@message": comparison.empty } };
+    return names.map((name) => ({ "@name": name, ...result }));
+  }
   if (comparison.gate !== undefined) return gateCases(comparison.gate, checked, recording);
   const { changes, unpaired, verdict } = comparison;
   const isHeld = recording === "none" && verdict === "changed";
@@ -147,7 +152,7 @@ function courseCase(
 function gateCases({ metrics }: GateResult, checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
   const details = detailsOf(checked, recording);
   const failing = failingMetrics(checked, recording);
-  const text = `${[...comparedLines(details), ...details.advice].join("\n")}\n`;
+  const text = `${[...comparedLines(details, [headline(checked)], true), ...details.advice].join("\n")}\n`;
   return metrics.map((judged) => {
     const [metric, before, after, change, noise, result] = gateRow(judged);
     const name = { "@name": `threshold: ${metric}` };

@@ -1,9 +1,9 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { comparisonTable, foldedMetrics } from "../compare/comparison-markdown.ts";
-import { mostSignificant } from "../compare/comparison-text.ts";
+import { foldedMetrics } from "../compare/comparison-markdown.ts";
 import { andMore, countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
+import { scorecardMarkdown } from "../scorecard/layout.ts";
 import {
   type CheckedScenario,
   failingMetrics,
@@ -23,7 +23,6 @@ import {
   overviewColumns,
   overviewOf,
 } from "./overview.ts";
-import { gateAlignment, gateColumns, gateRow } from "./threshold/text.ts";
 
 /** The first line, by which bots find the comment. */
 export const markdownMarker = "<!-- gossipsim-check -->";
@@ -50,7 +49,7 @@ export function checkedMarkdown(
 
 /** How much detail a scenario gets. */
 interface Detail {
-  /** Metrics beyond the key metrics. */
+  /** Metrics beyond the scorecards. */
   readonly otherMetrics: number;
   readonly origin: boolean;
   readonly keyMetrics: boolean;
@@ -61,8 +60,8 @@ interface Detail {
 const details: readonly Detail[] = [
   { otherMetrics: Number.POSITIVE_INFINITY, origin: true, keyMetrics: true, note: null },
   { otherMetrics: 40, origin: true, keyMetrics: true, note: "most of the other metrics" },
-  { otherMetrics: 0, origin: true, keyMetrics: true, note: "all but the key metrics" },
-  { otherMetrics: 0, origin: false, keyMetrics: true, note: "all but the key metrics, and where changes come from" },
+  { otherMetrics: 0, origin: true, keyMetrics: true, note: "all but the scorecards" },
+  { otherMetrics: 0, origin: false, keyMetrics: true, note: "all but the scorecards, and where changes come from" },
   { otherMetrics: 0, origin: false, keyMetrics: false, note: "all metrics" },
 ];
 
@@ -96,19 +95,11 @@ function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Deta
 }
 
 function failureBlocks(checked: CheckedScenario, recording: Recording): string[] {
-  const { problems, advice } = detailsOf(checked, recording);
+  const { problems, scorecard, advice } = detailsOf(checked, recording);
   const found = problems[0] === undefined ? "" : `\n- ${plain(`${problems[0].subject}: ${problems[0].text}`)}`;
   const head = `❌ **${plain(checked.name)}**: ${plain(headline(checked))}${found}`;
-  const rows = failingMetrics(checked, recording).map(gateRow);
-  return rows.length === 0 ? [head] : [head, gateTable(rows), ...(advice.length === 0 ? [] : [codeBlock(advice)])];
-}
-
-function gateTable(rows: Details["gateRows"]): string {
-  return markdownTable(
-    gateAlignment,
-    gateColumns,
-    rows.map(([name = "", ...cells]) => [code(name), ...cells.map(plain)]),
-  );
+  if (scorecard === null || failingMetrics(checked, recording).length === 0) return [head];
+  return [head, ...scorecardMarkdown(scorecard), ...(advice.length === 0 ? [] : [codeBlock(advice)])];
 }
 
 function folded(summary: string, content: string): string {
@@ -148,15 +139,15 @@ function cut(blocks: readonly string[], limit: number): string {
 }
 
 function section({ checked, state }: OverviewRow, recording: Recording, detail: Detail): string {
-  const { problems, notes, gateRows, changes, sources, events, advice } = detailsOf(checked, recording);
+  const { problems, notes, scorecard, changes, sources, events, advice } = detailsOf(checked, recording);
   const head = `**${plain(checked.name)}** ${state}: ${plain(headline(checked))} (${code(checked.file)})`;
   const blocks = [head, ...problemBlocks(problems), ...notes.map((note) => `- ${plain(note)}`)];
-  if (detail.keyMetrics && gateRows.length > 0) blocks.push(gateTable(gateRows));
-  const telling = mostSignificant(changes);
-  if (detail.keyMetrics && telling.length > 0) blocks.push(comparisonTable(telling));
+  if (detail.keyMetrics && scorecard !== null) blocks.push(...scorecardMarkdown(scorecard));
   const lines = [...(detail.origin ? [...sources, ...events.map((line) => `  ${line}`)] : []), ...advice];
   if (lines.length > 0) blocks.push(codeBlock(lines));
-  const others = changes.filter((change) => !telling.includes(change));
+  const others = changes.filter(
+    ({ metric }) => !scorecard?.rows.some((row) => !row.isDetail && row.metric === metric.name),
+  );
   if (detail.otherMetrics > 0 && others.length > 0) blocks.push(foldedMetrics(others, detail.otherMetrics));
   return blocks.join("\n\n");
 }

@@ -6,6 +6,7 @@ import { formatLoss, gapLabel } from "../compare/delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { metricNamed, type Recorded } from "../run/record.ts";
+import { busiestMetric, rowLabel } from "../scorecard/rows.ts";
 import {
   type CheckedScenario,
   failsCheck,
@@ -16,14 +17,13 @@ import {
   type State,
   stateOf,
 } from "./checked.ts";
-import { formatChange, formatViolation, headline, overallOf, savesAnything } from "./headline.ts";
+import { formatChange, formatViolation, headline } from "./headline.ts";
+import { isPartlyWorse, largestChanges } from "./overall.ts";
 
-/** What every reporter shows of each scenario at a glance. */
-export const overviewColumns = [
-  { title: "payload", metric: "bytes.total" },
-  { title: "membership", metric: "membership.time" },
-  { title: "dissemination", metric: "dissemination.t99.p50" },
-] as const;
+/** The rows of the scorecard that every reporter shows of each scenario at a glance. */
+export const overviewColumns = ["dissemination.t99.p50", "dissemination.t99.p99", "bytes.wire", busiestMetric].map(
+  (metric) => ({ metric, title: rowLabel(metric) }),
+);
 
 export interface OverviewRow {
   readonly checked: CheckedScenario;
@@ -39,7 +39,7 @@ export interface OverviewRow {
 export interface OverviewCell {
   /** Null without a baseline. */
   readonly before: MeanValue | null;
-  /** Null where the metric has no meaning, or a run failed. */
+  /** Null where a run failed. */
   readonly after: MeanValue | null;
   /** `+1.24 %`; empty where nothing changed. */
   readonly change: string;
@@ -85,11 +85,6 @@ function ranksOf(checked: CheckedScenario): number[] {
   ];
 }
 
-function isPartlyWorse(comparison: Comparison): boolean {
-  const overall = overallOf(comparison);
-  return overall === "worse" || overall === "better and worse";
-}
-
 function changeOf(comparison: Comparison | null, name: string): Change | undefined {
   return comparison?.changes.find(({ metric }) => metric.name === name);
 }
@@ -98,13 +93,9 @@ function cellOf({ current, comparison, failed }: CheckedScenario, name: string):
   if (current === null || failed.length > 0) return { before: null, after: null, change: "", direction: "neither" };
   const change = changeOf(comparison, name);
   const figure = ({ runs }: Recorded) => meanValueOf(runs, metricNamed(name));
-  // Nodes without descriptors or views have no membership, which is not the same as never completing it.
-  const isApplicable =
-    name !== "membership.time" ||
-    current.runs.some(({ metrics }) => metrics[name] !== undefined && metrics["membership.share"] !== null);
   return {
     before: comparison === null || comparison.unpaired.includes(name) ? null : figure(comparison.before),
-    after: isApplicable ? figure(current) : null,
+    after: figure(current),
     change: change === undefined ? "" : changeSize(change),
     direction: change === undefined || change.isTolerated ? "neither" : change.direction,
   };
@@ -113,7 +104,7 @@ function cellOf({ current, comparison, failed }: CheckedScenario, name: string):
 function noteOf(checked: CheckedScenario, cells: readonly OverviewCell[]): string {
   const { comparison, expectations } = checked;
   const outcome = outcomeOf(checked);
-  if (outcome === "failed") return headline(checked);
+  if (outcome === "failed" || comparison?.empty) return headline(checked);
   const violation = outcome === "violated" ? [formatViolation(expectations)] : [];
   const caveat = deliveryCaveat(checked);
   const { isLighter, duty = "delivered" } = comparison?.shortfall ?? {};
@@ -132,7 +123,9 @@ function noteOf(checked: CheckedScenario, cells: readonly OverviewCell[]): strin
 export function deliveryCaveat({ comparison }: CheckedScenario): string | null {
   if (comparison?.shortfall == null || comparison.verdict === "same") return null;
   const sendsLess = (changeOf(comparison, "bytes.total")?.difference ?? 0) < 0;
-  return comparison.shortfall.isLoss || sendsLess || savesAnything(comparison) ? gapLabel(comparison.shortfall) : null;
+  return comparison.shortfall.isLoss || sendsLess || largestChanges(comparison).at(-1)?.direction === "better"
+    ? gapLabel(comparison.shortfall)
+    : null;
 }
 
 /** `1 violated, 2 changed, 57 ok`. */

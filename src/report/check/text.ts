@@ -1,12 +1,14 @@
 import { changeLines } from "../compare/comparison-text.ts";
+import { formatLoss } from "../compare/delivery-gap.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
+import { scorecardLines } from "../scorecard/layout.ts";
+import { width } from "../text-layout.ts";
 import { alignedTable } from "../text-table.ts";
-import { type CheckedScenario, hasDetails, type Recording, type State, subjectLines } from "./checked.ts";
+import { type CheckedScenario, hasDetails, type Recording, type State, stateOf, subjectLines } from "./checked.ts";
 import { type ComparisonDetails, type Details, detailsOf } from "./details.ts";
 import { headline } from "./headline.ts";
 import { formatBandwidth, formatStates, type OverviewRow, overviewColumns, overviewOf } from "./overview.ts";
-import { gateAlignment, gateColumns } from "./threshold/text.ts";
 
 /**
  * The results of `check` for people: a row for each scenario, details of the worst or, if `isVerbose`, of all, and the
@@ -14,7 +16,10 @@ import { gateAlignment, gateColumns } from "./threshold/text.ts";
  */
 export function checkedText(all: readonly CheckedScenario[], recording: Recording, isVerbose = false): string {
   const rows = overviewOf(all, recording);
-  const detailed = rows.map(({ checked }) => checked).filter(hasDetails);
+  const [only] = rows;
+  if (only !== undefined && rows.length === 1)
+    return `${aloneLines(only, recording, isVerbose).map(oneLine).join("\n")}\n`;
+  const detailed = rows.map(({ checked }) => checked).filter((checked) => isVerbose || hasDetails(checked));
   const [shown, others] = isVerbose ? [detailed, []] : [detailed.slice(0, 1), detailed.slice(1)];
   const bandwidth = formatBandwidth(all);
   const hint = others.length === 0 ? "" : ` (--verbose: details of ${others.length} more)`;
@@ -24,13 +29,35 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
     ...others.map((checked) => section(checked, briefLines(checked, recording))).filter((lines) => lines.length > 1),
     [
       `${countOf(all.length, "scenario")}: ${formatStates(rows)}${hint}`,
-      ...(rows.some(({ state, fails }) => state === "undecided" && !fails)
-        ? ["--strict makes undecided scenarios fail"]
-        : []),
+      ...strictHint(rows),
       ...(bandwidth === null ? [] : [`bandwidth: ${bandwidth}`]),
     ],
   ];
   return `${blocks.map((lines) => lines.map(oneLine).join("\n")).join("\n\n")}\n`;
+}
+
+/** A single scenario needs no overview beside its scorecard. */
+function aloneLines(row: OverviewRow, recording: Recording, isVerbose: boolean): string[] {
+  const { name, file, seeds, subject } = row.checked;
+  return [
+    `${formatState(row.state)}  ${name} (${file}): ${countOf(seeds.length, "seed")}${subject === undefined ? "" : `; ${subject}`}`,
+    "",
+    ...indented([...detailLines(row.checked, recording, isVerbose), ...strictHint([row])]),
+  ];
+}
+
+function strictHint(rows: readonly OverviewRow[]): string[] {
+  return rows.some(({ state, fails }) => state === "undecided" && !fails)
+    ? ["--strict makes undecided scenarios fail"]
+    : [];
+}
+
+function formatState(state: State): string {
+  return loudStates.includes(state) ? state.toUpperCase() : state;
+}
+
+function indented(lines: readonly string[]): string[] {
+  return lines.map((line) => `  ${line}`.trimEnd());
 }
 
 function oneLine(line: string): string {
@@ -41,7 +68,7 @@ function table(rows: readonly OverviewRow[]): string[] {
   return alignedTable(`ll${"rl".repeat(overviewColumns.length)}l`, [
     ["", "scenario", ...overviewColumns.flatMap(({ title }) => [title, ""]), ""],
     ...rows.map(({ state, checked, cells, note }) => [
-      loudStates.includes(state) ? state.toUpperCase() : state,
+      formatState(state),
       checked.name,
       ...cells.flatMap(({ after, change }) => [after?.words ?? "–", change]),
       note,
@@ -53,7 +80,7 @@ function table(rows: readonly OverviewRow[]): string[] {
 const loudStates: readonly State[] = ["failed", "violated", "changed", "undecided"];
 
 function section({ name, file }: CheckedScenario, lines: readonly string[]): string[] {
-  return [`${name} (${file})`, ...lines.map((line) => `  ${line}`)];
+  return [`${name} (${file})`, ...indented(lines)];
 }
 
 /** Why a scenario fails, and what to do about it, is never left for a second run. */
@@ -75,22 +102,26 @@ const maxFailedRuns = 3;
 
 function detailLines(checked: CheckedScenario, recording: Recording, isVerbose: boolean): string[] {
   const details = detailsOf(checked, recording);
-  const compared = comparedLines(details, isVerbose ? undefined : maxMetrics);
-  return [
-    ...(compared.length === 0 ? [] : [headline(checked)]),
+  const lost = checked.comparison?.shortfall?.isLoss ? null : formatLoss(checked.current?.runs ?? []);
+  const verdict = [
+    ...(stateOf(checked, recording) === "new" ? [] : [headline(checked)]),
+    ...(lost === null ? [] : [lost]),
     ...problemLines(details),
-    ...compared,
-    ...details.events.map((line) => `  ${line}`),
+  ];
+  return [
+    ...comparedLines(details, verdict, isVerbose),
+    ...(isVerbose ? indented(details.events) : []),
     ...details.advice,
   ];
 }
 
+/** The scorecard, the `verdict`, and where the change comes from. */
 export function comparedLines(
-  { notes, gateRows, changes, sources }: ComparisonDetails,
-  maxRows = Number.POSITIVE_INFINITY,
+  { scorecard, notes, changes, sources }: ComparisonDetails,
+  verdict: readonly string[] = [],
+  isVerbose = false,
 ): string[] {
-  const gate = gateRows.length === 0 ? [] : alignedTable(gateAlignment, [gateColumns, ...gateRows]);
-  return [...notes, ...gate, ...changeLines(changes, maxRows), ...sources];
+  const table =
+    scorecard === null ? [] : [...scorecardLines(scorecard, width, isVerbose).map((line) => line.slice(2)), ""];
+  return [...table, ...verdict, ...notes, ...(isVerbose ? [...changeLines(changes), ...sources] : sources.slice(0, 1))];
 }
-
-const maxMetrics = 6;

@@ -10,8 +10,8 @@ export interface ConvergenceSeries {
   readonly runs: readonly ConvergenceCurves[];
   /** Its own lower bound of the time to reach every node; null for none. */
   readonly bound: number | null;
-  /** Its curves are low because it left nodes without versions or members. */
-  readonly deliveredLess: boolean;
+  /** What it did less of than the others, which flatters its curves; null for nothing. */
+  readonly loss: string | null;
   /** Its run was interrupted, so its curves end with their last point. */
   readonly isCutShort?: boolean;
 }
@@ -33,7 +33,7 @@ export function convergencePicture(all: readonly ConvergenceSeries[], options: C
   const looks = categoryLooks(all.length);
   const series = all.map((one, index) => ({
     ...one,
-    label: one.deliveredLess ? `${one.label} (delivered less)` : one.label,
+    label: one.loss ? `${one.label} (${one.loss})` : one.label,
     look: looks[index] as Look,
   }));
   const panels = [membershipPanel(series, faults), disseminationPanel(series), bytesPanel(series, faults)].filter(

@@ -4,28 +4,29 @@ import { gaugePictures } from "../run/chart-gauges.ts";
 import { faultBands } from "../run/chart-parts.ts";
 import { metricNamed } from "../run/record.ts";
 import { visibleLine } from "../safe-text.ts";
+import { lossOf } from "../scorecard/standing.ts";
 import { convergencePicture } from "./chart-convergence.ts";
 import { type ComparedReports, comparisonName, formatConditions } from "./comparison-report.ts";
+import { lossLabel } from "./delivery-gap.ts";
 import { meanValueOf } from "./mean-value.ts";
 
 /** The convergence curves of all sides in one picture. */
 export function sidesPicture(compared: ComparedReports): Picture | null {
-  const { sides } = compared.table;
-  const series = sides.map(({ name, runs, loss, report }) => ({
-    label: visibleLine(name, 48),
+  const { sides, standing } = compared.table;
+  const series = sides.map(({ side, runs, report }) => ({
+    label: side.name,
     runs: runs.map(({ measurements }) => convergenceCurves(measurements)),
     bound: meanValueOf(runs, metricNamed("bound.time")).value,
     isCutShort: report.interrupted?.isCutShort === true,
-    deliveredLess: loss !== null,
+    loss: lossLabel(lossOf(standing, side)),
   }));
-  const sizes = [...new Set(sides.map(({ report }) => report.scenario.cluster.nodes))];
   const runs = sides.flatMap(({ runs }) => runs.map(({ measurements }) => measurements));
   // If a fault ends at different times on different sides, only its start is marked.
   const endsAlike = (end: number) => runs.every(({ faults }) => faults.some(({ to }) => to === end));
   const faults = faultBands(runs);
   return convergencePicture(series, {
     heading: visibleLine(comparisonName(compared), 80),
-    notes: [`${sizes.join(", ")} nodes · ${formatConditions(compared.table)}`],
+    notes: [formatConditions(compared.table)],
     faults: faults.map(({ from, to }, index) => ({
       from,
       to: endsAlike(to) ? to : from,

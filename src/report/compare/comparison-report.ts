@@ -1,24 +1,26 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { formatCount } from "../../kernel/units.ts";
 import { renamedInComparison } from "../../scenario/compat/old-names.ts";
 import { withOldNames } from "../../scenario/compat/renamed.ts";
-import { formatChange } from "../check/headline.ts";
-import { countOf } from "../format.ts";
+import { andMore, countOf, shortList } from "../format.ts";
 import { writeJson } from "../json.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { formatKeys } from "../run/key-kinds.ts";
-import { code, codeBlock, plain, visibleLine } from "../safe-text.ts";
+import { metricNamed } from "../run/record.ts";
+import { formatWindow } from "../run/rows.ts";
+import { code, codeBlock, plain, prose, visibleLine } from "../safe-text.ts";
+import { scorecardLines, scorecardMarkdown } from "../scorecard/layout.ts";
+import { lossOf } from "../scorecard/standing.ts";
 import { formatSubject, keysClause } from "../subject.ts";
-import { hanging } from "../text-layout.ts";
-import { alignedTable } from "../text-table.ts";
+import { hanging, wrap } from "../text-layout.ts";
 import { attribute } from "./attribution.ts";
-import { billLines } from "./bills.ts";
 import { bySize, type Comparison, isNoticeable } from "./comparison.ts";
 import { comparisonFields } from "./comparison-json.ts";
 import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
 import { comparisonLines, formatAttribution, mostSignificant, type ShownDivergence } from "./comparison-text.ts";
-import { formatRanking } from "./ranking.ts";
-import { readableDifference, type SettingsDifference } from "./settings-difference.ts";
-import { figuresNote, formatCaveats, formatWarnings, type NamedReport, type SideBySide } from "./sides.ts";
+import { meanValueOf } from "./mean-value.ts";
+import { readableDifferences, type SettingsDifference } from "./settings-difference.ts";
+import { type NamedReport, remarksOnSides, type SideBySide } from "./sides.ts";
 
 /** Two to eight reports, and how they differ. */
 export interface ComparedReports {
@@ -31,6 +33,8 @@ export interface ComparedPair {
   readonly before: NamedReport;
   readonly after: NamedReport;
   readonly comparison: Comparison;
+  /** The verdict on these two alone. */
+  readonly headline: string;
   /** Where the events first differ. Only computed when there are two sides. */
   readonly divergence: ShownDivergence | null;
   readonly settings: readonly SettingsDifference[];
@@ -41,98 +45,83 @@ export function onlyPair({ pairs }: ComparedReports): ComparedPair | null {
   return pairs.length === 1 ? assertDefined(pairs[0]) : null;
 }
 
-/** `a → b`, or `a, b, c`. */
+/** The scenario's name, or `a → b`, or `a, b, c`. */
 export function comparisonName({ table: { sides } }: ComparedReports): string {
-  if (sides.length > 4) return `${sides[0]?.name} and ${sides.length - 1} other sides`;
-  return sides.map(({ name }) => name).join(sides.length === 2 ? " → " : ", ");
+  const names = [...new Set(sides.map(({ report }) => report.scenario.name))];
+  return names.length === 2 && sides.length === 2 ? names.join(" → ") : shortList(names, 4);
 }
 
-/** The seeds, and what was simulated. */
-export function formatConditions({ seeds, sides, isInterrupted }: SideBySide): string {
-  const subject = formatSubject(sides.map(({ report }) => report.scenario));
-  return `${seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed")}${isInterrupted ? " (interrupted)" : ""}; ${subject}${keysClause(formatKeys(sides.flatMap(({ runs }) => runs)))}`;
-}
-
-/** The answer, in a line or a few. */
-export function verdictLines(compared: ComparedReports): string[] {
-  if (compared.table.isInterrupted) return ["INTERRUPTED: these are the sides and seeds so far, without a ranking"];
-  if (compared.pairs.every(({ comparison }) => comparison.verdict === "same")) {
-    return ["nothing differs: all runs are the same, event by event"];
-  }
-  return formatRanking(compared.table);
-}
-
-/** What is wrong with a side comes first, since it puts the verdict in doubt. */
-function answerLines(compared: ComparedReports): string[] {
-  return [...formatWarnings(compared.table), ...verdictLines(compared), ...formatCaveats(compared.table)];
+/** The size, the seeds, and what was simulated, but for the overlays or presets that head the table. */
+export function formatConditions({ seeds, sides, scorecard, isInterrupted }: SideBySide): string {
+  const scenarios = sides.map(({ report }) => report.scenario);
+  const distinct = (of: (scenario: (typeof scenarios)[number]) => string | null) => [...new Set(scenarios.map(of))];
+  const windows = distinct(formatWindow);
+  const parts = [
+    `${distinct(({ cluster }) => formatCount(cluster.nodes)).join(" / ")} nodes`,
+    `${seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed")}${isInterrupted ? " (interrupted)" : ""}`,
+    ...(windows.some(Boolean) ? [`measured ${windows.map((window) => window ?? "in whole").join(" / ")}`] : []),
+  ];
+  const subject = formatSubject(scenarios, scorecard.field);
+  return `${parts.join(", ")}; ${subject}${keysClause(formatKeys(sides.flatMap(({ runs }) => runs)))}`;
 }
 
 /**
- * Plain text for people, in `width` columns where it can be wrapped. Ends with a newline. `folder`: where the files
- * are; null for nowhere. `verbose` adds the metrics and the first event in which two sides differ.
+ * Plain text for people, in `width` columns where it can be wrapped. Ends with a newline. `files`: a label and a path
+ * for each file to open. `verbose` adds all rows, and the metrics and the first event in which two sides differ.
  */
 export function comparisonText(
   compared: ComparedReports,
-  folder: string | null,
+  files: readonly (readonly [label: string, path: string])[],
   width: number,
   verbose = false,
   shownRemarks: readonly string[] = [],
 ): string {
   const { table } = compared;
   const pair = onlyPair(compared);
-  const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
-  const answer = answerLines(compared).filter((line) => !shownRemarks.includes(line));
-  const isTimed = table.columns.some(({ metric }) => metric === "dissemination.t99.p50");
-  const key = isTimed ? ["(reached and bound are times of the median update)"] : [];
-  const blocks = [
-    [
-      visibleLine(`${comparisonName(compared)}: ${formatConditions(table)}`),
-      ...answer.flatMap((line) => hanging("  ", line, width)),
-    ],
-    indented([...alignedTable(`l${"r".repeat(table.columns.length)}`, figureRows(table)), ...key]),
-    billLines(table).flatMap((line) => hanging("  ", line, width)),
-    indented(pair === null ? [] : differenceLines(pair, verbose)).concat(
-      folder === null ? [] : `  comparison: ${folder}`,
-    ),
+  const remarks = remarksOnSides(table).filter((remark) => !shownRemarks.includes(remark));
+  const lines = [
+    ...wrap(visibleLine(`${comparisonName(compared)}: ${formatConditions(table)}`), width),
+    "",
+    ...scorecardLines(table.scorecard, width, verbose),
+    ...remarks.flatMap((remark) => hanging("  remark  ", remark, width)),
+    ...(pair !== null && verbose ? ["", ...differenceLines(pair).map((line) => `  ${line}`)] : []),
+    ...files.map(([label, path]) => `  ${label.padEnd(8)}${path}`),
   ];
-  const filled = blocks.filter(({ length }) => length > 0);
-  return `${filled.map((lines) => lines.join("\n")).join("\n\n")}\n`;
+  return `${lines.join("\n")}\n`;
 }
 
-function figureRows({ columns, sides }: SideBySide): string[][] {
+const maxSettings = 20;
+
+function differenceLines({ comparison, divergence, settings }: ComparedPair): string[] {
+  const lines = readableDifferences(settings).map(({ path, before, after }) => `${path}: ${before} → ${after}`);
   return [
-    ["", ...columns.map(({ title }) => title)],
-    ...sides.map(({ name, figures }) => [visibleLine(name, 48), ...figures.map(({ words }) => words)]),
+    ...lines.slice(0, maxSettings),
+    ...andMore(lines, maxSettings, " settings"),
+    ...(comparison.verdict === "same" ? [] : comparisonLines(comparison, divergence)),
   ];
 }
 
-function differenceLines({ comparison, divergence, settings }: ComparedPair, verbose: boolean): string[] {
-  const maxSettings = verbose ? 20 : 3;
-  return [
-    ...settings
-      .slice(0, maxSettings)
-      .map(readableDifference)
-      .map(({ path, before, after }) => `${path}: ${before} → ${after}`),
-    ...(settings.length > maxSettings ? [`and ${countOf(settings.length - maxSettings, "more setting")}`] : []),
-    ...(comparison.verdict === "same" || !verbose ? [] : comparisonLines(comparison, divergence)),
-  ];
-}
+/** Released keys of `figures` that are not rows of the scorecard. */
+const moreFigures = ["dissemination.t100.p50", "steady.bytesPerSecondPerNode"];
 
 /**
  * `comparison.json`. Of two sides: the fields of `check`'s json reporter, with the settings that differ. Of more: a
  * list of those.
  */
 export function comparisonJson(compared: ComparedReports): string {
-  const { seeds, columns } = compared.table;
-  const sides = compared.table.sides.map(({ name, report, figures, loss }) => ({
-    name,
-    scenario: report.scenario.name,
-    figures: Object.fromEntries(columns.map(({ metric }, column) => [metric, assertDefined(figures[column]).value])),
-    censored: columns.filter((_, column) => figures[column]?.isCensored).map(({ metric }) => metric),
-    deliveredLess: loss,
-  }));
-  const { isInterrupted } = compared.table;
-  const ranking = isInterrupted ? [] : formatRanking(compared.table);
+  const { seeds, scorecard, standing, isInterrupted } = compared.table;
+  const metrics = [...scorecard.rows.flatMap(({ metric }) => metric ?? []), ...moreFigures];
+  const sides = compared.table.sides.map(({ name, report, side }) => {
+    const means = metrics.map((metric) => ({ metric, ...meanValueOf(side.runs, metricNamed(metric)) }));
+    return {
+      name,
+      scenario: report.scenario.name,
+      figures: Object.fromEntries(means.map(({ metric, value }) => [metric, value])),
+      censored: means.filter(({ isCensored }) => isCensored).map(({ metric }) => metric),
+      deliveredLess: lossOf(standing, side),
+    };
+  });
+  const ranking = isInterrupted ? [] : scorecard.sentences;
   const pair = onlyPair(compared);
   if (pair !== null)
     return writeJson({
@@ -140,6 +129,7 @@ export function comparisonJson(compared: ComparedReports): string {
       ...withOldNames(pairFields(pair), renamedInComparison),
       ranking,
       sides,
+      scorecard,
     });
   return writeJson({
     // Readers of the complete format must not take a part for the whole.
@@ -149,15 +139,16 @@ export function comparisonJson(compared: ComparedReports): string {
     seeds,
     ranking,
     sides,
+    scorecard,
     comparisons: compared.pairs.map(pairFields),
   });
 }
 
-function pairFields({ before, after, comparison, divergence, settings }: ComparedPair) {
+function pairFields({ before, after, comparison, headline, divergence, settings }: ComparedPair) {
   return {
     before: { name: before.name, scenario: before.report.scenario.name },
     after: { name: after.name, scenario: after.report.scenario.name },
-    headline: formatChange(comparison),
+    headline,
     settings,
     ...comparisonFields(comparison),
     firstDifference: divergence,
@@ -170,18 +161,11 @@ export function comparisonSummary(
   options: { readonly charts: readonly { readonly file: string; readonly title: string }[]; readonly command: string },
 ): string {
   const { table, pairs } = compared;
-  const [head = [], ...rows] = figureRows(table).map((row) => row.map(plain));
   const pair = onlyPair(compared);
   const blocks = [
     `# ${plain(comparisonName(compared))}: ${plain(formatConditions(table))}`,
-    answerLines(compared)
-      .map((line) => `- ${plain(line)}`)
-      .join("\n"),
-    markdownTable(`l${"r".repeat(table.columns.length)}`, head, rows),
-    figuresNote(table),
-    billLines(table)
-      .map((line) => `- ${plain(line)}`)
-      .join("\n"),
+    ...scorecardMarkdown(table.scorecard),
+    ...remarksOnSides(table).map((remark) => `**Remark:** ${prose(remark)}.`),
     ...options.charts.map(({ file, title }) => `![${title}](${file})`),
     ...(pair === null ? pairs.flatMap(alternativeBlocks) : pairBlocks(pair)),
     "## Reproduce",
@@ -190,11 +174,11 @@ export function comparisonSummary(
   return `${blocks.filter((block) => block !== "").join("\n\n")}\n`;
 }
 
-function alternativeBlocks({ before, after, comparison }: ComparedPair): string[] {
+function alternativeBlocks({ before, after, comparison, headline }: ComparedPair): string[] {
   const telling = mostSignificant(comparison.changes);
   return [
     `## ${plain(before.name)} → ${plain(after.name)}`,
-    comparison.verdict === "same" ? "Nothing differs." : `${plain(formatChange(comparison))}.`,
+    comparison.verdict === "same" ? "Nothing differs." : plain(headline),
     ...(telling.length === 0 ? [] : [comparisonTable(telling)]),
   ];
 }
@@ -213,7 +197,11 @@ function pairBlocks({ comparison, divergence, settings }: ComparedPair): string[
 }
 
 function settingsTable(settings: readonly SettingsDifference[]): string {
-  const rows = settings.map(({ path, before, after }) => [code(path), plain(before), plain(after)]);
+  const rows = readableDifferences(settings).map(({ path, before, after }) => [
+    code(path),
+    plain(before),
+    plain(after),
+  ]);
   return markdownTable("lll", ["setting", "before", "after"], rows);
 }
 

@@ -25,17 +25,10 @@ export function someNames(names: readonly string[]): string {
   return shortList(names, names.length > 4 ? 3 : 4, " metrics");
 }
 
-/**
- * What differs, for people: plain text of lines without an end of line, the longest about 100 columns. Of more than
- * `maxRows` telling metrics, bytes and time come first.
- */
-export function comparisonLines(
-  comparison: Comparison,
-  divergence: ShownDivergence | null,
-  maxRows = Number.POSITIVE_INFINITY,
-): string[] {
+/** What differs, for people: plain text of lines without an end of line, the longest about 100 columns. */
+export function comparisonLines(comparison: Comparison, divergence: ShownDivergence | null): string[] {
   const { changes, divergences } = comparison;
-  const lines = changeLines(changes, maxRows);
+  const lines = changeLines(changes);
   lines.push(...attribute(comparison).map(formatAttribution));
   lines.push(...uncomparedLines(comparison));
   if (changes.length === 0 && divergences.length > 0) lines.push("no metric differs, but the events do");
@@ -60,17 +53,13 @@ export function formatFirstDifference({ divergences, seeds }: Comparison, { seed
 }
 
 /** The rows of the most significant changes, and how many more there are. */
-export function changeLines(changes: readonly Change[], maxRows: number): string[] {
+export function changeLines(changes: readonly Change[]): string[] {
   const telling = mostSignificant(changes);
-  const isMain = ({ metric }: Change) => Number(mainMetrics.includes(metric.name));
-  const kept = telling.toSorted((a, b) => isMain(b) - isMain(a)).slice(0, maxRows);
-  const lines = comparisonRows(telling.filter((change) => kept.includes(change)));
-  const more = changes.length - kept.length;
+  const lines = comparisonRows(telling);
+  const more = changes.length - telling.length;
   if (more > 0) lines.push(`and ${countOf(more, "more metric")}`);
   return lines;
 }
-
-const mainMetrics = ["bytes.total", "membership.time", "dissemination.t99.p50"];
 
 /** `stamps -543 MiB, infos +1.2 KiB (node +1 KiB)`: in which parts, the one that moved most first. */
 export function formatAttribution({ area, parts, keys, ownParts = [] }: Attribution): string {
@@ -135,7 +124,7 @@ export function changeCells(change: Change): [string, string, string, string, st
 
 function judgementOf(change: Change): string {
   const { metric, direction, isTolerated, isFromLoss } = change;
-  if (isFromLoss) return "delivered less";
+  if (isFromLoss) return "no gain";
   if (isTolerated) return "tolerated";
   if (direction !== "neither") return direction;
   return metric.worse !== "neither" && (isUnclear(change) || isUndecided(change)) ? "unclear" : "";

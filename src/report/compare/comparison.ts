@@ -1,10 +1,13 @@
 import { meanOrNull } from "../../kernel/sum.ts";
 import { type Divergence, divergenceOf } from "../../measure/digest-trail.ts";
 import { isCensored } from "../../measure/metric-values.ts";
+import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { minSeedsForInterval, replicate } from "../../measure/statistics.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 import { metricNamed, type Recorded, type RecordedMetric, type RecordedRun } from "../run/record.ts";
+import { isScored } from "../scorecard/rows.ts";
+import { type Strictness, setbackIn } from "../scorecard/rule.ts";
 import { type DeliveryGap, deliveryGapOf, isDeliveryMetric } from "./delivery-gap.ts";
 
 /** How the runs of one record differ from those of another, seed by seed. */
@@ -92,18 +95,32 @@ export interface SeedPair {
   readonly after: number | null;
 }
 
+export interface ComparisonRules {
+  readonly tolerances?: Scenario["tolerances"];
+  readonly isSameTask?: boolean;
+  /** From how many pairs of sides this one is picked. If it is set, only a significant change has a direction. */
+  readonly tests?: number;
+}
+
 /** Compares `after` with `before`. The records may be of different scenarios. */
-export function compareRecords(before: Recorded, after: Recorded, tolerances: Scenario["tolerances"] = []): Comparison {
-  const paired = pairRuns(before, after);
+export function compareRecords(
+  before: Recorded,
+  after: Recorded,
+  { tolerances = [], isSameTask = false, tests }: ComparisonRules = {},
+): Comparison {
+  const paired = pairBySeed(before.runs, after.runs);
   const names = [...new Set([...namesIn(after), ...namesIn(before)])];
   const unpaired = names.filter((name) => !isOfKeys(name) && !paired.every((pair) => isIn(name, pair)));
   const shortfall = deliveryGapOf(
     paired.map(([, run]) => run),
     paired.map(([run]) => run),
+    isSameTask,
   );
   const changes = names
     .filter((name) => !unpaired.includes(name))
-    .map((name) => changeOf(name, paired, toleranceOf(name, tolerances)))
+    .map((name) =>
+      changeOf(name, paired, toleranceOf(name, tolerances), tests && tests * (isScored(name) ? 1 : names.length)),
+    )
     .filter((change) => change !== null)
     .map((change) => (shortfall?.isLoss ? withoutGain(change) : change));
   const fingerprintsCompared = before.hasOldFingerprints === after.hasOldFingerprints;
@@ -139,14 +156,6 @@ function verdictOf(changes: readonly Change[], otherCourse: boolean, lenient: bo
 
 type PairedRuns = readonly (readonly [RecordedRun, RecordedRun])[];
 
-function pairRuns(before: Recorded, after: Recorded): PairedRuns {
-  const bySeed = new Map(before.runs.map((run) => [run.seed, run]));
-  return after.runs.flatMap((run) => {
-    const other = bySeed.get(run.seed);
-    return other === undefined ? [] : [[other, run] as const];
-  });
-}
-
 function namesIn({ runs }: Recorded): string[] {
   return runs.flatMap(({ metrics }) => Object.keys(metrics));
 }
@@ -161,7 +170,7 @@ function isIn(name: string, [before, after]: PairedRuns[number]): boolean {
 }
 
 /** Null: it is the same for every seed. */
-function changeOf(name: string, paired: PairedRuns, tolerance: number): Change | null {
+function changeOf(name: string, paired: PairedRuns, tolerance: number, tests: number | undefined): Change | null {
   const absent = isOfKeys(name) ? 0 : null;
   const pairs = paired.map(([before, after]) => ({
     seed: before.seed,
@@ -176,13 +185,11 @@ function changeOf(name: string, paired: PairedRuns, tolerance: number): Change |
   const over = replicate(complete.map(({ seed, ...pair }) => ({ seed, value: pair.after - pair.before })));
   const difference = over?.mean ?? null;
   const interval = complete.length < minSeedsForInterval ? null : (over?.interval ?? null);
-  const appeared = pairs.filter((pair) => pair.before === null && pair.after !== null).length;
-  const vanished = pairs.filter((pair) => pair.before !== null && pair.after === null).length;
   const censored = {
     before: paired.some(([run]) => isCensored(run, name)),
     after: paired.some(([, run]) => isCensored(run, name)),
   };
-  const isOpen = isUnclear({ interval, pairs }) || isUndecided({ censored, difference });
+  const direction = directionOf(name, paired, tests);
   return {
     metric,
     pairs,
@@ -191,7 +198,8 @@ function changeOf(name: string, paired: PairedRuns, tolerance: number): Change |
     difference,
     interval,
     relative: before === null || difference === null || before === 0 ? null : difference / Math.abs(before),
-    direction: directionOf(metric, appeared, vanished, isOpen ? 0 : (difference ?? 0)),
+    direction,
+    ...(tests !== undefined && direction === "neither" && { isWithinNoise: pairs.length > 1 }),
     isFromLoss: false,
     censored,
     isTolerated:
@@ -207,17 +215,21 @@ function isNumber(value: number | null): boolean {
 
 type CompletePair = SeedPair & { readonly before: number; readonly after: number };
 
-/** A value where there was none is better, and a missing value is worse, unless the metric is neutral. */
-function directionOf(
-  { worse }: RecordedMetric,
-  appeared: number,
-  vanished: number,
-  difference: number,
-): Change["direction"] {
-  if (worse === "neither") return "neither";
-  if (appeared !== vanished) return appeared > vanished ? "better" : "worse";
-  if (difference === 0) return "neither";
-  return difference > 0 === (worse === "higher") ? "worse" : "better";
+/** Without `tests`, the direction is that of the 95 % interval or, of fewer seeds, the one on which they agree. */
+function directionOf(name: string, paired: PairedRuns, tests: number | undefined): Change["direction"] {
+  const filled = (run: RecordedRun) => (isOfKeys(name) ? { ...run, metrics: { [name]: run.metrics[name] ?? 0 } } : run);
+  const [before, after] = [paired.map(([run]) => filled(run)), paired.map(([, run]) => filled(run))];
+  const strictness: Strictness =
+    tests === undefined ? { threshold: 0, tests: 1, level: 0.05 } : { threshold: 0, tests };
+  const isWorse = (runs: RecordedRun[], others: RecordedRun[]) => {
+    const setback = setbackIn(name, runs, others, strictness);
+    if (tests !== undefined) return setback?.isClear;
+    const missing = (side: RecordedRun[]) => side.filter(({ metrics }) => metrics[name] === null).length;
+    if (missing(runs) !== missing(others)) return missing(runs) > missing(others);
+    return setback !== null && (setback.isClear || paired.length < minSeedsForInterval);
+  };
+  if (metricNamed(name).worse === "neither") return "neither";
+  return isWorse(after, before) ? "worse" : isWorse(before, after) ? "better" : "neither";
 }
 
 /** The last entry that matches the metric applies. */

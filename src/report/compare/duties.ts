@@ -1,8 +1,8 @@
-// The one rule for whether runs did their job as well as others: they publish, deliver, know, detect and converge
-// no less.
+// The job rows of the scorecard: whether runs publish, deliver, hold, know, detect and converge no less than others.
 
-import { mean, sampleVariance } from "../../kernel/sum.ts";
+import { mean, meanBy, sampleVariance } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
+import { kindsWith } from "../../measure/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { studentTails } from "../../measure/significance.ts";
 import { formatMean } from "../format.ts";
@@ -27,10 +27,10 @@ interface Duty extends Pick<Lapse, "metric" | "duty"> {
 const usualSlack = 0.05;
 
 /** A run that ends in the middle of a steady workload leaves a smaller share of its deliveries for afterwards. */
-export const manyAfterEnd = 0.2;
+const manyAfterEnd = 0.2;
 
 /** From this share on, the delivery ratio says little about single updates. */
-export const manyOvertaken = 0.1;
+const manyOvertaken = 0.1;
 
 /** For each duty, so that all together add little to the false alarms of a check. */
 const falseAlarms = 0.0005;
@@ -85,6 +85,14 @@ const duties: readonly Duty[] = [
       `nodes skipped ${formatPercent(1 - is)} of the updates and only got a newer value (against ${formatPercent(1 - was)})`,
   },
   {
+    metric: "membership.falseDeaths",
+    duty: "knew",
+    // Every observer repeats a false death, so their number varies far more than whether there is any.
+    scoreOf: ({ metrics: { "membership.falseDeaths": count = null } }) => (count === null ? null : Number(count === 0)),
+    slack: 0.5,
+    format: () => "live nodes are declared dead",
+  },
+  {
     metric: "detection.undetected",
     duty: "detected",
     scoreOf: ({ metrics: { "detection.undetected": count = null } }) => count && -count,
@@ -110,21 +118,56 @@ const duties: readonly Duty[] = [
   },
 ];
 
-export const dutyMetrics: readonly string[] = duties.map(({ metric }) => metric);
+/** What nodes hold of one kind of key or, without a pattern, of all. A renamed kind only counts among all. */
+function storeDuties(pattern: string | null, runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
+  const nameOf = (name: string) => `readable.${name}${pattern === null ? "" : `.${pattern}`}`;
+  const keys = pattern === null ? "keys" : `keys of ${pattern}`;
+  const growthOf = (side: readonly RunMetrics[]) => meanBy(side, ({ metrics }) => metrics[nameOf("growth")] ?? 0);
+  const bounded: Duty = {
+    metric: nameOf("growth"),
+    duty: "converged",
+    scoreOf: ({ metrics: { [nameOf("growth")]: growth = null } }) => (growth === null ? null : Number(growth === 0)),
+    slack: 0.5,
+    format: () => `each node gains ${formatMean(growthOf(runs))} ${keys} a minute, without end`,
+  };
+  const readable: Duty = {
+    metric: nameOf("keys"),
+    duty: "knew",
+    // Keys on their way count, since a slow cluster is not a broken one.
+    scoreOf: ({ metrics: { [nameOf("keys")]: count = null, [nameOf("pending")]: pending } }) =>
+      count === null ? null : count + (pending ?? 0),
+    // In a store that grows, the mean changes twice as fast as the number of updates.
+    slack: growthOf(others) > 0 ? 2 * usualSlack : usualSlack,
+    format: () => {
+      const [is, was] = [runs, others].map((side) =>
+        formatMean(meanBy(side, ({ metrics }) => metrics[nameOf("keys")] ?? 0)),
+      );
+      return `a node can read ${is} ${keys} on average instead of ${was}`;
+    },
+  };
+  // A store that leaks sets no standard.
+  return growthOf(others) > 0 && growthOf(runs) === 0 ? [bounded] : [bounded, readable];
+}
+
+export function dutySlack(name: string): number {
+  return duties.find(({ metric }) => metric === name)?.slack ?? 0;
+}
 
 /** The duties in which `runs` fell short of `others`, by more than chance explains. */
 export function lapsesOf(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
   return findLapses(runs, others, isClearlyLess);
 }
 
-/** Large drops in what was published, which must not pass for "ok" even where the seeds cannot prove them. */
+/** Large drops in what was published or can be read, which must not pass for "ok" even where the seeds cannot prove them. */
 export function suspectedLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
   const found = findLapses(runs, others, (is, was) => mean(is) < (1 - 2 * usualSlack) * mean(was));
-  return found.filter(({ duty }) => duty === "published");
+  return found.filter(({ duty, metric }) => duty === "published" || metric === "readable.keys");
 }
 
 function findLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[], isLess: typeof isClearlyLess): Lapse[] {
-  return duties.flatMap(({ metric, duty, scoreOf = ({ metrics }) => metrics[metric] ?? null, slack, format }) => {
+  const kinds = [...kindsWith("readable.keys", [...runs.slice(0, 1), ...others.slice(0, 1)]), null];
+  const all = [...duties, ...kinds.flatMap((pattern) => storeDuties(pattern, runs, others))];
+  return all.flatMap(({ metric, duty, scoreOf = ({ metrics }) => metrics[metric] ?? null, slack, format }) => {
     const [is = [], was = []] = [runs, others].map((side) => side.flatMap((run) => scoreOf(run) ?? []));
     return is.length > 0 && was.length > 0 && isLess(is, was, slack)
       ? { metric, duty, words: format(mean(is), mean(was)) }

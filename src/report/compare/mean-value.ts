@@ -1,7 +1,7 @@
 import { mean } from "../../kernel/sum.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import type { Metric } from "../../scenario/metrics/catalog.ts";
-import { absentMetric, formatMetric, isMilestone } from "../format.ts";
+import { absentMetric, describeMetric, isMilestone } from "../format.ts";
 import { formatShare } from "./duties.ts";
 
 /** One metric over the runs of one side. */
@@ -20,6 +20,13 @@ export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Me
   const values = runs.flatMap(({ metrics }) => metrics[name] ?? []).filter(Number.isFinite);
   const missing = runs.length - values.length;
   if (runs.length === 0) return { value: null, isCensored: false, words: absentMetric("") };
+  if (missing > 0 && values.length > 0 && !isMilestone(name)) {
+    const others = meanValueOf(
+      runs.filter(({ metrics }) => Number.isFinite(metrics[name])),
+      { name, unit },
+    );
+    return { ...others, value: null, words: `${others.words} (${values.length} of ${runs.length} seeds)` };
+  }
   if (missing > 0) {
     const some = values.length === 0 ? "" : ` (${missing} of ${runs.length} seeds)`;
     return {
@@ -31,5 +38,9 @@ export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Me
   }
   const value = mean(values);
   const isCensored = runs.some(({ censored }) => censored?.includes(name));
-  return { value, isCensored, words: unit === "share" ? formatShare(value) : formatMetric(value, unit, isCensored) };
+  return {
+    value,
+    isCensored,
+    words: unit === "share" ? formatShare(value) : describeMetric({ name, unit }, value, isCensored),
+  };
 }

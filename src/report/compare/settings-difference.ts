@@ -36,8 +36,16 @@ export function settingsDifferences(before: ReportedScenario, after: ReportedSce
   );
 }
 
-/** For people; the JSON keeps the plain values. */
-export function readableDifference({ path, before, after }: SettingsDifference): SettingsDifference {
+/** For people, with one line for a fault that comes or goes. The JSON keeps the plain values. */
+export function readableDifferences(all: readonly SettingsDifference[]): SettingsDifference[] {
+  const faults = all
+    .filter(({ path, before, after }) => /^faults\.\d+\.kind$/.test(path) && [before, after].includes("nothing"))
+    .map((kind) => ({ ...kind, path: kind.path.replace(/\.kind$/, "") }));
+  const others = all.filter(({ path }) => !faults.some((fault) => path.startsWith(`${fault.path}.`)));
+  return [...faults, ...others.map(readableDifference)];
+}
+
+function readableDifference({ path, before, after }: SettingsDifference): SettingsDifference {
   const readable = (value: string) => {
     // It comes and goes with the overlay and the protocol, so "true" would read as something the user wrote.
     if (path === "cluster.autoSentinel") return value === "true" ? "on by default" : "not used";
@@ -97,7 +105,7 @@ function shortened(text: string): string {
   return text.length > 60 ? `${text.slice(0, 59)}…` : text;
 }
 
-const rates = /^(?:network|faults)\..*\.(?:up|down|rate)$/;
+const rates = /^(?:network|faults|groupHosts)\..*\.(?:up|down|rate)$/;
 
 const times =
   /(?:duration|within|loopback|heartbeat|silence|Timeout|processing\.\w+|Interval|Ttl|Delay|DeadTime|joinAt|joinWithin|replay\.(?:first|last)|\.(?:settle|bin|at|every|ttl|for|restart|drain|each))$/;

@@ -1,16 +1,22 @@
+import { formatPercent } from "../../kernel/units.ts";
+import { withKindMetrics } from "../../measure/kind-metrics.ts";
 import { overlayFileRemarks } from "../../scenario/compat/released-remarks.ts";
-import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { shortList } from "../format.ts";
-import { gaugeNamesOf } from "../run/gauge-rows.ts";
-import { formatInterruption, isPending } from "../run/interrupted.ts";
-import { formatKeys, withKindMetrics } from "../run/key-kinds.ts";
-import { metricNamed } from "../run/record.ts";
+import { andList } from "../format.ts";
+import { formatInterruption } from "../run/interrupted.ts";
+import { formatKeys } from "../run/key-kinds.ts";
+import { recordOf } from "../run/record.ts";
 import { runRemarks } from "../run/remarks.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
-import { formatMeasuredSpan } from "../run/rows.ts";
-import { rateWarnings, undecidedIn } from "../run/unfinished.ts";
-import { type DeliveryGap, deliveryGapOf, formatDeliveryGap, formatLoss } from "./delivery-gap.ts";
-import { type MeanValue, meanValueOf } from "./mean-value.ts";
+import { sideOf } from "../run/run-scorecard.ts";
+import { nameOfSaturated, undecidedIn } from "../run/unfinished.ts";
+import { visibleLine } from "../safe-text.ts";
+import { rowsFor } from "../scorecard/rows.ts";
+import { pairsAmong, usualThreshold } from "../scorecard/rule.ts";
+import { type Scorecard, scorecardOf } from "../scorecard/scorecard.ts";
+import { lossOf, type ScoredSide, type Standing, standingOf } from "../scorecard/standing.ts";
+import { formatLighter, formatLosses, formatStartUp, formatVerdict } from "../scorecard/verdict.ts";
+import { type Comparison, compareRecords } from "./comparison.ts";
+import { taskOf } from "./task.ts";
 
 /** One of the scenarios or reports that are compared. */
 export interface NamedReport {
@@ -18,86 +24,66 @@ export interface NamedReport {
   readonly report: Report;
 }
 
-/** The key figures of every side, over the seeds that all have. */
+/** The scorecard of several reports, over the seeds that all have. */
 export interface SideBySide {
   readonly seeds: readonly number[];
-  /** The columns in which at least one side has a value. */
-  readonly columns: readonly SideColumn[];
-  readonly sides: readonly SideFigures[];
+  readonly sides: readonly ComparedReport[];
+  readonly standing: Standing;
+  readonly scorecard: Scorecard;
   /** Whether a report is interrupted; nothing is ranked or judged then. */
   readonly isInterrupted: boolean;
 }
 
-export interface SideColumn {
-  readonly title: string;
-  readonly metric: string;
-}
-
-export interface SideFigures extends NamedReport {
+export interface ComparedReport extends NamedReport {
   readonly runs: readonly ReportedRun[];
-  /** In the order of the columns. */
-  readonly figures: readonly MeanValue[];
-  /** What it lost and another side did not; null for nothing. */
-  readonly loss: DeliveryGap | null;
+  readonly side: ScoredSide;
 }
 
-const sideColumns: readonly SideColumn[] = [
-  { title: "membership", metric: "membership.time" },
-  { title: "99 % reached", metric: "dissemination.t99.p50" },
-  { title: "all reached", metric: "dissemination.t100.p50" },
-  { title: "bound", metric: "bound.time" },
-  { title: "delivered", metric: "dissemination.delivered" },
-  { title: "death noticed", metric: "detection.dead.max" },
-  { title: "payload", metric: "bytes.total" },
-  { title: "wire", metric: "bytes.wire" },
-  { title: "payload/node", metric: "steady.bytesPerSecondPerNode" },
-];
-
-export function sideBySide(named: readonly NamedReport[]): SideBySide {
+/** `asked`: metrics to add as rows, beside those of the scenarios. */
+export function sideBySide(named: readonly NamedReport[], asked: readonly string[] = []): SideBySide {
   const seeds = commonSeeds(named.map(({ report }) => report.runs.map(({ seed }) => seed)));
-  const all = named.map((side) => ({
-    ...side,
-    runs: side.report.runs
-      .filter(({ seed }) => seeds.includes(seed))
-      .map((run) => ({ ...withKindMetrics(run), task: taskOf(side.report) })),
-  }));
-  const ofGauges = gaugeNamesOf(all.flatMap(({ runs }) => runs)).map((name) => ({
-    title: `${name} converged`,
-    metric: `gauge.${name}.time`,
-  }));
-  const usual = sideColumns.filter(({ metric }) =>
-    all.some(({ report, runs }) =>
-      metric === "membership.time"
-        ? isApplicable(metric, report.scenario)
-        : runs.some(({ metrics }) => metrics[metric] != null),
-    ),
+  const { field, names } = readableNames(named.map(({ name }) => name));
+  const sides = named.map(({ name, report }, index) => {
+    const runs = report.runs.filter(({ seed }) => seeds.includes(seed)).map(withKindMetrics);
+    const meets = report.verdicts.length > 0 && { meets: report.verdicts.every(({ met }) => met) };
+    return { name, report, runs, side: { ...sideOf({ ...report, runs }), ...names[index], ...meets } };
+  });
+  const scored = sides.map(({ side }) => side);
+  const scenarios = named.map(({ report }) => report.scenario);
+  const rows = rowsFor(
+    scored.flatMap(({ runs }) => runs),
+    [...scenarios.flatMap(({ scorecard = [] }) => scorecard), ...asked],
   );
-  const columns = [...ofGauges, ...usual];
   const isInterrupted = named.some(({ report }) => report.interrupted !== undefined);
-  const sides = all.map((side) => ({
-    ...side,
-    figures: columns.map(({ metric }) =>
-      meanValueOf(
-        isApplicable(metric, side.report.scenario) && !isPending(metric, side.report) ? side.runs : [],
-        metricNamed(metric),
-      ),
-    ),
-    loss: isInterrupted
-      ? null
-      : (all.map(({ runs }) => deliveryGapOf(side.runs, runs)).find((shortfall) => shortfall?.isLoss) ?? null),
-  }));
-  return { seeds, columns, sides, isInterrupted };
+  const standing = standingOf(isInterrupted ? [] : scored, rows, {
+    threshold: usualThreshold,
+    tests: pairsAmong(sides.length),
+  });
+  const sentences = isInterrupted ? interruptionOf(sides) : sentencesOn(sides, standing);
+  const assumed = scenarios.find((scenario) => scenario.assumed)?.assumed;
+  const scorecard = scorecardOf(scored, rows, { field, standings: [standing], sentences, assumed });
+  return { seeds, sides, standing, scorecard, isInterrupted };
 }
 
-/** What a scenario asks of its cluster. An application is part of the answer. */
-function taskOf({ scenario: { cluster, duration, workload, faults, measure } }: Report): string {
-  return JSON.stringify([
-    cluster.nodes,
-    duration,
-    workload.filter((item) => "infos" in item || "replay" in item),
-    faults,
-    measure,
-  ]);
+/** Every metric of two reports, seed by seed. */
+export function compareRuns(before: Report, after: Report, tests?: number): Comparison {
+  const isSameTask = taskOf(before.scenario) === taskOf(after.scenario);
+  return compareRecords(recordOf(before), recordOf(after), { isSameTask, ...(tests && { tests }) });
+}
+
+/** Sides called `overlay=ring` and `overlay=star` become "ring" and "star", and `faults=` becomes "no faults". */
+function readableNames(given: readonly string[]): { field: string; names: Pick<ScoredSide, "name" | "title">[] } {
+  const settings = given.map((name) => /^([\w.]+)=([^=]+)$/.exec(name));
+  const field = settings[0]?.[1] ?? "";
+  if (settings.every((setting) => setting?.[1] === field))
+    return { field, names: settings.map((setting) => levelName(field, setting?.[2] ?? "")) };
+  return { field: "", names: given.map((name) => ({ name: visibleLine(name.replace(/^([\w.]+)=$/, "no $1"), 48) })) };
+}
+
+/** A number or a switch means nothing in a sentence without its field. */
+export function levelName(field: string, value: string): Pick<ScoredSide, "name" | "title"> {
+  const isBare = /^(?:[\d-]|(?:true|false|on|off|none|all|auto)$)/.test(value);
+  return { name: visibleLine(isBare ? `${field} ${value}` : value, 48), title: value };
 }
 
 /** The seeds that are in every list, in the order of the first. */
@@ -105,52 +91,53 @@ export function commonSeeds([first = [], ...others]: readonly (readonly number[]
   return first.filter((seed) => others.every((seeds) => seeds.includes(seed)));
 }
 
-/** What is wrong with each side: what it did not deliver, and the expectations that it violates. */
-export function formatWarnings({ sides, isInterrupted }: SideBySide): string[] {
-  if (isInterrupted)
-    return sides.flatMap(({ name, runs, report }) => {
-      const doubt = report.interrupted?.isCutShort ? formatInterruption(report) : formatLoss(runs);
-      return doubt === null ? [] : `${name}: ${doubt}`;
-    });
-  return sides.flatMap(({ name, runs, loss, report }) => {
-    const lost = formatLoss(runs) ?? undecidedIn(runs);
-    const [first, ...more] = report.verdicts.filter(({ met }) => !met);
-    const others = more.length === 0 ? "" : `; also ${more.map(({ subject }) => subject).join(", ")}`;
-    return [
-      ...(loss !== null ? [`${name} ${formatDeliveryGap(loss)}`] : lost === null ? [] : [`${name}: ${lost}`]),
-      ...(first === undefined ? [] : [`${name} violates ${first.subject}: ${first.finding}${others}`]),
-    ];
-  });
-}
-
-/** Remarks on the settings of any side, and doubts about its rates: each once. */
-export function formatCaveats({ sides, columns }: SideBySide): string[] {
-  const hasRates = columns.some(({ metric }) => metric.startsWith("steady."));
-  const needs = ({ runs }: SideFigures) => Math.max(...runs.map(({ metrics }) => metrics["steady.needs"] ?? 1));
-  const ofRates = sides
-    .toSorted((a, b) => needs(b) - needs(a))
-    .flatMap(({ name, report }) => rateWarnings(report, "at the end").map(([label, text]) => ({ name, label, text })))
-    .filter(({ label }) => hasRates || label === "saturated")
-    .flatMap((warning, _, all) => {
-      const [first, ...others] = all.filter(({ label }) => label === warning.label);
-      const names = [...new Set(others.map(({ name }) => name))].filter((name) => name !== warning.name);
-      return warning === first ? { ...warning, also: names.length === 0 ? "" : ` (also ${shortList(names, 2)})` } : [];
-    });
-  const keys = sides
-    .filter(({ report }) => !report.interrupted?.isCutShort)
-    .map(({ runs }) => formatKeys(runs) ?? "all");
+function interruptionOf(sides: readonly ComparedReport[]): string[] {
+  const cutShort = sides.filter(({ report }) => report.interrupted?.isCutShort);
   return [
-    ...(new Set(keys).size > 1 ? [`the sides measure different keys: ${keys.join(" / ")} (\`measure.keys\`)`] : []),
-    ...new Set(sides.flatMap(({ report }) => [...overlayFileRemarks(report.scenario), ...runRemarks(report)])),
-    ...ofRates.map(
-      ({ name, label, text, also }) =>
-        `${name}${label === "saturated" || label === "not steady" ? ` is ${label}` : ""}: ${text}${also}`,
-    ),
+    "INTERRUPTED: these are the sides and seeds so far, without a ranking.",
+    ...cutShort.map(({ side, report }) => `${side.name} ${formatInterruption(report)}.`),
   ];
 }
 
-/** What the figures are, for a reader who sees only their titles. */
-export function figuresNote({ seeds, sides }: SideBySide): string {
-  const span = formatMeasuredSpan(...sides.map(({ report }) => report));
-  return `${seeds.length > 1 ? "Means over the seeds. " : ""}Reached and bound are times of the median update. Payload and wire are bytes in all (${span}); payload/node is the steady rate.`;
+function sentencesOn(sides: readonly ComparedReport[], standing: Standing): (string | null)[] {
+  const isSame = new Set(sides.map(({ runs }) => runs.map(({ fingerprint }) => fingerprint).join())).size === 1;
+  const keys = [...new Set(sides.map(({ runs }) => formatKeys(runs) ?? "all"))];
+  const undecided = undecidedIn(sides.flatMap(({ runs }) => runs));
+  return [
+    isSame && standing.defeats.length === 0
+      ? "Nothing differs: all runs are the same, event by event."
+      : formatVerdict(standing),
+    formatLosses(standing.sides, (side) => lossOf(standing, side)) ?? (undecided && `In all, ${undecided}.`),
+    keys.length > 1 ? `The sides measure different keys: ${keys.join(" / ")} (\`measure.keys\`).` : null,
+    formatLighter(standing),
+    formatViolation(sides),
+    formatOverload(sides),
+    formatStartUp(standing.sides),
+  ];
+}
+
+function formatViolation(sides: readonly ComparedReport[]): string | null {
+  const first = sides.find(({ side }) => side.meets === false);
+  const violated = first?.report.verdicts.find(({ met }) => !met);
+  return violated ? `${first?.side.name} violates ${violated.subject}: ${violated.finding}.` : null;
+}
+
+/** The link or processor that is busiest on any side, and how busy it is on each. */
+function formatOverload(sides: readonly ComparedReport[]): string | null {
+  const found = sides
+    .flatMap(({ side, runs, report }) => {
+      const [worst] = runs.flatMap(({ measurements }) => measurements.saturated ?? []);
+      return worst ? { side, share: worst.busyShare, what: nameOfSaturated(worst, report.scenario) } : [];
+    })
+    .sort((a, b) => b.share - a.share);
+  const what = found[0]?.what;
+  const shares = found
+    .filter((one) => one.what === what)
+    .map(({ side, share }) => `${formatPercent(share)} with ${side.name}`);
+  return what === undefined ? null : `The bottleneck is ${what}, busy ${andList(shares)}.`;
+}
+
+/** Remarks on the settings of any side, each once. */
+export function remarksOnSides({ sides }: SideBySide): string[] {
+  return [...new Set(sides.flatMap(({ report }) => [...overlayFileRemarks(report.scenario), ...runRemarks(report)]))];
 }

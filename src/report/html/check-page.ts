@@ -1,6 +1,7 @@
-import { type CheckedScenario, failingMetrics, type Recording } from "../check/checked.ts";
-import { type Details, detailsOf, suspectSeed } from "../check/details.ts";
-import { headline, overallOf } from "../check/headline.ts";
+import type { CheckedScenario, Recording } from "../check/checked.ts";
+import { detailsOf, suspectSeed } from "../check/details.ts";
+import { headline } from "../check/headline.ts";
+import { overallOf } from "../check/overall.ts";
 import {
   deliveryCaveat,
   formatBandwidth,
@@ -11,7 +12,6 @@ import {
   overviewColumns,
   overviewOf,
 } from "../check/overview.ts";
-import { gateAlignment, gateColumns } from "../check/threshold/text.ts";
 import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
@@ -19,7 +19,7 @@ import { changeTables } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
 import { html, type Markup } from "./markup.ts";
 import type { Page } from "./page.ts";
-import { dataTable } from "./tables.ts";
+import { scorecardBlock } from "./scorecard-table.ts";
 
 /** Shows the run of a scenario with this seed. */
 type CommandOf = (checked: CheckedScenario, seed: number) => string;
@@ -45,7 +45,7 @@ export function checkPage(
 ${failures.length === 0 ? null : html`<div class="verdict is-worse">${failures.map(failureLine)}</div>`}
 ${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}
 </header>
-<p class="note">Upper bar: the baseline; lower bar: now. Bytes are payload bytes of the whole run, or of a scenario's <code>measure</code> window; dissemination is the time in which the median update reaches 99 % of the nodes.</p>
+<p class="note">Upper bar: the baseline; lower bar: now.</p>
 <div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, failures.includes(row), recording, commandOf))}</div>`,
   };
 }
@@ -67,7 +67,7 @@ ${checked.subject === undefined ? null : html`<p class="note">${checked.subject}
 function tagsOf({ checked, state }: OverviewRow): string[] {
   const { comparison } = checked;
   const overall = comparison === null || comparison.verdict === "same" ? "" : overallOf(comparison);
-  const directions = ["worse", "better"].filter((direction) => overall.includes(direction));
+  const directions = ["worse", "better"].filter((direction) => overall === direction || overall === "a trade-off");
   return [state, ...directions, deliveryCaveat(checked)].filter((tag) => tag !== null);
 }
 
@@ -84,7 +84,7 @@ function bars(title: string, { before, after, change, direction }: OverviewCell)
 
 function details(checked: CheckedScenario, id: string, recording: Recording, commandOf: CommandOf): Markup {
   const { file, seeds, expectations, comparison, divergence, failed } = checked;
-  const { problems, notes, gateRows, changes, sources, events, advice } = detailsOf(checked, recording);
+  const { problems, notes, scorecard, changes, sources, events, advice } = detailsOf(checked, recording);
   const seed = failed[0]?.seed ?? divergence?.seed ?? (comparison && suspectSeed(comparison)) ?? seeds[0] ?? 1;
   const finding = (look: string, state: string, text: string) =>
     html`<li class="${look}"><strong>${state}</strong> ${withUnitsTied(text)}</li>`;
@@ -93,22 +93,14 @@ function details(checked: CheckedScenario, id: string, recording: Recording, com
     ...expectations.filter(({ met }) => met).map(({ label, words }) => finding("met", "met", `${label}: ${words}`)),
     ...[...notes, ...advice].map(item),
   ];
-  const failing = failingMetrics(checked, recording).map(({ metric }) => metric.name);
-  return html`<p>${withUnitsTied(headline(checked))} <code>${file}</code></p>
+  return html`${scorecard && scorecardBlock(scorecard, `scorecard of ${checked.name}`)}
+<p>${withUnitsTied(headline(checked))} <code>${file}</code></p>
 ${findings.length === 0 ? null : html`<ul>${findings}</ul>`}
-${gateRows.length === 0 ? changeTables(id, changes) : gateTable(id, gateRows, failing)}
+${changes.length === 0 ? null : html`<details><summary>All metrics that differ</summary>${changeTables(id, changes)}</details>`}
 ${sources.length === 0 ? null : html`<h2>Where it comes from</h2><ul>${sources.map(item)}</ul>`}
 ${events.length === 0 ? null : html`<pre tabindex="0">${events.join("\n")}</pre>`}
 <h2>Look into the run</h2>
 ${commandBlock(commandOf(checked, seed))}`;
-}
-
-/** The `failing` metrics come first, in red. */
-function gateTable(titleId: string, all: Details["gateRows"], failing: readonly string[]): Markup {
-  const columns = gateColumns.map((name, column) => ({ name, isNumber: gateAlignment[column] === "r" }));
-  const failed = all.filter(([name = ""]) => failing.includes(name));
-  const marked = failed.map((cells) => cells.map((cell) => html`<strong class="worse">${cell}</strong>`));
-  return dataTable({ titleId, columns, rows: [...marked, ...all.filter((row) => !failed.includes(row))] });
 }
 
 function item(text: string): Markup {

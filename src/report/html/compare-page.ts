@@ -1,8 +1,5 @@
 import { formatDuration } from "../../kernel/units.ts";
 import type { Picture } from "../charts/picture.ts";
-import { categoryLooks } from "../charts/style.ts";
-import { formatChange, overallOf } from "../check/headline.ts";
-import { billLines } from "../compare/bills.ts";
 import { sidesGaugePictures } from "../compare/charts.ts";
 import {
   type ComparedPair,
@@ -10,11 +7,9 @@ import {
   comparisonName,
   formatConditions,
   onlyPair,
-  verdictLines,
 } from "../compare/comparison-report.ts";
-import { winnersOf } from "../compare/ranking.ts";
-import { readableDifference } from "../compare/settings-difference.ts";
-import { figuresNote, formatCaveats, formatWarnings, type SideBySide } from "../compare/sides.ts";
+import { readableDifferences } from "../compare/settings-difference.ts";
+import { remarksOnSides } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
 import { changeTables } from "./change-table.ts";
@@ -25,9 +20,10 @@ import type { Page } from "./page.ts";
 import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
 import { picturesOf, type RenderedPicture } from "./run-page.ts";
+import { scorecardBlock } from "./scorecard-table.ts";
 
 /**
- * A comparison as a page: its verdict, the key figures and the curves of every side; of two recorded sides also both
+ * A comparison as a page: the scorecard and the curves of every side; of two recorded sides also both
  * runs in motion.
  */
 export function comparePage(
@@ -45,8 +41,6 @@ export function comparePage(
   const curves = convergenceBlock(options.convergence);
   const gauges = gaugeBlock(sidesGaugePictures(compared));
   const runs = pair === null ? [] : runBlocks(pair, options.recordings);
-  const tone =
-    pair === null || pair.comparison.verdict === "same" ? "" : overallOf(pair.comparison).replaceAll(" ", "-");
   return {
     title: comparisonName(compared),
     kind: "compare",
@@ -54,11 +48,9 @@ export function comparePage(
     body: html`
 <header class="intro">
 <h1>${comparisonName(compared)} <small>${formatConditions(table)}</small></h1>
-${formatWarnings(table).map(warning)}<div class="verdict is-${tone}">${verdictLines(compared).map((line) => html`<p>${withUnitsTied(line)}</p>`)}</div>
-${formatCaveats(table).map(warning)}
+${scorecardBlock(table.scorecard)}
+${remarksOnSides(table).map(warning)}
 </header>
-${sideCards(table)}
-<p class="note">${figuresNote(table)}</p>${billLines(table).map((line) => html`\n<p>${withUnitsTied(line)}</p>`)}
 ${pair === null ? null : settingsChanged(pair.settings)}
 ${gauges.markup}${curves.markup}
 ${picturesOf(options.pictures, true)}
@@ -79,24 +71,8 @@ function runBlocks({ before, after }: ComparedPair, [a, b]: readonly (Uint8Array
   ];
 }
 
-/** Each in the colour of its curves. */
-function sideCards(table: SideBySide): Markup {
-  const looks = categoryLooks(table.sides.length);
-  const winners = table.columns.map(({ metric }) => winnersOf(table, metric));
-  const cards = table.sides.map((side, index) => {
-    const figures = table.columns.map(({ title, metric }, column) => {
-      const { words = "", isCensored = false, isNever = false, value = null } = side.figures[column] ?? {};
-      const isBad = isCensored || isNever || (metric === "dissemination.delivered" && (value ?? 1) < 1);
-      const tone = isBad ? "worse" : winners[column]?.includes(side) ? "better" : "";
-      return html`<dt title="${metric}">${title}</dt><dd class="${tone}">${withUnitsTied(words)}</dd>`;
-    });
-    return html`<li style="border-top-color: ${looks[index]?.colour ?? ""}"><h2>${side.name}</h2><dl>${figures}</dl></li>\n`;
-  });
-  return html`<ul class="sides">${cards}</ul>`;
-}
-
-function alternative({ after, comparison, settings }: ComparedPair): Markup {
-  const words = comparison.verdict === "same" ? "nothing differs" : formatChange(comparison);
+function alternative({ after, comparison, headline, settings }: ComparedPair): Markup {
+  const words = comparison.verdict === "same" ? "nothing differs" : headline;
   return html`<details class="alternative"><summary><strong>${after.name}</strong>: ${withUnitsTied(words)}</summary>
 ${settingsChanged(settings)}${changeTables("changes", comparison.changes)}</details>`;
 }
@@ -118,11 +94,12 @@ ${
 }
 
 /** Few of them stand above the picture, where they explain it. */
-function settingsChanged(settings: ComparedPair["settings"]): Markup | null {
+function settingsChanged(all: ComparedPair["settings"]): Markup | null {
+  const settings = readableDifferences(all);
   if (settings.length === 0) return null;
-  const list = html`<ul class="settings-changed">${settings
-    .map(readableDifference)
-    .map(({ path, before, after }) => html`<li><code>${path}</code> ${before} → <strong>${after}</strong></li>`)}</ul>`;
+  const list = html`<ul class="settings-changed">${settings.map(
+    ({ path, before, after }) => html`<li><code>${path}</code> ${before} → <strong>${after}</strong></li>`,
+  )}</ul>`;
   if (settings.length <= 3) return list;
   return html`<details><summary>${countOf(settings.length, "setting")} differ</summary>${list}</details>`;
 }

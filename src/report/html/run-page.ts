@@ -1,34 +1,30 @@
 import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
-import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { metrics, metricsNamed } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { hasOverlay } from "../../scenario/protocol/settings.ts";
-import { crossSiteMetric, doubtAbout, formatMonthlyBill } from "../cross-site.ts";
-import { absentMetric, countOf, labelOf } from "../format.ts";
+import { countOf, labelOf } from "../format.ts";
 import { formatAge } from "../migrations/formats.ts";
-import { crossSiteRate } from "../run/bill.ts";
 import { causesOf } from "../run/causes.ts";
 import { runGaugePictures } from "../run/charts.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
-import { gaugeNamesOf, gaugeRows } from "../run/gauge-rows.ts";
-import { formatKeys, kindRows } from "../run/key-kinds.ts";
-import { formatTypical, isKeyMetric } from "../run/key-metrics.ts";
+import { formatKeys } from "../run/key-kinds.ts";
+import { isKeyMetric } from "../run/key-metrics.ts";
 import { observationsOf } from "../run/meaning.ts";
 import { formatClock, formatLag } from "../run/real-time.ts";
 import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
 import { accountRows, formatWindow } from "../run/rows.ts";
+import { runScorecard } from "../run/run-scorecard.ts";
 import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "../run/sections.ts";
 import { formatSettings } from "../run/settings.ts";
-import { formatMembership } from "../run/terminal.ts";
 import { codeSpans } from "../safe-text.ts";
-import { formatSubject } from "../subject.ts";
+import { formatSubject, keysClause } from "../subject.ts";
 import { commandBlock } from "./command-block.ts";
 import { gaugeBlock } from "./convergence-block.ts";
 import { html, type Markup } from "./markup.ts";
 import { type Page, pngAddress } from "./page.ts";
 import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
+import { scorecardTiles } from "./scorecard-table.ts";
 
 export interface RenderedPicture {
   readonly title: string;
@@ -66,14 +62,14 @@ export function runPage(report: Report, { recording, pictures, command, sweep }:
     body: html`
 <header class="intro">
 ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}">${sweep.name}: sweep</a> › ${sweep.point}</p>`}
-<h1>${scenario.name} <small>${conditions(report, first)} · ${formatSubject([scenario])}</small></h1>
+<h1>${scenario.name} <small>${conditions(report, first)} · ${formatSubject([scenario])}${keysClause(formatKeys(runs))}</small></h1>
 ${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
+${scorecardTiles(runScorecard(report))}
 ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause)}</p>`}
-<p class="answer">${answer(report, first)}</p>
+<p class="answer">${codeInText(observationsOf(report).join(" "))}</p>
 ${warningsOf(report).map(warning)}
 ${olderNote(report)}
-${keyFigures(report)}
-${[...gaugeRows(report), ...kindRows(report), ...accountRows(report)].map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
+${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
 </header>
 ${faultList(report)}
 ${expectationList(report)}${gauges.markup}
@@ -100,18 +96,9 @@ ${report.interrupted?.isCutShort ? null : lag === null ? html`<p>Fingerprint <co
 
 function conditions({ runs, scenario }: Report, { seed, measurements }: ReportedRun): string {
   const nodes = countOf(scenario.cluster.nodes, "node");
-  const seeds = runs.length === 1 ? `seed ${seed}` : `medians of ${runs.length} seeds, replay of seed ${seed}`;
+  const seeds = runs.length === 1 ? `seed ${seed}` : `means of ${runs.length} seeds, replay of seed ${seed}`;
   const window = formatWindow(scenario);
   return `${nodes}, ${formatDuration(measurements.endTime)} of ${formatClock({ runs })}, ${seeds}${window === null ? "" : `, measured ${window}`}`;
-}
-
-/** The interpretation of the metrics, in sentences. */
-function answer(report: Report, { measurements }: ReportedRun): Markup {
-  const { descriptors } = report.scenario.cluster;
-  // If membership was never complete, the cause above says so.
-  const isWorthSaying = descriptors && measurements.membership.time !== null && report.runs.length === 1;
-  const membership = isWorthSaying ? [`Membership ${formatMembership(measurements)}.`] : [];
-  return codeInText([...membership, ...observationsOf(report)].join(" "));
 }
 
 /** Text in which backticks enclose code. */
@@ -194,53 +181,4 @@ function metricTable(report: Report): Markup {
     ({ name, unit, label }) =>
       html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${labelOf({ name, unit, label })}</th>${metricCells(report, { name, unit }).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
   )}</tbody></table></div></section>`;
-}
-
-/** A key metric. `bound` is the lower bound for any protocol. */
-const figures: readonly {
-  readonly title: string;
-  readonly metric: MetricName;
-  readonly note?: string;
-  readonly bound?: { readonly metric: MetricName; readonly words: string };
-}[] = [
-  {
-    title: "99 % of nodes reached",
-    metric: "dissemination.t99.p50",
-    bound: { metric: "bound.time", words: "median update; lower bound" },
-  },
-  { title: "Membership complete", metric: "membership.time" },
-  { title: "Connections settled", metric: "settled.time" },
-  { title: "Cold start", metric: "coldStart.bytesPerNode", note: "payload per node" },
-  { title: "Steady traffic", metric: "steady.bytesPerSecondPerNode", note: "payload per node" },
-  { title: "Whole run", metric: "bytes.total", bound: { metric: "bound.bytes", words: "payload; lower bound" } },
-];
-
-/** The most important metrics in a row, with what is possible at best; of several seeds the medians. */
-function keyFigures(report: Report): Markup {
-  const keys = formatKeys(report.runs);
-  const ofGauges: typeof figures = gaugeNamesOf(report.runs).map((name) => ({
-    title: `${name} converged`,
-    metric: `gauge.${name}.time`,
-  }));
-  const shown = [...ofGauges, ...figures].flatMap(({ title, metric, note, bound }) => {
-    const value = formatTypical(report, metric);
-    if (value === absentMetric("") || !isApplicable(metric, report.scenario)) return [];
-    const best = bound === undefined ? "" : `${bound.words} ${formatTypical(report, bound.metric)}`;
-    const isProvisional = metric.startsWith("steady.") && report.runs.some((run) => run.measurements.bytes.unsteady);
-    const heading =
-      (metric.startsWith("dissemination.") && keys !== null ? `${title} (${keys})` : null) ??
-      (isProvisional ? "Traffic, not steady" : null) ??
-      (metric === "bytes.total" && report.interrupted?.isCutShort ? "So far" : null) ??
-      (metric === "bytes.total" ? formatWindow(report.scenario) : null) ??
-      (metric === "settled.time" && !hasOverlay(report.scenario.protocol) ? "Views settled" : title);
-    return html`<div><dt>${heading}</dt><dd><strong>${value}</strong> ${note ?? best}</dd></div>\n`;
-  });
-  return html`<dl class="figures">${shown}${billFigure(report)}</dl>`;
-}
-
-function billFigure(report: Report): Markup {
-  const rate = crossSiteRate(report);
-  if (rate === null) return html``;
-  const bill = formatMonthlyBill(rate, report.scenario) + doubtAbout(report.runs);
-  return html`<div><dt>Across sites, on the wire</dt><dd><strong>${formatTypical(report, crossSiteMetric)}</strong> ${bill}</dd></div>\n`;
 }

@@ -1,11 +1,13 @@
+import { scorecardLines } from "../scorecard/layout.ts";
 import { aligned, hanging } from "../text-layout.ts";
-import { answersOf } from "./answers.ts";
 import { gravestCauses } from "./causes.ts";
+import { incidentsOf } from "./incidents.ts";
 import type { Report } from "./report.ts";
 import { type Row, runHeading, warningRows } from "./rows.ts";
+import { runScorecard } from "./run-scorecard.ts";
 
 /**
- * What `run` prints by default: convergence, traffic, a line for each fault and each expectation, and `where` to read
+ * What `run` prints by default: the scorecard, a line for each fault and each expectation, and `where` to read
  * on. If something never happened, its cause comes last. Wrapped at `width` below the heading; ends with a newline.
  */
 export function briefSummary(
@@ -20,10 +22,13 @@ export function briefSummary(
   const causes = gravestCauses(report).map((cause): Row => ["cause", cause]);
   const lines = [
     runHeading(report),
-    ...aligned([...warningRows(report, shownRemarks), ...answersOf(report)], width),
+    "",
+    ...scorecardLines(runScorecard(report), width),
+    "",
+    ...aligned([...warningRows(report, shownRemarks), ...incidentsOf(report)], width),
     ...verdicts,
     ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),
     ...aligned(causes, width),
   ];
-  return `${lines.join("\n")}\n`;
+  return `${lines.join("\n").trimEnd()}\n`;
 }

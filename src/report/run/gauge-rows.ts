@@ -1,9 +1,6 @@
-import { assertDefined } from "../../kernel/assert.ts";
 import type { GaugeMeasurement } from "../../measure/gauges/gauge.ts";
 import { formatGaugeEnd, formatGaugeTolerance } from "../../measure/gauges/gauge-words.ts";
-import { formatTypical } from "./key-metrics.ts";
 import type { Report, ReportedRun } from "./report.ts";
-import type { Row } from "./rows.ts";
 
 export function gaugeNamesOf(runs: readonly ReportedRun[]): string[] {
   return [...new Set(runs.flatMap(({ measurements }) => measurements.gauges?.map(({ name }) => name) ?? []))].sort();
@@ -13,22 +10,11 @@ export function gaugeOf({ measurements }: ReportedRun, name: string): GaugeMeasu
   return measurements.gauges?.find((gauge) => gauge.name === name);
 }
 
-/** For each gauge, when it converged and where it ended. */
-export function gaugeRows(report: Report): Row[] {
-  const { runs, interrupted } = report;
-  return gaugeNamesOf(runs).map((name) => {
-    const all = runs.flatMap((run) => {
-      const gauge = gaugeOf(run, name);
-      return gauge ? { ...gauge, seed: run.seed } : [];
-    });
-    const shown = all.find(({ time }) => time === null) ?? assertDefined(all[0]);
-    const apart = runs.length - all.filter(({ time }) => time !== null).length;
-    const within = formatGaugeTolerance(shown);
-    const ofSeeds = (text: string): string => (runs.length > 1 ? ` (${text})` : "");
-    const when =
-      apart === 0
-        ? `${within} from ${formatTypical(report, `gauge.${name}.time`)} on${ofSeeds("median seed")}`
-        : `${interrupted?.isCutShort ? "not yet" : "did not converge to"} ${within}${ofSeeds(`${apart} of ${runs.length} seeds`)}`;
-    return ["gauge", `${name}: ${when}; ${formatGaugeEnd(shown)}${ofSeeds(`seed ${shown.seed}`)}`];
-  });
+/** A gauge's tolerance, and where it ended in the first seed, or the first that did not converge. */
+export function formatGauge({ runs }: Report, name: string): string | null {
+  const run = runs.find((one) => gaugeOf(one, name)?.time === null) ?? runs.find((one) => gaugeOf(one, name));
+  const gauge = run && gaugeOf(run, name);
+  return gauge
+    ? `${formatGaugeTolerance(gauge)}; ${formatGaugeEnd(gauge)}${runs.length > 1 ? ` (seed ${run.seed})` : ""}`
+    : null;
 }

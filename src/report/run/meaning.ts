@@ -5,7 +5,7 @@ import { isCockroachRun } from "../../measure/measurements.ts";
 import { median } from "../../measure/statistics.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import { formatShortfall } from "../delivery.ts";
-import { countOf, formatMetric } from "../format.ts";
+import { countOf } from "../format.ts";
 import { causesOf, whyUnconverged } from "./causes.ts";
 import { measurementsOf } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
@@ -61,7 +61,7 @@ function describeBytes({ runs, scenario: { protocol } }: Report): string[] {
   return [`${first}.`];
 }
 
-/** How fast infos spread; where most did not, the times of the few that did would mislead. */
+/** Where most updates did not spread, the times of the few that did would mislead. */
 function formatSpread(report: Report): string[] {
   const shortfall = formatShortfall(report.runs, report.scenario.measure.deadline);
   // The cause of the shortfall states it, unless membership was incomplete as well.
@@ -75,12 +75,7 @@ function formatSpread(report: Report): string[] {
         ? "No update reached every node."
         : `Only ${formatCount(complete)} of ${countOf(published, "update")} reached every node.`,
     ];
-  const time = median(runs.flatMap(({ dissemination }) => dissemination.t99.p50 ?? []));
-  if (time === null) return [];
-  const stretch = median(runs.flatMap(({ bound }) => bound.stretch.p50 ?? []));
-  const than =
-    stretch === null ? "" : `, and every node within ${formatMetric(stretch, "ratio")} the time of the shortest path`;
-  return [`Half of the updates reached 99 % of the nodes within ${formatDuration(time)}${than}.`];
+  return [];
 }
 
 /** After which fault it took longest until membership was complete again. */

@@ -1,12 +1,13 @@
 import type { DigestTrail } from "../../measure/digest-trail.ts";
+import { kindIn, withKindMetrics } from "../../measure/kind-metrics.ts";
 import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
 import { releasedRemarks } from "../../scenario/compat/released-remarks.ts";
 import { type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
+import { wordingOf } from "../../scenario/metrics/wording.ts";
 import { runSettings } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
-import { kindIn, withKindMetrics } from "./key-kinds.ts";
 import type { Report } from "./report.ts";
 import { type ReportedScenario, reportedScenario } from "./reported-scenario.ts";
 
@@ -36,7 +37,7 @@ export function recordOf({ scenario, runs, hasOldFingerprints }: Report): Record
     scenario: scenario.name,
     settings: settingsDigest(scenario),
     ...(hasOldFingerprints ? { hasOldFingerprints } : {}),
-    runs: (scenario.gate?.isDefault ? runs.map(withKindMetrics) : runs).map(
+    runs: (scenario.gate ? runs.map(withKindMetrics) : runs).map(
       ({ seed, fingerprint, course, metrics, censored, measurements }) => ({
         seed,
         fingerprint,
@@ -56,8 +57,10 @@ export function metricNamed(name: string): RecordedMetric {
   const known = metricByName.get(name);
   if (known !== undefined) return known;
   const kind = kindIn(name);
-  if (kind !== null)
-    return { name, unit: "ns", label: `99 % of nodes reached, median update of ${kind}`, worse: "higher" };
+  if (kind !== null) {
+    const { unit, label, worse } = metricNamed(kind.metric);
+    return { name, unit, worse, label: `${wordingOf({ name, label })} of ${kind.pattern}` };
+  }
   const [, what, keys] = /^infos\.(bytes|sent)\.(.*)$/s.exec(name) ?? [];
   if (keys === undefined) return { name, unit: "count", label: name, worse: "neither" };
   const label = `infos of ${keys}${what === "sent" ? " sent" : ""}`;

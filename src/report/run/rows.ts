@@ -2,14 +2,14 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
 import { countOf, shortList } from "../format.ts";
-import { formatSubject } from "../subject.ts";
+import { formatSubject, keysClause } from "../subject.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
 import { formatInterruption } from "./interrupted.ts";
-import { overtakenRows } from "./key-kinds.ts";
+import { formatKeys } from "./key-kinds.ts";
 import { formatClock, formatLateRuns } from "./real-time.ts";
 import { runRemarks } from "./remarks.ts";
 import { countSeeds, type Report } from "./report.ts";
-import { formatAfterEnd, formatConflicts, formatDeliveries, formatDetections, undecidedIn } from "./unfinished.ts";
+import { formatConflicts, formatDeliveries, formatDetections, undecidedIn } from "./unfinished.ts";
 
 /** A line of a summary on the terminal. */
 export type Row = readonly [label: string, text: string];
@@ -17,7 +17,7 @@ export type Row = readonly [label: string, text: string];
 export function runHeading(report: Report): string {
   const { name, cluster } = report.scenario;
   const window = formatWindow(report.scenario);
-  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${formatClock(report)}${window === null ? "" : `, measured ${window}`}; ${formatSubject([report.scenario])}`;
+  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${formatClock(report)}${window === null ? "" : `, measured ${window}`}; ${formatSubject([report.scenario])}${keysClause(formatKeys(report.runs))}`;
 }
 
 /** "from 20 s to 40 s" where `measure` restricts the metrics; null for the whole run. */
@@ -58,23 +58,21 @@ export function warningRows(report: Report, shownRemarks: readonly string[] = []
 
 /** What became of the deliveries and detections that were owed. */
 export function accountRows(report: Report): Row[] {
-  const rows = [
-    ["deliveries", formatDeliveries(report)],
-    ["undecided", report.interrupted?.isCutShort ? null : undecidedIn(report.runs)],
-    ["after the end", formatAfterEnd(report)],
-    ["conflicts", formatConflicts(report)],
-    ...overtakenRows(report),
-    ["detections", formatDetections(report)],
-  ] as const;
-  return rows.flatMap(([label, text]): Row[] => (text === null ? [] : [[label, text]]));
+  return presentRows({
+    deliveries: formatDeliveries(report),
+    undecided: report.interrupted?.isCutShort ? null : undecidedIn(report.runs),
+    conflicts: formatConflicts(report),
+    detections: formatDetections(report),
+  });
 }
 
-/** Suspicions and false deaths, of a protocol whose nodes report their views. */
-export function viewRows(report: Report): Row[] {
-  return [...suspicionRows(report), ...accusedRows(report)];
+/** A row for each label that has a text. */
+export function presentRows(texts: Readonly<Record<string, string | null>>): Row[] {
+  return Object.entries(texts).flatMap(([label, text]): Row[] => (text === null ? [] : [[label, text]]));
 }
 
-function accusedRows({ runs }: Report): Row[] {
+/** The nodes that were wrongly declared dead; null for none. */
+export function formatAccused({ runs }: Report): string | null {
   const all = runs.flatMap(({ measurements }) => measurements.detection.alarms?.accused ?? []);
   const byNode = new Map<number, number>();
   for (const { node, falseDeaths } of all) byNode.set(node, (byNode.get(node) ?? 0) + falseDeaths);
@@ -85,10 +83,11 @@ function accusedRows({ runs }: Report): Row[] {
     sumBy(all, ({ whileHealthy }) => whileHealthy),
     "false death",
   );
-  return all.length === 0 ? [] : [["accused", `${shortList(named, 3)}; ${healthy} of healthy nodes`]];
+  return all.length === 0 ? null : `${shortList(named, 3)}; ${healthy} of healthy nodes`;
 }
 
-function suspicionRows({ runs }: Report): Row[] {
+/** Suspicions and false deaths, of a protocol whose nodes report their views. */
+export function suspicionRows({ runs }: Report): Row[] {
   const all = runs.flatMap(({ measurements }) => measurements.protocol?.views ?? []);
   const over = `summed over observers${runs.length > 1 ? " and seeds" : ""}`;
   const failed = sumBy(runs, ({ measurements }) => measurements.detection.falseDeaths ?? 0);

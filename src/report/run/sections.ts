@@ -31,10 +31,12 @@ export function warningsOf(report: Report): ReportWarning[] {
     ...(failed.length === 0 ? [] : [incomplete]),
     ...(late === null ? [] : [{ title: "Does not count:", text: `${late}.` }]),
     ...runRemarks(report).map((remark) => ({ title: "Remark:", text: `${remark}.` })),
-    ...rateWarnings(report).map(([label, text]) => ({
-      title: `${label.charAt(0).toUpperCase()}${label.slice(1)}:`,
-      text: `${text}.`,
-    })),
+    ...rateWarnings(report)
+      .filter(([label]) => label !== "not steady")
+      .map(([label, text]) => ({
+        title: `${label.charAt(0).toUpperCase()}${label.slice(1)}:`,
+        text: `${text}.`,
+      })),
     ...refusalsOf(report).map((refusal) => ({ title: "Refused:", text: `${refusal}.` })),
   ];
 }

@@ -10,19 +10,19 @@ import { wordingOf } from "../../scenario/metrics/wording.ts";
 import { countOf, formatMetric, formatStatistic, labelOf, shareOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
+import { scorecardMarkdown } from "../scorecard/layout.ts";
 import { formatSubject } from "../subject.ts";
-import { billRows } from "./bill.ts";
 import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
-import { gaugeRows } from "./gauge-rows.ts";
 import { formatDiameter, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
+import { formatMembership, noMembership } from "./membership-words.ts";
 import { formatClock, formatLag } from "./real-time.ts";
 import type { Report, ReportedRun } from "./report.ts";
 import { accountRows, formatWindow } from "./rows.ts";
+import { runScorecard } from "./run-scorecard.ts";
 import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "./sections.ts";
 import { formatSettings } from "./settings.ts";
-import { formatMembership, noMembership } from "./terminal.ts";
 import type { Verdict } from "./verdicts.ts";
 
 export interface SummaryOptions {
@@ -41,6 +41,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
   const parts = [
     `# ${scenario.name}: ${plain(formatSubject([scenario]))}`,
     scenario.description === "" ? "" : `> ${plain(scenario.description.trim())}`,
+    ...scorecardMarkdown(runScorecard(report)),
     ...warningsOf(report).flatMap(warning),
     formatSettings(scenario)
       .map(({ topic, text }) => `- **${topic}:** ${prose(text)}.`)
@@ -50,8 +51,9 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     "## Result",
     window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
     prose(meaningOf(report).join(" ")),
-    [...gaugeRows(report), ...accountRows(report)].map(([label, text]) => `- ${label}: ${text}.`).join("\n"),
-    ...billRows(report).map(([, bill]) => `**Across sites:** ${bill}.`),
+    accountRows(report)
+      .map(([label, text]) => `- ${label}: ${text}.`)
+      .join("\n"),
     ...(many ? resultOfMany(report) : resultOfOne(first, report)),
     ...charts.map(({ file, title }) => `![${title}](${file})`),
     many ? `The tables below show seed ${first.seed}.` : "",

@@ -2,7 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
-import { maxHops, meanHops, membershipShare } from "../../measure/metric-values.ts";
+import { maxHops, meanHops } from "../../measure/metric-values.ts";
 import {
   absentMetric,
   andMore,
@@ -15,26 +15,28 @@ import {
   shareOf,
   shortList,
 } from "../format.ts";
+import { scorecardLines } from "../scorecard/layout.ts";
 import { aligned, columns, hanging } from "../text-layout.ts";
-import { billRows } from "./bill.ts";
 import { byteComponents } from "./components.ts";
 import { occurrenceLines, sentenceOf } from "./fault-lines.ts";
-import { gaugeRows } from "./gauge-rows.ts";
-import { formatWorkloadShare, keyRows, kindRows } from "./key-kinds.ts";
+import { formatUnpublished } from "./key-kinds.ts";
 import { formatDiameter, isKeyMetric } from "./key-metrics.ts";
 import { meaningOf } from "./meaning.ts";
+import { formatMembership, noMembership } from "./membership-words.ts";
 import { formatLag } from "./real-time.ts";
 import type { Replication, Report } from "./report.ts";
 import {
   accountRows,
   faultRows,
   formatWindow,
+  presentRows,
   type Row,
   refusalRows,
   runHeading,
-  viewRows,
+  suspicionRows,
   warningRows,
 } from "./rows.ts";
+import { runScorecard } from "./run-scorecard.ts";
 import { rateWarnings } from "./unfinished.ts";
 import type { Verdict } from "./verdicts.ts";
 
@@ -44,7 +46,7 @@ export function terminalSummary(report: Report, width: number, shownRemarks?: re
   const body = runs.length > 1 ? replicationLines(report, width) : runLines(report, width);
   const meaning = hanging("  ", meaningOf(report).join(" "), width);
   const rows = aligned([...warningRows(report, shownRemarks), ...expectationRows(verdicts)], width);
-  return `${[runHeading(report), ...rows, ...body, "", ...meaning].join("\n")}\n`;
+  return `${[runHeading(report), "", ...scorecardLines(runScorecard(report), width, true), "", ...rows, ...body, "", ...meaning].join("\n")}\n`;
 }
 
 /** Rows of violated expectations, and met ones named; the others are counted. */
@@ -68,32 +70,6 @@ function expectationRows(verdicts: readonly Verdict[]): [string, string][] {
   return [...rows, ["expectations", met.length === 0 ? counts : `${counts}: ${[...named, ...more].join("; ")}`]];
 }
 
-/** Membership, when it was complete and lost, in words. */
-export function formatMembership({ membership, ...rest }: Measurements, isCutShort = false): string {
-  const share = formatPercent(membershipShare({ membership, ...rest }) ?? 0);
-  const { time, complete } = membership;
-  const changes = membership.changes.filter(({ planned }, index, all) => !planned && !all[index - 1]?.planned);
-  if (time === null) {
-    if (isCutShort) return `${share} known so far`;
-    const best = formatPercent(membership.series.reduce((most, point) => Math.max(most, point.share), 0));
-    return `never complete: ${best === share ? "" : `at best ${best}, `}${share} known at the end`;
-  }
-  const down = membership.down === 0 ? "" : `; ${countOf(membership.down, "node")} down at the end`;
-  const end = `${complete ? "" : `; not complete at the end (${share} known)`}${down}`;
-  const start = `complete at ${formatDuration(time)}`;
-  if (changes.length > 4) {
-    const losses = changes.filter((change) => !change.complete).length;
-    return `${start}, then lost ${countOf(losses, "time")}, last change at ${formatDuration(assertDefined(changes.at(-1)).time)}${end}`;
-  }
-  const events = changes.map((change) => `${change.complete ? "regained" : "lost"} at ${formatDuration(change.time)}`);
-  return `${[start, ...events].join(", ")}${end}`;
-}
-
-/** Where membership is not measured. */
-export function noMembership({ protocol }: Measurements): string {
-  return isCockroachRun({ protocol }) ? "is not known: nodes publish no descriptors" : "is not measured";
-}
-
 /** What is unfinished, the faults, the first times that recurring ones struck, and refused values. */
 function eventRows(report: Report): Row[] {
   const occurrences = report.runs.length > 1 ? [] : occurrenceLines(report);
@@ -101,12 +77,8 @@ function eventRows(report: Report): Row[] {
     .slice(0, maxOccurrences)
     .map((line, index): Row => [index === 0 ? "each time" : "", sentenceOf(line)]);
   const more = andMore(occurrences, maxOccurrences).map((text): Row => ["", text]);
-  const share = formatWorkloadShare(report);
   return [
-    ...gaugeRows(report),
-    ...keyRows(report),
-    ...kindRows(report),
-    ...(share === null ? [] : [["workload", share] as const]),
+    ...presentRows({ keys: formatUnpublished(report) }),
     ...accountRows(report),
     ...rateWarnings(report),
     ...faultRows(report),
@@ -125,7 +97,7 @@ function runLines(report: Report, width: number): string[] {
   const lag = formatLag(run);
   const rows: Row[] = [
     ["membership", cluster.descriptors ? formatMembership(m, report.interrupted?.isCutShort) : noMembership(m)],
-    ...viewRows(report),
+    ...suspicionRows(report),
     ...(m.protocol?.views === null ? [] : [["settled", formatSettled(m)] as const]),
     ...(cluster.descriptors ? [["cold start", coldStart(m)] as [string, string]] : []),
     ["steady state", steady(m)],
@@ -136,7 +108,6 @@ function runLines(report: Report, width: number): string[] {
     ...(m.protocol?.isOpaque ? [] : [["redundancy", redundancy(m)] as const]),
     ...(isCockroachRun(m) ? [["connections", connections(m)] as const] : ownRows(m)),
     ["against bounds", bounds(m)],
-    ...billRows(report),
     ...eventRows(report),
     lag === null ? ["fingerprint", fingerprint] : ["real time", lag],
   ];
@@ -152,14 +123,14 @@ function formatSettled({ settled: { time, beforeFaults }, faults }: Measurements
 function coldStart({ bytes: { coldStart } }: Measurements): string {
   if (coldStart === null) return "not over: membership was never complete";
   const { total, wire, perNode, time } = coldStart;
-  return `payload ${formatBytes(total)} in ${formatDuration(time)}, ${formatBytes(perNode)} per node; ${formatBytes(wire)} on the wire`;
+  return `payload ${formatBytes(total)} in ${formatDuration(time)}, ${formatBytes(perNode)} per node (mean); ${formatBytes(wire)} on the wire`;
 }
 
 function steady({ bytes: { steady, unsteady } }: Measurements): string {
   if (steady === null) return "none: the run ended too early";
   const { bytesPerSecond, wireBytesPerSecond, bytesPerSecondPerNode, messagesPerSecond, from, to } = steady;
   const parts = [
-    `payload ${formatBytes(bytesPerSecond)}/s, ${formatBytes(bytesPerSecondPerNode)}/s per node`,
+    `payload ${formatBytes(bytesPerSecond)}/s, ${formatBytes(bytesPerSecondPerNode)}/s per node (mean)`,
     `${formatBytes(wireBytesPerSecond)}/s on the wire`,
     `${formatMean(messagesPerSecond)} messages/s`,
   ];
@@ -249,7 +220,7 @@ function replicationLines(report: Report, width: number): string[] {
   });
   const hasIntervals = shown.some(({ over }) => over !== null && over.interval !== null);
   const table = columns([["", "median", hasIntervals ? "mean ± 95 %" : "mean", "worst (seed)"], ...rows]);
-  const events = [...billRows(report), ...eventRows(report)];
+  const events = eventRows(report);
   const lags = report.runs.flatMap((run): [string, string][] => {
     const lag = formatLag(run);
     return lag === null ? [] : [["real time", `seed ${run.seed}: ${lag}`]];

@@ -4,7 +4,6 @@ import { type Account, formatUndecided } from "../../measure/account.ts";
 import type { Queueing } from "../../measure/queueing.ts";
 import { maxBusyShare, type Saturation } from "../../measure/saturation.ts";
 import { formatUnsteady } from "../../measure/steady.ts";
-import { manyAfterEnd } from "../compare/duties.ts";
 import { countOf } from "../format.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -31,14 +30,6 @@ export function formatConflicts({ runs }: Pick<Report, "runs">): string | null {
   );
   if (count === 0) return null;
   return "some nodes never took a write, because another node had written that key at the same instant (`phase`) or with a clock that was ahead; nodes may disagree on its value";
-}
-
-/** Warns where the bytes leave out much of what the times include; otherwise null. */
-export function formatAfterEnd({ runs, scenario }: Pick<Report, "runs" | "scenario">): string | null {
-  const total = (name: "afterEnd" | "done") =>
-    sumBy(runs, (run) => run.measurements.dissemination.account?.[name] ?? 0);
-  if (scenario.stop !== null || total("afterEnd") <= manyAfterEnd * total("done")) return null;
-  return `${formatPercent(total("afterEnd") / total("done"))} of the deliveries came after \`duration\`, so their bytes are not counted`;
 }
 
 /** The deliveries that runs left open because they could not go on; null for none. */

@@ -2,6 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import type { Baseline } from "../../report/check/baseline.ts";
 import { compareToBaseline, missingValues, seedsToCheck } from "../../report/check/baseline-comparison.ts";
 import type { CheckedScenario } from "../../report/check/checked.ts";
+import { whyEmpty } from "../../report/check/empty-baseline.ts";
 import { gateRecord } from "../../report/check/threshold/gate.ts";
 import { nextSeeds, sensitivityOf } from "../../report/check/threshold/sensitivity.ts";
 import { formatMoreSeeds } from "../../report/check/threshold/text.ts";
@@ -17,7 +18,7 @@ import type { Simulator } from "../simulator.ts";
 import type { PlannedCheck } from "./plan.ts";
 
 interface CheckContext extends Pick<BatchRequest, "cache" | "reproduction" | "onInterrupted"> {
-  readonly request: Pick<BatchRequest, "jobs" | "quiet" | "yes"> & {
+  readonly request: Pick<BatchRequest, "jobs" | "quiet" | "yes" | "verbose"> & {
     readonly update: boolean;
     readonly strict: boolean;
   };
@@ -52,7 +53,7 @@ export async function runChecks(
   context: CheckContext,
 ): Promise<{ code: number; results: CheckResult[] }> {
   const { request, simulator, cache, reproduction, onInterrupted, io } = context;
-  const { jobs, quiet, yes, update } = request;
+  const { jobs, quiet, yes, update, verbose = false } = request;
   const results = new Map<PlannedCheck, CheckResult>();
   const pending = longestFirst(planned).map(
     (check): Pending => ({ check, seeds: firstSeeds(check, update), earlierRuns: [] }),
@@ -62,7 +63,7 @@ export async function runChecks(
     const round = pending.splice(0);
     const ofRound = await runBatch(
       {
-        ...{ jobs, quiet, yes, cache, reproduction, onInterrupted, wire: "counted" },
+        ...{ jobs, quiet, yes, verbose, cache, reproduction, onInterrupted, wire: "counted" },
         scenarios: round.map(({ check: { loaded }, seeds }) => ({
           ...loaded,
           scenario: { ...loaded.scenario, seeds },
@@ -120,7 +121,9 @@ async function judged(
   await onReport(report);
   const current = recordOf(report);
   const record =
-    folder === null ? null : { ...(gate === undefined ? folder.heldOf(current) : gateRecord(current, gate)), inputs };
+    folder === null
+      ? null
+      : { ...(gate === undefined ? folder.heldOf(current) : gateRecord(current, gate, scenario.scorecard)), inputs };
   const isComparable =
     baseline !== null &&
     record !== null &&
@@ -136,6 +139,7 @@ async function judged(
           { before: original, after: hasGivenCode ? null : scenario },
           cache.replaying(simulator),
         );
+  const empty = update ? whyEmpty(current.runs, current.runs, scenario.expect) : null;
   const checked: CheckedScenario = {
     ...{ name, file, seeds, current, comparison, divergence },
     subject: formatSubjectAndKeys([scenario]),
@@ -143,6 +147,7 @@ async function judged(
     isStrict: request.strict,
     expectations: report.verdicts.map(({ subject, met, finding }) => ({ label: subject, met, words: finding })),
     ...(update && gate !== undefined ? { sensitivity: sensitivityOf(current.runs, gate) } : {}),
+    ...(empty !== null && { empty }),
     commands: check.commands,
   };
   return { checked, record };

@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { maxSeed } from "../../kernel/max-seed.ts";
+import { kindIn } from "../../measure/kind-metrics.ts";
 import { metricByName } from "../../scenario/metrics/catalog.ts";
 import { dueMetrics } from "../../scenario/metrics/meaning.ts";
 import { runDetails } from "../jobs/run-details.ts";
@@ -25,7 +26,9 @@ const words = (length: number) =>
 /** Unknown names are dropped. */
 const metricValues = z
   .record(z.string(), z.number().nullable())
-  .transform((values) => Object.fromEntries(Object.entries(values).filter(([name]) => metricByName.has(name))))
+  .transform((values) =>
+    Object.fromEntries(Object.entries(values).filter(([name]) => metricByName.has(kindIn(name)?.metric ?? name))),
+  )
   .refine((values) => dueMetrics(values).every((name) => name in values));
 
 /** The result of a run. */

@@ -1,8 +1,7 @@
-import { listedMetrics, metricByName } from "../metrics/catalog.ts";
+import { metricByName } from "../metrics/catalog.ts";
 import { type MetricContext, whyNotApplicable } from "../metrics/meaning.ts";
-import { suggestion } from "../nearest-name.ts";
+import { whyNoMetric } from "../metrics/named.ts";
 import type { Problems } from "../problems.ts";
-import { show } from "../written.ts";
 
 /** A statistical comparison with the baseline, in place of the exact one. */
 export interface Gate {
@@ -62,13 +61,9 @@ export function resolveGate(
 }
 
 function whyNotGated(name: string, scenario: MetricContext): string | null {
-  const metric = metricByName.get(name);
-  if (metricByName.has(`${name}.p50`)) return `${name} needs a statistic, as in ${name}.p50 or ${name}.max`;
-  if (metric === undefined) {
-    const known = listedMetrics.map((listed) => listed.name);
-    return `no metric is called ${show(name)}${suggestion(name, known)}`;
-  }
-  if (metric.worse === "neither") return `${name} only describes a run, and cannot get worse`;
+  const unknown = whyNoMetric(name);
+  if (unknown !== null) return unknown;
+  if (metricByName.get(name)?.worse === "neither") return `${name} only describes a run, and cannot get worse`;
   const lack = whyNotApplicable(name, scenario);
   return lack === null ? null : `${name} ${lack}`;
 }

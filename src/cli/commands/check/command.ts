@@ -35,7 +35,10 @@ export const check: Command = {
       describe: "Parallel runs (default: the number of cores); same results",
     },
     yes: yesOption,
-    verbose: { type: "boolean", describe: "Print details of every scenario that is not ok, not only of the worst" },
+    verbose: {
+      type: "boolean",
+      describe: "Print all rows and details of every scenario, not only the scorecard of the worst",
+    },
     quiet: { type: "boolean", alias: "q", describe: "Print no table and no progress, only errors" },
   },
   examples: [

@@ -26,6 +26,7 @@ export const compare: Command = {
       type: "string",
       describe: "Compare one scenario at each value of a field, as in cluster.nodes=10,20,40",
     },
+    metric: { ...setOption, describe: "Add this metric to the scorecard, as in hops.max; may be repeated" },
     seed: { type: "string", describe: "Run scenarios with this seed" },
     seeds: { type: "string", describe: "Run scenarios once for each seed: how many, or a list such as 1,7,9" },
     jobs: { type: "string", alias: "j", describe: "Parallel runs (default: the number of cores)" },
@@ -35,7 +36,10 @@ export const compare: Command = {
     ...chartOptions,
     ...pageOptions,
     yes: yesOption,
-    verbose: { type: "boolean", describe: "Also print the metrics and the first event in which two sides differ" },
+    verbose: {
+      type: "boolean",
+      describe: "Print all rows, and the settings, metrics and first event in which two sides differ",
+    },
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
@@ -82,6 +86,7 @@ function readRequest(given: Arguments): CompareRequest {
   return {
     files,
     vary,
+    metrics: given.list("metric").flatMap((names) => names.split(",")),
     overrides: vary === null ? overrides : [],
     both: [...given.list("set-both"), ...(vary === null ? [] : overrides)],
     seeds: readSeeds(given.text("seed"), given.text("seeds")),

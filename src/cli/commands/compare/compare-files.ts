@@ -1,14 +1,20 @@
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
-import { compareRecords } from "../../../report/compare/comparison.ts";
+import { UserError } from "../../../kernel/user-error.ts";
 import { type ComparedPair, comparisonJson, comparisonText } from "../../../report/compare/comparison-report.ts";
-import { withoutNoise } from "../../../report/compare/ranking.ts";
 import { settingsDifferences } from "../../../report/compare/settings-difference.ts";
-import { type NamedReport, type SideFigures, sideBySide } from "../../../report/compare/sides.ts";
+import {
+  type ComparedReport,
+  compareRuns,
+  type NamedReport,
+  type SideBySide,
+  sideBySide,
+} from "../../../report/compare/sides.ts";
 import { interruptedReport } from "../../../report/run/interrupted.ts";
-import { recordOf } from "../../../report/run/record.ts";
 import { buildReport } from "../../../report/run/report.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import { standingOf } from "../../../report/scorecard/standing.ts";
+import { formatVerdict } from "../../../report/scorecard/verdict.ts";
 import { RunCache } from "../../../runner/cache/run-cache.ts";
 import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { presentStored } from "../../../runner/files/read-report.ts";
@@ -17,6 +23,7 @@ import type { Io } from "../../../runner/io.ts";
 import { locateDivergence } from "../../../runner/locate-divergence.ts";
 import { runBatch } from "../../../runner/run-batch.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
+import { whyNoMetric } from "../../../scenario/metrics/named.ts";
 import { Remarks } from "../../remarks.ts";
 import { readRecording } from "../read-recording.ts";
 import { type ComparedSide, readSides } from "./compared-side.ts";
@@ -38,6 +45,10 @@ export interface CompareRequest extends ComparisonOutput {
 /** Compares two to eight reports or scenarios, running the latter. Returns the exit code. */
 export async function compareFiles(request: CompareRequest, simulator: Simulator, io: Io): Promise<number> {
   const { out, json, quiet } = request;
+  for (const name of request.metrics) {
+    const problem = whyNoMetric(name);
+    if (problem !== null) throw new UserError(`--metric: ${problem}`);
+  }
   const sides = readSides(request, io);
   const folder = out === null ? null : comparisonFolder(sides, out, request);
   if (folder !== null) checkReportFolder(resolve(io.cwd, folder), folder);
@@ -53,12 +64,12 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   const stored = sides.flatMap((side) => (side.kind === "report" ? side.file : []));
 
   const present = async (reports: readonly NamedReport[], recordings: SideResults["recordings"]): Promise<void> => {
-    const table = await presentStored(stored, () => sideBySide(reports));
+    const table = await presentStored(stored, () => sideBySide(reports, request.metrics));
     // Failed runs, which have been reported, may have taken the last common seed.
     if (table.seeds.length === 0) return;
     const [first, ...later] = table.sides;
     const pairs = await presentStored(stored, () =>
-      table.isInterrupted ? [] : later.map((side) => pairOf(assertDefined(first), side, sides.length)),
+      table.isInterrupted ? [] : later.map((side) => pairOf(assertDefined(first), side, table)),
     );
     // Real-time runs are not reproducible.
     const isLocated = pairs.length === 1 && !request.isReal;
@@ -70,16 +81,18 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
     const isEnding = table.isInterrupted && io.interrupted.aborted;
     const writing = isEnding ? { ...io, interrupted: new AbortController().signal } : io;
     await presentStored(stored, async () => {
-      if (target !== null)
-        await writeComparison(
-          compared,
-          { folder: target, recordings, sides },
-          { ...request, open: request.open && !isEnding },
-          writing,
-        );
+      const files =
+        target === null
+          ? []
+          : await writeComparison(
+              compared,
+              { folder: target, recordings, sides },
+              { ...request, open: request.open && !isEnding },
+              writing,
+            );
       if (json && !isEnding) io.out(comparisonJson(compared));
       else if (!quiet)
-        (json ? io.err : io.out)(visibleText(comparisonText(compared, target, io.textWidth(), request.verbose, shown)));
+        (json ? io.err : io.out)(visibleText(comparisonText(compared, files, io.textWidth(), request.verbose, shown)));
     });
   };
 
@@ -125,12 +138,17 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
   return code;
 }
 
-function pairOf(before: SideFigures, after: SideFigures, sides: number): ComparedPair {
-  const record = ({ report, runs }: SideFigures) => recordOf({ ...report, runs });
+function pairOf(
+  before: ComparedReport,
+  after: ComparedReport,
+  { standing: { rows, strictness } }: SideBySide,
+): ComparedPair {
+  const common = ({ report, runs }: ComparedReport) => ({ ...report, runs });
   return {
     before,
     after,
-    comparison: withoutNoise(compareRecords(record(before), record(after)), sides),
+    comparison: compareRuns(common(before), common(after), strictness.tests),
+    headline: formatVerdict(standingOf([before.side, after.side], rows, strictness)),
     divergence: null,
     settings: settingsDifferences(before.report.scenario, after.report.scenario),
   };

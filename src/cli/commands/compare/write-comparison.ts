@@ -22,6 +22,8 @@ import { type ComparedSide, type SidesRequest, scenarioNameOf } from "./compared
 
 export interface ComparisonOutput extends SidesRequest, PageChoice {
   readonly charts: ChartFormat;
+  /** Further rows of the scorecard. */
+  readonly metrics: readonly string[];
 }
 
 /** Comparisons of one scenario with different values get different folders. */
@@ -50,7 +52,7 @@ function fileNameOf(text: string): string {
 
 const maxName = 80;
 
-/** `recordings`: of the first run of each side; null where there is none. */
+/** `recordings`: of the first run of each side; null where there is none. Returns the files to open first. */
 export async function writeComparison(
   compared: ComparedReports,
   {
@@ -64,7 +66,7 @@ export async function writeComparison(
   },
   request: ComparisonOutput,
   io: Io,
-): Promise<void> {
+): Promise<[label: string, path: string][]> {
   const files = new Map<string, string | Uint8Array>([["comparison.json", comparisonJson(compared)]]);
   const convergence = sidesPicture(compared);
   const pair = onlyPair(compared);
@@ -95,14 +97,17 @@ export async function writeComparison(
   }
   await writeReportFolder(resolve(io.cwd, folder), folder, files, io.interrupted);
   if (request.open) await openFile(resolve(io.cwd, folder, "report.html"), io);
+  const first = { chart: charts[0]?.file, report: request.html ? "report.html" : "summary.md" };
+  return Object.entries(first).flatMap(([label, file]) => (file === undefined ? [] : [[label, `${folder}/${file}`]]));
 }
 
-function commandOf({ files, overrides, both, vary, seeds, isReal }: SidesRequest, io: Io): string {
+function commandOf({ files, overrides, both, vary, seeds, isReal, metrics }: ComparisonOutput, io: Io): string {
   const options = [
     ...both.flatMap((override) => ["--set-both", override]),
     ...overrides.flatMap((override) => ["--set", override]),
     ...(vary === null ? [] : ["--vary", `${vary.path}=${vary.values.join(",")}`]),
     ...(seeds === null ? [] : seeds.length === 1 ? ["--seed", String(seeds[0])] : ["--seeds", seeds.join(",")]),
+    ...metrics.flatMap((name) => ["--metric", name]),
     ...(isReal ? ["--real"] : []),
     ...codeOption(io),
   ];

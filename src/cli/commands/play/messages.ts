@@ -38,7 +38,7 @@ export interface PlayOutline {
 export interface PlayResult {
   readonly heading: string;
   /** The headline metrics, as label and value. */
-  readonly figures: readonly (readonly [string, string])[];
+  readonly figures: readonly { readonly label: string; readonly text: string; readonly isDetail: boolean }[];
   /** The rows of the command line's summary. */
   readonly rows: readonly (readonly [string, string])[];
   /** What did not arrive or complete, and why; null if all is well. */

@@ -4,18 +4,17 @@ import { formatCount, formatDuration } from "../../../kernel/units.ts";
 import { convergenceCurves } from "../../../measure/convergence-curves.ts";
 import { measure } from "../../../measure/measure.ts";
 import { recorder } from "../../../measure/recording/recorder.ts";
-import { deliveryOf, formatLoss } from "../../../report/compare/delivery-gap.ts";
-import { formatShare } from "../../../report/compare/duties.ts";
+import { formatLoss } from "../../../report/compare/delivery-gap.ts";
 import { countOf } from "../../../report/format.ts";
 import { packRunData } from "../../../report/html/run-data.ts";
-import { answersOf } from "../../../report/run/answers.ts";
 import { causesOf } from "../../../report/run/causes.ts";
 import { faultBands, measurementsOf } from "../../../report/run/chart-parts.ts";
-import { formatKeys } from "../../../report/run/key-kinds.ts";
-import { formatTypical } from "../../../report/run/key-metrics.ts";
+import { incidentsOf } from "../../../report/run/incidents.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { buildReport } from "../../../report/run/report.ts";
 import { type Row, runHeading, warningRows } from "../../../report/run/rows.ts";
+import { runScorecard } from "../../../report/run/run-scorecard.ts";
+import { shownRows } from "../../../report/scorecard/layout.ts";
 import { shippedDriver } from "../../../runner/shipped-driver.ts";
 import { formatShape } from "../../../scenario/overlay/overlay-words.ts";
 import { effectiveValue } from "../../../scenario/print.ts";
@@ -103,26 +102,20 @@ function runSeeds(scenario: Scenario, isLimited: boolean, onShare: (share: numbe
   return playResultOf(buildReport(scenario, runs), assertDefined(recording));
 }
 
-const figures = {
-  "membership.time": "membership",
-  "dissemination.t99.p50": "median t99",
-  "dissemination.t99.max": "worst t99",
-  "dissemination.delivered": "delivered",
-  "bytes.wire": "wire bytes",
-};
-
 /** What the playground shows of a report, in the words of the command line. */
 function playResultOf(report: Report, recording: Uint8Array): PlayResult {
   const { scenario, runs, verdicts } = report;
   const first = assertDefined(runs[0]);
-  const loss = formatLoss(runs.map(deliveryOf));
-  const keys = formatKeys(runs);
+  const loss = formatLoss(runs);
+  const card = runScorecard(report);
   const violated = verdicts.find(({ met }) => !met);
   return {
-    heading: runHeading(report) + (keys === null ? "" : `; keys ${keys}`),
-    figures: Object.entries(figures).map(([name, label]) => [label, formatFigure(report, name)]),
+    heading: runHeading(report),
+    figures: card.rows.map(({ label, cells, isDetail }) => ({ label, text: cells[0]?.text ?? "", isDetail })),
     rows: [
-      ...answersOf(report),
+      ...shownRows(card).flatMap(({ label, notes = [] }) => notes.map((note): Row => [label, note])),
+      ...card.footnotes.map((note): Row => ["note", note]),
+      ...incidentsOf(report),
       ...verdicts.map(({ met, subject, finding }): Row => [met ? "✓ met" : "✗ violated", `${subject}: ${finding}`]),
     ],
     remarks: warningRows(report).map(([, text]) => text),
@@ -130,19 +123,11 @@ function playResultOf(report: Report, recording: Uint8Array): PlayResult {
     series: {
       runs: measurementsOf(report).map((run) => convergenceCurves(run)),
       bound: null,
-      deliveredLess: loss !== null,
+      loss: loss && "incomplete",
     },
     faults: faultBands(measurementsOf(report)),
     fingerprint: first.fingerprint,
     runData: packRunData(scenario.name, first, report),
     recording,
   };
-}
-
-/** Delivery is that of the worst seed, and is never rounded up to 100 %. */
-function formatFigure(report: Report, name: string): string {
-  const values = report.runs.flatMap(({ metrics }) => metrics[name] ?? []);
-  return name === "dissemination.delivered" && values.length > 0
-    ? formatShare(Math.min(...values))
-    : formatTypical(report, name);
 }

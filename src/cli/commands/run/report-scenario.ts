@@ -88,9 +88,9 @@ function summaryOf(report: Report, { folder, html, width, verbose, shownRemarks 
   return briefSummary(report, width, folder === undefined ? [] : [["report", page]], shownRemarks);
 }
 
-/** Puts it first among the summary's rows, since every result depends on it. */
+/** Puts it above the scorecard, since every result depends on it. */
 function withReading(summary: string, { overlayReading, width }: ReportOptions): string {
   if (overlayReading === null) return summary;
   const lines = aligned([["read", overlayReading]], width);
-  return summary.replace(/^(?= {2}\S)/m, () => `${lines.join("\n")}\n`);
+  return summary.replace("\n", () => `\n${lines.join("\n")}\n`);
 }

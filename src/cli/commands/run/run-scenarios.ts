@@ -84,7 +84,6 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
       exports,
       cache: new RunCache(io, request),
       isReal: () => request.isReal,
-      showsEngine: request.verbose,
       isRecorded: request.html && request.out !== null,
       reproduction: ({ file }, seed) => reproduction(file, seed, request, io),
       // Charts need memory too.

@@ -1,12 +1,13 @@
 import { stringify } from "yaml";
 import { formatRelative } from "../../../report/compare/change-words.ts";
 import { andMore } from "../../../report/format.ts";
-import { formatTypical, typicalOf } from "../../../report/run/key-metrics.ts";
 import type { Report } from "../../../report/run/report.ts";
+import { sideOf } from "../../../report/run/run-scorecard.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
+import { shownRows } from "../../../report/scorecard/layout.ts";
+import { rowsFor } from "../../../report/scorecard/rows.ts";
+import { scorecardOf } from "../../../report/scorecard/scorecard.ts";
 import { alignedTable } from "../../../report/text-table.ts";
-import { metricsNamed } from "../../../scenario/metrics/catalog.ts";
-import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import { plainValue, type WrittenMapping } from "../../../scenario/written.ts";
 
 export interface WatchedRun {
@@ -15,29 +16,27 @@ export interface WatchedRun {
   readonly report: Report;
 }
 
-const watched = [
-  "membership.time",
-  "dissemination.t99.p50",
-  "dissemination.t99.p99",
-  "dissemination.delivered",
-  "bytes.total",
-  "bytes.wire",
-];
-
 const maxSettings = 5;
 
-/** The settings and headline metrics that differ between two runs of a file. It ranks nothing: `compare` does that. */
+/** The settings and rows of the scorecard that differ between two runs of a file. It ranks nothing: `compare` does that. */
 export function formatRunChanges(
   { report: before, tree: old }: WatchedRun,
   { report: after, tree }: WatchedRun,
 ): string {
   const settings = editsBetween(plainValue(old), plainValue(tree), []);
-  const metrics = metricsNamed(watched).flatMap(({ name, label }) => {
-    const [was, is] = [formatTypical(before, name), formatTypical(after, name)];
-    const [a, b] = [exactValue(before, name), exactValue(after, name)];
-    return was === is
-      ? []
-      : [[wordingOf({ name, label }), was, "→", is, a && b !== null ? formatRelative({ relative: b / a - 1 }) : ""]];
+  const sides = [before, after].map(sideOf);
+  const card = scorecardOf(
+    sides,
+    rowsFor(
+      sides.flatMap(({ runs }) => runs),
+      after.scenario.scorecard,
+    ),
+  );
+  const metrics = shownRows(card).flatMap(({ label, cells: [was, is] }) => {
+    if (was === undefined || is === undefined || was.text === is.text) return [];
+    // No percentage follows from a lower bound.
+    const relative = was.value && is.value !== null && !was.isBad && !is.isBad ? is.value / was.value - 1 : null;
+    return [[label, was.text, "→", is.text, formatRelative({ relative })]];
   });
   const [one, other] = [before, after].map(({ runs }) => runs.map(({ fingerprint }) => fingerprint).join());
   const lines = [
@@ -49,11 +48,6 @@ export function formatRunChanges(
       : [one === other ? "the same events" : "different events, but the same time and bytes"]),
   ];
   return `  since the last run\n${lines.map((line) => `    ${line}\n`).join("")}`;
-}
-
-/** Null for a lower bound, from which no percentage follows. */
-function exactValue(report: Report, name: string): number | null {
-  return report.runs.some(({ censored }) => censored?.includes(name)) ? null : typicalOf(report, name).value;
 }
 
 function editsBetween(before: unknown, after: unknown, path: readonly string[]): string[] {

@@ -24,7 +24,7 @@ import { tuningJournal } from "../../../studies/tune/plan/journal.ts";
 import type { TuningPlan } from "../../../studies/tune/plan/plan.ts";
 import { tuneScenario } from "../../../studies/tune/plan/tune.ts";
 import type { TuningResult } from "../../../studies/tune/report/result.ts";
-import { tuningTerminal } from "../../../studies/tune/report/terminal.ts";
+import { tuningMarkdown, tuningTerminal } from "../../../studies/tune/report/terminal.ts";
 import { formatAim } from "../../../studies/tune/report/words.ts";
 import type { SearchStage } from "../../../studies/tune/search/problem.ts";
 import { Remarks } from "../../remarks.ts";
@@ -118,7 +118,10 @@ async function writeTuning(
 ): Promise<void> {
   const { interrupted } = io;
   const text = writeJson(result);
-  const files = new Map<string, string | Uint8Array>([["tuning.json", text]]);
+  const files = new Map<string, string | Uint8Array>([
+    ["tuning.json", text],
+    ["summary.md", tuningMarkdown(result)],
+  ]);
   const warn = (warning: string): void => {
     if (!quiet) io.err(`gossipsim: ${warning}\n`);
   };
@@ -127,8 +130,7 @@ async function writeTuning(
   await drawCharts(makePictures, files, { charts, interrupted, warn });
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (json) io.out(text);
-  else if (!quiet)
-    io.out(visibleText(`${tuningTerminal(result, io.textWidth(), scenario.assumed)}  report: ${folder}\n`));
+  else if (!quiet) io.out(visibleText(`${tuningTerminal(result, io.textWidth())}  report          ${folder}\n`));
 }
 
 /** A sweep of one point, by which the time of all candidates is estimated. */

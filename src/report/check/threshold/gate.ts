@@ -3,11 +3,13 @@ import { type Gate, headlineMetrics } from "../../../scenario/expect/threshold.t
 import { type Attribution, attribute } from "../../compare/attribution.ts";
 import { type Change, type Comparison, compareRecords } from "../../compare/comparison.ts";
 import { gapOf, isDeliveryMetric } from "../../compare/delivery-gap.ts";
-import { dutyMetrics, type Lapse, lapsesOf, suspectedLapses } from "../../compare/duties.ts";
+import { type Lapse, lapsesOf, suspectedLapses } from "../../compare/duties.ts";
 import type { Recorded, RecordedRun } from "../../run/record.ts";
+import { isScored, type RowDefinition, rowsFor } from "../../scorecard/rows.ts";
+import { usualThreshold } from "../../scorecard/rule.ts";
+import { standingOf } from "../../scorecard/standing.ts";
 import type { Baseline } from "../baseline.ts";
-import { furtherMetricsIn, judgeFurther } from "./further-metrics.ts";
-import { type JudgedMetric, judgeMetric } from "./judge.ts";
+import { type JudgedMetric, judgeFurther, judgeMetric } from "./judge.ts";
 import { maximumOf, valuesOf } from "./outliers.ts";
 
 /** The result of a comparison under a threshold. */
@@ -24,18 +26,19 @@ export interface GateResult {
 }
 
 /**
- * What the baseline of a gate holds: a few metrics for each seed, and the means that explain a change in them. All
+ * What the baseline of a gate holds: the scorecard's metrics for each seed, and the means that explain a change in them. All
  * metrics of a hundred seeds could not be read in a diff.
  */
-export function gateRecord(record: Baseline, { metrics, isDefault }: Pick<Gate, "metrics" | "isDefault">): Baseline {
+export function gateRecord(
+  record: Baseline,
+  { metrics }: Pick<Gate, "metrics">,
+  added: readonly string[] = [],
+): Baseline {
   if (record.means !== undefined) return record;
   const names = [...new Set(record.runs.flatMap((run) => Object.keys(run.metrics)))];
-  const further = [
-    ...(isDefault ? furtherMetricsIn(record.runs) : []),
-    ...dutyMetrics.filter((name) => names.includes(name)),
-  ];
+  const further = names.filter((name) => isScored(name) || added.includes(name));
   const shown = [...metrics, ...headlineMetrics, "membership.time", "membership.share", ...further];
-  const columns = [...new Set([...shown, ...shown.map(maximumOf)])];
+  const columns = [...new Set([...shown, ...[...metrics, ...headlineMetrics].map(maximumOf)])];
   const runs = record.runs.map(({ seed, fingerprint, course, ...run }): RecordedRun => {
     const censored = columns.filter((name) => run.censored?.includes(name));
     return {
@@ -66,13 +69,15 @@ export function compareWithThreshold(
   baseline: Baseline,
   current: Recorded,
   gate: Gate,
+  added: readonly string[] = [],
 ): Comparison & { gate: GateResult } {
   const { threshold } = gate;
-  const [before, after] = [gateRecord(baseline, gate), gateRecord(current, gate)];
+  const [before, after] = [gateRecord(baseline, gate, added), gateRecord(current, gate, added)];
   const ofSeeds = compareRecords(before, after);
   const ofMeans = compareRecords(meanRun(before), meanRun(after));
   const lapses = lapsesOf(after.runs, before.runs);
-  const judged = judgeAll(gate, lapses, before, after);
+  const rows = rowsFor([...before.runs, ...after.runs], added);
+  const judged = judgeAll(gate, rows, lapses, before, after);
   const shortfall = lapses[0] === undefined ? ofMeans.shortfall : gapOf(lapses[0]);
   const isOutdated = ofSeeds.unpaired.includes("workload.kinds");
   const isLoss =
@@ -83,7 +88,8 @@ export function compareWithThreshold(
   const metrics = judged.map(
     (one): JudgedMetric => (isLoss && one.result === "better" ? { ...one, result: "ok" } : one),
   );
-  const result = overallResult(metrics);
+  const overall = overallResult(metrics);
+  const result = overall === "better" && hasDrawback(rows, threshold, before, after) ? "ok" : overall;
   const passed = ofSeeds.verdict === "same" ? "same" : "tolerated";
   const sources = attribute(ofMeans).filter(({ area }) => area === "bytes" || area === "wire");
   return {
@@ -95,8 +101,20 @@ export function compareWithThreshold(
   };
 }
 
+/** Whether `compare` would call the change a trade-off, also for a row that does not fail the check. */
+function hasDrawback(rows: readonly RowDefinition[], threshold: number, before: Recorded, after: Recorded): boolean {
+  const sides = [before, after].map(({ runs }) => ({ name: "", runs }));
+  return standingOf(sides, rows, { threshold, tests: 1 }).defeats.some(({ loser }) => loser === sides[1]);
+}
+
 /** The metrics of lapses come first. */
-function judgeAll(gate: Gate, lapses: readonly Lapse[], before: Recorded, after: Recorded): JudgedMetric[] {
+function judgeAll(
+  gate: Gate,
+  rows: readonly RowDefinition[],
+  lapses: readonly Lapse[],
+  before: Recorded,
+  after: Recorded,
+): JudgedMetric[] {
   const judge = (name: string) => judgeMetric(name, gate.threshold, before.runs, after.runs);
   const lapsed = lapses.map(({ metric }) => metric);
   const suspected = suspectedLapses(after.runs, before.runs).filter(({ metric }) => !gate.metrics.includes(metric));
@@ -104,7 +122,14 @@ function judgeAll(gate: Gate, lapses: readonly Lapse[], before: Recorded, after:
     ...suspected.map(({ metric }): JudgedMetric => ({ ...judge(metric), result: "undecided", outliers: [] })),
     ...gate.metrics.map(judge),
     ...lostMembership(gate, before, after),
-    ...(gate.isDefault ? judgeFurther(gate.threshold, before.runs, after.runs) : []),
+    ...(gate.isDefault
+      ? judgeFurther(
+          rows.filter(({ metric }) => !gate.metrics.includes(metric)),
+          gate.threshold,
+          before.runs,
+          after.runs,
+        )
+      : []),
   ];
   return [
     ...lapsed.map((name): JudgedMetric => ({ ...judge(name), result: "worse", outliers: [] })),
@@ -161,5 +186,3 @@ export function mayBeNoise({ verdict, before, after, divergences }: Comparison):
     return Math.abs((judged.after ?? 0) - (judged.before ?? 0)) <= plausible * (judged.before ?? 0);
   });
 }
-
-export const usualThreshold = 0.05;

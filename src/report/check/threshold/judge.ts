@@ -1,8 +1,12 @@
 import { mean, meanOrNull } from "../../../kernel/sum.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
+import { pairBySeed } from "../../../measure/pair-by-seed.ts";
+import { isMilestone } from "../../format.ts";
 import { metricNamed, type RecordedMetric, type RecordedRun } from "../../run/record.ts";
-import { isClearMajority, looseMarginOfMean, marginOfMean } from "./noise.ts";
-import { finiteValue, isUnfinished, type Outlier, outliersOf, signOf, valuesOf } from "./outliers.ts";
+import { isJudged, isMeasuredIn, type RowDefinition } from "../../scorecard/rows.ts";
+import { clearDirection, finiteValue, isUnfinished, isUnsteady, setbackIn, signOf } from "../../scorecard/rule.ts";
+import { looseMarginOfMean, marginOfMean } from "./noise.ts";
+import { type Outlier, outliersOf, valuesOf } from "./outliers.ts";
 
 /**
  * `worse` and `better`: by more than the threshold, and beyond noise. `ok`: within the threshold, and twice the
@@ -29,7 +33,7 @@ export interface JudgedMetric {
 type Pair = readonly [before: RecordedRun, after: RecordedRun];
 
 /**
- * A paired t-test, and a test for outliers. Pairing removes nearly all noise where a change keeps the random numbers,
+ * The scorecard's rule, and a test for outliers. Pairing removes nearly all noise where a change keeps the random numbers,
  * and costs little where it does not.
  */
 export function judgeMetric(
@@ -39,21 +43,23 @@ export function judgeMetric(
   after: readonly RecordedRun[],
 ): JudgedMetric {
   const metric = metricNamed(name);
-  const pairs = pairedRuns(before, after);
+  const pairs = pairBySeed(before, after);
   const values = pairs.flatMap(([a, b]) => {
     const [was, is] = [finiteValue(a, name), finiteValue(b, name)];
     return was === null || is === null ? [] : [{ seed: a.seed, was, is, regression: signOf(metric) * (is - was) }];
   });
   const regressions = values.map(({ regression }) => regression);
   const recorded = meanOrNull(values.map(({ was }) => was));
-  const outliers = outliersOf(metric, threshold, before, after);
-  const ofMean = resultOf(regressions, threshold * Math.abs(recorded ?? 0));
+  const outliers =
+    isUnsteady(before, name) || isUnsteady(after, name) ? [] : outliersOf(metric, threshold, before, after);
+  const direction = clearDirection(name, before, after, { threshold, tests: 1, enoughSeeds: 2, needsValue: true });
+  const unclear = isOpen(pairs, name) ? "undecided" : unclearResult(regressions, threshold * Math.abs(recorded ?? 0));
   const [worst] = values.filter(({ regression }) => regression > 0).sort((a, b) => b.regression - a.regression);
   const stuck = pairs.find(([a, b]) => !isUnfinished(a, name) && isUnfinished(b, name))?.[1];
   const unfinished = (side: 0 | 1) => pairs.filter((pair) => isUnfinished(pair[side], name)).length;
   return {
     metric,
-    result: outliers.length > 0 ? "worse" : withUnfinished(ofMean, pairs, name),
+    result: outliers.length > 0 ? "worse" : (direction ?? unclear),
     before: recorded ?? meanOrNull(valuesOf(before, name)),
     after: meanOrNull(values.map(({ is }) => is)),
     margin: values.length < 2 ? null : marginOfMean(regressions),
@@ -63,32 +69,48 @@ export function judgeMetric(
   };
 }
 
-export function pairedRuns(before: readonly RecordedRun[], after: readonly RecordedRun[]): Pair[] {
-  const bySeed = new Map(before.map((run) => [run.seed, run]));
-  return after.flatMap((run): Pair[] => {
-    const recorded = bySeed.get(run.seed);
-    return recorded === undefined ? [] : [[recorded, run]];
-  });
-}
-
 /** `regressions`: by how much each seed got worse. */
-function resultOf(regressions: readonly number[], allowed: number): MetricResult {
+function unclearResult(regressions: readonly number[], allowed: number): MetricResult {
   if (regressions.length === 0) return "unmeasured";
   if (regressions.every((regression) => regression === 0)) return "ok";
-  const [shift, margin] = [mean(regressions), marginOfMean(regressions)];
-  if (Math.abs(shift) > Math.max(allowed, margin)) return shift > 0 ? "worse" : "better";
-  // A few seeds that got far worse widen the interval, and would hide that all the others got worse too.
-  const worseSeeds = regressions.filter((regression) => regression > allowed).length;
-  if (shift > allowed && isClearMajority(worseSeeds, regressions.length)) return "worse";
+  const shift = mean(regressions);
   return shift <= allowed && shift + looseMarginOfMean(regressions) <= 2 * allowed ? "ok" : "undecided";
 }
 
 /** The mean flatters a side in which more seeds never finished, and lower bounds prove nothing. */
-function withUnfinished(ofMean: MetricResult, pairs: readonly Pair[], name: string): MetricResult {
+function isOpen(pairs: readonly Pair[], name: string): boolean {
   const stuck = pairs.map(([a, b]) => Number(isUnfinished(b, name)) - Number(isUnfinished(a, name)));
-  const ofStuck = resultOf(stuck, 0);
-  if (ofStuck === "worse" || ofStuck === "better") return ofStuck;
-  if (ofMean === "worse") return ofMean;
-  const isOpen = pairs.some(([a, b]) => isCensored(b, name) && a.metrics[name] !== b.metrics[name]);
-  return isOpen || mean(stuck) > 0 ? "undecided" : ofMean;
+  return mean(stuck) > 0 || pairs.some(([a, b]) => isCensored(b, name) && a.metrics[name] !== b.metrics[name]);
+}
+
+/** A rise by this share in every seed is worth a warning, even where the seeds are too few to prove it. */
+const plainRise = 0.25;
+
+/** Single seeds move these by so much that no rise is plain. */
+const noisyTimes = /^(?:dissemination\.t99\.(?:p99|mean)|membership\.time)/;
+
+/**
+ * Judges the rows that both sides have, with one significance level for all. The seeds were not chosen to resolve
+ * them, so they fail only when clearly worse.
+ */
+export function judgeFurther(
+  rows: readonly RowDefinition[],
+  threshold: number,
+  before: readonly RecordedRun[],
+  after: readonly RecordedRun[],
+): JudgedMetric[] {
+  const isIn = (runs: readonly RecordedRun[], name: string) =>
+    runs.some((run) => (isMilestone(name) ? isMeasuredIn(run, name) : finiteValue(run, name) !== null));
+  const names = rows
+    .filter(isJudged)
+    .map(({ metric }) => metric)
+    .filter((name) => isIn(before, name) && isIn(after, name));
+  const strictness = { threshold, tests: names.length, enoughSeeds: 5 };
+  return names.map((name) => {
+    const isSuspect =
+      !noisyTimes.test(name) &&
+      setbackIn(name, after, before, { ...strictness, threshold: Math.max(threshold, plainRise) });
+    const result = clearDirection(name, before, after, strictness) ?? (isSuspect ? "undecided" : "ok");
+    return { ...judgeMetric(name, threshold, before, after), result, outliers: [] };
+  });
 }

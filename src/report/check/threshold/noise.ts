@@ -15,14 +15,6 @@ export function looseMarginOfMean(sample: readonly number[]): number {
   return marginOfMean(sample, studentT975);
 }
 
-/**
- * A sign test: whether `count` of `total` is more than half, beyond chance. Hoeffding's bound at 0.25 % is so
- * conservative that it adds few false alarms to those of the t-test: it takes 18 of 20.
- */
-export function isClearMajority(count: number, total: number): boolean {
-  return count > total / 2 + Math.sqrt(3 * total);
-}
-
 /** The 99.75 % quantile of Student's t: from a table, and beyond it by the Cornish-Fisher expansion. */
 export function studentT(freedom: number): number {
   return table[freedom - 1] ?? 2.80703 + (6.2312 + (12.851 + 19.73 / freedom) / freedom) / freedom;

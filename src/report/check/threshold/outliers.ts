@@ -1,5 +1,6 @@
 import { isCensored } from "../../../measure/metric-values.ts";
 import type { RecordedMetric, RecordedRun } from "../../run/record.ts";
+import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
 
 /** A seed far outside everything that the baseline saw. */
 export interface Outlier {
@@ -71,21 +72,6 @@ export function maximumOf(name: string): string {
   return name.replace(/\.p50$/, ".max");
 }
 
-/** The factor that makes higher values worse. */
-export function signOf({ worse }: RecordedMetric): number {
-  return worse === "lower" ? -1 : 1;
-}
-
-export function finiteValue({ metrics }: RecordedRun, name: string): number | null {
-  const value = metrics[name] ?? null;
-  return Number.isFinite(value) ? value : null;
-}
-
 export function valuesOf(runs: readonly RecordedRun[], name: string): number[] {
   return runs.flatMap((run) => finiteValue(run, name) ?? []);
-}
-
-/** Whether the run has no value of the metric, or only a lower bound. */
-export function isUnfinished(run: RecordedRun, name: string): boolean {
-  return finiteValue(run, name) === null || isCensored(run, name);
 }

@@ -2,8 +2,9 @@ import { maxSeed } from "../../../kernel/max-seed.ts";
 import { mean } from "../../../kernel/sum.ts";
 import type { Gate } from "../../../scenario/expect/threshold.ts";
 import { metricNamed, type RecordedRun } from "../../run/record.ts";
+import { isUnfinished, signOf } from "../../scorecard/rule.ts";
 import { marginOfMean, studentT } from "./noise.ts";
-import { isUnfinished, signOf, valuesOf } from "./outliers.ts";
+import { valuesOf } from "./outliers.ts";
 
 /** With this many seeds, a bug that strikes one seed in ten shows in 88 % of the checks. */
 export const minSeeds = 20;

@@ -3,6 +3,7 @@ import { formatRelative, signed } from "../../compare/change-words.ts";
 import { type DeliveryGap, formatDeliveryGap, gapOf } from "../../compare/delivery-gap.ts";
 import { countOf, formatMetric, shortList } from "../../format.ts";
 import { keysOf } from "../../run/record.ts";
+import { rowLabel, withoutDetails } from "../../scorecard/rows.ts";
 import { type GateResult, openMetrics } from "./gate.ts";
 import type { JudgedMetric } from "./judge.ts";
 import { maxSeeds, minSeeds, type Sensitivity } from "./sensitivity.ts";
@@ -14,14 +15,17 @@ export function formatGateWith(gate: GateResult, shortfall: DeliveryGap | null):
   return (gate.result === "worse" ? parts.reverse() : parts).join("; ");
 }
 
-/** `worse by more than 5 %: bytes.total +12 %; most in infos (load)`. */
+/** `worse by more than 5 %: wire bytes +12 %; most in infos (load)`. */
 export function formatGate(gate: GateResult): string {
   const [lapse] = gate.lapses ?? [];
-  if (lapse !== undefined) return `${formatDeliveryGap(gapOf(lapse))} (${lapse.metric})`;
+  if (lapse !== undefined) return formatDeliveryGap(gapOf(lapse));
   const { result, metrics } = gate;
   const threshold = exactPercent(gate.threshold);
   const list = (some: readonly JudgedMetric[]) =>
-    some.map((one) => `${one.metric.name} ${formatShift(one)}`).join(", ");
+    shortList(
+      largestFirst(some).map((one) => `${rowLabel(one.metric.name)} ${formatShift(one)}`),
+      3,
+    );
   const gatesBytes = metrics.some(({ metric: { unit } }) => unit === "B" || unit === "B/s");
   if (result === "ok")
     return `no regression beyond the threshold of ${threshold}${gatesBytes ? "" : "; baseline.metrics gates no bytes"}`;
@@ -33,10 +37,16 @@ export function formatGate(gate: GateResult): string {
   const seeds = [...new Set(moved.flatMap(({ outliers }) => outliers.map(({ seed }) => seed)))];
   const which =
     seeds.length > maxOutliers ? `${seeds.length} seeds` : `seed${seeds.length > 1 ? "s" : ""} ${seeds.join(", ")}`;
-  return `worse: ${which} far outside the baseline in ${moved.map(({ metric }) => metric.name).join(", ")}${source}`;
+  return `worse: ${which} far outside the baseline in ${moved.map(({ metric }) => rowLabel(metric.name)).join(", ")}${source}`;
 }
 
 const maxOutliers = 4;
+
+function largestFirst(metrics: readonly JudgedMetric[]): JudgedMetric[] {
+  const size = ({ before, after }: JudgedMetric) =>
+    before && after ? Math.max(after / before, before / after) : Number.MAX_VALUE;
+  return withoutDetails(metrics).toSorted((a, b) => size(b) - size(a));
+}
 
 /** Only the totals are broken down by source. */
 export function isTotal({ name, unit }: JudgedMetric["metric"]): boolean {
@@ -60,10 +70,7 @@ function formatShift({ metric, before, after }: JudgedMetric): string {
   return before === 0 ? signed(after, metric.unit) : formatRelative({ relative: (after - before) / Math.abs(before) });
 }
 
-export const gateColumns = ["metric", "baseline", "now", "change", "noise", "result"];
-export const gateAlignment = "lrrrrl";
-
-/** The cells of a metric, in the order of `gateColumns`. */
+/** A metric's name, both means, their change, its noise and the result. */
 export function gateRow(judged: JudgedMetric): string[] {
   const { metric, before, after, margin, result, unfinished } = judged;
   const value = (mean: number | null) => (mean === null ? "–" : formatMetric(mean, metric.unit));

@@ -31,24 +31,37 @@ export function sweepResult(
   const { scenario, sweep } = study;
   const { points } = sweep;
   // Points may differ in their protocols, but the runs of one point do not.
-  const measured = points.flatMap((_, point) => {
+  const firstRuns = points.flatMap((_, point) => {
     for (const index of seeds.keys()) {
       const run = finished(assertDefined(runs[index * points.length + point]));
-      if (run !== null) return dueMetrics(run.metrics);
+      if (run !== null) return { names: dueMetrics(run.metrics), hasOwnKeys: Boolean(run.metrics["workload.kinds"]) };
     }
     return [];
   });
+  const measured = firstRuns.flatMap(({ names }) => names);
   const kinds = kindsOfPoints(study);
+  const { metrics, unranked } = sweep.metrics
+    ? { metrics: sweep.metrics, unranked: [] }
+    : usualMetrics(
+        kinds,
+        measured,
+        firstRuns.some(({ hasOwnKeys }) => hasOwnKeys),
+      );
+  const isOfStartUp = metrics.includes("membership.time") && !unranked.some((name) => name === "membership.time");
   return {
     name: scenario.name,
     subject: formatSubjectAndKeys(kinds),
-    remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep)))].slice(0, 2),
+    remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep, isOfStartUp)))].slice(0, 2),
     assumed: scenario.assumed,
     description: scenario.description,
     axes: sweep.axes.map(({ written: _, ...axis }) => axis),
     points,
     seeds,
-    metrics: sweep.metrics ?? usualMetrics(kinds, measured),
+    metrics,
+    unranked,
+    asked: sweep.metrics ?? undefined,
+    added: scenario.scorecard,
+    pricePerGB: scenario.network.pricePerGB,
     runsOf: (point) =>
       seeds.flatMap((seed, index) => {
         const run = finished(assertDefined(runs[index * points.length + point]));
@@ -70,9 +83,9 @@ export function sweepResult(
   };
 }
 
-function remarksOn(scenario: Scenario, { axes, metrics }: Plan["study"]["sweep"]): string[] {
-  const { start, overlay, descriptors } = scenario.cluster;
-  const isFitted = (sizeAxisOf(axes)?.nodes.length ?? 0) > 2 && (metrics?.includes("membership.time") ?? descriptors);
+function remarksOn(scenario: Scenario, { axes }: Plan["study"]["sweep"], isOfStartUp: boolean): string[] {
+  const { start, overlay } = scenario.cluster;
+  const isFitted = (sizeAxisOf(axes)?.nodes.length ?? 0) > 2 && isOfStartUp;
   // On a fixed overlay, gossip often takes less time than the nodes take to start.
   const isFlattened = isFitted && overlay !== undefined && start.within > 0;
   const flattened = `membership.time includes the ${formatDuration(start.within)} within which nodes start, which lowers its exponent; --set cluster.start.within=0s leaves that out`;
@@ -89,14 +102,25 @@ function unrecorded({ metrics }: FinishedSweepRun): Record<string, null> {
   return Object.fromEntries(dueMetrics(metrics).map((name) => [name, null]));
 }
 
-/** Most studies ask for time against bytes. */
-function usualMetrics(kinds: readonly Scenario[], measured: readonly string[]): MetricName[] {
+/** Most studies ask for time against bytes: the time of the user's keys, if there are any. */
+function usualMetrics(
+  kinds: readonly Scenario[],
+  measured: readonly string[],
+  hasOwnKeys: boolean,
+): { metrics: MetricName[]; unranked: MetricName[] } {
   const hasMembership = kinds.some(({ cluster }) => cluster.descriptors);
   // Protocols differ in what they add to their payload.
   const isOneProtocol = new Set(kinds.map(({ protocol }) => protocol.preset)).size === 1;
   const gauges = [...new Set(measured.filter(isGaugeTime))] as MetricName[];
   const time = hasMembership ? "membership.time" : "dissemination.t99.p99";
-  return [...(gauges.length > 0 ? gauges : ([time] as const)), isOneProtocol ? "bytes.total" : "bytes.wire"];
+  const plane = (time: MetricName, bytes: MetricName): MetricName[] => [
+    ...(gauges.length > 0 ? gauges : [time]),
+    bytes,
+  ];
+  const general = plane(time, isOneProtocol ? "bytes.total" : "bytes.wire");
+  const ranked = hasOwnKeys ? plane("dissemination.t99.p50", "bytes.wire") : general;
+  const unranked = general.filter((name) => !ranked.includes(name));
+  return { metrics: [...ranked, ...unranked], unranked };
 }
 
 /** The scenario of one point for each combination of protocol, policy and overlay. */

@@ -1,5 +1,6 @@
 import { sumBy } from "../../../kernel/sum.ts";
 import { type Best, bestOf } from "./best.ts";
+import { type Contest, contestsIn } from "./contests.ts";
 import { type LevelDifference, levelDifferences } from "./differences.ts";
 import { type Growth, growths } from "./growth.ts";
 import { type Front, sweepFront } from "./pareto.ts";
@@ -9,6 +10,7 @@ import type { RunCounts, SweepResult } from "./sweep.ts";
 /** The contents of a sweep's report. */
 export interface SweepAnalysis extends SweepStatistics {
   readonly differences: readonly LevelDifference[];
+  readonly contests: readonly Contest[];
   readonly growths: readonly Growth[];
   /** Null where the sweep draws no time, or neither a size nor a rate. */
   readonly front: Front | null;
@@ -23,13 +25,15 @@ export interface SweepAnalysis extends SweepStatistics {
 export function analyseSweep(sweep: SweepResult): SweepAnalysis {
   const statistics = sweepStatistics(sweep);
   const counted = { ...statistics, runs: runCounts(statistics), missing: missingRuns(statistics) };
-  if (sweep.isInterrupted) return { ...counted, differences: [], growths: [], front: null, best: null };
+  if (sweep.isInterrupted) return { ...counted, differences: [], contests: [], growths: [], front: null, best: null };
+  const contests = contestsIn(statistics);
   return {
     ...counted,
+    contests,
     differences: levelDifferences(statistics),
     growths: growths(statistics),
     front: sweepFront(statistics),
-    best: bestOf(statistics),
+    best: bestOf(statistics, contests),
   };
 }
 

@@ -1,17 +1,13 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { formatSeedsToShow } from "../../../measure/significance.ts";
-import { deliveredNothing, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
-import { lapsesOf } from "../../../report/compare/duties.ts";
-import { formatRankingNeeds } from "../../../report/compare/plain-difference.ts";
-import { formatAssumedFor } from "../../../report/cross-site.ts";
-import { andMore, countOf } from "../../../report/format.ts";
+import { deliveredNothing, deliveryGapOf, isSlight } from "../../../report/compare/delivery-gap.ts";
+import { rowLabel } from "../../../report/scorecard/rows.ts";
+import { pairsAmong } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
-import { choicesIn, withoutLosers } from "./choices.ts";
-import { evidenceOn, plainDifference } from "./differences.ts";
-import { sizeAxisOf } from "./size-axis.ts";
+import { choicesIn, isEnvironment, withoutLosers } from "./choices.ts";
+import type { Contest } from "./contests.ts";
+import { evidenceOn } from "./differences.ts";
 import { exactMean, meetsExpect, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
-import { limitedMetrics, type SweepResult } from "./sweep.ts";
-import { describeMean, formatPoint, formatSomeLevels } from "./words.ts";
+import { limitedMetrics, rankedMetrics, type SweepResult } from "./sweep.ts";
 
 /** What a sweep says about the scenario's `expect`. */
 export interface Best {
@@ -29,6 +25,8 @@ export interface BestOfGroup {
   /** The best that meets `expect`; where none does, the one that misses it by least. */
   readonly point: number;
   readonly meets: boolean;
+  /** Whether the scorecard calls it best. Otherwise it leads in the objective, and may be worse in other rows. */
+  readonly isBest: boolean;
   /** Other points that meet `expect`, and that the seeds do not show to be worse. */
   readonly ties: readonly number[];
   /** How many seeds might decide all ties; null without ties, or if a thousand would not. */
@@ -38,22 +36,25 @@ export interface BestOfGroup {
 }
 
 /** Null for a scenario without `expect`. */
-export function bestOf({ sweep, points }: SweepStatistics): Best | null {
+export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Contest[]): Best | null {
   const judged = points.filter((point) => meetsExpect(point) !== null);
   if (judged.length === 0) return null;
   const objectives = objectivesOf(sweep);
+  const winners = new Set(contests.flatMap(({ standing }) => standing.best));
   const choices = choicesIn(sweep.axes, judged);
   const groups = choices.length > 0 ? choices : [{ levels: sweep.axes.map(() => null), points: judged }];
   return {
     meeting: judged.filter(meetsExpect).map(({ point }) => point),
     objective: objectives[0] ?? null,
     groups: groups.map(({ levels, points }) => {
-      const best = bestAmong(points, objectives);
+      const preferred = sweep.asked === undefined ? points.filter((point) => winners.has(point)) : [];
+      const best = bestAmong(preferred.length > 0 ? preferred : points, objectives);
       return {
         levels,
         point: best.point,
         ...tiesOf(best, points, objectives),
         meets: meetsExpect(best) === true,
+        isBest: winners.has(best),
         settings: settingsOf(sweep, best),
       };
     }),
@@ -61,14 +62,14 @@ export function bestOf({ sweep, points }: SweepStatistics): Best | null {
 }
 
 /** A dead cluster meets any limit on bytes, so meeting `expect` is not enough. */
-export function isRecommended(best: Best | null, { point, delivery }: PointStatistics): boolean {
-  return (best?.groups ?? []).some((group) => group.meets && group.point === point) && !deliveredNothing(delivery);
+export function isRecommended(best: Best | null, { point, runs }: PointStatistics): boolean {
+  return (best?.groups ?? []).some((group) => group.meets && group.point === point) && !deliveredNothing(runs);
 }
 
 /** A metric with a limit only has to stay within it, so the others come first. Later ones break ties. */
 function objectivesOf(sweep: SweepResult): MetricName[] {
   const limited = limitedMetrics(sweep);
-  const directed = sweep.metrics.filter((name) => metricByName.get(name)?.worse !== "neither");
+  const directed = rankedMetrics(sweep).filter((name) => metricByName.get(name)?.worse !== "neither");
   return [...directed.filter((name) => !limited.includes(name)), ...directed.filter((name) => limited.includes(name))];
 }
 
@@ -89,12 +90,8 @@ function bestAmong(points: readonly PointStatistics[], objectives: readonly Metr
 }
 
 function tiesOf(best: PointStatistics, points: readonly PointStatistics[], objectives: readonly MetricName[]) {
-  const tests = (points.length * (points.length - 1)) / 2;
-  const hasLost = (point: PointStatistics) =>
-    deliveryGapOf(point.delivery, best.delivery)?.duty !== undefined ||
-    (point.loss !== null &&
-      point.metrics.has("dissemination.delivered") &&
-      evidenceOn("dissemination.delivered", point, best, tests).isShown);
+  const tests = pairsAmong(points.length);
+  const hasLost = ({ runs }: PointStatistics) => deliveryGapOf(runs, best.runs)?.isLoss && !isSlight(runs, best.runs);
   const ties = points
     .filter((point) => point !== best && meetsExpect(point))
     .flatMap((point) => {
@@ -115,67 +112,26 @@ function settingsOf({ axes }: SweepResult, { levels }: PointStatistics): string[
   );
 }
 
-/** A sentence without a full stop; the `--set` line that goes with it, if it names a point to use. */
-export interface BestLine {
-  readonly words: string;
-  readonly settings: readonly string[] | null;
-}
-
 /** Writes settings as the options of a shell command. */
 export type SetLine = (settings: readonly string[]) => string;
 
-/** How many points meet `expect`, then the best of each group. */
-export function formatBest({ sweep, points }: SweepStatistics, { meeting, objective, groups }: Best): BestLine[] {
-  const lines = groups
-    .slice(0, maxGroups)
-    .map(({ levels, point: number, meets, settings, ties, seedsToDecide }): BestLine => {
-      const point = assertDefined(points[number]);
-      const environment = formatSomeLevels(sweep, levels);
-      const where = environment === "" ? "" : ` with ${environment}`;
-      const name = formatPoint(sweep, point.levels);
-      const less = point.loss === null ? "" : `; it delivered less: ${point.loss}`;
-      if (!meets) return { words: `closest${where}: ${name}, but ${formatViolations(point)}${less}`, settings: null };
-      if (deliveredNothing(point.delivery))
-        return { words: `no choice${where}: ${name} meets expect, but delivered no update`, settings: null };
-      const value =
-        objective === null
-          ? ""
-          : ` (${objective} ${describeMean(metricAt(point, objective))})${formatAssumedFor(sweep, objective)}`;
-      if (ties.length === 0) return { words: `best${where}: ${name}${value}${less}`, settings };
-      const others = countOf(ties.length, "other point");
-      const isAhead = objective !== null && ties.every((tie) => plainDifference(objective, points[tie], point));
-      const doubt =
-        sweep.seeds.length === 1
-          ? `one seed cannot rank it against ${others}`
-          : isAhead
-            ? `lower than ${others} in each of ${point.seeds.length} seeds; ${formatRankingNeeds(seedsToDecide)}`
-            : `no clear difference from ${others} (${formatSeedsToShow(seedsToDecide)})`;
-      return { words: `one choice${where}: ${name}${value}${less}; ${doubt}`, settings };
-    });
-  const count = `${meeting.length} of ${countOf(points.length, "point")} ${meeting.length === 1 ? "meets" : "meet"} expect`;
-  const more = andMore(groups, maxGroups, " in sweep.json");
-  const caveats = groups.slice(0, maxGroups).flatMap((group) => lighterLoad({ sweep, points }, group));
-  return [
-    ...[count, ...caveats].map((words) => ({ words, settings: null })),
-    ...lines,
-    ...more.map((words) => ({ words, settings: null })),
-  ];
-}
-
 const maxGroups = 6;
 
-/** The best point may have done less without being broken, as when it was given less to do. */
-function lighterLoad({ sweep, points }: Pick<SweepStatistics, "sweep" | "points">, group: BestOfGroup): string[] {
-  const best = assertDefined(points[group.point]);
-  // That fewer nodes publish less is no news.
-  const size = sizeAxisOf(sweep.axes)?.axis;
-  for (const { levels, delivery } of points) {
-    if (group.levels.some((level, axis) => level !== null && level !== levels[axis])) continue;
-    if (size !== undefined && levels[size] !== best.levels[size]) continue;
-    const [lapse] = best.loss === null ? lapsesOf(best.delivery, delivery) : [];
-    if (lapse !== undefined) return [`${formatPoint(sweep, best.levels)} ${lapse.duty} less: ${lapse.words}`];
-  }
-  return [];
+/** The `--set` options of each recommended point, and what it is recommended for. An environment is no choice. */
+export function recommendations(
+  { sweep, points, best }: SweepStatistics & { readonly best: Best | null },
+  setLine: SetLine,
+): { label: string; line: string }[] {
+  if (best === null || sweep.axes.every(isEnvironment)) return [];
+  const { objective, groups } = best;
+  const lead =
+    objective === null
+      ? "meets expect"
+      : `${metricByName.get(objective)?.worse === "lower" ? "highest" : "lowest"} ${rowLabel(objective)}`;
+  return groups
+    .filter(({ point }) => isRecommended(best, assertDefined(points[point])))
+    .slice(0, maxGroups)
+    .map(({ isBest, settings }) => ({ label: isBest ? "best" : lead, line: setLine(settings) }));
 }
 
 /** `bytes.total: 2 MiB, at most 1 MiB expected (2 × the limit)`; empty for a point that meets `expect`. */

@@ -2,6 +2,7 @@ import { assertDefined } from "../../../kernel/assert.ts";
 import type { Picture } from "../../../report/charts/picture.ts";
 import { maxLines } from "../../../report/charts/style.ts";
 import { convergencePicture } from "../../../report/compare/chart-convergence.ts";
+import { lossLabel } from "../../../report/compare/delivery-gap.ts";
 import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import type { SweepAnalysis } from "./analysis.ts";
@@ -34,7 +35,7 @@ export function pointsPicture(analysis: SweepAnalysis): Picture | null {
       label: shortened(levelsLabel(sweep, levels), 40),
       runs: runs.flatMap(({ curves }) => curves ?? []),
       bound: meanValueOf(runs, metricNamed("bound.time")).value,
-      deliveredLess: loss !== null,
+      loss: lossLabel(loss),
     };
   });
   const drawn = series.filter(({ runs }) => runs.length > 0);

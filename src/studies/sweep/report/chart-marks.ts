@@ -1,5 +1,6 @@
 import type { ChartAxis, Curve } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
+import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import { formatMetric } from "../../../report/format.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isCensoredAt, metricAt, type PointStatistics } from "./statistics.ts";
@@ -11,13 +12,15 @@ export function caveatOf(point: PointStatistics, names: readonly MetricName[]): 
     .map((name) => metricAt(point, name))
     .filter(isCensoredAt)
     .map(({ over, unit }) => formatMetric(over?.mean ?? 0, unit, true));
-  return [...bounds, ...(point.loss === null ? [] : ["delivered less"])].join(", ");
+  return [...bounds, ...(point.loss === null ? [] : [gapLabel(point.loss)])].join(", ");
 }
 
 /** For the notes of a chart, since a crowded one has no room for every label. */
 export function caveatsNote(points: readonly PointStatistics[]): string | null {
-  const count = points.filter(({ loss }) => loss !== null).length;
-  return count === 0 ? null : `${count} of ${points.length} points delivered less than others`;
+  const losses = points.flatMap(({ loss }) => (loss === null ? [] : gapLabel(loss)));
+  return losses.length === 0
+    ? null
+    : `${losses.length} of ${points.length} points ${[...new Set(losses)].join(" or ")}`;
 }
 
 /** The limits that `expect` sets on a metric. */

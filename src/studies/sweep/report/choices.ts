@@ -1,4 +1,5 @@
 import { lossesAmong } from "../../../report/compare/delivery-gap.ts";
+import { isTaskField } from "../../../report/compare/task.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { PointStatistics } from "./statistics.ts";
 
@@ -11,9 +12,7 @@ export interface Choices {
 
 /** Fields that describe the environment of a cluster. Their best value is not a choice, only the easiest task. */
 export function isEnvironment({ paths }: Pick<Axis, "paths">): boolean {
-  return paths.every((path) =>
-    /^(?:network|faults|workload|host|duration|cluster\.(?:nodes|groups|scale))\b/.test(path),
-  );
+  return paths.every((path) => isTaskField(path) || /^(?:network|host)\b/.test(path));
 }
 
 /** A group for each environment that leaves a choice, in the order of the levels that they share. */
@@ -35,6 +34,6 @@ export function choicesIn(axes: readonly Axis[], points: readonly PointStatistic
 
 /** The points that qualify to be called the fastest or the cheapest. */
 export function withoutLosers(points: readonly PointStatistics[]): PointStatistics[] {
-  const losses = lossesAmong(points.map(({ delivery }) => delivery));
+  const losses = lossesAmong(points.map(({ runs }) => runs));
   return points.filter((_, index) => losses[index] === null);
 }

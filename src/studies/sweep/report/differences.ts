@@ -1,9 +1,10 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { meanBy } from "../../../kernel/sum.ts";
-import { isSignificant, seedsToShow } from "../../../measure/significance.ts";
+import { pairBySeed } from "../../../measure/pair-by-seed.ts";
+import { seedsToShow } from "../../../measure/significance.ts";
 import { replicate } from "../../../measure/statistics.ts";
 import { type DeliveryGap, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
-import { formatPlainDifference } from "../../../report/compare/plain-difference.ts";
+import { clearDirection } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { linesAlong } from "./grid.ts";
 import {
@@ -78,24 +79,9 @@ export function evidenceOn(
   b: PointStatistics | undefined,
   tests: number,
 ) {
-  const others = valuesBySeed(metricAt(b, name));
-  const differences = metricAt(a, name).values.flatMap(({ seed, value }) => {
-    const other = others.get(seed);
-    return other === undefined ? [] : value - other.value;
-  });
-  const isShown = isSignificant(differences, { metric: name, tests });
+  const differences = pairBySeed(metricAt(b, name).values, metricAt(a, name).values).map(([x, y]) => y.value - x.value);
+  const isShown = clearDirection(name, a?.runs ?? [], b?.runs ?? [], { threshold: 0, tests }) !== null;
   return { isShown, seeds: isShown ? null : seedsToShow(differences, { metric: name, tests }) };
-}
-
-/** `7.7 × slower in each of 3 seeds`; null unless `high` is plainly above `low`. */
-export function plainDifference(
-  name: MetricName,
-  high: PointStatistics | undefined,
-  low: PointStatistics | undefined,
-): string | null {
-  const valuesAt = (point: typeof high) =>
-    metricAt(point, name).values.flatMap(({ value, censored }) => (censored ? [] : value));
-  return formatPlainDifference(name, valuesAt(high), valuesAt(low));
 }
 
 function commonSeeds(a: PointStatistics, b: PointStatistics): number[] {
@@ -134,7 +120,7 @@ export function pairedDifference(name: MetricName, before: PointStatistics, afte
             worse: count((before, after) => after > before),
             equal: count((before, after) => after === before),
           },
-    deliveredLess: deliveryGapOf(after.delivery, before.delivery),
+    deliveredLess: deliveryGapOf(after.runs, before.runs),
   };
 }
 

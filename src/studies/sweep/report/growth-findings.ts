@@ -1,6 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { countOf, describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
+import { usualThreshold } from "../../../report/scorecard/rule.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import type { Growth } from "./growth.ts";
@@ -44,7 +45,8 @@ function formatGrowth({ metric, law, trend }: Fitted): string {
   const exponent = `exponent ${formatExponent(law?.exponent ?? 0)}`;
   const rival = alternative === "power" ? `a power law with ${exponent}` : "a logarithm";
   const doubt = alternative === null ? "" : `; ${rival} fits too`;
-  if (shape === "constant")
+  // Every law fits so small a change.
+  if (shape === "constant" || (shape !== "unclear" && Math.max(...means) <= (1 + usualThreshold) * Math.min(...means)))
     return new Set(means).size === 1 ? "does not change" : `stays nearly constant (${endsOf(values)})`;
   if (shape === "unclear") return `does not clearly grow or fall (${endsOf(values)})`;
   if (shape === "logarithmic") return `${verb} logarithmically (${format(Math.abs(perDoubling))} per doubling${doubt})`;

@@ -3,18 +3,19 @@ import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
-import { alignedTable } from "../../../report/text-table.ts";
+import { foldedTable, transposed } from "../../../report/text-table.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
+import { caveatsNote } from "./chart-marks.ts";
 import { levelAt, linesAlong, variedAxes } from "./grid.ts";
 import type { Growth } from "./growth.ts";
 import { formatLevel } from "./level-words.ts";
 import { formatExponent } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
-import { notRecorded, shownMetrics } from "./sweep.ts";
+import { limitedMetrics, notRecorded, rankedMetrics } from "./sweep.ts";
 import { formatTrend, type Trend } from "./trend.ts";
 import { describeMean, formatSeedsPerPoint } from "./words.ts";
 
@@ -41,7 +42,7 @@ export function growthTables({ sweep, points, growths }: SweepAnalysis): GrowthT
     others.map((axis) => formatLevel(levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label)).join(" · "),
   );
   const { levels, paths, name: axisName } = assertDefined(sweep.axes[size.axis]);
-  return shownMetrics(sweep).map((metric) => {
+  return [...new Set([...rankedMetrics(sweep), ...limitedMetrics(sweep)])].map((metric) => {
     const own = growths.filter((growth) => growth.metric === metric && growth.axis === size.axis);
     const fits = lines.map(([first]) => own.find(({ points }) => points[0] === first) ?? { law: null, trend: null });
     const sizes = levels.map(({ label }, level) => [
@@ -99,7 +100,7 @@ export function growthKey({ sweep, points, growths, best }: SweepAnalysis): stri
     trends.some(hasLastStep) && "last step: the exponent between the two largest sizes",
     (seeds >= minSeedsForInterval || trends.some((trend) => trend?.shape === "power")) && "±: 95 % confidence interval",
     trends.includes(null) && "no fit: a value is missing or only a lower bound",
-    points.some(({ loss }) => loss !== null) && "† delivered less",
+    points.some(({ loss }) => loss !== null) && `† ${caveatsNote(points)}`,
     best !== null && "✓ meets expect",
     subjects.size > 0 && `✗ does not (${[...subjects].join(", ")})`,
   ]
@@ -110,26 +111,6 @@ export function growthKey({ sweep, points, growths, best }: SweepAnalysis): stri
 /** The whole table as text. One that is too wide is transposed, if that takes fewer lines. */
 export function growthLines({ head, rows }: GrowthTable, width: number): string[] {
   const cells = [head, ...rows];
-  const upright = foldedLines(cells, width);
-  const transposed = foldedLines(
-    head.map((_, column) => cells.map((row) => row[column] ?? "")),
-    width,
-  );
-  return upright.length > Math.max(cells.length, transposed.length) ? transposed : upright;
-}
-
-/** Columns that do not fit into `width` continue below, again beside the first. */
-function foldedLines(rows: GrowthTable["rows"], width: number): string[] {
-  const columns = rows[0]?.length ?? 0;
-  const part = (from: number, to: number) =>
-    alignedTable(
-      "r".repeat(1 + to - from),
-      rows.map((cells) => [cells[0] ?? "", ...cells.slice(from, to)]),
-    );
-  const lines: string[] = [];
-  for (let from = 1, to = 2; from < columns; from = to++) {
-    while (to < columns && part(from, to + 1).every(({ length }) => length <= width)) to++;
-    lines.push(...(from === 1 ? [] : [""]), ...part(from, to));
-  }
-  return lines;
+  const [upright, byLines] = [foldedTable(cells, width, "r"), foldedTable(transposed(cells), width, "r")];
+  return upright.length > Math.max(cells.length, byLines.length) ? byLines : upright;
 }

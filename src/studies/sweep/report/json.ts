@@ -5,6 +5,7 @@ import type { SweepAnalysis } from "./analysis.ts";
 import { isGrid } from "./grid.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { type MetricStatistics, meetsExpect, type PointStatistics } from "./statistics.ts";
+import { sweepScorecard } from "./sweep-scorecard.ts";
 import { formatPoint } from "./words.ts";
 
 /** `sweep.json`: deterministic to the byte; docs/sweeps.md says what the fields are. */
@@ -26,6 +27,7 @@ export function sweepJson(analysis: SweepAnalysis): string {
     growth: growths.map(({ axis, ...growth }) => ({ axis: axisName(axis), ...growth })),
     front,
     best,
+    scorecard: sweepScorecard(analysis),
     failed: sweep.failed,
     missing,
   };
@@ -39,7 +41,7 @@ function pointFields({ sweep }: SweepAnalysis, statistics: PointStatistics) {
     label: formatPoint(sweep, levels),
     levels,
     finished: seeds.length,
-    deliveredLess: loss,
+    deliveredLess: loss?.words ?? null,
     meets: meetsExpect(statistics),
     expectations: verdicts.map(({ subject, met, finding }) => ({ subject, met, finding })),
     metrics: Object.fromEntries([...metrics].map(([name, statistics]) => [name, metricFields(statistics)])),

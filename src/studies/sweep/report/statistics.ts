@@ -1,12 +1,24 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import { quantile } from "../../../measure/statistics.ts";
-import { type Delivery, deliveryOf, lossesAmong } from "../../../report/compare/delivery-gap.ts";
+import { type DeliveryGap, isDeliveryMetric, lossesAmong } from "../../../report/compare/delivery-gap.ts";
+import { isTaskField } from "../../../report/compare/task.ts";
 import { keyMetrics } from "../../../report/run/key-metrics.ts";
 import { type Replication, replicationOf } from "../../../report/run/report.ts";
+import { isScored, type RowDefinition, rowsFor } from "../../../report/scorecard/rows.ts";
+import type { SeededRun } from "../../../report/scorecard/rule.ts";
+import type { ScoredSide } from "../../../report/scorecard/standing.ts";
 import { type Metric, type MetricName, metricsNamed } from "../../../scenario/metrics/catalog.ts";
 import type { PointLevels } from "../../../scenario/sweep/sweep.ts";
-import { measuredIn, type PointVerdict, type SweepResult, type SweepRun, shownMetrics } from "./sweep.ts";
+import { pointNames } from "./point-names.ts";
+import {
+  limitedMetrics,
+  measuredIn,
+  type PointVerdict,
+  type SweepResult,
+  type SweepRun,
+  shownMetrics,
+} from "./sweep.ts";
 
 /**
  * A sweep with the statistics of its points. The runs themselves are not in it, of each but the values of the metrics.
@@ -15,21 +27,21 @@ export interface SweepStatistics {
   readonly sweep: SweepResult;
   /** The metrics that the sweep draws, then the other key metrics. */
   readonly metrics: readonly Metric<MetricName>[];
+  readonly rows: readonly RowDefinition[];
   /** The statistics of each point, indexed by its number. */
   readonly points: readonly PointStatistics[];
 }
 
-export interface PointStatistics {
+/** Its `runs` keep only the metrics that the scorecard reads. */
+export interface PointStatistics extends ScoredSide {
   readonly point: number;
   readonly levels: PointLevels;
   /** The seeds of the runs that finished. */
   readonly seeds: readonly number[];
   /** For each metric, by name. */
   readonly metrics: ReadonlyMap<MetricName, MetricStatistics>;
-  /** The delivery metrics of each finished run. */
-  readonly delivery: Delivery;
   /** What it lost and another point of the sweep did not; null for nothing. */
-  readonly loss: string | null;
+  readonly loss: DeliveryGap | null;
   /** On the scenario's expectations; none without any, or without a finished run. */
   readonly verdicts: readonly PointVerdict[];
 }
@@ -64,38 +76,69 @@ export function sweepStatistics(sweep: SweepResult): SweepStatistics {
     ...shownMetrics(sweep),
     ...measuredIn(sweep)
       .map(({ name }) => name)
-      .filter((name) => usual.has(name)),
+      .filter((name) => usual.has(name) || isScored(name)),
   ]).sort((a, b) => rankIn(sweep.metrics, a.name) - rankIn(sweep.metrics, b.name));
+  const named = new Set([...shownMetrics(sweep), ...(sweep.added ?? [])]);
   const failed = new Set(sweep.failed.map(({ point }) => point));
   const points = sweep.points.map((levels, point) => {
     const runs = sweep.runsOf(point);
-    const task = levels.filter((_, axis) => sweep.axes[axis]?.paths.some((path) => taskFields.test(path))).join();
-    const verdicts = runs.length === 0 || sweep.expect === undefined ? [] : sweep.expect.judge(point, runs);
+    const task = levels.filter((_, axis) => sweep.axes[axis]?.paths.some(isTaskField)).join();
+    const judged = runs.length === 0 || sweep.expect === undefined ? [] : sweep.expect.judge(point, runs);
+    const verdicts = failed.has(point) && sweep.expect !== undefined ? [failedRun, ...judged] : judged;
     return {
+      ...pointNames(sweep, levels),
       point,
       levels,
       seeds: runs.map(({ seed }) => seed),
       metrics: new Map(list.map((metric) => [metric.name, metricStatistics(runs, metric)])),
-      delivery: runs.map((run) => ({ ...deliveryOf(run), task })),
-      verdicts: failed.has(point) && sweep.expect !== undefined ? [failedRun, ...verdicts] : verdicts,
+      runs: runs.map((run) => ({ ...scoredPart(run, named), task })),
+      verdicts,
+      ...(verdicts.length > 0 && { meets: verdicts.every(({ met }) => met) }),
+      pricePerGB: sweep.pricePerGB,
     };
   });
-  const losses = lossesAmong(points.map(({ delivery }) => delivery));
-  return { sweep, metrics: list, points: points.map((point, index) => ({ ...point, loss: losses[index] ?? null })) };
+  const losses = lossesAmong(points.map(({ runs }) => runs));
+  return {
+    sweep,
+    metrics: list,
+    rows: rowsOf(
+      sweep,
+      points.flatMap(({ runs }) => runs),
+    ),
+    points: points.map((point, index) => ({ ...point, loss: losses[index] ?? null })),
+  };
 }
 
-/** Fields that change what a scenario asks of its cluster. An application and its settings are part of the answer. */
-const taskFields =
-  /^(?:faults|duration|measure|cluster\.(?:nodes|groups|scale)|workload(?!\.\d+\.(?:options|module|failureTimeout)))\b/;
+/** A limit in `expect` shows its metric, but does not make it decide. */
+function rowsOf(sweep: SweepResult, runs: readonly SeededRun[]): RowDefinition[] {
+  const asked = [...(sweep.asked ?? []), ...(sweep.added ?? [])];
+  const deciding = rowsFor(runs, asked).filter(({ isContext }) => !isContext);
+  return rowsFor(runs, [...asked, ...limitedMetrics(sweep)]).map((row) => ({
+    ...row,
+    isContext: !deciding.some(({ metric }) => metric === row.metric),
+  }));
+}
+
+/** The part of a run that is kept, of thousands. */
+function scoredPart({ seed, metrics, censored = [] }: SweepRun, names: ReadonlySet<string>): SeededRun {
+  // A null may stand for a metric of delivery that an older version lacked.
+  const isKept = (name: string) =>
+    isDeliveryMetric(name) ? metrics[name] !== null || name === "membership.share" : names.has(name) || isScored(name);
+  return {
+    seed,
+    metrics: Object.fromEntries(Object.entries(metrics).filter(([name]) => isKept(name))),
+    censored: censored.filter(isKept),
+  };
+}
 
 /** What charts and tables show beside the key metrics. */
-const unlisted: readonly MetricName[] = ["dissemination.delivered", "bound.time", "bound.bytes", "steady.needs"];
+const unlisted: readonly MetricName[] = ["bound.bytes"];
 
 const failedRun: PointVerdict = { subject: "expect", met: false, finding: "a run failed", miss: Number.MAX_VALUE };
 
 /** Null where there is nothing to judge. */
-export function meetsExpect({ verdicts }: PointStatistics): boolean | null {
-  return verdicts.length === 0 ? null : verdicts.every(({ met }) => met);
+export function meetsExpect({ meets }: PointStatistics): boolean | null {
+  return meets ?? null;
 }
 
 /** The mean; null unless every run has a value, since the mean of the others would flatter the point. */

@@ -3,14 +3,16 @@ import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { andMore, describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
+import { scorecardMarkdown } from "../../../report/scorecard/layout.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { formatBest, type SetLine } from "./best.ts";
+import { recommendations, type SetLine } from "./best.ts";
 import { findings } from "./findings.ts";
 import { shownMetrics } from "./sweep.ts";
+import { sweepScorecard } from "./sweep-scorecard.ts";
 import { sweepTable } from "./sweep-table.ts";
 import { formatIncomplete, formatLevels, formatPoint, formatSize } from "./words.ts";
 
@@ -31,11 +33,15 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     `# ${plain(sweep.name)}: sweep`,
     sweep.description.trim() === "" ? "" : `> ${plain(sweep.description.trim())}`,
     incomplete(analysis),
-    ...bestBlocks(analysis, options.setLine),
+    ...scorecardMarkdown(sweepScorecard(analysis, maxPoints)),
+    ...recommendations(analysis, options.setLine).flatMap(({ label, line }) => [
+      `**${plain(label)}:**`,
+      codeBlock([line], "sh"),
+    ]),
     `${plain(formatSize(analysis))}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
     sweep.axes.map(axisLine).join("\n"),
     "## Findings",
-    list(findings(analysis).map((finding) => `${plain(finding)}.`)),
+    list(findings(analysis).map(plain)),
     howToRead(analysis),
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
     ...shownMetrics(sweep).flatMap((name) => [
@@ -48,12 +54,7 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
 }
 
-function bestBlocks(analysis: SweepAnalysis, setLine: SetLine): string[] {
-  return (analysis.best === null ? [] : formatBest(analysis, analysis.best)).flatMap(({ words, settings }) => [
-    `**${plain(words)}.**`,
-    ...(settings === null ? [] : [codeBlock([setLine(settings)], "sh")]),
-  ]);
-}
+const maxPoints = 60;
 
 function incomplete(analysis: SweepAnalysis): string {
   const words = formatIncomplete(analysis);

@@ -1,26 +1,28 @@
+import { formatDeliveryGap } from "../../../report/compare/delivery-gap.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
-import { countOf } from "../../../report/format.ts";
 import { commandBlock } from "../../../report/html/command-block.ts";
 import { convergenceBlock } from "../../../report/html/convergence-block.ts";
 import { html, type Markup } from "../../../report/html/markup.ts";
 import { type Page, packData } from "../../../report/html/page.ts";
 import type { RenderedPicture } from "../../../report/html/run-page.ts";
 import { picturesOf } from "../../../report/html/run-page.ts";
+import { scorecardBlock } from "../../../report/html/scorecard-table.ts";
 import type { SweepData } from "../../../report/html/sweep-data.ts";
 import { dataTable } from "../../../report/html/tables.ts";
 import { withUnitsTied } from "../../../report/text-layout.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { formatBest, formatViolations, isRecommended, type SetLine } from "./best.ts";
+import { formatViolations, recommendations, type SetLine } from "./best.ts";
 import { pointsPicture } from "./chart-convergence.ts";
 import { linesPicture } from "./chart-lines.ts";
 import { choicesIn, isEnvironment, withoutLosers } from "./choices.ts";
-import { findings, lossFindings } from "./findings.ts";
+import { maxPoints } from "./contests.ts";
+import { findings } from "./findings.ts";
 import { growthKey, growthTables } from "./growth-table.ts";
 import { planeOf } from "./pareto.ts";
 import { isCensoredAt, meanOfAll, meetsExpect, metricAt } from "./statistics.ts";
-import { shownMetrics } from "./sweep.ts";
-import { describeMean, formatIncomplete, formatLevels, formatMarks, formatPoint, formatSize } from "./words.ts";
+import { sweepScorecard } from "./sweep-scorecard.ts";
+import { formatIncomplete, formatLevels, formatSize } from "./words.ts";
 
 /** A sweep as a page: its findings, and the points in a plane of any two metrics. */
 export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): Page {
@@ -38,8 +40,8 @@ export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): P
 <p class="question">${sweep.description.trim()}</p>
 <p class="answer">${formatSize(analysis)}.</p>
 ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</strong> ${incomplete}</p>`}
-${verdict(analysis, options.setLine)}
-${lossFindings(analysis).map((finding) => html`<p class="warning">${finding}</p>`)}
+${scorecardBlock(sweepScorecard(analysis))}
+${recommendations(analysis, options.setLine).map(({ label, line }) => html`<p>${label}:</p>${commandBlock(line)}`)}
 </header>
 ${growth.markup}
 ${curves.markup}
@@ -49,7 +51,7 @@ ${picturesOf(options.pictures, true)}
 <section><h2>Findings</h2>
 <ul class="findings">${findings(analysis).map((finding) => html`<li>${withUnitsTied(finding)}</li>`)}</ul>
 </section>
-${pointTable(analysis)}
+${analysis.points.length > maxPoints ? html`<section><h2>Points</h2>${scorecardBlock({ ...sweepScorecard(analysis, maxRows), sentences: [] }, "all points")}</section>` : null}
 <section><h2>Axes</h2>
 <dl class="settings">${sweep.axes.map((axis) => html`<dt>${axis.name}</dt><dd>${formatLevels(axis)}</dd>`)}</dl></section>
 <section><h2>Repeat this sweep</h2>${commandBlock(options.command)}</section>`,
@@ -71,39 +73,8 @@ function growthBlock(analysis: SweepAnalysis): { markup: Markup | null; data: [s
   return { markup: parts.length === 0 ? null : markup, data };
 }
 
-function verdict(analysis: SweepAnalysis, setLine: SetLine): Markup | null {
-  const { best } = analysis;
-  if (best === null) return null;
-  const lines = formatBest(analysis, best).map(
-    ({ words, settings }) =>
-      html`<p>${withUnitsTied(words)}</p>${settings === null ? null : commandBlock(setLine(settings))}`,
-  );
-  const tone = analysis.points.some((point) => isRecommended(best, point)) ? "better" : "worse";
-  return html`<div class="verdict is-${tone}">${lines}</div>`;
-}
-
 /** Rows of a page that people read; all points are in sweep.csv. */
 const maxRows = 500;
-
-function pointTable({ sweep, points, metrics }: SweepAnalysis): Markup {
-  const drawn = metrics.filter(({ name }) => shownMetrics(sweep).includes(name));
-  const rows = points.slice(0, maxRows).map((point) => {
-    const tone = meetsExpect(point) !== false && point.loss === null ? "better" : "worse";
-    return [
-      html`<span class="${tone}">${formatMarks(point)}</span> ${formatPoint(sweep, point.levels)}`,
-      ...drawn.map(({ name }) => describeMean(metricAt(point, name))),
-    ];
-  });
-  const more = points.length - rows.length;
-  return html`<section><h2 id="points-title">Points</h2>${dataTable({
-    titleId: "points-title",
-    columns: [
-      { name: "point" },
-      ...drawn.map((metric) => ({ name: wordingOf(metric) + formatAssumedFor(sweep, metric.name), isNumber: true })),
-    ],
-    rows,
-  })}${more === 0 ? null : html`<p class="note">And ${countOf(more, "more point")} in sweep.csv.</p>`}</section>`;
-}
 
 interface SweepPageOptions {
   readonly pictures: readonly RenderedPicture[];
@@ -153,7 +124,7 @@ function sweepData(
         meets,
         warnings: [
           ...(meets === false ? [`violates ${formatViolations(statistics)}`] : []),
-          ...(loss === null ? [] : [`delivered less: ${loss}`]),
+          ...(loss === null ? [] : [formatDeliveryGap(loss)]),
         ],
         mayBeOptimal: candidates.has(statistics),
         command: commandOf(point, seeds[0] ?? sweep.seeds[0] ?? 1),

@@ -26,6 +26,12 @@ export interface SweepResult {
    * time against bytes.
    */
   readonly metrics: readonly MetricName[];
+  /** Those of `metrics` that only get a chart and their keys in sweep.json, on which scripts may rely. */
+  readonly unranked?: readonly MetricName[];
+  /** The scenario's `sweep.metrics`, and the rows that its `scorecard` adds. */
+  readonly asked?: readonly string[] | undefined;
+  readonly added?: readonly string[] | undefined;
+  readonly pricePerGB?: number | undefined;
   /**
    * The finished runs of a point in the order of the seeds. Read anew at each call: 10,000 runs need not be in memory
    * at once.
@@ -64,6 +70,11 @@ export function limitedMetrics({ expect }: SweepResult): MetricName[] {
 /** The metrics that are drawn, then the others that have a limit. */
 export function shownMetrics(sweep: SweepResult): MetricName[] {
   return [...new Set([...sweep.metrics, ...limitedMetrics(sweep)])];
+}
+
+/** The metrics that choose a point, and of which the texts speak. */
+export function rankedMetrics({ metrics, unranked = [] }: SweepResult): MetricName[] {
+  return metrics.filter((name) => !unranked.includes(name));
 }
 
 /** One finished run. */

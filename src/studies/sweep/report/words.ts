@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import { formatShare } from "../../../report/compare/duties.ts";
 import { absentMetric, countOf, describeMetric } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
@@ -82,8 +83,10 @@ export function describeMean(statistics: MetricStatistics): string {
   return `${half === 0 ? mean : `${mean} ± ${describeMetric(statistics, half)}`}${absent}`;
 }
 
-/** `✓` or `✗` for `expect`, and whether it delivered less than others; empty where there is nothing to say. */
+/** `✓` or `✗` for `expect`, and what it did less of than others; empty where there is nothing to say. */
 export function formatMarks(point: PointStatistics): string {
   const meets = meetsExpect(point);
-  return [...(meets === null ? [] : [meets ? "✓" : "✗"]), ...(point.loss === null ? [] : ["delivered less"])].join(" ");
+  return [...(meets === null ? [] : [meets ? "✓" : "✗"]), ...(point.loss === null ? [] : [gapLabel(point.loss)])].join(
+    " ",
+  );
 }

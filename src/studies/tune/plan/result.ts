@@ -2,6 +2,7 @@ import { assertDefined } from "../../../kernel/assert.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import { formatLoss } from "../../../report/compare/delivery-gap.ts";
 import { formatSubjectAndKeys } from "../../../report/subject.ts";
+import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { comparedMetrics } from "../report/compared.ts";
 import type { SkippedCandidate, TunedSettings, TuningResult } from "../report/result.ts";
 import type { Levels, SearchStage } from "../search/problem.ts";
@@ -12,6 +13,7 @@ import { finishedAmong } from "./candidate-runs.ts";
 import { configurationFor } from "./declared.ts";
 import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
+import { tuningScorecard } from "./tuning-scorecard.ts";
 import { warningsOn } from "./warnings.ts";
 
 /** A candidate that was skipped before its first run. */
@@ -28,8 +30,13 @@ export function tuningResult(
 ): TuningResult {
   const { scenario, space, objectives, seeds, budget } = plan;
   const { race, finalists, nearest } = searched;
-  const describe = (one: Candidate) =>
-    described(plan, runsOf, one, one.confirmation === null ? "search" : "confirmation");
+  const runsBy = new Map<TunedSettings, readonly SweepRun[]>();
+  const describe = (one: Candidate) => {
+    const stage = one.confirmation === null ? "search" : "confirmation";
+    const settings = described(plan, runsOf, one, stage);
+    runsBy.set(settings, finishedAmong(runsOf(stage, one.levels)));
+    return settings;
+  };
   const usual = describe(race.present);
   const passed = finalists.filter((one) => race.isConfirmed(one)).map(describe);
   const recommended =
@@ -37,6 +44,15 @@ export function tuningResult(
       ? frontOf([...(usual.meets ? [usual] : []), ...passed], plan)
       : passed.filter((one) => !usual.meets || isGain(one, plan));
   const isTuned = recommended.some((one) => one !== usual);
+  const closest = nearest === null ? null : describe(nearest);
+  const sideOf = (one: TunedSettings, name: string) => ({ ...one, name, runs: assertDefined(runsBy.get(one)) });
+  const sides = [
+    sideOf(usual, "present"),
+    ...recommended.flatMap((one, index) =>
+      one === usual ? [] : sideOf(one, objectives.length > 1 ? `option ${index + 1}` : "tuned"),
+    ),
+    ...(closest?.settings.length ? [sideOf(closest, "nearest")] : []),
+  ];
   return {
     format: "gossipsim-tuning/1",
     name: scenario.name,
@@ -52,7 +68,7 @@ export function tuningResult(
       ...finalists.filter((one) => !race.isConfirmed(one)).map(describe),
       ...passed.filter((one) => !recommended.includes(one)),
     ],
-    nearest: nearest === null ? null : describe(nearest),
+    nearest: closest,
     candidates: race.candidates.map((one) => ({
       settings: space.settingsAt(one.levels),
       foundAt: one.foundAt,
@@ -65,6 +81,7 @@ export function tuningResult(
       ...unrun.map(({ levels, kind, reason }) => ({ settings: space.settingsAt(levels), kind, reason })),
       ...race.candidates.flatMap(({ levels }) => failureOf(levels, plan, runsOf)),
     ],
+    scorecard: tuningScorecard(plan, sides),
   };
 }
 

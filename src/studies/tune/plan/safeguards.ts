@@ -1,9 +1,11 @@
+import { meanIn } from "../../../report/compare/delivery-gap.ts";
+import { lapsesOf } from "../../../report/compare/duties.ts";
 import { formatMean } from "../../../report/format.ts";
 import { percentDown } from "../../../report/run/tally.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
-import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
+import { far, type Judged, logRatio } from "./requirements.ts";
 
 // The cheapest cluster says nothing. So what `expect` leaves open about a working cluster may not get worse than it is
 // with the present settings.
@@ -108,4 +110,33 @@ export function judgeSafeguards(scenario: Scenario, runs: readonly SweepRun[], u
       isImplied: true,
     };
   });
+}
+
+/**
+ * Rules out settings that silence publishers or kinds of key, or lose or leak keys, unless `expect` has a limit for
+ * that. A lower rate of updates only gets a warning.
+ */
+export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual: readonly SweepRun[]): Judged[] {
+  // Where each update has its own key, the number of keys is only the rate again.
+  const guarded = meanIn(usual, "readable.growth")
+    ? /^workload\.(?:sources|kinds)/
+    : /^(?:workload\.(?:sources|kinds)|readable\.)/;
+  return lapsesOf(runs, usual.slice(0, runs.length))
+    .filter(({ metric }) => guarded.test(metric) && !expect.some((limit) => isLimitOn(metric, limit.metric)))
+    .map(({ metric, words }) => ({
+      subject: metric,
+      met: false,
+      finding: words,
+      excess: far,
+      isRefuted: true,
+      isImplied: true,
+    }));
+}
+
+/** Whoever allows fewer publishers or kinds allows the loss of their keys too. */
+function isLimitOn(metric: string, limited: string): boolean {
+  if (limited === "workload.kinds" && metric === "workload.sources") return true;
+  return (
+    metric.startsWith(limited) || (metric.startsWith("readable.keys") && /^workload\.(?:sources|kinds)/.test(limited))
+  );
 }

@@ -1,10 +1,9 @@
-import { formatDuration } from "../../../kernel/units.ts";
+import { formatDeliveryGap, gapOf } from "../../../report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { countOf } from "../../../report/format.ts";
 import { shippedIn } from "../../../scenario/protocol/registry.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import type { TuningPlan } from "./plan.ts";
-import { meanIn } from "./requirements.ts";
 
 /** Settings whose worth shows only when something fails, and the metrics that would show it. */
 const insurances = [
@@ -38,29 +37,18 @@ export function warningsOn(
     const gap = scenario.faults.length === 0 ? "no fault tests" : "nothing in `expect` limits";
     return `${changed.join(", ")} may break ${purpose}, which ${gap}; add ${test}`;
   });
-  const isUnsteady =
-    judged.some((name) => name.startsWith("steady.")) && runs.some(({ metrics }) => metrics["steady.needs"] !== 0);
   return [
     ...lapsesOf(runs, usual).map(
-      ({ duty, words }) => `the cluster ${duty} less than with the present settings: ${words}`,
+      (lapse) => `compared with the present settings, the cluster ${formatDeliveryGap(gapOf(lapse))}`,
     ),
     ...untested,
-    ...(scenario.cluster.descriptors ? setbacks(runs, usual) : []),
-    ...(isUnsteady ? ["the rates are not steady; `run` with these settings says what is missing"] : []),
+    ...(scenario.cluster.descriptors ? lostMembers(runs, usual) : []),
   ];
 }
 
-/** A time that grows by this factor is worth a warning. */
-const slowdown = 2;
-
-function setbacks(runs: readonly SweepRun[], usual: readonly SweepRun[]): string[] {
+function lostMembers(runs: readonly SweepRun[], usual: readonly SweepRun[]): string[] {
   const incomplete = (some: readonly SweepRun[]) =>
     some.filter(({ metrics }) => metrics["membership.time"] === null || (metrics["membership.share"] ?? 1) < 1).length;
   const seeds = `${incomplete(runs)} of ${countOf(runs.length, "seed")} (${incomplete(usual)} with the present settings)`;
-  const slower = ["membership.time", "detection.dead.max", "detection.connections.max"].flatMap((name) => {
-    const [now, before] = [meanIn(runs, name), meanIn(usual, name)];
-    if (now === null || before === null || now <= slowdown * before) return [];
-    return `${name} grows from ${formatDuration(before)} to ${formatDuration(now)}`;
-  });
-  return [...(incomplete(runs) > 0 ? [`membership is incomplete at the end of ${seeds}`] : []), ...slower];
+  return incomplete(runs) > 0 ? [`membership is incomplete at the end of ${seeds}`] : [];
 }

@@ -1,5 +1,6 @@
 import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
+import { pairBySeed } from "../../../measure/pair-by-seed.ts";
 import { replicate } from "../../../measure/statistics.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
@@ -22,7 +23,7 @@ export function comparedMetrics(
   usual: readonly SweepRun[],
 ): ComparedMetric[] {
   const isMeasured = (name: string) => [...runs, ...usual].some(({ metrics }) => (metrics[name] ?? null) !== null);
-  const before = runs.flatMap(({ seed }) => usual.find((run) => run.seed === seed) ?? []);
+  const before = pairBySeed(usual, runs).map(([run]) => run);
   return [...new Set([...objectives, ...sideEffects.filter(isMeasured)])].map((name) => {
     const [now, old] = [valuesIn(runs, name), valuesIn(before, name)];
     const isExact = ![...runs, ...before].some((run) => isCensored(run, name));

@@ -1,4 +1,5 @@
 import type { WrittenConfiguration } from "../../../protocols/configuration.ts";
+import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
 import type { MetricUnit } from "../../../scenario/metrics/catalog.ts";
 
 /** What `tune` has found, as `tuning.json` holds it. Values are in base units. */
@@ -38,6 +39,8 @@ export interface TuningResult {
   /** All that were run, in that order; the present settings first. */
   readonly candidates: readonly TriedCandidate[];
   readonly skipped: readonly SkippedCandidate[];
+  /** The present settings beside the recommended or the nearest ones. */
+  readonly scorecard?: Scorecard;
 }
 
 /** Settings with their results. */

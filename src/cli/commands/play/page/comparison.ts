@@ -51,10 +51,11 @@ export class PinBoard {
     const runs = this.#runs();
     const labels = labelsOf(runs);
     const looks = categoryLooks(runs.length);
-    const heads = [
-      "run (t99: time for an update to reach 99 % of nodes)",
-      ...(runs[0]?.result.figures.map(([label]) => label) ?? []),
-    ];
+    const all = runs.flatMap(({ result }) => result.figures);
+    const columns = [...new Set(all.map(({ label }) => label))].filter((label) =>
+      all.some((one) => one.label === label && !one.isDetail),
+    );
+    const heads = ["run", ...columns];
     this.#table.replaceChildren(
       make(
         "table",
@@ -68,7 +69,11 @@ export class PinBoard {
             ...heads.map((head, index) => make("th", { scope: "col", class: index > 0 && "number" }, head)),
           ),
         ),
-        make("tbody", {}, ...runs.map((run, index) => this.#row(run, labels[index] ?? "", looks[index]?.colour ?? ""))),
+        make(
+          "tbody",
+          {},
+          ...runs.map((run, index) => this.#row(run, columns, labels[index] ?? "", looks[index]?.colour ?? "")),
+        ),
       ),
     );
     const series = runs.map(({ result }, index) => ({ ...result.series, label: labels[index] ?? "" }));
@@ -78,7 +83,7 @@ export class PinBoard {
     if (picture !== null) startConvergence(this.#curves, picture, this.#drawing.signal);
   }
 
-  #row(run: PlayedRun, label: string, colour: string): HTMLElement {
+  #row(run: PlayedRun, columns: readonly string[], label: string, colour: string): HTMLElement {
     const restore = button(label, "go back to this scenario", () => this.#restore(run.text));
     const unpin = button("unpin", `unpin ${label}`, () => {
       this.#pinned = this.#pinned.filter((other) => other !== run);
@@ -96,9 +101,11 @@ export class PinBoard {
         { scope: "row" },
         make("span", { class: "key", style: `background: ${colour}` }),
         ...(this.#pinned.includes(run) ? [restore, unpin] : [label]),
-        series.deliveredLess ? make("span", { class: "worse" }, " (incomplete)") : null,
+        series.loss ? make("span", { class: "worse" }, " (incomplete)") : null,
       ),
-      ...figures.map(([label, value]) => make("td", { class: "number", "data-label": label }, value)),
+      ...columns.map((column) =>
+        make("td", { class: "number", "data-label": column }, figures.find((one) => one.label === column)?.text ?? "–"),
+      ),
     );
   }
 }

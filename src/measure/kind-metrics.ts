@@ -1,0 +1,48 @@
+// Metrics of one kind of key are named after the metric of all keys, as in `dissemination.t99.p50.load:*`.
+
+import type { Measurements } from "./measurements.ts";
+import type { RunMetrics } from "./metric-values.ts";
+
+/** Each kind takes columns of a baseline, and room in a line of a journal. */
+const maxKinds = 32;
+const maxPatternLength = 72;
+
+/** Null for a metric that is not of one kind. */
+export function kindIn(name: string): { readonly metric: string; readonly pattern: string } | null {
+  const [, metric, pattern] = /^(dissemination\.t99\.p(?:50|99)|readable\.\w+)\.(.+)$/s.exec(name) ?? [];
+  return metric === undefined || pattern === undefined ? null : { metric, pattern };
+}
+
+/** The run with the metrics of its kinds of key. */
+export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {
+  const { dissemination, readable = [] } = run.measurements;
+  const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
+  for (const { pattern, t99 } of firstKinds(dissemination.byKey))
+    for (const statistic of ["p50", "p99"] as const) {
+      const name = `dissemination.t99.${statistic}.${pattern}`;
+      metrics[name] = t99[statistic];
+      if (t99.censored?.includes(statistic)) censored.add(name);
+    }
+  for (const kind of firstKinds(readable))
+    for (const name of ["keys", "pending", "growth"] as const) metrics[`readable.${name}.${kind.pattern}`] = kind[name];
+  return { ...run, metrics, ...(censored.size > 0 && { censored: [...censored] }) };
+}
+
+/** By name, so that all runs of a scenario keep the same ones. */
+function firstKinds<Kind extends { readonly pattern?: string }>(kinds: readonly Kind[]): Kind[] {
+  return kinds
+    .filter(({ pattern }) => pattern !== undefined && pattern.length <= maxPatternLength)
+    .sort((a, b) => (`${a.pattern}` < `${b.pattern}` ? -1 : 1))
+    .slice(0, maxKinds);
+}
+
+/** The patterns of the kinds that have this metric. None unless some run has several: an only kind is all keys. */
+export function kindsWith(metric: string, runs: readonly RunMetrics[]): string[] {
+  const prefix = `${metric}.`;
+  const byRun = runs.map(({ metrics }) => Object.keys(metrics).filter((name) => name.startsWith(prefix)));
+  if (!byRun.some(({ length }) => length > 1)) return [];
+  return [...new Set(byRun.flat())]
+    .map((name) => name.slice(prefix.length))
+    .sort()
+    .slice(0, maxKinds);
+}

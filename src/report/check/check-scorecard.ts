@@ -1,0 +1,54 @@
+import { headlineMetrics } from "../../scenario/expect/threshold.ts";
+import { changeSize } from "../compare/change-words.ts";
+import type { Recorded } from "../run/record.ts";
+import { isJudged, rowsFor } from "../scorecard/rows.ts";
+import { type Scorecard, type ScorecardRow, scorecardOf } from "../scorecard/scorecard.ts";
+import type { BaselineComparison } from "./baseline-comparison.ts";
+import { gateRow } from "./threshold/text.ts";
+
+/** The baseline beside the present runs, with each row's change and result. */
+export function checkScorecard(comparison: BaselineComparison): Scorecard {
+  const { before, after, gate, shortfall, addedRows = [] } = comparison;
+  const runs = [...before.runs, ...after.runs];
+  const usual = [...rowsFor(runs).map(({ metric }) => metric), ...headlineMetrics];
+  const judged = (gate?.metrics ?? []).filter(
+    ({ metric, result }) => !usual.includes(metric.name) || result === "worse" || result === "undecided",
+  );
+  const rows = rowsFor(runs, [
+    ...addedRows,
+    ...judged.map(({ metric }) => metric.name),
+    ...(shortfall?.metric ? [shortfall.metric] : []),
+  ]);
+  const card = scorecardOf(
+    [
+      { name: "baseline", runs: before.runs },
+      { name: "now", runs: after.runs },
+    ],
+    rows,
+  );
+  const deciding = rows.filter(isJudged).map(({ metric }) => metric);
+  return { ...card, rows: card.rows.map((row) => withResult(row, comparison, deciding.includes(row.metric ?? ""))) };
+}
+
+/** The scorecard of runs that have no baseline. */
+export function recordScorecard({ runs }: Recorded): Scorecard {
+  return scorecardOf([{ name: "", runs }], rowsFor(runs));
+}
+
+function withResult(row: ScorecardRow, { changes, gate }: BaselineComparison, decides: boolean): ScorecardRow {
+  const change = changes.find(({ metric }) => metric.name === row.metric);
+  const judged = gate?.metrics.find(({ metric }) => metric.name === row.metric);
+  const [, , , , noise = "", words = ""] = judged === undefined ? [] : gateRow(judged);
+  const direction = decides && change && !change.isTolerated && change.direction !== "neither" ? change.direction : "";
+  const result = judged === undefined || judged.result === "ok" ? direction : `${words} (${row.metric})`;
+  const isBad = (judged?.result ?? direction) === "worse";
+  return {
+    ...row,
+    cells: row.cells.map((cell, side) => (side === 1 && isBad ? { ...cell, isBad } : cell)),
+    notes: [
+      change ? changeSize({ ...change, interval: null }) : "",
+      judged?.margin && judged.before ? noise : "",
+      result,
+    ],
+  };
+}

@@ -1,0 +1,17 @@
+// A task is what a scenario asks of its cluster. An application and its options are part of the answer.
+
+import type { ReportedScenario } from "../run/reported-scenario.ts";
+
+/** Equal for scenarios with the same task. */
+export function taskOf({ cluster, duration, workload, faults, measure }: ReportedScenario): string {
+  const published = workload.filter((item) => "infos" in item || "replay" in item);
+  return JSON.stringify([cluster.nodes, duration, published, faults, measure]);
+}
+
+/** Whether changing this field changes the task. */
+export function isTaskField(path: string): boolean {
+  return (
+    /^(?:faults|duration|measure|workload|cluster\.(?:nodes|groups|scale))\b/.test(path) &&
+    !/^(?:workload\.\d+\.(?:options|module|failureTimeout)|cluster\.groups\.\d+\.protocol)\b/.test(path)
+  );
+}

@@ -1,0 +1,38 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import { whyUntimed } from "../../measure/expectation-notes.ts";
+import { formatUnpublished } from "./key-kinds.ts";
+import { formatMembership } from "./membership-words.ts";
+import { formatLag } from "./real-time.ts";
+import type { Report } from "./report.ts";
+import { faultRows, presentRows, type Row, refusalRows, suspicionRows } from "./rows.ts";
+import { formatConflicts, formatDeliveries, rateWarnings, undecidedIn } from "./unfinished.ts";
+
+/** The faults, and whatever else went wrong that the scorecard has no row for. None for a healthy run. */
+export function incidentsOf(report: Report): Row[] {
+  const { runs, scenario } = report;
+  const first = assertDefined(runs[0]);
+  const isTimed = runs.some(({ metrics }) => metrics["dissemination.t99.p50"] !== null);
+  const { dissemination } = first.measurements;
+  return [
+    ...presentRows(
+      report.interrupted?.isCutShort
+        ? {
+            membership: scenario.cluster.descriptors ? formatMembership(first.measurements, true) : null,
+            deliveries: formatDeliveries(report),
+          }
+        : {
+            keys: formatUnpublished(report),
+            dissemination:
+              isTimed || dissemination.published === 0
+                ? null
+                : (whyUntimed(dissemination) ?? "no update reached 99 % of the nodes"),
+            undecided: undecidedIn(runs),
+          },
+    ),
+    ...(runs.some(({ metrics }) => metrics["membership.falseSuspicions"]) ? suspicionRows(report) : []),
+    ...rateWarnings(report, "at the end").filter(([label]) => label !== "not steady"),
+    ...faultRows(report),
+    ...refusalRows(report),
+    ...presentRows({ conflicts: formatConflicts(report), "real time": formatLag(first) }),
+  ];
+}

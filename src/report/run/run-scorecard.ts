@@ -1,0 +1,78 @@
+import { formatDuration } from "../../kernel/units.ts";
+import { withKindMetrics } from "../../measure/kind-metrics.ts";
+import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
+import { taskOf } from "../compare/task.ts";
+import { formatShortfall } from "../delivery.ts";
+import { absentMetric } from "../format.ts";
+import { rowsFor } from "../scorecard/rows.ts";
+import { type Scorecard, scorecardOf } from "../scorecard/scorecard.ts";
+import type { ScoredSide } from "../scorecard/standing.ts";
+import { formatStartUp } from "../scorecard/verdict.ts";
+import { formatGauge } from "./gauge-rows.ts";
+import { isPending } from "./interrupted.ts";
+import { formatTypical, typicalOf } from "./key-metrics.ts";
+import { formatMembership } from "./membership-words.ts";
+import type { Report } from "./report.ts";
+import { formatAccused } from "./rows.ts";
+import { formatDeliveries, formatDetections, rateWarnings } from "./unfinished.ts";
+
+/** A report as a nameless side, without the metrics that an interrupt has left open. */
+export function sideOf(report: Report): ScoredSide {
+  const task = taskOf(report.scenario);
+  const runs = report.runs.map(withKindMetrics).map(({ seed, metrics, censored = [] }) => {
+    const decided = Object.entries(metrics).filter(([name]) => !isPending(name, report));
+    const open = report.interrupted?.isCutShort && { "steady.needs": null };
+    return { seed, task, censored, metrics: { ...Object.fromEntries(decided), ...open } };
+  });
+  return { name: "", runs, pricePerGB: report.scenario.network.pricePerGB };
+}
+
+/** The scorecard of one scenario. A row that shows trouble has the particulars beside it. */
+export function runScorecard(report: Report): Scorecard {
+  const { scorecard, assumed } = report.scenario;
+  const side = sideOf(report);
+  const whyUnsteady = report.interrupted?.isCutShort
+    ? "the run was interrupted"
+    : new Map(rateWarnings(report)).get("not steady");
+  const card = scorecardOf([side], rowsFor(side.runs, scorecard), {
+    assumed,
+    whyUnsteady,
+    sentences: [formatStartUp([side])],
+  });
+  const rows = card.rows.map((row) => {
+    const name = row.metric ?? "";
+    const note = row.isDetail
+      ? null
+      : isGaugeTime(name)
+        ? formatGauge(report, gaugeIn(name) ?? "")
+        : notes[name]?.(report);
+    return note ? { ...row, notes: [note] } : row;
+  });
+  return { ...card, rows };
+}
+
+const notes: Readonly<Record<string, (report: Report) => string | null>> = {
+  "dissemination.delivered"(report) {
+    const accounts = report.runs.flatMap(({ measurements }) => measurements.dissemination.account ?? []);
+    const shortfall = formatShortfall(report.runs, report.scenario.measure.deadline);
+    return shortfall ?? (accounts.some(({ done, owed }) => done < owed) ? formatDeliveries(report) : null);
+  },
+  "dissemination.late": ({ runs }) =>
+    `after the deadline of ${formatDuration(runs[0]?.measurements.dissemination.account?.deadline ?? 0)}`,
+  "workload.overtaken": () => "the node only got a newer value",
+  "dissemination.beforeEnd": () => "the bytes of deliveries after `duration` are not counted",
+  "membership.falseDeaths": formatAccused,
+  "detection.undetected": formatDetections,
+  // Lower bounds alone say nothing of the nodes that were reached.
+  "dissemination.t99.p50"(report) {
+    const [mean, last] = ["mean", "max"].map((name) => formatTypical(report, `dissemination.arrival.${name}`));
+    const isUntimed = typicalOf(report, "dissemination.t99.p50").censored && mean !== absentMetric("");
+    return isUntimed ? `the deliveries made took ${mean} on average, the last ${last}` : null;
+  },
+  "membership.time"({ runs }) {
+    const run = runs.find(({ metrics }) => metrics["membership.lost"]);
+    return run
+      ? `membership ${formatMembership(run.measurements)}${runs.length > 1 ? ` (seed ${run.seed})` : ""}`
+      : null;
+  },
+};

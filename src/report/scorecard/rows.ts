@@ -1,0 +1,160 @@
+// The rows of the scorecard, for every command.
+
+import { kindIn, kindsWith } from "../../measure/kind-metrics.ts";
+import type { RunMetrics } from "../../measure/metric-values.ts";
+import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
+import { crossSiteMetric } from "../cross-site.ts";
+import { isMilestone } from "../format.ts";
+import { metricNamed } from "../run/record.ts";
+import { visibleLine } from "../safe-text.ts";
+
+export interface RowDefinition {
+  readonly metric: string;
+  readonly label: string;
+  /** Job rows are judged as the duties of `compare/duties.ts`, and the others by `rule.ts`. */
+  readonly group: "job" | "time" | "cost" | "added";
+  /** How a sentence begins that ends in "3 × as long" or "3 × as much". */
+  readonly subject?: string;
+  /** The value of a job row that leaves nothing to show. */
+  readonly complete?: number;
+  /** It only explains other rows, and decides nothing. */
+  readonly isContext?: boolean;
+  /** Left out of the short table unless it decides something. */
+  readonly isDetail?: boolean;
+  /** With several kinds of key, each gets such a row. */
+  readonly isByKind?: true;
+  /** The user named it. */
+  readonly isAsked?: true;
+}
+
+export const busiestMetric = "bytes.wirePerSecondPerNode.max";
+
+const rowOf =
+  (group: RowDefinition["group"]) =>
+  (metric: string, label: string, traits: Partial<RowDefinition> = {}): RowDefinition => ({
+    metric,
+    label,
+    group,
+    ...traits,
+  });
+const [job, time, cost] = [rowOf("job"), rowOf("time"), rowOf("cost")];
+
+const definitions: readonly RowDefinition[] = [
+  job("workload.updates", "published"),
+  job("workload.sources", "publishers", { isDetail: true }),
+  job("workload.kinds", "kinds of key", { isDetail: true }),
+  job("dissemination.delivered", "delivered", { complete: 1 }),
+  // Each scenario has its own deadline, so it is the slow update that judges lateness.
+  job("dissemination.late", "late", { complete: 0, isContext: true }),
+  job("workload.overtaken", "skipped", { complete: 0 }),
+  job("dissemination.beforeEnd", "before the end", { complete: 1, isDetail: true }),
+  job("readable.keys", "readable keys", { isByKind: true }),
+  job("readable.growth", "new keys a minute", { complete: 0, isByKind: true }),
+  job("membership.share", "membership known", { complete: 1 }),
+  job("membership.falseDeaths", "false deaths", { complete: 0 }),
+  job("detection.undetected", "outages missed", { complete: 0 }),
+  job("gauges.converged", "gauges converged", { complete: 1 }),
+
+  time("dissemination.t99.p50", "median update", { subject: "the median update takes", isByKind: true }),
+  time("dissemination.t99.p99", "slow update (p99)", { subject: "slow updates take", isByKind: true }),
+  // The tail is noisy, and the mean often proves what it only suggests.
+  time("dissemination.t99.mean", "mean update", { subject: "the mean update takes", isDetail: true }),
+  time("bound.time", "lower bound", { isContext: true, isDetail: true }),
+  time("catchUp.max", "catch-up", { subject: "catching up takes" }),
+  time("detection.dead.max", "detection", { subject: "detection takes" }),
+  time("detection.connections.max", "disconnection", { subject: "disconnecting a dead node takes" }),
+  time("membership.time", "start-up", { subject: "start-up takes" }),
+
+  cost("bytes.wire", "wire bytes", { subject: "the cluster sends" }),
+  cost("workload.share", "workload's share", { isContext: true }),
+  cost("steady.wirePerSecond", "steady rate", { subject: "the settled cluster sends" }),
+  cost(busiestMetric, "busiest node", { subject: "the busiest node sends" }),
+  cost("bytes.wirePerSecondPerNode.mean", "mean per node", { isContext: true }),
+  cost(crossSiteMetric, "across sites", { subject: "sites exchange" }),
+  // Test data often compresses far better than real data, which hides its growth on the wire.
+  cost("bytes.total", "payload", { isDetail: true }),
+  cost("steady.bytesPerSecond", "steady payload", { isDetail: true }),
+  cost("bytes.perNode.max", "busiest node's payload", { isDetail: true }),
+  cost("bytes.crossSite", "payload across sites", { isDetail: true }),
+];
+
+const byMetric = new Map(definitions.map((row) => [row.metric, row]));
+
+/** The rows to which some run gives a value, and those that the user `asked` for. */
+export function rowsFor(runs: readonly RunMetrics[], asked: readonly string[] = []): RowDefinition[] {
+  const hasOwnKeys = runs.some(({ metrics }) => metrics["workload.kinds"]);
+  const usual = definitions.flatMap((row) => {
+    if (row.metric === "membership.time") return [...gaugeRows(runs), { ...row, isContext: hasOwnKeys }];
+    if (row.metric.startsWith("workload.") && !hasOwnKeys && !hasValue("readable.keys", runs)) return [];
+    return row.isByKind ? byKind(row, runs) : row;
+  });
+  const added = [...new Set(asked)]
+    .filter((name) => !usual.some(({ metric }) => metric === name))
+    .map((name) => rowOf("added")(name, name));
+  return [...usual, ...added].flatMap((row) => {
+    if (asked.includes(row.metric))
+      return { ...row, isAsked: true, isDetail: false, isContext: metricNamed(row.metric).worse === "neither" };
+    return hasValue(row.metric, runs) ? row : [];
+  });
+}
+
+/** Whether `rule.ts` judges the row. */
+export function isJudged({ group, isContext, isAsked }: RowDefinition): boolean {
+  return !isContext && (group !== "job" || isAsked === true);
+}
+
+/** The label of a metric's row. */
+export function rowLabel(name: string): string {
+  const kind = kindIn(name);
+  if (kind !== null) return `${rowLabel(kind.metric)}, ${visibleLine(kind.pattern, 32)}`;
+  return byMetric.get(name)?.label ?? (isGaugeTime(name) ? `${gaugeIn(name)} converged` : name);
+}
+
+/** The findings on the rows of the short table, or else all. */
+export function withoutDetails<Finding extends { readonly metric: { readonly name: string } }>(
+  all: readonly Finding[],
+): readonly Finding[] {
+  const main = all.filter(({ metric }) => !byMetric.get(metric.name)?.isDetail);
+  return main.length > 0 ? main : all;
+}
+
+/** Whether the scorecard may read a metric, so that it must be kept where others are dropped. */
+export function isScored(name: string): boolean {
+  return rowLabel(name) !== name || /^(?:steady\.needs$|bytes\.busiestNode$|coldStart\.bytes$|readable\.)/.test(name);
+}
+
+/** Whether a run measures the metric at all. Nodes without descriptors have no membership to complete. */
+export function isMeasuredIn({ metrics }: RunMetrics, name: string): boolean {
+  return metrics[name] !== undefined && (name !== "membership.time" || metrics["membership.share"] !== null);
+}
+
+function hasValue(name: string, runs: readonly RunMetrics[]): boolean {
+  if (isMilestone(name)) return runs.some((run) => isMeasuredIn(run, name));
+  return runs.some(({ metrics }) => (name.includes("crossSite") ? metrics[name] : metrics[name] != null));
+}
+
+/** So many kinds are in the short table: those with the highest values. */
+const shownKinds = 3;
+
+/** A frequent kind of key must not hide a slow or a missing one. */
+function byKind(row: RowDefinition, runs: readonly RunMetrics[]): RowDefinition[] {
+  const highest = (pattern: string) =>
+    runs.reduce((most, { metrics }) => Math.max(most, metrics[`${row.metric}.${pattern}`] ?? 0), 0);
+  const kinds = kindsWith(row.metric, runs);
+  const shown = kinds.toSorted((a, b) => highest(b) - highest(a)).slice(0, shownKinds);
+  const rows = kinds.map((pattern) => ({
+    ...row,
+    metric: `${row.metric}.${pattern}`,
+    label: rowLabel(`${row.metric}.${pattern}`),
+    ...(row.subject && { subject: row.subject.replace(/(?= \w+$)/, () => ` of ${visibleLine(pattern, 32)}`) }),
+    isDetail: !shown.includes(pattern),
+  }));
+  return [{ ...row, isDetail: kinds.length > 0 && kinds.length <= shownKinds }, ...rows];
+}
+
+function gaugeRows(runs: readonly RunMetrics[]): RowDefinition[] {
+  const names = new Set(runs.flatMap(({ metrics }) => Object.keys(metrics).filter(isGaugeTime)));
+  return [...names]
+    .sort()
+    .map((name) => time(name, rowLabel(name), { subject: `converging on ${gaugeIn(name)} takes` }));
+}

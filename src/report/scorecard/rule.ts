@@ -1,0 +1,131 @@
+// The one rule for whether a side is worse than another in a time or a cost.
+
+import { mean, meanBy, sum } from "../../kernel/sum.ts";
+import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
+import { pairBySeed } from "../../measure/pair-by-seed.ts";
+import { type Hypothesis, isClearMajority, isSignificant } from "../../measure/significance.ts";
+import { isMilestone } from "../format.ts";
+import { metricNamed, type RecordedMetric } from "../run/record.ts";
+import { isMeasuredIn } from "./rows.ts";
+
+export interface SeededRun extends RunMetrics {
+  readonly seed: number;
+}
+
+/** How strict a command is. */
+export interface Strictness extends Omit<Hypothesis, "metric"> {
+  /** The relative difference that is too small to matter. */
+  readonly threshold: number;
+  /** A side without any value never got there. Otherwise it had nothing to measure, as with detection without faults. */
+  readonly needsValue?: boolean;
+}
+
+export const usualThreshold = 0.05;
+
+/** How one side is worse than another in one metric. */
+export interface Setback {
+  /** False where the seeds point that way, but are too few to prove it. */
+  readonly isClear: boolean;
+  /** The larger mean over the smaller; infinite where the side never finished. */
+  readonly factor: number;
+}
+
+/** Null unless `runs` are worse than `others` in the metric, seed by seed. */
+export function setbackIn(
+  metric: string,
+  runs: readonly SeededRun[],
+  others: readonly SeededRun[],
+  strictness: Strictness,
+): Setback | null {
+  const lacksValue = (side: readonly SeededRun[]) => side.every((run) => finiteValue(run, metric) === null);
+  if (!strictness.needsValue && !isMilestone(metric) && (lacksValue(runs) || lacksValue(others))) return null;
+  if (metricNamed(metric).worse === "neither" || isUnsteady(runs, metric) || isUnsteady(others, metric)) return null;
+  // A random fault may leave a seed with nobody to catch up.
+  const counts = (run: SeededRun) =>
+    metric.startsWith("catchUp.") ? run.metrics[metric] != null : isMeasuredIn(run, metric);
+  const pairs = pairBySeed(others, runs).filter((pair) => pair.every(counts));
+  const hypothesis = { ...strictness, metric };
+  // The mean flatters a side in which many seeds never finished.
+  if (
+    stuckSeeds(
+      pairs.map(([other, run]) => [run, other]),
+      hypothesis,
+    ) !== null
+  )
+    return null;
+  const ofValues = higherValues(pairs, hypothesis);
+  return ofValues?.isClear ? ofValues : (stuckSeeds(pairs, hypothesis) ?? ofValues);
+}
+
+type Pairs = readonly (readonly [other: SeededRun, run: SeededRun])[];
+
+function stuckSeeds(pairs: Pairs, hypothesis: Hypothesis): Setback | null {
+  const isStuck = (run: SeededRun) => isUnfinished(run, hypothesis.metric);
+  const stuck = pairs.map(([other, run]) => Number(isStuck(run)) - Number(isStuck(other)));
+  if (sum(stuck) <= 0) return null;
+  const isSudden = mean(stuck) > 0.5 && !pairs.some(([other]) => isStuck(other));
+  const isClear = isSignificant(stuck, hypothesis) || (isSudden && sum(stuck) >= minStuck);
+  return isClear || isSudden || pairs.every(([, run]) => isStuck(run))
+    ? { isClear, factor: Number.POSITIVE_INFINITY }
+    : null;
+}
+
+/** So many seeds, and most of all, hardly stop finishing by chance where every seed of the other side finished. */
+const minStuck = 4;
+
+function higherValues(pairs: Pairs, rule: Strictness & Hypothesis): Setback | null {
+  const metric = metricNamed(rule.metric);
+  const values = pairs.flatMap(([other, run]) => {
+    const [was, is] = [finiteValue(other, metric.name), finiteValue(run, metric.name)];
+    // A lower bound can lose, but not win.
+    if (was === null || is === null || isCensored(other, metric.name)) return [];
+    return { was, is, rise: signOf(metric) * (is - was) };
+  });
+  const [was, is] = [meanBy(values, ({ was }) => was), meanBy(values, ({ is }) => is)];
+  const rises = values.map(({ rise }) => rise);
+  const allowed = rule.threshold * Math.abs(was);
+  if (!(mean(rises) > allowed)) return null;
+  // A few seeds that are far worse widen the variance, and would hide from the t test that the others are worse too.
+  const isClear =
+    isSignificant(rises, rule) || isClearMajority(rises.filter((rise) => rise > allowed).length, rises.length, rule);
+  const isUnanimous = values.every(({ was, rise }) => rise >= rule.threshold * Math.abs(was));
+  return isClear || isUnanimous ? { isClear, factor: Math.max(is / was, was / is) } : null;
+}
+
+/** Whether `after` is clearly worse or better than `before` in the metric. */
+export function clearDirection(
+  metric: string,
+  before: readonly SeededRun[],
+  after: readonly SeededRun[],
+  strictness: Strictness,
+): "worse" | "better" | null {
+  if (setbackIn(metric, after, before, strictness)?.isClear) return "worse";
+  const stuck = (runs: readonly SeededRun[]) => runs.filter((run) => isUnfinished(run, metric)).length;
+  return stuck(after) <= stuck(before) && setbackIn(metric, before, after, strictness)?.isClear ? "better" : null;
+}
+
+/** Whether the metric is a long-term rate that at least half of the runs did not reach. */
+export function isUnsteady(runs: readonly RunMetrics[], name: string): boolean {
+  if (!/^steady\..*PerSecond/.test(name)) return false;
+  return meanBy(runs, ({ metrics: { "steady.needs": needs = 0 } }) => Number(needs !== 0)) >= 0.5;
+}
+
+/** The factor that makes higher values worse. */
+export function signOf({ worse }: RecordedMetric): number {
+  return worse === "lower" ? -1 : 1;
+}
+
+export function finiteValue({ metrics }: RunMetrics, name: string): number | null {
+  const value = metrics[name] ?? null;
+  return Number.isFinite(value) ? value : null;
+}
+
+/** Whether the run has no value of the metric, or only a lower bound. */
+export function isUnfinished(run: RunMetrics, name: string): boolean {
+  return finiteValue(run, name) === null || isCensored(run, name);
+}
+
+/** From how many comparisons a difference between two of so many sides is picked. */
+export function pairsAmong(sides: number): number {
+  return Math.max(1, (sides * (sides - 1)) / 2);
+}

@@ -1,0 +1,161 @@
+import { second } from "../../kernel/time.ts";
+import { dutySlack } from "../compare/duties.ts";
+import { meanValueOf } from "../compare/mean-value.ts";
+import { crossSiteMetric, formatAssumed, monthlyRows } from "../cross-site.ts";
+import { metricNamed } from "../run/record.ts";
+import { visibleLine } from "../safe-text.ts";
+import { busiestMetric, isMeasuredIn, type RowDefinition } from "./rows.ts";
+import { isUnsteady, type SeededRun } from "./rule.ts";
+import { type ScoredSide, type Standing, tradeOffIn, winsRow } from "./standing.ts";
+import { maxSentences } from "./verdict.ts";
+
+/** The table that every command shows. It may gain rows, and its texts may change. */
+export interface Scorecard {
+  /** The field in which the sides differ; may be empty. */
+  readonly field: string;
+  readonly sides: readonly string[];
+  readonly rows: readonly ScorecardRow[];
+  /** The indices of the sides that are best. Empty for a trade-off, and where nothing clearly differs. */
+  readonly best: readonly number[];
+  /** What the marks in the cells mean. */
+  readonly footnotes: readonly string[];
+  /** The verdict, in at most three sentences. */
+  readonly sentences: readonly string[];
+}
+
+export interface ScorecardRow {
+  /** Null for a row that is no metric, such as `expect`. */
+  readonly metric: string | null;
+  readonly label: string;
+  /** The short table leaves it out. */
+  readonly isDetail: boolean;
+  /** One for each side. */
+  readonly cells: readonly ScorecardCell[];
+  /** What a command adds beside the cells. */
+  readonly notes?: readonly string[];
+}
+
+export interface ScorecardCell {
+  /** The mean over the seeds, in base units; null unless every seed has a value. */
+  readonly value: number | null;
+  readonly text: string;
+  /** It is clearly better than the other sides. */
+  readonly isBest: boolean;
+  /** It shows a job that is not done, or fails a check. */
+  readonly isBad: boolean;
+}
+
+export interface ScorecardOptions {
+  readonly field?: string;
+  /** Of each group of sides that are alternatives. */
+  readonly standings?: readonly Standing[];
+  /** The most important first. */
+  readonly sentences?: readonly (string | null)[];
+  readonly assumed?: readonly string[] | undefined;
+  /** Why rates are not steady, where more is known than their metrics say. */
+  readonly whyUnsteady?: string | undefined;
+}
+
+export function scorecardOf(
+  sides: readonly ScoredSide[],
+  definitions: readonly RowDefinition[],
+  { field = "", standings = [], sentences = [], assumed, whyUnsteady }: ScorecardOptions = {},
+): Scorecard {
+  const deciding = standings.flatMap(decidingMetrics);
+  // One line stands for all job rows that are complete.
+  const summary = definitions.find(({ complete }) => complete === 1);
+  const rows = definitions.flatMap((row): ScorecardRow[] => {
+    const { metric, label } = row;
+    const cells = sides.map((side) => cellOf(row, side, standings));
+    const isShown = row === summary || row.isAsked || deciding.includes(metric) || isWorthShowing(row, cells);
+    return [{ metric, label, isDetail: !isShown, cells }, ...rowsBelow(metric, cells, sides)];
+  });
+  const marks = sides.map(({ meets }) => (meets === undefined ? "" : meets ? "✓" : "✗"));
+  const shown = rows.filter(({ isDetail }) => !isDetail).flatMap(({ cells }) => cells);
+  const isBilled = rows.some(({ metric }) => metric === crossSiteMetric);
+  return {
+    field,
+    sides: sides.map(({ name, title = name }) => visibleLine(title, 48)),
+    rows: marks.some(Boolean) ? [textRow("expect", marks), ...rows] : rows,
+    best: standings.flatMap(({ best }) => best.map((side) => sides.indexOf(side))).filter((index) => index >= 0),
+    footnotes: [
+      shown.some(({ isBest }) => isBest) && "* clearly best",
+      shown.some(({ text }) => text.startsWith(">")) && "> lower bound: the run ended first",
+      shown.some(({ text }) => text.startsWith("~")) && `~ not steady: ${whyUnsteady ?? formatNeeds(sides)}`,
+      isBilled && assumed !== undefined && `traffic across sites rests on guesses${formatAssumed({ assumed })}`,
+    ].filter((note) => note !== false),
+    sentences: sentences.filter((sentence) => sentence !== null).slice(0, maxSentences),
+  };
+}
+
+/** Who the busiest node is, and what traffic across sites comes to. */
+function rowsBelow(metric: string, cells: readonly ScorecardCell[], sides: readonly ScoredSide[]): ScorecardRow[] {
+  if (metric === crossSiteMetric) return monthlyRows(cells, sides).map(([label, texts]) => textRow(label, texts));
+  if (metric !== busiestMetric) return [];
+  return [
+    textRow(
+      "which node",
+      sides.map((side, index) => (cells[index]?.value ? formatBusiest(side, sides.length === 1) : "–")),
+    ),
+  ];
+}
+
+export function textRow(label: string, texts: readonly string[]): ScorecardRow {
+  const cells = texts.map((text) => ({ value: null, text, isBest: false, isBad: text === "✗" }));
+  return { metric: null, label, isDetail: false, cells };
+}
+
+/** Each side's largest defeat, and its failures in the job, must be there to see. */
+function decidingMetrics(standing: Standing): (string | undefined)[] {
+  const { sides, defeats } = standing;
+  const largest = sides.map((side) => defeats.find(({ loser }) => loser === side));
+  return [
+    ...[...largest, ...(tradeOffIn(standing) ?? [])].map((defeat) => defeat?.row?.metric),
+    ...defeats.map(({ gap }) => gap?.metric),
+  ];
+}
+
+function isWorthShowing(
+  { metric, group, complete, isDetail }: RowDefinition,
+  cells: readonly ScorecardCell[],
+): boolean {
+  const values = cells.flatMap(({ value }) => value ?? []);
+  const [least, most] = [Math.min(...values), Math.max(...values)];
+  if (metric === "workload.share") return least < 0.25;
+  // Where each update has its own key, all sides grow.
+  if (metric.startsWith("readable.growth") && cells.length > 1 && least > 0) return false;
+  if (group !== "job") return !isDetail;
+  if (complete === 1 && isDetail) return least < 1 - dutySlack(metric);
+  if (complete !== undefined) return !isDetail && values.some((value) => value !== complete);
+  // Keys that only arrive later lower the mean of readable ones, and the times show that already.
+  return !isDetail && (cells.length === 1 || least <= (metric.startsWith("readable.") ? 0.5 : 0.95) * most);
+}
+
+function cellOf({ metric, complete }: RowDefinition, side: ScoredSide, standings: readonly Standing[]): ScorecardCell {
+  const runs = side.runs.filter((run) => isMeasuredIn(run, metric));
+  const { value, words, isCensored, isNever } = meanValueOf(runs, metricNamed(metric));
+  const mark = value !== null && isUnsteady(runs, metric) ? "~ " : "";
+  return {
+    value,
+    text: mark + words,
+    isBest: !isCensored && value !== null && standings.some((standing) => winsRow(standing, side, metric)),
+    isBad: isCensored || isNever === true || (complete === 1 && (value ?? 1) < 1),
+  };
+}
+
+/** The node that is busiest in most seeds, or else, where there is room, that of the worst seed. */
+function formatBusiest({ runs }: ScoredSide, hasRoom: boolean): string {
+  const nodeIn = ({ metrics }: SeededRun) => metrics["bytes.busiestNode"] ?? 0;
+  const nodes = runs.map(nodeIn).sort((a, b) => a - b);
+  const middle = nodes[nodes.length >> 1];
+  if (2 * nodes.filter((node) => node === middle).length > nodes.length) return middle ? `node ${middle}` : "–";
+  const worst = runs.reduce((a, b) => ((b.metrics[busiestMetric] ?? 0) > (a.metrics[busiestMetric] ?? 0) ? b : a));
+  return hasRoom ? `node ${nodeIn(worst)} (seed ${worst.seed})` : "varies";
+}
+
+function formatNeeds(sides: readonly ScoredSide[]): string {
+  const needs = sides
+    .flatMap(({ runs }) => runs)
+    .reduce((most, { metrics }) => Math.max(most, metrics["steady.needs"] ?? 0), 0);
+  return needs > 0 ? `it needs a run of ${Math.ceil(needs / second)} s` : "the rate is still changing";
+}

@@ -1,0 +1,105 @@
+// Applies the rule to every row and every pair of sides.
+
+import { kindIn } from "../../measure/kind-metrics.ts";
+import { type DeliveryGap, deliveredNothing, deliveryGapOf, isSlight } from "../compare/delivery-gap.ts";
+import { lapsesOf } from "../compare/duties.ts";
+import { isJudged, type RowDefinition } from "./rows.ts";
+import { type SeededRun, type Setback, type Strictness, setbackIn } from "./rule.ts";
+
+/** One column of the scorecard. */
+export interface ScoredSide {
+  /** How sentences call it. */
+  readonly name: string;
+  /** A shorter heading, where the table names the varied field. */
+  readonly title?: string;
+  /** Sides whose runs have the same `task` should publish and detect as much as each other. */
+  readonly runs: readonly (SeededRun & { readonly task?: string })[];
+  /** Whether it meets `expect`; absent where nothing is expected. */
+  readonly meets?: boolean;
+  readonly pricePerGB?: number | undefined;
+}
+
+/** `loser` is worse than `winner` in a row, or in its job. */
+export type Defeat = Setback & { readonly loser: ScoredSide; readonly winner: ScoredSide } & (
+    | { readonly row: RowDefinition; readonly gap?: never }
+    | { readonly gap: DeliveryGap; readonly row?: never }
+  );
+
+export interface Standing {
+  readonly sides: readonly ScoredSide[];
+  readonly rows: readonly RowDefinition[];
+  readonly strictness: Strictness;
+  /** The largest first, but details last. */
+  readonly defeats: readonly Defeat[];
+  /** The sides that are worse in no row, if one of them is clearly better than some side. */
+  readonly best: readonly ScoredSide[];
+}
+
+export function standingOf(
+  sides: readonly ScoredSide[],
+  rows: readonly RowDefinition[],
+  strictness: Strictness,
+): Standing {
+  const judged = rows.filter(isJudged);
+  const defeats = sides
+    .flatMap((loser) =>
+      sides.flatMap((winner) => (loser === winner ? [] : defeatsOf(loser, winner, judged, strictness))),
+    )
+    .sort((a, b) => Number(!!a.row?.isDetail) - Number(!!b.row?.isDetail) || b.factor - a.factor || 0);
+  // A likely defeat counts too: bytes need fewer seeds than times, and would otherwise decide alone.
+  const unbeaten = sides.filter((side) => !deliveredNothing(side.runs) && !defeats.some(({ loser }) => loser === side));
+  const isDecided = defeats.some(({ winner, isClear }) => isClear && unbeaten.includes(winner));
+  return { sides, rows, strictness, defeats, best: isDecided ? unbeaten : [] };
+}
+
+function defeatsOf(
+  loser: ScoredSide,
+  winner: ScoredSide,
+  rows: readonly RowDefinition[],
+  strictness: Strictness,
+): Defeat[] {
+  const gap = deliveryGapOf(loser.runs, winner.runs);
+  const inJob =
+    gap?.isLoss || gap?.metric
+      ? [{ loser, winner, gap, isClear: lapsesOf(loser.runs, winner.runs).length > 0, factor: 1 }]
+      : [];
+  if (!hasSavings(winner, loser)) return inJob;
+  const kindRows = rows.filter(({ metric }) => kindIn(metric)).length;
+  return [
+    ...inJob,
+    ...rows.flatMap((row) => {
+      const tests = strictness.tests * (kindIn(row.metric) ? kindRows / 2 : 1);
+      const setback = setbackIn(row.metric, loser.runs, winner.runs, { ...strictness, tests });
+      return setback === null ? [] : { ...setback, loser, winner, row };
+    }),
+  ];
+}
+
+/** A broken cluster sends less, and what does arrive has less far to go. */
+function hasSavings({ runs }: ScoredSide, { runs: others }: ScoredSide): boolean {
+  return !deliveredNothing(runs) && (!deliveryGapOf(runs, others)?.isLoss || isSlight(runs, others));
+}
+
+/** What a side lost and another did not. */
+export function lossOf({ defeats }: Standing, side: ScoredSide): DeliveryGap | null {
+  return defeats.find(({ loser, gap }) => loser === side && gap?.isLoss)?.gap ?? null;
+}
+
+/** Whether a side is clearly better in the row than each other side that did its job. */
+export function winsRow(standing: Standing, side: ScoredSide, metric: string): boolean {
+  const beaten = standing.defeats
+    .filter(({ winner, row, isClear }) => winner === side && row?.metric === metric && isClear)
+    .map(({ loser }) => loser);
+  if (beaten.length === 0 || lossOf(standing, side) !== null) return false;
+  return standing.sides.every((other) => other === side || beaten.includes(other) || !hasSavings(other, side));
+}
+
+/** The largest difference in each direction between two sides, of the Pareto-optimal ones if possible. */
+export function tradeOffIn({ sides, defeats }: Standing): readonly [Defeat, Defeat] | null {
+  const converse = ({ loser, winner }: Defeat) => defeats.find((one) => one.loser === winner && one.winner === loser);
+  const optimal = sides.filter((side) => defeats.every((one) => one.loser !== side || converse(one)));
+  const mutual = defeats.filter(converse);
+  const first = mutual.find(({ loser, winner }) => optimal.includes(loser) && optimal.includes(winner)) ?? mutual[0];
+  const second = first && converse(first);
+  return first && second ? [first, second] : null;
+}

@@ -1,0 +1,100 @@
+// The sentences below the scorecard.
+
+import { exactPercent, formatCount, formatPercent } from "../../kernel/units.ts";
+import {
+  type DeliveryGap,
+  deliveredNothing,
+  deliveryGapOf,
+  formatDeliveryGap,
+  formatLoss,
+  gapLabel,
+  meanIn,
+} from "../compare/delivery-gap.ts";
+import { meanValueOf } from "../compare/mean-value.ts";
+import { andList, countOf } from "../format.ts";
+import { metricNamed } from "../run/record.ts";
+import { type Defeat, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
+
+export const maxSentences = 3;
+
+/** From this many seeds on, more of them seldom change a verdict. */
+const enoughSeeds = 10;
+
+/** Who is best, or what the trade-off is. */
+export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string {
+  const { sides, defeats, best, strictness } = standing;
+  const format = (defeat: Defeat) => formatDefeat(defeat, sides.length > 2);
+  const seeds = Math.min(...sides.map(({ runs }) => runs.length));
+  const advice = seeds < enoughSeeds ? ` (try ${seedsFlag} ${enoughSeeds})` : "";
+  const [largest] = defeats;
+  if (sides.every(({ runs }) => deliveredNothing(runs))) return "No side delivered any update.";
+  if (largest === undefined)
+    return seeds === 1
+      ? `No row differs by more than ${exactPercent(strictness.threshold)} in this seed.`
+      : `No row clearly differs by more than ${exactPercent(strictness.threshold)}.`;
+  if (best.length > 0) {
+    const lead = defeats.find(({ winner, row }) => row && best.includes(winner));
+    return `${formatNames(best)} ${best.length === 1 ? "is" : "are"} best${lead ? `: ${formatDefeat(lead, best.length > 1)}` : ""}.`;
+  }
+  // A loss has its own sentence, and an unlucky seed must not hide the largest difference.
+  const tradeOff = tradeOffIn(standing);
+  const named = tradeOff === null || tradeOff.some(({ gap }) => gap?.isLoss) ? [largest] : tradeOff;
+  const differences = named.map(format).join(", but ");
+  if (seeds === 1 || !defeats.some(({ isClear }) => isClear))
+    return `No ranking from ${countOf(seeds, "seed")}${advice}: ${differences}.`;
+  if (named.length === 1) return `No side is clearly best${advice}: ${differences}.`;
+  const isProven = named.every((one) => defeats.some(({ loser, isClear }) => isClear && loser === one.loser));
+  return `${isProven ? "A trade-off" : `Probably a trade-off${advice}`}: ${differences}.`;
+}
+
+/** `slow updates take 30 × as long with ring`. */
+export function formatDefeat({ row, gap, loser, winner, factor }: Defeat, namesWinner: boolean): string {
+  if (gap !== undefined) return `${loser.name} ${gapLabel(gap)}${gap.isLoss ? "" : ` (${gap.words})`}`;
+  const metric = metricNamed(row.metric);
+  const [lost, won] = [meanValueOf(loser.runs, metric), meanValueOf(winner.runs, metric)];
+  if (row.subject === undefined || !Number.isFinite(factor) || lost.value === null || won.isCensored)
+    return `${row.label} is ${lost.words} with ${loser.name} against ${won.words}${namesWinner ? ` with ${winner.name}` : ""}`;
+  const times = factor >= 10 ? formatCount(factor) : Number(factor.toFixed(factor < 1.2 ? 2 : 1));
+  const size = `${lost.isCensored ? "over " : ""}${times} × as ${metric.unit === "ns" ? "long" : "much"}`;
+  return `${row.subject} ${size} with ${loser.name}${namesWinner ? ` as with ${winner.name}` : ""}`;
+}
+
+/** The sides that did not do their job, the worst first; null for none. */
+export function formatLosses<Of extends ScoredSide>(
+  sides: readonly Of[],
+  lossOf: (side: Of) => DeliveryGap | null,
+): string | null {
+  const delivered = ({ runs }: ScoredSide) => meanIn(runs, "dissemination.delivered") ?? 1;
+  const [first, ...others] = sides.filter(lossOf).sort((a, b) => delivered(a) - delivered(b));
+  const loss = first && lossOf(first);
+  const also =
+    others.length > 0 ? `; ${others.length > 2 ? `${others.length} others` : formatNames(others)} also fell short` : "";
+  if (loss) return `${first.name} ${formatDeliveryGap(loss)}${also}.`;
+  const lost = formatLoss(sides.flatMap(({ runs }) => runs));
+  return lost && `In all, ${lost}.`;
+}
+
+/** Null unless a best side had less to do than another. */
+export function formatLighter({ sides, best }: Standing): string | null {
+  const [lighter] = best.flatMap(({ name, runs }) =>
+    sides.flatMap((other) => {
+      const gap = deliveryGapOf(runs, other.runs);
+      return gap?.isLighter ? `${name} ${formatDeliveryGap(gap)} than with ${other.name}.` : [];
+    }),
+  );
+  return lighter ?? null;
+}
+
+/** Null unless start-up outweighs the user's keys so far that the totals say little about them. */
+export function formatStartUp(sides: readonly ScoredSide[]): string | null {
+  const runs = sides.flatMap((side) => side.runs);
+  const workload = Math.max(...sides.map((side) => meanIn(side.runs, "workload.share") ?? 1));
+  // Above 1, a window of measurement has left start-up out.
+  const share = (meanIn(runs, "coldStart.bytes") ?? 0) / (meanIn(runs, "bytes.total") ?? 0);
+  if (!(workload < 0.25 && share > 0.5 && share + workload <= 1.05)) return null;
+  return `Start-up decides the bytes (${formatPercent(share)} of the payload); \`measure.from\` leaves it out.`;
+}
+
+export function formatNames(sides: readonly Pick<ScoredSide, "name">[]): string {
+  return andList(sides.map(({ name }) => name));
+}

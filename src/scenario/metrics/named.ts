@@ -1,0 +1,24 @@
+import { suggestion } from "../nearest-name.ts";
+import type { Problems } from "../problems.ts";
+import { show } from "../written.ts";
+import { listedMetrics, metricByName } from "./catalog.ts";
+
+/** Null if this is the name of a metric. */
+export function whyNoMetric(name: string): string | null {
+  if (metricByName.has(`${name}.p50`)) return `${name} needs a statistic, as in ${name}.p50 or ${name}.max`;
+  const known = listedMetrics.map((listed) => listed.name);
+  return metricByName.has(name) ? null : `no metric is called ${show(name)}${suggestion(name, known)}`;
+}
+
+/** The rows that the scenario adds. A protocol may lack one of them, since other sides of a comparison may have it. */
+export function resolveScorecard(
+  written: string | readonly string[] = [],
+  problems: Problems,
+): { scorecard?: readonly string[] } {
+  const names = [written].flat();
+  for (const [index, name] of names.entries()) {
+    const problem = whyNoMetric(name);
+    if (problem !== null) problems.add(typeof written === "string" ? ["scorecard"] : ["scorecard", index], problem);
+  }
+  return names.length === 0 ? {} : { scorecard: names };
+}
