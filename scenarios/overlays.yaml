@@ -1,0 +1,26 @@
+# yaml-language-server: $schema=../schema/scenario.schema.json
+# Which topology spreads one key to 200 nodes fastest, and what does it cost?
+#
+# `gossipsim compare overlays` runs all four. Look at the median update beside the busiest node: the star takes one hop,
+# but its hub sends every copy.
+
+name: overlays
+description: Which topology spreads one key to 200 nodes fastest, and what does it cost?
+seeds: 5
+duration: 14 s
+
+protocol: { preset: cockroach-25.4 }
+
+cluster:
+  nodes: 200
+  overlay: tree
+  descriptors: false # a fixed overlay never uses the other nodes' addresses, and spreading them would take most of the run
+
+network:
+  sites: { latency: 5 ms }
+
+workload:
+  - { key: config, from: 1, at: 1 s, every: 2 s, size: 1 KiB }
+
+sweep:
+  cluster.overlay: [ring, star, tree, random]
