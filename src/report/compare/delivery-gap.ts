@@ -37,7 +37,7 @@ export function deliveryGapOf(
     // Batching skips values on purpose, and its place on the Pareto front is what a study is after.
     if (lapse.metric === "workload.overtaken") return { ...gapOf(lapse), isLoss: false };
     // A rival protocol need not have the gauge.
-    if (lapse.duty === "converged" && meanIn(runs, lapse.metric) === null) return [];
+    if (lapse.duty === "converged" && meanOfMetric(runs, lapse.metric) === null) return [];
     // Bytes that fall after the end are no saving, whatever the task.
     if (isSameTask || lapse.metric === "dissemination.beforeEnd") return gapOf(lapse);
     if (lapse.duty === "published") return { ...gapOf(lapse), isLoss: false, isLighter: true };
@@ -56,7 +56,7 @@ export function gapOf({ metric, duty, words }: Lapse): DeliveryGap {
 
 /** Whether `runs` fell short by no more than an unlucky seed may: no clear lapse, and under 1 % less delivered or known. */
 export function isSlight(runs: Delivery, others: Delivery): boolean {
-  const drop = (name: string) => (meanIn(others, name) ?? 0) - (meanIn(runs, name) ?? 1);
+  const drop = (name: string) => (meanOfMetric(others, name) ?? 0) - (meanOfMetric(runs, name) ?? 1);
   return (
     drop("dissemination.delivered") < 0.01 && drop("membership.share") < 0.01 && lapsesOf(runs, others).length === 0
   );
@@ -78,12 +78,12 @@ export function lossesAmong(sides: readonly Delivery[]): (DeliveryGap | null)[] 
 
 /** Holds whatever other runs did: sides that are all dead show no gap. */
 export function deliveredNothing(runs: Delivery): boolean {
-  return meanIn(runs, "dissemination.delivered") === 0;
+  return meanOfMetric(runs, "dissemination.delivered") === 0;
 }
 
 /** What runs left live nodes without, whatever other runs did; null for nothing. */
 export function formatLoss(runs: Delivery): string | null {
-  const known = meanIn(runs, "membership.share") ?? 1;
+  const known = meanOfMetric(runs, "membership.share") ?? 1;
   return formatShortfall(runs) ?? (known < 1 ? formatMembers(known) : null);
 }
 
@@ -116,13 +116,16 @@ const lossNoise = 1.02;
 
 function lostVersions(runs: Delivery, others: Delivery): DeliveryGap | null {
   // A short baseline may say nothing of versions.
-  if (meanIn(others, "dissemination.published") === null || !deliveredLess(runs, others)) return null;
+  if (meanOfMetric(others, "dissemination.published") === null || !deliveredLess(runs, others)) return null;
   const words = formatShortfall(runs);
   if (words === null) {
-    const isRecorded = meanIn(runs, "dissemination.incomplete") !== null;
+    const isRecorded = meanOfMetric(runs, "dissemination.incomplete") !== null;
     return isRecorded ? null : { isLoss: true, words: "a smaller share of its updates reached every node" };
   }
-  const [is, was] = [meanIn(runs, "dissemination.delivered") ?? 0, meanIn(others, "dissemination.delivered") ?? 1];
+  const [is, was] = [
+    meanOfMetric(runs, "dissemination.delivered") ?? 0,
+    meanOfMetric(others, "dissemination.delivered") ?? 1,
+  ];
   if (was < 1 && is > 0.99 && differByChance(runs, others)) return null;
   const against = was < 1 ? ` (delivery ratio ${formatShare(is)} against ${formatShare(was)})` : "";
   return { isLoss: 1 - is > (1 - was) * lossNoise, words: `${words}${against}` };
@@ -130,12 +133,14 @@ function lostVersions(runs: Delivery, others: Delivery): DeliveryGap | null {
 
 /** Gossip misses a node now and then. Counts of such rare events differ by up to twice the root of their sum. */
 function differByChance(runs: Delivery, others: Delivery): boolean {
-  const [a = 0, b = 0] = [runs, others].map((side) => (meanIn(side, "dissemination.incomplete") ?? 0) * runs.length);
+  const [a = 0, b = 0] = [runs, others].map(
+    (side) => (meanOfMetric(side, "dissemination.incomplete") ?? 0) * runs.length,
+  );
   return a - b <= 2 * Math.sqrt(a + b);
 }
 
 function lostMembers(runs: Delivery, others: Delivery): DeliveryGap | null {
-  const [is, was] = [meanIn(runs, "membership.share"), meanIn(others, "membership.share")];
+  const [is, was] = [meanOfMetric(runs, "membership.share"), meanOfMetric(others, "membership.share")];
   if (is === null || was === null || is >= was) return null;
   const against = was < 1 ? ` (against ${formatShare(was)})` : "";
   return { isLoss: 1 - is > (1 - was) * lossNoise, duty: "knew", words: `${formatMembers(is)}${against}` };
@@ -150,12 +155,12 @@ function formatMembers(share: number): string {
  * explains half of a saving.
  */
 function lessToDeliver(runs: Delivery, others: Delivery): DeliveryGap | null {
-  const saving = 1 - (meanIn(runs, "bytes.total") ?? 0) / (meanIn(others, "bytes.total") || 1);
+  const saving = 1 - (meanOfMetric(runs, "bytes.total") ?? 0) / (meanOfMetric(others, "bytes.total") || 1);
   // Cut-off nodes keep dialling, and publish each new connection.
   if (saving <= 0 || lostVersions(others, runs)?.isLoss) return null;
   const least = Math.max(0.05, saving / 2);
   for (const [name, what] of volumes) {
-    const [is, was] = [meanIn(runs, name), meanIn(others, name)];
+    const [is, was] = [meanOfMetric(runs, name), meanOfMetric(others, name)];
     if (!was || is === null || is >= was * (1 - least)) continue;
     return { isLoss: false, isLighter: true, words: `${formatPercent(1 - is / was)} fewer ${what}` };
   }
@@ -168,6 +173,6 @@ const volumes = [
 ] as const;
 
 /** Null: no run has a value. */
-export function meanIn(runs: Delivery, name: string): number | null {
+export function meanOfMetric(runs: Delivery, name: string): number | null {
   return meanOrNull(runs.flatMap(({ metrics }) => metrics[name] ?? []));
 }

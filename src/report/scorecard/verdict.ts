@@ -8,7 +8,7 @@ import {
   formatDeliveryGap,
   formatLoss,
   gapLabel,
-  meanIn,
+  meanOfMetric,
 } from "../compare/delivery-gap.ts";
 import { meanValueOf } from "../compare/mean-value.ts";
 import { andList, countOf } from "../format.ts";
@@ -64,7 +64,7 @@ export function formatLosses<Of extends ScoredSide>(
   sides: readonly Of[],
   lossOf: (side: Of) => DeliveryGap | null,
 ): string | null {
-  const delivered = ({ runs }: ScoredSide) => meanIn(runs, "dissemination.delivered") ?? 1;
+  const delivered = ({ runs }: ScoredSide) => meanOfMetric(runs, "dissemination.delivered") ?? 1;
   const [first, ...others] = sides.filter(lossOf).sort((a, b) => delivered(a) - delivered(b));
   const loss = first && lossOf(first);
   const also =
@@ -88,9 +88,9 @@ export function formatLighter({ sides, best }: Standing): string | null {
 /** Null unless start-up outweighs the user's keys so far that the totals say little about them. */
 export function formatStartUp(sides: readonly ScoredSide[]): string | null {
   const runs = sides.flatMap((side) => side.runs);
-  const workload = Math.max(...sides.map((side) => meanIn(side.runs, "workload.share") ?? 1));
+  const workload = Math.max(...sides.map((side) => meanOfMetric(side.runs, "workload.share") ?? 1));
   // Above 1, a window of measurement has left start-up out.
-  const share = (meanIn(runs, "coldStart.bytes") ?? 0) / (meanIn(runs, "bytes.total") ?? 0);
+  const share = (meanOfMetric(runs, "coldStart.bytes") ?? 0) / (meanOfMetric(runs, "bytes.total") ?? 0);
   if (!(workload < 0.25 && share > 0.5 && share + workload <= 1.05)) return null;
   return `Start-up decides the bytes (${formatPercent(share)} of the payload); \`measure.from\` leaves it out.`;
 }

@@ -1,4 +1,4 @@
-import { meanIn } from "../../../report/compare/delivery-gap.ts";
+import { meanOfMetric } from "../../../report/compare/delivery-gap.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { isJudged } from "../../../report/scorecard/rows.ts";
 import { pairsAmong, signOf, usualThreshold } from "../../../report/scorecard/rule.ts";
@@ -29,7 +29,7 @@ export function contestsIn({ sweep, points, rows }: SweepStatistics): Contest[] 
 function leadersAmong(points: readonly PointStatistics[], rows: SweepStatistics["rows"]): PointStatistics[] {
   const leaders = rows.filter(isJudged).flatMap(({ metric }) => {
     const costs = points.flatMap((point) => {
-      const mean = meanIn(point.runs, metric);
+      const mean = meanOfMetric(point.runs, metric);
       return mean === null ? [] : { point, cost: signOf(metricNamed(metric)) * mean };
     });
     return costs.sort((a, b) => a.cost - b.cost)[0]?.point ?? [];

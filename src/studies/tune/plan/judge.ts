@@ -1,12 +1,11 @@
 import { isCensored } from "../../../measure/metric-values.ts";
-import { meanIn } from "../../../report/compare/delivery-gap.ts";
 import { isTaskField } from "../../../report/compare/task.ts";
 import type { Objective } from "../../../scenario/tune/tuning.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import type { Assessment, Levels, SearchStage } from "../search/problem.ts";
 import { type CandidateRun, finishedAmong } from "./candidate-runs.ts";
 import type { TuningPlan } from "./plan.ts";
-import { far, type Judged, judgeExpectations } from "./requirements.ts";
+import { far, type Judged, judgeExpectations, meanIn } from "./requirements.ts";
 import { judgeKeys, judgeSafeguards } from "./safeguards.ts";
 
 /** A candidate's runs so far in a stage, in the order of its seeds. */

@@ -1,5 +1,6 @@
 import { assertDefined, notNull } from "../../../kernel/assert.ts";
 import { logarithm } from "../../../kernel/distributions.ts";
+import { mean } from "../../../kernel/sum.ts";
 import { exactPercent, formatCount } from "../../../kernel/units.ts";
 import type { ExpectedValue } from "../../../measure/measurements.ts";
 import { percentDown, tallyOf } from "../../../report/run/tally.ts";
@@ -8,6 +9,7 @@ import type { Expectation } from "../../../scenario/expect/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { invariantsVerdict, measuredFor } from "../../sweep/plan/judge-point.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
+import { valuesIn } from "../report/compared.ts";
 import { leastShare, versionsToShow } from "../report/confidence.ts";
 import type { Requirement } from "../report/result.ts";
 
@@ -112,4 +114,10 @@ function excessOf({ bound, limit, value, censored, met }: BoundVerdict, { unit }
 export function logRatio(amount: number, allowed: number): number {
   if (amount <= 0) return -3 * far;
   return allowed > 0 ? logarithm(amount / allowed) : 0.3 + logarithm(1 + amount) / 5;
+}
+
+/** Null unless every run has a value. */
+export function meanIn(runs: readonly SweepRun[], name: string): number | null {
+  const values = valuesIn(runs, name);
+  return values === null ? null : mean(values);
 }

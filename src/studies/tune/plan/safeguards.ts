@@ -1,11 +1,10 @@
-import { meanIn } from "../../../report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { formatMean } from "../../../report/format.ts";
 import { percentDown } from "../../../report/run/tally.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
-import { far, type Judged, logRatio } from "./requirements.ts";
+import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
 
 // The cheapest cluster says nothing. So what `expect` leaves open about a working cluster may not get worse than it is
 // with the present settings.
