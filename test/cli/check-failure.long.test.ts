@@ -25,10 +25,12 @@ baseline: { threshold: 5 % }`,
 
 function expectFailure({ code, markdown, html, junit, github }) {
   expect(code).toBe(1);
-  expect(markdown.split(/<details>|Bandwidth/)[0]).toMatch(/check failed.*❌ \*\*load\*\*.*\| `bytes.total` /s);
-  expect(html).toMatch(/<\/h1>\s*<div class="verdict is-worse">.*bytes\.total/);
+  expect(markdown.split(/<details>|Bandwidth/)[0]).toMatch(
+    /check failed.*❌ \*\*load\*\*.*\| wire bytes .*\(bytes\.total\)/s,
+  );
+  expect(html).toMatch(/<\/h1>\s*<div class="verdict is-worse">.*wire bytes/);
   expect(html).toMatch(/<details class="checked"[^>]* open>\s*<summary>.*state is-failed/);
-  expect(html).toContain('<strong class="worse">bytes.total</strong>');
+  expect(html).toMatch(/title="bytes\.total">.*<strong class="worse">/);
   expect(junit).toMatch(/name="threshold: bytes.total">\s*<failure/);
   expect(github).toMatch(/^::error /);
 }

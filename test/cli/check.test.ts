@@ -25,7 +25,7 @@ describe("check", () => {
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^simulated: cockroach-2.1, shipped policy, self-organizing\n +scenario +payload .*\nok +tiny +[\d.]+ KiB .*\n\n1 scenario: 1 ok\nbandwidth: unchanged at [\d.]+ KiB of payload\n$/,
+      /^ok {2}tiny \(tiny\.yaml\): 1 seed; cockroach-2.1, shipped policy, self-organizing\n\n +baseline +now\n.*wire bytes +([\d.]+ KiB) +\1\n.*\n\n {2}as recorded\n$/s,
     );
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["tiny.yaml"]);
   });
@@ -35,12 +35,11 @@ describe("check", () => {
     const before = read(folder);
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "cluster.nodes=3"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/^CHANGED +tiny .* \+[\d.]+ % /m);
+    expect(out).toMatch(/^FAILED +tiny /);
     expect(out).toContain("\n  changed since the baseline: settings (cluster)\n");
-    expect(out).toMatch(/\n {2}bytes\.total .* B {2}→ .* B .*%\s+worse\n/);
+    expect(out).toMatch(/\n {2}wire bytes .*B .*B +\+[\d.]+ % +worse\n/);
     expect(out).toMatch(/\n {2}payload bytes: /);
     expect(out).toMatch(/\n {2}first difference: seed 1: /);
-    expect(out).toMatch(/\n1 scenario: 1 changed\nbandwidth: .* → .* \(\+.*\)\n$/);
     expect(read(folder)).toBe(before);
   });
 
@@ -49,10 +48,10 @@ describe("check", () => {
     edit(folder, (text) => text.replace("nodes: 2", "nodes: 3"));
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--update"]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^updated +tiny .*\n[\s\S]*bytes\.total [\s\S]*\n1 scenario: 1 updated\n/m);
+    expect(out).toMatch(/^updated +tiny .*\n[\s\S]*wire bytes .* \+[\d.]+ %/);
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({ code: 0 });
     const again = await gossipsim(folder, ["check", "tiny.yaml", "--update"]);
-    expect(again.out).toMatch(/^as before +tiny .*\n\n1 scenario: 1 as before\n/m);
+    expect(again.out).toMatch(/^as before +tiny /);
   });
 
   test("a scenario listed in table.txt is compared by the metrics in the table's header", {
@@ -72,7 +71,7 @@ describe("check", () => {
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({ code: 0 });
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "cluster.nodes=3"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/\n {2}bytes\.total .* B {2}→ .* B .*%\s+worse\n/);
+    expect(out).toMatch(/\n {2}payload .*B .*B +\+[\d.]+ % +worse\n/);
     edit(folder, (text) => `${text}<<<<<<< HEAD\n`, table);
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({
       code: 2,
@@ -137,7 +136,7 @@ describe("check", () => {
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "network.sites.latency=1.1ms"]);
     expect({ code, out }).toMatchObject({ code: 0 });
     expect(out).toMatch(/^tolerated +tiny /m);
-    expect(out).toMatch(/membership\.time .* tolerated\n/);
+    expect(out).toMatch(/start-up .* \+[\d.]+ %\n[\s\S]*within tolerance: /);
     expect((await gossipsim(folder, ["check", "tiny.yaml", "--set", "network.sites.latency=3ms"])).code).toBe(1);
   });
 
@@ -262,7 +261,7 @@ describe("baselines are not updated", () => {
     expect(err).toContain("b, seed 1: internal error");
     expect(err).toContain("\n  npx gossipsim run b.yaml --seed 1\n");
     expect(err).toMatch(/gossipsim: baselines not updated: not all runs finished\n$/);
-    expect(out).toMatch(/^FAILED +b .*\nCHANGED +a /m);
+    expect(out).toMatch(/^FAILED +b .*\s+1 of 1 run failed\nCHANGED +a /m);
     expect(["a", "b"].map((name) => read(folder, `reports/baselines/${name}.yaml`))).toEqual(before);
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["a.yaml", "b.yaml"]);
   });

@@ -43,7 +43,7 @@ test("its commands for getting started, reading and accepting changes work", { t
   const answer = bash(folder, ask!);
   expect(answer.code).toBe(Number(/# exit code (\d)/.exec(ask!)![1]));
   expect(answer.out).toMatch(/^CHANGED +cold-start/m);
-  expect(answer.out).toContain("mainly identity");
+  expect(answer.out).toContain("payload bytes: identity");
 
   writeFileSync(join(folder, "scenarios/cold-start.yaml"), tiny.replace("tiny", "cold-start"));
   expect(bash(folder, check!).code).toBe(1);
@@ -58,7 +58,7 @@ test("its worked example fails for the reasons that it gives", () => {
   const folder = project();
   writeFileSync(join(folder, "service.yaml"), blocks("The threshold", "yaml")[0]!);
   expect(blocks("The threshold", "sh").map((commands) => bash(folder, commands))).toMatchObject([
-    { code: 1, out: expect.stringContaining("worse by more than 5 %: steady.wirePerSecond") },
+    { code: 1, out: expect.stringContaining("worse by more than 5 %: steady rate") },
     { code: 1, out: expect.stringContaining("published less") },
   ]);
 });
@@ -102,7 +102,7 @@ test("plain shell", async () => {
   const folder = await regressed();
   expect(bash(folder, blocks("Anywhere else", "sh")[0]!).code).toBe(1);
   const [{ name, headline }] = JSON.parse(read(folder, "out/gossip.json")).scenarios;
-  expect(`${name}: ${headline}`).toMatch(/^tiny: better and worse: .*; slower: /);
+  expect(`${name}: ${headline}`).toMatch(/^tiny: a trade-off: .* \+.*, .* -/);
   expect(readdirSync(join(folder, "out")).sort()).toEqual(["gossip.json", "gossip.xml"]);
 });
 

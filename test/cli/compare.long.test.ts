@@ -14,12 +14,12 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "tiny.yaml", "three.yaml", "--verbose"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny → three: seed 1; .*\n {2}tiny had less .*\n {2}wire bytes: .*\n {2}membership: [\s\S]*\n {2}tiny .*\n {2}three .*\n.*median update\)\n\n {2}cluster\.nodes: 2 → 3\n/,
+      /^tiny → three: 2 \/ 3 nodes, seed 1; .*\n\n +tiny +three\n.*wire bytes .*No ranking from 1 seed.*\n\n {2}cluster\.nodes: 2 → 3\n/s,
     );
     expect(out).toMatch(/\n {2}bytes\.total .* %\n/);
     expect(out).toMatch(/\n {2}payload bytes: /);
     expect(out).toMatch(/event \d+ is the first that differs[\s\S]*\n {4}before .*\n {4}now .*\n/);
-    expect(out).toMatch(/\n {2}comparison: reports\/tiny-vs-three\n$/);
+    expect(out).toMatch(/\n {2}report {2}reports\/tiny-vs-three\/report\.html\n$/);
     const written = join(folder, "reports", "tiny-vs-three");
     expect(readdirSync(written)).toEqual([
       "comparison.json",
@@ -54,7 +54,7 @@ describe("compare", () => {
     ];
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
-    expect(out).toMatch(/^tiny → latency=2ms: 5 seeds; .*\n/);
+    expect(out).toMatch(/^tiny: 2 nodes, 5 seeds; .*\n\n +tiny +latency=2ms\n/);
     expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
     const [written = ""] = readdirSync(join(folder, "reports"));
     expect(written).toMatch(/^tiny-vs-\w/);
@@ -74,7 +74,7 @@ describe("compare", () => {
       "--verbose",
     ]);
     expect(code).toBe(0);
-    expect(out).toMatch(/^a\/tiny → b\/tiny\/report\.json: seed 1; .*\n[\s\S]* {2}cluster\.nodes: 2 → 3\n/);
+    expect(out).toMatch(/\n +a\/tiny +b\/tiny\/report\.json\n[\s\S]* {2}cluster\.nodes: 2 → 3\n/);
     expect(out).toMatch(/first difference: seed 1: /);
     expect(readdirSync(join(folder, "c", "tiny-vs-tiny"))).toContain("comparison.png");
   });
@@ -85,14 +85,14 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "reports/tiny", "tiny.yaml", "--no-charts"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^reports\/tiny → tiny\.yaml: 3 seeds; .*\n {2}nothing differs: all runs are the same, event by event\n/,
+      /3 seeds; .* reports\/tiny +tiny\.yaml\n.*Nothing differs: all runs are the same, event by event\.\n/s,
     );
   });
 
   test("compares the seeds that both sides have", async () => {
     const folder = folderWith({ "a.yaml": `${tiny}seeds: [1, 2, 3]\n`, "b.yaml": `${three}seeds: [3, 4]\n` });
     const { out } = await gossipsim(folder, ["compare", "a.yaml", "b.yaml", "--no-charts"]);
-    expect(out).toMatch(/^tiny → three: seed 3; .*\n/);
+    expect(out).toMatch(/^tiny → three: 2 \/ 3 nodes, seed 3; .*\n/);
   });
 
   test("--json prints everything, and writes files only with --out; --quiet prints nothing", async () => {
@@ -141,7 +141,7 @@ test("comparisons with different values do not replace each other; --set-both ch
   const compare = (...args: string[]) => gossipsim(folder, ["compare", "tiny.yaml", "--no-charts", ...args]);
   await compare("--set", "cluster.nodes=3");
   await compare("--set", "cluster.nodes=4");
-  const { out } = await compare("--set-both", "cluster.nodes=5", "--set", "protocol.maxHops=4");
+  const { out } = await compare("--set-both", "cluster.nodes=5", "--set", "protocol.maxHops=4", "--verbose");
   expect(out).toContain("protocol.maxHops: ");
   expect(out).not.toContain("cluster.nodes: ");
   expect(readdirSync(join(folder, "reports")).sort()).toEqual([
@@ -159,16 +159,16 @@ cluster: { nodes: 8, overlay: ring }
 network: { sites: { latency: 5 ms } }
 `;
 
-  test("may be scenarios and reports; each gets a row and a curve", async () => {
+  test("may be scenarios and reports; each gets a column and a curve", async () => {
     const folder = folderWith({ "tiny.yaml": tiny, "three.yaml": three, "four.yaml": four });
     await gossipsim(folder, ["run", "three.yaml", "--no-charts", "--no-html"]);
     const args = ["compare", "tiny.yaml", "reports/three", "four.yaml"];
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny, three, four: seed 1; .*\n[\s\S]*\n {2}tiny .*KiB.*\n {2}three .*KiB.*\n {2}four .*KiB.*\n/,
+      /^tiny, three, four: 2 \/ 3 \/ 4 nodes, seed 1; .*\n +tiny +three +four\n.*wire bytes(?: +[\d.]+ KiB){3}\n/s,
     );
-    expect(out).toMatch(/tiny had less to deliver than three: [\s\S]*wire bytes: tiny, .*\n {2}one seed cannot /);
+    expect(out).toContain("No ranking from 1 seed");
     const written = join(folder, "reports/tiny-vs-three-vs-four");
     expect(readdirSync(written)).toEqual([
       "comparison.json",
@@ -196,7 +196,9 @@ network: { sites: { latency: 5 ms } }
       "overlay=star",
       "overlay={ kind: tree, children: 2 }",
     ]);
-    expect(varied.ranking).toContainEqual(expect.stringMatching(/^fastest membership: overlay=star, /));
+    const startUp = varied.scorecard.rows.find(({ metric }) => metric === "membership.time");
+    expect(startUp.cells.map(({ isBest }) => isBest)).toEqual([false, true, false]);
+    expect(varied.ranking[0]).toMatch(/^A trade-off: .*the busiest node sends [\d.]+ × as much with star/);
     expect((await figures("swept.yaml")).sides).toEqual(varied.sides);
   });
 });

@@ -58,7 +58,7 @@ test("a threshold passes refactorings and improvements, and fails regressions, a
     ["host.random();", 0, "tolerated", /^ok .*changed since the baseline: module app\.mjs\n/ms],
     ["size = 700;", 0, "tolerated", /^improved .*record it: npx gossipsim check scenario\.yaml --update/ms],
     ["if (node.id === 3) return;", 1, "changed", /published less.*if this is intended, record it/s],
-    ["size = 1200;", 1, "changed", /^CHANGED .*worse by more than 5 %.*most in infos \(load\)/ms],
+    ["size = 1200;", 1, "changed", /^FAILED .*worse by more than 5 %.*most in infos \(load\)/ms],
   ] as const) {
     write("app.mjs", appWith(line));
     expect(await cli("check")).toMatchObject({ code, out: expect.stringMatching(words) });

@@ -1,12 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  fisherTail,
-  formatSeedsToShow,
-  isSignificant,
-  plainFactor,
-  seedsToShow,
-  studentTails,
-} from "../../src/measure/significance.ts";
+import { fisherTail, isSignificant, seedsToShow, studentTails } from "../../src/measure/significance.ts";
 
 test.each([
   [12.706, 1, 0.05],
@@ -33,26 +26,6 @@ test("Fisher's test gives the chances of the lady tasting tea, and copes with la
   const tail = (hits, count) => fisherTail({ hits: count - hits, count }, { hits, count });
   expect([4, 3, 0].map((hits) => Math.round(70 * tail(hits, 4)))).toEqual([1, 17, 70]);
   expect([tail(9000, 10_000), tail(1000, 10_000)]).toEqual([0, 1]);
-});
-
-test("a difference is plain only if it is large, and wider than the scatter", () => {
-  const factors = [[20, 46], [13, 20], [9, 90], [99]].map((higher) => plainFactor(higher, [10, 12]));
-  expect(factors).toEqual([3, null, null, null]);
-});
-
-test.for([
-  [[15, 15], [10, 10], 1.5],
-  [[14, 14], [10, 10], null],
-  [[11, 11, 11], [10, 10, 10], 1.1],
-  [[109, 109, 109], [100, 100, 100], null],
-  [[12, 12, 15], [10, 10, 10], null],
-  [[12, 12, 12], [8, 10, 10], null],
-  [[15, 15, 90], [10, 10, 10], 4],
-  [[9], [1], null],
-  [[9, 9, 9], [1, 1], null],
-  [[9, 9], [0, 1], null],
-])("%j plainly exceeds %j by the factor %s", ([higher, lower, factor]) => {
-  expect(plainFactor(higher, lower)).toBe(factor);
 });
 
 // Three values a unit apart have t = mean × √3. The table has 14.089 for 0.5 %, and 31.599 for 0.1 %.
@@ -82,8 +55,8 @@ test("the advice discounts the effect, and always asks for more seeds", () => {
     [0, 1, 2],
     [1, 1, 1, 1, 1],
     [1, -1],
-  ].map((sample) => formatSeedsToShow(seedsToShow(sample, { metric: "", tests: 1 })));
-  expect(advice).toEqual(["try about 50 seeds", "try about 10 seeds", "may need over 1,000 seeds"]);
+  ].map((sample) => seedsToShow(sample, { metric: "", tests: 1 }));
+  expect(advice).toEqual([50, 10, null]);
 });
 
 test("Fisher's test is hypergeometric for groups of different sizes", () => {

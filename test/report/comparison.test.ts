@@ -2,14 +2,13 @@ import { describe, expect, it } from "vitest";
 import { attribute } from "../../src/report/compare/attribution.ts";
 import { type Comparison, compareRecords } from "../../src/report/compare/comparison.ts";
 import { changeCells, comparisonLines, formatAttribution } from "../../src/report/compare/comparison-text.ts";
-import { readableDifference } from "../../src/report/compare/settings-difference.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
 type Metrics = Readonly<Record<string, number | null>>;
 
-function compare(before: Metrics, after: Metrics, tolerances: Parameters<typeof compareRecords>[2] = []): Comparison {
+function compare(before: Metrics, after: Metrics, tolerances = []): Comparison {
   const fingerprint = JSON.stringify(before) === JSON.stringify(after) ? "00000000" : "11111111";
-  return compareRecords(makeRecord(makeRun(1, before)), makeRecord(makeRun(1, after, fingerprint)), tolerances);
+  return compareRecords(makeRecord(makeRun(1, before)), makeRecord(makeRun(1, after, fingerprint)), { tolerances });
 }
 
 describe("two records", () => {
@@ -105,7 +104,9 @@ describe("two records", () => {
     const comparison = compareRecords(one, other);
     expect(comparison.verdict).toBe("changed");
     expect(comparisonLines(comparison, null)).toContain("no metric differs, but the events do");
-    expect(compareRecords(one, other, [{ metrics: "bytes.*", tolerance: 0.1 }]).verdict).toBe("tolerated");
+    expect(compareRecords(one, other, { tolerances: [{ metrics: "bytes.*", tolerance: 0.1 }] }).verdict).toBe(
+      "tolerated",
+    );
   });
 
   it("of different versions are compared by their common metrics", () => {
@@ -156,10 +157,4 @@ describe("the causes of a change", () => {
       "overlay: connections.refused +2",
     ]);
   });
-});
-
-it("does not show the automatic sentinel as something that the user set", () => {
-  const shown = (path: string) => readableDifference({ path, before: "true", after: "nothing" });
-  expect(shown("cluster.autoSentinel")).toMatchObject({ before: "on by default", after: "not used" });
-  expect(shown("protocol.zoneAwareRouting")).toMatchObject({ before: "true", after: "nothing" });
 });

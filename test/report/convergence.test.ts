@@ -6,8 +6,7 @@ import { convergencePicture } from "../../src/report/compare/chart-convergence.t
 import { compareRecords } from "../../src/report/compare/comparison.ts";
 import { changeCells } from "../../src/report/compare/comparison-text.ts";
 import { deliveryGapOf } from "../../src/report/compare/delivery-gap.ts";
-import { formatRanking } from "../../src/report/compare/ranking.ts";
-import { formatWarnings, sideBySide } from "../../src/report/compare/sides.ts";
+import { sideBySide } from "../../src/report/compare/sides.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { buildReport } from "../../src/report/run/report.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
@@ -66,19 +65,17 @@ test("a split that never heals is not better than one that does", { tags: "slow"
   const [healed, split] = [await splitFor({ for: "10 s" }), await splitFor({})];
   const comparison = compareRecords(recordOf(healed), recordOf(split));
   const change = (name: string) => comparison.changes.find(({ metric }) => metric.name === name)!;
-  expect(formatChange(comparison)).toMatch(
-    /^worse: delivered less: \d+ of \d+ updates did not reach every node; payload bytes -/,
-  );
+  expect(formatChange(comparison)).toMatch(/^delivered less: \d+ of \d+ updates did not reach every node$/);
   expect(change("bytes.total")).toMatchObject({ direction: "neither", isFromLoss: true });
   expect(changeCells(change("dissemination.t99.max"))[1]).toMatch(/^> 2\d(\.\d)? s$/);
-  expect(formatChange(compareRecords(recordOf(split), recordOf(healed)))).toContain("delivered more");
+  expect(formatChange(compareRecords(recordOf(split), recordOf(healed)))).toMatch(/^a trade-off: .*, delivered \+/);
 
-  const table = sideBySide([
+  const { scorecard, standing } = sideBySide([
     { name: "healed", report: healed },
     { name: "split", report: split },
   ]);
-  expect(formatRanking(table).join()).not.toMatch(/(fastest|fewest)[^:]*: split/);
-  expect(formatWarnings(table)).toEqual([expect.stringMatching(/^split delivered less: /)]);
+  expect(new Set(standing.defeats.map(({ winner }) => winner.name))).toEqual(new Set(["healed"]));
+  expect(scorecard.sentences).toContainEqual(expect.stringMatching(/^split delivered less: /));
 
   const [whole, cut] = [healed, split].map(({ runs: [run] }) => convergenceCurves(run!.measurements));
   expect(whole!.dissemination.at(-1)![1]).toBe(1);
@@ -94,18 +91,16 @@ describe("a comparison", () => {
   test("does not call a censored time faster than a longer exact one", () => {
     const name = "dissemination.t99.p50";
     const { changes } = compared({ [name]: 9e9 }, { [name]: 2e9 }, [name]);
-    expect(changeCells(changes[0]!)).toEqual(["9 s", "> 2 s", "unknown", "", "unclear"]);
+    expect(changeCells(changes[0]!)).toEqual(["9 s", "> 2 s", "unknown", "", "worse"]);
   });
 
   test("says that a saving came with fewer deliveries, unless they are too few to explain it", () => {
     const usual = { "bytes.total": 1000, "bytes.infos": 1000, "dissemination.deliveries": 100 };
     const halved = { "bytes.total": 500, "bytes.infos": 500 };
     expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 50 }))).toMatch(
-      /^better and worse: .*; had less to deliver: 50 % fewer deliveries/,
+      /^better: payload -50 %; had less to deliver: 50 % fewer deliveries/,
     );
-    expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 94 }))).toBe(
-      "better: payload bytes -50 %, mainly infos",
-    );
+    expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 94 }))).toBe("better: payload -50 %");
   });
 });
 

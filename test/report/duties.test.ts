@@ -38,6 +38,19 @@ test.each([
   expect(lapsesOf(runsOf(name, after), runsOf(name, before))[0]?.duty).toBe(duty);
 });
 
+// Eight values of mean ± 1 % have a standard error of 1 / √7 %. With 14 degrees of freedom, t must exceed 4.14.
+test.each([
+  ["now", 0, 0.01, 4.14 * Math.sqrt(1 / 7)],
+  ["before", 0.01, 0, 4.14 * Math.sqrt(1 / 7)],
+  ["on both sides", 0.01, 0.01, 4.14 * Math.sqrt(2 / 7)],
+])("with noise %s, a lapse is a drop of 4.14 standard errors", (_, spreadBefore, spreadNow, points) => {
+  const around = (mean: number, spread: number) =>
+    runsOf("dissemination.delivered", times(4, [mean - spread, mean + spread]).flat());
+  const lapses = (factor: number) =>
+    lapsesOf(around(0.98 - (factor * points) / 100, spreadNow), around(0.98, spreadBefore));
+  expect([lapses(0.99).length, lapses(1.01).length]).toEqual([0, 1]);
+});
+
 test("fewer updates are a loss only against a side with the same task", () => {
   const side = (updates: number, task: string) => [{ metrics: { "workload.updates": updates }, task }];
   expect(deliveryGapOf(side(10, "small"), side(40, "large"))).toMatchObject({ isLoss: false, isLighter: true });
@@ -51,7 +64,7 @@ test("fewer updates are a loss only against a side with the same task", () => {
 test("a side whose fault puts off its deliveries until after the end is kept out of a ranking", () => {
   const side = (share: number, task: string) => [{ metrics: { "dissemination.beforeEnd": share }, task }];
   expect(lossesAmong([side(0.6, "paused"), side(1, "healthy"), side(0.9, "larger")])).toEqual([
-    expect.stringContaining("40 % of its deliveries came after the end"),
+    expect.objectContaining({ words: expect.stringContaining("40 % of its deliveries came after the end") }),
     null,
     null,
   ]);
@@ -59,7 +72,10 @@ test("a side whose fault puts off its deliveries until after the end is kept out
 
 test("skipped values are named, but keep no side out of a ranking", () => {
   const side = (share: number) => [{ metrics: { "workload.overtaken": share }, task: "" }];
-  expect(deliveryGapOf(side(0.5), side(0))).toEqual({ isLoss: false, words: expect.stringContaining("skipped 50 %") });
+  expect(deliveryGapOf(side(0.5), side(0))).toMatchObject({
+    isLoss: false,
+    words: expect.stringContaining("skipped 50 %"),
+  });
 });
 
 test("neither a wide threshold, nor other metrics, nor a tolerance excuses a lapse", () => {
@@ -138,15 +154,15 @@ describe("the default gate fails", { tags: "slow" }, () => {
   test.each([
     ["an application that falls silent", app(), app({ options: { every: "1 h" } }), /^published less/],
     ["values that expire on the way", app(), app({ options: { ttl: 2 } }), /^delivered less/],
-    ["a steady rate behind a large start", table("2 s"), table("1 s"), /5 %: steady.wirePerSecond \+/],
+    ["a steady rate behind a large start", table("2 s"), table("1 s"), /5 %: steady rate \+/],
     [
       "more bytes across zones",
       zones,
       { cluster: { ...zones.cluster, placement: "round-robin" } },
-      /crossSite \+[34]\d\d %/,
+      /across sites \+[34]\d\d %/,
     ],
-    ["a busier hub", zones, { cluster: { ...zones.cluster, overlay: "star" } }, /bytes.perNode.max \+2\d\d %/],
-    ["a slower key", uplink("80 Mbit/s"), uplink("40 Mbit/s"), /dissemination.t99.p50 \+/],
+    ["a busier hub", zones, { cluster: { ...zones.cluster, overlay: "star" } }, /busiest node \+(?:19|2\d)\d %/],
+    ["a slower key", uplink("80 Mbit/s"), uplink("40 Mbit/s"), /median update \+/],
     ["an unnoticed power-off", outage("powerOff"), app({ failureTimeout: "10 min" }), /^detected less/],
     ["a crashed node that stays a member", outage("crash"), app({ failureTimeout: "10 min" }), /^detected less/],
   ])("%s", (_, fields, change, words) => {

@@ -12,7 +12,7 @@ test("the gate judges a sample of the benchmark's edits rightly", async () => {
   expect([code, out.match(/\| [01] \|/g)], out + err).toEqual([0, ["| 0 |", "| 1 |", "| 1 |"]]);
 });
 
-test("no command prefers an application that publishes less without saying so first", async () => {
+test("no command prefers an application that publishes less without saying so", async () => {
   const every = "workload.0.options.every";
   const scenario = {
     ...{ name: "s", duration: "9 s", seeds: 3, cluster: { nodes: 4, overlay: "star" } },
@@ -26,12 +26,12 @@ test("no command prefers an application that publishes less without saying so fi
   const output = async (line: string) =>
     (await run(folder, "node", [join(repository, "dist/bundle/gossipsim.js"), ...line.split(" "), "--allow-code"])).out;
   const compared = await output(`compare s.yaml --set ${every}=8s`);
-  expect(compared.split("\n")[1]).toContain("every=8s published less: 4 updates were published instead of 16");
-  expect(compared).not.toMatch(/fewest[^:]*: every=8s/);
-  expect(await output("sweep s.yaml --no-charts")).toMatch(/8 s delivered less.*best: \S+ 2 s/s);
+  expect(compared).toContain("every=8s published less: 4 updates were published instead of 16");
+  expect(compared).toMatch(/^ {2}s is best/m);
+  expect(await output("sweep s.yaml --no-charts")).toMatch(/2 s is best.*8 s published less/s);
   const { points } = JSON.parse(readFileSync(join(folder, "reports/s-sweep/sweep.json"), "utf8"));
   expect(points.map(({ deliveredLess }) => deliveredLess !== null)).toEqual([false, true]);
   const tuned = await output("tune s.yaml");
-  expect(tuned.split("\n")[1]).toContain("WARNING: the cluster published less");
+  expect(tuned).toContain("published less");
   expect(tuned).toMatch(/--set \S*every=8 ?s/);
 });

@@ -1,11 +1,11 @@
 import type { CheckedScenario } from "../../src/report/check/checked.ts";
-import { compareRecords } from "../../src/report/compare/comparison.ts";
+import { type ComparisonRules, compareRecords } from "../../src/report/compare/comparison.ts";
 import { formatDivergence } from "../../src/report/compare/comparison-text.ts";
 import type { Recorded, RecordedRun } from "../../src/report/run/record.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
 type Metrics = RecordedRun["metrics"];
-type Tolerances = Parameters<typeof compareRecords>[2];
+type Tolerances = ComparisonRules["tolerances"];
 
 /** The cases that every reporter has to cope with, by what is special about them. */
 export const madeChecks: Readonly<Record<string, () => CheckedScenario>> = {
@@ -78,6 +78,9 @@ const usual: Metrics = {
   "membership.time": 1_320_000_000,
   "settled.time": 4_100_000_000,
   "dissemination.t99.p50": 310_000_000,
+  "dissemination.t99.p99": 390_000_000,
+  "bytes.wirePerSecondPerNode.max": 12_000,
+  "bytes.busiestNode": 1,
   "bytes.total": 1_000_000,
   "bytes.wire": 1_400_000,
   "bytes.infos": 600_000,
@@ -109,7 +112,12 @@ export function lighterCheck(): CheckedScenario {
 export function grownChecks(count: number): CheckedScenario[] {
   return Array.from({ length: count }, (_, index) => {
     const more = 10_000 * (index + 1);
-    const after = { ...usual, "bytes.total": 1_000_000 + more, "bytes.infos": 600_000 + more };
+    const after = {
+      ...usual,
+      "bytes.total": 1_000_000 + more,
+      "bytes.infos": 600_000 + more,
+      "bytes.wire": 1_400_000 + 1.4 * more,
+    };
     return checked(`grown-${index + 1}`, compared(usual, after));
   });
 }
@@ -117,7 +125,7 @@ export function grownChecks(count: number): CheckedScenario[] {
 const leeway: Tolerances = [{ metrics: "bytes.*", tolerance: 0.01 }];
 
 function compared(before: Metrics, after: Metrics, tolerances: Tolerances = []) {
-  return compareRecords(record([before], "a"), record([after], before === after ? "a" : "b"), tolerances);
+  return compareRecords(record([before], "a"), record([after], before === after ? "a" : "b"), { tolerances });
 }
 
 function record(all: readonly Metrics[], fingerprint: string): Recorded {

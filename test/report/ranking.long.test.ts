@@ -1,12 +1,14 @@
 import { expect, test } from "vitest";
 import { Random } from "../../src/kernel/random.ts";
-import { formatRanking } from "../../src/report/compare/ranking.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
 import { analyseSweep } from "../../src/studies/sweep/report/analysis.ts";
-import { formatBest } from "../../src/studies/sweep/report/best.ts";
-import { findings } from "../../src/studies/sweep/report/findings.ts";
+import { sweepScorecard } from "../../src/studies/sweep/report/sweep-scorecard.ts";
 import { reportOf } from "../measure/support.ts";
 import { isRelease } from "../tier.ts";
+
+const cardOf = (sides) => sideBySide(sides).scorecard;
+const winnersIn = ({ rows, sides }, label) =>
+  rows.find((row) => row.label === label).cells.flatMap(({ isBest }, side) => (isBest ? sides[side] : []));
 
 test("too few seeds for a ranking still show a plain difference, and it comes first", () => {
   const report = reportOf({ seeds: 3, duration: "3 s", cluster: { nodes: 2 } });
@@ -19,9 +21,10 @@ test("too few seeds for a ranking still show a plain difference, and it comes fi
       return { name, report: { ...report, runs } };
     },
   );
-  const words = "ring is 7.7 × slower in each of 3 seeds; ranking needs about 5";
-  expect(formatRanking(sideBySide(sides))[0]).toContain(`${words}; no clear difference between random, star`);
-  expect(sweepVerdict(sides)).toContain(words);
+  const words =
+    "No ranking from 3 seeds (try --seeds 10): the median update takes 7.7 × as long with ring as with random.";
+  expect(cardOf(sides).sentences[0]).toBe(words);
+  expect(sweepScorecard(sweepOf(sides)).sentences).toContain(words);
 });
 
 test("compare says first that total and steady bytes disagree, and only if they do", () => {
@@ -33,26 +36,27 @@ test("compare says first that total and steady bytes disagree, and only if they 
     return { name, report: reportOf({ seeds: 3, duration: "20 s", cluster: { nodes: 3, overlay: "star" }, workload }) };
   };
   const before = side("before", "100 kB", "100 B");
-  const verdict = (size) => formatRanking(sideBySide([before, side("after", size, "1 kB")]));
-  expect(verdict("70 kB")[0]).toMatch(
-    /^total bytes hide a higher rate: after has [\d.]+ × .* of before, but -[\d.]+ % in total$/,
+  const verdict = (size) => cardOf([before, side("after", size, "1 kB")]).sentences[0];
+  expect(verdict("70 kB")).toMatch(
+    /^A trade-off: the settled cluster sends [\d.]+ × as much with after, but .* with before\.$/,
   );
-  expect(verdict("200 kB").join()).not.toContain("hide a higher rate");
+  expect(verdict("200 kB")).toMatch(/^before is best/);
 });
 
 test("the verdict names a large saving across sites, unless that side delivered less", () => {
   const report = reportOf({ seeds: 5, duration: "10 s", cluster: { nodes: 2 }, assumed: ["size"] });
   const side = (name, rate, delivered = 1) => {
-    const changed = { "steady.crossSiteWirePerSecond": rate, "dissemination.delivered": delivered };
+    const changed = { "steady.crossSiteWirePerSecond": rate, "steady.needs": 0, "dissemination.delivered": delivered };
     const runs = report.runs.map((run) => ({ ...run, metrics: { ...run.metrics, ...changed } }));
     return { name, report: { ...report, runs } };
   };
-  const verdict = (other) => formatRanking(sideBySide([side("flat", 900), other])).join("\n");
-  expect(verdict(side("zoned", 300))).toMatch(
-    /^least traffic across sites: zoned, 300 B\/s \(flat: 3(\.00)? ×\) \(assumed: size\)/,
-  );
-  expect(verdict(side("zoned", 850))).not.toContain("across sites");
-  expect(verdict(side("split", 0, 0.5))).toContain("least traffic across sites without delivering less: flat");
+  const against = (other) => cardOf([side("flat", 900), other]);
+  const { sentences, footnotes } = against(side("zoned", 300));
+  expect(sentences[0]).toBe("zoned is best: sites exchange 3 × as much with flat.");
+  expect(footnotes.join()).toContain("(assumed: size)");
+  expect(against(side("zoned", 860)).best).toEqual([]);
+  const split = against(side("split", 0, 0.5));
+  expect([split.best, winnersIn(split, "across sites")]).toEqual([[0], []]);
 });
 
 test("sides that deliver nothing win nothing", () => {
@@ -62,12 +66,12 @@ test("sides that deliver nothing win nothing", () => {
       const network = { sites: { latency: "50 ms" } };
       return { name: size, report: reportOf({ seeds: 6, duration: "5 s", cluster: { nodes: 2 }, network, workload }) };
     });
-    return formatRanking(sideBySide(sides)).join("\n");
+    return cardOf(sides);
   };
-  expect(verdict("1 min")).toContain("fewest wire bytes: 1 kB");
+  expect(winnersIn(verdict("1 min"), "wire bytes")).toEqual(["1 kB"]);
   const expired = verdict("30 ms");
-  expect(expired).toMatch(/^wire bytes: 1 kB, /m);
-  expect(expired).not.toMatch(/fewest|fastest/);
+  expect(expired.sentences[0]).toBe("No side delivered any update.");
+  expect([expired.best, winnersIn(expired, "wire bytes")]).toEqual([[], []]);
 });
 
 // Membership times have two modes a redial apart, and the lossy sides miss a delivery now and then.
@@ -110,19 +114,25 @@ test.each(equalSides.slice(0, isRelease ? undefined : 2))(
           report: { ...report, runs: drawn.slice(index * seeds, (index + 1) * seeds) },
         });
         const sides = Array.from({ length: count }, side);
-        return { compare: formatRanking(sideBySide(sides)).join(), sweep: sweepVerdict(sides) };
+        return { compare: hasWinner(cardOf(sides)), sweep: hasWinner(sweepScorecard(sweepOf(sides))) };
       });
       for (const command of ["compare", "sweep"]) {
-        const share =
-          verdicts.filter((texts) => /fastest|fewest|least traffic|behind|instead of|Pareto|best:/.test(texts[command]))
-            .length / trials;
+        const share = verdicts.filter((won) => won[command]).length / trials;
         expect.soft(share, `${command}: ${count} sides, ${seeds} seeds`).toBeLessThanOrEqual(0.05);
       }
     }
   },
 );
 
-function sweepVerdict(sides): string {
+function hasWinner({ best, rows, sentences }): boolean {
+  return (
+    best.length > 0 ||
+    rows.some(({ cells }) => cells.some(({ isBest }) => isBest)) ||
+    /trade-off|wins on/.test(sentences.join())
+  );
+}
+
+function sweepOf(sides) {
   const metrics = ["membership.time", "dissemination.t99.p50", "bytes.wire"];
   const levels = sides.map(({ name }) => ({ label: name, values: [name], number: null }));
   const delivery = ["published", "incomplete", "delivered"].map((name) => `dissemination.${name}`);
@@ -130,7 +140,7 @@ function sweepVerdict(sides): string {
     ...run,
     metrics: Object.fromEntries([...metrics, ...delivery].map((name) => [name, run.metrics[name]])),
   });
-  const analysis = analyseSweep({
+  return analyseSweep({
     axes: [{ name: "salt", paths: ["protocol.salt"], scale: "names", levels }],
     points: sides.map((_, index) => [index]),
     seeds: sides[0].report.runs.map(({ seed }) => seed),
@@ -140,5 +150,4 @@ function sweepVerdict(sides): string {
     failed: [],
     expect: { limits: [], judge: () => [{ met: true, miss: 0 }] },
   });
-  return [...findings(analysis), ...formatBest(analysis, analysis.best).map(({ words }) => words)].join();
 }

@@ -49,13 +49,13 @@ describe("that were recorded instead of compared", () => {
 describe("the summary line", () => {
   test.each([
     ["ok", "as recorded"],
-    ["tolerated", "within tolerance: worse: payload bytes +0.1 %, mainly infos"],
-    ["beyond-tolerance", "worse: hops.max +25 %"],
-    ["better", "better: payload bytes -20 %, mainly stamps"],
-    ["worse", "worse: payload bytes +0.0001 %, mainly infos; membership.time no longer reached"],
-    ["violated-expectation", "violates bytes.total at most 500 KB; worse: redundancy +24 %"],
+    ["tolerated", "within tolerance: worse: payload +0.1 %"],
+    ["beyond-tolerance", "different: hops.max +25 %"],
+    ["better", "better: wire bytes -14.3 %"],
+    ["worse", "worse: start-up 1.32 s → never"],
+    ["violated-expectation", "violates bytes.total at most 500 KB; different: redundancy +24 %"],
     ["failed-run", "1 of 3 runs failed"],
-    ["several-seeds", "worse: membership.time no longer reached for 1 of 3 seeds"],
+    ["several-seeds", "worse: start-up 1.32 s → never (1 of 3 seeds)"],
     ["other-settings", "other events, with the same metrics"],
     ["new", "no baseline to compare with"],
   ])("of %s", (name, words) => {
@@ -64,7 +64,7 @@ describe("the summary line", () => {
 
   test("is in every report for people", () => {
     const all = [madeChecks.better!()];
-    const words = "better: payload bytes -20 %, mainly stamps";
+    const words = "better: wire bytes -14.3 %";
     expect(checkedText(all, "none")).toContain(words);
     expect(checkedMarkdown(all, "none")).toContain(words);
     expect(checkedGithub(all, "none")).toContain(words.replace("%", "%25"));
@@ -78,13 +78,19 @@ describe("the overview", () => {
       .trimEnd()
       .split("\n");
     const rows = lines.slice(1, 6).map((line) => line.split(/ +/).slice(0, 2).join(" "));
-    expect(rows).toEqual(["CHANGED grown-3", "CHANGED grown-2", "CHANGED grown-1", "CHANGED better", "ok ok"]);
-    expect(lines[1]).toMatch(/ 1,?006 KiB +\+3 % +1\.32 s +310 ms$/);
+    expect(rows).toEqual(["FAILED grown-3", "FAILED grown-2", "FAILED grown-1", "CHANGED better", "ok ok"]);
+    expect(lines[1]).toMatch(/ 310 ms +390 ms +1\.38 MiB \+3 % +11\.7 KiB\/s$/);
     expect(lines.filter((line) => line.includes("(scenarios/"))).toEqual(["grown-3 (scenarios/grown-3.yaml)"]);
     expect(lines.slice(-2)).toEqual([
-      "5 scenarios: 4 changed, 1 ok (--verbose: details of 3 more)",
-      "bandwidth: 4.77 MiB → 4.63 MiB of payload (-2.80 %, on the wire -2.86 %); up in 3 and down in 1 of 5 scenarios",
+      "5 scenarios: 3 failed, 1 changed, 1 ok (--verbose: details of 3 more)",
+      "bandwidth: 4.77 MiB → 4.63 MiB of payload (-2.80 %, on the wire -1.66 %); up in 3 and down in 1 of 5 scenarios",
     ]);
+  });
+
+  test("fits 100 columns, with long notes below their rows", () => {
+    const [table] = checkedText(made, "none").split("\n\n");
+    expect(table.split("\n").filter(({ length }) => length > 100)).toEqual([]);
+    expect(table).toMatch(/violated-expectation .*\n +violates bytes\.total at most 500 KB\n/);
   });
 
   test("gives the reason of every violation without being asked", () => {
@@ -115,14 +121,12 @@ describe("a run that is cheaper because it delivered less", () => {
     ["json", () => checkedJson(all, "none")],
     ["html", page],
   ])("is said to have, and never called better, in %s", (_, render) => {
-    expect(render()).toContain("worse: delivered less: 787 of 902 updates did not reach every node");
+    expect(render()).toContain("delivered less: 787 of 902 updates did not reach every node");
     expect(render()).not.toMatch(/better|faster|🟢/);
   });
 
   test("has its censored times shown as lower bounds", () => {
-    expect(checkedText(all, "none")).toMatch(
-      /split +537 KiB +-45 % +1\.32 s +> 25 s +> \+7,?9\d\d % +delivered less\n/,
-    );
+    expect(checkedText(all, "none")).toMatch(/median update +310 ms +> 25 s +> \+7,?9\d\d % +worse\n/);
     expect(checkedMarkdown(all, "none")).toMatch(/`dissemination\.t99\.max` +\| +400 ms \| +> 55 s \| +> \+54\.6 s /);
   });
 });
@@ -210,7 +214,7 @@ describe("annotations", () => {
     const lines = checkedGithub(many, "none").trimEnd().split("\n");
     expect(lines).toHaveLength(10);
     expect(lines[9]).toBe("::error title=gossipsim%3A 3 more scenarios::s9, s10, s11");
-    expect(checkedGithub(many.slice(0, 10), "none").trimEnd().split("\n")[9]).toContain("s9 changed");
+    expect(checkedGithub(many.slice(0, 10), "none").trimEnd().split("\n")[9]).toContain("s9 failed");
   });
 });
 

@@ -1,5 +1,5 @@
-import { expect, test } from "vitest";
-import { readableDifference, settingsDifferences } from "../../src/report/compare/settings-difference.ts";
+import { describe, expect, test } from "vitest";
+import { readableDifferences, settingsDifferences } from "../../src/report/compare/settings-difference.ts";
 import { reportedScenario } from "../../src/report/run/reported-scenario.ts";
 import { formatSettings } from "../../src/report/run/settings.ts";
 import { parse } from "../scenario/support.ts";
@@ -85,12 +85,32 @@ test("processing times, workers and order", () => {
   expect(host("{ cores: 8, processor: shared }")).toMatch(/4 µs an info, on one processor with 8 cores for all nodes$/);
 });
 
-test("a changed rate has its unit, and a first fault is listed by its fields alone", () => {
-  const text = "name: x\nduration: 9 s\ncluster: { nodes: 2 }\nnetwork: { sites: { latency: 1 ms } }";
-  const after = (...overrides) => reportedScenario(parse(text, { overrides }));
-  expect(settingsDifferences(after(), after("network.host.up=8 kbit/s")).map(readableDifference)).toEqual([
-    { path: "network.host.up", before: "unlimited", after: "8 kbit/s" },
-  ]);
-  const paths = settingsDifferences(after(), after("faults=[{ at: 1 s, crash: 1 }]")).map(({ path }) => path);
-  expect([paths.includes("faults.0.at"), paths.includes("faults")]).toEqual([true, false]);
+describe("changed settings", () => {
+  const cluster = "cluster: { groups: [{ name: a, nodes: 1 }, { name: b, nodes: 1 }] }";
+  const text = `name: x\nduration: 9 s\n${cluster}\nnetwork: { sites: { latency: 1 ms } }`;
+  const scenario = (...overrides) => reportedScenario(parse(text, { overrides }));
+  const fault = "faults=[{ at: 1 s, crash: 1 }]";
+  const [down, key] = ["cluster.groups.1.host.down", "workload=[{ key: k, from: 1, size: 1 B }]"];
+
+  test.each([
+    [[], ["network.host.up=8 kbit/s"], "network.host.up: unlimited → 8 kbit/s"],
+    [[`${down}=10Mbit/s`], [`${down}=2Mbit/s`], `${down}: 10 Mbit/s → 2 Mbit/s`],
+    [[], [`${down}=2Mbit/s`], `${down}: nothing → 2 Mbit/s`],
+    [[], ["cluster.groups.1.host.processing.info=1ms"], "cluster.groups.1.host.processing.info: nothing → 1 ms"],
+    [
+      ["cluster.groups.1.protocol.maxHops=8"],
+      ["cluster.groups.1.protocol.maxHops=9"],
+      "cluster.groups.1.protocol.maxHops: 8 → 9",
+    ],
+    [[fault], [], "faults.0: crash → nothing"],
+    [[key], [key, "cluster.autoSentinel=false"], "cluster.autoSentinel: on by default → not used"],
+  ])("from %j to %j read as the user wrote them", (one, other, line) => {
+    const found = readableDifferences(scenario(...one), scenario(...other));
+    expect(found.map(({ path, before, after }) => `${path}: ${before} → ${after}`)).toEqual([line]);
+  });
+
+  test("list a first fault by its fields alone in JSON", () => {
+    const paths = settingsDifferences(scenario(), scenario(fault)).map(({ path }) => path);
+    expect([paths.includes("faults.0.at"), paths.includes("faults")]).toEqual([true, false]);
+  });
 });

@@ -1,9 +1,10 @@
 import { headlineMetrics } from "../../scenario/expect/threshold.ts";
-import { changeSize } from "../compare/change-words.ts";
+import { changeSize, comesOrGoes } from "../compare/change-words.ts";
 import type { Recorded } from "../run/record.ts";
 import { isJudged, rowsFor } from "../scorecard/rows.ts";
 import { type Scorecard, type ScorecardRow, scorecardOf } from "../scorecard/scorecard.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
+import { largestChanges } from "./overall.ts";
 import { gateRow } from "./threshold/text.ts";
 
 /** The baseline beside the present runs, with each row's change and result. */
@@ -16,7 +17,7 @@ export function checkScorecard(comparison: BaselineComparison): Scorecard {
   );
   const rows = rowsFor(runs, [
     ...addedRows,
-    ...judged.map(({ metric }) => metric.name),
+    ...[...judged, ...largestChanges(comparison)].map(({ metric }) => metric.name),
     ...(shortfall?.metric ? [shortfall.metric] : []),
   ]);
   const card = scorecardOf(
@@ -41,12 +42,12 @@ function withResult(row: ScorecardRow, { changes, gate }: BaselineComparison, de
   const [, , , , noise = "", words = ""] = judged === undefined ? [] : gateRow(judged);
   const direction = decides && change && !change.isTolerated && change.direction !== "neither" ? change.direction : "";
   const result = judged === undefined || judged.result === "ok" ? direction : `${words} (${row.metric})`;
-  const isBad = (judged?.result ?? direction) === "worse";
+  const isBad = ["worse", "undecided"].includes(judged?.result ?? direction);
   return {
     ...row,
     cells: row.cells.map((cell, side) => (side === 1 && isBad ? { ...cell, isBad } : cell)),
     notes: [
-      change ? changeSize({ ...change, interval: null }) : "",
+      change && !comesOrGoes(change) ? changeSize({ ...change, interval: null }) : "",
       judged?.margin && judged.before ? noise : "",
       result,
     ],

@@ -86,7 +86,7 @@ export function stateOf(checked: CheckedScenario, recording: Recording): State {
   const { verdict, gate, before } = comparison;
   if (recording === "done")
     return verdict === "same" && before.runs.length === seeds.length && !isRedefined(checked) ? "as before" : "updated";
-  if (verdict === "changed" && isPartlyWorse(comparison)) return "failed";
+  if (recording === "none" && verdict === "changed" && isPartlyWorse(comparison)) return "failed";
   if (gate !== undefined) return gate.result === "better" ? "improved" : outcome;
   return verdict === "tolerated" ? verdict : outcome;
 }

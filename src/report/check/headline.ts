@@ -1,12 +1,14 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { changeSize } from "../compare/change-words.ts";
+import { changeSize, comesOrGoes } from "../compare/change-words.ts";
+import type { Change } from "../compare/comparison.ts";
 import { mostSignificant, uncomparedFingerprints } from "../compare/comparison-text.ts";
 import { formatDeliveryGap } from "../compare/delivery-gap.ts";
+import { meanValueOf } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { rowLabel } from "../scorecard/rows.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
-import { largestChanges, overallOf } from "./overall.ts";
+import { decisiveChanges, largestChanges, overallOf } from "./overall.ts";
 import { formatGateWith } from "./threshold/text.ts";
 
 /**
@@ -44,10 +46,15 @@ export function formatChange(comparison: BaselineComparison): string {
   if (changes.length === 0) return "other events, with the same metrics";
   if (shortfall?.isLoss) return formatDeliveryGap(shortfall);
   const largest = largestChanges(comparison);
-  const told = (largest.length > 0 ? largest : mostSignificant(changes).slice(0, 2)).map(
-    (change) => `${rowLabel(change.metric.name)} ${changeSize(change)}`,
+  const told = (largest.length > 0 ? largest : mostSignificant(decisiveChanges(comparison)).slice(0, 2)).map(
+    (change) => `${rowLabel(change.metric.name)} ${formatSize(change, comparison)}`,
   );
   const lighter =
     shortfall !== null && largest.at(-1)?.direction === "better" ? `; ${formatDeliveryGap(shortfall)}` : "";
   return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}: ${told.join(", ")}${lighter}`;
+}
+
+function formatSize(change: Change, { before, after }: BaselineComparison): string {
+  if (!comesOrGoes(change)) return changeSize(change);
+  return [before, after].map(({ runs }) => meanValueOf(runs, change.metric).words).join(" → ");
 }

@@ -18,15 +18,21 @@ export function isPartlyWorse(comparison: BaselineComparison): boolean {
   return ["worse", "a trade-off"].includes(overallOf(comparison));
 }
 
-/** The row that got worse by most, and the one that got better by most. Tolerated changes count only without others. */
-export function largestChanges({ changes, before, after, addedRows = [] }: BaselineComparison): Change[] {
+/** Tolerated changes are not why a check fails, so they count only without others. */
+export function decisiveChanges({ changes }: BaselineComparison): readonly Change[] {
+  const beyond = changes.filter(({ isTolerated }) => !isTolerated);
+  return beyond.length > 0 ? beyond : changes;
+}
+
+/** The row that got worse by most, and the one that got better by most. */
+export function largestChanges(comparison: BaselineComparison): Change[] {
+  const { before, after, addedRows = [] } = comparison;
   const rows = rowsFor([...before.runs, ...after.runs], [...addedRows, "dissemination.delivered"]).filter(isJudged);
-  const isAllTolerated = changes.every(({ isTolerated }) => isTolerated);
-  const all = changes.filter(
-    (change) => (isAllTolerated || !change.isTolerated) && rows.some(({ metric }) => metric === change.metric.name),
-  );
+  const all = decisiveChanges(comparison).filter((change) => rows.some(({ metric }) => metric === change.metric.name));
   const telling = (all.some(isNoticeable) ? all.filter(isNoticeable) : all).sort(bySize);
+  // Healing a split costs bytes, and the repair is the reason to accept that.
+  const delivery = telling.filter(({ metric }) => metric.name === "dissemination.delivered");
   return ["worse", "better"].flatMap((way) =>
-    withoutDetails(telling.filter(({ direction }) => direction === way)).slice(0, 1),
+    withoutDetails([...delivery, ...telling].filter(({ direction }) => direction === way)).slice(0, 1),
   );
 }

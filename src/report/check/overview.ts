@@ -72,7 +72,7 @@ export function worstFirst(all: readonly CheckedScenario[]): CheckedScenario[] {
 
 function ranksOf(checked: CheckedScenario): number[] {
   const { comparison } = checked;
-  const changes = overviewColumns.flatMap(({ metric }) => changeOf(comparison, metric) ?? []);
+  const changes = comparison === null ? [] : largestChanges(comparison);
   const size = ({ relative, difference }: Change) => (difference && relative ? Math.abs(relative) : Number.MAX_VALUE);
   const isChanged = comparison !== null && comparison.verdict !== "same";
   return [
@@ -96,7 +96,7 @@ function cellOf({ current, comparison, failed }: CheckedScenario, name: string):
   return {
     before: comparison === null || comparison.unpaired.includes(name) ? null : figure(comparison.before),
     after: figure(current),
-    change: change === undefined ? "" : changeSize(change),
+    change: change === undefined ? "" : changeSize({ ...change, interval: null }),
     direction: change === undefined || change.isTolerated ? "neither" : change.direction,
   };
 }

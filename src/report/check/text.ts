@@ -3,8 +3,8 @@ import { formatLoss } from "../compare/delivery-gap.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
 import { scorecardLines } from "../scorecard/layout.ts";
-import { width } from "../text-layout.ts";
-import { alignedTable } from "../text-table.ts";
+import { hanging, width, wrap } from "../text-layout.ts";
+import { alignedTable, padCells, transposed } from "../text-table.ts";
 import { type CheckedScenario, hasDetails, type Recording, type State, stateOf, subjectLines } from "./checked.ts";
 import { type ComparisonDetails, type Details, detailsOf } from "./details.ts";
 import { headline } from "./headline.ts";
@@ -24,7 +24,7 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
   const bandwidth = formatBandwidth(all);
   const hint = others.length === 0 ? "" : ` (--verbose: details of ${others.length} more)`;
   const blocks = [
-    [...subjectLines(all), ...table(rows)],
+    [...subjectLines(all).flatMap((line) => wrap(line, width)), ...table(rows)],
     ...shown.map((checked) => section(checked, detailLines(checked, recording, isVerbose))),
     ...others.map((checked) => section(checked, briefLines(checked, recording))).filter((lines) => lines.length > 1),
     [
@@ -64,16 +64,24 @@ function oneLine(line: string): string {
   return visibleText(line.replaceAll("\n", " "));
 }
 
+/** A title spans a value and its change, and a note that does not fit goes below its row. */
 function table(rows: readonly OverviewRow[]): string[] {
-  return alignedTable(`ll${"rl".repeat(overviewColumns.length)}l`, [
-    ["", "scenario", ...overviewColumns.flatMap(({ title }) => [title, ""]), ""],
-    ...rows.map(({ state, checked, cells, note }) => [
-      formatState(state),
-      checked.name,
-      ...cells.flatMap(({ after, change }) => [after?.words ?? "–", change]),
-      note,
-    ]),
-  ]);
+  const figures = overviewColumns.map(({ title }, column) => {
+    const pairs = rows.map(({ cells }) => [cells[column]?.after?.words ?? "–", cells[column]?.change ?? ""]);
+    return [title, ...padCells("rl", pairs).map((pair) => pair.filter(Boolean).join(" "))];
+  });
+  const states = ["", ...rows.map(({ state }) => formatState(state))];
+  const names = ["scenario", ...rows.map(({ checked }) => checked.name)];
+  const [head = "", ...lines] = alignedTable(
+    `ll${"r".repeat(figures.length)}`,
+    transposed([states, names, ...figures]),
+  );
+  const indent = " ".repeat(head.indexOf("scenario") + 2);
+  const withNote = (line: string, note = "") => {
+    const whole = `${line.padEnd(head.length)}  ${note}`.trimEnd();
+    return note === "" || whole.length <= width ? whole : [line, ...hanging(indent, note, width)];
+  };
+  return [head, ...lines.flatMap((line, index) => withNote(line, rows[index]?.note))];
 }
 
 /** The states that need attention. */
@@ -123,5 +131,7 @@ export function comparedLines(
 ): string[] {
   const table =
     scorecard === null ? [] : [...scorecardLines(scorecard, width, isVerbose).map((line) => line.slice(2)), ""];
-  return [...table, ...verdict, ...notes, ...(isVerbose ? [...changeLines(changes), ...sources] : sources.slice(0, 1))];
+  // Without a threshold nearly everything differs: the first line has the bytes, and the last the first event.
+  const main = changes.length === 0 ? sources : sources.toSpliced(1, sources.length - 2);
+  return [...table, ...verdict, ...notes, ...(isVerbose ? [...changeLines(changes), ...sources] : main)];
 }

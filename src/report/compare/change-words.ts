@@ -21,9 +21,9 @@ export function formatDifference(change: Change): string {
   const appeared = pairs.filter(({ before, after }) => before === null && after !== null).length;
   const vanished = pairs.filter(({ before, after }) => before !== null && after === null).length;
   if (appeared + vanished === pairs.length || difference === null) return appeared > vanished ? "new" : "gone";
-  const comesOrGoes = [...times(appeared, "new"), ...times(vanished, "gone")].join(", ");
-  if (difference === 0 && comesOrGoes !== "") return comesOrGoes;
-  const rest = comesOrGoes === "" ? "" : ` (${comesOrGoes})`;
+  const seeds = [...times(appeared, "new"), ...times(vanished, "gone")].join(", ");
+  if (difference === 0 && seeds !== "") return seeds;
+  const rest = seeds === "" ? "" : ` (${seeds})`;
   if (isUndecided(change)) return `unknown${rest}`;
   return `${boundSign(change)}${signed(difference, metric.unit)}${give(change)}${rest}`;
 }
@@ -36,8 +36,12 @@ export function formatRelative({ relative }: Pick<Change, "relative">): string {
 /** `+1.24 %`, `> +900 %`; the difference itself where there is nothing to relate it to, or a value comes or goes. */
 export function changeSize(change: Change): string {
   const relative = relativeOf(change);
-  const comesOrGoes = change.pairs.some(({ before, after }) => (before === null) !== (after === null));
-  return relative === "" || comesOrGoes ? formatDifference(change) : relative;
+  return relative === "" || comesOrGoes(change) ? formatDifference(change) : relative;
+}
+
+/** Whether some seed has a value on one side only. */
+export function comesOrGoes({ pairs }: Change): boolean {
+  return pairs.some(({ before, after }) => (before === null) !== (after === null));
 }
 
 /** `formatRelative` of values that may be censored. */

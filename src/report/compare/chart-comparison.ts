@@ -10,7 +10,7 @@ import { membershipCurve, shareAxis, timeAxis } from "../run/chart-membership.ts
 import { faultBands, markAt, measurementsOf, medianCurve, runConditions } from "../run/chart-parts.ts";
 import type { Report } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
-import { settingsDifferences } from "./settings-difference.ts";
+import { readableDifferences } from "./settings-difference.ts";
 
 /**
  * Two reports over one another: how membership and infos spread, bytes over time, and what the bytes are for. Of
@@ -50,7 +50,7 @@ interface Side {
 
 /** A single setting that differs names the sides better than their files do. */
 function formatCompared(a: Report, b: Report, names: { readonly a: string; readonly b: string }) {
-  const [difference, ...others] = settingsDifferences(a.scenario, b.scenario);
+  const [difference, ...others] = readableDifferences(a.scenario, b.scenario);
   if (difference === undefined || others.length > 0) {
     const isLong = names.a.length + names.b.length > 70;
     return { heading: `${names.a} against${isLong ? "\n" : " "}${names.b}`, labels: [names.a, names.b] as const };

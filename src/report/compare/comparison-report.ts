@@ -19,7 +19,7 @@ import { comparisonFields } from "./comparison-json.ts";
 import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
 import { comparisonLines, formatAttribution, mostSignificant, type ShownDivergence } from "./comparison-text.ts";
 import { meanValueOf } from "./mean-value.ts";
-import { readableDifferences, type SettingsDifference } from "./settings-difference.ts";
+import { readableDifferences, type SettingsDifference, settingsDifferences } from "./settings-difference.ts";
 import { type NamedReport, remarksOnSides, type SideBySide } from "./sides.ts";
 
 /** Two to eight reports, and how they differ. */
@@ -37,7 +37,11 @@ export interface ComparedPair {
   readonly headline: string;
   /** Where the events first differ. Only computed when there are two sides. */
   readonly divergence: ShownDivergence | null;
-  readonly settings: readonly SettingsDifference[];
+}
+
+/** The settings in which the two differ, for people. */
+export function changedSettings({ before, after }: ComparedPair): SettingsDifference[] {
+  return readableDifferences(before.report.scenario, after.report.scenario);
 }
 
 /** Two sides are a before and an after; more are alternatives. Null for those. */
@@ -92,8 +96,9 @@ export function comparisonText(
 
 const maxSettings = 20;
 
-function differenceLines({ comparison, divergence, settings }: ComparedPair): string[] {
-  const lines = readableDifferences(settings).map(({ path, before, after }) => `${path}: ${before} → ${after}`);
+function differenceLines(pair: ComparedPair): string[] {
+  const { comparison, divergence } = pair;
+  const lines = changedSettings(pair).map(({ path, before, after }) => `${path}: ${before} → ${after}`);
   return [
     ...lines.slice(0, maxSettings),
     ...andMore(lines, maxSettings, " settings"),
@@ -144,12 +149,12 @@ export function comparisonJson(compared: ComparedReports): string {
   });
 }
 
-function pairFields({ before, after, comparison, headline, divergence, settings }: ComparedPair) {
+function pairFields({ before, after, comparison, headline, divergence }: ComparedPair) {
   return {
     before: { name: before.name, scenario: before.report.scenario.name },
     after: { name: after.name, scenario: after.report.scenario.name },
     headline,
-    settings,
+    settings: settingsDifferences(before.report.scenario, after.report.scenario),
     ...comparisonFields(comparison),
     firstDifference: divergence,
   };
@@ -183,7 +188,9 @@ function alternativeBlocks({ before, after, comparison, headline }: ComparedPair
   ];
 }
 
-function pairBlocks({ comparison, divergence, settings }: ComparedPair): string[] {
+function pairBlocks(pair: ComparedPair): string[] {
+  const { comparison, divergence } = pair;
+  const settings = changedSettings(pair);
   const telling = mostSignificant(comparison.changes);
   const others = comparison.changes.filter((change) => !telling.includes(change)).sort(bySize);
   const [larger, smaller] = [others.filter(isNoticeable), others.filter((change) => !isNoticeable(change))];
@@ -197,11 +204,7 @@ function pairBlocks({ comparison, divergence, settings }: ComparedPair): string[
 }
 
 function settingsTable(settings: readonly SettingsDifference[]): string {
-  const rows = readableDifferences(settings).map(({ path, before, after }) => [
-    code(path),
-    plain(before),
-    plain(after),
-  ]);
+  const rows = settings.map(({ path, before, after }) => [code(path), plain(before), plain(after)]);
   return markdownTable("lll", ["setting", "before", "after"], rows);
 }
 

@@ -18,13 +18,18 @@ export interface SettingsDifference {
 }
 
 /** The settings that decide how a run goes and are not the same in both. */
-export function settingsDifferences(before: ReportedScenario, after: ReportedScenario): SettingsDifference[] {
+export function settingsDifferences(
+  before: ReportedScenario,
+  after: ReportedScenario,
+  replaced = (_scenario: ReportedScenario): object => ({}),
+): SettingsDifference[] {
   const isSameProtocol = familyOf(before) === familyOf(after);
   const leaves = (one: ReportedScenario) =>
     leavesOf({
       ...runSettings(one, "invariants"),
       cluster: withOverlayNamed(one),
       protocol: asWritten(one, isSameProtocol),
+      ...replaced(one),
     });
   const [a, b] = [leaves(before), leaves(after)];
   const paths = [...new Set([...a.keys(), ...b.keys()])].filter((path) => path !== "network.remarks");
@@ -37,12 +42,31 @@ export function settingsDifferences(before: ReportedScenario, after: ReportedSce
 }
 
 /** For people, with one line for a fault that comes or goes. The JSON keeps the plain values. */
-export function readableDifferences(all: readonly SettingsDifference[]): SettingsDifference[] {
+export function readableDifferences(one: ReportedScenario, other: ReportedScenario): SettingsDifference[] {
+  const all = settingsDifferences(one, other, groupsAsWritten);
   const faults = all
     .filter(({ path, before, after }) => /^faults\.\d+\.kind$/.test(path) && [before, after].includes("nothing"))
     .map((kind) => ({ ...kind, path: kind.path.replace(/\.kind$/, "") }));
   const others = all.filter(({ path }) => !faults.some((fault) => path.startsWith(`${fault.path}.`)));
   return [...faults, ...others.map(readableDifference)];
+}
+
+/** What each group overrides, under the paths of a scenario file. */
+function groupsAsWritten({ cluster, host, protocol, groupHosts = [], groupReleases }: ReportedScenario): object {
+  const groups = [...new Set(cluster.places.map(({ group }) => group))].map((name) => {
+    const own = groupHosts.find(({ group }) => group === name);
+    const release = groupReleases.find(({ group }) => group === name);
+    return {
+      host: { ...own?.rates, ...overrides(host, own && { processing: own.processing }) },
+      protocol: { ...overrides(protocol, release?.protocol), ...release?.background },
+    };
+  });
+  return { groupHosts: [], groupReleases: [], "cluster.groups": groups };
+}
+
+function overrides(inherited: object, own: object = {}): object {
+  const usual = leavesOf(inherited);
+  return Object.fromEntries([...leavesOf(own)].filter(([path, value]) => usual.get(path) !== value));
 }
 
 function readableDifference({ path, before, after }: SettingsDifference): SettingsDifference {
@@ -105,7 +129,7 @@ function shortened(text: string): string {
   return text.length > 60 ? `${text.slice(0, 59)}…` : text;
 }
 
-const rates = /^(?:network|faults|groupHosts)\..*\.(?:up|down|rate)$/;
+const rates = /^(?:network|faults|cluster\.groups)\..*\.(?:up|down|rate)$/;
 
 const times =
   /(?:duration|within|loopback|heartbeat|silence|Timeout|processing\.\w+|Interval|Ttl|Delay|DeadTime|joinAt|joinWithin|replay\.(?:first|last)|\.(?:settle|bin|at|every|ttl|for|restart|drain|each))$/;

@@ -4,11 +4,11 @@ import { sidesGaugePictures } from "../compare/charts.ts";
 import {
   type ComparedPair,
   type ComparedReports,
+  changedSettings,
   comparisonName,
   formatConditions,
   onlyPair,
 } from "../compare/comparison-report.ts";
-import { readableDifferences } from "../compare/settings-difference.ts";
 import { remarksOnSides } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
@@ -51,7 +51,7 @@ export function comparePage(
 ${scorecardBlock(table.scorecard)}
 ${remarksOnSides(table).map(warning)}
 </header>
-${pair === null ? null : settingsChanged(pair.settings)}
+${pair === null ? null : settingsChanged(pair)}
 ${gauges.markup}${curves.markup}
 ${picturesOf(options.pictures, true)}
 ${pairs.length === 0 ? null : pair === null ? html`<section><h2 id="changes">Against ${table.sides[0]?.name ?? ""}</h2>${pairs.map(alternative)}</section>` : pairSections(pair, runs.length > 0)}
@@ -71,10 +71,11 @@ function runBlocks({ before, after }: ComparedPair, [a, b]: readonly (Uint8Array
   ];
 }
 
-function alternative({ after, comparison, headline, settings }: ComparedPair): Markup {
+function alternative(pair: ComparedPair): Markup {
+  const { after, comparison, headline } = pair;
   const words = comparison.verdict === "same" ? "nothing differs" : headline;
   return html`<details class="alternative"><summary><strong>${after.name}</strong>: ${withUnitsTied(words)}</summary>
-${settingsChanged(settings)}${changeTables("changes", comparison.changes)}</details>`;
+${settingsChanged(pair)}${changeTables("changes", comparison.changes)}</details>`;
 }
 
 function pairSections({ before, comparison, divergence }: ComparedPair, isRecorded: boolean): Markup {
@@ -94,8 +95,8 @@ ${
 }
 
 /** Few of them stand above the picture, where they explain it. */
-function settingsChanged(all: ComparedPair["settings"]): Markup | null {
-  const settings = readableDifferences(all);
+function settingsChanged(pair: ComparedPair): Markup | null {
+  const settings = changedSettings(pair);
   if (settings.length === 0) return null;
   const list = html`<ul class="settings-changed">${settings.map(
     ({ path, before, after }) => html`<li><code>${path}</code> ${before} → <strong>${after}</strong></li>`,

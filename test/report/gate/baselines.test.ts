@@ -25,11 +25,16 @@ describe("the baseline of a threshold", () => {
   };
   const { runs, means } = gateRecord(recordOf(columns), gateOn(bytes));
 
-  test("keeps for each seed only what is judged, with the maximum of a median", () => {
+  test("keeps for each seed only the scorecard's metrics, with the maximum of a median", () => {
     const kept = Object.entries(runs[0].metrics).filter(([, value]) => value !== null);
-    expect(Object.fromEntries(kept)).toEqual({ [bytes]: 1000, [time]: 1, "dissemination.t99.max": 3 });
+    expect(Object.fromEntries(kept)).toEqual({
+      [bytes]: 1000,
+      [time]: 1,
+      "dissemination.t99.max": 3,
+      "bytes.crossSite": 5,
+    });
     expect(runs.map(({ censored }) => censored)).toEqual([undefined, undefined, [time]]);
-    expect(gateRecord(recordOf(columns), { metrics: [], isDefault: true }).runs[0].metrics["bytes.crossSite"]).toBe(5);
+    expect(gateRecord(recordOf(columns), gateOn(), ["hops.max"]).runs[0].metrics["hops.max"]).toBe(4);
   });
 
   test("has rounded means, in which an unsent key counts as 0 and a missing time does not", () => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { checkScorecard } from "../../../src/report/check/check-scorecard.ts";
 import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
 import { formatBandwidth, formatStates, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
 import { bytes, checkedWith, checks, exact, gated, gateOn, payload, seeds, time } from "./support.ts";
@@ -18,13 +19,13 @@ const changed = (values, fields = {}) => {
 
 test("outcomes rank from a failed run down to a pass, and are counted in that order", () => {
   const all = ["same", "undecided", "worse", "same", "violated", "failed"].map((name) => checks[name]);
-  expect(formatStates(overviewOf(all, "none"))).toBe("1 failed, 1 violated, 1 changed, 1 undecided, 2 ok");
+  expect(formatStates(overviewOf(all, "none"))).toBe("2 failed, 1 violated, 1 undecided, 2 ok");
 });
 
 test("the size of a regression ranks before that of an improvement beside it", () => {
   const all = [
     changed({ "bytes.total": 10 }, { name: "better" }),
-    changed({ [bytes]: 110, [time]: 80 }, { name: "worse outside the columns" }),
+    changed({ [bytes]: 110, [time]: 80 }, { name: "10 % worse, and a little better" }),
     changed({ "bytes.total": 110, [time]: 10 }, { name: "10 % worse" }),
     changed({ "bytes.total": 120 }, { name: "20 % worse" }),
   ];
@@ -32,8 +33,8 @@ test("the size of a regression ranks before that of an improvement beside it", (
 });
 
 test("a cell has both values, and a direction unless the change is tolerated or a run failed", () => {
-  const worse = checkedWith(payload(101));
-  const cells = [worse, checks.tolerated, { ...worse, failed: checks.failed.failed }].map((one) => rowOf(one).cells[0]);
+  const worse = changed({ [bytes]: 101 });
+  const cells = [worse, checks.within, { ...worse, failed: checks.failed.failed }].map((one) => rowOf(one).cells[2]);
   expect(cells).toMatchObject([
     { before: { value: 100 }, after: { value: 101 }, change: "+1 %", direction: "worse" },
     { change: "+1 %", direction: "neither" },
@@ -45,15 +46,15 @@ test.each([
   [{ "membership.time": [null, null], "membership.share": [0.5, null] }, true],
   [{ "membership.time": [null], "membership.share": [null] }, false],
   [{ "bytes.total": [1] }, false],
-])("with %j, membership has a cell: %s", (columns, hasCell) =>
-  expect(rowOf(checkedWith(exact(columns, columns))).cells[1].after !== null).toBe(hasCell),
+])("with %j, start-up has a row: %s", (columns, hasRow) =>
+  expect(checkScorecard(exact(columns, columns)).rows.some(({ label }) => label === "start-up")).toBe(hasRow),
 );
 
 test.each([
-  [{ "bytes.total": 120 }, /^$/],
-  [{ "bytes.total": 80 }, /^$/],
-  [{ [bytes]: 80 }, /^better: bytes on the wire -20 %$/],
-  [{ [bytes]: 120, [time]: 50 }, /^better and worse: bytes on the wire \+20 %/],
+  [{ [bytes]: 120 }, /^$/],
+  [{ [bytes]: 80 }, /^$/],
+  [{ "bytes.total": 80 }, /^better: payload -20 %$/],
+  [{ "bytes.total": 120, [time]: 50 }, /^a trade-off: payload \+20 %/],
 ])("the note on %j says only what the cells hide", (values, note) => expect(rowOf(changed(values)).note).toMatch(note));
 
 test.each([
@@ -61,8 +62,8 @@ test.each([
   [101, 0.5, /^[^;]*50 %[^;]*$/],
   [120, 1, /^$/],
 ])("at %i bytes of 100, an unchanged membership of %d is not given as the cause", (size, share, note) => {
-  const columns = (total) => ({ "bytes.total": seeds(20, total), "membership.share": seeds(20, share) });
-  expect(rowOf(checkedWith(gated(columns(100), columns(size), gateOn("bytes.total")))).note).toMatch(note);
+  const columns = (total) => ({ [bytes]: seeds(20, total), "membership.share": seeds(20, share) });
+  expect(rowOf(checkedWith(gated(columns(100), columns(size), gateOn(bytes)))).note).toMatch(note);
 });
 
 test("a baseline is called older only until it is recorded again", () => {
@@ -102,7 +103,7 @@ describe("a comment", () => {
 
   test("has the judged metrics and the advice of a gate that passes, in its details", () => {
     const [, ...folded] = checkedMarkdown([checks.better], "none").split("<details>");
-    expect(folded).toEqual([expect.stringMatching(/`bytes\.wire`.*100.B.*80.B[\s\S]*RECORD/)]);
+    expect(folded).toEqual([expect.stringMatching(/wire bytes.*100.B.*80.B[\s\S]*RECORD/)]);
   });
 
   test("says when nothing was recorded", () =>

@@ -16,7 +16,7 @@ test("JUnit skips an undecided or unmeasured metric, and passes no other", () =>
 test("a failure shows its metrics and how to replay it, above the folded details", () => {
   const [comment] = checkedMarkdown([checks.worse], "none").split("<details>");
   for (const text of [comment, checkedText([checks.worse], "none")])
-    expect(text).toMatch(/bytes\.wire.*100.B.*120.B.*worse[\s\S]*REPLAY 2/);
+    expect(text).toMatch(/wire bytes.*100.B.*120.B.*worse[\s\S]*REPLAY 2/);
 });
 
 test.each([
@@ -76,7 +76,7 @@ test("the terminal gives the verdict and advice of every gate, but the table of 
   const text = checkedText([checks.worse, checks.better, checks.within, checks.redefined], "none");
   expect(text).toMatch(/better by more.*\n.*keep the improvement/);
   expect(text).not.toMatch(/no regression|today's definitions|--strict/);
-  expect(text.match(/noise +result/g)).toHaveLength(1);
+  expect(text.match(/baseline +now/g)).toHaveLength(1);
   expect(checkedText([checks.worse, tooNoisy], "done")).toContain("set seeds: 900");
   expect(checkedText([checks.worse, checks.undecided], "none")).toContain("--strict makes");
   expect(checkedText([checks.strict], "none")).not.toContain("--strict makes");
@@ -85,7 +85,7 @@ test("the terminal gives the verdict and advice of every gate, but the table of 
 test("failed seeds are listed up to a limit, and violations in full", () => {
   const failing = (count) => [{ ...checks.failed, failed: seeds(count, { seed: 1, reason: "boom" }) }];
   expect(checkedText(failing(3), "none")).not.toContain("more seed");
-  expect(checkedText(failing(5), "none")).toMatch(/yaml\)\n(?:.*boom\n){3} +and 2 more seeds/);
+  expect(checkedText(failing(5), "none")).toMatch(/runs? failed\n(?:.*boom\n){3} +and 2 more seeds/);
   expect(checkedMarkdown(failing(22), "none")).toMatch(/```\w*\n(?:.*boom\n){20}.*2 more/);
   const violated = { ...checks.violated, expectations: seeds(5, checks.violated.expectations[0]) };
   expect(checkedText([violated], "none").match(/VIOLATED: x/g)).toHaveLength(5);
@@ -107,15 +107,15 @@ test("a comment that is one byte too long drops the next least important part", 
   expect(comment(Buffer.byteLength(text))).toBe(text);
   for (const omitted of [
     "most of the other metrics._",
-    "all but the key metrics._",
+    "all but the scorecards._",
     "come from._",
     "all metrics._",
     "The rest",
   ]) {
     text = comment(Buffer.byteLength(text) - 1);
     expect(text).toContain(omitted);
-    const hasSources = /other metrics|key metrics/.test(omitted);
+    const hasSources = /other metrics|scorecards/.test(omitted);
     expect(text.includes("first difference")).toBe(hasSources);
-    expect(text.includes("| metric")).toBe(hasSources || omitted === "come from._");
+    expect(/^\| wire bytes/m.test(text)).toBe(hasSources || omitted === "come from._");
   }
 });

@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { furtherMetricsIn, judgeFurther } from "../../../src/report/check/threshold/further-metrics.ts";
+import { isClearMajority } from "../../../src/measure/significance.ts";
 import { mayBeNoise } from "../../../src/report/check/threshold/gate.ts";
-import { judgeMetric } from "../../../src/report/check/threshold/judge.ts";
-import { isClearMajority, looseMarginOfMean, marginOfMean } from "../../../src/report/check/threshold/noise.ts";
+import { judgeFurther, judgeMetric } from "../../../src/report/check/threshold/judge.ts";
+import { looseMarginOfMean, marginOfMean } from "../../../src/report/check/threshold/noise.ts";
 import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
+import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { bytes, delivered, exact, gated, gateOn, runsOf, seeds, time } from "./support.ts";
 
 const judge = (name, before, after, threshold = 0.05) =>
@@ -16,9 +17,11 @@ test("a margin is Student's t times the standard error", () => {
   expect(marginOfMean([1])).toBe(Infinity);
 });
 
-test("the sign test takes 18 of 20 seeds, and at least 13", () => {
-  expect([isClearMajority(18, 20), isClearMajority(13, 13)]).toEqual([true, true]);
-  expect([isClearMajority(17, 20), isClearMajority(12, 12)]).toEqual([false, false]);
+// Both tails have 0.26 % for 17 of 20 and 1.2 % for 16; 0.39 % for 9 of 9 and 0.78 % for 8 of 8.
+test("the sign test at 0.5 % takes 17 of 20 seeds, and at least 9", () => {
+  const isClear = (count, total, tests = 1) => isClearMajority(count, total, { metric: time, tests });
+  expect([isClear(17, 20), isClear(9, 9)]).toEqual([true, true]);
+  expect([isClear(16, 20), isClear(8, 8), isClear(17, 20, 2)]).toEqual([false, false, false]);
 });
 
 describe("a judged metric", () => {
@@ -116,7 +119,8 @@ describe("the sensitivity of a baseline", () => {
 
 describe("a further metric", () => {
   const name = "detection.dead.max";
-  const judged = (before, after) => judgeFurther(0.05, runsOf(before), runsOf(after));
+  const judged = (before, after) =>
+    judgeFurther(rowsFor([before, after].flatMap(runsOf)), 0.05, runsOf(before), runsOf(after));
 
   test.each([
     ["a rise of exactly the threshold", seeds(20, 100), seeds(20, 105), "ok"],
@@ -127,29 +131,29 @@ describe("a further metric", () => {
     ["a drop beside a stuck seed", seeds(20, 100), seeds(20, 50, null), "ok"],
     ["a rise that one huge value blurs", seeds(20, 100), seeds(20, 106, 1e6), "worse"],
     ["one huge value alone", seeds(20, 100), seeds(20, 105, 1e6), "ok"],
-    ["an unproven rise of over a quarter", [100, 100], [126, 900], "undecided"],
-    ["an unproven rise of a quarter", [100, 100], [125, 900], "ok"],
+    ["an unproven rise of a quarter", [100, 100], [125, 900], "undecided"],
+    ["an unproven rise of under a quarter", [100, 100], [124, 900], "ok"],
     ["four of seven seeds stuck", seeds(7, 100), seeds(7, null, 100, 100, 100), "worse"],
     ["three of five seeds stuck", seeds(5, 100), seeds(5, null, 100, 100), "undecided"],
     ["half the seeds stuck", seeds(4, 100), seeds(4, null, 100, 100), "ok"],
     ["nearly all stuck, where one was", seeds(20, 100, null), seeds(20, null, null, 100), "worse"],
     ["the last finishing seed stuck", [">1", 1], [">1", ">1"], "undecided"],
     ["seeds that were stuck before", [">1", ">1"], [">2", ">2"], "ok"],
-    ["seeds that now finish", seeds(20, ">1"), seeds(20, 1), "ok"],
+    ["seeds that now finish", seeds(20, ">1"), seeds(20, 1), "better"],
   ])("judges %s", (_, before, after, result) =>
     expect(judged({ [name]: before }, { [name]: after })).toMatchObject([{ result }]),
   );
 
   test("is left out if it is always 0, has gone, or is the time of the only kind of key", () => {
-    const only = { [name]: [0], [`${time}.a`]: [1] };
+    const only = { "steady.crossSiteWirePerSecond": [0], [`${time}.a`]: [1] };
     expect(judged({ ...only, "bytes.crossSite": [1] }, only)).toEqual([]);
     expect(judged(only, { ...only, [`${time}.b`]: [1] }).map(({ metric }) => metric.name)).toEqual([`${time}.a`]);
   });
 
   test("covers the first 32 kinds of key by name", () => {
     const kinds = seeds(33, time).map((metric, index) => `${metric}.k${10 + index}`);
-    const columns = Object.fromEntries([...kinds.toReversed(), bytes].map((kind) => [kind, [null, 1]]));
-    expect(furtherMetricsIn(runsOf(columns))).toEqual(kinds.slice(0, 32));
+    const columns = Object.fromEntries(kinds.toReversed().map((kind) => [kind, [null, 1]]));
+    expect(judged(columns, columns).map(({ metric }) => metric.name)).toEqual(kinds.slice(0, 32));
   });
 });
 

@@ -2,9 +2,10 @@ import { describe, expect, test } from "vitest";
 import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
 import { failingMetrics, failsCheck, hasDetails, stateOf, subjectLines } from "../../../src/report/check/checked.ts";
 import { detailsOf } from "../../../src/report/check/details.ts";
-import { headline, overallOf } from "../../../src/report/check/headline.ts";
+import { headline } from "../../../src/report/check/headline.ts";
 import { checkedJunit } from "../../../src/report/check/junit.ts";
 import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
+import { overallOf } from "../../../src/report/check/overall.ts";
 import { deliveryCaveat, formatBandwidth, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
 import { checkedText } from "../../../src/report/check/text.ts";
 import { formatMoreSeeds, gateRow, outlierLines, sensitivityLines } from "../../../src/report/check/threshold/text.ts";
@@ -28,7 +29,7 @@ test.each([
   ["same", "ok", false, "as before", false],
   ["within", "ok", false, "updated", false],
   ["better", "improved", false, "updated", false],
-  ["worse", "changed", true, "updated", false],
+  ["worse", "failed", true, "updated", false],
   ["undecided", "undecided", false, "updated", false],
   ["strict", "undecided", true, "updated", false],
   ["violated", "violated", true, "violated", true],
@@ -92,28 +93,28 @@ describe("the headline", () => {
       "different",
       gated({ [time]: [100, 100] }, { [time]: [101, 101] }),
     ],
-    ["better by more than 5 %: bytes.wire -20 %", "better", fromHundred(80)],
-    ["cannot tell at a threshold of 5 %: bytes.wire +10 %", "different", noisy],
-    ["worse: seed 1 far outside the baseline in bytes.wire", "worse", fromHundred(100, 900)],
-    ["worse: seeds 1, 2, 3, 4 far outside the baseline in bytes.wire", "worse", fromHundred(100, ...seeds(4, 900))],
-    ["worse: 5 seeds far outside the baseline in bytes.wire", "worse", fromHundred(100, ...seeds(5, 900))],
+    ["better by more than 5 %: wire bytes -20 %", "better", fromHundred(80)],
+    ["cannot tell at a threshold of 5 %: wire bytes +10 %", "different", noisy],
+    ["worse: seed 1 far outside the baseline in wire bytes", "worse", fromHundred(100, 900)],
+    ["worse: seeds 1, 2, 3, 4 far outside the baseline in wire bytes", "worse", fromHundred(100, ...seeds(4, 900))],
+    ["worse: 5 seeds far outside the baseline in wire bytes", "worse", fromHundred(100, ...seeds(5, 900))],
     [
-      "worse by more than 5 %: bytes.total +20 %; most in infos (load)",
+      "worse by more than 5 %: payload +20 %; most in infos (load)",
       "worse",
       gated(infos(100), infos(120), gateOn("bytes.total")),
     ],
     [
-      "worse by more than 5 %: bytes.perNode.max +20 %",
+      "worse by more than 5 %: busiest node's payload +20 %",
       "worse",
       gated(infos(100), infos(120), gateOn("bytes.perNode.max")),
     ],
     ["other events, with the same metrics", "different", { ...payload(101), changes: [] }],
     ["the same events as recorded", "different", checks.redefined.comparison],
-    ["better: bytes on the wire -20 %", "better", exact({ [bytes]: [100] }, { [bytes]: [80] })],
-    ["better: membership.time now reached", "better", exact({ "membership.time": [null] }, { "membership.time": [1] })],
+    ["better: wire bytes -20 %", "better", exact({ [bytes]: [100] }, { [bytes]: [80] })],
+    ["better: start-up never → 1 ns", "better", exact({ "membership.time": [null] }, { "membership.time": [1] })],
     [
-      `better and worse: payload bytes +20 %; faster: ${time} -50 %`,
-      "better and worse",
+      "a trade-off: payload +20 %, median update -50 %",
+      "a trade-off",
       exact({ "bytes.total": [100], [time]: [2] }, { "bytes.total": [120], [time]: [1] }),
     ],
   ])("%s", (text, overall, comparison) =>
@@ -177,7 +178,7 @@ describe("the overview", () => {
     ["strict", "fails with --strict"],
     ["undecided", ""],
     ["redefined", "older baseline: definitions changed"],
-    ["worse", "worse by more than 5 %: bytes.wire +20 %"],
+    ["worse", ""],
   ])("explains %s where its columns do not", (name, note) =>
     expect(overviewOf([checks[name]], "none")[0].note).toBe(note),
   );
@@ -236,19 +237,17 @@ test("under a threshold, each change has the direction of its own metric's resul
 test("a violation is followed by a change only if that fails too", () =>
   expect(
     [null, fromHundred(101), fromHundred(120)].map((comparison) => headline({ ...checks.violated, comparison })),
-  ).toEqual(["violates x", "violates x", "violates x; worse by more than 5 %: bytes.wire +20 %"]));
+  ).toEqual(["violates x", "violates x", "violates x; worse by more than 5 %: wire bytes +20 %"]));
 
 test.each([
-  ["steady.wirePerSecond", 120, [0, 9, null], true],
-  ["steady.wirePerSecond", 120, [0, 0, 0], false],
-  ["steady.wirePerSecond", 101, [0, 9, null], false],
-  [bytes, 120, [0, 9, null], false],
-])("%s at %i per cent, with steady.needs of %j, is called provisional: %s", (name, value, needs, isSaid) => {
-  const after = { [name]: seeds(3, value), "steady.needs": needs };
-  const checked = checkedWith(gated({ [name]: seeds(3, 100) }, after), { current: recordOf(after) });
-  expect(detailsOf(checked, "none").notes.filter((note) => note.includes("steady"))).toEqual(
-    isSaid ? [expect.stringContaining("not steady in 2 seeds")] : [],
-  );
+  ["steady.wirePerSecond", 120, [0, 9, null], "undecided", "~ 120 B/s"],
+  ["steady.wirePerSecond", 120, [0, 0, 0], "worse", "120 B/s"],
+  ["steady.wirePerSecond", 101, [0, 9, null], "ok", "~ 101 B/s"],
+  [bytes, 120, [0, 9, null], "worse", "120 B"],
+])("%s at %i per cent, with steady.needs of %j, is %s and shown as %s", (name, value, needs, result, text) => {
+  const comparison = gated({ [name]: seeds(3, 100) }, { [name]: seeds(3, value), "steady.needs": needs });
+  const row = detailsOf(checkedWith(comparison), "none").scorecard.rows.find(({ metric }) => metric === name);
+  expect([comparison.gate.result, row.cells[1].text]).toEqual([result, text]);
 });
 
 test("a loss that the baseline had too is noted after the regression, or alone", () => {
@@ -260,7 +259,7 @@ test("a loss that the baseline had too is noted after the regression, or alone",
     overviewOf([checkedWith(gated(run(100), run(size), gateOn(bytes)), { current: recordOf(run(size)) })], "none")[0]
       .note;
   expect(note(101)).toContain("10 of 20 updates");
-  expect(note(120)).toBe(`worse by more than 5 %: bytes.wire +20 %; ${note(101)}`);
+  expect(note(120)).toBe(`worse by more than 5 %: wire bytes +20 %; ${note(101)}`);
 });
 
 test("--strict fails no scenario that passes, and still names the metrics of a regression", () => {
@@ -275,7 +274,7 @@ test("--strict fails no scenario that passes, and still names the metrics of a r
 test("the headline and the seed to replay come from the metric that failed, not from one that passed", () => {
   const before = { [time]: seeds(20, 100), [bytes]: seeds(20, 100) };
   const checked = checkedWith(gated(before, { [time]: seeds(20, 100, 101), [bytes]: seeds(20, 120, 119, 121) }));
-  expect(headline(checked)).toBe("worse by more than 5 %: bytes.wire +20 %");
+  expect(headline(checked)).toBe("worse by more than 5 %: wire bytes +20 %");
   expect(detailsOf(checked, "none").advice[0]).toBe("replay: REPLAY 2");
 });
 
@@ -293,12 +292,24 @@ test.each([
   expect(headline({ ...checks.unrecorded, expectations })).toBe(text);
 });
 
-test.each([
-  [0, true],
-  [1, false],
-])("with %i of 5 updates still incomplete, every update is said to arrive: %s", (left, isSaid) => {
-  const [before, after] = [5, left].map((count) => ({ "dissemination.incomplete": [count] }));
-  expect(headline(checkedWith(exact(before, after))).includes("every update")).toBe(isSaid);
+test("a repair is named beside the bytes that it costs, before any larger gain", () => {
+  const comparison = exact(
+    { [delivered]: [0.625], [bytes]: [100], [time]: [100] },
+    { [delivered]: [1], [bytes]: [150], [time]: [1] },
+  );
+  expect(headline(checkedWith(comparison))).toBe("a trade-off: wire bytes +50 %, delivered +60 %");
+});
+
+test("the short table has the row that the headline names", () =>
+  expect(checkedText([checkedWith(payload(120))], "none")).toMatch(/payload +100 B +120 B +\+20 % +worse\n/));
+
+test("outliers do not hide which key grew", () => {
+  const columns = (...first) =>
+    Object.fromEntries(
+      ["bytes.total", "bytes.infos", "infos.bytes.load"].map((name) => [name, seeds(20, 100, ...first)]),
+    );
+  const text = checkedText([checkedWith(gated(columns(), columns(900), gateOn("bytes.total")))], "none");
+  expect(text).toMatch(/900 B in seed 1.*\n.*infos \+40 B \(load \+40 B\)/);
 });
 
 test.each([

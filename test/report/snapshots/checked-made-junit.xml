@@ -19,7 +19,7 @@ bytes.infos    600,000 B  →    601,000 B  +1,000 B  +0.167 %  tolerated
     <testcase classname="tolerated" name="baseline: overlay"/>
     <testcase classname="tolerated" name="baseline: other metrics"/>
     <testcase classname="tolerated" name="baseline: course">
-      <system-out>within tolerance: worse: payload bytes +0.1 %, mainly infos
+      <system-out>within tolerance: worse: payload +0.1 %
 payload bytes: infos +1,000 B
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </system-out>
@@ -38,7 +38,7 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
     </testcase>
     <testcase classname="beyond-tolerance" name="baseline: other metrics"/>
     <testcase classname="beyond-tolerance" name="baseline: course">
-      <failure type="baseline" message="worse: hops.max +25 %">worse: hops.max +25 %
+      <failure type="baseline" message="different: hops.max +25 %">different: hops.max +25 %
 overlay: hops.max +1 (+25 %)
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
@@ -58,7 +58,7 @@ bytes.stamps    300,000 B  →  100,000 B  -195 KiB  -66.7 %  better
     <testcase classname="better" name="baseline: overlay"/>
     <testcase classname="better" name="baseline: other metrics"/>
     <testcase classname="better" name="baseline: course">
-      <failure type="baseline" message="better: payload bytes -20 %, mainly stamps">better: payload bytes -20 %, mainly stamps
+      <failure type="baseline" message="better: wire bytes -14.3 %">better: wire bytes -14.3 %
 payload bytes: stamps -195 KiB
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
@@ -78,7 +78,7 @@ bytes.infos    600,000 B  →    600,001 B  +1 B  +0.000167 %  worse
     <testcase classname="worse" name="baseline: overlay"/>
     <testcase classname="worse" name="baseline: other metrics"/>
     <testcase classname="worse" name="baseline: course">
-      <failure type="baseline" message="worse: payload bytes +0.0001 %, mainly infos; membership.time no longer reached">worse: payload bytes +0.0001 %, mainly infos; membership.time no longer reached
+      <failure type="baseline" message="worse: start-up 1.32 s → never">worse: start-up 1.32 s → never
 payload bytes: infos +1 B
 time: membership.time gone
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
@@ -101,7 +101,7 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
 </failure>
     </testcase>
     <testcase classname="violated-expectation" name="baseline: course">
-      <failure type="baseline" message="worse: redundancy +24 %">worse: redundancy +24 %
+      <failure type="baseline" message="different: redundancy +24 %">different: redundancy +24 %
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
@@ -143,7 +143,7 @@ settled.time      4.1 s  →   4.1 s   new for 1 seed  better
     <testcase classname="several-seeds" name="baseline: overlay"/>
     <testcase classname="several-seeds" name="baseline: other metrics"/>
     <testcase classname="several-seeds" name="baseline: course">
-      <failure type="baseline" message="worse: membership.time no longer reached for 1 of 3 seeds">worse: membership.time no longer reached for 1 of 3 seeds
+      <failure type="baseline" message="worse: start-up 1.32 s → never (1 of 3 seeds)">worse: start-up 1.32 s → never (1 of 3 seeds)
 time: membership.time gone for 1 seed, settled.time new for 1 seed
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs (3 of 3 seeds differ in their events)
 </failure>
@@ -175,7 +175,7 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
     <testcase classname="odd-characters" name="baseline: overlay"/>
     <testcase classname="odd-characters" name="baseline: other metrics"/>
     <testcase classname="odd-characters" name="baseline: course">
-      <failure type="baseline" message="worse: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %">worse: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %
+      <failure type="baseline" message="different: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %">different: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %
 first difference: seed 1: ```
 ::error::no
 \u0007 ``` @all
@@ -184,8 +184,8 @@ first difference: seed 1: ```
   </testsuite>
   <testsuite name="split" file="scenarios/split.yaml" tests="6" failures="3" errors="0" skipped="0">
     <testcase classname="split" name="baseline: protobuf bytes">
-      <failure type="baseline" message="bytes.total 1,000,000 B → 550,000 B -439 KiB -45 % delivered less, and 1 more metric">bytes.total  1,000,000 B  →  550,000 B  -439 KiB  -45 %  delivered less
-bytes.infos    600,000 B  →  150,000 B  -439 KiB  -75 %  delivered less
+      <failure type="baseline" message="bytes.total 1,000,000 B → 550,000 B -439 KiB -45 % no gain, and 1 more metric">bytes.total  1,000,000 B  →  550,000 B  -439 KiB  -45 %  no gain
+bytes.infos    600,000 B  →  150,000 B  -439 KiB  -75 %  no gain
 </failure>
     </testcase>
     <testcase classname="split" name="baseline: on the wire"/>
@@ -194,14 +194,14 @@ bytes.infos    600,000 B  →  150,000 B  -439 KiB  -75 %  delivered less
 dissemination.complete       902  →     115        -787     -87.3 %  worse
 dissemination.incomplete       0  →     787        +787              worse
 dissemination.delivered    100 %  →    52 %  -48 points       -48 %  worse
-dissemination.t50.p50       2 ms  →    1 ms       -1 ms       -50 %  delivered less
+dissemination.t50.p50       2 ms  →    1 ms       -1 ms       -50 %  no gain
 dissemination.t99.max     400 ms  →  &gt; 55 s   &gt; +54.6 s  &gt; +13650 %  worse
 </failure>
     </testcase>
     <testcase classname="split" name="baseline: overlay"/>
     <testcase classname="split" name="baseline: other metrics"/>
     <testcase classname="split" name="baseline: course">
-      <failure type="baseline" message="worse: delivered less: 787 of 902 updates did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %">worse: delivered less: 787 of 902 updates did not reach every node; payload bytes -45 %, mainly infos; slower: dissemination.t99.p50 &gt; +7965 %
+      <failure type="baseline" message="delivered less: 787 of 902 updates did not reach every node">delivered less: 787 of 902 updates did not reach every node
 payload bytes: infos -439 KiB
 time: dissemination.t99.max &gt; +54.6 s (&gt; +13650 %), dissemination.t99.p50 &gt; +24.7 s (&gt; +7965 %), dissemination.t50.p50 -1 ms (-50 %)
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs

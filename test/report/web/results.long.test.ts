@@ -59,16 +59,14 @@ describe.skipIf(isMissing)("at 390 px", () => {
   });
 
   test.each([
-    ["compare", "overlays-compared", [], /wire bytes: /],
+    ["compare", "overlays-compared", [], /^No ranking from 1\sseed/],
     ["sweep", "overlays-sweep", ["--pages", "0"], /^3\sof 3\spoints meet expect/],
   ])("the page of %s opens with its verdict, and draws the curves", async (command, written, more, verdict) => {
     const folder = folderWith({ "s.yaml": overlays });
     await gossipsim(folder, [command, "s.yaml", "--no-charts", ...more]);
     const page = await onPhone(join(folder, "reports", written, "report.html"));
     expect(await page.locator(".verdict").textContent()).toMatch(verdict);
-    expect(await page.locator("#convergence button").allTextContents()).toEqual(
-      ["line", "ring", "star"].map((shape) => (command === "compare" ? `overlay=${shape}` : shape)),
-    );
+    expect(await page.locator("#convergence button").allTextContents()).toEqual(["line", "ring", "star"]);
     expect(await page.locator("#convergence canvas").count()).toBe(3);
 
     const errors: Error[] = [];

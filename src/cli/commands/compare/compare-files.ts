@@ -2,7 +2,6 @@ import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { type ComparedPair, comparisonJson, comparisonText } from "../../../report/compare/comparison-report.ts";
-import { settingsDifferences } from "../../../report/compare/settings-difference.ts";
 import {
   type ComparedReport,
   compareRuns,
@@ -150,7 +149,6 @@ function pairOf(
     comparison: compareRuns(common(before), common(after), strictness.tests),
     headline: formatVerdict(standingOf([before.side, after.side], rows, strictness)),
     divergence: null,
-    settings: settingsDifferences(before.report.scenario, after.report.scenario),
   };
 }
 

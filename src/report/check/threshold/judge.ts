@@ -4,7 +4,15 @@ import { pairBySeed } from "../../../measure/pair-by-seed.ts";
 import { isMilestone } from "../../format.ts";
 import { metricNamed, type RecordedMetric, type RecordedRun } from "../../run/record.ts";
 import { isJudged, isMeasuredIn, type RowDefinition } from "../../scorecard/rows.ts";
-import { clearDirection, finiteValue, isUnfinished, isUnsteady, setbackIn, signOf } from "../../scorecard/rule.ts";
+import {
+  clearDirection,
+  finiteValue,
+  isUnfinished,
+  isUnsteady,
+  type Strictness,
+  setbackIn,
+  signOf,
+} from "../../scorecard/rule.ts";
 import { looseMarginOfMean, marginOfMean } from "./noise.ts";
 import { type Outlier, outliersOf, valuesOf } from "./outliers.ts";
 
@@ -52,7 +60,7 @@ export function judgeMetric(
   const recorded = meanOrNull(values.map(({ was }) => was));
   const outliers =
     isUnsteady(before, name) || isUnsteady(after, name) ? [] : outliersOf(metric, threshold, before, after);
-  const direction = clearDirection(name, before, after, { threshold, tests: 1, enoughSeeds: 2, needsValue: true });
+  const direction = directionOf(name, before, after, { threshold, tests: 1, enoughSeeds: 2, needsValue: true });
   const unclear = isOpen(pairs, name) ? "undecided" : unclearResult(regressions, threshold * Math.abs(recorded ?? 0));
   const [worst] = values.filter(({ regression }) => regression > 0).sort((a, b) => b.regression - a.regression);
   const stuck = pairs.find(([a, b]) => !isUnfinished(a, name) && isUnfinished(b, name))?.[1];
@@ -67,6 +75,19 @@ export function judgeMetric(
     outliers,
     worstSeed: (outliers[0] ?? stuck ?? worst)?.seed ?? null,
   };
+}
+
+/** The rule relates a difference to the better side, but "better by 5 %" means 5 % of the baseline. */
+function directionOf(
+  name: string,
+  before: readonly RecordedRun[],
+  after: readonly RecordedRun[],
+  strictness: Strictness,
+) {
+  const direction = clearDirection(name, before, after, strictness);
+  if (direction !== "better" || before.some((run) => isUnfinished(run, name))) return direction;
+  const [was, is] = [mean(valuesOf(before, name)), mean(valuesOf(after, name))];
+  return Math.abs(is - was) > strictness.threshold * Math.abs(was) ? direction : null;
 }
 
 /** `regressions`: by how much each seed got worse. */
@@ -110,7 +131,7 @@ export function judgeFurther(
     const isSuspect =
       !noisyTimes.test(name) &&
       setbackIn(name, after, before, { ...strictness, threshold: Math.max(threshold, plainRise) });
-    const result = clearDirection(name, before, after, strictness) ?? (isSuspect ? "undecided" : "ok");
+    const result = directionOf(name, before, after, strictness) ?? (isSuspect ? "undecided" : "ok");
     return { ...judgeMetric(name, threshold, before, after), result, outliers: [] };
   });
 }
