@@ -18,6 +18,8 @@ export interface Strictness extends Omit<Hypothesis, "metric"> {
   readonly threshold: number;
   /** A side without any value never got there. Otherwise it had nothing to measure, as with detection without faults. */
   readonly needsValue?: boolean;
+  /** In place of the metric's own direction, for a search that aims the other way. */
+  readonly worse?: "higher" | "lower";
 }
 
 export const usualThreshold = 0.05;
@@ -39,7 +41,12 @@ export function setbackIn(
 ): Setback | null {
   const lacksValue = (side: readonly SeededRun[]) => side.every((run) => finiteValue(run, metric) === null);
   if (!strictness.needsValue && !isMilestone(metric) && (lacksValue(runs) || lacksValue(others))) return null;
-  if (metricNamed(metric).worse === "neither" || isUnsteady(runs, metric) || isUnsteady(others, metric)) return null;
+  if (
+    (strictness.worse ?? metricNamed(metric).worse) === "neither" ||
+    isUnsteady(runs, metric) ||
+    isUnsteady(others, metric)
+  )
+    return null;
   // A random fault may leave a seed with nobody to catch up.
   const counts = (run: SeededRun) =>
     metric.startsWith("catchUp.") ? run.metrics[metric] != null : isMeasuredIn(run, metric);
@@ -74,7 +81,7 @@ function stuckSeeds(pairs: Pairs, hypothesis: Hypothesis): Setback | null {
 const minStuck = 4;
 
 function higherValues(pairs: Pairs, rule: Strictness & Hypothesis): Setback | null {
-  const metric = metricNamed(rule.metric);
+  const metric = { ...metricNamed(rule.metric), ...(rule.worse && { worse: rule.worse }) };
   const values = pairs.flatMap(([other, run]) => {
     const [was, is] = [finiteValue(other, metric.name), finiteValue(run, metric.name)];
     // A lower bound can lose, but not win.

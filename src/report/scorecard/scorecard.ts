@@ -121,7 +121,7 @@ function isWorthShowing(
 ): boolean {
   const values = cells.flatMap(({ value }) => value ?? []);
   const [least, most] = [Math.min(...values), Math.max(...values)];
-  if (metric === "workload.share") return least < 0.25;
+  if (metric === "workload.share") return most < 0.25;
   // Where each update has its own key, all sides grow.
   if (metric.startsWith("readable.growth") && cells.length > 1 && least > 0) return false;
   if (group !== "job") return !isDetail;

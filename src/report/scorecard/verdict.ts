@@ -39,12 +39,12 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
   // A loss has its own sentence, and an unlucky seed must not hide the largest difference.
   const tradeOff = tradeOffIn(standing);
   const named = tradeOff === null || tradeOff.some(({ gap }) => gap?.isLoss) ? [largest] : tradeOff;
-  const differences = named.map(format).join(", but ");
+  const differences = named[0]?.gap?.isLoss ? "" : `: ${named.map(format).join(", but ")}`;
   if (seeds === 1 || !defeats.some(({ isClear }) => isClear))
-    return `No ranking from ${countOf(seeds, "seed")}${advice}: ${differences}.`;
-  if (named.length === 1) return `No side is clearly best${advice}: ${differences}.`;
+    return `No ranking from ${countOf(seeds, "seed")}${advice}${differences}.`;
+  if (named.length === 1) return `No side is clearly best${advice}${differences}.`;
   const isProven = named.every((one) => defeats.some(({ loser, isClear }) => isClear && loser === one.loser));
-  return `${isProven ? "A trade-off" : `Probably a trade-off${advice}`}: ${differences}.`;
+  return `${isProven ? "A trade-off" : `Probably a trade-off${advice}`}${differences}.`;
 }
 
 /** `slow updates take 30 × as long with ring`. */
