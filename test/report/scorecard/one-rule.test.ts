@@ -1,0 +1,160 @@
+import { describe, expect, test } from "vitest";
+import { Random } from "../../../src/kernel/random.ts";
+import { scorecardLines } from "../../../src/report/scorecard/layout.ts";
+import fc from "../../property.ts";
+import { busiest, cardOf, healthy, median, tail, times, verdictsOn, wire } from "./commands.ts";
+
+const directionIn = ({ changes }, name) => changes.find(({ metric }) => metric.name === name)?.direction;
+const rowIn = ({ rows }, name) => rows.find(({ metric }) => metric === name);
+
+test("no command contradicts another, or the factors that made the sides", { tags: "slow" }, () => {
+  const rows = [median, tail, "catchUp.max", wire, busiest, "steady.wirePerSecond"];
+  const pairs = fc.record({
+    factors: fc.tuple(...rows.map(() => fc.constantFrom(1, 1, 1, 1, 0.97, 1.03, 0.8, 1.25, 0.2, 5))),
+    seeds: fc.constantFrom(1, 2, 3, 5, 10, 20),
+    noise: fc.constantFrom(0, 0.005, 0.1, 0.5),
+    lapse: fc.constantFrom({}, {}, {}, {}, { "workload.sources": 1 }, { "readable.keys": 2 }),
+    salt: fc.nat(),
+  });
+  const property = fc.property(pairs, ({ factors, seeds, noise, lapse, salt }) => {
+    const random = new Random(`${salt}`);
+    const side = (scale, more) =>
+      times(seeds).map(() => ({
+        ...more,
+        ...Object.fromEntries(
+          rows.map((name, row) => [name, healthy[name] * scale(row) * (1 + noise * random.uniform())]),
+        ),
+      }));
+    const [before, after] = [side(() => 1, {}), side((row) => factors[row], lapse)];
+    const { compare, library, check, sweep, tune } = verdictsOn(before, after);
+    const { best } = compare;
+    expect([library.scorecard.best, sweep.best, tune.best]).toEqual([best, best, best]);
+    expect(cardOf({ after, before }).best.map((index) => 1 - index)).toEqual(best);
+    if (best.length > 0) expect([sweep.recommended]).toEqual(best);
+    if (best.includes(1)) expect(check.result).not.toBe("worse");
+    if (check.result === "better") expect(compare.sentences[0]).not.toMatch(/trade-off|before is best/);
+    for (const name of rows) {
+      const [first, second] = rowIn(compare, name).cells;
+      const said = [
+        first.isBest && "worse",
+        second.isBest && "better",
+        directionIn(library, name),
+        check.metrics.find(({ metric }) => metric.name === name).result,
+      ];
+      expect(said.includes("worse") && said.includes("better")).toBe(false);
+    }
+    if (seeds < 5 || noise > 0.005) return;
+    const isBroken = Object.keys(lapse).length > 0;
+    const [isWorse, isBetter] = [isBroken || Math.max(...factors) > 1.1, !isBroken && Math.min(...factors) < 0.9];
+    expect(best).toEqual(isWorse === isBetter ? [] : [Number(isBetter)]);
+    expect(compare.sentences[0].startsWith("A trade-off")).toBe(isWorse && isBetter);
+    expect(check.result).toBe(isWorse ? "worse" : isBetter ? "better" : "ok");
+  });
+  fc.assert(property);
+});
+
+// Batching skips updates on purpose, and `tune` may be tuning the rate: those are the exceptions.
+test.each([
+  [
+    { "dissemination.delivered": 0.5, "dissemination.incomplete": 60 },
+    "delivered less",
+    { savings: false, tune: false },
+  ],
+  [{ "dissemination.beforeEnd": 0.5 }, "delivered less", { savings: false, tune: false }],
+  [{ "membership.share": 0.5 }, "knew fewer members", { savings: false, tune: false }],
+  [{ "membership.falseDeaths": 9 }, "knew fewer members", { savings: false, tune: false }],
+  [{ "gauges.converged": 0 }, "converged less", { savings: false, tune: false }],
+  [{ "workload.sources": 2 }, "published less", { savings: false, tune: false }],
+  [{ "workload.kinds": 1 }, "published less", { savings: false, tune: false }],
+  [{ "readable.keys": 2 }, "held fewer keys", { savings: false, tune: false }],
+  [{ "readable.keys": 70, "readable.growth": 48 }, "leaked keys", { savings: false, tune: false }],
+  [{ "detection.undetected": 1 }, "detected less", { savings: false, tune: false }],
+  [{ "detection.dead.max": null }, "detected less", { savings: false, tune: true }],
+  [{ "workload.updates": 50 }, "published less", { savings: false, tune: true }],
+  [{ "workload.overtaken": 0.4 }, "skipped updates", { savings: true, tune: true }],
+])("half the bytes with %j: it %s", (lapse, label, allowed) => {
+  const { compare, library, check, sweep, tune } = verdictsOn(times(5), times(5, { ...lapse, [wire]: 5e5 }));
+  expect(check.result).toBe("worse");
+  for (const { best, sentences } of [compare, library.scorecard, sweep, tune]) {
+    expect(best).toEqual(allowed.savings ? [] : [0]);
+    expect(sentences.join(" ")).toContain(`after ${label}`);
+  }
+  const savings = [
+    rowIn(compare, wire).cells[1].isBest,
+    directionIn(library, wire) === "better",
+    !library.shortfall.isLoss,
+    sweep.front.includes(1),
+    sweep.recommended === 1,
+  ];
+  expect(savings).toEqual(savings.map(() => allowed.savings));
+  expect(tune.isAllowed).toBe(allowed.tune);
+});
+
+describe("the rule", () => {
+  const kinds = (counts) =>
+    Object.fromEntries(Object.entries(counts).map(([kind, count]) => [`readable.keys.${kind}`, count]));
+  test.each([
+    ["a rise of the threshold", {}, { [busiest]: 10_500 }, [], "ok"],
+    ["a rise just beyond it", {}, { [busiest]: 10_501 }, [0], "worse"],
+    ["a slower start-up beside the user's keys", {}, { "membership.time": 9e9 }, [], "ok"],
+    ["a slower start-up without any", { "workload.kinds": 0 }, { "membership.time": 9e9 }, [0], "worse"],
+    ["a higher rate that is not steady", {}, { "steady.wirePerSecond": 9e5, "steady.needs": 6e10 }, [], "ok"],
+    ["a lower rate that is not steady", {}, { "steady.wirePerSecond": 9, "steady.needs": null }, [], "ok"],
+    ["a lower bound below the other value", {}, { [tail]: 1, censored: [tail] }, [0], "worse"],
+    ["a slower mean alone", { "dissemination.t99.mean": 1e8 }, { "dissemination.t99.mean": 2e8 }, [0], "worse"],
+    ["a side with nobody to catch up", {}, { "catchUp.max": null }, [], "ok"],
+    ["keys that only arrive later", {}, { "readable.keys": 5, "readable.pending": 3 }, [], "ok"],
+    ["4 % fewer keys", {}, { "readable.keys": 7.68 }, [], "ok"],
+    ["6 % fewer keys", {}, { "readable.keys": 7.52 }, [0], "worse"],
+    ["a rare kind that is lost", kinds({ a: 7.9, b: 0.1 }), kinds({ b: 0.01 }), [0], "worse"],
+    [
+      "a leak that is fixed",
+      { "readable.keys": 70, "readable.growth": 48 },
+      { "readable.keys": 8, "readable.growth": 0 },
+      [1],
+      "ok",
+    ],
+  ])("judges %s", (_, both, changed, best, result) => {
+    const { compare, check } = verdictsOn(times(5, both), times(5, { ...both, ...changed }));
+    expect([compare.best, check.result]).toEqual([best, result]);
+  });
+
+  test("passes a renamed kind of key", () => {
+    expect(verdictsOn(times(5, kinds({ a: 4, b: 4 })), times(5, kinds({ a: 4, c: 4 }))).check.result).toBe("ok");
+  });
+
+  test("lets start-up decide once the user asks for it", () => {
+    expect(cardOf({ a: times(5), b: times(5, { "membership.time": 9e9 }) }, ["membership.time"]).best).toEqual([0]);
+  });
+
+  test("lets a noisy tail neither fail a check, nor leave it undecided, nor pass as improved", () => {
+    expect(
+      verdictsOn(
+        times(3),
+        [4e8, 9e8, 5e9].map((time) => ({ [tail]: time, [wire]: 5e5 })),
+      ).check.result,
+    ).toBe("ok");
+  });
+
+  test("calls no side best for its bytes where the seeds are too few to rank its time", () => {
+    const { best, sentences } = cardOf({ a: times(3), b: times(3), c: times(3, { [wire]: 5e5, [median]: 4e8 }) });
+    expect([best, sentences[0]]).toEqual([[], expect.stringMatching(/^Probably a trade-off .* 4 × as long with c/)]);
+  });
+});
+
+test.each([
+  [[3, 3, 1], "node 3"],
+  [[3, 3, 1, 2], "varies"],
+])("the busiest of the nodes %j is: %s", (nodes, text) => {
+  const side = nodes.map((node) => ({ "bytes.busiestNode": node }));
+  expect(cardOf({ a: side, b: side }).rows.find(({ label }) => label === "which node").cells[0].text).toBe(text);
+});
+
+test.each([60, 100])("twelve sides stay within %i columns, and lose no value", (width) => {
+  const sides = Object.fromEntries(
+    times(12).map((_, index) => [`side-${index}`, times(1, { [median]: (201 + index) * 1e6 })]),
+  );
+  const lines = scorecardLines(cardOf(sides), width);
+  expect(lines.filter(({ length }) => length > width)).toEqual([]);
+  for (let index = 0; index < 12; index++) expect(lines.join("\n")).toContain(`${201 + index} ms`);
+});

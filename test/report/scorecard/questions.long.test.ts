@@ -1,0 +1,146 @@
+// Ordinary questions, asked through the command line.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { folderWith, gossipsim } from "../../cli/support.ts";
+
+const cases = join(import.meta.dirname, "cases");
+const files = Object.fromEntries(readdirSync(cases).map((name) => [name, readFileSync(join(cases, name), "utf8")]));
+files["repair-once.mjs"] = files["repair.mjs"].replace("host.after(1e9, tick);", "");
+
+async function ask(line, folder = folderWith(files)) {
+  const options = ["--allow-code", "--no-html", ...(line.startsWith("check") ? [] : ["--no-charts"])];
+  const { code, out, err } = await gossipsim(folder, [...line.split(" "), ...options]);
+  const row = (label) =>
+    out
+      .split("\n")
+      .map((text) => text.trim().split(/ {2,}/))
+      .find(([first]) => first === label)
+      ?.slice(1);
+  return { code, out, err, row, words: out.replace(/\s+/g, " ") };
+}
+
+async function recorded(file, changed = {}) {
+  const folder = folderWith({ ...files, ...changed });
+  expect((await ask(`check ${file} --update`, folder)).code).toBe(0);
+  return (options) => ask(`check ${file} ${options}`, folder);
+}
+
+describe("compare", () => {
+  test("fits four healthy topologies into 24 lines of 100 columns, without a caveat", async () => {
+    const { out, err, row } = await ask("compare overlays");
+    // The line with the chart's path is left out here.
+    expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(23);
+    expect(out).not.toMatch(/.{101}|[~>] |remark|--seeds/);
+    expect([err, row("overlay"), row("which node")[1]]).toEqual(["", ["ring", "star", "tree", "random"], "node 1"]);
+    // A hundred hops of 5 ms, each after 10 ms of batching.
+    expect(row("median update")[0]).toBe("1.50 s");
+  });
+
+  test("shows the slow updates of a partition, and does not call it best", async () => {
+    const { row, words } = await ask("compare two-regions.yaml --set faults= --seeds 10");
+    expect(row("slow update (p99)")).toEqual([expect.stringMatching(/^[\d.]+ s$/), expect.stringMatching(/ ms\*$/)]);
+    expect(words).toMatch(/trade-off: slow updates take \d\d × as long with two-regions, but the median update/);
+  });
+
+  test("shows what loss does to the tail, and any other metric on request", async () => {
+    const { row, words } = await ask("compare tail.yaml --vary network.loss=0%,5% --seeds 3 --metric hops.max");
+    expect(words).toMatch(/slow updates take [\d.]+ × as long with loss 5%/);
+    expect(row("hops.max")).toEqual(["9", "9"]);
+    expect(await ask("compare tail.yaml --set duration=9s --metric hops")).toMatchObject({
+      code: 2,
+      err: expect.stringContaining("hops.p50"),
+    });
+  });
+
+  test("names the hub of a star", async () => {
+    const { row, words } = await ask("compare hub.yaml --vary cluster.overlay=star,tree --seeds 3");
+    expect(row("which node")[0]).toBe("node 1");
+    expect(words).toMatch(/the busiest node sends 1\d × as much with star/);
+  });
+
+  test("shows the updates that a thin link skips", async () => {
+    const { row } = await ask("compare thin.yaml --vary workload.0.every=200ms,25ms");
+    expect(row("skipped")).toEqual(["0 %", expect.stringMatching(/^[34]\d/)]);
+  });
+
+  test("says when start-up decides the bytes, and only then", async () => {
+    const line = "compare tail.yaml --vary cluster.overlay=ring,tree --set cluster.nodes=40 --set duration=8s";
+    const { row, words } = await ask(line);
+    expect([row("workload's share").length, words]).toEqual([2, expect.stringContaining("Start-up decides the bytes")]);
+    expect((await ask(`${line} --set measure.from=4s`)).words).not.toContain("Start-up decides");
+  });
+
+  test("says first that a protocol without repair is much slower", async () => {
+    const { words } = await ask("compare repair.yaml --set protocol.module=repair-once.mjs --seeds 10");
+    expect(words).toMatch(/(?:trade-off|repair is best): slow updates take [\w. ]+ × as long with module=repair-once/);
+  });
+});
+
+describe("sweep", () => {
+  test("recommends the overlay on which the user's key is fastest", async () => {
+    const { words } = await ask("sweep config.yaml");
+    expect(words).toMatch(/tree is best.* --set cluster.overlay=tree/);
+  });
+
+  test("shows what fan-out does to the user's updates", async () => {
+    const { words } = await ask("sweep fanout.yaml --set sweep.protocol.gossipNodes=[1,6]");
+    expect(words).toMatch(/updates? takes? [\d.]+ × as long with gossip nodes 1/);
+  });
+});
+
+describe("check", () => {
+  test.each([
+    ["tail.yaml", "network.loss=2%"],
+    ["repair.yaml", "protocol.module=repair-once.mjs"],
+  ])("fails %s for its slow updates with %s", async (file, setting) => {
+    const check = await recorded(file, { [file]: `${files[file]}seeds: 12\n` });
+    expect(await check(`--set ${setting}`)).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/^FAILED.*(?:slow|mean) update[^\n]*worse/s),
+    });
+  });
+
+  test("fails a registry that loses or leaks its endpoints", async () => {
+    const check = await recorded("registry.yaml");
+    const bugs = {
+      ttl: "readable.keys",
+      delete: "readable.keys",
+      "one-key": "readable.keys",
+      leak: "readable.growth",
+      silent: "workload.updates",
+    };
+    for (const [bug, metric] of Object.entries(bugs)) {
+      const { code, out } = await check(`--set workload.0.options.bug=${bug} --reporter json`);
+      expect([code, JSON.parse(out).scenarios[0].baseline.gate.lapses[0].metric]).toEqual([1, metric]);
+    }
+  });
+
+  test("passes a renamed key", async () => {
+    const check = await recorded("registry.yaml", { "renamed.mjs": files["registry.mjs"].replaceAll("svc:", "api:") });
+    expect((await check("--strict --set workload.0.module=renamed.mjs")).code).toBe(0);
+  });
+
+  test("passes later writes, which move only a rate that is not steady", async () => {
+    const check = await recorded("late-fault.yaml");
+    const { code, row } = await check("--strict --set workload.0.at=5s");
+    expect([code, row("steady rate")[1][0]]).toEqual([0, "~"]);
+  });
+
+  test.each(["baseline: { threshold: 5 % }\n", ""])(
+    "is undecided without any delivery, unless that is expected: %s",
+    async (mode) => {
+      const dead = files["dead.yaml"].replace(/^baseline.*\n/m, mode);
+      const check = await recorded("dead.yaml", { "dead.yaml": dead });
+      expect(await check("--strict")).toMatchObject({
+        code: 1,
+        out: expect.stringMatching(/^UNDECIDED.*no delivery/s),
+      });
+      const expected = await recorded("dead.yaml", {
+        "dead.yaml": `${dead}expect: { dissemination.deliveries: { max: 0 } }\n`,
+      });
+      expect((await expected("--strict")).code).toBe(0);
+    },
+  );
+});
