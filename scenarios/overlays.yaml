@@ -7,14 +7,14 @@
 name: overlays
 description: Which topology spreads one key to 200 nodes fastest, and what does it cost?
 seeds: 5
-duration: 14 s
+duration: 13 s
 
 protocol: { preset: cockroach-25.4 }
 
 cluster:
   nodes: 200
   overlay: tree
-  descriptors: false # a fixed overlay never uses the other nodes' addresses, and spreading them would take most of the run
+  descriptors: false # much faster, and nodes of a fixed overlay need no addresses; remove it for other presets, or without an overlay
 
 network:
   sites: { latency: 5 ms }

@@ -7,12 +7,16 @@ import { repository } from "./outputs.mjs";
 /** @typedef {import("./outputs.mjs").Output} Output */
 
 /**
- * The README's and the tutorial's samples, and the tutorial's chart.
+ * The README's and the tutorial's samples and charts.
  *
  * @returns {Promise<Output[]>}
  */
 export async function transcripts() {
-  const readme = await inTemporaryFolder((folder) => follow("README.md", folder));
+  const readme = await inTemporaryFolder(async (folder) => [
+    transcript("readme-overlays", await run("npx gossipsim compare overlays", folder)),
+    { image: "overlays.png", bytes: readFileSync(join(folder, "reports/overlays-compared/convergence.png")) },
+    ...(await follow("README.md", folder)),
+  ]);
   return inTemporaryFolder(async (folder) => [
     ...readme,
     ...(await follow("docs/tutorial.md", folder)),
@@ -38,9 +42,14 @@ export async function follow(page, folder) {
   for (const [, language, text = "", block] of readFileSync(join(repository, page), "utf8").matchAll(blocks)) {
     if (language === "yaml") save(text, folder);
     const out = language === "sh" ? await run(text, folder) : "";
-    if (block !== undefined) outputs.push({ block, text: `\`\`\`text\n${out.trimEnd()}\n\`\`\`` });
+    if (block !== undefined && out !== "") outputs.push(transcript(block, out));
   }
   return outputs;
+}
+
+/** @type {(block: string, out: string) => Output} */
+function transcript(block, out) {
+  return { block, text: `\`\`\`text\n${out.trimEnd()}\n\`\`\`` };
 }
 
 /** @type {(text: string, folder: string) => void} */
