@@ -9,9 +9,7 @@ import { publicSurface } from "./surface.ts";
 const isUpdating = process.env.UPDATE_SURFACE === "1";
 const list = new URL("surface.txt", import.meta.url);
 
-test("nothing leaves the public surface, and a stored format changes its shape only with its version", {
-  tags: "slow",
-}, async () => {
+test("nothing leaves the public surface, and a stored format changes its shape only with its version", async () => {
   const folder = projectWith();
   const files = await storeAll(folder);
   const present = await publicSurface(folder);
