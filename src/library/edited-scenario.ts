@@ -4,10 +4,15 @@ import type { Scenario } from "../scenario/scenario.ts";
 
 /** Digests of the sections that this thread has resolved. Unlike object identity, they survive `structuredClone`. */
 const resolved = new Set<string>();
+/** What tells a copy of such a scenario: a spread shares its members, and a clone has its label. */
+const members = new WeakSet<object>();
+const labels = new Set<string>();
 const warned = new Set<string>();
 
 export function rememberResolved(scenario: Scenario): void {
   for (const [, digest] of sectionsOf(scenario)) resolved.add(digest);
+  members.add(scenario.remarks);
+  labels.add(labelOf(scenario));
 }
 
 /**
@@ -15,8 +20,8 @@ export function rememberResolved(scenario: Scenario): void {
  * from the old one stays: a new `protocol.preset` changes none of the preset's options.
  */
 export function warnOfEdits(caller: string, scenario: Scenario): void {
-  // The scenario came from another thread.
-  if (resolved.size === 0) return;
+  // The scenario was resolved elsewhere, so there is nothing to compare it with.
+  if (!members.has(scenario.remarks) && !labels.has(labelOf(scenario))) return;
   for (const [field, digest] of sectionsOf(scenario)) {
     if (resolved.has(digest) || warned.has(`${scenario.name} ${field}`)) continue;
     warned.add(`${scenario.name} ${field}`);
@@ -25,6 +30,10 @@ export function warnOfEdits(caller: string, scenario: Scenario): void {
       { code: "GOSSIPSIM_EDITED_SCENARIO" },
     );
   }
+}
+
+function labelOf({ name, description, writtenFields }: Scenario): string {
+  return JSON.stringify([name, description, writtenFields]);
 }
 
 function sectionsOf(scenario: Scenario): [field: string, digest: string][] {

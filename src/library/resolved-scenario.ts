@@ -7,7 +7,6 @@ export function checkedScenario(caller: string, given: Scenario & { readonly see
   checkResolved(caller, given);
   const { seed, ...scenario } = given;
   const seeds = seed === undefined ? scenario.seeds : [seed];
-  if (seeds.length === 0) throw new RangeError(`${caller}: expected at least one seed`);
   for (const one of seeds) checkSeed(`${caller}: seed`, one);
   warnOfEdits(caller, scenario);
   return { ...scenario, seeds };

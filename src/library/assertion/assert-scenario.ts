@@ -36,6 +36,7 @@ export async function assertScenario(
   options.signal?.throwIfAborted();
   const cwd = process.cwd();
   const plain = scenarioOf(given, options);
+  if (plain.seeds.length === 0) throw new RangeError("assertScenario: expected at least one seed");
   const scenario = withCode("assertScenario", plain, options);
   const origin = givenCode(options) === undefined ? originOf(plain) : undefined;
   const loaded = asLoaded(scenario, origin);
