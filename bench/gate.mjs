@@ -24,7 +24,7 @@ import { simulateSeed } from "#built/runner/simulate";
 
 const { values: options } = parseArgs({
   options: {
-    scenarios: { type: "string", default: "application,memberlist,cockroach,outage" },
+    scenarios: { type: "string", default: "application,memberlist,cockroach,outage,restart" },
     pool: { type: "string", default: "400" },
     trials: { type: "string", default: "2000" },
     // A folder for the pools, to try other statistics without simulating again. Empty it after any other change.

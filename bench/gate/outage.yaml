@@ -1,4 +1,4 @@
-# Has every further metric of the gate: two sites, three kinds of key, and an outage.
+# Has two sites, three kinds of key, and an outage.
 name: outage
 duration: 30 s
 cluster: { nodes: 8 }
