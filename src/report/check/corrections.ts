@@ -186,6 +186,19 @@ const corrections: readonly Correction[] = [
     changes: /^recovery\.dissemination/,
     affects: ({ faults }) => faults.length > 0,
   },
+  {
+    since: "0.5.0",
+    reason:
+      'housekeeping no longer stands in for an application that publishes nothing (`measure.keys: "*"` restores it)',
+    changes: /^(?:dissemination\.|hops\.|bound\.|recovery\.dissemination|\w+\.perNodeAndUpdate)/,
+    affects: (scenario) => scenario.measure.keys === undefined && applicationOf(scenario) !== undefined,
+  },
+  {
+    since: "0.5.0",
+    reason: "steady rates span whole periods of your own code's traffic",
+    changes: /^(?:steady\.|recovery\.bytes)/,
+    affects: (scenario) => applicationOf(scenario) !== undefined || "module" in scenario.protocol,
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {
