@@ -61,9 +61,10 @@ export function ofSilentApplication(
 
 /**
  * Describes a lasting outage of all nodes that an expectation on delivery, age or detection covers; null without one.
- * Such nodes miss nothing, so their figures look perfect and must not count.
+ * Such nodes miss nothing, so their figures look perfect and must not count, unless no delivery is what is expected.
  */
-export function totalOutage({ metric, scope }: Expectation, lastRunning: Time, endTime: Time): string | null {
+export function totalOutage({ metric, scope, max }: Expectation, lastRunning: Time, endTime: Time): string | null {
+  if (metric === "dissemination.deliveries" && max === 0) return null;
   if (!/^(?:dissemination\.(?!published)|detection\.|age\.|bound\.stretch)/.test(metric)) return null;
   if (lastRunning >= Math.min(scope.to, endTime)) return null;
   return `${scope.nodes === null ? "no node" : "none of these nodes"} was running after ${formatDuration(lastRunning)}`;
