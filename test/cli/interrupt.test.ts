@@ -95,7 +95,7 @@ test("a comparison shows its cached sides, and names those without results", { t
   const folder = folderWith({ "a.yaml": small });
   await cached(folder, run);
   const { out, err } = await cached(folder, ["compare", "a.yaml", "--no-charts", "--vary", "cluster.nodes=6,5,4"], 1);
-  expect(out).toMatch(/^nodes=6 \(partial\) → nodes=4:/);
+  expect(out).toMatch(/\n {2}nodes +6 \(partial\) +4\n/);
   expect(err).toContain("no results yet of nodes=5");
 });
 
@@ -114,12 +114,12 @@ const swept = `${limited}seeds: 6\nsweep: { cluster.nodes: [2, 3, 4] }\n`;
 
 test("an interrupted sweep judges, ranks and fits nothing", { tags: "slow" }, async () => {
   const folder = folderWith({ "a.yaml": swept });
-  const verdicts = /[✓✗]|exponent|Pareto|meets expect/;
+  const verdicts = /[✓✗]|exponent|Pareto|meets? expect|best|trade-off/;
   await cached(folder, ["sweep", "a.yaml", "--no-charts", "-q", "--set", "sweep.cluster.nodes=[2, 3, 4]"]);
   expect(read(folder, "reports/a-sweep/summary.md")).toMatch(verdicts);
   await cached(folder, ["sweep", "a.yaml", "--no-charts", "-q", "--set", "sweep.cluster.nodes=[2, 3, 4, 5]"], 1);
   const summary = read(folder, "reports/a-sweep.interrupted/summary.md");
-  expect(summary).toContain("interrupted: these are the results so far");
+  expect(summary).toContain("INTERRUPTED: these are the results so far");
   expect(summary).not.toMatch(verdicts);
   const json = JSON.parse(read(folder, "reports/a-sweep.interrupted/sweep.json"));
   expect(json).toMatchObject({ best: null, front: null, growth: [], differences: [] });

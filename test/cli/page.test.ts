@@ -12,9 +12,9 @@ describe("check writes its results as an HTML page", () => {
     await gossipsim(folder, ["check", "tiny.yaml", "--update"]);
     const { code, err } = await gossipsim(folder, changed);
     expect(code).toBe(1);
-    expect(err).toMatch(/\nreport: reports\/report\.html\n$/);
+    expect(err).toBe("report: reports/report.html\n");
     const text = readFileSync(join(folder, page), "utf8");
-    expect(text).toContain("<h1>Check failed. 1 scenario: 1 changed</h1>");
+    expect(text).toContain("<h1>Check failed. 1 scenario: 1 failed</h1>");
     expect(text).toContain("npx gossipsim run tiny.yaml --seed 1 --set cluster.nodes=3 --open</pre>");
   });
 

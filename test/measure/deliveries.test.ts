@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../src/index.ts";
-import { answersOf } from "../../src/report/run/answers.ts";
+import { briefSummary } from "../../src/report/run/brief.ts";
 import { causesOf } from "../../src/report/run/causes.ts";
 import { begin, measure, run } from "../running.ts";
 import { modules } from "./modules.ts";
@@ -21,7 +21,7 @@ const line = (workload: object[], more = {}) =>
     modules,
   );
 const accountOf = ({ measurements }) => measurements.dissemination.account;
-const row = (report, label: string) => answersOf(report).find(([name]) => name === label)?.[1];
+const row = (report, label: string) => new RegExp(`^ {2}${label} +(.*)`, "m").exec(briefSummary(report, 1000, []))?.[1];
 const app = (options: object, more = {}) =>
   reportOf(
     { duration: "7 s", cluster: { nodes: 4, overlay: "star" }, workload: [{ module: "./app.mjs", options }], ...more },
@@ -225,6 +225,6 @@ test("messages lose what values only have overtaken, and the summary tells them 
   );
   // The mean of 0.9 ** distance over the pairs of this tree is 0.70.
   expect(messages.metrics["dissemination.delivered"]).toBeCloseTo(0.7, 1);
-  expect(row(values, "overtaken")).toMatch(/^in (2[6-9]|3[0-3])\S* % .*\{seq\}/);
-  expect(row(messages, "overtaken")).toBeUndefined();
+  expect(row(values, "skipped")).toMatch(/^(2[6-9]|3[0-3])\S* % .*\{seq\}/);
+  expect(row(messages, "skipped")).toBeUndefined();
 });

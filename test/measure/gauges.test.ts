@@ -146,8 +146,8 @@ describe("on the command line", { tags: "slow" }, () => {
   test("compare and sweep rank by it", async () => {
     const folder = folderOf("seeds: 8\nsweep: { cluster.overlay: [line, full-mesh] }");
     const compared = await cli(folder, "compare", "--no-charts");
-    expect(compared.out, compared.err).toContain("fastest convergence of estimate: overlay=full-mesh");
-    expect((await cli(folder, "sweep", "--no-charts")).out).toMatch(/gauge.estimate.time[\s\S]*line .*never/);
+    for (const { out, err } of [compared, await cli(folder, "sweep", "--no-charts")])
+      expect(out, err).toMatch(/line +full-mesh\n[\s\S]*estimate converged +never.* [\d.]+ m?s\*\n/);
   });
 
   test("a gate fails when saving bytes stops it from converging", async () => {

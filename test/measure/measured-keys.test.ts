@@ -1,18 +1,20 @@
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../src/library/simulation.ts";
 import { keyClassesOf } from "../../src/measure/measured-keys.ts";
-import { formatRanking } from "../../src/report/compare/ranking.ts";
+import { deliveryGapOf } from "../../src/report/compare/delivery-gap.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
-import { answersOf } from "../../src/report/run/answers.ts";
+import { briefSummary } from "../../src/report/run/brief.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { modules } from "./modules.ts";
 import { reportOf, scenarioOf } from "./support.ts";
 
 const item = (key: string, more = {}) => ({ key, from: 1, at: "3 s", size: "8 B", ...more });
 const small = { duration: "5 s", cluster: { nodes: 3 } };
-const rows = (report, label: string) => answersOf(report).flatMap(([name, text]) => (name === label ? text : []));
-const ranking = (sides) =>
-  formatRanking(sideBySide(Object.entries(sides).map(([name, fields]) => ({ name, report: reportOf(fields) }))));
+const summaryOf = (fields) => briefSummary(reportOf(fields), 1000, []);
+const compared = (sides) =>
+  sideBySide(Object.entries(sides).map(([name, fields]) => ({ name, report: reportOf(fields) }))).scorecard;
+const winnerIn = ({ sides, rows }, row: string) =>
+  sides[rows.find(({ label, isDetail }) => label === row && !isDetail).cells.findIndex(({ isBest }) => isBest)];
 
 describe("the user's keys", () => {
   test("are those of the workload's forms, and never the protocol's", () => {
@@ -92,10 +94,10 @@ describe("the user's keys", () => {
 
   test("are named as far as they are measured, and so are those that were never published", () => {
     const workload = [item("load:{node}", { from: "all" }), item("config")];
-    expect(rows(reportOf({ ...small, workload, measure: { keys: "load:2" } }), "keys")).toEqual(["load:2"]);
-    expect(rows(reportOf({ ...small, workload, faults: [{ crash: 1, at: "2.5 s" }] }), "keys")).toEqual([
-      "load:*; not published in the measured time: config",
-    ]);
+    expect(summaryOf({ ...small, workload, measure: { keys: "load:2" } })).toContain("; keys load:2\n");
+    expect(summaryOf({ ...small, workload, faults: [{ crash: 1, at: "2.5 s" }] })).toMatch(
+      /; keys load:\*\n[\s\S]* not published in the measured time: config\n/,
+    );
   });
 
   test("--set takes a pattern without quotes", () => {
@@ -137,20 +139,18 @@ describe("the headline", () => {
   const frequent = item("app:load:{node}", { at: "2 s", every: "200 ms" });
 
   test("ranks a tree above a star whose hub must send 15 copies", { tags: "slow" }, () => {
-    expect(ranking({ star: push("star"), tree: push("tree") })[0]).toMatch(
-      /^fastest dissemination: tree, \d{3} ms \(star: /,
-    );
+    expect(winnerIn(compared({ star: push("star"), tree: push("tree") }), "median update")).toBe("tree");
   });
 
   test("has a row for each kind, so that a frequent one cannot hide a slow one", { tags: "slow" }, () => {
     // 15 × 200 KiB at 20 Mbit/s take 1.23 s, without headers.
-    expect(rows(reportOf(push("star", frequent)), "key")).toEqual([
-      expect.stringMatching(/^app:config in 1\.[23]\d s \(median\).* 100 % delivered$/),
-      expect.stringMatching(/^app:load:\* in [\d.]+ ms \(median\)/),
-    ]);
-    const lines = ranking({ star: push("star", frequent), tree: push("tree", frequent) }).join("\n");
-    expect(lines).toContain("of app:config: tree");
-    expect(lines).toContain("of app:load:*: star");
+    expect(summaryOf(push("star", frequent))).toMatch(
+      /median update, app:config +1\.[23]\d s\n +median update, app:load:\* +[\d.]+ ms\n/,
+    );
+    const card = compared({ star: push("star", frequent), tree: push("tree", frequent) });
+    expect(winnerIn(card, "median update, app:config")).toBe("tree");
+    expect(winnerIn(card, "median update, app:load:*")).toBe("star");
+    expect(card.best).toEqual([]);
   });
 
   test("does not say that one protocol had less to deliver than another", { tags: "slow" }, () => {
@@ -160,6 +160,7 @@ describe("the headline", () => {
       cluster: { nodes: 6 },
       workload: [item("status:{node}", { from: "all" })],
     });
-    expect(ranking({ a: side("cockroach-2.1"), b: side("memberlist-lan") }).join()).not.toContain("less");
+    const [a, b] = ["cockroach-2.1", "memberlist-lan"].map((preset) => reportOf(side(preset)).runs);
+    expect([deliveryGapOf(a, b), deliveryGapOf(b, a)]).toEqual([null, null]);
   });
 });

@@ -36,7 +36,7 @@ describe("a module", { tags: "slow" }, () => {
       code: 2,
       err: expect.stringContaining("only with --allow-code"),
     });
-    expect(await runIn(folder)).toMatchObject({ code: 0, out: expect.stringContaining("99 % of nodes reached") });
+    expect(await runIn(folder)).toMatchObject({ code: 0, out: expect.stringMatching(/median update +\d/) });
     expect((await gossipsim(folder, ["init", "other.yaml", "--template", "protocol"])).err).toContain(
       "push.mjs exists",
     );
@@ -98,7 +98,7 @@ sweep: { protocol.options.k: [1, 3], metrics: [protocol.messages.rumour] }`;
     expect((await check()).code).toBe(0);
     expect(await check("--set", "protocol.options.k=5")).toMatchObject({
       code: 1,
-      out: expect.stringContaining("CHANGED"),
+      out: expect.stringContaining("FAILED"),
     });
   });
 

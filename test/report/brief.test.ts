@@ -13,14 +13,31 @@ test("a healthy run answers in a few lines", { tags: "slow" }, () => {
   const text = briefSummary(reportOf(`${quiet}\ncluster: { nodes: 4 }\n${expectations}`), 100, [["report", "a.html"]]);
   expect(text.trimEnd().split("\n")).toEqual([
     "small: 4 nodes, seed 1, 12 s of virtual time; cockroach-2.1, shipped policy, self-organizing",
-    expect.stringMatching(/^ {2}membership +complete at /),
-    expect.stringMatching(/^ {2}dissemination +99 % of nodes reached in /),
-    expect.stringMatching(/^ {2}deliveries +(\d+) of \1 done; deadline /),
-    expect.stringMatching(/^ {2}traffic +payload [\d.]+ KiB\/s steady, /),
+    "",
+    expect.stringMatching(/^ {2}delivered +100 %$/),
+    expect.stringMatching(/^ {2}median update +[\d.]+ ms$/),
+    expect.stringMatching(/^ {2}slow update \(p99\) +[\d.]+ m?s$/),
+    expect.stringMatching(/^ {2}start-up +[\d.]+ m?s$/),
+    expect.stringMatching(/^ {2}wire bytes +[\d.]+ KiB$/),
+    expect.stringMatching(/^ {2}steady rate +[\d.]+ KiB\/s$/),
+    expect.stringMatching(/^ {2}busiest node +[\d.]+ KiB\/s$/),
+    expect.stringMatching(/^ {2}which node +node 1$/),
+    expect.stringMatching(/^ {2}mean per node +[\d.]+ (Ki)?B\/s$/),
+    "",
     expect.stringMatching(/^ {2}✓ membership.time: /),
     expect.stringMatching(/^ {2}✗ bytes.total: /),
     "  report          a.html",
   ]);
+});
+
+test("`scorecard` adds a row, keeps the others, and changes no event", { tags: "slow" }, () => {
+  const [usual, added] = ["", "scorecard: hops.max"].map((more) =>
+    reportOf(`${quiet}\ncluster: { nodes: 4, overlay: line }\n${more}`),
+  );
+  const [before, after] = [usual, added].map((report) => briefSummary(report, 100, []));
+  expect(after).toMatch(/\n {2}hops.max +3\n/);
+  expect(after.replace(/.*hops.max.*\n/, "")).toBe(before);
+  expect(added.runs[0].fingerprint).toBe(usual.runs[0].fingerprint);
 });
 
 test("a number is never parted from its unit", () => {

@@ -22,28 +22,28 @@ describe("a run says what is wrong, and following its advice helps", () => {
   test.each([
     ["overload", 1, /cause .*the uplink of node 1 \(`network.host.up`\) was saturated/, "network.host.up=10Mbit/s"],
     ["wrong-cause", 1, /cause .*`network.host.up`\) was saturated/, "network.host.up=1Gbit/s"],
-    ["udp-over-capacity", 0, /1\.7\d MiB on the wire.*\n +saturated .*still queued/, "network.host.up=10Mbit/s"],
+    ["udp-over-capacity", 0, /wire bytes +1\.7\d MiB\n[\s\S]*\n +saturated .*still queued/, "network.host.up=10Mbit/s"],
     ["overlay-ignored", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
     ["line", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
     ["first-broadcast", 1, /✗ .*published before the other nodes started/, "workload.0.at=5s"],
-    ["cut-then-crash", 1, /1 missed[\s\S]*cause .*link down/, "faults.0.for=6s"],
+    ["cut-then-crash", 1, /1 of 1 updates? did not reach[\s\S]*cause .*link down/, "faults.0.for=6s"],
     ["oversize", 0, /cause .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["big-value", 0, /remark .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["origin-died", 1, /cause .*node 2 went down \(crash of node 2\) before it had passed on/, "faults.0.at=11s"],
-    ["slow-rounds", 0, /5 of 5 done; deadline[\s\S]*80 % of the deliveries came after `duration`/, "duration=61s"],
+    ["slow-rounds", 0, /delivered +100 %\n[\s\S]*before the end +20 % .*after `duration`/, "duration=61s"],
     ["harmless-fault", 0, /move the first fault to 60 s[\s\S]*before \(not steady\), [^;]* after\n/, "faults.0.at=60s"],
   ])("%s", async (name, code, problem, remedy) => {
     expect(await said(`run ${name}.yaml`)).toEqual({ code, text: expect.stringMatching(problem) });
     const mended = await said(`run ${name}.yaml --set ${remedy}`);
     expect(mended).toEqual({ code: 0, text: expect.not.stringMatching(problem) });
-    expect(mended.text).not.toMatch(/ missed|saturated|stayed higher/);
+    expect(mended.text).not.toMatch(/ missed|did not reach|saturated|stayed higher/);
   });
 
   test("a rate before the first push/pull is not called steady, and the advised duration shows the true one", async () => {
     expect((await said("run early-steady.yaml")).text).toMatch(/expected; not steady: .*push\/pull.*`duration: 60 s`/);
     expect(await said("run early-steady.yaml --set duration=60s")).toEqual({
       code: 1,
-      text: expect.stringMatching(/KiB\/s steady/),
+      text: expect.stringMatching(/steady rate +[\d.]+ KiB\/s/),
     });
   });
 
@@ -121,13 +121,13 @@ test("a module without timers gets no rounds to make up for what it lost", async
   const { text } = await said(
     "run timer-loop.yaml --set protocol.module=./no-relay.mjs --set cluster.overlay=line --set duration=12s",
   );
-  expect(text).toContain("2 of 5 done, 3 missed");
+  expect(text).toMatch(/delivered +40 % .*did not reach every node/);
 });
 
 test("a side that is mostly under way says so, and does not win with the bytes that it has not sent yet", async () => {
   const { text } = await said("compare slow-rounds.yaml --vary protocol.options.interval=2s,100ms --seeds 5");
-  expect(text).toMatch(/interval=2s delivered less: .* came after the end/);
-  expect(text).not.toMatch(/fewest.*: interval=2s/);
+  expect(text).toMatch(/interval 2s delivered less: .* came after the end/);
+  expect(text).not.toMatch(/2s is best|wire bytes +[\d.]+ \w+\*/);
 });
 
 test("a dense random overlay is drawn", async () => {
@@ -145,37 +145,37 @@ test("explain ranks causes by their sums over all hops", async () => {
 describe("compare", () => {
   test("does not call an unnoticed outage better, and it violates the limit", async () => {
     const { text } = await said("compare unnoticed-outage.yaml --set protocol.suspicionMult=20 --seeds 5");
-    expect(text).toMatch(/fastest failure detection: unnoticed-outage, .* \(suspicionMult=20: > 15 s\)/);
+    expect(text).toMatch(/detection +[\d.]+ s\* +> 15 s\n/);
     expect(text).toContain("suspicionMult=20 violates detection.dead.max: > 15 s");
   });
 
-  test("names no winner among equal protocols, and says how many seeds would help", async () => {
+  test("names no winner among equal protocols", async () => {
     const { text } = await said("compare noise.yaml --vary protocol.options.salt=0,1,2,3");
-    expect(text).toMatch(/dissemination: no clear difference \(.*seeds/);
-    expect(text).not.toMatch(/fastest|fewest|behind/);
+    expect(text).toMatch(/No row clearly differs|No ranking from/);
+    expect(text).not.toMatch(/best|trade-off/);
   });
 
   test("ranks protocols by wire bytes, and with one seed only states the difference", async () => {
     const command = "compare payload-or-wire.yaml --vary protocol.preset=memberlist-lan,dskit";
-    expect((await said(command)).text).toMatch(/fewest wire bytes: preset=memberlist-lan, [\s\S]* payload +wire/);
+    expect((await said(command)).text).toMatch(/memberlist-lan +dskit\n[\s\S]*wire bytes +[\d.]+ \w+\* /);
     const { text } = await said(`${command} --seed 1 --verbose`);
-    expect(text).toMatch(/ wire bytes: preset=memberlist-lan, .*\(preset=dskit: /);
-    expect(text).not.toMatch(/fastest|fewest|better|worse/);
+    expect(text).toMatch(/wire bytes +[\d.]+ \w+ +[\d.]+ \w+\n[\s\S]*No ranking from 1 seed/);
+    expect(text).not.toMatch(/best|better|worse/);
   });
 
-  test("answers in about ten lines, and counts an overlay as one setting", async () => {
+  test("answers on one screen, and counts an overlay as one setting", async () => {
     const { text } = await said(
       "compare second.yaml --set cluster.overlay=random --set-both duration=12s --set-both network.sites.names=[eu] --set-both network.sites.within=",
     );
     expect(text).toContain("cluster.overlay: not fixed → random graph of degree 4");
-    expect(text.split("\n").filter(Boolean).length).toBeLessThanOrEqual(14);
+    expect(text.split("\n").length).toBeLessThanOrEqual(24);
   });
 });
 
-test("tune warns first of settings that no fault has tested, and not once one does", async () => {
+test("tune warns of settings that no fault has tested, and not once one does", async () => {
   const command = "tune tune-probes.yaml --minimize bytes.wire --runs 60";
   expect((await said(command)).text).toMatch(
-    /^.*\n +WARNING: protocol.probeInterval=1 h may break failure detection, which no fault tests/,
+    /\n +WARNING +protocol.probeInterval=1 h may break failure detection, which no fault tests/,
   );
   const { text } = await said(
     command,

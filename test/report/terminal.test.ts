@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { formatMembership, terminalSummary } from "../../src/report/run/terminal.ts";
+import { formatMembership } from "../../src/report/run/membership-words.ts";
+import { terminalSummary } from "../../src/report/run/terminal.ts";
 import { madeReport, madeReports } from "./made-reports.ts";
 import { makeMeasurements } from "./make-measurements.ts";
 

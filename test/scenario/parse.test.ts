@@ -250,7 +250,7 @@ describe("each field", () => {
     ["name: y", 'scenarios/x.yaml:10:1: duplicate key "name"; the first is on line 1'],
     [
       "weather: x",
-      'scenarios/x.yaml:10:1: unknown key "weather"; known: name, extends, description, assumed, seed, seeds, duration, stop, cluster, network, host, protocol, workload, faults, measure, expect, baseline, charts, sweep, explore, tune',
+      'scenarios/x.yaml:10:1: unknown key "weather"; known: name, extends, description, assumed, seed, seeds, duration, stop, cluster, network, host, protocol, workload, faults, measure, expect, baseline, scorecard, charts, sweep, explore, tune',
     ],
     [
       "host: { __proto__: x }",
@@ -608,5 +608,20 @@ describe("hints for common mistakes", () => {
     const [key = ""] = line.split(":");
     const text = `${base.replace(new RegExp(`^${key}:.*\\n(?: .*\\n)*`, "m"), "")}${line}\n`;
     expect(refusal(text)).toContain(message);
+  });
+});
+
+describe("scorecard", () => {
+  test("takes one metric or several, and is absent without any", () => {
+    expect(parse(`${base}scorecard: hops.max`).scorecard).toEqual(["hops.max"]);
+    expect(parse(`${base}scorecard: [redundancy, hops.max]`).scorecard).toEqual(["redundancy", "hops.max"]);
+    for (const text of [base, `${base}scorecard: []`]) expect(parse(text)).not.toHaveProperty("scorecard");
+  });
+
+  test.each([
+    ["[hops.max, redundncy]", /:10:23: .*no metric is called "redundncy"; did you mean "redundancy"\?/],
+    ["dissemination.t99", /:10:12: .*needs a statistic, as in dissemination.t99.p50/],
+  ])("refuses %s", (value, message) => {
+    expect(refusal(`${base}scorecard: ${value}`)).toMatch(message);
   });
 });

@@ -3,7 +3,7 @@ import { aligned, hanging } from "../text-layout.ts";
 import { gravestCauses } from "./causes.ts";
 import { incidentsOf } from "./incidents.ts";
 import type { Report } from "./report.ts";
-import { type Row, runHeading, warningRows } from "./rows.ts";
+import { type Row, remarkRows, runHeading, warningRows } from "./rows.ts";
 import { runScorecard } from "./run-scorecard.ts";
 
 /**
@@ -22,10 +22,11 @@ export function briefSummary(
   const causes = gravestCauses(report).map((cause): Row => ["cause", cause]);
   const lines = [
     runHeading(report),
+    ...aligned(warningRows(report), width),
     "",
     ...scorecardLines(runScorecard(report), width),
     "",
-    ...aligned([...warningRows(report, shownRemarks), ...incidentsOf(report)], width),
+    ...aligned([...remarkRows(report, shownRemarks), ...incidentsOf(report)], width),
     ...verdicts,
     ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),
     ...aligned(causes, width),

@@ -43,17 +43,20 @@ export function lengthOfRuns({ runs }: Report): string {
 }
 
 /** What a reader must know before trusting the numbers. */
-export function warningRows(report: Report, shownRemarks: readonly string[] = []): Row[] {
+export function warningRows(report: Report): Row[] {
   const late = formatLateRuns(report);
   const interruption = formatInterruption(report);
   return [
     ...(interruption === null ? [] : [["INTERRUPTED", `${interruption}; no verdicts`] as const]),
     ...(report.failed ?? []).map(({ seed, reason }): Row => ["INCOMPLETE", `seed ${seed} failed: ${reason}`]),
     ...(late === null ? [] : [["DOES NOT COUNT", late] as const]),
-    ...[...report.scenario.remarks, ...runRemarks(report)]
-      .filter((remark) => !shownRemarks.includes(remark))
-      .map((remark): Row => ["remark", remark]),
   ];
+}
+
+export function remarkRows(report: Report, shown: readonly string[] = []): Row[] {
+  return [...report.scenario.remarks, ...runRemarks(report)]
+    .filter((remark) => !shown.includes(remark))
+    .map((remark) => ["remark", remark]);
 }
 
 /** What became of the deliveries and detections that were owed. */

@@ -59,7 +59,7 @@ const notes: Readonly<Record<string, (report: Report) => string | null>> = {
   },
   "dissemination.late": ({ runs }) =>
     `after the deadline of ${formatDuration(runs[0]?.measurements.dissemination.account?.deadline ?? 0)}`,
-  "workload.overtaken": () => "the node only got a newer value",
+  "workload.overtaken": () => "a newer value came first; `{seq}` in the key keeps each one",
   "dissemination.beforeEnd": () => "the bytes of deliveries after `duration` are not counted",
   "membership.falseDeaths": formatAccused,
   "detection.undetected": formatDetections,

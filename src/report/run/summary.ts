@@ -10,7 +10,7 @@ import { wordingOf } from "../../scenario/metrics/wording.ts";
 import { countOf, formatMetric, formatStatistic, labelOf, shareOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
-import { scorecardMarkdown } from "../scorecard/layout.ts";
+import { scorecardMarkdown, shownRows } from "../scorecard/layout.ts";
 import { formatSubject } from "../subject.ts";
 import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
@@ -93,9 +93,13 @@ function resultOfOne(run: ReportedRun, report: Report): string[] {
   const membership = scenario.cluster.descriptors
     ? formatMembership(measurements, report.interrupted?.isCutShort)
     : noMembership(measurements);
+  const above = shownRows(runScorecard(report)).map(({ metric }) => metric);
   return [
     `Seed ${seed}, ${end} of ${formatClock({ runs: [run] })}. Membership ${membership}.`,
-    metricTable(report, keyMetricsOf(scenario)),
+    metricTable(
+      report,
+      keyMetricsOf(scenario).filter(({ name }) => !above.includes(name)),
+    ),
   ];
 }
 

@@ -28,10 +28,10 @@ import type { Replication, Report } from "./report.ts";
 import {
   accountRows,
   faultRows,
-  formatWindow,
   presentRows,
   type Row,
   refusalRows,
+  remarkRows,
   runHeading,
   suspicionRows,
   warningRows,
@@ -45,8 +45,9 @@ export function terminalSummary(report: Report, width: number, shownRemarks?: re
   const { runs, verdicts } = report;
   const body = runs.length > 1 ? replicationLines(report, width) : runLines(report, width);
   const meaning = hanging("  ", meaningOf(report).join(" "), width);
-  const rows = aligned([...warningRows(report, shownRemarks), ...expectationRows(verdicts)], width);
-  return `${[runHeading(report), "", ...scorecardLines(runScorecard(report), width, true), "", ...rows, ...body, "", ...meaning].join("\n")}\n`;
+  const rows = aligned([...remarkRows(report, shownRemarks), ...expectationRows(verdicts)], width);
+  const head = [runHeading(report), ...aligned(warningRows(report), width)];
+  return `${[...head, "", ...scorecardLines(runScorecard(report), width, true), "", ...rows, ...body, "", ...meaning].join("\n")}\n`;
 }
 
 /** Rows of violated expectations, and met ones named; the others are counted. */
@@ -101,7 +102,6 @@ function runLines(report: Report, width: number): string[] {
     ...(m.protocol?.views === null ? [] : [["settled", formatSettled(m)] as const]),
     ...(cluster.descriptors ? [["cold start", coldStart(m)] as [string, string]] : []),
     ["steady state", steady(m)],
-    [formatWindow(report.scenario) === null ? "whole run" : "window", wholeRun(m)],
     ["components", components(m)],
     ["per node", perNode(m)],
     ["dissemination", dissemination(m)],
@@ -128,27 +128,20 @@ function coldStart({ bytes: { coldStart } }: Measurements): string {
 
 function steady({ bytes: { steady, unsteady } }: Measurements): string {
   if (steady === null) return "none: the run ended too early";
-  const { bytesPerSecond, wireBytesPerSecond, bytesPerSecondPerNode, messagesPerSecond, from, to } = steady;
+  const { bytesPerSecondPerNode, messagesPerSecond, from, to } = steady;
   const parts = [
-    `payload ${formatBytes(bytesPerSecond)}/s, ${formatBytes(bytesPerSecondPerNode)}/s per node (mean)`,
-    `${formatBytes(wireBytesPerSecond)}/s on the wire`,
+    `payload ${formatBytes(bytesPerSecondPerNode)}/s per node (mean)`,
     `${formatMean(messagesPerSecond)} messages/s`,
   ];
   const span = `${formatDuration(from)} to ${formatDuration(to)}`;
   return `${parts.join("; ")} (${unsteady ? "not steady; " : ""}${span})`;
 }
 
-function wholeRun({ bytes }: Measurements): string {
-  const wire = `${formatBytes(bytes.wire.total)} on the wire`;
-  return `payload ${formatBytes(bytes.total)} in ${countOf(bytes.messages, "message")}; ${wire}`;
-}
-
 function components(m: Measurements): string {
-  const { total } = m.bytes;
+  const { total, messages } = m.bytes;
   if (total === 0) return "no bytes";
-  return byteComponents(m)
-    .map(({ name, bytes }) => `${name} ${shareOf(bytes, total)}`)
-    .join(", ");
+  const shares = byteComponents(m).map(({ name, bytes }) => `${name} ${shareOf(bytes, total)}`);
+  return `${shares.join(", ")}, in ${countOf(messages, "message")}`;
 }
 
 /** What a protocol has declared. */
@@ -165,20 +158,17 @@ function ownRows({ bytes: { byKind, total }, protocol }: Measurements): Row[] {
 }
 
 function perNode({ bytes: { perNode } }: Measurements): string {
-  const { p50, p99, max } = perNode;
-  if (p50 === null || p99 === null || max === null) return "no node";
-  return `payload: median ${formatBytes(p50)}, p99 ${formatBytes(p99)}, max ${formatBytes(max)}`;
+  const { p50, p99 } = perNode;
+  if (p50 === null || p99 === null) return "no node";
+  return `payload: median ${formatBytes(p50)}, p99 ${formatBytes(p99)}`;
 }
 
 function dissemination({ dissemination: d }: Measurements): string {
   if (d.published === 0) return "nothing published";
-  const parts = (["t50", "t99", "t100"] as const).map(
-    (name) => `${name} ${formatStatistic(d[name], "p50", "ns") ?? "never"}`,
-  );
-  const slowest = d.t99.p99 === null ? "" : `; p99 of t99 ${formatStatistic(d.t99, "p99", "ns")}`;
+  const parts = (["t50", "t100"] as const).map((name) => `${name} ${formatStatistic(d[name], "p50", "ns") ?? "never"}`);
   const incomplete = d.incomplete > 0 ? `, ${formatCount(d.incomplete)} never did` : "";
   const reached = `${formatCount(d.complete)} of ${countOf(d.published, "update")} reached every node`;
-  return `${parts.join(", ")} (median update)${slowest}; ${reached}${incomplete}`;
+  return `${parts.join(", ")} (median update); ${reached}${incomplete}`;
 }
 
 function redundancy(m: Measurements): string {

@@ -31,10 +31,10 @@ describe("a sweep with a budget", { tags: "slow" }, () => {
     const folder = folderWith({ "s.yaml": cluster + budget("10 KiB/s") + overlays + seeds });
     const { code, out, json, read } = await swept(folder, "s.yaml", ...bare);
     expect(code).toBe(0);
-    expect(out).toMatch(/\n {2}✓ {2}line .*KiB\/s\n {2}✓ {2}ring .*KiB\/s\n {2}✗ {2}full-mesh .*KiB\/s\n/);
-    expect(out).toMatch(
-      /2 of 3 points meet expect\n {2}best: cluster\.overlay ring \(.*\)\n {4}--set cluster\.overlay=ring\n/,
-    );
+    expect(out).toMatch(/ line +ring +full-mesh\n {2}expect +✓ +✓ +✗\n/);
+    expect(out).toContain("2 of 3 points meet expect; full-mesh fails on steady.bytesPerSecondPerNode.\n");
+    expect(out).toContain("ring wins on median update, but ");
+    expect(out).toContain("\n  lowest median update: --set cluster.overlay=ring\n");
     expect(read("summary.md")).toContain("--set cluster.overlay=ring\n");
     expect(json.front).toMatchObject({ bytes: "steady.bytesPerSecondPerNode", points: [2, 1, 0] });
     const run = (overlay: string) =>
@@ -44,7 +44,7 @@ describe("a sweep with a budget", { tags: "slow" }, () => {
     writeFileSync(join(folder, "s.yaml"), cluster + budget("1 KiB/s") + overlays + seeds);
     const tighter = await swept(folder, "s.yaml", ...bare);
     expect(tighter.err).toMatch(/to do +nothing/);
-    expect(tighter.out).toMatch(/0 of 3 points meet expect\n {2}closest: cluster\.overlay line, but steady/);
+    expect(tighter.out).toMatch(/0 of 3 points meet expect; the closest, line, has steady/);
     expect(tighter.code).toBe(0);
   });
 

@@ -148,7 +148,7 @@ describe("the command", { tags: "slow" }, () => {
     writeFileSync(join(folder, "cluster.yaml"), textOf("cluster.yaml").replace("nodes: 30", "nodes: 3") + limit);
     const { out } = await gossipsim(folder, ["run", "cluster.yaml", "--no-charts"]);
     for (const text of [out, textOf("reports/cluster/summary.md")]) {
-      expect(text).toMatch(/on the wire: [\d.]+.GB\/month \\?\(assumed: size/);
+      expect(text).toMatch(/across sites a month[ |]+[\d.]+.GB[\s\S]*rests\s+on\s+guesses\s+\\?\(assumed:\s+size/);
       expect(text).toMatch(/GB\/month\\?\) \\?\(assumed: size/);
     }
   });
@@ -166,8 +166,8 @@ describe("the command", { tags: "slow" }, () => {
     const outOf = async (...args) => (await gossipsim(folder, [...args, "a.yaml", "--no-charts", "-j", "1"])).out;
     const swept = await outOf("sweep", "--no-html");
     for (const text of [swept, readFileSync(join(folder, "reports/a-sweep/summary.md"), "utf8"), await outOf("tune")]) {
-      expect(text).toMatch(/crossSiteWirePerSecond.*\(assumed: size/);
-      expect(text).not.toMatch(/membership\.time.*assumed/);
+      expect(text).toMatch(/across\s+sites\s+rests\s+on\s+guesses\s+\\?\(assumed:\s+size/);
+      expect(text).not.toMatch(/(membership\.time|start-up (?!and)).*assumed/);
     }
     const tuned = JSON.parse(readFileSync(join(folder, "reports/a-tune/tuning.json"), "utf8"));
     expect(tuningPictures(tuned, scenario.assumed)[0].notes.join()).toContain("(assumed: size)");

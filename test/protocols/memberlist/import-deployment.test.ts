@@ -189,9 +189,7 @@ test("the scenario gives a steady bill that can be limited, and its comments can
   const rate = metrics["steady.crossSiteWirePerSecond"];
   // Of the 20 ordered pairs among two and three nodes, 12 cross.
   expect(rate / metrics["steady.wirePerSecond"]).toBeCloseTo(0.6, 1);
-  expect(out.replace(/\s+/g, " ")).toContain(
-    `GB/month, costing ${((2 * rate * 86_400 * 30) / 1e9).toFixed(2)} at 2 per GB`,
-  );
+  expect(out.replace(/\s+/g, " ")).toContain(`GB monthly bill ${((2 * rate * 86_400 * 30) / 1e9).toFixed(2)} `);
   expect([code, out.replace(/\s+/g, " ")]).toEqual([1, expect.stringContaining("386 B/s (1 GB/month) expected")]);
   writeFileSync(path, text.replace(/^# (faults:| {2}- )/gm, "$1"));
   expect(loadScenario(path).faults.map(({ kind }) => kind)).toEqual(["stop", "powerOff"]);
@@ -208,6 +206,8 @@ test("a comparison says by how much the bill changes", { tags: "slow" }, async (
     "--no-charts",
     "--no-html",
   ]);
-  const [before, after] = [...out.matchAll(/([\d.]+)\sGB\/month/g)].map(([, volume]) => Number(volume));
-  expect(Number(/across sites, .*\((-[\d.]+)\s%\)/.exec(out)[1]) / 100).toBeCloseTo(after / before - 1, 1);
+  const [before, after] = /across sites a month +([\d.]+) GB +([\d.]+) GB/.exec(out).slice(1).map(Number);
+  const [was, is] = /across sites +([\d.]+) B\/s\*? +([\d.]+) B\/s/.exec(out).slice(1).map(Number);
+  expect(after).toBeLessThan(before);
+  expect(after / before).toBeCloseTo(is / was, 1);
 });

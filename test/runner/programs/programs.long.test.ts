@@ -138,7 +138,7 @@ test("the library over TLS runs in every kind of task, and leaves no disk behind
   for (const line of ["run p.yaml --no-charts --export events.jsonl", ...(isRelease ? costly : [])]) {
     const { code, out, err } = await command(folder, `${line} --allow-code`, { TMPDIR });
     expect(code, out + err).toBe(0);
-    if (line.startsWith("run")) expect(out).toContain("1 of 1 done");
+    if (line.startsWith("run")) expect(out).toMatch(/published +1\n +delivered +100 %\n/);
   }
   expect(readdirSync(TMPDIR).filter((name) => name.includes("disks"))).toEqual([]);
 });

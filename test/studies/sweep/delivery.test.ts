@@ -5,6 +5,7 @@ import { findings } from "../../../src/studies/sweep/report/findings.ts";
 import { sweepMarkdown } from "../../../src/studies/sweep/report/summary.ts";
 import type { SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
+import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
 import { makeSweep, names } from "./support.ts";
 
@@ -42,17 +43,21 @@ describe("a point that delivered less", () => {
     expect(analysis.best?.groups).toMatchObject([{ point: 1, settings: ["protocol.policy=fast"] }]);
   });
 
-  test("is never named in a finding without that being said", () => {
-    const naming = findings(analysis).filter((finding) => finding.includes("split"));
-    expect(naming[0]).toBe("protocol.policy split delivered less: 400 of 500 updates did not reach every node");
-    expect(naming.length).toBeGreaterThan(1);
+  test("never has a saving named without that being said", () => {
+    const naming = findings(analyseSweep({ ...sweep, asked: ["bytes.total"] })).filter((finding) =>
+      finding.includes("split"),
+    );
+    expect(sweepScorecard(analysis).sentences).toContain(
+      "split delivered less: 400 of 500 updates did not reach every node.",
+    );
+    expect(naming.length).toBeGreaterThan(0);
     for (const finding of naming) expect(finding).toContain("delivered less");
   });
 
   test("is marked in every table and chart, with its censored time as a lower bound", () => {
-    expect(sweepTerminal(analysis, 120, String)).toMatch(/ split .* > 55 s {2}delivered less\n/);
+    expect(sweepTerminal(analysis, 120, String)).toMatch(/delivered .* 50 %\n.* > 55 s\n.*split delivered less/s);
     expect(sweepMarkdown(analysis, options)).toMatch(/\| split .* \\> 55 s .*delivered less/);
-    expect(sweepPage(analysis, options).body.text).toMatch(/delivered less<\/span> protocol\.policy split.*&#62; 55 s/);
+    expect(sweepPage(analysis, options).body.text).toMatch(/&#62; 55.s.*split delivered less/s);
     for (const { panels } of sweepPictures(analysis)) {
       expect(panels[0]!.labels!.filter(({ text }) => text.includes("delivered less"))).toHaveLength(1);
     }
@@ -71,8 +76,8 @@ test("no point is recommended where none delivered anything", () => {
   );
   const analysis = analyseSweep({ ...dead, expect: sweep.expect });
   for (const text of [sweepTerminal(analysis, 120, String), sweepPage(analysis, options).body.text]) {
-    expect(text).toContain("no choice: protocol.policy b meets expect, but delivered no update");
-    expect(text).not.toMatch(/best:|verdict is-better|protocol\.policy=b/);
+    expect(text).toContain("No side delivered any update.");
+    expect(text).not.toMatch(/best:|(is|clearly) best|protocol\.policy=b/);
   }
 });
 
@@ -95,6 +100,6 @@ test("a point that is cheaper because it published less has not delivered less",
     }),
   );
   const text = findings(analyseSweep(lighter)).join("\n");
-  expect(text).toContain("but quiet had less to deliver: 50 % fewer");
+  expect(text).toContain("but quiet had less to deliver");
   expect(text).not.toContain("delivered less");
 });

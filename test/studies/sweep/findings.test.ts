@@ -3,6 +3,7 @@ import type { PointLevels } from "../../../src/scenario/sweep/sweep.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { findings } from "../../../src/studies/sweep/report/findings.ts";
+import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20, 40]);
@@ -15,30 +16,30 @@ function found(axes: Parameters<typeof makeSweep>[0]["axes"], run: (levels: Poin
 
 describe("growth", () => {
   const growth = (run: (levels: PointLevels, seed: number) => number, axes = [nodes]) =>
-    found(axes, (levels, seed) => ({ "bytes.total": run(levels, seed) }))[0];
+    found(axes, (levels, seed) => ({ "bytes.total": run(levels, seed) }))[0]?.replace(/\.$/, "");
 
   it("is an exponent with its interval", () => {
     expect(growth(([level]) => 5 * 4 ** level!)).toBe(
-      "as cluster.nodes increases, bytes.total grows from 5 B to 80 B (power law, exponent 2.00 ± 0.00)",
+      "As cluster.nodes increases, bytes.total grows from 5 B to 80 B (power law, exponent 2.00 ± 0.00)",
     );
     expect(growth(([level]) => 500 / 2 ** level!)).toBe(
-      "as cluster.nodes increases, bytes.total falls from 500 B to 125 B (power law, exponent -1.00 ± 0.00)",
+      "As cluster.nodes increases, bytes.total falls from 500 B to 125 B (power law, exponent -1.00 ± 0.00)",
     );
-    expect(growth(() => 7)).toBe("as cluster.nodes increases, bytes.total does not change");
+    expect(growth(() => 7)).toBe("As cluster.nodes increases, bytes.total does not change");
     expect(growth((_, seed) => seed)).toMatch(
-      /^as cluster.nodes increases, bytes.total does not clearly grow or fall \(2 B, 2 B, 2 B\)$/,
+      /^As cluster.nodes increases, bytes.total does not clearly grow or fall \(2 B, 2 B, 2 B\)$/,
     );
   });
 
   it("gives the values if no curve fits", () => {
     expect(growth(([level]) => [100, 400, 800][level!]!)).toBe(
-      "as cluster.nodes increases, bytes.total grows (100 B, 400 B, 800 B)",
+      "As cluster.nodes increases, bytes.total grows (100 B, 400 B, 800 B)",
     );
   });
 
   it("gives the smallest and the largest of several", () => {
     expect(growth(([level, other]) => 2 ** (level! * (other! + 1)), [nodes, stamps])).toBe(
-      "as cluster.nodes increases, bytes.total grows from 1 B to 4 B (power law, exponent 1.00 ± 0.00) at stamps full; " +
+      "As cluster.nodes increases, bytes.total grows from 1 B to 4 B (power law, exponent 1.00 ± 0.00) at stamps full; " +
         "it grows from 1 B to 16 B (power law, exponent 2.00 ± 0.00) at stamps delta",
     );
     const three = names("stamps", ["a", "b", "c"]);
@@ -59,34 +60,54 @@ describe("effects", () => {
     const [effect] = found([stamps, names("transport", ["a", "b"])], ([level, other], seed) => ({
       // At a 1000 more than a million, at b 40 less than 200, which is more.
       "bytes.total": seed + (other === 0 ? 1e6 + 1000 * level! : 198 - 40 * level!),
-    })).filter((text) => text.startsWith("stamps"));
-    expect(effect).toBe(
-      "stamps delta instead of full changes bytes.total by -40 B (-20 %; better for each of 3 seeds) at transport b",
-    );
-  });
-
-  it("are written as multiples if they more than double", () => {
-    expect(found([stamps], ([level], seed) => ({ "bytes.total": (10 + seed) * (level === 0 ? 1 : 3.5) }))[0]).toMatch(
-      /^stamps delta instead of full changes bytes.total by \+30 B \(3.50 ×; worse for each of 3 seeds\)$/,
-    );
+    })).filter((text) => text.includes("as stamps"));
+    expect(effect).toBe("With b, as stamps goes from full to delta, payload goes from 200 B to 160 B.");
   });
 
   it("exclude changes that may be due to chance", () => {
-    expect(found([stamps], ([level], seed) => ({ "bytes.total": 100 + level! * [5, -4, 1][seed - 1]! }))).toEqual([
-      "no clear difference between the levels of stamps in bytes.total (try about 1,000 seeds)",
+    expect(found([stamps], ([level], seed) => ({ "bytes.total": 100 + level! * [50, -40, 10][seed - 1]! }))).toEqual([
+      "No time or cost clearly changes with stamps.",
     ]);
   });
 
-  it("do not exist for a single seed", () => {
+  it("exclude a small change in a single seed", () => {
     const sweep = makeSweep({ axes: [stamps], metrics, seeds: [1] }, ([level]) => ({ "bytes.total": 100 + level! }));
-    expect(findings(analyseSweep(sweep))).toEqual([]);
+    expect(findings(analyseSweep(sweep))).toEqual(["No time or cost clearly changes with stamps."]);
   });
 });
 
-it("failures to complete come first, with their settings", () => {
-  const texts = found([stamps], ([level], seed) => ({ "bytes.total": level === 1 && seed > 1 ? null : seed }));
-  expect(texts[0]).toBe("bytes.total has no value in 2 of 6 runs, at stamps delta (2 of 3)");
-  expect(found([stamps], () => ({ "bytes.total": null }))).toEqual(["bytes.total has no value in any run"]);
+describe("the scorecard", () => {
+  const loss = names("network.loss", ["0 %", "1 %", "5 %"]);
+  const cardOf = (...made: Parameters<typeof makeSweep>) => sweepScorecard(analyseSweep(makeSweep(...made)));
+
+  it("counts the seeds that never finished", () => {
+    const { rows } = cardOf({ axes: [stamps] }, ([level], seed) => ({
+      "membership.time": level === 1 && seed > 3 ? null : 1e9,
+    }));
+    expect(rows.find(({ label }) => label === "start-up")?.cells).toMatchObject([
+      { text: "1 s" },
+      { text: "never (2 of 5 seeds)" },
+    ]);
+  });
+
+  it.each([
+    [[50, 50, 50], "delta is best throughout."],
+    [[50, 50, 200], "delta is best with packet loss 0 % and 1 %; full is best with packet loss 5 %."],
+    [[50, 100, 100], "delta is best with packet loss 0 %."],
+  ])("judges every environment: %j against 100", (bytes, sentence) => {
+    const card = cardOf({ axes: [loss, stamps] }, ([at, kind]) => ({ "bytes.wire": kind === 0 ? 100 : bytes[at!]! }));
+    expect(card.sentences[0]).toBe(sentence);
+  });
+
+  it("says where environments fail and what they change, and calls none of them best", () => {
+    const judge = (point: number) => [{ subject: "bytes.wire", met: point === 0, finding: "", miss: point }];
+    const card = cardOf({ axes: [loss], expect: { limits: [], judge } }, ([at]) => ({ "bytes.wire": 100 * (1 + at!) }));
+    expect(card.best).toEqual([]);
+    expect(card.sentences).toEqual([
+      "1 of 3 points meets expect; packet loss 1 % and 5 % fail on bytes.wire.",
+      "As packet loss goes from 0 % to 5 %, wire bytes goes from 100 B to 300 B.",
+    ]);
+  });
 });
 
 it("findings and charts repeat an import's guesses wherever they show traffic between sites", () => {
@@ -96,15 +117,15 @@ it("findings and charts repeat an import's guesses wherever they show traffic be
       { axes: [nodes, stamps], metrics: ["membership.time", billed], assumed: ["size"] },
       ([size, kind], seed) => ({
         "membership.time": 1e9 * (1 + size! + kind!) + seed,
-        [billed]: 1000 * 2 ** (size! - kind!) + seed,
+        [billed]: 1000 * 4 ** (size! - kind!) + seed,
       }),
     ),
   );
   const isMarked = (text: string) => text.includes("(assumed: size)");
   const all = findings(analysis);
-  // Growth, the effect of each axis, the Pareto front and the range.
-  expect(all.filter(isMarked)).toHaveLength(5);
-  expect(all.filter(isMarked)).toEqual(all.filter((text) => text.includes(billed)));
+  // Growth, the effect of each axis, and the Pareto front of each size.
+  expect(all.filter(isMarked)).toEqual(all.filter((text) => text.includes(billed) || text.includes("across sites")));
+  expect(all.filter(isMarked)).toHaveLength(6);
   const charts = sweepPictures(analysis).filter(({ notes }) => notes.some(isMarked));
   expect(charts.map(({ file }) => file).sort()).toEqual([billed, "time-and-bytes"]);
 });

@@ -1,4 +1,6 @@
 import { millisecond } from "../../../src/kernel/time.ts";
+import { isScored } from "../../../src/report/scorecard/rows.ts";
+import { metrics } from "../../../src/scenario/metrics/catalog.ts";
 import type { SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
 import { type MadeRun, makeSweep, names, noise, numbers, together } from "./support.ts";
 
@@ -18,12 +20,20 @@ const version = together("version", ["protocol.preset", "protocol.highWaterStamp
   "v2.1, delta": ["cockroach-2.1", "delta"],
 });
 
+/** A 0 would get a row of the scorecard. */
+const noRows = Object.fromEntries(
+  metrics
+    .filter(({ name }) => isScored(name) && name !== "dissemination.delivered" && name !== "membership.share")
+    .map(({ name }) => [name, null]),
+);
+
 /** What a run of so many nodes might show: each seed has its luck, which the levels share. */
 function run(count: number, seed: number, traits: { delta?: boolean; loss?: number; fast?: boolean } = {}): MadeRun {
   const luck = 0.9 + 0.2 * noise(seed);
   const chance = 1 + 0.01 * (noise(seed, count) - 0.5);
   const bytes = Math.round(180 * count * count * (traits.delta ? 0.58 : 1) * luck * chance);
   return {
+    ...noRows,
     "membership.time": Math.round(
       (traits.fast ? 700 : 900) * luck * chance * (1 + 4 * (traits.loss ?? 0)) * millisecond,
     ),
@@ -69,7 +79,8 @@ export const madeSweeps: Readonly<Record<string, () => SweepResult>> = {
     makeSweep({ axes: [drawn, loss], points: samplePoints(50), seeds: [1, 2] }, (at, seed) =>
       run(drawn.levels[at[0]!]!.number!, seed, { loss: at[1]! / 100 }),
     ),
-  never: () => makeSweep({ axes: [version], seeds: [1, 2] }, () => ({ "membership.time": null, "bytes.total": null })),
+  never: () =>
+    makeSweep({ axes: [version], seeds: [1, 2] }, () => ({ ...noRows, "membership.time": null, "bytes.total": null })),
   hostile: () =>
     makeSweep(
       {

@@ -67,6 +67,7 @@ export function makeSweep(
     name: "made-up",
     description: "What does a made sweep look like?",
     metrics: ["membership.time", "bytes.total"],
+    asked: made.metrics,
     failed,
     ...made,
     points,

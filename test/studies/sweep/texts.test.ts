@@ -24,6 +24,7 @@ it("has readable JSON", async () => {
   for (const part of [whole, ...whole.points]) delete part.figures;
   whole.metrics = whole.metrics.filter(({ name }: { name: string }) => isDrawn(name));
   whole.points.length = 2;
+  whole.scorecard.rows.length = 1;
   whole.differences.length = 2;
   for (const point of whole.points)
     point.metrics = Object.fromEntries(Object.entries(point.metrics).filter(([name]) => isDrawn(name)));

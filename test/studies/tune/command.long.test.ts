@@ -31,9 +31,10 @@ describe("tune", () => {
       0,
       expect.stringMatching(/copies +0, 1, 2, 3 \(now 3\)\n.*\nto do +at most 300 runs, about/),
     ]);
-    expect(out).toMatch(/confirmed on 3 seeds that the search never saw/);
-    expect(out).toMatch(/bytes\.total +3\.5\d KiB +30\d B +−91\.\d % \(−91\.\d % to −91\.\d %\)/);
-    const line = /^ +(--set .*)$/m.exec(out)![1]!;
+    expect(out.replace(/\s+/g, " ")).toMatch(/confirmed on 3 seeds that the search never saw/);
+    expect(out).toMatch(/payload +3\.5\d KiB +30\d B\*\n/);
+    expect(out).toMatch(/bytes\.total −91\.\d % \(−91\.\d % to −91\.\d %\)/);
+    const line = /^ +to use it +(--set .*)$/m.exec(out)![1]!;
     expect(shellWords(line)).toEqual(["cluster.start.within=1 ms", ...best].flatMap((one) => ["--set", one]));
     const result = JSON.parse(readFileSync(join(folder, "reports/star-tune/tuning.json"), "utf8"));
     expect(result).toMatchObject({
@@ -85,7 +86,7 @@ describe("tune", () => {
     const folder = starFolder("tune: { protocol.options.copies: auto, protocol.options.reach: [1, 2] }");
     const { code, out } = await gossipsim(folder, [...tuneStar, ...least]);
     expect([code, /--set.*/.exec(out)![0]]).toEqual([0, "--set protocol.options.copies=1"]);
-    expect(out).toContain("the scenario has no expect");
+    expect(out).toMatch(/delivered +100 % +100 %\n[\s\S]*safeguards ruled out/);
     const broken = await tuned(
       folder,
       ...least,
@@ -106,7 +107,9 @@ describe("tune", () => {
       ...tuneStar,
       ...least,
     ]);
-    expect(out).toMatch(/beware: 3 of 3 updates did not reach every node\n.*\n +--set protocol.options.reach=1\n/);
+    expect(out).toMatch(
+      /tuned delivered less: 3 of 3 updates did not reach every node[\s\S]*WARNING[\s\S]* --set protocol.options.reach=1\n/,
+    );
   });
 
   test.each([
@@ -116,7 +119,9 @@ describe("tune", () => {
   ])("nor does %s, and the summary names the safeguard", async (limit) => {
     const folder = starFolder(`tune: { protocol.options.reach: [1, 2] }\nexpect: { ${limit} }`);
     const { out } = await gossipsim(folder, [...tuneStar, ...least]);
-    expect(out).toMatch(/ruled out 1 candidate that looked better: dissemination\.delivered\n +keep the present/);
+    expect(out.replace(/\s+/g, " ")).toMatch(
+      /ruled out 1 candidate that looked better: dissemination\.delivered result keep the present/,
+    );
   });
 
   test("does not save bytes by leaving versions under way when the run ends", async () => {

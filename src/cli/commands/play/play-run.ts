@@ -12,7 +12,7 @@ import { faultBands, measurementsOf } from "../../../report/run/chart-parts.ts";
 import { incidentsOf } from "../../../report/run/incidents.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { buildReport } from "../../../report/run/report.ts";
-import { type Row, runHeading, warningRows } from "../../../report/run/rows.ts";
+import { type Row, remarkRows, runHeading, warningRows } from "../../../report/run/rows.ts";
 import { runScorecard } from "../../../report/run/run-scorecard.ts";
 import { shownRows } from "../../../report/scorecard/layout.ts";
 import { shippedDriver } from "../../../runner/shipped-driver.ts";
@@ -118,7 +118,7 @@ function playResultOf(report: Report, recording: Uint8Array): PlayResult {
       ...incidentsOf(report),
       ...verdicts.map(({ met, subject, finding }): Row => [met ? "✓ met" : "✗ violated", `${subject}: ${finding}`]),
     ],
-    remarks: warningRows(report).map(([, text]) => text),
+    remarks: [...warningRows(report), ...remarkRows(report)].map(([, text]) => text),
     warning: causesOf(report).at(-1) ?? loss ?? (violated ? `${violated.subject}: ${violated.finding}` : null),
     series: {
       runs: measurementsOf(report).map((run) => convergenceCurves(run)),

@@ -21,7 +21,7 @@ export function growthAlong({ sweep, growths }: SweepAnalysis, axis: number, nam
   if (least === undefined || most === undefined) return [];
   const variable = assertDefined(sweep.axes[axis]).name;
   const where = ({ points }: Fitted) => formatPoint(sweep, assertDefined(sweep.points[assertDefined(points[0])]), axis);
-  const first = `as ${variable} increases, ${name} ${formatGrowth(least)}${where(least) === "" ? "" : ` at ${where(least)}`}`;
+  const first = `As ${variable} increases, ${name} ${formatGrowth(least)}${where(least) === "" ? "" : ` at ${where(least)}`}`;
   if (all.length === 1) return [first];
   if (all.every(({ trend }) => trend.shape === "unclear"))
     return [

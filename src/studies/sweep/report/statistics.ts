@@ -34,6 +34,8 @@ export interface SweepStatistics {
 
 /** Its `runs` keep only the metrics that the scorecard reads. */
 export interface PointStatistics extends ScoredSide {
+  /** With its environment, which `name` leaves out. */
+  readonly fullName: string;
   readonly point: number;
   readonly levels: PointLevels;
   /** The seeds of the runs that finished. */

@@ -29,6 +29,7 @@ export interface SweepSummaryOptions {
 /** `summary.md`: the sweep as a page. Ends with a newline. */
 export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOptions): string {
   const { sweep } = analysis;
+  const found = list(findings(analysis).map(plain));
   const parts = [
     `# ${plain(sweep.name)}: sweep`,
     sweep.description.trim() === "" ? "" : `> ${plain(sweep.description.trim())}`,
@@ -40,8 +41,7 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     ]),
     `${plain(formatSize(analysis))}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
     sweep.axes.map(axisLine).join("\n"),
-    "## Findings",
-    list(findings(analysis).map(plain)),
+    found && `## Findings\n\n${found}`,
     howToRead(analysis),
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
     ...shownMetrics(sweep).flatMap((name) => [

@@ -30,6 +30,7 @@ export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): P
   const incomplete = formatIncomplete(analysis);
   const curves = convergenceBlock(pointsPicture(analysis));
   const growth = growthBlock(analysis);
+  const found = findings(analysis).map((finding) => html`<li>${withUnitsTied(finding)}</li>`);
   return {
     title: `${sweep.name}: sweep`,
     kind: "sweep",
@@ -48,9 +49,7 @@ ${curves.markup}
 <h2>Trade-offs</h2>
 <div id="plane"></div>
 ${picturesOf(options.pictures, true)}
-<section><h2>Findings</h2>
-<ul class="findings">${findings(analysis).map((finding) => html`<li>${withUnitsTied(finding)}</li>`)}</ul>
-</section>
+${found.length === 0 ? null : html`<section><h2>Findings</h2><ul class="findings">${found}</ul></section>`}
 ${analysis.points.length > maxPoints ? html`<section><h2>Points</h2>${scorecardBlock({ ...sweepScorecard(analysis, maxRows), sentences: [] }, "all points")}</section>` : null}
 <section><h2>Axes</h2>
 <dl class="settings">${sweep.axes.map((axis) => html`<dt>${axis.name}</dt><dd>${formatLevels(axis)}</dd>`)}</dl></section>

@@ -1,6 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { andList, countOf } from "../../../report/format.ts";
-import { rowLabel } from "../../../report/scorecard/rows.ts";
 import { type Scorecard, scorecardOf } from "../../../report/scorecard/scorecard.ts";
 import { standingOf, tradeOffIn } from "../../../report/scorecard/standing.ts";
 import {
@@ -15,12 +14,11 @@ import { axisTitle } from "./axis-words.ts";
 import { formatViolations } from "./best.ts";
 import { isEnvironment } from "./choices.ts";
 import { type Contest, maxPoints } from "./contests.ts";
-import { largestEffect } from "./findings.ts";
 import { variedAxes } from "./grid.ts";
+import { listOf, nameOf } from "./point-names.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, type PointStatistics } from "./statistics.ts";
 import { notRecorded } from "./sweep.ts";
-import { formatSomeLevels } from "./words.ts";
 
 /** The scorecard of all points or, of more than `most`, of those that matter most. */
 export function sweepScorecard(analysis: SweepAnalysis, most = maxPoints): Scorecard {
@@ -33,7 +31,7 @@ export function sweepScorecard(analysis: SweepAnalysis, most = maxPoints): Score
     field: variedAxes(sweep.axes)
       .map((axis) => axisTitle(assertDefined(sweep.axes[axis])))
       .join(" · "),
-    standings: contests.map(({ standing }) => standing),
+    standings: contests.map(({ standing }) => standing).filter(({ sides }) => shown.some((one) => sides.includes(one))),
     assumed: sweep.assumed,
     sentences: sweep.isInterrupted
       ? ["INTERRUPTED: these are the results so far, without a ranking."]
@@ -53,24 +51,27 @@ function byImportance({ points, best, contests }: SweepAnalysis): PointStatistic
 }
 
 function sentencesOn(analysis: SweepAnalysis): (string | null)[] {
-  const { sweep, points, contests } = analysis;
+  const { sweep, points, effects } = analysis;
+  const contests = analysis.contests.filter(({ standing }) => standing.sides.length > 1);
+  const winners = contests.length > 1 ? formatWinners(analysis, contests) : null;
+  const last = contests.findLast(({ standing }) => winners === null || standing.best.length === 0);
+  const verdict = last === undefined ? null : formatChoice(analysis, last);
   // The tables of growth say what size does.
-  const effects = sweep.axes.map((axis, index) =>
-    isEnvironment(axis) && index !== sizeAxisOf(sweep.axes)?.axis ? largestEffect(analysis, index) : null,
-  );
+  const size = sizeAxisOf(sweep.axes)?.axis;
   return [
     formatExpect(analysis),
-    formatChoice(
-      analysis,
-      contests.filter(({ standing }) => standing.sides.length > 1),
+    winners ?? verdict,
+    formatLosses(
+      points.map((point) => ({ ...point, name: point.fullName })),
+      ({ loss }) => loss,
     ),
-    formatLosses(points, ({ loss }) => loss),
-    ...effects,
+    ...sweep.axes.map((axis, index) => (isEnvironment(axis) && index !== size ? (effects[index] ?? null) : null)),
+    winners && verdict,
     formatStartUp(points),
   ];
 }
 
-function formatExpect({ points, best }: SweepAnalysis): string | null {
+function formatExpect({ sweep, points, best }: SweepAnalysis): string | null {
   if (best === null) return null;
   const [passing = [], failing = []] = [true, false].map((meets) =>
     points.filter((point) => meetsExpect(point) === meets),
@@ -78,7 +79,7 @@ function formatExpect({ points, best }: SweepAnalysis): string | null {
   const count = `${passing.length} of ${countOf(points.length, "point")} ${passing.length === 1 ? "meets" : "meet"} expect`;
   const closest = points[best.groups[0]?.point ?? 0];
   if (closest !== undefined && passing.length === 0)
-    return `${count}; the closest, ${closest.name}, has ${formatViolations(closest)}.`;
+    return `${count}; the closest, ${closest.fullName}, has ${formatViolations(closest)}.`;
   const violated = new Set(
     failing.flatMap(({ verdicts }) =>
       verdicts
@@ -88,21 +89,41 @@ function formatExpect({ points, best }: SweepAnalysis): string | null {
   );
   return failing.length === 0
     ? `${count}.`
-    : `${count}; ${formatNames(failing)} ${failing.length === 1 ? "fails" : "fail"} on ${andList([...violated])}.`;
+    : `${count}; ${listOf(
+        sweep,
+        failing.map(({ levels }) => levels),
+      )} ${failing.length === 1 ? "fails" : "fail"} on ${andList([...violated])}.`;
 }
 
-function formatChoice({ sweep }: SweepAnalysis, contests: readonly Contest[]): string | null {
-  const last = contests.at(-1);
-  if (last === undefined) return null;
-  const { standing } = last;
+const maxWinners = 3;
+
+/** Who is best in which environments, the most frequent winners first; null if nobody is in any. */
+function formatWinners({ sweep, contests: all }: SweepAnalysis, contests: readonly Contest[]): string | null {
+  const wins = new Map<string, Contest["levels"][]>();
+  for (const { levels, standing } of contests) {
+    const { best } = standing;
+    const claim = `${formatNames(best)} ${best.length === 1 ? "is" : "are"} best`;
+    if (best.length > 0) wins.set(claim, [...(wins.get(claim) ?? []), levels]);
+  }
+  const claims = [...wins]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([claim, where]) => `${claim} ${where.length === all.length ? "throughout" : `with ${listOf(sweep, where)}`}`);
+  return claims.length === 0 ? null : `${claims.slice(0, maxWinners).join("; ")}.`;
+}
+
+function formatChoice({ sweep }: SweepAnalysis, { levels, standing }: Contest): string {
   const ranked = standing.rows.filter(({ metric }) => sweep.asked?.includes(metric));
   const chosen = standingOf(standing.sides, ranked, standing.strictness);
   const price = standing.defeats.find(({ loser }) => loser === chosen.best[0]);
+  const won = ranked.filter((row) =>
+    chosen.defeats.some((one) => one.row === row && one.isClear && chosen.best.includes(one.winner)),
+  );
+  const claim = `${formatNames(chosen.best)} ${chosen.best.length === 1 ? "wins" : "win"}`;
   const verdict =
-    standing.best.length === 0 && price && ranked.length > 0
-      ? `${price.loser.name} wins on ${andList(ranked.map(({ metric }) => rowLabel(metric)))}, but ${formatDefeat(price, true)}.`
+    standing.best.length === 0 && price && won.length > 0
+      ? `${claim} on ${andList(won.map(({ label }) => label))}, but ${formatDefeat(price, standing.sides.length > 2)}.`
       : formatVerdict(standing.best.length === 0 && tradeOffIn(chosen) ? chosen : standing);
-  const where = formatSomeLevels(sweep, last.levels);
+  const where = nameOf(sweep, levels);
   return where === ""
     ? verdict
     : `With ${where}, ${verdict.replace(/^(?:A|No|Probably) /, (word) => word.toLowerCase())}`;

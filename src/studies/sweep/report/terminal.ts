@@ -1,6 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { andMore, countOf } from "../../../report/format.ts";
 import { scorecardLines } from "../../../report/scorecard/layout.ts";
+import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { recommendations, type SetLine } from "./best.ts";
@@ -17,13 +18,25 @@ export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: S
     ...wrap(`${sweep.name}: ${formatSize(analysis)}`, width),
     ...incomplete(analysis).flatMap((line) => indented(line, width)),
     "",
-    ...scorecardLines(sweepScorecard(analysis), width),
+    ...scorecardLines(fittingScorecard(analysis, width), width),
     ...(sweep.remarks ?? []).flatMap((remark) => hanging("  remark  ", remark, width)),
     ...growth,
     // The line to copy is never wrapped.
     ...recommendations(analysis, setLine).map(({ label, line }) => `  ${label}: ${line}`),
   ];
   return `${lines.join("\n")}\n`;
+}
+
+/** A table that would fold leaves to the report the rows that tell no points apart, or decide nothing. */
+function fittingScorecard(analysis: SweepAnalysis, width: number): Scorecard {
+  const card = sweepScorecard(analysis);
+  if (!scorecardLines({ ...card, sentences: [] }, width).includes("")) return card;
+  const rows = analysis.rows.filter(({ metric, isAsked, isContext, complete }) => {
+    const texts = card.rows.find((row) => row.metric === metric)?.cells.map(({ text }) => text) ?? [];
+    const decides = !isContext && new Set(texts).size > 1 && !texts.every((text) => text.startsWith("~"));
+    return isAsked || complete !== undefined || decides;
+  });
+  return sweepScorecard({ ...analysis, rows });
 }
 
 function incomplete(analysis: SweepAnalysis): string[] {

@@ -13,7 +13,7 @@ import { finishedAmong } from "./candidate-runs.ts";
 import { configurationFor } from "./declared.ts";
 import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
-import { tuningScorecard } from "./tuning-scorecard.ts";
+import { isGain, tuningScorecard } from "./tuning-scorecard.ts";
 import { warningsOn } from "./warnings.ts";
 
 /** A candidate that was skipped before its first run. */
@@ -37,15 +37,16 @@ export function tuningResult(
     runsBy.set(settings, finishedAmong(runsOf(stage, one.levels)));
     return settings;
   };
+  const runsAt = (one: TunedSettings) => assertDefined(runsBy.get(one));
   const usual = describe(race.present);
   const passed = finalists.filter((one) => race.isConfirmed(one)).map(describe);
   const recommended =
     objectives.length > 1
       ? frontOf([...(usual.meets ? [usual] : []), ...passed], plan)
-      : passed.filter((one) => !usual.meets || isGain(one, plan));
+      : passed.filter((one) => !usual.meets || isGain(assertDefined(objectives[0]), runsAt(one), runsAt(usual)));
   const isTuned = recommended.some((one) => one !== usual);
   const closest = nearest === null ? null : describe(nearest);
-  const sideOf = (one: TunedSettings, name: string) => ({ ...one, name, runs: assertDefined(runsBy.get(one)) });
+  const sideOf = (one: TunedSettings, name: string) => ({ ...one, name, runs: runsAt(one) });
   const sides = [
     sideOf(usual, "present"),
     ...recommended.flatMap((one, index) =>
@@ -125,11 +126,6 @@ function safeguardsAgainst({ levels, search }: Candidate, plan: TuningPlan, runs
 
 function signOf({ objectives }: TuningPlan, objective: number): number {
   return objectives[objective]?.direction === "maximize" ? -1 : 1;
-}
-
-/** Whether the whole interval of the difference lies on the better side. */
-function isGain({ metrics: [first] }: TunedSettings, plan: TuningPlan): boolean {
-  return first?.change?.interval?.every((end) => signOf(plan, 0) * end < 0) ?? false;
 }
 
 /** By the means on the new seeds. */

@@ -1,9 +1,10 @@
 import { isTaskField } from "../../../report/compare/task.ts";
 import { rowsFor } from "../../../report/scorecard/rows.ts";
-import { pairsAmong, usualThreshold } from "../../../report/scorecard/rule.ts";
+import { clearDirection, pairsAmong, usualThreshold } from "../../../report/scorecard/rule.ts";
 import { type Scorecard, scorecardOf, textRow } from "../../../report/scorecard/scorecard.ts";
 import { lossOf, standingOf } from "../../../report/scorecard/standing.ts";
 import { formatLosses, formatVerdict } from "../../../report/scorecard/verdict.ts";
+import type { Objective } from "../../../scenario/tune/tuning.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import type { TunedSettings } from "../report/result.ts";
 import { shortPath } from "../report/words.ts";
@@ -12,6 +13,20 @@ import type { TuningPlan } from "./plan.ts";
 export interface TunedSide extends Pick<TunedSettings, "settings" | "values" | "meets"> {
   readonly name: string;
   readonly runs: readonly SweepRun[];
+}
+
+/** That of the 95 % intervals which `tune` prints. */
+const level = 0.05;
+
+/** Whether `runs` are clearly nearer to the objective than `usual`, by however little. */
+export function isGain(
+  { metric, direction }: Objective,
+  runs: readonly SweepRun[],
+  usual: readonly SweepRun[],
+): boolean {
+  const worse = direction === "minimize" ? "higher" : "lower";
+  const strictness = { threshold: 0, tests: 1, level, enoughSeeds: 2, worse } as const;
+  return clearDirection(metric.name, usual, runs, strictness) === "better";
 }
 
 /** The settings of each side above its results. Only those that meet the requirements are ranked. */
@@ -30,7 +45,7 @@ export function tuningScorecard(
     [...objectives.map(({ metric }) => metric.name), ...(scenario.scorecard ?? [])],
   );
   const ranked = sides.filter((_, index) => tuned[index]?.meets);
-  const standing = standingOf(ranked, rows, { threshold: usualThreshold, tests: pairsAmong(ranked.length) });
+  const standing = standingOf(ranked, rows, { threshold: usualThreshold, tests: pairsAmong(ranked.length), level });
   const sentences = [
     ranked.length > 1 ? formatVerdict(standing, "--confirm") : null,
     formatLosses(ranked, (side) => lossOf(standing, side)),
