@@ -31,12 +31,23 @@ describe("a run says what is wrong, and following its advice helps", () => {
     ["big-value", 0, /remark .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["origin-died", 1, /cause .*node 2 went down \(crash of node 2\) before it had passed on/, "faults.0.at=11s"],
     ["slow-rounds", 0, /delivered +100 %\n[\s\S]*before the end +20 % .*after `duration`/, "duration=61s"],
-    ["harmless-fault", 0, /move the first fault to 60 s[\s\S]*before \(not steady\), [^;]* after\n/, "faults.0.at=60s"],
   ])("%s", async (name, code, problem, remedy) => {
     expect(await said(`run ${name}.yaml`)).toEqual({ code, text: expect.stringMatching(problem) });
     const mended = await said(`run ${name}.yaml --set ${remedy}`);
     expect(mended).toEqual({ code: 0, text: expect.not.stringMatching(problem) });
     expect(mended.text).not.toMatch(/ missed|did not reach|saturated|stayed higher/);
+  });
+
+  test("a fault before the traffic is steady is marked, and --verbose says where to move it", async () => {
+    const command = "run harmless-fault.yaml --verbose";
+    expect(await said(command)).toEqual({
+      code: 0,
+      text: expect.stringMatching(/move the first fault to 60 s[\s\S]*before \(not steady\), [^;]* after\n/),
+    });
+    expect(await said(`${command} --set faults.0.at=60s`)).toEqual({
+      code: 0,
+      text: expect.not.stringMatching(/not steady|did not reach|saturated|stayed higher/),
+    });
   });
 
   test("a rate before the first push/pull is not called steady, and the advised duration shows the true one", async () => {
@@ -146,12 +157,12 @@ describe("compare", () => {
   test("does not call an unnoticed outage better, and it violates the limit", async () => {
     const { text } = await said("compare unnoticed-outage.yaml --set protocol.suspicionMult=20 --seeds 5");
     expect(text).toMatch(/detection +[\d.]+ s\* +> 15 s\n/);
-    expect(text).toContain("suspicionMult=20 violates detection.dead.max: > 15 s");
+    expect(text).toMatch(/expect +✗ +✗\n[\s\S]*suspicionMult=20 detected less/);
   });
 
   test("names no winner among equal protocols", async () => {
     const { text } = await said("compare noise.yaml --vary protocol.options.salt=0,1,2,3");
-    expect(text).toMatch(/No row clearly differs|No ranking from/);
+    expect(text).toMatch(/No row clearly differs/);
     expect(text).not.toMatch(/best|trade-off/);
   });
 
@@ -164,10 +175,10 @@ describe("compare", () => {
   });
 
   test("answers on one screen, and counts an overlay as one setting", async () => {
-    const { text } = await said(
-      "compare second.yaml --set cluster.overlay=random --set-both duration=12s --set-both network.sites.names=[eu] --set-both network.sites.within=",
-    );
-    expect(text).toContain("cluster.overlay: not fixed → random graph of degree 4");
+    const command =
+      "compare second.yaml --set cluster.overlay=random --set-both duration=12s --set-both network.sites.names=[eu] --set-both network.sites.within=";
+    const { text } = await said(command);
+    expect((await said(command, "--verbose")).text).toContain("cluster.overlay: not fixed → random graph of degree 4");
     expect(text.split("\n").length).toBeLessThanOrEqual(24);
   });
 });

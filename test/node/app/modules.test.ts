@@ -91,7 +91,10 @@ test("a baseline notices that the application sends more, and a report has none 
   expect((await gossipsim(folder, [...check, "--update"])).code).toBe(0);
   expect((await gossipsim(folder, check)).code).toBe(0);
   writeFileSync(join(folder, "lib.ts"), library.replace("padEnd(size", "padEnd(100 * size"));
-  expect(await gossipsim(folder, check)).toMatchObject({ code: 1, out: expect.stringContaining("bytes.total") });
+  expect(await gossipsim(folder, check)).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/payload bytes: infos \+/),
+  });
   await gossipsim(folder, ["run", "s.yaml", "--allow-code", "--no-charts", "--no-html"]);
   const report = readFileSync(join(folder, "reports/coded/report.json"), "utf8");
   expect([report.includes("app.mjs"), report.includes('"key": "name"'), report.includes("padEnd")]).toEqual([

@@ -99,6 +99,12 @@ describe("the scorecard", () => {
     expect(card.sentences[0]).toBe(sentence);
   });
 
+  it("shows the whole range of a long axis", () => {
+    const levels = Array.from({ length: 23 }, (_, index) => index);
+    const { sides } = cardOf({ axes: [numbers("network.jitter", levels)], seeds: [1] }, () => ({}));
+    expect(sides.map(Number)).toEqual(levels.filter((level) => level % 2 === 0));
+  });
+
   it("says where environments fail and what they change, and calls none of them best", () => {
     const judge = (point: number) => [{ subject: "bytes.wire", met: point === 0, finding: "", miss: point }];
     const card = cardOf({ axes: [loss], expect: { limits: [], judge } }, ([at]) => ({ "bytes.wire": 100 * (1 + at!) }));

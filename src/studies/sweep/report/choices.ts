@@ -27,9 +27,11 @@ export function choicesIn(axes: readonly Axis[], points: readonly PointStatistic
     if (group === undefined) groups.set(levels.join(), { levels, points: [point] });
     else group.points.push(point);
   }
-  const order = (a: readonly (number | null)[], b: readonly (number | null)[]) =>
-    a.reduce<number>((order, level, index) => order || (level ?? 0) - (b[index] ?? 0), 0);
-  return [...groups.values()].filter(({ points }) => points.length > 1).sort((a, b) => order(a.levels, b.levels));
+  return [...groups.values()].filter(({ points }) => points.length > 1).sort((a, b) => levelOrder(a.levels, b.levels));
+}
+
+export function levelOrder(a: Choices["levels"], b: Choices["levels"]): number {
+  return a.reduce<number>((order, level, index) => order || (level ?? 0) - (b[index] ?? 0), 0);
 }
 
 /** The points that qualify to be called the fastest or the cheapest. */

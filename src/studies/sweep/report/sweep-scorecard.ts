@@ -12,7 +12,7 @@ import {
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
 import { formatViolations } from "./best.ts";
-import { isEnvironment } from "./choices.ts";
+import { isEnvironment, levelOrder } from "./choices.ts";
 import { type Contest, maxPoints } from "./contests.ts";
 import { variedAxes } from "./grid.ts";
 import { listOf, nameOf } from "./point-names.ts";
@@ -24,9 +24,7 @@ import { notRecorded } from "./sweep.ts";
 export function sweepScorecard(analysis: SweepAnalysis, most = maxPoints): Scorecard {
   const { sweep, points, rows, contests } = analysis;
   const shown =
-    points.length <= most
-      ? points
-      : [...new Set(byImportance(analysis))].slice(0, most).sort((a, b) => a.point - b.point);
+    points.length <= most ? points : [...new Set(byImportance(analysis, most))].slice(0, most).sort(byLevels);
   const card = scorecardOf(shown, rows, {
     field: variedAxes(sweep.axes)
       .map((axis) => axisTitle(assertDefined(sweep.axes[axis])))
@@ -41,13 +39,22 @@ export function sweepScorecard(analysis: SweepAnalysis, most = maxPoints): Score
   return { ...card, footnotes: [...card.footnotes, ...more] };
 }
 
-/** The recommended points, then the contenders of the last environments, which are usually the hardest. */
-function byImportance({ points, best, contests }: SweepAnalysis): PointStatistics[] {
-  const recommended = (best?.groups ?? []).map(({ point }) => assertDefined(points[point]));
+function byLevels(a: PointStatistics, b: PointStatistics): number {
+  return levelOrder(a.levels, b.levels);
+}
+
+/** The recommended points, the contenders of the last environments (usually the hardest), then an even spread. */
+function byImportance({ points, best, contests }: SweepAnalysis, most: number): PointStatistics[] {
+  const recommended = (best?.groups ?? []).slice(0, most / 2).map(({ point }) => assertDefined(points[point]));
+  const sorted = points.toSorted(byLevels);
+  const step = (points.length - 1) / (most - 1);
+  const spread = Array.from({ length: most }, (_, index) => assertDefined(sorted[Math.round(index * step)]));
   const contenders = contests
     .toReversed()
-    .flatMap(({ standing, points }) => points.filter((point) => standing.sides.includes(point)));
-  return [...recommended, ...contenders, ...points];
+    .flatMap(({ standing: { best, sides }, points }) =>
+      [...best, ...sides].flatMap((side) => points.filter((point) => point === side)),
+    );
+  return [...recommended, ...contenders, ...spread.toReversed()];
 }
 
 function sentencesOn(analysis: SweepAnalysis): (string | null)[] {

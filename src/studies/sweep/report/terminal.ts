@@ -1,10 +1,11 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { andMore, countOf } from "../../../report/format.ts";
-import { scorecardLines } from "../../../report/scorecard/layout.ts";
+import { maxColumns, scorecardLines } from "../../../report/scorecard/layout.ts";
 import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { recommendations, type SetLine } from "./best.ts";
+import { maxPoints } from "./contests.ts";
 import { variedAxes } from "./grid.ts";
 import { growthKey, growthLines, growthTables } from "./growth-table.ts";
 import { sweepScorecard } from "./sweep-scorecard.ts";
@@ -14,11 +15,13 @@ import { formatIncomplete, formatPoint, formatSize } from "./words.ts";
 export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: SetLine): string {
   const { sweep } = analysis;
   const growth = growthSection(analysis, width);
+  // The tables of growth have every point.
+  const most = growth.length > 0 && analysis.points.length > maxPoints ? maxColumns : maxPoints;
   const lines = [
     ...wrap(`${sweep.name}: ${formatSize(analysis)}`, width),
     ...incomplete(analysis).flatMap((line) => indented(line, width)),
     "",
-    ...scorecardLines(fittingScorecard(analysis, width), width),
+    ...scorecardLines(fittingScorecard(analysis, most, width), width),
     ...(sweep.remarks ?? []).flatMap((remark) => hanging("  remark  ", remark, width)),
     ...growth,
     // The line to copy is never wrapped.
@@ -28,15 +31,15 @@ export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: S
 }
 
 /** A table that would fold leaves to the report the rows that tell no points apart, or decide nothing. */
-function fittingScorecard(analysis: SweepAnalysis, width: number): Scorecard {
-  const card = sweepScorecard(analysis);
+function fittingScorecard(analysis: SweepAnalysis, most: number, width: number): Scorecard {
+  const card = sweepScorecard(analysis, most);
   if (!scorecardLines({ ...card, sentences: [] }, width).includes("")) return card;
   const rows = analysis.rows.filter(({ metric, isAsked, isContext, complete }) => {
     const texts = card.rows.find((row) => row.metric === metric)?.cells.map(({ text }) => text) ?? [];
     const decides = !isContext && new Set(texts).size > 1 && !texts.every((text) => text.startsWith("~"));
     return isAsked || complete !== undefined || decides;
   });
-  return sweepScorecard({ ...analysis, rows });
+  return sweepScorecard({ ...analysis, rows }, most);
 }
 
 function incomplete(analysis: SweepAnalysis): string[] {

@@ -120,7 +120,14 @@ export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual
   const guarded = meanIn(usual, "readable.growth")
     ? /^workload\.(?:sources|kinds)/
     : /^(?:workload\.(?:sources|kinds)|readable\.)/;
-  return lapsesOf(runs, usual.slice(0, runs.length))
+  const before = usual.slice(0, runs.length);
+  const kept = (metric: string) => (meanIn(runs, metric) ?? 0) / (meanIn(before, metric) || 1);
+  const delivered = meanIn(runs, "dissemination.delivered") === null ? 1 : kept("dissemination.delivered");
+  // Keys that never arrived are left to the limit on delivery.
+  const isUndelivered = (metric: string) =>
+    metric.startsWith("readable.keys") && delivered < 1 && noise * kept(metric) >= delivered;
+  return lapsesOf(runs, before)
+    .filter(({ metric }) => !isUndelivered(metric))
     .filter(({ metric }) => guarded.test(metric) && !expect.some((limit) => isLimitOn(metric, limit.metric)))
     .map(({ metric, words }) => ({
       subject: metric,
