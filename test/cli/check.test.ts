@@ -30,6 +30,12 @@ describe("check", () => {
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["tiny.yaml"]);
   });
 
+  test("shows the scenario's own rows with and without a baseline", async () => {
+    const folder = await recorded(`${tiny}scorecard: [hops.max]\n`);
+    for (const flags of [[], ["--no-baselines"]])
+      expect((await gossipsim(folder, ["check", "tiny.yaml", ...flags])).out).toMatch(/\n {2}hops\.max +1/);
+  });
+
   test("exits with 1 on a change, and shows which metrics changed and where the runs diverge", async () => {
     const folder = await recorded();
     const before = read(folder);

@@ -183,6 +183,7 @@ test("the GitLab component", async () => {
   expect(bash(noisy, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(0);
   head.spec.inputs.strict.default = true;
   expect(bash(noisy, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(1);
+  head.spec.inputs.strict.default = false;
   const withCode = await withModule();
   expect(bash(withCode, filledIn(jobs.gossipsim.script.join("\n"))).code).toBe(2);
   head.spec.inputs["allow-code"].default = true;

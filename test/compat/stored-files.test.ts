@@ -133,7 +133,7 @@ test("an old baseline does not fail for the metrics that it lacks, nor for its f
     .replace(/baseline\/\d+/, "baseline/1")
     .replace("\nmetrics:", "\nfigures:");
   writeFileSync(path, `${body}digest: "${fnv1a(body)}"\n`);
-  expect(await output(folder, "check crash.yaml --no-html")).toMatch(/^ok .*fingerprints cannot be compared$/m);
+  expect(await output(folder, "check crash.yaml --no-html")).toMatch(/^ok .*fingerprints cannot be compared/s);
 });
 
 describe("a journal", () => {

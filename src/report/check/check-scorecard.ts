@@ -32,8 +32,8 @@ export function checkScorecard(comparison: BaselineComparison): Scorecard {
 }
 
 /** The scorecard of runs that have no baseline. */
-export function recordScorecard({ runs }: Recorded): Scorecard {
-  return scorecardOf([{ name: "", runs }], rowsFor(runs));
+export function recordScorecard({ runs }: Recorded, addedRows?: readonly string[]): Scorecard {
+  return scorecardOf([{ name: "", runs }], rowsFor(runs, addedRows));
 }
 
 function withResult(row: ScorecardRow, { changes, gate }: BaselineComparison, decides: boolean): ScorecardRow {

@@ -1,6 +1,7 @@
 import type { ShownDivergence } from "../compare/comparison-text.ts";
 import type { Recorded } from "../run/record.ts";
 import type { FailedRun } from "../run/report.ts";
+import { busiestMetric } from "../scorecard/rows.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 import { isPartlyWorse } from "./overall.ts";
 import { openMetrics } from "./threshold/gate.ts";
@@ -20,6 +21,8 @@ export interface CheckedScenario {
   readonly expectations: readonly CheckedExpectation[];
   /** All metrics of the runs, also those that a short baseline omits; null when every run failed. */
   readonly current: Recorded | null;
+  /** The metrics that the scenario adds to the scorecard. */
+  readonly addedRows?: readonly string[];
   /** Null: there is no baseline to compare with. */
   readonly comparison: BaselineComparison | null;
   /** Where the events first differ, for the first seed in which they do. */
@@ -83,9 +86,9 @@ export function stateOf(checked: CheckedScenario, recording: Recording): State {
   const outcome = outcomeOf(checked);
   if (outcome === "failed" || outcome === "violated") return outcome;
   if (comparison === null) return recording === "done" ? "new" : outcome;
-  const { verdict, gate, before } = comparison;
-  if (recording === "done")
-    return verdict === "same" && before.runs.length === seeds.length && !isRedefined(checked) ? "as before" : "updated";
+  const { verdict, gate, before, unpaired } = comparison;
+  const isSameRecord = verdict === "same" && before.runs.length === seeds.length && unpaired.length === 0;
+  if (recording === "done") return isSameRecord && !isRedefined(checked) ? "as before" : "updated";
   if (recording === "none" && verdict === "changed" && isPartlyWorse(comparison)) return "failed";
   if (gate !== undefined) return gate.result === "better" ? "improved" : outcome;
   return verdict === "tolerated" ? verdict : outcome;
@@ -99,6 +102,11 @@ export function isRedefined({ comparison }: CheckedScenario): boolean {
   return (comparison?.redefined ?? []).length > 0 || comparison?.gate?.isOutdated === true;
 }
 
+/** Whether its threshold's baseline is from before 0.5.0, and so lacks rows that are judged today. */
+export function lacksRows({ comparison }: CheckedScenario): boolean {
+  return comparison?.gate !== undefined && comparison.unpaired.includes(busiestMetric);
+}
+
 /** Whether there is more to say than its row in the overview. */
 export function hasDetails(checked: CheckedScenario): boolean {
   return (
@@ -106,6 +114,7 @@ export function hasDetails(checked: CheckedScenario): boolean {
     checked.comparison?.verdict === "tolerated" ||
     checked.sensitivity !== undefined ||
     checked.empty !== undefined ||
+    lacksRows(checked) ||
     isRedefined(checked)
   );
 }

@@ -6,7 +6,7 @@ import { usualThreshold } from "../scorecard/rule.ts";
 import type { Scorecard } from "../scorecard/scorecard.ts";
 import { type BaselineComparison, hasSameEvents } from "./baseline-comparison.ts";
 import { checkScorecard, recordScorecard } from "./check-scorecard.ts";
-import { type CheckedScenario, outcomeOf, type Recording } from "./checked.ts";
+import { type CheckedScenario, lacksRows, outcomeOf, type Recording } from "./checked.ts";
 import { emptyAdvice } from "./empty-baseline.ts";
 import { mayBeNoise } from "./threshold/gate.ts";
 import { isTotal, outlierLines, sensitivityLines, undecidedAdvice } from "./threshold/text.ts";
@@ -47,7 +47,7 @@ export function detailsOf(checked: CheckedScenario, recording: Recording): Detai
     };
   const compared =
     comparison === null
-      ? { ...nothing, scorecard: current && recordScorecard(current) }
+      ? { ...nothing, scorecard: current && recordScorecard(current, checked.addedRows) }
       : comparisonDetails(comparison);
   return {
     ...compared,
@@ -106,6 +106,8 @@ function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
     advice.push(
       "this baseline is from before 0.4.0; record it again (--update) to gate publishing, detection, the steady rate and more",
     );
+  else if (lacksRows(checked))
+    advice.push("this baseline lacks slow updates, catch-up and readable keys; record it again (--update)");
   // With --set, recording would not give what was compared.
   if (commands.record === null) return advice;
   if (gate?.result === "worse") advice.push(`if this is intended, record it: ${commands.record}`);

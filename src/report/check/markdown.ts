@@ -65,14 +65,14 @@ const details: readonly Detail[] = [
   { otherMetrics: 0, origin: false, keyMetrics: false, note: "all metrics" },
 ];
 
-/** Rows above the folded parts. An unfolded failure takes the space of two. */
+/** Rows above the folded parts. An unfolded failure takes the space of two, and a note on omissions that of one. */
 const maxRows = 10;
 
 /** Each block is whole in itself, so that the comment can end after any. */
 function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Detail): string[] {
   const detailed = rows.filter(({ checked }) => hasDetails(checked));
   const failures = leadingFailures(rows);
-  const shown = detailed.slice(0, maxRows - 2 * failures.length);
+  const shown = detailed.slice(0, maxRows - 2 * failures.length - Number(detail.note !== null));
   const others = rows.filter((row) => !shown.includes(row));
   const bandwidth = formatBandwidth(rows.map(({ checked }) => checked));
   const withheld = recording === "withheld" ? "; nothing was recorded" : "";

@@ -47,9 +47,9 @@ function aloneLines(row: OverviewRow, recording: Recording, isVerbose: boolean):
 }
 
 function strictHint(rows: readonly OverviewRow[]): string[] {
-  return rows.some(({ state, fails }) => state === "undecided" && !fails)
-    ? ["--strict makes undecided scenarios fail"]
-    : [];
+  const undecided = rows.find(({ state }) => state === "undecided");
+  if (undecided === undefined) return [];
+  return [undecided.fails ? "undecided fails with --strict" : "--strict makes undecided scenarios fail"];
 }
 
 function formatState(state: State): string {

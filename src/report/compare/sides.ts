@@ -119,7 +119,9 @@ function sentencesOn(sides: readonly ComparedReport[], standing: Standing): (str
 function formatViolation(sides: readonly ComparedReport[]): string | null {
   const first = sides.find(({ side }) => side.meets === false);
   const violated = first?.report.verdicts.find(({ met }) => !met);
-  return violated ? `${first?.side.name} violates ${violated.subject}: ${violated.finding}.` : null;
+  // Unquoted, "no faults violates" would say the opposite.
+  const name = first?.side.name.replace(/^no .*/, '"$&"');
+  return violated ? `${name} violates ${violated.subject}: ${violated.finding}.` : null;
 }
 
 /** The link or processor that is busiest on any side, and how busy it is on each. */

@@ -79,7 +79,7 @@ test("the terminal gives the verdict and advice of every gate, but the table of 
   expect(text.match(/baseline +now/g)).toHaveLength(1);
   expect(checkedText([checks.worse, tooNoisy], "done")).toContain("set seeds: 900");
   expect(checkedText([checks.worse, checks.undecided], "none")).toContain("--strict makes");
-  expect(checkedText([checks.strict], "none")).not.toContain("--strict makes");
+  expect(checkedText([checks.strict], "none")).toMatch(/fails with --strict\n$/);
 });
 
 test("failed seeds are listed up to a limit, and violations in full", () => {

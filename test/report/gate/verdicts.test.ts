@@ -300,6 +300,18 @@ test("a repair is named beside the bytes that it costs, before any larger gain",
   expect(headline(checkedWith(comparison))).toBe("a trade-off: wire bytes +50 %, delivered +60 %");
 });
 
+test("a baseline without today's rows passes, asks to be recorded again, and is then updated", () => {
+  const before = recordOf({ [bytes]: [1] });
+  const runs = before.runs.map((run) => ({ ...run, metrics: { ...run.metrics, "bytes.wirePerSecondPerNode.max": 1 } }));
+  const checked = checkedWith(compareToBaseline(before, { ...before, runs }, { gate: gateOn(bytes) }));
+  expect([checked.comparison.verdict, stateOf(checked, "none"), stateOf(checked, "done")]).toEqual([
+    "same",
+    "ok",
+    "updated",
+  ]);
+  expect(checkedText([checks.same, checked], "none")).toMatch(/lacks slow updates.*--update/);
+});
+
 test("the short table has the row that the headline names", () =>
   expect(checkedText([checkedWith(payload(120))], "none")).toMatch(/payload +100 B +120 B +\+20 % +worse\n/));
 
