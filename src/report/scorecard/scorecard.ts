@@ -61,12 +61,13 @@ export function scorecardOf(
   definitions: readonly RowDefinition[],
   { field = "", standings = [], sentences = [], assumed, whyUnsteady }: ScorecardOptions = {},
 ): Scorecard {
-  const deciding = standings.flatMap(decidingMetrics);
+  const ownStandings = new Map(standings.flatMap((standing) => standing.sides.map((side) => [side, standing])));
+  const deciding = [...new Set(sides.flatMap((side) => ownStandings.get(side) ?? []))].flatMap(decidingMetrics);
   // One line stands for all job rows that are complete.
   const summary = definitions.find(({ complete }) => complete === 1);
   const rows = definitions.flatMap((row): ScorecardRow[] => {
     const { metric, label } = row;
-    const cells = sides.map((side) => cellOf(row, side, standings));
+    const cells = sides.map((side) => cellOf(row, side, ownStandings.get(side)));
     const isShown = row === summary || row.isAsked || deciding.includes(metric) || isWorthShowing(row, cells);
     return [{ metric, label, isDetail: !isShown, cells }, ...rowsBelow(metric, cells, sides)];
   });
@@ -90,7 +91,13 @@ export function scorecardOf(
 
 /** Who the busiest node is, and what traffic across sites comes to. */
 function rowsBelow(metric: string, cells: readonly ScorecardCell[], sides: readonly ScoredSide[]): ScorecardRow[] {
-  if (metric === crossSiteMetric) return monthlyRows(cells, sides).map(([label, texts]) => textRow(label, texts));
+  if (metric === crossSiteMetric)
+    return monthlyRows(cells, sides).map(([label, texts]) =>
+      textRow(
+        label,
+        texts.map((text, side) => (cells[side]?.text.startsWith("~") ? `~ ${text}` : text)),
+      ),
+    );
   if (metric !== busiestMetric) return [];
   return [
     textRow(
@@ -131,14 +138,14 @@ function isWorthShowing(
   return !isDetail && (cells.length === 1 || least <= (metric.startsWith("readable.") ? 0.5 : 0.95) * most);
 }
 
-function cellOf({ metric, complete }: RowDefinition, side: ScoredSide, standings: readonly Standing[]): ScorecardCell {
+function cellOf({ metric, complete }: RowDefinition, side: ScoredSide, standing: Standing | undefined): ScorecardCell {
   const runs = side.runs.filter((run) => isMeasuredIn(run, metric));
   const { value, words, isCensored, isNever } = meanValueOf(runs, metricNamed(metric));
   const mark = value !== null && isUnsteady(runs, metric) ? "~ " : "";
   return {
     value,
     text: mark + words,
-    isBest: !isCensored && value !== null && standings.some((standing) => winsRow(standing, side, metric)),
+    isBest: !isCensored && value !== null && standing !== undefined && winsRow(standing, side, metric),
     isBad: isCensored || isNever === true || (complete === 1 && (value ?? 1) < 1),
   };
 }

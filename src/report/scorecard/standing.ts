@@ -46,8 +46,10 @@ export function standingOf(
       sides.flatMap((winner) => (loser === winner ? [] : defeatsOf(loser, winner, judged, strictness))),
     )
     .sort((a, b) => Number(!!a.row?.isDetail) - Number(!!b.row?.isDetail) || b.factor - a.factor || 0);
+  const mayWin = ({ runs, meets }: ScoredSide) =>
+    !deliveredNothing(runs) && (meets !== false || !sides.some((side) => side.meets));
   // A likely defeat counts too: bytes need fewer seeds than times, and would otherwise decide alone.
-  const unbeaten = sides.filter((side) => !deliveredNothing(side.runs) && !defeats.some(({ loser }) => loser === side));
+  const unbeaten = sides.filter((side) => mayWin(side) && !defeats.some(({ loser }) => loser === side));
   const isDecided = defeats.some(({ winner, isClear }) => isClear && unbeaten.includes(winner));
   return { sides, rows, strictness, defeats, best: isDecided ? unbeaten : [] };
 }
