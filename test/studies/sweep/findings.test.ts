@@ -3,7 +3,7 @@ import type { PointLevels } from "../../../src/scenario/sweep/sweep.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { findings } from "../../../src/studies/sweep/report/findings.ts";
-import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
+import { narrowed, sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20, 40]);
@@ -103,6 +103,20 @@ describe("the scorecard", () => {
     const levels = Array.from({ length: 23 }, (_, index) => index);
     const { sides } = cardOf({ axes: [numbers("network.jitter", levels)], seeds: [1] }, () => ({}));
     expect(sides.map(Number)).toEqual(levels.filter((level) => level % 2 === 0));
+  });
+
+  it("keeps, where it is too wide, what differs, what is bad and what the user asked for", () => {
+    const analysis = analyseSweep(
+      makeSweep({ axes: [stamps], metrics: ["hops.max"] }, ([at]) => ({
+        "bytes.wire": 100 + at!,
+        "membership.time": null,
+      })),
+    );
+    const shown = narrowed(sweepScorecard(analysis), analysis)
+      .rows.filter(({ isDetail }) => !isDetail)
+      .map(({ label }) => label);
+    expect(shown).toEqual(expect.arrayContaining(["delivered", "start-up", "wire bytes", "hops.max"]));
+    expect(shown).not.toContain("median update");
   });
 
   it("says where environments fail and what they change, and calls none of them best", () => {

@@ -142,6 +142,15 @@ describe("tune", () => {
     );
   });
 
+  test("confirms no gain in a rate that is not steady, and says so", async () => {
+    const folder = starFolder("tune: { protocol.options.copies: [1] }");
+    const workload = "workload=[{ key: k, size: 8 B, from: 1, at: 200 ms, every: 200 ms }]";
+    const args = [...tuneStar, "--minimize", "steady.wirePerSecond", "--set", workload];
+    const { out } = await gossipsim(folder, args);
+    expect(out.replace(/\s+/g, " ")).toMatch(/copies=1 .* not steady.* longer `duration` result keep the present/);
+    expect((await gossipsim(folder, [...args, "--set", "duration=20s"])).out).toMatch(/to use it .*copies=1/);
+  });
+
   test("sets each field once, and skips a cluster that cannot fit into memory", async () => {
     const { recommended } = await tuned(starFolder(), ...least, "--set", "protocol.options.copies=2");
     expect(recommended[0].set.match(/copies=\d/g)).toEqual(["copies=1"]);

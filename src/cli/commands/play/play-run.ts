@@ -108,10 +108,17 @@ function playResultOf(report: Report, recording: Uint8Array): PlayResult {
   const first = assertDefined(runs[0]);
   const loss = formatLoss(runs);
   const card = runScorecard(report);
+  // These would push the costs off the screen.
+  const isCount = (metric: string) =>
+    /^(?:workload\.updates|readable\.keys)/.test(metric) && !scenario.scorecard?.includes(metric);
   const violated = verdicts.find(({ met }) => !met);
   return {
     heading: runHeading(report),
-    figures: card.rows.map(({ label, cells, isDetail }) => ({ label, text: cells[0]?.text ?? "", isDetail })),
+    figures: card.rows.map(({ metric, label, cells, isDetail }) => ({
+      label,
+      text: cells[0]?.text ?? "",
+      isDetail: isDetail || isCount(metric ?? ""),
+    })),
     rows: [
       ...shownRows(card).flatMap(({ label, notes = [] }) => notes.map((note): Row => [label, note])),
       ...card.footnotes.map((note): Row => ["note", note]),

@@ -9,6 +9,7 @@ import { picturesOf } from "../../../report/html/run-page.ts";
 import { scorecardBlock } from "../../../report/html/scorecard-table.ts";
 import type { SweepData } from "../../../report/html/sweep-data.ts";
 import { dataTable } from "../../../report/html/tables.ts";
+import { maxColumns } from "../../../report/scorecard/layout.ts";
 import { withUnitsTied } from "../../../report/text-layout.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
@@ -21,7 +22,7 @@ import { findings } from "./findings.ts";
 import { growthKey, growthTables } from "./growth-table.ts";
 import { planeOf } from "./pareto.ts";
 import { isCensoredAt, meanOfAll, meetsExpect, metricAt } from "./statistics.ts";
-import { sweepScorecard } from "./sweep-scorecard.ts";
+import { narrowed, sweepScorecard } from "./sweep-scorecard.ts";
 import { formatIncomplete, formatLevels, formatSize } from "./words.ts";
 
 /** A sweep as a page: its findings, and the points in a plane of any two metrics. */
@@ -30,6 +31,7 @@ export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): P
   const incomplete = formatIncomplete(analysis);
   const curves = convergenceBlock(pointsPicture(analysis));
   const growth = growthBlock(analysis);
+  const card = sweepScorecard(analysis);
   const found = findings(analysis).map((finding) => html`<li>${withUnitsTied(finding)}</li>`);
   return {
     title: `${sweep.name}: sweep`,
@@ -41,7 +43,7 @@ export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): P
 <p class="question">${sweep.description.trim()}</p>
 <p class="answer">${formatSize(analysis)}.</p>
 ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</strong> ${incomplete}</p>`}
-${scorecardBlock(sweepScorecard(analysis))}
+${scorecardBlock(card.sides.length > maxColumns ? narrowed(card, analysis) : card)}
 ${recommendations(analysis, options.setLine).map(({ label, line }) => html`<p>${label}:</p>${commandBlock(line)}`)}
 </header>
 ${growth.markup}
@@ -110,7 +112,10 @@ function sweepData(
       isBetterLow: worse === "higher",
     })),
     x: place(plane?.time, 0),
-    y: place(plane?.bytes, 1),
+    y: place(
+      plane?.bytes ?? sweep.metrics[1] ?? (sweep.metrics[0] === "bytes.wire" ? "dissemination.t99.p50" : "bytes.wire"),
+      1,
+    ),
     points: points.map((statistics) => {
       const { point, levels, seeds, loss } = statistics;
       const all = metrics.map(({ name }) => metricAt(statistics, name));

@@ -1,6 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { crossSiteMetric } from "../../../report/cross-site.ts";
 import { andList, countOf } from "../../../report/format.ts";
-import { type Scorecard, scorecardOf } from "../../../report/scorecard/scorecard.ts";
+import { type Scorecard, type ScorecardCell, scorecardOf } from "../../../report/scorecard/scorecard.ts";
 import { standingOf, tradeOffIn } from "../../../report/scorecard/standing.ts";
 import {
   formatDefeat,
@@ -37,6 +38,21 @@ export function sweepScorecard(analysis: SweepAnalysis, most = maxPoints): Score
   });
   const more = shown === points ? [] : [`${shown.length} of ${points.length} points; sweep.csv has all`];
   return { ...card, footnotes: [...card.footnotes, ...more] };
+}
+
+/** For a table that is too wide: rows that tell no points apart, or decide nothing, become details. */
+export function narrowed(card: Scorecard, analysis: SweepAnalysis): Scorecard {
+  const isUnsteady = ({ text }: ScorecardCell) => text.startsWith("~");
+  const rows = card.rows.map((row) => {
+    const kind = analysis.rows.find(({ metric }) => metric === row.metric);
+    // The bill below the rate across sites needs that rate's mark.
+    if (kind === undefined || kind.isAsked || kind.complete !== undefined || kind.metric === crossSiteMetric)
+      return row;
+    const isEqual = new Set(row.cells.map(({ text }) => text)).size === 1 && !row.cells[0]?.isBad;
+    return kind.isContext || isEqual || row.cells.every(isUnsteady) ? { ...row, isDetail: true } : row;
+  });
+  const isMarked = rows.some(({ isDetail, cells }) => !isDetail && cells.some(isUnsteady));
+  return { ...card, rows, footnotes: card.footnotes.filter((note) => isMarked || !note.startsWith("~")) };
 }
 
 function byLevels(a: PointStatistics, b: PointStatistics): number {

@@ -1,14 +1,13 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { andMore, countOf } from "../../../report/format.ts";
 import { maxColumns, scorecardLines } from "../../../report/scorecard/layout.ts";
-import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
 import { hanging, wrap } from "../../../report/text-layout.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { recommendations, type SetLine } from "./best.ts";
 import { maxPoints } from "./contests.ts";
 import { variedAxes } from "./grid.ts";
 import { growthKey, growthLines, growthTables } from "./growth-table.ts";
-import { sweepScorecard } from "./sweep-scorecard.ts";
+import { narrowed, sweepScorecard } from "./sweep-scorecard.ts";
 import { formatIncomplete, formatPoint, formatSize } from "./words.ts";
 
 /** Plain text of at most `width` columns: the scorecard and, over sizes, the growth. Ends with a newline. */
@@ -17,29 +16,19 @@ export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: S
   const growth = growthSection(analysis, width);
   // The tables of growth have every point.
   const most = growth.length > 0 && analysis.points.length > maxPoints ? maxColumns : maxPoints;
+  const card = sweepScorecard(analysis, most);
+  const folds = scorecardLines({ ...card, sentences: [] }, width).includes("");
   const lines = [
     ...wrap(`${sweep.name}: ${formatSize(analysis)}`, width),
     ...incomplete(analysis).flatMap((line) => indented(line, width)),
     "",
-    ...scorecardLines(fittingScorecard(analysis, most, width), width),
+    ...scorecardLines(folds ? narrowed(card, analysis) : card, width),
     ...(sweep.remarks ?? []).flatMap((remark) => hanging("  remark  ", remark, width)),
     ...growth,
     // The line to copy is never wrapped.
     ...recommendations(analysis, setLine).map(({ label, line }) => `  ${label}: ${line}`),
   ];
   return `${lines.join("\n")}\n`;
-}
-
-/** A table that would fold leaves to the report the rows that tell no points apart, or decide nothing. */
-function fittingScorecard(analysis: SweepAnalysis, most: number, width: number): Scorecard {
-  const card = sweepScorecard(analysis, most);
-  if (!scorecardLines({ ...card, sentences: [] }, width).includes("")) return card;
-  const rows = analysis.rows.filter(({ metric, isAsked, isContext, complete }) => {
-    const texts = card.rows.find((row) => row.metric === metric)?.cells.map(({ text }) => text) ?? [];
-    const decides = !isContext && new Set(texts).size > 1 && !texts.every((text) => text.startsWith("~"));
-    return isAsked || complete !== undefined || decides;
-  });
-  return sweepScorecard({ ...analysis, rows }, most);
 }
 
 function incomplete(analysis: SweepAnalysis): string[] {

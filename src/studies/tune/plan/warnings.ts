@@ -1,8 +1,10 @@
 import { formatDeliveryGap, gapOf } from "../../../report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { countOf } from "../../../report/format.ts";
+import { isUnsteady } from "../../../report/scorecard/rule.ts";
 import { shippedIn } from "../../../scenario/protocol/registry.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
+import { notSteady } from "../report/words.ts";
 import type { TuningPlan } from "./plan.ts";
 
 /** Settings whose worth shows only when something fails, and the metrics that would show it. */
@@ -42,6 +44,9 @@ export function warningsOn(
       (lapse) => `compared with the present settings, the cluster ${formatDeliveryGap(gapOf(lapse))}`,
     ),
     ...untested,
+    ...(objectives.some(({ metric }) => isUnsteady(runs, metric.name) || isUnsteady(usual, metric.name))
+      ? [notSteady]
+      : []),
     ...(scenario.cluster.descriptors ? lostMembers(runs, usual) : []),
   ];
 }

@@ -5,7 +5,7 @@ import { codeBlock, plain } from "../../../report/safe-text.ts";
 import { scorecardLines, scorecardMarkdown } from "../../../report/scorecard/layout.ts";
 import { aligned, hanging, wrap } from "../../../report/text-layout.ts";
 import type { Requirement, TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
-import { formatAim, formatChanges, formatComparedMean, formatInterval, shortPath } from "./words.ts";
+import { formatAim, formatChanges, formatComparedMean, formatInterval, notSteady, shortPath } from "./words.ts";
 
 /** Plain text of `width` columns, but for tables and the lines to copy. Ends with a newline. */
 export function tuningTerminal(result: TuningResult, width: number): string {
@@ -28,10 +28,11 @@ function outcomeLines(result: TuningResult, width: number): string[] {
   const { outcome, objectives, recommended, nearest, present: usual, rejected } = result;
   const isFront = objectives.length > 1;
   const [first = nearest ?? usual] = recommended;
+  const finalist = rejected.find(({ warnings }) => outcome === "unconfirmed" || warnings.includes(notSteady));
   const rows: [string, string | false | undefined][] = [
     ["search", [formatSearch(result), ...skipped(result), ...guarded(result)].join("; ")],
     ["present fails", outcome !== "infeasible" && !usual.meets && violationsOf(usual)],
-    ["finalist", outcome === "unconfirmed" && rejected[0] && formatRejected(rejected[0])],
+    ["finalist", outcome !== "tuned" && finalist && formatRejected(finalist)],
     ["result", conclusions[outcome](first, isFront)],
     ...recommended.flatMap(({ warnings }, index) =>
       warnings.map((warning): [string, string] => [`WARNING${isFront ? ` on ${index + 1}` : ""}`, warning]),
@@ -114,10 +115,8 @@ function violationsOf({ requirements }: TunedSettings): string {
 
 function formatRejected(one: TunedSettings): string {
   const [first] = one.metrics;
-  const why =
-    one.meets && first !== undefined
-      ? `${first.name} is not clearly better: ${formatInterval(first)}`
-      : violationsOf(one);
+  const unclear = first && `${first.name} is not clearly better: ${formatInterval(first)}`;
+  const why = one.meets ? (one.warnings.find((warning) => warning === notSteady) ?? unclear) : violationsOf(one);
   return `rejected on new seeds: ${formatChanges(one.settings)} (${formatComparedMean(first)}): ${why}`;
 }
 

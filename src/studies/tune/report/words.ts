@@ -41,3 +41,5 @@ export function shortPath(path: string): string {
 export function formatChanges(settings: readonly string[]): string {
   return settings.length === 0 ? "the present settings" : settings.map(shortPath).join(", ");
 }
+
+export const notSteady = "the rate is not steady, so it proves no gain; use a longer `duration`";
