@@ -3,7 +3,7 @@ import type { PointLevels } from "../../../src/scenario/sweep/sweep.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { findings } from "../../../src/studies/sweep/report/findings.ts";
-import { narrowed, sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
+import { narrowScorecard, sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20, 40]);
@@ -112,7 +112,7 @@ describe("the scorecard", () => {
         "membership.time": null,
       })),
     );
-    const shown = narrowed(sweepScorecard(analysis), analysis)
+    const shown = narrowScorecard(sweepScorecard(analysis), analysis)
       .rows.filter(({ isDetail }) => !isDetail)
       .map(({ label }) => label);
     expect(shown).toEqual(expect.arrayContaining(["delivered", "start-up", "wire bytes", "hops.max"]));

@@ -5,6 +5,8 @@ const fieldNames = new Map([
   ["cluster.overlay", "topology"],
   ["cluster.overlay.kind", "topology"],
   ["cluster.join", "join list"],
+  ["faults.0.for", "fault duration"],
+  ["faults.0.at", "fault time"],
   ["network.loss", "packet loss"],
   ["network.sites.latency", "one-way latency"],
   ["protocol.preset", "protocol"],

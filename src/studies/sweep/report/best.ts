@@ -3,9 +3,10 @@ import { deliveredNothing, deliveryGapOf, isSlight } from "../../../report/compa
 import { rowLabel } from "../../../report/scorecard/rows.ts";
 import { pairsAmong } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
-import { choicesIn, isEnvironment, withoutLosers } from "./choices.ts";
+import { choicesIn, withoutLosers } from "./choices.ts";
 import type { Contest } from "./contests.ts";
 import { evidenceOn } from "./differences.ts";
+import { isEnvironment } from "./grid.ts";
 import { exactMean, meetsExpect, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 import { limitedMetrics, rankedMetrics, type SweepResult } from "./sweep.ts";
 

@@ -12,7 +12,7 @@ import { isRecommended } from "./best.ts";
 import { formatBound } from "./chart-bounds.ts";
 import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
-import { isEnvironment } from "./choices.ts";
+import { isEnvironment } from "./grid.ts";
 import { formatLevel } from "./level-words.ts";
 import type { Front } from "./pareto.ts";
 import { meanOfAll, meetsExpect, type PointStatistics } from "./statistics.ts";

@@ -1,6 +1,6 @@
 import { lossesAmong } from "../../../report/compare/delivery-gap.ts";
-import { isTaskField } from "../../../report/compare/task.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import { isEnvironment } from "./grid.ts";
 import type { PointStatistics } from "./statistics.ts";
 
 /** Points that are real alternatives: they differ only in what one can choose. */
@@ -8,11 +8,6 @@ export interface Choices {
   /** By axis, the levels that they share; null where one can choose. */
   readonly levels: readonly (number | null)[];
   readonly points: readonly PointStatistics[];
-}
-
-/** Fields that describe the environment of a cluster. Their best value is not a choice, only the easiest task. */
-export function isEnvironment({ paths }: Pick<Axis, "paths">): boolean {
-  return paths.every((path) => isTaskField(path) || /^(?:network|host)\b/.test(path));
 }
 
 /** A group for each environment that leaves a choice, in the order of the levels that they share. */

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { isTaskField } from "../../../report/compare/task.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import type { SweepResult } from "./sweep.ts";
 
@@ -47,4 +48,9 @@ export function evenlyPicked<Item>(items: readonly Item[], max: number): readonl
   return Array.from({ length: max }, (_, index) => Math.round((index * (items.length - 1)) / (max - 1))).flatMap(
     (index) => items.slice(index, index + 1),
   );
+}
+
+/** Fields that describe the environment of a cluster. Their best value is not a choice, only the easiest task. */
+export function isEnvironment({ paths }: Pick<Axis, "paths">): boolean {
+  return paths.every((path) => isTaskField(path) || /^(?:network|host)\b/.test(path));
 }

@@ -3,8 +3,7 @@ import { levelName } from "../../../report/compare/sides.ts";
 import { andList } from "../../../report/format.ts";
 import type { PointLevels } from "../../../scenario/sweep/sweep.ts";
 import { axisTitle } from "./axis-words.ts";
-import { isEnvironment } from "./choices.ts";
-import { variedAxes } from "./grid.ts";
+import { isEnvironment, variedAxes } from "./grid.ts";
 import { formatLevel } from "./level-words.ts";
 import type { SweepResult } from "./sweep.ts";
 
@@ -36,7 +35,7 @@ export function nameOf(sweep: SweepResult, levels: SomeLevels): string {
 }
 
 /** `packet loss 1 %, 2 % and 5 %`: only the first names the fields. */
-export function listOf(sweep: SweepResult, [first = [], ...others]: readonly SomeLevels[]): string {
+export function listLevels(sweep: SweepResult, [first = [], ...others]: readonly SomeLevels[]): string {
   const titles = others.map((levels) => levelNames(sweep, levels).map(({ title }) => title));
   return andList([nameOf(sweep, first), ...titles.map((parts) => parts.join(" · "))]);
 }

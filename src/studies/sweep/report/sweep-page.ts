@@ -16,13 +16,14 @@ import type { SweepAnalysis } from "./analysis.ts";
 import { formatViolations, recommendations, type SetLine } from "./best.ts";
 import { pointsPicture } from "./chart-convergence.ts";
 import { linesPicture } from "./chart-lines.ts";
-import { choicesIn, isEnvironment, withoutLosers } from "./choices.ts";
+import { choicesIn, withoutLosers } from "./choices.ts";
 import { maxPoints } from "./contests.ts";
 import { findings } from "./findings.ts";
+import { isEnvironment } from "./grid.ts";
 import { growthKey, growthTables } from "./growth-table.ts";
 import { planeOf } from "./pareto.ts";
 import { isCensoredAt, meanOfAll, meetsExpect, metricAt } from "./statistics.ts";
-import { narrowed, sweepScorecard } from "./sweep-scorecard.ts";
+import { narrowScorecard, sweepScorecard } from "./sweep-scorecard.ts";
 import { formatIncomplete, formatLevels, formatSize } from "./words.ts";
 
 /** A sweep as a page: its findings, and the points in a plane of any two metrics. */
@@ -43,7 +44,7 @@ export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): P
 <p class="question">${sweep.description.trim()}</p>
 <p class="answer">${formatSize(analysis)}.</p>
 ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</strong> ${incomplete}</p>`}
-${scorecardBlock(card.sides.length > maxColumns ? narrowed(card, analysis) : card)}
+${scorecardBlock(card.sides.length > maxColumns ? narrowScorecard(card, analysis) : card)}
 ${recommendations(analysis, options.setLine).map(({ label, line }) => html`<p>${label}:</p>${commandBlock(line)}`)}
 </header>
 ${growth.markup}

@@ -13,10 +13,10 @@ import {
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
 import { formatViolations } from "./best.ts";
-import { isEnvironment, levelOrder } from "./choices.ts";
+import { levelOrder } from "./choices.ts";
 import { type Contest, maxPoints } from "./contests.ts";
-import { variedAxes } from "./grid.ts";
-import { listOf, nameOf } from "./point-names.ts";
+import { isEnvironment, variedAxes } from "./grid.ts";
+import { listLevels, nameOf } from "./point-names.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, type PointStatistics } from "./statistics.ts";
 import { notRecorded } from "./sweep.ts";
@@ -41,7 +41,7 @@ export function sweepScorecard(analysis: SweepAnalysis, most = maxPoints): Score
 }
 
 /** For a table that is too wide: rows that tell no points apart, or decide nothing, become details. */
-export function narrowed(card: Scorecard, analysis: SweepAnalysis): Scorecard {
+export function narrowScorecard(card: Scorecard, analysis: SweepAnalysis): Scorecard {
   const isUnsteady = ({ text }: ScorecardCell) => text.startsWith("~");
   const rows = card.rows.map((row) => {
     const kind = analysis.rows.find(({ metric }) => metric === row.metric);
@@ -112,7 +112,7 @@ function formatExpect({ sweep, points, best }: SweepAnalysis): string | null {
   );
   return failing.length === 0
     ? `${count}.`
-    : `${count}; ${listOf(
+    : `${count}; ${listLevels(
         sweep,
         failing.map(({ levels }) => levels),
       )} ${failing.length === 1 ? "fails" : "fail"} on ${andList([...violated])}.`;
@@ -130,7 +130,9 @@ function formatWinners({ sweep, contests: all }: SweepAnalysis, contests: readon
   }
   const claims = [...wins]
     .sort(([, a], [, b]) => b.length - a.length)
-    .map(([claim, where]) => `${claim} ${where.length === all.length ? "throughout" : `with ${listOf(sweep, where)}`}`);
+    .map(
+      ([claim, where]) => `${claim} ${where.length === all.length ? "throughout" : `with ${listLevels(sweep, where)}`}`,
+    );
   return claims.length === 0 ? null : `${claims.slice(0, maxWinners).join("; ")}.`;
 }
 

@@ -7,7 +7,7 @@ import { recommendations, type SetLine } from "./best.ts";
 import { maxPoints } from "./contests.ts";
 import { variedAxes } from "./grid.ts";
 import { growthKey, growthLines, growthTables } from "./growth-table.ts";
-import { narrowed, sweepScorecard } from "./sweep-scorecard.ts";
+import { narrowScorecard, sweepScorecard } from "./sweep-scorecard.ts";
 import { formatIncomplete, formatPoint, formatSize } from "./words.ts";
 
 /** Plain text of at most `width` columns: the scorecard and, over sizes, the growth. Ends with a newline. */
@@ -22,7 +22,7 @@ export function sweepTerminal(analysis: SweepAnalysis, width: number, setLine: S
     ...wrap(`${sweep.name}: ${formatSize(analysis)}`, width),
     ...incomplete(analysis).flatMap((line) => indented(line, width)),
     "",
-    ...scorecardLines(folds ? narrowed(card, analysis) : card, width),
+    ...scorecardLines(folds ? narrowScorecard(card, analysis) : card, width),
     ...(sweep.remarks ?? []).flatMap((remark) => hanging("  remark  ", remark, width)),
     ...growth,
     // The line to copy is never wrapped.
