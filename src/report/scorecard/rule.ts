@@ -84,9 +84,10 @@ function higherValues(pairs: Pairs, rule: Strictness & Hypothesis): Setback | nu
   const metric = { ...metricNamed(rule.metric), ...(rule.worse && { worse: rule.worse }) };
   const values = pairs.flatMap(([other, run]) => {
     const [was, is] = [finiteValue(other, metric.name), finiteValue(run, metric.name)];
-    // A lower bound can lose, but not win.
-    if (was === null || is === null || isCensored(other, metric.name)) return [];
-    return { was, is, rise: signOf(metric) * (is - was) };
+    if (was === null || is === null) return [];
+    const rise = signOf(metric) * (is - was);
+    // A lower bound can lose, but not win. Dropping the seeds in which it loses would leave a biased sample.
+    return isCensored(other, metric.name) && rise >= 0 ? [] : { was, is, rise };
   });
   const [was, is] = [meanBy(values, ({ was }) => was), meanBy(values, ({ is }) => is)];
   const rises = values.map(({ rise }) => rise);

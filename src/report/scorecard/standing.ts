@@ -61,9 +61,10 @@ function defeatsOf(
   strictness: Strictness,
 ): Defeat[] {
   const gap = deliveryGapOf(loser.runs, winner.runs);
+  const seeds = Math.min(loser.runs.length, winner.runs.length);
   const inJob =
     gap?.isLoss || gap?.metric
-      ? [{ loser, winner, gap, isClear: lapsesOf(loser.runs, winner.runs).length > 0, factor: 1 }]
+      ? [{ loser, winner, gap, isClear: seeds >= 3 && lapsesOf(loser.runs, winner.runs).length > 0, factor: 1 }]
       : [];
   if (!hasSavings(winner, loser)) return inJob;
   const kindRows = rows.filter(({ metric }) => kindIn(metric)).length;
@@ -72,7 +73,9 @@ function defeatsOf(
     ...rows.flatMap((row) => {
       const tests = strictness.tests * (kindIn(row.metric) ? kindRows / 2 : 1);
       const setback = setbackIn(row.metric, loser.runs, winner.runs, { ...strictness, tests });
-      return setback === null ? [] : { ...setback, loser, winner, row };
+      // Payload often has two exact values, and a few seeds that happen to agree then show no variance.
+      const isProvable = !row.isDetail || seeds >= 5;
+      return setback === null ? [] : { ...setback, isClear: setback.isClear && isProvable, loser, winner, row };
     }),
   ];
 }
