@@ -19,7 +19,8 @@ export function failureMessage(
   const { checked, report } = result;
   // Expectations are listed with the runs' summary.
   const compared = { ...checked, expectations: [] };
-  const regressed = !update && checked.failed.length === 0 && failsCheck(compared, "none");
+  const isExcused = allowEmpty && checked.comparison?.empty !== undefined;
+  const regressed = !update && !isExcused && checked.failed.length === 0 && failsCheck(compared, "none");
   const failures = [...runFailures(scenario, result, allowEmpty), ...(regressed ? [baselineFailure(checked)] : [])];
   if (failures.length === 0) return null;
   const seed = failures.find(({ seed }) => seed !== undefined)?.seed ?? assertDefined(checked.seeds[0]);

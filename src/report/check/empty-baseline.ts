@@ -22,6 +22,11 @@ export function whyEmpty(
 export const emptyAdvice =
   "repair the cluster and record it again, or expect this with `dissemination.deliveries: { max: 0 }`";
 
-function allowsNothing({ metric, min, max }: Expectation): boolean {
-  return /^(?:dissemination\.(?:deliver|published)|workload\.updates)/.test(metric) && (max === 0 || min === 0);
+function allowsNothing({ metric, min, max, scope }: Expectation): boolean {
+  return (
+    /^(?:dissemination\.(?:deliver|published)|workload\.updates)/.test(metric) &&
+    (max === 0 || min === 0) &&
+    scope.keys === null &&
+    scope.nodes === null
+  );
 }
