@@ -11,20 +11,24 @@ export interface ConvergenceCurves {
    * Share of the deliveries that were due, by the time since publication. It ends below 1 where some were never made.
    */
   readonly dissemination: readonly CurvePoint[];
-  /** Payload bytes sent so far; the last point is at the end of the run. */
+  /** Bytes sent so far; the last point is at the end of the run. */
   readonly bytes: readonly CurvePoint[];
 }
 
 /** The most points that one curve keeps. */
 export const maxCurvePoints = 80;
 
-export function convergenceCurves(measurements: Measurements): ConvergenceCurves {
+/** Journals hold the curve of the payload. */
+export function convergenceCurves(
+  measurements: Measurements,
+  bytes: "payload" | "wire" = "payload",
+): ConvergenceCurves {
   const { membership, dissemination } = measurements;
   const arrivals = dissemination.cdf.map(({ time, share }): CurvePoint => [time, share]);
   return {
     membership: thinned(membership.series.map(({ time, share }) => [time, share])),
     dissemination: arrivals.length === 0 && dissemination.undelivered > 0 ? [[0, 0]] : thinned(arrivals),
-    bytes: bytesSoFar(measurements),
+    bytes: bytesSoFar(measurements, bytes === "wire"),
   };
 }
 
@@ -46,13 +50,13 @@ function thinned(shares: readonly CurvePoint[]): CurvePoint[] {
   }
 }
 
-function bytesSoFar({ endTime, bytes: { perSecond } }: Measurements): CurvePoint[] {
-  const { bin, infos, stamps, identity, envelope } = perSecond;
+function bytesSoFar({ endTime, bytes: { perSecond } }: Measurements, isWire: boolean): CurvePoint[] {
+  const { bin, infos, stamps, identity, envelope, wire } = perSecond;
   const every = Math.ceil(infos.length / (maxCurvePoints - 2));
   const points: CurvePoint[] = [[0, 0]];
   let sum = 0;
   for (const index of infos.keys()) {
-    for (const part of [infos, stamps, identity, envelope]) sum += part[index] ?? 0;
+    for (const part of isWire ? [wire] : [infos, stamps, identity, envelope]) sum += part[index] ?? 0;
     const end = (index + 1) * bin;
     if ((index + 1) % every === 0 && end < endTime) points.push([end, sum]);
   }

@@ -155,6 +155,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     ...statisticsOf("processor.backlog", m.processors.backlog),
     ...detectionMetrics({ connections, liveness, returned }).metrics,
     "detection.undetected": m.detection.undetected,
+    "detection.excused": m.detection.account?.excused ?? null,
     ...recoveryValues(m),
     "recovery.bytes": m.bytes.recovery,
     ...hopsValues(m.hops),

@@ -290,7 +290,7 @@ const worlds: [string, object, Known][] = [
       faults: [{ powerOff: [2], at: "10 s", restart: "100 ms" }],
       measure: { to: "10.5 s" },
     },
-    { "connections.duplicate": 1, "detection.undetected": 1 },
+    { "connections.duplicate": 1, "detection.undetected": 1, "detection.excused": 1 },
   ],
   [
     "the first dial to a server that is down",

@@ -20,6 +20,8 @@ export interface ConvergenceOptions {
   readonly heading: string;
   readonly notes: readonly string[];
   readonly legendTitle?: string;
+  /** What the curves of bytes count; the payload by default. */
+  readonly bytes?: "payload" | "wire bytes";
   /** Faults that all series share. */
   readonly faults?: readonly Band[];
 }
@@ -29,16 +31,18 @@ export interface ConvergenceOptions {
  * seed. Null without runs.
  */
 export function convergencePicture(all: readonly ConvergenceSeries[], options: ConvergenceOptions): Picture | null {
-  const { faults = [], notes, ...words } = options;
+  const { faults = [], bytes = "payload", notes, ...words } = options;
   const looks = categoryLooks(all.length);
   const series = all.map((one, index) => ({
     ...one,
     label: one.loss ? `${one.label} (${one.loss})` : one.label,
     look: looks[index] as Look,
   }));
-  const panels = [membershipPanel(series, faults), disseminationPanel(series), bytesPanel(series, faults)].filter(
-    ({ curves }) => curves.length > 0,
-  );
+  const panels = [
+    membershipPanel(series, faults),
+    disseminationPanel(series),
+    bytesPanel(series, faults, bytes),
+  ].filter(({ curves }) => curves.length > 0);
   if (panels.length === 0) return null;
   const key = [
     ...(all.some(({ runs }) => runs.length > 1) ? ["lines: median of the seeds, bands: lowest to highest"] : []),
@@ -92,12 +96,12 @@ function disseminationPanel(series: readonly Drawn[]): Panel {
   };
 }
 
-function bytesPanel(series: readonly Drawn[], faults: readonly Band[]): Panel {
+function bytesPanel(series: readonly Drawn[], faults: readonly Band[], counted: string): Panel {
   const most = Math.max(0, ...series.flatMap(({ runs }) => runs.map(({ bytes }) => bytes.at(-1)?.[1] ?? 0)));
   return {
     title: "bytes",
     x: { title: "virtual time", quantity: "ns" },
-    y: { title: "cumulative payload", quantity: "B", to: most },
+    y: { title: `cumulative ${counted}`, quantity: "B", to: most },
     curves: series.flatMap((one) => {
       const runs = one.runs.map(({ bytes }) => bytes);
       return runs.length === 0 ? [] : [bandedCurve(one, runs, timesOf(runs), "line")];

@@ -15,7 +15,7 @@ export function sidesPicture(compared: ComparedReports): Picture | null {
   const { sides, standing } = compared.table;
   const series = sides.map(({ side, runs, report }) => ({
     label: side.name,
-    runs: runs.map(({ measurements }) => convergenceCurves(measurements)),
+    runs: runs.map(({ measurements }) => convergenceCurves(measurements, "wire")),
     bound: meanValueOf(runs, metricNamed("bound.time")).value,
     isCutShort: report.interrupted?.isCutShort === true,
     loss: lossLabel(lossOf(standing, side)),
@@ -27,6 +27,7 @@ export function sidesPicture(compared: ComparedReports): Picture | null {
   return convergencePicture(series, {
     heading: visibleLine(comparisonName(compared), 80),
     notes: [formatConditions(compared.table)],
+    bytes: "wire bytes",
     faults: faults.map(({ from, to }, index) => ({
       from,
       to: endsAlike(to) ? to : from,

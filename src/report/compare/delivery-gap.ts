@@ -38,6 +38,15 @@ export function deliveryGapOf(
     if (lapse.metric === "workload.overtaken") return { ...gapOf(lapse), isLoss: false };
     // A rival protocol need not have the gauge.
     if (lapse.duty === "converged" && meanOfMetric(runs, lapse.metric) === null) return [];
+    // A protocol may rightly ride out an outage that is over before its deadline.
+    const excused = meanOfMetric(runs, "detection.excused");
+    if (
+      isSameTask &&
+      lapse.duty === "detected" &&
+      excused &&
+      excused >= (meanOfMetric(runs, "detection.undetected") ?? 0)
+    )
+      return { ...gapOf(lapse), isLoss: false, words: "it rode out a short outage" };
     // Bytes that fall after the end are no saving, whatever the task.
     if (isSameTask || lapse.metric === "dissemination.beforeEnd") return gapOf(lapse);
     if (lapse.duty === "published") return { ...gapOf(lapse), isLoss: false, isLighter: true };
@@ -95,6 +104,7 @@ export function formatDeliveryGap(gap: DeliveryGap): string {
 /** What a side did less of, in two or three words. */
 export function gapLabel({ isLighter, metric = "", duty = "delivered" }: DeliveryGap): string {
   if (metric.startsWith("readable.")) return duty === "knew" ? "held fewer keys" : "leaked keys";
+  if (metric === "membership.falseDeaths") return "had false deaths";
   if (metric === "workload.overtaken") return "skipped updates";
   return isLighter ? "had less to deliver" : duty === "knew" ? "knew fewer members" : `${duty} less`;
 }

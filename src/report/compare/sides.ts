@@ -14,7 +14,7 @@ import { rowsFor } from "../scorecard/rows.ts";
 import { pairsAmong, usualThreshold } from "../scorecard/rule.ts";
 import { type Scorecard, scorecardOf } from "../scorecard/scorecard.ts";
 import { lossOf, type ScoredSide, type Standing, standingOf } from "../scorecard/standing.ts";
-import { formatLighter, formatLosses, formatStartUp, formatVerdict } from "../scorecard/verdict.ts";
+import { formatLosses, formatStartUp, formatVerdict } from "../scorecard/verdict.ts";
 import { type Comparison, compareRecords } from "./comparison.ts";
 import { taskOf } from "./task.ts";
 
@@ -109,7 +109,6 @@ function sentencesOn(sides: readonly ComparedReport[], standing: Standing): (str
       : formatVerdict(standing),
     formatLosses(standing.sides, (side) => lossOf(standing, side)) ?? (undecided && `In all, ${undecided}.`),
     keys.length > 1 ? `The sides measure different keys: ${keys.join(" / ")} (\`measure.keys\`).` : null,
-    formatLighter(standing),
     formatViolation(sides),
     formatOverload(sides),
     formatStartUp(standing.sides),

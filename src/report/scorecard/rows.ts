@@ -52,7 +52,7 @@ const definitions: readonly RowDefinition[] = [
   job("readable.growth", "new keys a minute", { complete: 0, isByKind: true }),
   job("membership.share", "membership known", { complete: 1 }),
   job("membership.falseDeaths", "false deaths", { complete: 0 }),
-  job("detection.undetected", "outages missed", { complete: 0 }),
+  job("detection.undetected", "outages unnoticed", { complete: 0 }),
   job("gauges.converged", "gauges converged", { complete: 1 }),
 
   time("dissemination.t99.p50", "median update", { subject: "the median update takes", isByKind: true }),
@@ -120,7 +120,10 @@ export function withoutDetails<Finding extends { readonly metric: { readonly nam
 
 /** Whether the scorecard may read a metric, so that it must be kept where others are dropped. */
 export function isScored(name: string): boolean {
-  return rowLabel(name) !== name || /^(?:steady\.needs$|bytes\.busiestNode$|coldStart\.bytes$|readable\.)/.test(name);
+  return (
+    rowLabel(name) !== name ||
+    /^(?:steady\.needs$|detection\.excused$|bytes\.busiestNode$|coldStart\.bytes$|readable\.)/.test(name)
+  );
 }
 
 /** Whether a run measures the metric at all. Nodes without descriptors have no membership to complete. */

@@ -18,6 +18,8 @@ export interface Strictness extends Omit<Hypothesis, "metric"> {
   readonly threshold: number;
   /** A side without any value never got there. Otherwise it had nothing to measure, as with detection without faults. */
   readonly needsValue?: boolean;
+  /** A far higher mean is a likely setback if two thirds of the seeds show it. Otherwise all of them must. */
+  readonly heedsMostSeeds?: boolean;
   /** In place of the metric's own direction, for a search that aims the other way. */
   readonly worse?: "higher" | "lower";
 }
@@ -96,8 +98,10 @@ function higherValues(pairs: Pairs, rule: Strictness & Hypothesis): Setback | nu
   // A few seeds that are far worse widen the variance, and would hide from the t test that the others are worse too.
   const isClear =
     isSignificant(rises, rule) || isClearMajority(rises.filter((rise) => rise > allowed).length, rises.length, rule);
-  const isUnanimous = values.every(({ was, rise }) => rise >= rule.threshold * Math.abs(was));
-  return isClear || isUnanimous ? { isClear, factor: Math.max(is / was, was / is) } : null;
+  const agreeing = meanBy(values, ({ was, rise }) => Number(rise >= rule.threshold * Math.abs(was)));
+  const factor = Math.max(is / was, was / is);
+  const isLikely = agreeing === 1 || (rule.heedsMostSeeds && factor >= 1.5 && agreeing >= 2 / 3);
+  return isClear || isLikely ? { isClear, factor } : null;
 }
 
 /** Whether `after` is clearly worse or better than `before` in the metric. */

@@ -50,7 +50,8 @@ export function standingOf(
     !deliveredNothing(runs) && (meets !== false || !sides.some((side) => side.meets));
   // A likely defeat counts too: bytes need fewer seeds than times, and would otherwise decide alone.
   const unbeaten = sides.filter((side) => mayWin(side) && !defeats.some(({ loser }) => loser === side));
-  const isDecided = defeats.some(({ winner, isClear }) => isClear && unbeaten.includes(winner));
+  // Being given more to do is no merit.
+  const isDecided = defeats.some(({ winner, isClear, gap }) => isClear && !gap?.isLighter && unbeaten.includes(winner));
   return { sides, rows, strictness, defeats, best: isDecided ? unbeaten : [] };
 }
 
@@ -62,17 +63,28 @@ function defeatsOf(
 ): Defeat[] {
   const gap = deliveryGapOf(loser.runs, winner.runs);
   const seeds = Math.min(loser.runs.length, winner.runs.length);
+  const isWorking = hasSavings(winner, loser);
+  // With the same task, only the protocols' housekeeping can differ in volume without a lapse.
+  const didLess = gap?.metric !== undefined || (gap?.isLighter && loser.runs[0]?.task !== winner.runs[0]?.task);
   const inJob =
-    gap?.isLoss || gap?.metric
-      ? [{ loser, winner, gap, isClear: seeds >= 3 && lapsesOf(loser.runs, winner.runs).length > 0, factor: 1 }]
+    gap && (gap.isLoss || (didLess && isWorking))
+      ? [
+          {
+            loser,
+            winner,
+            gap,
+            isClear: seeds >= 3 && (gap.isLighter ?? lapsesOf(loser.runs, winner.runs).length > 0),
+            factor: 1,
+          },
+        ]
       : [];
-  if (!hasSavings(winner, loser)) return inJob;
+  if (!isWorking) return inJob;
   const kindRows = rows.filter(({ metric }) => kindIn(metric)).length;
   return [
     ...inJob,
     ...rows.flatMap((row) => {
       const tests = strictness.tests * (kindIn(row.metric) ? kindRows / 2 : 1);
-      const setback = setbackIn(row.metric, loser.runs, winner.runs, { ...strictness, tests });
+      const setback = setbackIn(row.metric, loser.runs, winner.runs, { ...strictness, tests, heedsMostSeeds: true });
       // Payload often has two exact values, and a few seeds that happen to agree then show no variance.
       const isProvable = !row.isDetail || seeds >= 5;
       return setback === null ? [] : { ...setback, isClear: setback.isClear && isProvable, loser, winner, row };
@@ -90,13 +102,13 @@ export function lossOf({ defeats }: Standing, side: ScoredSide): DeliveryGap | n
   return defeats.find(({ loser, gap }) => loser === side && gap?.isLoss)?.gap ?? null;
 }
 
-/** Whether a side is clearly better in the row than each other side that did its job. */
+/** Whether a side is clearly better in the row than each other side. */
 export function winsRow(standing: Standing, side: ScoredSide, metric: string): boolean {
   const beaten = standing.defeats
     .filter(({ winner, row, isClear }) => winner === side && row?.metric === metric && isClear)
     .map(({ loser }) => loser);
   if (beaten.length === 0 || lossOf(standing, side) !== null) return false;
-  return standing.sides.every((other) => other === side || beaten.includes(other) || !hasSavings(other, side));
+  return standing.sides.every((other) => other === side || beaten.includes(other));
 }
 
 /** The largest difference in each direction between two sides, of the Pareto-optimal ones if possible. */

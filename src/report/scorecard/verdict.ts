@@ -4,7 +4,6 @@ import { exactPercent, formatCount, formatPercent } from "../../kernel/units.ts"
 import {
   type DeliveryGap,
   deliveredNothing,
-  deliveryGapOf,
   formatDeliveryGap,
   formatLoss,
   gapLabel,
@@ -13,7 +12,7 @@ import {
 import { meanValueOf } from "../compare/mean-value.ts";
 import { andList, countOf } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
-import { type Defeat, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
+import { type Defeat, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
 
 export const maxSentences = 3;
 
@@ -33,8 +32,17 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
       ? `No row differs by more than ${exactPercent(strictness.threshold)} in this seed.`
       : `No row clearly differs by more than ${exactPercent(strictness.threshold)}.`;
   if (best.length > 0) {
-    const lead = defeats.find(({ winner, row }) => row && best.includes(winner));
-    return `${formatNames(best)} ${best.length === 1 ? "is" : "are"} best${lead ? `: ${formatDefeat(lead, best.length > 1)}` : ""}.`;
+    const verdict = `${formatNames(best)} ${best.length === 1 ? "is" : "are"} best`;
+    const delivered =
+      meanOfMetric(
+        best.flatMap(({ runs }) => runs),
+        "dissemination.delivered",
+      ) ?? 1;
+    if (delivered < 0.99) return `${verdict}, but delivered only ${formatPercent(delivered)}.`;
+    const lead = defeats.find(
+      ({ winner, loser, row }) => row && best.includes(winner) && lossOf(standing, loser) === null,
+    );
+    return `${verdict}${lead ? `: ${formatDefeat(lead, best.length > 1)}` : ""}.`;
   }
   // A loss has its own sentence, and an unlucky seed must not hide the largest difference.
   const tradeOff = tradeOffIn(standing);
@@ -62,27 +70,16 @@ export function formatDefeat({ row, gap, loser, winner, factor }: Defeat, namesW
 /** The sides that did not do their job, the worst first; null for none. */
 export function formatLosses<Of extends ScoredSide>(
   sides: readonly Of[],
-  lossOf: (side: Of) => DeliveryGap | null,
+  lossIn: (side: Of) => DeliveryGap | null,
 ): string | null {
   const delivered = ({ runs }: ScoredSide) => meanOfMetric(runs, "dissemination.delivered") ?? 1;
-  const [first, ...others] = sides.filter(lossOf).sort((a, b) => delivered(a) - delivered(b));
-  const loss = first && lossOf(first);
+  const [first, ...others] = sides.filter(lossIn).sort((a, b) => delivered(a) - delivered(b));
+  const loss = first && lossIn(first);
   const also =
     others.length > 0 ? `; ${others.length > 2 ? `${others.length} others` : formatNames(others)} also fell short` : "";
   if (loss) return `${first.name} ${formatDeliveryGap(loss)}${also}.`;
   const lost = formatLoss(sides.flatMap(({ runs }) => runs));
   return lost && `In all, ${lost}.`;
-}
-
-/** Null unless a best side had less to do than another. */
-export function formatLighter({ sides, best }: Standing): string | null {
-  const [lighter] = best.flatMap(({ name, runs }) =>
-    sides.flatMap((other) => {
-      const gap = deliveryGapOf(runs, other.runs);
-      return gap?.isLighter ? `${name} ${formatDeliveryGap(gap)} than with ${other.name}.` : [];
-    }),
-  );
-  return lighter ?? null;
 }
 
 /** Null unless start-up outweighs the user's keys so far that the totals say little about them. */

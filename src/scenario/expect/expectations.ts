@@ -5,6 +5,7 @@ import type { Context } from "../context.ts";
 import { checkWindow, measureWindow } from "../measure-window.ts";
 import type { Metric } from "../metrics/catalog.ts";
 import { whyNotApplicable } from "../metrics/meaning.ts";
+import { whyNoQuantity } from "../metrics/named.ts";
 import { suggestion } from "../nearest-name.ts";
 import { publishedKeys } from "../protocol/choice.ts";
 import { shippedIn } from "../protocol/registry.ts";
@@ -42,7 +43,8 @@ export function resolveExpectations(
       context.problems.add(path, "expected a name of letters, digits and hyphens");
       return [];
     }
-    const lack = whyNotApplicable(metric.name, scenario) ?? lackedByPreset(metric.name, scenario);
+    const lack =
+      whyNoQuantity(metric.name) ?? whyNotApplicable(metric.name, scenario) ?? lackedByPreset(metric.name, scenario);
     if (lack !== null) context.problems.add(path, lack);
     const several = Array.isArray(expectations);
     return [expectations].flat().map((expectation, index): Expectation => {

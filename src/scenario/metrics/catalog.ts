@@ -164,7 +164,12 @@ const list = [
   ...distribution("detection.connections", "ns", "dead node missed by all its peers"),
   ...distribution("detection.liveness", "ns", "liveness record of a dead node out of date"),
   ...distribution("detection.returned", "ns", "returned node known to all"),
-  ...always([metric("detection.undetected", "count", "outages and returns that were not noticed by all")]),
+  ...always([
+    metric("detection.undetected", "count", "outages and returns that were not noticed by all"),
+    metric("detection.excused", "count", "unnoticed outages and returns that ended before their deadline", {
+      worse: "neither",
+    }),
+  ]),
   metric("dissemination.beforeEnd", "share", "deliveries made before the end of the run", { worse: "lower" }),
   metric("messages.perNodeAndUpdate", "count", "messages per node and update", { qualifiers: ["window"] }),
   metric("infos.perNodeAndUpdate", "count", "infos sent per node and update", { qualifiers: ["window"] }),

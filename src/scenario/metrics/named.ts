@@ -3,11 +3,18 @@ import type { Problems } from "../problems.ts";
 import { show } from "../written.ts";
 import { listedMetrics, metricByName } from "./catalog.ts";
 
-/** Null if this is the name of a metric. */
+/** Null if this is the name of a metric that can be compared. */
 export function whyNoMetric(name: string): string | null {
   if (metricByName.has(`${name}.p50`)) return `${name} needs a statistic, as in ${name}.p50 or ${name}.max`;
   const known = listedMetrics.map((listed) => listed.name);
-  return metricByName.has(name) ? null : `no metric is called ${show(name)}${suggestion(name, known)}`;
+  return metricByName.has(name) ? whyNoQuantity(name) : `no metric is called ${show(name)}${suggestion(name, known)}`;
+}
+
+/** Null unless the metric is an id, of which a mean or a limit makes no sense. */
+export function whyNoQuantity(name: string): string | null {
+  return name === "bytes.busiestNode"
+    ? `${name} is only a node's id; its rate is bytes.wirePerSecondPerNode.max`
+    : null;
 }
 
 /** The rows that the scenario adds. A protocol may lack one of them, since other sides of a comparison may have it. */

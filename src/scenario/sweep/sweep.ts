@@ -4,8 +4,8 @@ import { Random } from "../../kernel/random.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { defaults } from "../defaults.ts";
 import { resolvePath } from "../file-path.ts";
-import { type MetricName, metricByName } from "../metrics/catalog.ts";
-import { suggestion } from "../nearest-name.ts";
+import type { MetricName } from "../metrics/catalog.ts";
+import { whyNoMetric } from "../metrics/named.ts";
 import { isPath, isWhole, outlinesAt } from "../outline.ts";
 import { overridePath } from "../override-path.ts";
 import type { Problems } from "../problems.ts";
@@ -88,8 +88,8 @@ export function resolveSweep(
     ...together.map((fields, index) => togetherAxis(fields, index, context)),
   ];
   for (const [index, name] of (metrics ?? []).entries()) {
-    if (metricByName.has(name)) continue;
-    return add(["metrics", index], `no metric is called ${show(name)}${suggestion(name, [...metricByName.keys()])}`);
+    const problem = whyNoMetric(name);
+    if (problem !== null) return add(["metrics", index], problem);
   }
   if (!axes.every((axis) => axis !== null)) return null;
   if (axes.length === 0) return add([], "expected at least one field to vary, such as `cluster.nodes: [10, 20, 40]`");

@@ -2,6 +2,7 @@ import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import { expectedMetric } from "../expect/schema.ts";
 import { distributions, type Metric, type MetricName, metricByName } from "../metrics/catalog.ts";
+import { whyNoQuantity } from "../metrics/named.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { SourcePosition } from "../scenario-error.ts";
@@ -69,7 +70,10 @@ export function objectivesOf(
   const objectives: Objective[] = [];
   for (const { name, direction } of named) {
     const metric = expectedMetric(name) as Metric<MetricName> | undefined;
-    const problem = metric === undefined ? unknownMetric(name) : problemOf({ metric, direction }, objectives);
+    const problem =
+      metric === undefined
+        ? unknownMetric(name)
+        : (whyNoQuantity(name) ?? problemOf({ metric, direction }, objectives));
     if (problem !== null) add(direction, problem);
     else objectives.push({ metric: assertDefined(metric), direction });
   }

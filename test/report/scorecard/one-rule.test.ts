@@ -53,7 +53,7 @@ test("no command contradicts another, or the factors that made the sides", { tag
   fc.assert(property);
 });
 
-// Batching skips updates on purpose, and `tune` may be tuning the rate: those are the exceptions.
+// Batching skips updates on purpose, a short outage may be ridden out, and `tune` may be tuning the rate: those are the exceptions.
 test.each([
   [
     { "dissemination.delivered": 0.5, "dissemination.incomplete": 60 },
@@ -62,13 +62,14 @@ test.each([
   ],
   [{ "dissemination.beforeEnd": 0.5 }, "delivered less", { savings: false, tune: false }],
   [{ "membership.share": 0.5 }, "knew fewer members", { savings: false, tune: false }],
-  [{ "membership.falseDeaths": 9 }, "knew fewer members", { savings: false, tune: false }],
+  [{ "membership.falseDeaths": 9 }, "had false deaths", { savings: false, tune: false }],
   [{ "gauges.converged": 0 }, "converged less", { savings: false, tune: false }],
   [{ "workload.sources": 2 }, "published less", { savings: false, tune: false }],
   [{ "workload.kinds": 1 }, "published less", { savings: false, tune: false }],
   [{ "readable.keys": 2 }, "held fewer keys", { savings: false, tune: false }],
   [{ "readable.keys": 70, "readable.growth": 48 }, "leaked keys", { savings: false, tune: false }],
   [{ "detection.undetected": 1 }, "detected less", { savings: false, tune: false }],
+  [{ "detection.undetected": 1, "detection.excused": 1 }, "detected less", { savings: true, tune: false }],
   [{ "detection.dead.max": null }, "detected less", { savings: false, tune: true }],
   [{ "workload.updates": 50 }, "published less", { savings: false, tune: true }],
   [{ "workload.overtaken": 0.4 }, "skipped updates", { savings: true, tune: true }],
@@ -117,6 +118,24 @@ describe("the rule", () => {
   ])("judges %s", (_, both, changed, best, result) => {
     const { compare, check } = verdictsOn(times(5, both), times(5, { ...both, ...changed }));
     expect([compare.best, check.result]).toEqual([best, result]);
+  });
+
+  test("holds no skipped updates against the side that healed, and stars no value above a broken side's", () => {
+    const split = { "dissemination.delivered": 0.5, "dissemination.incomplete": 60, [wire]: 1 };
+    const card = cardOf({
+      split: times(5, split),
+      healed: times(5, { "workload.overtaken": 0.3 }),
+      dear: times(5, { "workload.overtaken": 0.3, [wire]: 9e6 }),
+    });
+    expect([card.best, rowIn(card, wire).cells.some(({ isBest }) => isBest)]).toEqual([[1], false]);
+  });
+
+  test.each([
+    [4, []],
+    [3, [1]],
+  ])("with a far slower tail in %i of 5 seeds, the cheaper side is best: %j", (slow, best) => {
+    const cheap = times(5).map((_, seed) => ({ [wire]: 5e5, ...(seed < slow && { [tail]: 9e9 }) }));
+    expect(cardOf({ usual: times(5), cheap }).best).toEqual(best);
   });
 
   test("passes a renamed kind of key", () => {

@@ -60,6 +60,24 @@ describe("compare", () => {
     expect(words).toMatch(/the busiest node sends 1\d × as much with star/);
   });
 
+  test("calls no side best for having lost nodes", async () => {
+    const { words } = await ask(
+      'compare tail.yaml --set-both duration=20s --seeds 5 --set faults=[{"at":3s,"crash":8-10}]',
+    );
+    expect(words).toMatch(/A trade-off: .* had less to deliver/);
+  });
+
+  test.each([
+    "compare hub.yaml --metric bytes.busiestNode",
+    "run hub.yaml --set expect.bytes.busiestNode.max=9",
+    "tune hub.yaml --minimize bytes.busiestNode",
+  ])("does not take a node's id for its load: %s", async (line) => {
+    expect(await gossipsim(folderWith(files), line.split(" "))).toMatchObject({
+      code: 2,
+      err: expect.stringContaining("its rate is bytes.wirePerSecondPerNode.max"),
+    });
+  });
+
   test("shows the updates that a thin link skips", async () => {
     const { row } = await ask("compare thin.yaml --vary workload.0.every=200ms,25ms");
     expect(row("skipped")).toEqual(["0 %", expect.stringMatching(/^[34]\d/)]);

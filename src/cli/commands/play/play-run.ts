@@ -128,7 +128,7 @@ function playResultOf(report: Report, recording: Uint8Array): PlayResult {
     remarks: [...warningRows(report), ...remarkRows(report)].map(([, text]) => text),
     warning: causesOf(report).at(-1) ?? loss ?? (violated ? `${violated.subject}: ${violated.finding}` : null),
     series: {
-      runs: measurementsOf(report).map((run) => convergenceCurves(run)),
+      runs: measurementsOf(report).map((run) => convergenceCurves(run, "wire")),
       bound: null,
       loss: loss && "incomplete",
     },

@@ -77,7 +77,12 @@ export class PinBoard {
       ),
     );
     const series = runs.map(({ result }, index) => ({ ...result.series, label: labels[index] ?? "" }));
-    const picture = convergencePicture(series, { heading: "", notes: [], faults: this.#latest?.result.faults ?? [] });
+    const picture = convergencePicture(series, {
+      heading: "",
+      notes: [],
+      bytes: "wire bytes",
+      faults: this.#latest?.result.faults ?? [],
+    });
     this.#drawing.abort();
     this.#drawing = new AbortController();
     if (picture !== null) startConvergence(this.#curves, picture, this.#drawing.signal);
