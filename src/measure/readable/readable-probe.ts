@@ -39,8 +39,6 @@ interface Kind {
 interface HeldKey {
   readonly kind: Kind;
   readonly history: KeyHistory;
-  /** A publisher's first keys are awaited from the start, so that the phase of its timer does not matter. */
-  readonly awaitedFrom: Time;
   /** Whether an application writes it. What nodes publish under it otherwise is then a repair. */
   isWritten: boolean;
   /** Until then no arrival is a tombstone, so its value need not be looked at. */
@@ -76,6 +74,7 @@ export class ReadableProbe extends LivenessProbe {
   readonly #liveSince: Float64Array;
   /** The time for which nodes were live, summed like `keyTime`. */
   #nodeTime = 0;
+  #liveCount = 0;
   #endTime: Time | null = null;
 
   constructor({ scenario, hasOverlay }: Driver, classes: KeyClasses, part: Part) {
@@ -182,13 +181,14 @@ export class ReadableProbe extends LivenessProbe {
     this.#kinds.set(pattern, kind);
     const firstWrite = kind.firstWrites.get(node) ?? time;
     kind.firstWrites.set(node, firstWrite);
+    // A publisher's first keys are awaited from the start, so that the phase of its timer does not matter.
+    if (time - firstWrite < second) kind.pendingTime += this.#nodeTime + this.#liveCount * this.#elapsed(time);
     const at = this.#expiries.take(this.#nodes + 1);
     this.#flags.take(this.#nodes + 1);
     const expiries = this.#expiries.current.fill(unseen, at, at + this.#nodes + 1);
     const key = {
       kind,
       history: new KeyHistory(time, node),
-      awaitedFrom: time - firstWrite < second ? 0 : time,
       isWritten: false,
       wasDeleted: false,
       expiries,
@@ -209,6 +209,7 @@ export class ReadableProbe extends LivenessProbe {
   #setLive(time: Time, node: number, isLive: boolean): void {
     if (!this.#part.hasNode(node)) return;
     this.#live[node] = Number(isLive);
+    this.#liveCount += isLive ? 1 : -1;
     this.#nodeTime += isLive ? -this.#elapsed(time) : this.#elapsed(time);
     for (const key of this.#keys) this.#hold(time, node, key, key.expiries[key.at + node] ?? absent);
   }
@@ -223,7 +224,7 @@ export class ReadableProbe extends LivenessProbe {
       if (isReadable) key.kind.keyTime -= this.#elapsed(time);
       if (isReadable && key.expiries[cell] === unseen)
         key.kind.pendingTime +=
-          this.#elapsed(time) - this.#elapsed(Math.max(key.awaitedFrom, this.#liveSince[node] ?? 0));
+          this.#elapsed(time) - this.#elapsed(Math.max(key.history.createdAt, this.#liveSince[node] ?? 0));
       key.isOpen[cell] = isReadable ? 1 : 0;
     }
     key.expiries[cell] = expiry;
