@@ -56,7 +56,7 @@ describe("a point that delivered less", () => {
 
   test("is marked in every table and chart, with its censored time as a lower bound", () => {
     expect(sweepTerminal(analysis, 120, String)).toMatch(/delivered .* 50 %\n.* > 55 s\n.*split delivered less/s);
-    expect(sweepMarkdown(analysis, options)).toMatch(/\| split .* \\> 55 s .*delivered less/);
+    expect(sweepMarkdown(analysis, options)).toMatch(/\\> 55 s \|\n[\s\S]*split delivered less/);
     expect(sweepPage(analysis, options).body.text).toMatch(/&#62; 55.s.*split delivered less/s);
     for (const { panels } of sweepPictures(analysis)) {
       expect(panels[0]!.labels!.filter(({ text }) => text.includes("delivered less"))).toHaveLength(1);

@@ -3,6 +3,7 @@ import type { PointLevels } from "../../../src/scenario/sweep/sweep.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { findings } from "../../../src/studies/sweep/report/findings.ts";
+import { growthTables } from "../../../src/studies/sweep/report/growth-table.ts";
 import { narrowScorecard, sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
@@ -15,43 +16,40 @@ function found(axes: Parameters<typeof makeSweep>[0]["axes"], run: (levels: Poin
 }
 
 describe("growth", () => {
-  const growth = (run: (levels: PointLevels, seed: number) => number, axes = [nodes]) =>
-    found(axes, (levels, seed) => ({ "bytes.total": run(levels, seed) }))[0]?.replace(/\.$/, "");
+  const growth = (run: (levels: PointLevels, seed: number) => number, axes = [nodes]) => {
+    const sweep = makeSweep({ axes, metrics, seeds: [1, 2, 3] }, (levels, seed) => ({
+      "bytes.total": run(levels, seed),
+    }));
+    return growthTables(analyseSweep(sweep)).flatMap(({ head, rows }) => [head, ...rows].map((row) => row.join("|")));
+  };
 
   it("is an exponent with its interval", () => {
-    expect(growth(([level]) => 5 * 4 ** level!)).toBe(
-      "As cluster.nodes increases, bytes.total grows from 5 B to 80 B (power law, exponent 2.00 ± 0.00)",
-    );
-    expect(growth(([level]) => 500 / 2 ** level!)).toBe(
-      "As cluster.nodes increases, bytes.total falls from 500 B to 125 B (power law, exponent -1.00 ± 0.00)",
-    );
-    expect(growth(() => 7)).toBe("As cluster.nodes increases, bytes.total does not change");
-    expect(growth((_, seed) => seed)).toMatch(
-      /^As cluster.nodes increases, bytes.total does not clearly grow or fall \(2 B, 2 B, 2 B\)$/,
-    );
+    expect(growth(([level]) => 5 * 4 ** level!)).toContain("exponent|2.00 ± 0.00");
+    expect(growth(([level]) => 500 / 2 ** level!)).toContain("exponent|-1.00 ± 0.00");
+    expect(growth(() => 7).at(-1)).toBe("growth|constant");
+    expect(growth((_, seed) => seed).at(-1)).toBe("growth|no clear trend");
   });
 
   it("gives the values if no curve fits", () => {
-    expect(growth(([level]) => [100, 400, 800][level!]!)).toBe(
-      "As cluster.nodes increases, bytes.total grows (100 B, 400 B, 800 B)",
+    expect(growth(([level]) => [100, 400, 800][level!]!).join("; ")).toBe(
+      "nodes|value; 10|100 B; 20|400 B; 40|800 B; growth|rising; last step|1.00",
     );
   });
 
-  it("gives the smallest and the largest of several", () => {
-    expect(growth(([level, other]) => 2 ** (level! * (other! + 1)), [nodes, stamps])).toBe(
-      "As cluster.nodes increases, bytes.total grows from 1 B to 4 B (power law, exponent 1.00 ± 0.00) at stamps full; " +
-        "it grows from 1 B to 16 B (power law, exponent 2.00 ± 0.00) at stamps delta",
+  it("is given for each combination of the other axes", () => {
+    expect(growth(([level, other]) => 2 ** (level! * (other! + 1)), [nodes, stamps])).toEqual(
+      expect.arrayContaining(["nodes|full|delta", "40|4 B|16 B", "exponent|1.00 ± 0.00|2.00 ± 0.00"]),
     );
-    const three = names("stamps", ["a", "b", "c"]);
-    expect(growth(([level, other]) => 2 ** (level! * (other! + 1)), [nodes, three])).toMatch(
-      /at stamps a; it grows .* at stamps c; 1 more combination in between$/,
-    );
-    expect(growth(([level]) => 2 ** level!, [nodes, stamps])).toMatch(
-      / at stamps full, with a similar trend at stamps delta$/,
-    );
-    expect(growth((_, seed) => seed, [nodes, stamps])).toBe(
-      "bytes.total does not clearly grow or fall with cluster.nodes in any of 2 combinations of the other axes",
-    );
+  });
+
+  it("is given along every numeric axis, the size first", () => {
+    const rows = growth(([peers, size]) => 2 ** peers! * 4 ** size!, [numbers("peers", [1, 2, 4]), nodes]);
+    expect(rows.filter((row) => /^(nodes|peers|growth)/.test(row))).toEqual([
+      "nodes|1|2|4",
+      "growth|n^2.00|n^2.00|n^2.00",
+      "peers|10|20|40",
+      "growth|n^1.00|n^1.00|n^1.00",
+    ]);
   });
 });
 
@@ -142,10 +140,10 @@ it("findings and charts repeat an import's guesses wherever they show traffic be
     ),
   );
   const isMarked = (text: string) => text.includes("(assumed: size)");
-  const all = findings(analysis);
-  // Growth, the effect of each axis, and the Pareto front of each size.
+  const all = [...findings(analysis), ...growthTables(analysis).map(({ title }) => title)];
+  // The effect of each axis, and growth.
   expect(all.filter(isMarked)).toEqual(all.filter((text) => text.includes(billed) || text.includes("across sites")));
-  expect(all.filter(isMarked)).toHaveLength(6);
+  expect(all.filter(isMarked)).toHaveLength(3);
   const charts = sweepPictures(analysis).filter(({ notes }) => notes.some(isMarked));
   expect(charts.map(({ file }) => file).sort()).toEqual([billed, "time-and-bytes"]);
 });

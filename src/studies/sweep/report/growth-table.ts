@@ -15,45 +15,53 @@ import { formatLevel } from "./level-words.ts";
 import { formatExponent } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
-import { limitedMetrics, notRecorded, rankedMetrics } from "./sweep.ts";
-import { formatTrend, type Trend } from "./trend.ts";
+import { limitedMetrics, rankedMetrics } from "./sweep.ts";
+import { formatTrend } from "./trend.ts";
 import { describeMean, formatSeedsPerPoint } from "./words.ts";
 
-/** A metric with a row for each cluster size, and a column for each combination of the other axes. */
+/** A metric with a row for each level of an axis, and a column for each combination of the other axes. */
 export interface GrowthTable {
   readonly metric: MetricName;
+  /** Whether the axis is the size of the cluster. */
+  readonly isOverSizes: boolean;
   readonly title: string;
   readonly head: readonly string[];
-  /** The sizes, then the fits if there are any. */
+  /** The levels, then the fits if there are any. */
   readonly rows: readonly (readonly string[])[];
 }
 
-/** With more combinations than this, size is not what the sweep is about. */
+/** With more combinations than this, the axis is not what the sweep is about. */
 const maxColumns = 24;
 
-/** One for each metric of a grid over sizes; none for other sweeps. */
-export function growthTables({ sweep, points, growths }: SweepAnalysis): GrowthTable[] {
-  const size = sizeAxisOf(sweep.axes);
-  const lines = size === null ? [] : linesAlong(sweep, size.axis);
-  if (size === null || lines.length === 0 || lines.length > maxColumns) return [];
-  const others = variedAxes(sweep.axes).filter((axis) => axis !== size.axis);
+/** One for each metric of a grid, along the cluster's size and along each other axis that has fits. */
+export function growthTables(analysis: SweepAnalysis): GrowthTable[] {
+  const size = sizeAxisOf(analysis.sweep.axes)?.axis;
+  const axes = new Set([size, ...analysis.growths.map(({ axis }) => axis)]);
+  return [...axes].flatMap((axis) => (axis === undefined ? [] : tablesAlong(analysis, axis, axis === size)));
+}
+
+function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, isOverSizes: boolean): GrowthTable[] {
+  const lines = linesAlong(sweep, along);
+  if (lines.length === 0 || lines.length > maxColumns) return [];
+  const others = variedAxes(sweep.axes).filter((axis) => axis !== along);
   const by = others.map((axis) => axisTitle(assertDefined(sweep.axes[axis]))).join(" · ");
   const names = lines.map(([first = 0]) =>
     others.map((axis) => formatLevel(levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label)).join(" · "),
   );
-  const { levels, paths, name: axisName } = assertDefined(sweep.axes[size.axis]);
+  const { levels, paths, name: axisName } = assertDefined(sweep.axes[along]);
   return [...new Set([...rankedMetrics(sweep), ...limitedMetrics(sweep)])].map((metric) => {
-    const own = growths.filter((growth) => growth.metric === metric && growth.axis === size.axis);
+    const own = growths.filter((growth) => growth.metric === metric && growth.axis === along);
     const fits = lines.map(([first]) => own.find(({ points }) => points[0] === first) ?? { law: null, trend: null });
-    const sizes = levels.map(({ label }, level) => [
+    const means = levels.map(({ label }, level) => [
       label,
       ...lines.map((line) => cellOf(assertDefined(points[line[level] ?? 0]), metric)),
     ]);
     return {
       metric,
+      isOverSizes,
       title: `${wordingOf(metricNamed(metric))} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
-      head: [paths.length === 1 ? "nodes" : axisName, ...names.map((name) => name || "value")],
-      rows: own.length === 0 ? sizes : [...sizes, ...fitRows(fits, metric)],
+      head: [isOverSizes && paths.length === 1 ? "nodes" : axisName, ...names.map((name) => name || "value")],
+      rows: own.length === 0 ? means : [...means, ...fitRows(fits, metric)],
     };
   });
 }
@@ -74,7 +82,7 @@ function fitRows(fits: readonly Pick<Growth, "law" | "trend">[], metric: MetricN
       law &&
         trend.shape === "power" &&
         `${formatExponent(law.exponent)} ± ${(law.interval[1] - law.exponent).toFixed(2)}`,
-      law && hasLastStep(trend) && formatExponent(law.between.at(-1) ?? 0),
+      law && ["power", "irregular"].includes(trend.shape) && formatExponent(law.between.at(-1) ?? 0),
       trend.alternative && formatTrend({ ...trend, shape: trend.alternative }, law),
     ];
   });
@@ -83,26 +91,17 @@ function fitRows(fits: readonly Pick<Growth, "law" | "trend">[], metric: MetricN
     .filter((cells) => cells.slice(1).some(Boolean));
 }
 
-function hasLastStep(trend: Trend | null): boolean {
-  return trend?.shape === "power" || trend?.shape === "irregular";
-}
-
 /** How to read the tables. */
-export function growthKey({ sweep, points, growths, best }: SweepAnalysis): string {
+export function growthKey({ sweep, points, best }: SweepAnalysis, tables: readonly GrowthTable[]): string {
   const seeds = sweep.seeds.length;
-  const trends = growths.filter(({ axis }) => axis === sizeAxisOf(sweep.axes)?.axis).map(({ trend }) => trend);
-  const unmet = points.flatMap(({ verdicts }) => verdicts.filter(({ met }) => !met));
-  const subjects = new Set(
-    unmet.map(({ subject, finding }) => (finding === notRecorded ? `${subject} not recorded` : subject)),
-  );
+  const hasCell = (text: string) => tables.some(({ rows }) => rows.some((cells) => cells.includes(text)));
   return [
     seeds === 1 ? "one seed" : `means of ${formatSeedsPerPoint({ points })}`,
-    trends.some(hasLastStep) && "last step: the exponent between the two largest sizes",
-    (seeds >= minSeedsForInterval || trends.some((trend) => trend?.shape === "power")) && "±: 95 % confidence interval",
-    trends.includes(null) && "no fit: a value is missing or only a lower bound",
+    hasCell("last step") && "last step: the exponent between the two largest levels",
+    (seeds >= minSeedsForInterval || hasCell("exponent")) && "±: 95 % confidence interval",
+    hasCell("no fit") && "no fit: a value is missing or only a lower bound",
     points.some(({ loss }) => loss !== null) && `† ${caveatsNote(points)}`,
-    best !== null && "✓ meets expect",
-    subjects.size > 0 && `✗ does not (${[...subjects].join(", ")})`,
+    best !== null && "✓ meets expect, ✗ does not",
   ]
     .filter(Boolean)
     .join("; ");

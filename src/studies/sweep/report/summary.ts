@@ -1,19 +1,16 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { andMore, describeMetric } from "../../../report/format.ts";
-import { metricNamed } from "../../../report/run/record.ts";
+import { markdownTable } from "../../../report/markdown-table.ts";
 import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
 import { scorecardMarkdown } from "../../../report/scorecard/layout.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
-import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { recommendations, type SetLine } from "./best.ts";
 import { findings } from "./findings.ts";
-import { shownMetrics } from "./sweep.ts";
+import { growthKey, growthTables } from "./growth-table.ts";
 import { sweepScorecard } from "./sweep-scorecard.ts";
-import { sweepTable } from "./sweep-table.ts";
 import { formatIncomplete, formatLevels, formatPoint, formatSize } from "./words.ts";
 
 export interface SweepSummaryOptions {
@@ -42,12 +39,9 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     `${plain(formatSize(analysis))}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
     sweep.axes.map(axisLine).join("\n"),
     found && `## Findings\n\n${found}`,
-    howToRead(analysis),
+    `${code("sweep.csv")} has every run, ${code("sweep.json")} the statistics of every point.`,
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
-    ...shownMetrics(sweep).flatMap((name) => [
-      `## ${wordingOf(metricNamed(name))} (${code(name)})${plain(formatAssumedFor(sweep, name))}`,
-      sweepTable(analysis, name),
-    ]),
+    ...growthBlocks(analysis),
     "## Reproduce",
     reproduce(analysis, options),
   ];
@@ -87,22 +81,13 @@ function axisLine(axis: Axis): string {
   return [head, ...fields].join("\n");
 }
 
-function howToRead({ sweep, differences, growths, best }: SweepAnalysis): string {
-  const many = sweep.seeds.length > 1;
-  const parts = [
-    many
-      ? "± and intervals are the 95 % confidence interval of a mean over seeds."
-      : "With one seed there are no intervals, and a difference may be chance.",
-    many && differences.length > 0
-      ? "For each axis, the findings give the largest change, comparing runs with the same seed."
-      : "",
-    growths.some(({ trend }) => trend?.shape === "power")
-      ? "In a power law, doubling the setting multiplies the metric by 2 to the power of the exponent. It may not hold beyond the levels that were run."
-      : "",
-    best === null ? "" : "✓ marks the points that meet expect, ✗ the others.",
-    `${code("sweep.csv")} has every run, ${code("sweep.json")} the statistics of every point.`,
-  ];
-  return parts.filter((part) => part !== "").join(" ");
+function growthBlocks(analysis: SweepAnalysis): string[] {
+  const tables = growthTables(analysis);
+  const blocks = tables.flatMap(({ title, head, rows }) => {
+    const cells = rows.map((row) => row.map(plain));
+    return [`### ${plain(title)}`, markdownTable("l".padEnd(head.length, "r"), head.map(plain), cells)];
+  });
+  return tables.length === 0 ? [] : ["## Growth", ...blocks, plain(growthKey(analysis, tables))];
 }
 
 function reproduce({ sweep, points }: SweepAnalysis, { command, commandOf }: SweepSummaryOptions): string {

@@ -60,18 +60,19 @@ ${analysis.points.length > maxPoints ? html`<section><h2>Points</h2>${scorecardB
   };
 }
 
-/** For a sweep over sizes: the table of each metric, and the place and the data of its chart. */
+/** Each table of growth and, over sizes, the place and the data of its chart. */
 function growthBlock(analysis: SweepAnalysis): { markup: Markup | null; data: [string, Uint8Array][] } {
   const data: [string, Uint8Array][] = [];
-  const parts = growthTables(analysis).map(({ metric, title, head, rows }, index) => {
+  const tables = growthTables(analysis);
+  const parts = tables.map(({ metric, isOverSizes, title, head, rows }, index) => {
     const id = `growth-${index}`;
-    const picture = linesPicture(analysis, metric);
+    const picture = isOverSizes ? linesPicture(analysis, metric) : null;
     if (picture !== null) data.push([id, packData(picture, {})]);
     const table = dataTable({ titleId: `${id}-title`, columns: head.map((name) => ({ name, isNumber: true })), rows });
     return html`<div><h3 id="${id}-title">${title}</h3>${table}
 <div data-chart="${id}"></div><p class="note">${picture?.notes.join(" · ") ?? ""}</p></div>`;
   });
-  const markup = html`<section><h2>Growth</h2><p class="note">${growthKey(analysis)}</p><div class="growth">${parts}</div></section>`;
+  const markup = html`<section><h2>Growth</h2><p class="note">${growthKey(analysis, tables)}</p><div class="growth">${parts}</div></section>`;
   return { markup: parts.length === 0 ? null : markup, data };
 }
 

@@ -49,7 +49,7 @@ const maxFailed = 3;
 
 /** Empty unless the sweep is over sizes. With three axes or more, one table fills the screen. */
 function growthSection(analysis: SweepAnalysis, width: number): string[] {
-  const all = growthTables(analysis);
+  const all = growthTables(analysis).filter(({ isOverSizes }) => isOverSizes);
   const shown = variedAxes(analysis.sweep.axes).length > 2 ? all.slice(0, 1) : all;
   const more = all.length > shown.length ? `; ${countOf(all.length - shown.length, "more metric")} in the report` : "";
   const tables = shown.flatMap((one) => [
@@ -57,7 +57,7 @@ function growthSection(analysis: SweepAnalysis, width: number): string[] {
     ...indented(one.title, width),
     ...growthLines(one, width - 4).map((line) => `    ${line}`.trimEnd()),
   ]);
-  return all.length === 0 ? [] : [...tables, "", ...indented(growthKey(analysis) + more, width)];
+  return all.length === 0 ? [] : [...tables, "", ...indented(growthKey(analysis, shown) + more, width)];
 }
 
 function indented(text: string, width: number): string[] {

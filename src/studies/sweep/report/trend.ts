@@ -124,7 +124,7 @@ function square(value: number): number {
   return value * value;
 }
 
-/** For a table or a legend over cluster sizes: `logarithmic`, `n^1.50`. */
+/** For a table or a legend: `logarithmic`, `n^1.50`. */
 export function formatTrend({ shape, direction }: Pick<Trend, "shape" | "direction">, power: PowerLaw | null): string {
   if (shape === "power") return `n^${formatExponent(power?.exponent ?? 0)}`;
   if (shape === "irregular") return assertDefined(["falling", "up and down", "rising"][direction + 1]);

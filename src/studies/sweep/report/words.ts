@@ -1,12 +1,11 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import { formatShare } from "../../../report/compare/duties.ts";
 import { absentMetric, countOf, describeMetric } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import { isGrid, levelAt, variedAxes } from "./grid.ts";
 import { formatLevel } from "./level-words.ts";
-import { isCensoredAt, type MetricStatistics, meetsExpect, type PointStatistics } from "./statistics.ts";
+import { isCensoredAt, type MetricStatistics, type PointStatistics } from "./statistics.ts";
 import type { RunCounts, SweepResult } from "./sweep.ts";
 
 /**
@@ -81,12 +80,4 @@ export function describeMean(statistics: MetricStatistics): string {
     unit === "share" ? formatShare(over.mean) : describeMetric(statistics, over.mean, isCensoredAt(statistics));
   const absent = missing.length === 0 ? "" : ` (${missing.length} × ${absentMetric(name)})`;
   return `${half === 0 ? mean : `${mean} ± ${describeMetric(statistics, half)}`}${absent}`;
-}
-
-/** `✓` or `✗` for `expect`, and what it did less of than others; empty where there is nothing to say. */
-export function formatMarks(point: PointStatistics): string {
-  const meets = meetsExpect(point);
-  return [...(meets === null ? [] : [meets ? "✓" : "✗"]), ...(point.loss === null ? [] : [gapLabel(point.loss)])].join(
-    " ",
-  );
 }
