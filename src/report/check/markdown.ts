@@ -1,5 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { foldedMetrics } from "../compare/comparison-markdown.ts";
+import { foldedChanges } from "../compare/comparison-markdown.ts";
 import { andMore, countOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain } from "../safe-text.ts";
@@ -52,17 +52,17 @@ interface Detail {
   /** Metrics beyond the scorecards. */
   readonly otherMetrics: number;
   readonly origin: boolean;
-  readonly keyMetrics: boolean;
+  readonly scorecards: boolean;
   /** What is said about what is left out. */
   readonly note: string | null;
 }
 
 const details: readonly Detail[] = [
-  { otherMetrics: Number.POSITIVE_INFINITY, origin: true, keyMetrics: true, note: null },
-  { otherMetrics: 40, origin: true, keyMetrics: true, note: "most of the other metrics" },
-  { otherMetrics: 0, origin: true, keyMetrics: true, note: "all but the scorecards" },
-  { otherMetrics: 0, origin: false, keyMetrics: true, note: "all but the scorecards, and where changes come from" },
-  { otherMetrics: 0, origin: false, keyMetrics: false, note: "all metrics" },
+  { otherMetrics: Number.POSITIVE_INFINITY, origin: true, scorecards: true, note: null },
+  { otherMetrics: 40, origin: true, scorecards: true, note: "most of the other metrics" },
+  { otherMetrics: 0, origin: true, scorecards: true, note: "all but the scorecards" },
+  { otherMetrics: 0, origin: false, scorecards: true, note: "all but the scorecards, and where changes come from" },
+  { otherMetrics: 0, origin: false, scorecards: false, note: "all metrics" },
 ];
 
 /** Rows above the folded parts. An unfolded failure takes the space of two, and a note on omissions that of one. */
@@ -142,14 +142,10 @@ function section({ checked, state }: OverviewRow, recording: Recording, detail: 
   const { problems, notes, scorecard, changes, sources, events, advice } = detailsOf(checked, recording);
   const head = `**${plain(checked.name)}** ${state}: ${plain(headline(checked))} (${code(checked.file)})`;
   const blocks = [head, ...problemBlocks(problems), ...notes.map((note) => `- ${plain(note)}`)];
-  if (detail.keyMetrics && scorecard !== null) blocks.push(...scorecardMarkdown(scorecard));
+  if (detail.scorecards && scorecard !== null) blocks.push(...scorecardMarkdown(scorecard));
   const lines = [...(detail.origin ? [...sources, ...events.map((line) => `  ${line}`)] : []), ...advice];
   if (lines.length > 0) blocks.push(codeBlock(lines));
-  const others = changes.filter(
-    ({ metric }) => !scorecard?.rows.some((row) => !row.isDetail && row.metric === metric.name),
-  );
-  if (detail.otherMetrics > 0 && others.length > 0) blocks.push(foldedMetrics(others, detail.otherMetrics));
-  return blocks.join("\n\n");
+  return [...blocks, ...foldedChanges(changes, detail.otherMetrics)].join("\n\n");
 }
 
 function problemBlocks(problems: Details["problems"]): string[] {

@@ -4,15 +4,11 @@ import { code } from "../safe-text.ts";
 import type { Change } from "./comparison.ts";
 import { changeCells } from "./comparison-text.ts";
 
-/** A row for each metric that differs. */
-export function comparisonTable(changes: readonly Change[]): string {
-  const rows = changes.map((change) => [code(change.metric.name), ...changeCells(change)]);
-  return markdownTable("lrrrrl", ["metric", "before", "after", "difference", "%", ""], rows);
-}
-
-/** Folded away, and of them no more than `most`. */
-export function foldedMetrics(changes: readonly Change[], most: number, which = ""): string {
+/** A folded table of the metrics that differ, with no more than `most` rows; no block if it would be empty. */
+export function foldedChanges(changes: readonly Change[], most = changes.length): string[] {
+  const rows = changes.slice(0, most).map((change) => [code(change.metric.name), ...changeCells(change)]);
+  if (rows.length === 0) return [];
+  const table = markdownTable("lrrrrl", ["metric", "before", "after", "difference", "%", ""], rows);
   const more = changes.length > most ? `\n\nAnd ${countOf(changes.length - most, "more metric")}.` : "";
-  const summary = `<summary>${`${countOf(changes.length, "more metric")} ${which}`.trimEnd()}</summary>`;
-  return `<details>${summary}\n\n${comparisonTable(changes.slice(0, most))}${more}\n\n</details>`;
+  return [`<details><summary>All metrics that differ</summary>\n\n${table}${more}\n\n</details>`];
 }

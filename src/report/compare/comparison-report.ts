@@ -14,10 +14,10 @@ import { lossOf } from "../scorecard/standing.ts";
 import { formatSubject, keysClause } from "../subject.ts";
 import { hanging, wrap } from "../text-layout.ts";
 import { attribute } from "./attribution.ts";
-import { bySize, type Comparison, isNoticeable } from "./comparison.ts";
+import type { Comparison } from "./comparison.ts";
 import { comparisonFields } from "./comparison-json.ts";
-import { comparisonTable, foldedMetrics } from "./comparison-markdown.ts";
-import { comparisonLines, formatAttribution, mostSignificant, type ShownDivergence } from "./comparison-text.ts";
+import { foldedChanges } from "./comparison-markdown.ts";
+import { comparisonLines, formatAttribution, type ShownDivergence } from "./comparison-text.ts";
 import { meanValueOf } from "./mean-value.ts";
 import { readableDifferences, type SettingsDifference, settingsDifferences } from "./settings-difference.ts";
 import { type NamedReport, remarksOnSides, type SideBySide } from "./sides.ts";
@@ -180,26 +180,20 @@ export function comparisonSummary(
 }
 
 function alternativeBlocks({ before, after, comparison, headline }: ComparedPair): string[] {
-  const telling = mostSignificant(comparison.changes);
   return [
     `## ${plain(before.name)} → ${plain(after.name)}`,
     comparison.verdict === "same" ? "Nothing differs." : plain(headline),
-    ...(telling.length === 0 ? [] : [comparisonTable(telling)]),
+    ...foldedChanges(comparison.changes),
   ];
 }
 
 function pairBlocks(pair: ComparedPair): string[] {
   const { comparison, divergence } = pair;
   const settings = changedSettings(pair);
-  const telling = mostSignificant(comparison.changes);
-  const others = comparison.changes.filter((change) => !telling.includes(change)).sort(bySize);
-  const [larger, smaller] = [others.filter(isNoticeable), others.filter((change) => !isNoticeable(change))];
   return [
     ...(settings.length === 0 ? [] : ["## Settings that differ", settingsTable(settings)]),
-    ...(telling.length === 0 ? [] : ["## Metrics that differ", comparisonTable(telling)]),
     ...originBlocks(comparison, divergence),
-    ...(larger.length === 0 ? [] : ["## All other metrics that differ", comparisonTable(larger)]),
-    ...(smaller.length === 0 ? [] : [foldedMetrics(smaller, smaller.length, "that differ by less than 0.1 %")]),
+    ...foldedChanges(comparison.changes),
   ];
 }
 

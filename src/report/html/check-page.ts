@@ -15,7 +15,7 @@ import {
 import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
-import { changeTables } from "./change-table.ts";
+import { changeTable } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
 import { html, type Markup } from "./markup.ts";
 import type { Page } from "./page.ts";
@@ -96,7 +96,7 @@ function details(checked: CheckedScenario, id: string, recording: Recording, com
   return html`${scorecard && scorecardBlock(scorecard, `scorecard of ${checked.name}`)}
 <p>${withUnitsTied(headline(checked))} <code>${file}</code></p>
 ${findings.length === 0 ? null : html`<ul>${findings}</ul>`}
-${changes.length === 0 ? null : html`<details><summary>All metrics that differ</summary>${changeTables(id, changes)}</details>`}
+${changeTable(id, changes)}
 ${sources.length === 0 ? null : html`<h2>Where it comes from</h2><ul>${sources.map(item)}</ul>`}
 ${events.length === 0 ? null : html`<pre tabindex="0">${events.join("\n")}</pre>`}
 <h2>Look into the run</h2>

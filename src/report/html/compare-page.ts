@@ -12,7 +12,7 @@ import {
 import { remarksOnSides } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
-import { changeTables } from "./change-table.ts";
+import { changeTable } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
 import { convergenceBlock, gaugeBlock } from "./convergence-block.ts";
 import { html, type Markup } from "./markup.ts";
@@ -75,7 +75,7 @@ function alternative(pair: ComparedPair): Markup {
   const { after, comparison, headline } = pair;
   const words = comparison.verdict === "same" ? "nothing differs" : headline;
   return html`<details class="alternative"><summary><strong>${after.name}</strong>: ${withUnitsTied(words)}</summary>
-${settingsChanged(pair)}${changeTables("changes", comparison.changes)}</details>`;
+${settingsChanged(pair)}${changeTable("changes", comparison.changes)}</details>`;
 }
 
 function pairSections({ before, comparison, divergence }: ComparedPair, isRecorded: boolean): Markup {
@@ -85,7 +85,7 @@ function pairSections({ before, comparison, divergence }: ComparedPair, isRecord
 ${parting === null ? null : html`<p class="note">The runs are the same up to ${formatDuration(parting)}, where the replay starts.</p>`}
 <div id="viewer" data-difference="${parting}"></div>`;
   return html`${isRecorded ? viewer : html`<p class="note">Both runs in motion need two recordings: compare scenarios, or reports with their recording.bin.</p>`}
-${comparison.changes.length === 0 ? null : html`<section><h2 id="changes">Metrics that differ</h2>${changeTables("changes", comparison.changes)}</section>`}
+${comparison.changes.length === 0 ? null : html`<section><h2 id="changes">Metrics</h2>${changeTable("changes", comparison.changes)}</section>`}
 ${
   divergence === null
     ? null
