@@ -88,7 +88,7 @@ test("what has not happened yet is not reported as a failure", { tags: "slow" },
   const { out } = await cached(folder, run, 1);
   expect(out).toContain("not reached");
   for (const text of [out, read(folder, "reports/a.interrupted/summary.md")])
-    expect(text).not.toMatch(/never (complete|occurred|settled|\|)|did not recover|until the end/);
+    expect(text).not.toMatch(/never (complete|occurred|settled|did|\|)|\* never|did not recover|until the end/);
 });
 
 test("a comparison shows its cached sides, and names those without results", { tags: "slow" }, async () => {

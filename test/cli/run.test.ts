@@ -410,15 +410,16 @@ describe("expectations", () => {
       "--verbose",
     ]);
     expect(code).toBe(0);
-    expect(out).toMatch(/\n {2}expectations {4}all 3 met: bytes.total .*, at most 1 MiB; /);
+    expect(out).toMatch(/\n {2}✓ bytes.total: .*, at most 1 MiB expected/);
+    expect(out.match(/[✓✗]/g)).toEqual(["✓", "✓", "✓"]);
   });
 
   test("that are violated are highlighted, and the command exits with 1", async () => {
     const folder = folderWith({ "a.yaml": promising("100 B"), "b.yaml": named("b") });
     const { code, out, err } = await gossipsim(folder, ["run", "a.yaml", "b.yaml", "--no-charts", "--verbose"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/\n {2}VIOLATED {8}bytes.total \(payload bytes sent\): 4.03 KiB, at most 100 B expected/);
-    expect(out).toMatch(/\n {2}expectations {4}1 of 3 met: hops.max /);
+    expect(out).toMatch(/\n {2}✗ bytes.total: 4.03 KiB, at most 100 B expected/);
+    expect(out.match(/✗|✓ [\w.]+/g).sort()).toEqual(["✓ hops.max", "✗", "✗"]);
     expect(err).toMatch(/^engine: .*\n$/);
     expect(readFileSync(join(folder, "reports", "tiny", "summary.md"), "utf8")).toContain(
       "| **VIOLATED** | payload bytes sent",

@@ -4,7 +4,7 @@ import type { Picture } from "../../src/report/charts/picture.ts";
 import { comparisonPicture } from "../../src/report/compare/chart-comparison.ts";
 import { runPictures } from "../../src/report/run/charts.ts";
 import { buildReport, type Report } from "../../src/report/run/report.ts";
-import { summaryMarkdown } from "../../src/report/run/summary.ts";
+import { terminalSummary } from "../../src/report/run/terminal.ts";
 import { outlineOf } from "./charts/outline.ts";
 import { madeReport } from "./made-reports.ts";
 import { makeMeasurements, makeScenario, noCourse } from "./make-measurements.ts";
@@ -126,7 +126,7 @@ describe("the median of several seeds", () => {
     const { marks, curves } = pictureOf(report, "convergence").panels[0]!;
     expect(marks![0]!.label).toContain(`complete ${expected} (median`);
     expect(curves.at(-1)!.points.find(({ y }) => y === 1)!.x).toBe(marks![0]!.x);
-    const row = summaryMarkdown(report, { charts: [], command: "" }).match(/\| membership complete +\| +([^|]*?) +\|/);
+    const row = terminalSummary(report, 100).match(/^ {2}membership complete +(\S+ \S+)/m);
     expect(row![1]).toBe(expected);
   });
 });

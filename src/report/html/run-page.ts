@@ -9,11 +9,11 @@ import { runGaugePictures } from "../run/charts.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
 import { formatKeys } from "../run/key-kinds.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
-import { observationsOf } from "../run/meaning.ts";
 import { formatClock, formatLag } from "../run/real-time.ts";
 import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
 import { accountRows, formatWindow } from "../run/rows.ts";
 import { runScorecard } from "../run/run-scorecard.ts";
+import { savingsOf } from "../run/savings.ts";
 import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "../run/sections.ts";
 import { formatSettings } from "../run/settings.ts";
 import { codeSpans } from "../safe-text.ts";
@@ -66,7 +66,7 @@ ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}"
 ${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
 ${scorecardTiles(runScorecard(report))}
 ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause)}</p>`}
-<p class="answer">${codeInText(observationsOf(report).join(" "))}</p>
+${savingsOf(report).map((saving) => html`<p class="answer">${codeInText(saving)}</p>`)}
 ${warningsOf(report).map(warning)}
 ${olderNote(report)}
 ${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}

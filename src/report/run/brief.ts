@@ -1,9 +1,9 @@
 import { scorecardLines } from "../scorecard/layout.ts";
-import { aligned, hanging } from "../text-layout.ts";
+import { aligned } from "../text-layout.ts";
 import { gravestCauses } from "./causes.ts";
 import { incidentsOf } from "./incidents.ts";
 import type { Report } from "./report.ts";
-import { type Row, remarkRows, runHeading, warningRows } from "./rows.ts";
+import { type Row, remarkRows, runHeading, verdictLines, warningRows } from "./rows.ts";
 import { runScorecard } from "./run-scorecard.ts";
 
 /**
@@ -16,9 +16,6 @@ export function briefSummary(
   where: readonly Row[],
   shownRemarks?: readonly string[],
 ): string {
-  const verdicts = report.verdicts.flatMap(({ met, subject, finding }) =>
-    hanging(`  ${met ? "✓" : "✗"} `, `${subject}: ${finding}`, width),
-  );
   const causes = gravestCauses(report).map((cause): Row => ["cause", cause]);
   const lines = [
     runHeading(report),
@@ -27,7 +24,7 @@ export function briefSummary(
     ...scorecardLines(runScorecard(report), width),
     "",
     ...aligned([...remarkRows(report, shownRemarks), ...incidentsOf(report)], width),
-    ...verdicts,
+    ...verdictLines(report, width),
     ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),
     ...aligned(causes, width),
   ];

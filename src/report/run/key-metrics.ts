@@ -1,6 +1,6 @@
 import { exactUpTo } from "../../measure/diameter.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import { listedMetrics, type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
+import { metricByName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { crossSiteMetric, spansSites } from "../cross-site.ts";
 import { absentMetric, describeMetric } from "../format.ts";
@@ -43,11 +43,6 @@ export const keyMetrics: ReadonlySet<string> = new Set([
   "bound.stretch.p50",
   "bound.overhead",
 ]);
-
-/** The key metrics that have a meaning for a scenario, in the order of reading. */
-export function keyMetricsOf(scenario: ReportedScenario): Metric[] {
-  return listedMetrics.filter(({ name }) => isKeyMetric(name, scenario));
-}
 
 /** Without faults there is nothing to detect, and nothing to recover from. */
 export function isKeyMetric(name: string, scenario: ReportedScenario): boolean {

@@ -3,6 +3,7 @@ import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
 import { countOf, shortList } from "../format.ts";
 import { formatSubject, keysClause } from "../subject.ts";
+import { hanging } from "../text-layout.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
 import { formatInterruption } from "./interrupted.ts";
 import { formatKeys } from "./key-kinds.ts";
@@ -57,6 +58,12 @@ export function remarkRows(report: Report, shown: readonly string[] = []): Row[]
   return [...report.scenario.remarks, ...runRemarks(report)]
     .filter((remark) => !shown.includes(remark))
     .map((remark) => ["remark", remark]);
+}
+
+export function verdictLines({ verdicts }: Report, width: number): string[] {
+  return verdicts.flatMap(({ met, subject, finding }) =>
+    hanging(`  ${met ? "✓" : "✗"} `, `${subject}: ${finding}`, width),
+  );
 }
 
 /** What became of the deliveries and detections that were owed. */

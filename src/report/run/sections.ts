@@ -1,4 +1,4 @@
-// Content that summary.md and the page share. Each of them only adds its markup.
+// Content for summary.md and the page. Each of them only adds its markup.
 
 import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { absentMetric, countOf, describeMetric } from "../format.ts";

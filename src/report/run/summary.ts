@@ -4,25 +4,24 @@ import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts"
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import type { Summary } from "../../measure/statistics.ts";
-import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { wordingOf } from "../../scenario/metrics/wording.ts";
-import { countOf, formatMetric, formatStatistic, labelOf, shareOf } from "../format.ts";
+import { countOf, formatStatistic, shareOf } from "../format.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
-import { scorecardMarkdown, shownRows } from "../scorecard/layout.ts";
+import { scorecardMarkdown } from "../scorecard/layout.ts";
 import { formatSubject } from "../subject.ts";
+import { causesOf } from "./causes.ts";
 import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
-import { formatDiameter, isKeyMetric, keyMetricsOf } from "./key-metrics.ts";
-import { meaningOf } from "./meaning.ts";
-import { formatMembership, noMembership } from "./membership-words.ts";
 import { formatClock, formatLag } from "./real-time.ts";
-import type { Report, ReportedRun } from "./report.ts";
-import { accountRows, formatWindow } from "./rows.ts";
+import type { Report } from "./report.ts";
+import { accountRows, formatWindow, type Row } from "./rows.ts";
 import { runScorecard } from "./run-scorecard.ts";
-import { metricCells, metricHeadings, type ReportWarning, warningsOf } from "./sections.ts";
+import { savingsOf } from "./savings.ts";
+import { type ReportWarning, warningsOf } from "./sections.ts";
 import { formatSettings } from "./settings.ts";
+import { detailRows } from "./terminal.ts";
 import type { Verdict } from "./verdicts.ts";
 
 export interface SummaryOptions {
@@ -50,13 +49,12 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     ...faults(report),
     "## Result",
     window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
-    prose(meaningOf(report).join(" ")),
-    accountRows(report)
-      .map(([label, text]) => `- ${label}: ${text}.`)
-      .join("\n"),
-    ...(many ? resultOfMany(report) : resultOfOne(first, report)),
+    prose([...savingsOf(report), ...causesOf(report)].join(" ")),
+    rowList(accountRows(report)),
+    many ? seedTable(report) : "",
     ...charts.map(({ file, title }) => `![${title}](${file})`),
-    many ? `The tables below show seed ${first.seed}.` : "",
+    `## Seed ${first.seed}, ${formatDuration(first.measurements.endTime)} of ${formatClock({ runs: [first] })}`,
+    rowList(detailRows(report)),
     ...details(first.measurements),
     ...occurrences(report),
     "## Reproduce",
@@ -69,10 +67,8 @@ function warning({ title, text, items = [] }: ReportWarning): string[] {
   return [`**${title}** ${prose(text)}`, items.map((item) => `- ${plain(item)}`).join("\n")];
 }
 
-function metricTable(report: Report, shown: readonly Pick<Metric, "name" | "unit" | "label">[]): string {
-  const headings = metricHeadings(report);
-  const rows = shown.map((metric) => [labelOf(metric), ...metricCells(report, metric), code(metric.name)]);
-  return markdownTable(`l${"r".repeat(headings.length)}l`, ["metric", ...headings, "name"], rows);
+function rowList(rows: readonly Row[]): string {
+  return rows.map(([label, text]) => `- **${label}:** ${prose(text)}.`).join("\n");
 }
 
 function expectations(verdicts: readonly Verdict[]): string[] {
@@ -86,26 +82,7 @@ function expectations(verdicts: readonly Verdict[]): string[] {
   return ["## Expectations", markdownTable("llll", ["", "metric", "found", "name"], rows)];
 }
 
-function resultOfOne(run: ReportedRun, report: Report): string[] {
-  const { seed, measurements } = run;
-  const { scenario } = report;
-  const end = formatDuration(measurements.endTime);
-  const membership = scenario.cluster.descriptors
-    ? formatMembership(measurements, report.interrupted?.isCutShort)
-    : noMembership(measurements);
-  const above = shownRows(runScorecard(report)).map(({ metric }) => metric);
-  return [
-    `Seed ${seed}, ${end} of ${formatClock({ runs: [run] })}. Membership ${membership}.`,
-    metricTable(
-      report,
-      keyMetricsOf(scenario).filter(({ name }) => !above.includes(name)),
-    ),
-  ];
-}
-
-function resultOfMany(report: Report): string[] {
-  const { runs, replications, scenario } = report;
-  const shown = replications.filter(({ name }) => isKeyMetric(name, scenario));
+function seedTable({ runs, scenario }: Report): string {
   const time = (value: number | null) => (value === null ? "never" : formatDuration(value));
   const bySeed = runs.map(({ seed, measurements, fingerprint }) => [
     `${seed}`,
@@ -115,28 +92,21 @@ function resultOfMany(report: Report): string[] {
     formatBytes(measurements.bytes.wire.total),
     `\`${fingerprint}\``,
   ]);
-  return [
-    `${countOf(runs.length, "seed")}. The interval is the 95 % confidence interval of the mean. Seeds without a value count in the median only, as the worst.`,
-    metricTable(report, shown),
-    markdownTable("rrrrrl", ["seed", "membership", "settled", "payload", "wire", "fingerprint"], bySeed),
-  ];
+  return markdownTable("rrrrrl", ["seed", "membership", "settled", "payload", "wire", "fingerprint"], bySeed);
 }
 
 function details(measurements: Measurements): string[] {
-  const { bytes, dissemination, bound } = measurements;
+  const { bytes, dissemination } = measurements;
   return [
-    "## Bytes by component",
+    "### Bytes by component",
     byComponent(measurements),
-    "## Bytes by kind of message",
+    "### Bytes by kind of message",
     byKind(bytes, measurements.protocol?.isOpaque),
-    "## Bytes on the wire",
+    "### Bytes on the wire",
     onTheWire(measurements),
-    ...(measurements.protocol?.isOpaque ? [] : ["## Infos by key", byKey(bytes)]),
-    "## Dissemination by key",
+    ...(measurements.protocol?.isOpaque ? [] : ["### Infos by key", byKey(bytes)]),
+    "### Dissemination by key",
     disseminationTable(dissemination),
-    ...(isCockroachRun(measurements) ? ["## Connections", connectionTable(measurements)] : counters(measurements)),
-    "## Against the lower bounds",
-    boundTable(bound, bytes),
   ];
 }
 
@@ -179,17 +149,6 @@ function byComponent(measurements: Measurements): string {
     bytes,
   }));
   return sumTable(["component"], rows, measurements.bytes.total);
-}
-
-function counters({ protocol }: Measurements): string[] {
-  const rows = (protocol?.counters ?? []).map(({ name, label, value }) => [
-    plain(label),
-    formatMetric(value, "count"),
-    code(`protocol.${name}`),
-  ]);
-  return rows.length === 0
-    ? []
-    : ["## The protocol's counters", markdownTable("lrl", ["counter", "value", "name"], rows)];
 }
 
 function byKind({ total, byKind }: BytesMeasurement, isOpaque = false): string {
@@ -239,15 +198,8 @@ function byKey({ byComponent, infosByKey }: BytesMeasurement): string {
   return sumTable(["key", "infos"], rows, byComponent.infos);
 }
 
-function disseminationTable({
-  published,
-  complete,
-  incomplete,
-  overtaken,
-  byKey,
-}: Measurements["dissemination"]): string {
+function disseminationTable({ published, byKey }: Measurements["dissemination"]): string {
   if (published === 0) return "Nothing was published.";
-  const counts = `${countOf(published, "update")} published: ${formatCount(complete)} reached every node, ${incomplete > 0 ? `${formatCount(incomplete)} never did, ` : ""}${formatCount(overtaken)} were overtaken on the way to some.`;
   const cells = (times: Summary<number>) =>
     (["p50", "p99"] as const).map((name) => formatStatistic(times, name, "ns") ?? "–");
   const rows = byKey
@@ -260,38 +212,7 @@ function disseminationTable({
     ]);
   const head = ["key", "updates", "t50, median", "t50, p99", "t99, median", "t99, p99"];
   const rest = byKey.length > maxKeys ? `\n\nAnd ${countOf(byKey.length - maxKeys, "other key")}.` : "";
-  return `${counts}\n\n${markdownTable("lrrrrr", head, rows)}${rest}`;
-}
-
-function connectionTable(measurements: Measurements): string {
-  const { connections } = measurements;
-  const { overlay } = connections;
-  const names = ["opened", "refused", "forwarded", "duplicate", "culled", "tightened", "closed", "failed"] as const;
-  const rows = names.map((name) => [name, formatCount(connections[name])]);
-  const degree = overlay.degrees.reduce((most, value) => Math.max(most, value), 0);
-  const diameter = formatDiameter(measurements);
-  const shape = diameter === null ? "The overlay is not connected" : `The overlay has ${diameter}`;
-  const end = `At the end ${countOf(overlay.edges.length, "connection")} ${overlay.edges.length === 1 ? "is" : "are"} open. ${shape}; no node has more than ${countOf(degree, "connection")}.`;
-  return `${markdownTable("lr", ["connections", "count"], rows)}\n\n${end}`;
-}
-
-function boundTable(bound: Measurements["bound"], { total }: BytesMeasurement): string {
-  const { time, stretch, overhead } = bound;
-  const ratio = (value: number | null) => (value === null ? "–" : formatMetric(value, "ratio"));
-  return markdownTable(
-    "lrrr",
-    ["", "bound", "this run", "ratio"],
-    [
-      [
-        "time to every node, median update",
-        time === null ? "–" : formatDuration(time),
-        "",
-        formatStatistic(stretch, "p50", "ratio") ?? "–",
-      ],
-      ["time to every node, p99 of updates", "", "", formatStatistic(stretch, "p99", "ratio") ?? "–"],
-      ["payload bytes", formatBytes(bound.bytes), formatBytes(total), ratio(overhead)],
-    ],
-  );
+  return `${markdownTable("lrrrrr", head, rows)}${rest}`;
 }
 
 function faults(report: Report): string[] {

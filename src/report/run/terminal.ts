@@ -17,11 +17,11 @@ import {
 } from "../format.ts";
 import { scorecardLines } from "../scorecard/layout.ts";
 import { aligned, columns, hanging } from "../text-layout.ts";
+import { causesOf } from "./causes.ts";
 import { byteComponents } from "./components.ts";
 import { occurrenceLines, sentenceOf } from "./fault-lines.ts";
 import { formatUnpublished } from "./key-kinds.ts";
 import { formatDiameter, isKeyMetric } from "./key-metrics.ts";
-import { meaningOf } from "./meaning.ts";
 import { formatMembership, noMembership } from "./membership-words.ts";
 import { formatLag } from "./real-time.ts";
 import type { Replication, Report } from "./report.ts";
@@ -34,41 +34,29 @@ import {
   remarkRows,
   runHeading,
   suspicionRows,
+  verdictLines,
   warningRows,
 } from "./rows.ts";
 import { runScorecard } from "./run-scorecard.ts";
+import { savingsOf } from "./savings.ts";
 import { rateWarnings } from "./unfinished.ts";
-import type { Verdict } from "./verdicts.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
 export function terminalSummary(report: Report, width: number, shownRemarks?: readonly string[]): string {
-  const { runs, verdicts } = report;
-  const body = runs.length > 1 ? replicationLines(report, width) : runLines(report, width);
-  const meaning = hanging("  ", meaningOf(report).join(" "), width);
-  const rows = aligned([...remarkRows(report, shownRemarks), ...expectationRows(verdicts)], width);
-  const head = [runHeading(report), ...aligned(warningRows(report), width)];
-  return `${[...head, "", ...scorecardLines(runScorecard(report), width, true), "", ...rows, ...body, "", ...meaning].join("\n")}\n`;
-}
-
-/** Rows of violated expectations, and met ones named; the others are counted. */
-const maxExpectations = 6;
-
-/** The violated ones, each with what is wrong; then the met ones together. */
-function expectationRows(verdicts: readonly Verdict[]): [string, string][] {
-  if (verdicts.length === 0) return [];
-  const violated = verdicts.filter(({ met }) => !met);
-  const met = verdicts.filter((verdict) => verdict.met);
-  const rows = violated
-    .slice(0, maxExpectations)
-    .map(({ subject, label, finding }): [string, string] => ["VIOLATED", `${subject} (${label}): ${finding}`]);
-  for (const more of andMore(violated, maxExpectations)) rows.push(["VIOLATED", more]);
-  const all = verdicts.length === 1 ? "met" : `all ${met.length} met`;
-  const counts = violated.length === 0 ? all : `${met.length} of ${verdicts.length} met`;
-  const named = met
-    .slice(0, maxExpectations)
-    .map(({ subject, finding }) => `${subject} ${finding.replace(/ expected/, "")}`);
-  const more = andMore(met, maxExpectations);
-  return [...rows, ["expectations", met.length === 0 ? counts : `${counts}: ${[...named, ...more].join("; ")}`]];
+  const lines = [
+    runHeading(report),
+    ...aligned(warningRows(report), width),
+    "",
+    ...scorecardLines(runScorecard(report), width, true),
+    "",
+    ...aligned(remarkRows(report, shownRemarks), width),
+    ...verdictLines(report, width),
+    ...(report.runs.length > 1 ? replicationLines(report) : aligned(detailRows(report), width)),
+    ...aligned([...eventRows(report), ...fingerprintRows(report)], width),
+    "",
+    ...hanging("  ", [...savingsOf(report), ...causesOf(report)].join(" "), width),
+  ];
+  return `${lines.join("\n").trimEnd()}\n`;
 }
 
 /** What is unfinished, the faults, the first times that recurring ones struck, and refused values. */
@@ -91,27 +79,28 @@ function eventRows(report: Report): Row[] {
 
 const maxOccurrences = 20;
 
-function runLines(report: Report, width: number): string[] {
+/** What the first run measured beyond the scorecard. */
+export function detailRows(report: Report): Row[] {
   const run = assertDefined(report.runs[0]);
   const { cluster } = report.scenario;
-  const { measurements: m, fingerprint } = run;
-  const lag = formatLag(run);
-  const rows: Row[] = [
-    ["membership", cluster.descriptors ? formatMembership(m, report.interrupted?.isCutShort) : noMembership(m)],
-    ...suspicionRows(report),
-    ...(m.protocol?.views === null ? [] : [["settled", formatSettled(m)] as const]),
-    ...(cluster.descriptors ? [["cold start", coldStart(m)] as [string, string]] : []),
-    ["steady state", steady(m)],
+  const m = run.measurements;
+  // Of a run that was cut short, nobody knows what would never have happened.
+  const isWhole = !report.interrupted?.isCutShort;
+  return [
+    ["membership", cluster.descriptors ? formatMembership(m, !isWhole) : noMembership(m)],
+    ...suspicionRows({ ...report, runs: [run] }),
+    ...presentRows({
+      settled: isWhole && m.protocol?.views !== null ? formatSettled(m) : null,
+      "cold start": cluster.descriptors && (isWhole || m.bytes.coldStart !== null) ? coldStart(m) : null,
+      "steady state": steady(m),
+    }),
     ["components", components(m)],
     ["per node", perNode(m)],
-    ["dissemination", dissemination(m)],
+    ...(isWhole ? [["dissemination", dissemination(m)] as const] : []),
     ...(m.protocol?.isOpaque ? [] : [["redundancy", redundancy(m)] as const]),
     ...(isCockroachRun(m) ? [["connections", connections(m)] as const] : ownRows(m)),
     ["against bounds", bounds(m)],
-    ...eventRows(report),
-    lag === null ? ["fingerprint", fingerprint] : ["real time", lag],
   ];
-  return aligned(rows, width);
 }
 
 function formatSettled({ settled: { time, beforeFaults }, faults }: Measurements): string {
@@ -199,7 +188,7 @@ function bounds({ bound }: Measurements): string {
   return `${time}, ${bytes} the lower bound`;
 }
 
-function replicationLines(report: Report, width: number): string[] {
+function replicationLines(report: Report): string[] {
   const shown = report.replications.filter(({ name }) => isKeyMetric(name, report.scenario));
   const rows = shown.map((replication) => {
     const [median, mean, , worst] = formatReplication(replication);
@@ -209,15 +198,18 @@ function replicationLines(report: Report, width: number): string[] {
     return [labelOf(replication), median, half === 0 ? mean : `${mean} ± ${formatMetric(half, unit)}`, worst];
   });
   const hasIntervals = shown.some(({ over }) => over !== null && over.interval !== null);
-  const table = columns([["", "median", hasIntervals ? "mean ± 95 %" : "mean", "worst (seed)"], ...rows]);
-  const events = eventRows(report);
-  const lags = report.runs.flatMap((run): [string, string][] => {
+  return columns([["", "median", hasIntervals ? "mean ± 95 %" : "mean", "worst (seed)"], ...rows]);
+}
+
+/** Runs in real time have no fingerprint that repeats, so they give their lag. */
+function fingerprintRows({ runs }: Report): Row[] {
+  const isAlone = runs.length === 1;
+  const lags = runs.flatMap((run): Row[] => {
     const lag = formatLag(run);
-    return lag === null ? [] : [["real time", `seed ${run.seed}: ${lag}`]];
+    return lag === null ? [] : [["real time", isAlone ? lag : `seed ${run.seed}: ${lag}`]];
   });
-  if (lags.length > 0) return [...table, ...aligned([...events, ...lags], width)];
-  const listed = report.runs.map(({ seed, fingerprint }) => `${fingerprint} (seed ${seed})`);
-  return [...table, ...aligned([...events, ["fingerprints", shortList(listed, 4)]], width)];
+  const listed = runs.map(({ seed, fingerprint }) => (isAlone ? fingerprint : `${fingerprint} (seed ${seed})`));
+  return lags.length > 0 ? lags : [[isAlone ? "fingerprint" : "fingerprints", shortList(listed, 4)]];
 }
 
 /** Median, mean, 95 % confidence interval of the mean, and worst value with its seed. */
