@@ -77,6 +77,19 @@ describe("without a baseline", () => {
     await assertScenario("a.yaml", { app, set, allowEmpty: true });
   });
 
+  test("a cluster that is paused for good fails", async () => {
+    const set = ["faults=[{ at: 3.5 s, pause: all }]"];
+    expect((await failureOf("a.yaml", { app, set })).message).toMatch(/^a: every node is paused/);
+  });
+
+  test.each(["min: 100 %, to: 2.5 s", "min: 10 %, nodes: [1]", "max: 100 %"])(
+    "a limit of { %s } allows no loss elsewhere",
+    async (limit) => {
+      const set = [partition, `expect.dissemination.delivered={ ${limit} }`];
+      expect((await failureOf("a.yaml", { app, set })).message).toMatch(/^a: \d+ deliveries were missed/);
+    },
+  );
+
   test("allowing the loss of some keys does not allow that of others", async () => {
     const publishing = (at: string) => (node, host) => {
       app(node, host);
@@ -107,6 +120,7 @@ describe("without a baseline", () => {
     [{ basline: true }, 'did you mean "baseline"'],
     [{ baseline: { threshold: "5 %" } }, "a threshold belongs in the scenario"],
     [{ update: true }, "update needs a baseline"],
+    [{ baseline: true, update: "false" }, "expected true or false"],
     [{ set: "seeds=2" }, "expected a list"],
     [{ seed: -1 }, "expected a whole number"],
     [{}, "allowCode"],

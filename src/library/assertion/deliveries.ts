@@ -3,6 +3,7 @@ import { formatCount } from "../../kernel/units.ts";
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import type { Run } from "../../report/run/report.ts";
+import { measureWindow } from "../../scenario/measure-window.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
@@ -24,18 +25,22 @@ export function deliveryFailures(scenario: Scenario, runs: readonly Run[], allow
     .reduce((a, b) => (b.missed > a.missed ? b : a));
   if (worst.missed === 0) return empty.slice(0, 1);
   const count = worst.missed === 1 ? "1 delivery was" : `${formatCount(worst.missed)} deliveries were`;
-  const text = `${count} missed with seed ${worst.seed} (to allow some, expect a min of dissemination.delivered)`;
+  const text = `${count} missed with seed ${worst.seed} (to allow some, expect a min of dissemination.delivered over the whole run)`;
   return [{ text, seed: worst.seed }];
 }
 
 function whyEmpty(
   scenario: Scenario,
-  { nodes, nodesAtEnd, workload, dissemination, bytes }: Measurements,
+  { nodes, nodesAtEnd, workload, dissemination, bytes, faults }: Measurements,
 ): string | null {
   const expectsNo = (...metrics: string[]) =>
     scenario.expect.some(({ metric, max, scope }) => metrics.includes(metric) && max === 0 && isWhole(scope));
   if (expectsNo("dissemination.deliveries", "dissemination.delivered")) return null;
   if (nodesAtEnd?.down === nodes) return "every node is down at the end";
+  const paused = faults.flatMap(({ to, impact }) =>
+    to === null && impact && scenario.faults[impact.source]?.kind === "pause" ? impact.nodes : [],
+  );
+  if (new Set(paused).size === nodes) return "every node is paused at the end";
   if (hasOwnKeys(scenario) && (dissemination.published === 0 || (workload?.kinds === 0 && !scenario.measure.keys)))
     return expectsNo("dissemination.published", "workload.updates") ? null : "none of your keys was published";
   const isIdle = dissemination.published > 0 ? dissemination.deliveries === 0 : bytes.messages === 0;
@@ -50,12 +55,20 @@ function hasOwnKeys(scenario: Scenario): boolean {
   return applicationOf(scenario) !== undefined || namedPatterns(scenario).length > 0;
 }
 
-const lossMetrics = ["dissemination.delivered", "dissemination.completeShare", "dissemination.incomplete"];
+/** Whether an expectation says how much may be lost, at all nodes and in all of the measured time. */
+function limitsLosses({ metric, min, max, share, scope }: Scenario["expect"][number], scenario: Scenario): boolean {
+  const { from, to } = measureWindow(scenario);
+  if (scope.nodes !== null || scope.from > from || scope.to < Math.min(to, scenario.duration)) return false;
+  if (/^dissemination\.(?:delivered|completeShare)$/.test(metric)) return min !== null || (max ?? 1) < 1;
+  return (
+    metric === "dissemination.incomplete" || share !== undefined || (metric === "dissemination.deliveries" && max === 0)
+  );
+}
 
 /** The missed deliveries of those keys whose losses `expect` does not limit itself. */
-function unexpectedMisses({ expect }: Scenario, { dissemination }: Measurements): number {
-  const limited = expect
-    .filter(({ metric, share }) => lossMetrics.includes(metric) || share !== undefined)
+function unexpectedMisses(scenario: Scenario, { dissemination }: Measurements): number {
+  const limited = scenario.expect
+    .filter((expectation) => limitsLosses(expectation, scenario))
     .map(({ scope }) => scope.keys ?? "*");
   if (limited.includes("*")) return 0;
   const allowed = dissemination.byKey.filter(({ key, pattern = `${key}*` }) =>

@@ -34,6 +34,10 @@ export function checkOptions(options: AssertScenarioOptions): void {
     throw new TypeError(
       "assertScenario: baseline: expected true, a file or a folder; a threshold belongs in the scenario",
     );
+  // An environment variable is a string, and "false" would overwrite the baseline.
+  for (const name of ["update", "strict", "allowEmpty"] as const)
+    if (typeof (options[name] ?? false) !== "boolean")
+      throw new TypeError(`assertScenario: ${name}: expected true or false`);
   if (update && !baseline) throw new TypeError("assertScenario: update needs a baseline, as in { baseline: true }");
   checkJobs("assertScenario", jobs);
 }
