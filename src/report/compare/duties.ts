@@ -5,6 +5,7 @@ import { formatCount, formatPercent } from "../../kernel/units.ts";
 import { kindsWith } from "../../measure/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { studentTails } from "../../measure/significance.ts";
+import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { formatMean } from "../format.ts";
 
 /** A duty in which one side clearly fell short of another. */
@@ -49,14 +50,6 @@ const duties: readonly Duty[] = [
     format: (is, was) => `${formatShare(is)} of membership known at the end (against ${formatShare(was)})`,
   },
   {
-    metric: "gauges.converged",
-    duty: "converged",
-    // Code that no longer sets its gauges must not pass.
-    scoreOf: ({ metrics }) => metrics["gauges.converged"] ?? 0,
-    slack: 0,
-    format: (is, was) => `${formatShare(is)} of its gauges ended within their tolerance (against ${formatShare(was)})`,
-  },
-  {
     metric: "workload.updates",
     duty: "published",
     slack: usualSlack,
@@ -75,6 +68,14 @@ const duties: readonly Duty[] = [
     slack: 0,
     format: (is, was) =>
       `the publishers, summed over the kinds of key, fell from ${formatMean(was)} to ${formatMean(is)}`,
+  },
+  {
+    metric: "gauges.converged",
+    duty: "converged",
+    // Code that no longer sets its gauges must not pass.
+    scoreOf: ({ metrics }) => metrics["gauges.converged"] ?? 0,
+    slack: 0,
+    format: (is, was) => `${formatShare(is)} of its gauges ended within their tolerance (against ${formatShare(was)})`,
   },
   {
     metric: "workload.overtaken",
@@ -149,6 +150,20 @@ function storeDuties(pattern: string | null, runs: readonly RunMetrics[], others
   return growthOf(others) > 0 && growthOf(runs) === 0 ? [bounded] : [bounded, readable];
 }
 
+/** The share of gauges that converged stays whole when one of several vanishes. A renamed gauge keeps their number. */
+function gaugeDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
+  const gaugesOf = (side: readonly RunMetrics[]) => Object.keys(side[0]?.metrics ?? {}).filter(isGaugeTime);
+  const [is, was] = [gaugesOf(runs), gaugesOf(others)];
+  const gone = is.length > 0 && is.length < was.length ? was.filter((name) => !is.includes(name)) : [];
+  return gone.map((metric) => ({
+    metric,
+    duty: "converged",
+    scoreOf: ({ metrics }) => Number(metrics[metric] != null),
+    slack: 0,
+    format: () => `no node sets the gauge ${gaugeIn(metric)} any more`,
+  }));
+}
+
 export function dutySlack(name: string): number {
   return duties.find(({ metric }) => metric === name)?.slack ?? 0;
 }
@@ -166,7 +181,11 @@ export function suspectedLapses(runs: readonly RunMetrics[], others: readonly Ru
 
 function findLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[], isLess: typeof isClearlyLess): Lapse[] {
   const kinds = [...kindsWith("readable.keys", [...runs.slice(0, 1), ...others.slice(0, 1)]), null];
-  const all = [...duties, ...kinds.flatMap((pattern) => storeDuties(pattern, runs, others))];
+  const all = [
+    ...duties,
+    ...gaugeDuties(runs, others),
+    ...kinds.flatMap((pattern) => storeDuties(pattern, runs, others)),
+  ];
   return all.flatMap(({ metric, duty, scoreOf = ({ metrics }) => metrics[metric] ?? null, slack, format }) => {
     const [is = [], was = []] = [runs, others].map((side) => side.flatMap((run) => scoreOf(run) ?? []));
     return is.length > 0 && was.length > 0 && isLess(is, was, slack)

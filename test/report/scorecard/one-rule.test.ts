@@ -138,6 +138,16 @@ describe("the rule", () => {
     expect(cardOf({ usual: times(5), cheap }).best).toEqual(best);
   });
 
+  test.each([
+    [{}, "worse"],
+    [{ "gauge.renamed.time": 9 }, "ok"],
+  ])("judges a gauge that gives way to %j", (other, result) => {
+    const up = { "gauge.up.time": 1 };
+    expect(verdictsOn(times(5, { ...up, "gauge.routes.time": 9 }), times(5, { ...up, ...other })).check.result).toBe(
+      result,
+    );
+  });
+
   test("passes a renamed kind of key", () => {
     expect(verdictsOn(times(5, kinds({ a: 4, b: 4 })), times(5, kinds({ a: 4, c: 4 }))).check.result).toBe("ok");
   });
