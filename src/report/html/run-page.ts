@@ -115,7 +115,9 @@ function unbroken(text: string): Markup {
 function olderNote({ format, scenario }: Report): Markup | null {
   if (formatAge(format, reportFormat) !== "older") return null;
   const faults =
-    scenario.faults.length > 0 ? " Its settling time and steady traffic may describe the time before the faults." : "";
+    scenario.faults.length > 0 && formatAge(format, "gossipsim-report/5") === "older"
+      ? " Its settling time and steady traffic may describe the time before the faults."
+      : "";
   return html`<p class="note">An older gossipsim wrote this report, and newer metrics are not recorded in it.${faults}</p>`;
 }
 

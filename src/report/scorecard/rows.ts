@@ -152,7 +152,7 @@ function byKind(row: RowDefinition, runs: readonly RunMetrics[]): RowDefinition[
     ...(row.subject && { subject: row.subject.replace(/(?= \w+$)/, () => ` of ${visibleLine(pattern, 32)}`) }),
     isDetail: !shown.includes(pattern),
   }));
-  return [{ ...row, isDetail: kinds.length > 0 && kinds.length <= shownKinds }, ...rows];
+  return [{ ...row, isDetail: kinds.length > 0 && (row.group === "time" || kinds.length <= shownKinds) }, ...rows];
 }
 
 function gaugeRows(runs: readonly RunMetrics[]): RowDefinition[] {

@@ -91,7 +91,8 @@ export function scorecardOf(
 
 /** Who the busiest node is, and what traffic across sites comes to. */
 function rowsBelow(metric: string, cells: readonly ScorecardCell[], sides: readonly ScoredSide[]): ScorecardRow[] {
-  if (metric === crossSiteMetric)
+  // Several sides need the room, and without a price the volume only repeats the rate.
+  if (metric === crossSiteMetric && (sides.length <= 2 || sides.some(({ pricePerGB }) => pricePerGB !== undefined)))
     return monthlyRows(cells, sides).map(([label, texts]) =>
       textRow(
         label,

@@ -21,7 +21,7 @@ export function axisTitle({ name, paths }: Axis): string {
 
 function wordsOf(path: string): string {
   return path
-    .replace(/^(?:cluster|network|protocol(?:\.options)?)\.|\b0\./g, "")
+    .replace(/^(?:cluster|network|workload\.\d+\.options|protocol(?:\.options)?)\.|\b0\./g, "")
     .replace(/\.|(?<=[a-z])(?=[A-Z])/g, " ")
     .toLowerCase();
 }
