@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/bridge-culled.yaml --update
+# Recorded by: npx gossipsim check scenarios/bridge-culled.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: bridge-culled
 settings: "73e225d2"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b5c63893", stop: "0e7c22ea", network: "ea49705f", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "96732bb5", protocol: "e784642f", workload: "b895d040" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [24025233246, 18253611007, 14227079167, 23940272957, 21474836479, 7918845951, 13153337343, 26306674687]
   dissemination.arrival.max: [24025233246, 18304734799, 14484330696, 23940272957, 21606085685, 9736114360, 13662379478, 28282533165]
   dissemination.completeShare: [1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.late: [0.10579720040969615, 0.10379040489962572, 0.06670110239645494, 0.09720745043497232, 0.07522933275090095, 0.05818369930707761, 0.062495748819872396, 0.14050879029736088]
+  catchUp.mean: [null, null, null, null, null, null, null, null]
+  catchUp.p50: [null, null, null, null, null, null, null, null]
+  catchUp.p90: [null, null, null, null, null, null, null, null]
+  catchUp.p99: [null, null, null, null, null, null, null, null]
+  catchUp.max: [null, null, null, null, null, null, null, null]
   age.mean: [77798751573.7497, 77581803780.47168, 77342251960.96873, 77735877647.84546, 77696656843.80382, 77135064441.9869, 77259029410.48471, 77437313445.77275]
   age.p50: [50465865727, 50465865727, 50465865727, 50465865727, 50465865727, 49392123903, 50465865727, 50465865727]
   age.p90: [201863462911, 201863462911, 201863462911, 201863462911, 201863462911, 201863462911, 201863462911, 201863462911]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1547324, 905484, 3509408, 1133388, 2138636, 1261196, 1346116, 5954484]
   bytes.wirePerSecond.p99: [2471356, 1559288, 4902632, 2042292, 3220748, 2782444, 2403432, 7929344]
   bytes.wirePerSecond.max: [10404304, 7462736, 10000032, 10880784, 12438868, 4009936, 7510480, 11718164]
+  bytes.wirePerSecondPerNode.mean: [21619.55430555555, 15452.059444444445, 30859.05513888889, 16864.89861111111, 22209.450694444447, 17149.053055555556, 18790.986249999994, 46201.3363888889]
+  bytes.wirePerSecondPerNode.p50: [20372.354166666668, 15799.058333333332, 25340.429166666665, 15977.766666666666, 20985.358333333334, 15336.5375, 17754.4, 41533.2]
+  bytes.wirePerSecondPerNode.p90: [32983.60833333333, 21446.3375, 55218.53333333333, 24049.820833333335, 34482.4375, 28038.025, 27556.141666666666, 75732.5625]
+  bytes.wirePerSecondPerNode.p99: [43471.441666666666, 25917.679166666665, 59130.59166666667, 28525.504166666666, 52730.816666666666, 32789.53333333333, 35982.354166666664, 100406.5375]
+  bytes.wirePerSecondPerNode.max: [43471.441666666666, 25917.679166666665, 59130.59166666667, 28525.504166666666, 52730.816666666666, 32789.53333333333, 35982.354166666664, 100406.5375]
+  bytes.busiestNode: [22, 6, 26, 25, 11, 5, 10, 6]
   bytes.request-first: [3059870, 537268, 7280992, 1335306, 4233756, 1760192, 2127050, 13173060]
   messages.request-first: [7967, 1871, 17065, 3871, 10725, 4039, 5503, 30169]
   bytes.request-delta: [38075426, 28109477, 55755783, 29163780, 36879179, 31229158, 35277595, 81551224]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null, null, null, null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0, 0, 0, 0]
+  detection.excused: [0, 0, 0, 0, 0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 0.9993971949471541, 0.9997720201695097, 1, 0.9995188580898666, 1]
   messages.perNodeAndUpdate: [2.5286028176295723, 2.06287115930803, 3.1743431221020093, 2.115652061522554, 2.414337474120083, 2.1358101135190917, 2.3100283578241814, 4.171606844204297]
   infos.perNodeAndUpdate: [5.51006850200336, 2.4244384198295896, 10.798454404945904, 3.210223600878894, 6.770652173913043, 3.862229102167183, 4.341789120907451, 18.12297697156825]
   workload.updates: [0, 0, 0, 0, 0, 0, 0, 0]
   workload.sources: [0, 0, 0, 0, 0, 0, 0, 0]
   workload.overtaken: [null, null, null, null, null, null, null, null]
+  workload.share: [null, null, null, null, null, null, null, null]
   workload.kinds: [0, 0, 0, 0, 0, 0, 0, 0]
+  readable.keys: [null, null, null, null, null, null, null, null]
+  readable.pending: [null, null, null, null, null, null, null, null]
+  readable.growth: [null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null]
@@ -227,4 +244,4 @@ runs:
   - { seed: 6, fingerprint: "725a5a04be28988a", events: 777780, marks: "HnlpLk1qZ-lUFKlHlxcBmtJyaJfCAHwFK199up1RgFkLgs7u0vo9GSK1UUvDXliiQDMnaolI1RmGeVG0SIPm_vZ69TCJj8QiqO6ZuRfACt1qM99mI8xlJXJKvvm2YSei2mqNkp96NPhWA7hbMKsJVCZLnPtOVB7O3zwzK1tLtzz6MO5s4qTW7QOY2UyJn-34vL2AZUEKhAb5upPVoKZ44OkSLF5HCFpj84Y4SwyQ7ZQhVVP8wVwU5z1phieiRV3Z9snlLKmO2lPYUBcAMPvyRxmvyTq7gsi_eU-x5bwZYVwSHymcJ16FnbThoLRP9vnmILx1BOartK3T50GXtS5EBYoltRIBTAzDzG2nn9e3vBnm2EDqazrszWnBboO8FwpGF1flqxCIMl279bS8fqd1GHUa_m7cIZk96nFFxQ6kRnOHCmcTsoskhq0J094_ZHSOlHvncAyegCHgexXe_QBMbGZUhzxeeilw3FS0ZUhVlmKCMpzVwT0V5KwiG9hpCWkvb3x2Vrd5qOzJGyhfIP-HAyi-xmwuR4zpu0GwEV75pualSMb-VbUajbhsnPOD24mO78JAg7s16aVwPEoQbrn81jTrXbFVjqEol" }
   - { seed: 7, fingerprint: "28854e1a89f9e34e", events: 866871, marks: "EqTPOA_CWDGgNF_a4ojO9-JVUs8leXHcHfB2G8hQuCzfRe9zgifn1ZReA7F_TFgzWO0cb-pnJ2X8KsQ5-eT-eRGccksYJvs5ILs0PWn7Kdu41zdx90vmtDiGDVaAq01-gGfUS5pw4JW7Rrny3_WzlWbSTvEKNcUzRsnueOi1qnD-b902lpEjhuq7LnDSM3swJevunbr1bFk_CVFSfpIwvIvlUMH2lIHyE4wkUZ5VobdsYgzF98-mgmAJ4fdNfp8Zll4ivlWvvY-yEfDzdQINaUYZU7zfJnTEaqJdws-ZEA1R1_Se0ESvXzjnHx-UHuqG9mlAko7i6pOy6LKCAJIiyItdUHqWd3kyBaqxcz0bXyn3IgxJ47KfRhUr3DA3wk14ImNlsNMfalsmvDIW8PXPF0gbgCaODuCTO7qNa_zcMIs3GvZweXkTTGTpvLqq4tF1Qi20t8vrXyREwRUjKuQbgnlnkraxbqaX1Acs5aJL5I6-6wkERf6QshyIHX7Fx9yNbHtCz6A68dCQ6irha1rp5JFBNRz9_lVriQ8j2lbQwRHRcuU7XVu6FzAAElzqcPL2Q5FBJJrxd1ZKKsdCchzZG-NmZ2YM9yoxG3fea4U" }
   - { seed: 8, fingerprint: "3ca53b3b9190f828", events: 1716243, marks: "PkL_PJ4amVHcZDljXK-Ov3Q87Ju6Z3_5y6kTM2igiX1FDoSct-pkBkovIS6pFv1N2-xyKj_l4IJXIQ_XnYy6Of66cufAYMHK95ucRh4HPf-15f5gIcdCcYYVzw3RoGZZF4oeWjHjBiZwLqJJV0_OHbuFnq0kvC_PzEaporQfh88XYKO2cDCm_utvTq0GT5N45RGORjzofTEXLaI6JH3Omkhs8RxIu3NreaDDTtncptoL-plagrFX-Yb8Wq2zzjeN1Zf-5gHpg9n2NDJpDMV02_mC9LNnDJbfaIf3FPQQ0Etu8rKGBAg3JP6LC-VYTIBpnOHlomAGXsShR5qiq_EBw2jN37Ek_wQjb_pjyKjZKHzmnnt2gX_5KlrpG0yhcbX_js-7YUyz4lV6502nfb0DMh6TYShoRzs0xn44bX_V_rzCthKeiUezX0eInlEvOXQW1L578B7-pELvrNvpppglcvL2Glsco2E1YiC1ILNxOiJCjkpNVqF2ZySAH2oxD5efH3_9G2pYn76x_SS6V9-bND7-QwXAGrtw1r4CzRxkzeiotSB7E8bCzI6AVIb34nVLTsQhLnW3ArcAqSmkdkebib03mrGQAORR0t-MA4jerB_lRWlVNBqA011a1RntSH0Mcb-II7sT" }
-digest: "ac2bb489"
+digest: "d1299cd9"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/churn.yaml --update
+# Recorded by: npx gossipsim check scenarios/churn.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: churn
 settings: "d6e91efa"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "b4fac79a", host: "44eab019", faults: "559698d7", measure: "c11d4777", cluster: "04127ffd", protocol: "c12bf2eb", workload: "80d23fd4" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [49283071]
   dissemination.arrival.max: [1920789915]
   dissemination.completeShare: [1]
+  dissemination.late: [0.0005450185306300414]
+  catchUp.mean: [85764409]
+  catchUp.p50: [84689898]
+  catchUp.p90: [89186755]
+  catchUp.p99: [89186755]
+  catchUp.max: [89186755]
   age.mean: [29361284888.387505]
   age.p50: [10200547327]
   age.p90: [90194313215]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [8709218]
   bytes.wirePerSecond.p99: [9650918]
   bytes.wirePerSecond.max: [12340550]
+  bytes.wirePerSecondPerNode.mean: [133300.03520833334]
+  bytes.wirePerSecondPerNode.p50: [132633.78333333333]
+  bytes.wirePerSecondPerNode.p90: [204943.7]
+  bytes.wirePerSecondPerNode.p99: [221919.325]
+  bytes.wirePerSecondPerNode.max: [221919.325]
+  bytes.busiestNode: [8]
   bytes.request-first: [64446]
   messages.request-first: [326]
   bytes.request-delta: [196990524]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [149808832]
   detection.returned.max: [149808832]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [46.07942105263158]
   infos.perNodeAndUpdate: [34.681]
   workload.updates: [475]
   workload.sources: [40]
   workload.overtaken: [0]
+  workload.share: [0.015109684934388141]
   workload.kinds: [1]
+  readable.keys: [38.458339948978576]
+  readable.pending: [1.5414356207469075]
+  readable.growth: [0]
   recovery.membership: [89186755]
   recovery.connections: [null]
   recovery.dissemination: [1269936741]
@@ -224,4 +241,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "876b7e010c0c3298", events: 3170102, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwx8swRefwQ3KfTXn7neVO8gMLIW_u6RmTbWYpx_tLuMEKdyKZQp6anPy7XrHzDbINqrv-bI5iCEzwg_MgEsl-oD_j3zkJMhmKoYshiRHWKZSVmFINPnuFWOgoM4nEY0ZbUhfHMMVxgJ098doRJJDc3ssj2hUVQwBuXDVw3VAqUEevmabF4UUVK3jNz0XcyXB43" }
-digest: "84d3ea95"
+digest: "4228969c"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/clock-skew.yaml --update
+# Recorded by: npx gossipsim check scenarios/clock-skew.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: clock-skew
 settings: "1ada39f4"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "9a8d631a", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "b2df4daf", measure: "c11d4777", cluster: "a9503e0d", protocol: "c12bf2eb", workload: "9ff52cb5" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [20824000]
   dissemination.t100.p99: [249289355]
   dissemination.t100.max: [249289355]
+  dissemination.arrival.mean: [8946165.33125]
+  dissemination.arrival.p50: [5505023]
+  dissemination.arrival.p90: [10747903]
+  dissemination.arrival.p99: [20971519]
+  dissemination.arrival.max: [249289355]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [25801679293.015377]
   age.p50: [14227079167]
   age.p90: [73014444031]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [112728]
   bytes.wirePerSecond.p99: [154240]
   bytes.wirePerSecond.max: [154240]
+  bytes.wirePerSecondPerNode.mean: [7429.676543209876]
+  bytes.wirePerSecondPerNode.p50: [7578.522222222222]
+  bytes.wirePerSecondPerNode.p90: [15052.644444444444]
+  bytes.wirePerSecondPerNode.p99: [15052.644444444444]
+  bytes.wirePerSecondPerNode.max: [15052.644444444444]
+  bytes.busiestNode: [2]
   bytes.request-first: [10566]
   messages.request-first: [69]
   bytes.request-delta: [1438975]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [34.90925925925926]
+  infos.perNodeAndUpdate: [27.87962962962963]
   workload.updates: [60]
   workload.sources: [2]
   workload.overtaken: [0]
+  workload.share: [0.030459146246215964]
   workload.kinds: [1]
+  readable.keys: [0.9910100373126145]
+  readable.pending: [0.008989962687385484]
+  readable.growth: [0]
   recovery.membership: [0]
   recovery.connections: [26907955546]
   recovery.dissemination: [800730057]
@@ -216,4 +241,4 @@ metrics:
   infos.sent.system-db: [8]
 runs:
   - { seed: 1, fingerprint: "95dec063200065e3", events: 79476, marks: "Y2gjcQNVWHDQjRNijhurQaiDmzA-GbnEbhKkh0Ch3t-KftM3GOUrkSYOBE3vyFMKG20HgL9rlo6X85ggh0fxURZOrX1D3DkPhnokFBffPg5yp56ibX9h9LKDlfzTNCqJOvWO9p7oT5ZOjAy7iIdYj2haVg8kH8ZbIv1P4PnkJg7Fw-enyix3kKli-gSDydLraxbOw5BHLBi4VtTj1i9gECO7Np2DeHKsN48Gyc5Bd7kmfPc8SDk_QFlukQaHZuzrmviAD-v0ENlATeIVJWqhQzJ2Kmx95B8KyuG7QEWkzLKLyTXPnnkLV9TBUrCW47rT-jcZj7oRF00KHLeofZKgctZ-lRqqsIckxXocp8mgRCDMtGy8LY_pmW752gjXpCenmkekqULhJV_j08R8a2_ykcUZnzw9XIAiZEn7zuAEC-N2NEianzp6nNPWUPGBePHLo8RtLUhJMBLGpSzwSweC4YUuSEh4rq-SnHFV6U0gLz2MjBs" }
-digest: "e845781a"
+digest: "f80e58f4"

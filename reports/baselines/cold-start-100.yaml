@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-100.yaml --update
+# Recorded by: npx gossipsim check scenarios/cold-start-100.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: cold-start-100
 settings: "1f58e406"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c610252b", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [1032127448]
   dissemination.t100.p99: [1049205392]
   dissemination.t100.max: [1049205392]
+  dissemination.arrival.mean: [246342600.34731597]
+  dissemination.arrival.p50: [26738687]
+  dissemination.arrival.p90: [973078527]
+  dissemination.arrival.p99: [1023410175]
+  dissemination.arrival.max: [1049205392]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [896024645.2070271]
   age.p50: [922746879]
   age.p90: [967678172]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [7894073]
   bytes.wirePerSecond.p99: [7894073]
   bytes.wirePerSecond.max: [7894073]
+  bytes.wirePerSecondPerNode.mean: [139225.77844044004]
+  bytes.wirePerSecondPerNode.p50: [25220.320386712792]
+  bytes.wirePerSecondPerNode.p90: [366698.3670819905]
+  bytes.wirePerSecondPerNode.p99: [751437.3548357021]
+  bytes.wirePerSecondPerNode.max: [3906928.5625106073]
+  bytes.busiestNode: [1]
   bytes.request-first: [132316]
   messages.request-first: [268]
   bytes.request-delta: [1426511]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.06571593533487298]
+  infos.perNodeAndUpdate: [0.9233140877598153]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -214,4 +239,4 @@ metrics:
   infos.sent.system-db: [99]
 runs:
   - { seed: 1, fingerprint: "1046d3e2ea48594c", events: 85721, marks: "BxpsG7LdHfzW61ROaET9_UIg_12I1QGNZgYTTK69_eYqIalG2U0YAEehqEBUdkyScnQqzAFPnpSsadSbOwjU7gLJ9Gq_vYDO7MnGi4M3NrtaFJEJ3ImPvprweLnZMS4kHIXGTEJwHhyFKJUSFLq8bxmQSLWvMTVvVcq4xmTuPU5NzWsF5xDXgYU4XYbbftNgGc33R4E_z7SGKBucStni1q8CMoPTvf3E7mrOknWGSJi8vrQq0bb8Qn132N2p9yWTZsLI3S-bBeku2uBK301FBCMkYIc2pvcBQa-76URsYREIS1bSwrp_1S99CG6NxHWajXZ6fzEIQkv18fkomm_f5Zd14JyLhkxA_yMiL-up4pl5IKwU42BpEPvPfWaMIH9BSB-AZDOYADQCSuNj-KYIyt9msIWPDUztjbn6msh4ub4S9fTK5kf8c-Wupdm4Dq3oU1ryvsZxFOFt7yDJQKy7WIF6kggR8OQs6wQXKXBz6n0QHwWj2biPt" }
-digest: "b8d82fd7"
+digest: "04f29540"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update
+# Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: cold-start-200
 settings: "37777ed4"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "ff478725", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [1086694264]
   dissemination.t100.p99: [1193375914]
   dissemination.t100.max: [1204800399]
+  dissemination.arrival.mean: [209271798.6219592]
+  dissemination.arrival.p50: [31457279]
+  dissemination.arrival.p90: [771751935]
+  dissemination.arrival.p99: [1073741823]
+  dissemination.arrival.max: [1204800399]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.005691556173497013]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [798294412.8270069]
   age.p50: [872415231]
   age.p90: [956301311]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [965412341]
   bytes.wirePerSecond.p99: [965412341]
   bytes.wirePerSecond.max: [965412341]
+  bytes.wirePerSecondPerNode.mean: [5691198.814367801]
+  bytes.wirePerSecondPerNode.p50: [7412309.066183675]
+  bytes.wirePerSecondPerNode.p90: [8566739.56896611]
+  bytes.wirePerSecondPerNode.p99: [9581617.121727968]
+  bytes.wirePerSecondPerNode.max: [14946644.922191644]
+  bytes.busiestNode: [1]
   bytes.request-first: [5524459]
   messages.request-first: [3106]
   bytes.request-delta: [518879322]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.4359937582128778]
+  infos.perNodeAndUpdate: [2.927106603153745]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -214,4 +239,4 @@ metrics:
   infos.sent.system-db: [199]
 runs:
   - { seed: 1, fingerprint: "f92c2cd0435ec559", events: 2675524, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99yNPCrooSU8T1GZb8j-nNVhi9GFYSYMBhsqNWk9ue6XuYLKX3DzXLQxwq6gk1SfpLFAx8giNNkIZlIMg5k-uiEtBiLw4WSrBfFN7cTC-3ORtoS_9oxAtY9L1-8Kcq3-g2aF0u191zr15onhh45SXWFUxIsUKKMAFKCKHRvn0PLlY2agO_YksW3m66L2hiUIR-D-At9EShBuUSNg-BPcUvJqB1uBn1UIS8rIHSL87s0DRjpyyjAbuJZx5mTrzyj_E44PD6hK4S4OjbfaeFziZkFKje5JguSW_4f1pHf_7ilAX4PsaNtsiyq49jPGJvViXOmhRAWg_fKosPekxb020bfIJi75bBHY5AVTRpsAxLcweHS79q7P8EZM1KA5d8WhmjoI6ZVVHOHuboTK5XpVk-uL2-L6cBOFpEZvGUIPwAxAL-1kyMPHPuJ15cwKChjzecDPbTyk2UmrYrz8RCvBODJLqDYnhb0P-sWeh08A7gIRPTFUqkexBVfQ4SDwNtzz7df348kh_seN_-HVEJjCEpY4yckf9CMjngdd1G5v9Dll6rv72ds9uSsI53hK7Z-KfCeUa0-IIUq9h8jixG1lKye-2tZ6AfaOIqyYkom9WNN_Cb9VrGWuoS8GWuvQzC" }
-digest: "c8d349d0"
+digest: "66fb6ac1"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update
+# Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: cold-start-400
 settings: "f6fd5db8"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "674780a1", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [2153085184]
   dissemination.t100.p99: [2343238311]
   dissemination.t100.max: [2364486865]
+  dissemination.arrival.mean: [405640711.93026596]
+  dissemination.arrival.p50: [56623103]
+  dissemination.arrival.p90: [1308622847]
+  dissemination.arrival.p99: [2046820351]
+  dissemination.arrival.max: [2364486865]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.14647344658246128]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [1012852073.6818478]
   age.p50: [889192447]
   age.p90: [1912602623]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [7442752464]
   bytes.wirePerSecond.p99: [7442752464]
   bytes.wirePerSecond.max: [7442752464]
+  bytes.wirePerSecondPerNode.mean: [12024914.650769819]
+  bytes.wirePerSecondPerNode.p50: [14489405.707184346]
+  bytes.wirePerSecondPerNode.p90: [18115139.426107217]
+  bytes.wirePerSecondPerNode.p99: [19114030.24440007]
+  bytes.wirePerSecondPerNode.max: [19574818.181612335]
+  bytes.busiestNode: [1]
   bytes.request-first: [25285031]
   messages.request-first: [7885]
   bytes.request-delta: [4799455169]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.464133940397351]
+  infos.perNodeAndUpdate: [4.011321688741722]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -214,4 +239,4 @@ metrics:
   infos.sent.system-db: [399]
 runs:
   - { seed: 1, fingerprint: "73e1d1853af68a2c", events: 15639376, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99jmNv2KmRLOg_f3bTykPbqlvJy5SKBxpl7sZ2Ixr8sKlZeGslYMl5K6WFrnqccn08aRPnFYfyDdFohkq64Cf-24h25AMY-iY8QEMir9fPPygpAxyV3Hck-OH8kWPe58e-ZSj4yvx2jOfoKTFvu7plq7xcdlalSJxwQLPsESxPy0cOQEr6krhKYzM7Tc2eo-7mhDgU-fvN1z5mMTIhNZbCarxIlesuo7uvy_AnmLXK_nUHA9suc9Fe7te9uWhSTMI38X2qLhbL-o3kyC1o0xHbutpGHwhXpep2N8W1IaZlNVKxa4R81bWNEnG39JNCPrjkWYg9dMsdy8raKaA-1PJIm5Zgg1H4bJ9LVnXUWYh5MZjIQkbCiYMeNZGgOzo4-gAQrx2P0AhljqY66hO-tRlbPptvQRwoGVIbq7NNkoZrQ9UzP3FYg63cPUpkBJ5SQUNSQv-gEbxlrv4_oQYOJY6zUOVI-PkGG64TkEktqYeezvOWCIJsQUeW7TGzEmKGkh1Gdx4m0dKRcy1U_IwTK2cveGb4vSNYfcILjTnyRCDQ2HNQarCVGSAcGbc8GL8XQVdZcoom62MbU0i2zsQYPq6uuBCfTnmJLXvrBW1N3a7mjhwtLG9p0B5_WQIIvGu5jN8ed2Q3YYJDTIrC6RPGbNH9ZNp9O9E1VyrrZU7ZZ7iiaug4IPCnCCE-R64eijtUwtNS67IJSewmUdfOwG-_FGd" }
-digest: "ad9f5ecd"
+digest: "79bd1133"

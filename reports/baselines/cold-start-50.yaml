@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update
+# Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: cold-start-50
 settings: "a53cf507"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c495292", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [987034369]
   dissemination.t100.p99: [1004687251]
   dissemination.t100.max: [1004687251]
+  dissemination.arrival.mean: [206567231.78952274]
+  dissemination.arrival.p50: [6160383]
+  dissemination.arrival.p90: [956301311]
+  dissemination.arrival.p99: [989855743]
+  dissemination.arrival.max: [1004687251]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [906015420.5960577]
   age.p50: [939524095]
   age.p90: [967678172]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [2562436]
   bytes.wirePerSecond.p99: [2562436]
   bytes.wirePerSecond.max: [2562436]
+  bytes.wirePerSecondPerNode.mean: [80069.32339396176]
+  bytes.wirePerSecondPerNode.p50: [16003.223305922302]
+  bytes.wirePerSecondPerNode.p90: [222580.4536946451]
+  bytes.wirePerSecondPerNode.p99: [1308756.75529255]
+  bytes.wirePerSecondPerNode.max: [1308756.75529255]
+  bytes.busiestNode: [1]
   bytes.request-first: [36832]
   messages.request-first: [125]
   bytes.request-delta: [371929]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.14047619047619048]
+  infos.perNodeAndUpdate: [0.9102380952380953]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -214,4 +239,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "b8fc7da1053db162", events: 27623, marks: "BxpsG7LdHfzW61RaWRoyzdpfL-B7ovwx4ZDVzdBt21wu6SPJOHKtlpR_BQ1mvQnT07RUoJ3PdrBZYYpUtvBQncadAfeKMlnbCjR_fhqnnY9E_-0Rb7xRdLzacawe_yT1voHt_38K_obUoVZ-LElnBeeEFFd2phKB9j_Glr6iDgj8gArJW5N6Vqcxrz4AQSYi_C1URG0NNoCq6KI_uCWbfNzyZ2L_Wvb0UaSEp4lRMbynQNSmNei5OggfN4E2RVnBvrTNuJzHqqGjsDoWNw0lENDhvEF_gN6TEJn-o59k6lV91NEmb-KcSPhlOo3jiROrwi4vJ0gZdE-pCvgIrEmOoyk9GIuwbiu6iWynxpfHCtoZ7hJaxgnBBjv9SMT8yXeR_eaKixc_pmdzCis2-BZWvUnnwKLI-PCN1t6gaoruuN7_Kat-hYwE22jtVh2H" }
-digest: "390f7be6"
+digest: "3cfb1e8b"

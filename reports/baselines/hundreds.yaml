@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/hundreds.yaml --update
+# Recorded by: npx gossipsim check scenarios/hundreds.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: hundreds
 settings: "60061c07"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "a302766c", network: "7150f86c", host: "44eab019", faults: "6dfb3b7d", measure: "d70badab", cluster: "fdab066f", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1174405119]
   dissemination.arrival.max: [1417804687]
   dissemination.completeShare: [1]
+  dissemination.late: [0.014773977890073727]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [1430081309.9889631]
   age.p50: [1308622847]
   age.p90: [3019898879]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [7641922620]
   bytes.wirePerSecond.p99: [9947861940]
   bytes.wirePerSecond.max: [9947861940]
+  bytes.wirePerSecondPerNode.mean: [9593493.144774726]
+  bytes.wirePerSecondPerNode.p50: [10972632.128563378]
+  bytes.wirePerSecondPerNode.p90: [11896576.904464215]
+  bytes.wirePerSecondPerNode.p99: [12284906.79496319]
+  bytes.wirePerSecondPerNode.max: [13209955.850077385]
+  bytes.busiestNode: [1]
   bytes.request-first: [16173789]
   messages.request-first: [5669]
   bytes.request-delta: [3540071624]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
   messages.perNodeAndUpdate: [0.6661769070940932]
   infos.perNodeAndUpdate: [4.276024636390621]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -222,4 +239,4 @@ metrics:
   infos.sent.system-db: [299]
 runs:
   - { seed: 1, fingerprint: "1b145ac5f47c4a19", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNZ5vKLhw0Eam3CHLh3Veagen7LLELyrH5OizpmxpKabg0z4xOSz6RCsLFt7M05-xX-BXWLLuW2MD9IYoB8PQI6pwFzzLoWACPdBx4LdmhRT_IfIbzl6svgTEwTwhTHXVFHjEGViDDKa5Yj6jSmmPxzSCE8MdcmBI3OcIjy5yQyPTuyjUWMEc7MsgqsV5wsRQLrPOxhI3OGbQFiwIXr5FrF" }
-digest: "b79520ba"
+digest: "51f2bc77"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: kermarrec-4
 settings: "44a7d1b4"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "00aa47b4", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -47,6 +47,12 @@ metrics:
   dissemination.arrival.p99: [6029311, 6029311, 6029311, 6029311]
   dissemination.arrival.max: [7000000, 8000000, 8000000, 9000000]
   dissemination.completeShare: [0.10810810810810811, 0.08783783783783784, 0.060810810810810814, 0.05405405405405406]
+  dissemination.late: [0, 0, 0, 0]
+  catchUp.mean: [null, null, null, null]
+  catchUp.p50: [null, null, null, null]
+  catchUp.p90: [null, null, null, null]
+  catchUp.p99: [null, null, null, null]
+  catchUp.max: [null, null, null, null]
   age.mean: [3000000000, 3000000000, 3000000000, 3000000000]
   age.p50: [3019898879, 3019898879, 3019898879, 3019898879]
   age.p90: [5000000000, 5000000000, 5000000000, 5000000000]
@@ -88,6 +94,12 @@ metrics:
   bytes.wirePerSecond.p90: [3094848, 3097872, 3099168, 3097584]
   bytes.wirePerSecond.p99: [3094848, 3097872, 3099168, 3097584]
   bytes.wirePerSecond.max: [3094848, 3097872, 3099168, 3097584]
+  bytes.wirePerSecondPerNode.mean: [3485.189189189189, 3488.5945945945946, 3490.054054054054, 3488.2702702702704]
+  bytes.wirePerSecondPerNode.p50: [3480, 3504, 3504, 3504]
+  bytes.wirePerSecondPerNode.p90: [3528, 3528, 3528, 3528]
+  bytes.wirePerSecondPerNode.p99: [3552, 3552, 3552, 3552]
+  bytes.wirePerSecondPerNode.max: [3552, 3552, 3552, 3552]
+  bytes.busiestNode: [10, 14, 6, 9]
   wire.protobuf: [687744, 688416, 688704, 688352]
   wire.compression: [0, 0, 0, 0]
   wire.headers: [2407104, 2409456, 2410464, 2409232]
@@ -126,7 +138,11 @@ metrics:
   workload.updates: [148, 148, 148, 148]
   workload.sources: [148, 148, 148, 148]
   workload.overtaken: [0, 0, 0, 0]
+  workload.share: [1, 1, 1, 1]
   workload.kinds: [1, 1, 1, 1]
+  readable.keys: [120.92733445945946, 121.04569031531531, 121.09610472972973, 121.03412387387388]
+  readable.pending: [24.75284572072072, 24.752733108108107, 24.752994369369368, 24.753038288288288]
+  readable.growth: [0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
@@ -146,4 +162,4 @@ runs:
   - { seed: 2, fingerprint: "e58f43c2b3a73608", events: 279818, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZBVGapgxi8hJTtPl7RHFVH38LvljCafkIyJZ7pvxCbHSttbQ_Qh-GzuK_hTj7ptrFm9mDHAqpYdVPjUeIsCFUA8oJxqlUydA7LprD-qudveR2v_oeEMHxZdZ4b8ZNWu9EObawOlgNkrDxiD65wW0qdVzaTEpCFjbfiTTt-0805ajBzAAyoaq24YFfZ8Yss3jXb1v4hadIMdWoud5cl0XHogt-4Pq0aKgzkM0BpyGIH-g6USe7SSU-eiCiNMC117_XSYCP0" }
   - { seed: 3, fingerprint: "22c2b4a5cb14fc89", events: 279935, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZAozVDfPPEumxVLVe-f0RpDoSdBImNIKfmarLLZLQORYk5H81ciBnPTuj7BcoZgD-AsfMYaEDQbcolapC_s5Is3bJZQFkAaxHHIeaoqU0XA1rx0r7aWUByn2dzxYyfFadC-1RK3mPErTje-9FOX9oBeG0ZkmEHvtKVZfQ1-RCm91tqFZDPbs92Rsh1NegOb-8WLMOYuvbniOXRjhmgTSCAuLvpG6GwTseTJlfNE2L0OyzampWDMDc3fXfF1FDgVLCVRlSr" }
   - { seed: 4, fingerprint: "3a085c6437c2a694", events: 279792, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZX5lxTIEEYeMsIY6lBMZOQnu2BELPLUZWATajufE07x_mKMnBZ7MzsfPaXliGiMV6bI3jkym1a1Vp3PnXQuPYeDOkhab6q1BJStGik_Dy0nesj2M1Ukz8oGH42cvBTi8fokVEye8SVpmHZBlqn6qUpmnm7Z9KSjYQ-U5VHPtaufAWJQ6bVtIR_nxO2oudsI6mwW_Ya1IR7QmZypfbWTBdmuHJ9lk1quYnnXxlH8wePwSMJAkYXKASZ2K_doERS4bu06kxF" }
-digest: "3905d25e"
+digest: "59f0acfa"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: kermarrec-5
 settings: "c871db81"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "2b1d3ffb", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -47,6 +47,12 @@ metrics:
   dissemination.arrival.p99: [5111807, 5111807, 5111807, 5111807]
   dissemination.arrival.max: [6000000, 6000000, 6000000, 7000000]
   dissemination.completeShare: [0.36486486486486486, 0.3581081081081081, 0.33783783783783783, 0.3310810810810811]
+  dissemination.late: [0, 0, 0, 0]
+  catchUp.mean: [null, null, null, null]
+  catchUp.p50: [null, null, null, null]
+  catchUp.p90: [null, null, null, null]
+  catchUp.p99: [null, null, null, null]
+  catchUp.max: [null, null, null, null]
   age.mean: [3000000000, 3000000000, 3000000000, 3000000000]
   age.p50: [3019898879, 3019898879, 3019898879, 3019898879]
   age.p90: [5000000000, 5000000000, 5000000000, 5000000000]
@@ -88,6 +94,12 @@ metrics:
   bytes.wirePerSecond.p90: [3918600, 3915720, 3915000, 3915000]
   bytes.wirePerSecond.p99: [3918600, 3915720, 3915000, 3915000]
   bytes.wirePerSecond.max: [3918600, 3915720, 3915000, 3915000]
+  bytes.wirePerSecondPerNode.mean: [4412.8378378378375, 4409.594594594595, 4408.783783783784, 4408.783783783784]
+  bytes.wirePerSecondPerNode.p50: [4410, 4410, 4410, 4410]
+  bytes.wirePerSecondPerNode.p90: [4440, 4440, 4440, 4440]
+  bytes.wirePerSecondPerNode.p99: [4440, 4440, 4440, 4440]
+  bytes.wirePerSecondPerNode.max: [4440, 4440, 4440, 4440]
+  bytes.busiestNode: [2, 2, 1, 5]
   wire.protobuf: [870800, 870160, 870000, 870000]
   wire.compression: [0, 0, 0, 0]
   wire.headers: [3047800, 3045560, 3045000, 3045000]
@@ -126,7 +138,11 @@ metrics:
   workload.updates: [148, 148, 148, 148]
   workload.sources: [148, 148, 148, 148]
   workload.overtaken: [0, 0, 0, 0]
+  workload.share: [1, 1, 1, 1]
   workload.kinds: [1, 1, 1, 1]
+  readable.keys: [122.50127027027027, 122.41125900900902, 122.3890259009009, 122.38884797297297]
+  readable.pending: [24.744225225225225, 24.744146396396395, 24.74385698198198, 24.74403490990991]
+  readable.growth: [0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
@@ -146,4 +162,4 @@ runs:
   - { seed: 2, fingerprint: "609b2f0703d99aeb", events: 348213, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1fJLRDLT4wATJmeknZX6vglP6sqLnGle6EMox4ggy4E7PS-OEV78ecwK99SeNy1fBmR5-q3pufWa7ut611Y7IdnvFbJ5E7AJp2L30hOw-uFenZNzmOzQMOoQny_WSawyGLGOVQfpkKZ3MaQBNRXcQ0BJJVlyUth2xYyP7vK9Pqj9nYrnwletTCwK187iqN9xn24m41lonRIa3V0iVIFkXAIYmQbfiFLCp8hgHEtyEsNCoiGYgyHcvpdYneTCtnjDbGL-JYH8y" }
   - { seed: 3, fingerprint: "0ed8848b637beec5", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1dlgwW6bZf0Yy7JqHe5upCYS1o8cy6UcWFtMlBXfP94UUFRZ3VjS1wrO8xgHamX6zCClXfFRPqovSaeM7E7heMvsaCqJLOgGogpTh2oHA6FFhYMpqshxGJKBQZZCXRlEhai5H_epQTQnOF3WCiYeD88zitFv706er1Gt8Yo-lclxdlTNcoKrOt40Z7FEd6WTyW5k-cPELLZ_70RXQEy7c4NEQiQ-i4KuAiEdGuXvrhKnkXlWh7p7Qae_mDb5cOzMnyZ5yTLSI" }
   - { seed: 4, fingerprint: "f6d693302801d415", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1hKY5V8CZ2rmPuMliJcnCaOXpm7fY6KqpDrYBq5hyOp9oR14rUTwygVT8rU3i5ytxbJPkswh3NeDTP1I37MMpEkNpbDVwroN0cdAs9Dp_cVBwu14YIpzj8qG83R5BTe0DMAoVAYhDslw8MXgrRPFtW3JpP-G-6HSH4EjzweNDY1fmhdAaPcnujFpcztw9jFAYVW3GLvBiOOXJHglShNSV5HPt3vVDv6u2cBJtsUb9LyzddHee6l8HGTXE1-H1xshawFvc8wMp" }
-digest: "81fc6bd9"
+digest: "56c60d01"

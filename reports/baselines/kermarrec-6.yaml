@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: kermarrec-6
 settings: "79742ca6"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "fbf46aca", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -47,6 +47,12 @@ metrics:
   dissemination.arrival.p99: [4063231, 4063231, 4063231, 4063231]
   dissemination.arrival.max: [6000000, 6000000, 6000000, 6000000]
   dissemination.completeShare: [0.75, 0.668918918918919, 0.7432432432432432, 0.7837837837837838]
+  dissemination.late: [0, 0, 0, 0]
+  catchUp.mean: [null, null, null, null]
+  catchUp.p50: [null, null, null, null]
+  catchUp.p90: [null, null, null, null]
+  catchUp.p99: [null, null, null, null]
+  catchUp.max: [null, null, null, null]
   age.mean: [3000000000, 3000000000, 3000000000, 3000000000]
   age.p50: [3019898879, 3019898879, 3019898879, 3019898879]
   age.p90: [5000000000, 5000000000, 5000000000, 5000000000]
@@ -88,6 +94,12 @@ metrics:
   bytes.wirePerSecond.p90: [4721976, 4719600, 4722840, 4723272]
   bytes.wirePerSecond.p99: [4721976, 4719600, 4722840, 4723272]
   bytes.wirePerSecond.max: [4721976, 4719600, 4722840, 4723272]
+  bytes.wirePerSecondPerNode.mean: [5317.540540540541, 5314.864864864865, 5318.513513513513, 5319]
+  bytes.wirePerSecondPerNode.p50: [5328, 5328, 5328, 5328]
+  bytes.wirePerSecondPerNode.p90: [5328, 5328, 5328, 5328]
+  bytes.wirePerSecondPerNode.p99: [5328, 5328, 5328, 5328]
+  bytes.wirePerSecondPerNode.max: [5328, 5328, 5328, 5328]
+  bytes.busiestNode: [1, 2, 1, 1]
   wire.protobuf: [1049328, 1048800, 1049520, 1049616]
   wire.compression: [0, 0, 0, 0]
   wire.headers: [3672648, 3670800, 3673320, 3673656]
@@ -126,7 +138,11 @@ metrics:
   workload.updates: [148, 148, 148, 148]
   workload.sources: [148, 148, 148, 148]
   workload.overtaken: [0, 0, 0, 0]
+  workload.share: [1, 1, 1, 1]
   workload.kinds: [1, 1, 1, 1]
+  readable.keys: [123.01990878378379, 122.95799324324324, 123.04253716216216, 123.05375225225225]
+  readable.pending: [24.737974099099098, 24.737952702702703, 24.737868243243245, 24.737914414414416]
+  readable.growth: [0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
@@ -146,4 +162,4 @@ runs:
   - { seed: 2, fingerprint: "11b03a73447ed490", events: 415299, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbGvSaZV_BZ2dVuPzs74fEbYBnptNPsse83jSsCHZ1swONLsnYvj4IuoM5EITZEzkh_dDki5-NPv-XJcjDnOfKfzfMI4NI2SacqwDbMwI9ULgGjUKFRjk7TQWc58VWJlcrmQbIs4SoNapxFn6ZCmp8g3rlHlm0f6B4d1_zwZb9Unap2SzKOJflfMen10Y4G59Gxxq4i9SLvq9FfnaOuL45D-wTeJoI84GjUqVaqHRFUepckUxek4X87zg0iHOsB2DNvahCo5HXzpD" }
   - { seed: 3, fingerprint: "b8e5ec0cd17dbf30", events: 415584, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbcDV0z-Bk_BRvzLMGUyqmugxy87P5MqJTc2VNVQr4Rdz_3d4BeyoUs5HmZn994T9ZnndMDTP8Q3co9qzjGef_Vo1IDrW6DzZ_Xhfl5-439Eft7tpqu7_vvJtOdQV1wVMVTig2V8IOH9pioMjmJFVARwaBN0kc5aoWYP_dHOuuovBq-TPLebqUcBeV_iEnkDZekh3kFMHr9ny9rGHEv89mb14AutduRL6mNV506Fa-aLWCOXBqGQ2kUOUj2d-A0sBgQ6rsqhFnMwe" }
   - { seed: 4, fingerprint: "1b570429d72c81b9", events: 415622, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbJoM4uKM6d40t2qU2D5cYxWnfCc3nTrgkX1T6mI_NapHpK82vj7D4nFKIBIdFrDEL8jD9e5zk1HscpQt6Z3iB0W0nXXeP8yJTvOpLG-lV2x9NBSu2euhUZVMN86FcRzYsOrwP3yIgiItLwq696Eaj6_8S2WYHQXaQCn8OIEeTzTTUPOAK8GYJIBqhyUZAbssghJyqhdtWUQmdtIAuazXMN39KQsd8pn2EnCM4kt5jHp3lldXHmIZiR77I_oCAjobQNHpbxkTVpQw" }
-digest: "24687d88"
+digest: "9e1466e5"

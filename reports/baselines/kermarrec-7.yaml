@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: kermarrec-7
 settings: "b2555d03"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "29fc2f29", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -47,6 +47,12 @@ metrics:
   dissemination.arrival.p99: [4063231, 4063231, 4063231, 4063231]
   dissemination.arrival.max: [5000000, 5000000, 5000000, 6000000]
   dissemination.completeShare: [0.8716216216216216, 0.9391891891891891, 0.8851351351351351, 0.9121621621621622]
+  dissemination.late: [0, 0, 0, 0]
+  catchUp.mean: [null, null, null, null]
+  catchUp.p50: [null, null, null, null]
+  catchUp.p90: [null, null, null, null]
+  catchUp.p99: [null, null, null, null]
+  catchUp.max: [null, null, null, null]
   age.mean: [3000000000, 3000000000, 3000000000, 3000000000]
   age.p50: [3019898879, 3019898879, 3019898879, 3019898879]
   age.p90: [5000000000, 5000000000, 5000000000, 5000000000]
@@ -88,6 +94,12 @@ metrics:
   bytes.wirePerSecond.p90: [5514516, 5517540, 5515524, 5516532]
   bytes.wirePerSecond.p99: [5514516, 5517540, 5515524, 5516532]
   bytes.wirePerSecond.max: [5514516, 5517540, 5515524, 5516532]
+  bytes.wirePerSecondPerNode.mean: [6210.040540540541, 6213.445945945946, 6211.175675675676, 6212.310810810811]
+  bytes.wirePerSecondPerNode.p50: [6216, 6216, 6216, 6216]
+  bytes.wirePerSecondPerNode.p90: [6216, 6216, 6216, 6216]
+  bytes.wirePerSecondPerNode.p99: [6216, 6216, 6216, 6216]
+  bytes.wirePerSecondPerNode.max: [6216, 6216, 6216, 6216]
+  bytes.busiestNode: [1, 1, 1, 1]
   wire.protobuf: [1225448, 1226120, 1225672, 1225896]
   wire.compression: [0, 0, 0, 0]
   wire.headers: [4289068, 4291420, 4289852, 4290636]
@@ -126,7 +138,11 @@ metrics:
   workload.updates: [148, 148, 148, 148]
   workload.sources: [148, 148, 148, 148]
   workload.overtaken: [0, 0, 0, 0]
+  workload.share: [1, 1, 1, 1]
   workload.kinds: [1, 1, 1, 1]
+  readable.keys: [123.14851463963964, 123.21586824324325, 123.17100675675675, 123.19346621621622]
+  readable.pending: [24.73324211711712, 24.73345608108108, 24.733272522522523, 24.733335585585586]
+  readable.growth: [0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
@@ -146,4 +162,4 @@ runs:
   - { seed: 2, fingerprint: "ca716c637c1ff27f", events: 481839, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtufVXxj0h3l8du7_g9UreufAyoHeOy6E0UiJlcHqicCPvpnOzdCHTeBXlRe_hkYHFLl8nLM_X0jd9lBJmFULqkGZdZ4voGXYFMMU2PbhMHlv5i8N5CGqyKMk04rDeNV59nmMzFDp09SZ0awjBHddN8CMzYSHde2JlUhI2B3niODGz1CrIB1Af9ZeCQF50S5t66ID_Vm6m6dsjvrpfq096IFUpTKO2xLCVc7crbtuUPvF_xGDydjcUxpULaNGnlwT40rCLS7qGjxW" }
   - { seed: 3, fingerprint: "1fea7301a2444ec2", events: 481663, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtNw8bxifWhGVYIsE0MpMiueEP0rJ_8cKaAl-1Wp5sxCQH8LThapRhImHGT1JotuZCGL23WFikftA-8_gy8fKjLbDgsZuW7LFXqNk_uX1S6sJ92KKDsKz3u1O4J_xN5gzH9SWO_-gGSMSqLH1Ktx4xNv83pgveZUTveuJy-gwzPKQMbl8jzAtqQh3uWyhr-VvUFTIdDtpkpuly6bI79R3y5dPK8H3-sJBTLsJsVdLM67L1Yt9jNv7vxHA_Duur8PlSuAxMu73GBMn" }
   - { seed: 4, fingerprint: "d9ca640a118d1e0d", events: 481751, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLthH8KUFOY7oYc-5Pm_VR_5hOuboEvaWl2b4uDmJHwaLgyi9EZS8id4a55IRS66sA25czaOxockPYjthQoyY2OBQVpNINeQec2-YlYdydQ-vB2HP-HAlmzKrtUNZNqcJOvjd2QmSgIfF71i1nx2SmnV8QFmhyoz9RZd_CVvB1eDiTLJKl8ofsNPL4s865Sy4GTZeWR1uoCLg121sgcBBdg9btna4GtvzrBmUaqm0U3CbzO9BRemwGgZwnGTcu7oGSAMlvpXgL3KQm" }
-digest: "8ea13b46"
+digest: "0e2743ed"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/late-node.yaml --update
+# Recorded by: npx gossipsim check scenarios/late-node.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: late-node
 settings: "d69f9a6d"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3734522e", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [940966057]
   dissemination.t100.p99: [1001624406]
   dissemination.t100.max: [1001624406]
+  dissemination.arrival.mean: [49444717.75013934]
+  dissemination.arrival.p50: [2228223]
+  dissemination.arrival.p90: [4587519]
+  dissemination.arrival.p99: [973078527]
+  dissemination.arrival.max: [1001624406]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [4238016]
+  catchUp.p50: [4238016]
+  catchUp.p90: [4238016]
+  catchUp.p99: [4238016]
+  catchUp.max: [4238016]
   age.mean: [10251414481.263903]
   age.p50: [6979321855]
   age.p90: [25232932863]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [329218]
   bytes.wirePerSecond.p99: [351510]
   bytes.wirePerSecond.max: [351510]
+  bytes.wirePerSecondPerNode.mean: [9019.406349206349]
+  bytes.wirePerSecondPerNode.p50: [1485.4333333333334]
+  bytes.wirePerSecondPerNode.p90: [26740.833333333332]
+  bytes.wirePerSecondPerNode.p99: [31320.7]
+  bytes.wirePerSecondPerNode.max: [31320.7]
+  bytes.busiestNode: [1]
   bytes.request-first: [6938]
   messages.request-first: [45]
   bytes.request-delta: [384819]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [0.7635854341736694]
+  infos.perNodeAndUpdate: [0.9314425770308123]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -214,4 +239,4 @@ metrics:
   infos.sent.system-db: [20]
 runs:
   - { seed: 1, fingerprint: "2c1b3e08bdc5e5e2", events: 56370, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxizaPAcsfr5_GH-XKYeBBnABgwvVq-nLmxzKEvOOFprNvIFJxVl9I3YNyoW5erbdRgWzho6OWhzFLdLodoZ-rm-zzUVj1lARQ9fw7HIiVu3-xlM32tPgY4Yf0JeHs_9-9wOltlYkxLQf3UmCC7omXyIugxB5beEDvFXG9ypXLcV_yf7-fmzeiPTdcObOIJR9haOkJrBItiScvk2Pol2Zn6YwytUZXMuRiVkZ6TzFqyhENkdFcd1VDfrkJ3_szexUqaLwQP0mZ2_Tkx1f8NBMO1Z2IFPU42pzenegMimSoc2p7b2gaazCTCRw2ffR-YGnBCbQkHYdkUsNlsezf2OwsbpoM4MwPASRw_Kytzg9IuiellTpigQ1-OxBXhLLrjF4LI4z" }
-digest: "6a196977"
+digest: "044e89c6"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/library/idle.yaml --update
+# Recorded by: npx gossipsim check scenarios/library/idle.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: library-idle
 settings: "3a6f6fb9"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "6dfb3b7d", measure: "c11d4777", cluster: "544f2c52", protocol: "574e0a56", workload: "6dfb3b7d" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [954342524]
   dissemination.arrival.max: [954342524]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [25614467926.586197]
   age.p50: [23085449215]
   age.p90: [53687091199]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [12998]
   bytes.wirePerSecond.p99: [109467]
   bytes.wirePerSecond.max: [109467]
+  bytes.wirePerSecondPerNode.mean: [390.2300000000001]
+  bytes.wirePerSecondPerNode.p50: [146.13333333333333]
+  bytes.wirePerSecondPerNode.p90: [374.53333333333336]
+  bytes.wirePerSecondPerNode.p99: [4989.85]
+  bytes.wirePerSecondPerNode.max: [4989.85]
+  bytes.busiestNode: [1]
   bytes.request-first: [2623]
   messages.request-first: [31]
   bytes.request-delta: [16690]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [0.4774509803921569]
   infos.perNodeAndUpdate: [0.9483660130718954]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -230,4 +247,4 @@ metrics:
   infos.sent.sentinel: [1160]
 runs:
   - { seed: 1, fingerprint: "b4e18e93053ecf3f", events: 13337, marks: "BxpsG7LdH8U3HUCdZa-qmJtzuOb7v9Tb7B-3R-1hm1dD3TrRfxAccJlP0WkMwWKekaDQ62LsKPVeK1WyCkrLHwdxGkTy7z0OEd7FmczcIL4QDAkYulEtSzFPLasz4zLE8557OyizHAlqPe8SDtrxoVukBnZAe0oFzeQy6kGN13RCUAg6J8n8W0wu3AM9EOsVuHQUpS4Fc0AqIUnNfU-PYWohe6Cm1Y54cYjYQXqGDeoyhkk71UOizaiUGU9Am8G7JTNYRFAuIEQjl_xqGLGY3SwFsUWNz2iqfdhNIk63dVFsy12YQkb4S-n-VNmlCMMbzU-n_7yQM7gdZPiiWfQrW_KrwhGSMflwZ4SLH_xxFaS8fSIIu9_-8LlwltBZoXZD0ooFB_46kGOdmWdzw4NvPT6Y" }
-digest: "9026a04d"
+digest: "6de2d8b2"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/library/rolling-restart.yaml --update
+# Recorded by: npx gossipsim check scenarios/library/rolling-restart.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: library-rolling-restart
 settings: "614f74e2"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "1351eb4b", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "60e78924", measure: "c11d4777", cluster: "5e809feb", protocol: "574e0a56", workload: "f9707a54" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [21528000]
   dissemination.arrival.max: [21528000]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [5631833.333333333]
+  catchUp.p50: [6888000]
+  catchUp.p90: [7016000]
+  catchUp.p99: [7040000]
+  catchUp.max: [7040000]
   age.mean: [47279222375.11695]
   age.p50: [40802189311]
   age.p90: [105226698751]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [27916]
   bytes.wirePerSecond.p99: [138452]
   bytes.wirePerSecond.max: [166365]
+  bytes.wirePerSecondPerNode.mean: [677.7469444444445]
+  bytes.wirePerSecondPerNode.p50: [261.14]
+  bytes.wirePerSecondPerNode.p90: [1288.9533333333334]
+  bytes.wirePerSecondPerNode.p99: [7092.166666666667]
+  bytes.wirePerSecondPerNode.max: [7092.166666666667]
+  bytes.busiestNode: [1]
   bytes.request-first: [29987]
   messages.request-first: [110]
   bytes.request-delta: [221367]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [37446000]
   detection.returned.max: [37446000]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [9.869791666666666]
   infos.perNodeAndUpdate: [19.635416666666668]
   workload.updates: [24]
   workload.sources: [24]
   workload.overtaken: [0]
+  workload.share: [0.11399775814280741]
   workload.kinds: [1]
+  readable.keys: [23.199935648138787]
+  readable.pending: [0.8000643518612147]
+  readable.growth: [0]
   recovery.membership: [37446000]
   recovery.connections: [69008590000]
   recovery.dissemination: [null]
@@ -240,4 +257,4 @@ metrics:
   infos.sent.sentinel: [2388]
 runs:
   - { seed: 1, fingerprint: "71192648c6a70f7f", events: 41240, marks: "BxpsG7LdH8U3HUCo2v-SXnOrXJ8S2IqWKtAkHJQAzXX1iS3fB542XGccBpr2hNHTHONhBBQIlotHalIdld7QUk7bUXGpbsBPB98ecJW5zD7A84dYG44nsL332pSFVxG0nacmK-qhtktL2KueVzuOu6tlpz3JqAGPrtP1hgWSxZ3CyTuoeoOU0Tdmpw1LPC9ktgk_FFbPSMMsG7gPBkYKigmMk4w9I4OtnHodRyyK0pVCmTHqYenZzqhegW1QwkNzWIjEmeMhhEj3pkEHG6m6PEnNCYhmqkYeCOnxvMYoyTIV9WY_H7dVJTSEuT8o-C21aAgq-D9N_k93BFDbdqNwlQsFIVnXI57ZuPFLe79RSvjgFvEyIrpv_6t0QitQEuCP-xQqi56_9YnhWaRNw8xfnyOi1zsFXEQ8dRfhsgkSY-ku0Ns2jflE4J2xTUqG6UE9mva4GB-nzgRX9tIZS" }
-digest: "eda2da4e"
+digest: "34550646"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/library/slow-transfer.yaml --update
+# Recorded by: npx gossipsim check scenarios/library/slow-transfer.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: library-slow-transfer
 settings: "f72a3777"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "f82f1885", host: "55519c26", faults: "f6b149bd", measure: "c11d4777", cluster: "7ab9d092", protocol: "574e0a56", workload: "c2d83386" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [18051856000]
   dissemination.arrival.max: [18051856000]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [22255524844.578285]
   age.p50: [18253611007]
   age.p90: [50465865727]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [257774]
   bytes.wirePerSecond.p99: [298218]
   bytes.wirePerSecond.max: [298218]
+  bytes.wirePerSecondPerNode.mean: [13238.96111111111]
+  bytes.wirePerSecondPerNode.p50: [671.5666666666667]
+  bytes.wirePerSecondPerNode.p90: [58984.066666666666]
+  bytes.wirePerSecondPerNode.p99: [58984.066666666666]
+  bytes.wirePerSecondPerNode.max: [58984.066666666666]
+  bytes.busiestNode: [2]
   bytes.request-first: [335]
   messages.request-first: [5]
   bytes.request-delta: [1028335]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [162.33333333333334]
   infos.perNodeAndUpdate: [89.16666666666667]
   workload.updates: [1]
   workload.sources: [1]
   workload.overtaken: [0]
+  workload.share: [0.9847815063019087]
   workload.kinds: [1]
+  readable.keys: [0.6949373880160207]
+  readable.pending: [0.2889223742461673]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -240,4 +257,4 @@ metrics:
   infos.sent.sentinel: [170]
 runs:
   - { seed: 1, fingerprint: "e395a21335a28f6d", events: 5761, marks: "BxpsG7LdH3Wdr9A1aeMTTlq0S7U2GWxoNH7K6q5A-FhhZ1RMR2IGs3f-tXUsNwKfJ6prJmuDF8rHstLRh_MSXA6sMk-ChBfGlkHolz1pLAwR8_73gA5bXAiH8igIL1T_sogf7a4poMqOzqEQtUqwGppHzxPfVaf-n0x2qX0olAUeSqEFc6dEEHH9B4hxpsIRyJEdIJXSDerXuMgL5XDpSLoGO5ELjw3xjgO3AEL8T5T6u6cbzCSuqDetbs6pr1cIxJ34q6mmbQBaX7XgLGCjvZ2YEi8c_C9JKULV3mjAwUYKxCQZuKJspMh1eu11r92lJGuhH_POJjaWdkqgXi500Jc-42HeXq9O_Otq3AL2NzTTIa" }
-digest: "049250ce"
+digest: "de2e6c12"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: lifeguard-alpha2
 settings: "b5c2312e"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "550e9b7d", workload: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [null, null, null, null, null]
   dissemination.arrival.max: [null, null, null, null, null]
   dissemination.completeShare: [null, null, null, null, null]
+  dissemination.late: [null, null, null, null, null]
+  catchUp.mean: [null, null, null, null, null]
+  catchUp.p50: [null, null, null, null, null]
+  catchUp.p90: [null, null, null, null, null]
+  catchUp.p99: [null, null, null, null, null]
+  catchUp.max: [null, null, null, null, null]
   age.mean: [null, null, null, null, null]
   age.p50: [null, null, null, null, null]
   age.p90: [null, null, null, null, null]
@@ -90,6 +96,12 @@ metrics:
   bytes.wirePerSecond.p90: [1310113, 1427236, 1039397, 1450741, 1466443]
   bytes.wirePerSecond.p99: [2774487, 3086080, 3086080, 3086080, 3086080]
   bytes.wirePerSecond.max: [2774487, 3086080, 3086080, 3086080, 3086080]
+  bytes.wirePerSecondPerNode.mean: [2596.9697443181813, 2737.53650568182, 2737.611505681817, 2763.929971590909, 2706.288494318181]
+  bytes.wirePerSecondPerNode.p50: [2654.181818181818, 2656.6, 2657.327272727273, 2672.4727272727273, 2644.4]
+  bytes.wirePerSecondPerNode.p90: [2679.7454545454543, 2818.981818181818, 2828.4545454545455, 2855.090909090909, 2672.418181818182]
+  bytes.wirePerSecondPerNode.p99: [2842.4363636363637, 3021.2181818181816, 2997.2, 3038.3636363636365, 2839.6]
+  bytes.wirePerSecondPerNode.max: [13495.818181818182, 14365.672727272728, 14032.709090909091, 14193, 14018.563636363637]
+  bytes.busiestNode: [1, 1, 1, 1, 1]
   wire.protobuf: [17167691, 18146465, 18167393, 18259551, 18003291]
   wire.compression: [0, 0, 0, 0, 0]
   wire.headers: [1044796, 1018512, 1018720, 1087904, 963484]
@@ -131,13 +143,18 @@ metrics:
   detection.returned.p99: [null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0]
+  detection.excused: [0, 0, 0, 0, 0]
   dissemination.beforeEnd: [null, null, null, null, null]
   messages.perNodeAndUpdate: [null, null, null, null, null]
   infos.perNodeAndUpdate: [null, null, null, null, null]
   workload.updates: [0, 0, 0, 0, 0]
   workload.sources: [0, 0, 0, 0, 0]
   workload.overtaken: [null, null, null, null, null]
+  workload.share: [null, null, null, null, null]
   workload.kinds: [0, 0, 0, 0, 0]
+  readable.keys: [null, null, null, null, null]
+  readable.pending: [null, null, null, null, null]
+  readable.growth: [null, null, null, null, null]
   recovery.membership: [526612785, 644796674, 753376943, 525861446, 526717156]
   recovery.connections: [526612785, 644796674, 753376943, 525861446, 526717156]
   recovery.dissemination: [null, null, null, null, null]
@@ -208,4 +225,4 @@ runs:
   - { seed: 3, fingerprint: "e92e4a0970be04d2", events: 127409, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxn3WrPALvdkGqBLTkg4yloTp9MNYl-Yvdaw5dyDXnt7Jok" }
   - { seed: 4, fingerprint: "8d3d6c949899b29a", events: 134547, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvX7dJVRjEDVwRuaAp-aTyFA96DfrcHFX9RLmmjlRhNUzZB4UyW" }
   - { seed: 5, fingerprint: "2545b05473fc3b07", events: 121969, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhd6T8Y9iFfLagU7fXxokrlGzokdiW2QFcrxvSg88SUBb" }
-digest: "928a5023"
+digest: "1fea07f3"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: lifeguard-alpha4
 settings: "d1c5b130"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "18c65dab", workload: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [null, null, null, null, null]
   dissemination.arrival.max: [null, null, null, null, null]
   dissemination.completeShare: [null, null, null, null, null]
+  dissemination.late: [null, null, null, null, null]
+  catchUp.mean: [null, null, null, null, null]
+  catchUp.p50: [null, null, null, null, null]
+  catchUp.p90: [null, null, null, null, null]
+  catchUp.p99: [null, null, null, null, null]
+  catchUp.max: [null, null, null, null, null]
   age.mean: [null, null, null, null, null]
   age.p50: [null, null, null, null, null]
   age.p90: [null, null, null, null, null]
@@ -90,6 +96,12 @@ metrics:
   bytes.wirePerSecond.p90: [1310113, 1443072, 1039397, 1445256, 1457082]
   bytes.wirePerSecond.p99: [2774487, 3086080, 3086080, 3086080, 3086080]
   bytes.wirePerSecond.max: [2774487, 3086080, 3086080, 3086080, 3086080]
+  bytes.wirePerSecondPerNode.mean: [2876.1069602272714, 2994.3708806818177, 3009.1294034090915, 3031.3723011363636, 3005.452130681818]
+  bytes.wirePerSecondPerNode.p50: [2950.4, 2930.109090909091, 2942.2545454545457, 2959.2181818181816, 2965.890909090909]
+  bytes.wirePerSecondPerNode.p90: [2985.0545454545454, 3102.981818181818, 3117.9636363636364, 3135.2909090909093, 3011.6181818181817]
+  bytes.wirePerSecondPerNode.p99: [3136.1272727272726, 3296.581818181818, 3294.2545454545457, 3319.5454545454545, 3184.018181818182]
+  bytes.wirePerSecondPerNode.max: [13789.836363636363, 14650.163636363637, 14309.418181818182, 14648.981818181817, 14343.527272727273]
+  bytes.busiestNode: [1, 1, 1, 1, 1]
   wire.protobuf: [18907313, 19780463, 19796775, 19913265, 19836839]
   wire.compression: [0, 0, 0, 0, 0]
   wire.headers: [1258428, 1181428, 1285592, 1305784, 1223280]
@@ -131,13 +143,18 @@ metrics:
   detection.returned.p99: [null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0]
+  detection.excused: [0, 0, 0, 0, 0]
   dissemination.beforeEnd: [null, null, null, null, null]
   messages.perNodeAndUpdate: [null, null, null, null, null]
   infos.perNodeAndUpdate: [null, null, null, null, null]
   workload.updates: [0, 0, 0, 0, 0]
   workload.sources: [0, 0, 0, 0, 0]
   workload.overtaken: [null, null, null, null, null]
+  workload.share: [null, null, null, null, null]
   workload.kinds: [0, 0, 0, 0, 0]
+  readable.keys: [null, null, null, null, null]
+  readable.pending: [null, null, null, null, null]
+  readable.growth: [null, null, null, null, null]
   recovery.membership: [632283603, 569174561, 463852062, 521820450, 460895805]
   recovery.connections: [632283603, 569174561, 463852062, 521820450, 460895805]
   recovery.dissemination: [null, null, null, null, null]
@@ -208,4 +225,4 @@ runs:
   - { seed: 3, fingerprint: "3b425177b228e272", events: 155235, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxRsicQllwX3_3388DwmZg_E1mJXzo8QHpRYBLMEEgL1sJGjDKRyE3Fl" }
   - { seed: 4, fingerprint: "da6d6b393e643f8b", events: 157327, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvXAKw7GkmhiDwkm5sR5ZY3SD0js00gwGa5BUj26ziu2hWJZ9Sv-2qxB15sW" }
   - { seed: 5, fingerprint: "29e7a22622fb92fd", events: 149161, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhdvsOxcwuJuUtUd5iCZGhiOhXud1qNoziEFjdu-axNm6wWd4yQr-8mI6" }
-digest: "ecb12dde"
+digest: "2d067f86"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: lifeguard-alpha5
 settings: "e4cd7f1b"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "c46becbc", workload: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [null, null, null, null, null]
   dissemination.arrival.max: [null, null, null, null, null]
   dissemination.completeShare: [null, null, null, null, null]
+  dissemination.late: [null, null, null, null, null]
+  catchUp.mean: [null, null, null, null, null]
+  catchUp.p50: [null, null, null, null, null]
+  catchUp.p90: [null, null, null, null, null]
+  catchUp.p99: [null, null, null, null, null]
+  catchUp.max: [null, null, null, null, null]
   age.mean: [null, null, null, null, null]
   age.p50: [null, null, null, null, null]
   age.p90: [null, null, null, null, null]
@@ -90,6 +96,12 @@ metrics:
   bytes.wirePerSecond.p90: [1310113, 1442710, 1039397, 1457179, 1468181]
   bytes.wirePerSecond.p99: [2774487, 3086080, 3086080, 3086080, 3086080]
   bytes.wirePerSecond.max: [2774487, 3086080, 3086080, 3086080, 3086080]
+  bytes.wirePerSecondPerNode.mean: [3007.895880681817, 3126.9883522727273, 3135.8247159090906, 3159.8139204545446, 3140.0711647727276]
+  bytes.wirePerSecondPerNode.p50: [3090.7272727272725, 3067.836363636364, 3079.181818181818, 3094.090909090909, 3107.4363636363637]
+  bytes.wirePerSecondPerNode.p90: [3133.2, 3235.2, 3255.8, 3282.8545454545456, 3153.3636363636365]
+  bytes.wirePerSecondPerNode.p99: [3288.4, 3423.672727272727, 3420.327272727273, 3477.3454545454547, 3484.690909090909]
+  bytes.wirePerSecondPerNode.max: [13940.563636363637, 14793.327272727272, 14467.745454545455, 14620.672727272728, 14491.036363636364]
+  bytes.busiestNode: [1, 1, 1, 1, 1]
   wire.protobuf: [19735395, 20581282, 20610366, 20713186, 20702181]
   wire.compression: [0, 0, 0, 0, 0]
   wire.headers: [1352316, 1306844, 1357664, 1403148, 1297816]
@@ -131,13 +143,18 @@ metrics:
   detection.returned.p99: [null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0]
+  detection.excused: [0, 0, 0, 0, 0]
   dissemination.beforeEnd: [null, null, null, null, null]
   messages.perNodeAndUpdate: [null, null, null, null, null]
   infos.perNodeAndUpdate: [null, null, null, null, null]
   workload.updates: [0, 0, 0, 0, 0]
   workload.sources: [0, 0, 0, 0, 0]
   workload.overtaken: [null, null, null, null, null]
+  workload.share: [null, null, null, null, null]
   workload.kinds: [0, 0, 0, 0, 0]
+  readable.keys: [null, null, null, null, null]
+  readable.pending: [null, null, null, null, null]
+  readable.growth: [null, null, null, null, null]
   recovery.membership: [698711761, 545603495, 526231379, 580472758, 525540264]
   recovery.connections: [698711761, 545603495, 526231379, 580472758, 525540264]
   recovery.dissemination: [null, null, null, null, null]
@@ -208,4 +225,4 @@ runs:
   - { seed: 3, fingerprint: "3f1656ae8279a39f", events: 162491, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxRsicQlUpYmYNGvrS6CwiDyxUYBFtZ-e-GWrERzGQOE8bO8HT_vlS_Kual" }
   - { seed: 4, fingerprint: "928641eb9e955aad", events: 167264, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvXAKw7Gkv3XecVrM8Bk5CujePVur8Etigw9EWW7esSYe2Mr8_E_g7yBAJeNrHk" }
   - { seed: 5, fingerprint: "99c5579b79ba3b85", events: 156733, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhdvsOxcwuJutRP5GKt0221Iv1pNcTjYHdVdLdWBRSL8vqAPxND1AdEdYbeV" }
-digest: "9fb44b0f"
+digest: "e1adfc06"

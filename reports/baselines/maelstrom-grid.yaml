@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: maelstrom-grid
 settings: "56256c05"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c68ab5d", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -47,6 +47,12 @@ metrics:
   dissemination.arrival.p99: [704643071]
   dissemination.arrival.max: [800000000]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4000000000]
   age.p50: [4026531839]
   age.p90: [7000000000]
@@ -88,6 +94,12 @@ metrics:
   bytes.wirePerSecond.p90: [50400]
   bytes.wirePerSecond.p99: [50400]
   bytes.wirePerSecond.max: [50400]
+  bytes.wirePerSecondPerNode.mean: [252]
+  bytes.wirePerSecondPerNode.p50: [229.5]
+  bytes.wirePerSecondPerNode.p90: [342]
+  bytes.wirePerSecondPerNode.p99: [342]
+  bytes.wirePerSecondPerNode.max: [342]
+  bytes.busiestNode: [7]
   wire.protobuf: [11200]
   wire.compression: [0]
   wire.headers: [39200]
@@ -126,7 +138,11 @@ metrics:
   workload.updates: [25]
   workload.sources: [25]
   workload.overtaken: [0]
+  workload.share: [1]
   workload.kinds: [1]
+  readable.keys: [20.875]
+  readable.pending: [4.125]
+  readable.growth: [0]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   bound.time: [600000000]
@@ -143,4 +159,4 @@ metrics:
   infos.sent.m: [1400]
 runs:
   - { seed: 1, fingerprint: "0e9c3dac13863803", events: 4851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrKZlDj3dmr4Rc2hXseb-F2H_BTgMAPpiyqbbbf7PAIxqVcd5chMbUsISRFgH1my0uqGhDEnYOF2lXzWfk08Vgr0WlBs6VErY3Yn3yukVQ_5WlJZtYzl1oyU7ujPXyavsLbLi1MIoWCqRC2da5wiRmdi1OarGuHEw0k307zay5brAO3hLFcSIHmKpwLokem6r5alBAwmIT8Qw75V9z1WGWdPBID6ot-XHqXogZVmQ1Pg9ceN7LwgvJF1BTI9kVqDdo_UroK4TXm_XE8gs2D" }
-digest: "0674d7dc"
+digest: "a7af35c5"

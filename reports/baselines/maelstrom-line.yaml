@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: maelstrom-line
 settings: "d7c44853"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3765e739", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -47,6 +47,12 @@ metrics:
   dissemination.arrival.p99: [2214592511]
   dissemination.arrival.max: [2400000000]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4000000000]
   age.p50: [4026531839]
   age.p90: [7000000000]
@@ -88,6 +94,12 @@ metrics:
   bytes.wirePerSecond.p90: [14040]
   bytes.wirePerSecond.p99: [14040]
   bytes.wirePerSecond.max: [14040]
+  bytes.wirePerSecondPerNode.mean: [108]
+  bytes.wirePerSecondPerNode.p50: [117]
+  bytes.wirePerSecondPerNode.p90: [117]
+  bytes.wirePerSecondPerNode.p99: [117]
+  bytes.wirePerSecondPerNode.max: [117]
+  bytes.busiestNode: [2]
   wire.protobuf: [4800]
   wire.compression: [0]
   wire.headers: [16800]
@@ -126,7 +138,11 @@ metrics:
   workload.updates: [25]
   workload.sources: [25]
   workload.overtaken: [0]
+  workload.share: [1]
   workload.kinds: [1]
+  readable.keys: [19.275]
+  readable.pending: [5.725]
+  readable.growth: [0]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   bound.time: [1800000000]
@@ -143,4 +159,4 @@ metrics:
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "27f20d3b8c402aa6", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LkqEQyGfz0Sfx1lKVPLsuPRh04-tfwLlxPy4dgyq3oMwbq-0mEfImtL7o8ADHbMYOZdwWR61dBQifjG7pl_CE5hFIYyx497B-e_OXMnTDA1BMghAO5cUO8T7QiWJhiDw4vK-BzLFS6c0_xroF4l0kB5NMoPQOM-OrY7XYoZ6UhzIydIHR5IH4vpNLZ07Dlhz3Qw66rLz9wO5IlCXhpndWRJPF-Xq8f8YPv-K9kIEI6Z6q0Zxk70g" }
-digest: "bb2ef5f1"
+digest: "21142c4d"

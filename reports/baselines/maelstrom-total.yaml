@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: maelstrom-total
 settings: "621f91b6"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "7fe086d4", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -47,6 +47,12 @@ metrics:
   dissemination.arrival.p99: [100000000]
   dissemination.arrival.max: [100000000]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4000000000]
   age.p50: [4026531839]
   age.p90: [7000000000]
@@ -88,6 +94,12 @@ metrics:
   bytes.wirePerSecond.p90: [518400]
   bytes.wirePerSecond.p99: [518400]
   bytes.wirePerSecond.max: [518400]
+  bytes.wirePerSecondPerNode.mean: [2592]
+  bytes.wirePerSecondPerNode.p50: [2592]
+  bytes.wirePerSecondPerNode.p90: [2592]
+  bytes.wirePerSecondPerNode.p99: [2592]
+  bytes.wirePerSecondPerNode.max: [2592]
+  bytes.busiestNode: [1]
   wire.protobuf: [115200]
   wire.compression: [0]
   wire.headers: [403200]
@@ -126,7 +138,11 @@ metrics:
   workload.updates: [25]
   workload.sources: [25]
   workload.overtaken: [0]
+  workload.share: [1]
   workload.kinds: [1]
+  readable.keys: [21.575]
+  readable.pending: [3.425]
+  readable.growth: [0]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   bound.time: [100000000]
@@ -143,4 +159,4 @@ metrics:
   infos.sent.m: [14400]
 runs:
   - { seed: 1, fingerprint: "4a015e6f22b3c37d", events: 43851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0OMywn4E4_04NvzZmpVA9mVAdvTWZA8JqDhpXo4o4-Lm7aeTHamNVo-V1WUT0GP19WpqAihx9nC8PuXip6juzCsHYBfBFC4jHAOOZaQDm48PMssg-lSnAxI5i0ms0uTgKOtTsvxqQaLZqU4YHHQYmmuNgErceFAJ1mHjoGXO-UYpaUQC1FWWOTaPL9pplQnw5Xguk29POLRT1mduE6jyUodpK_fOT69RmUvEL76C25vkkVIvox7bFJprHmogABjxMFM4pMcpnee7iXwBJbJafzHFdBNAuxQU2i0ZnxycUb7Kng4pzH32A1KHk5xF2ePccLOjevxTPlWodT1X-4TN0MUDXhhykbIRhJ0nnD37f0i4Kz-Zc9YLeDZLv5V" }
-digest: "eb4bd619"
+digest: "c5cd758e"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/4
 scenario: maelstrom-tree4
 settings: "680f833c"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9edd46fa", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -47,6 +47,12 @@ metrics:
   dissemination.arrival.p99: [500000000]
   dissemination.arrival.max: [500000000]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4000000000]
   age.p50: [4026531839]
   age.p90: [7000000000]
@@ -88,6 +94,12 @@ metrics:
   bytes.wirePerSecond.p90: [21600]
   bytes.wirePerSecond.p99: [21600]
   bytes.wirePerSecond.max: [21600]
+  bytes.wirePerSecondPerNode.mean: [108]
+  bytes.wirePerSecondPerNode.p50: [4.5]
+  bytes.wirePerSecondPerNode.p90: [454.5]
+  bytes.wirePerSecondPerNode.p99: [454.5]
+  bytes.wirePerSecondPerNode.max: [454.5]
+  bytes.busiestNode: [2]
   wire.protobuf: [4800]
   wire.compression: [0]
   wire.headers: [16800]
@@ -126,7 +138,11 @@ metrics:
   workload.updates: [25]
   workload.sources: [25]
   workload.overtaken: [0]
+  workload.share: [1]
   workload.kinds: [1]
+  readable.keys: [20.875]
+  readable.pending: [4.125]
+  readable.growth: [0]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   bound.time: [500000000]
@@ -143,4 +159,4 @@ metrics:
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "fe17e712fb720af5", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0_RKyJbNGuovGDnY6J4PZJA3hKWaDhAl-8-uTTHTKTprABpkoXzgbC48PwBgy2sZbQqnH6Jpj--W0t3-hWSXNjU1z0qYN0FVetYff5MuykMOIc96_FrYLYa2YbHLVGm51WzNoyQlSAVcjo_y1PKWgdhdy3JMjjkXUG6ZyaYna6BpPOsVu9-hcynz1tQQKv8mJdzjM-rBopOzby17CTuUQb3SR9S8bQ-rVxx1Z_D0Sc-" }
-digest: "67c086b8"
+digest: "a2d50bee"

@@ -1,17 +1,17 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/memberlist.yaml --update
+# Recorded by: npx gossipsim check scenarios/memberlist.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: memberlist
 settings: "b32e460d"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "609f3651", stop: "0e7c22ea", network: "80482d25", host: "44eab019", faults: "234e95a1", measure: "c11d4777", cluster: "b1cb29c7", protocol: "0664f548", workload: "42a7e340" }
 seeds: [1]
 metrics:
   membership.time: [3085707663]
   membership.share: [1]
   membership.lost: [1]
-  settled.time: [182100983462]
+  settled.time: [188809483502]
   dissemination.published: [206]
   dissemination.complete: [206]
   dissemination.incomplete: [0]
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [587202559]
   dissemination.arrival.max: [60368992214]
   dissemination.completeShare: [1]
+  dissemination.late: [0.0016954223596290017]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [29132226323.93449]
   age.p50: [28991029247]
   age.p90: [53687091199]
@@ -90,6 +96,12 @@ metrics:
   bytes.wirePerSecond.p90: [117356]
   bytes.wirePerSecond.p99: [232679]
   bytes.wirePerSecond.max: [333619]
+  bytes.wirePerSecondPerNode.mean: [1075.0545384615386]
+  bytes.wirePerSecondPerNode.p50: [1077.15]
+  bytes.wirePerSecondPerNode.p90: [1096.8076923076924]
+  bytes.wirePerSecondPerNode.p99: [1222.3115384615385]
+  bytes.wirePerSecondPerNode.max: [1222.3115384615385]
+  bytes.busiestNode: [1]
   wire.protobuf: [12970087]
   wire.compression: [-1758360]
   wire.headers: [2527024]
@@ -131,13 +143,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [8.39980582524272]
   infos.perNodeAndUpdate: [7.930388349514563]
   workload.updates: [206]
   workload.sources: [50]
   workload.overtaken: [0.0007978458162960008]
+  workload.share: [0.6297763967272876]
   workload.kinds: [1]
+  readable.keys: [42.145870298276265]
+  readable.pending: [7.854129701723735]
+  readable.growth: [0]
   recovery.membership: [354263197]
   recovery.connections: [354263197]
   recovery.dissemination: [617483164]
@@ -206,4 +223,4 @@ metrics:
   infos.sent.update: [81683]
 runs:
   - { seed: 1, fingerprint: "096e9b785cd3362b", events: 276345, marks: "vUYbti4TAgIjL-ONi0b9DS0NmxqmlQ6edIxe-DXVuBI4ZACW-AlpR_cbE_GIWHN6L6e3XpVeqimoa1MHpDCiZWeAFXTqGGLCb7v0x5dbGvwA8Joqbz5B6yn3sIlHkoPalHm2nyhrviVmFaXlhzLhZpKGY8-LgnkzyYC8LvzfaGew6CvL4k6MdBekbXtUGJGo3wLj0fbvqSAH8LpLQeZ8POQDW-Kc49JwIb8XHUPMDSNkWmXC7OvQyuwZaAddz7QiW-u76dYTlMvCSU-6O138wq5hwuKObqpB7vjbVkhQ2gSC-2xeEvlaFwhwZt3-gYmy_oQT8c8SfY4t_7A1nI8ih15wC3DobkDklsnCVvHbvOSDZ0rzvpHnB8ei6bJPDT9VmPrIT3P6691poPO78e454fKY4foSVbvdE0UJieqqR153BGLdv5z0MzjqLZl4ym9Bxionx12eyfbSoGyFBHpy1GToozqROOd3WWOu9b4DYaM0hx7nUOnXxqbIBIy-gCbhhJsVZhNartZFFWzeFFjjxxW435ktepbv2u7qrddOKE_4tp" }
-digest: "a7c302a1"
+digest: "c1cc7c55"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/ocean-loss.yaml --update
+# Recorded by: npx gossipsim check scenarios/ocean-loss.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: ocean-loss
 settings: "27565350"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "d846b1ea", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3dd99a32", protocol: "c12bf2eb", workload: "69ccdc12" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [385875967]
   dissemination.arrival.max: [800020216]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [17375971625.20936]
   age.p50: [8858370047]
   age.p90: [48318382079]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1651641]
   bytes.wirePerSecond.p99: [1984002]
   bytes.wirePerSecond.max: [1984002]
+  bytes.wirePerSecondPerNode.mean: [26085.41333333333]
+  bytes.wirePerSecondPerNode.p50: [2278.7833333333333]
+  bytes.wirePerSecondPerNode.p90: [77393.48333333334]
+  bytes.wirePerSecondPerNode.p99: [115078.48333333334]
+  bytes.wirePerSecondPerNode.max: [115078.48333333334]
+  bytes.busiestNode: [1]
   bytes.request-first: [24106]
   messages.request-first: [94]
   bytes.request-delta: [2711960]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [0.9991025641025642]
   messages.perNodeAndUpdate: [9.926375]
   infos.perNodeAndUpdate: [11.779375]
   workload.updates: [200]
   workload.sources: [40]
   workload.overtaken: [0]
+  workload.share: [0.01848913357544578]
   workload.kinds: [1]
+  readable.keys: [30.638822401649804]
+  readable.pending: [9.361177598350197]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -224,4 +241,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "d4ee6f4e02b9a8d7", events: 400344, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvxu_ykO9o9MdZkVTyAtkIoezPekCFo7MHmk7s7XeDIwyHdsfOITCotMyNcIm561KwfH59dXlPx-e_QY23c1cVdvmJJLO8jyuVrF3N9kPv0Hbg3E7Z49IutrVGX5wN__Ufom2nzfnF1d451sR4ZkyuiGfmxexAX920SL4d7VpU2q4LzmctHx92n9X8sY9A850oXpLLmKY2fva7oxvM7SDsfpD6SUByzheDSJAoptw1y9yncbQEO9m" }
-digest: "5d31bc72"
+digest: "a9ee61d5"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/partition.yaml --update
+# Recorded by: npx gossipsim check scenarios/partition.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: partition
 settings: "7c275e17"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "6c275a88", host: "44eab019", faults: "c074fc88", measure: "c11d4777", cluster: "859c084c", protocol: "c12bf2eb", workload: "4e9dda4e" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [15135804869]
   dissemination.t100.p99: [15135804869]
   dissemination.t100.max: [15135804869]
+  dissemination.arrival.mean: [7920203613.897436]
+  dissemination.arrival.p50: [15135804869]
+  dissemination.arrival.p90: [15135804869]
+  dissemination.arrival.p99: [15135804869]
+  dissemination.arrival.max: [15135804869]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.5641025641025641]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [19913469035.66373]
   age.p50: [15032385535]
   age.p90: [49392123903]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [11951698]
   bytes.wirePerSecond.p99: [29719045]
   bytes.wirePerSecond.max: [29719045]
+  bytes.wirePerSecondPerNode.mean: [118873.75458333334]
+  bytes.wirePerSecondPerNode.p50: [107592.46666666666]
+  bytes.wirePerSecondPerNode.p90: [184558.68333333332]
+  bytes.wirePerSecondPerNode.p99: [207215.55]
+  bytes.wirePerSecondPerNode.max: [207215.55]
+  bytes.busiestNode: [25]
   bytes.request-first: [165304]
   messages.request-first: [329]
   bytes.request-delta: [82848459]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [9693.125]
+  infos.perNodeAndUpdate: [7894.725]
   workload.updates: [1]
   workload.sources: [1]
   workload.overtaken: [0]
+  workload.share: [0.0006389495010474047]
   workload.kinds: [1]
+  readable.keys: [0.6218814338363173]
+  readable.pending: [0.3781185661636826]
+  readable.growth: [0]
   recovery.membership: [0]
   recovery.connections: [1194742854]
   recovery.dissemination: [null]
@@ -216,4 +241,4 @@ metrics:
   infos.sent.system-db: [41]
 runs:
   - { seed: 1, fingerprint: "502d9d1aac698576", events: 1425056, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3naBFzwotvvIg9Mg0AL1yWSPqdE0BtkFXhceTqf3k-TZ_0I_XWAvRtKWGODIxnERIWxQyeznaWhg1OznHLC5sSlT-RpOn11-CeheUHVgVACJfPSGmsqofGb2I2AG34mwp3zDl77k0nf0OGG5V80lLGdqHpYoKvt9IaUg6YyoclXFkpD92g1iWHkwcSU6I5uVjQ7jf6whkjKZHxe0gDu3xrbrpdkPgvbvTiqMtcBp0_OgQ9lkB8UXPCo6NZJLSLvaLtnDhCpKE-cadWZa0a0Z" }
-digest: "511c6be0"
+digest: "60b1e624"

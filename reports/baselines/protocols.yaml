@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/protocols.yaml --update
+# Recorded by: npx gossipsim check scenarios/protocols.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: protocols
 settings: "35127bf9"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "63fb5f3c", host: "44eab019", faults: "32fe3f0c", measure: "c11d4777", cluster: "a4079640", protocol: "c12bf2eb", workload: "d4483fd3" }
 seeds: [1, 2, 3]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [121396000, 121396000, 141712000]
   dissemination.t100.p99: [4022233740, 3473506134, 1539892025]
   dissemination.t100.max: [4171714450, 4918639664, 2278291035]
+  dissemination.arrival.mean: [134136907.0252463, 163829998.9598746, 83074505.9850473]
+  dissemination.arrival.p50: [60817407, 60817407, 61865983]
+  dissemination.arrival.p90: [102760447, 102760447, 102760447]
+  dissemination.arrival.p99: [4026531839, 3422552063, 721420287]
+  dissemination.arrival.max: [4171714450, 4918639664, 2278291035]
+  dissemination.completeShare: [1, 1, 1]
+  dissemination.late: [0.020320197044334975, 0.032915360501567396, 0.0042722001830942935]
+  catchUp.mean: [null, null, null]
+  catchUp.p50: [null, null, null]
+  catchUp.p90: [null, null, null]
+  catchUp.p99: [null, null, null]
+  catchUp.max: [null, null, null]
   age.mean: [26222873289.739006, 26148576615.74822, 26186246136.982464]
   age.p50: [11005853695, 11005853695, 10737418239]
   age.p90: [88046829567, 88046829567, 88046829567]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [2246799, 2882911, 1462352]
   bytes.wirePerSecond.p99: [3947288, 3479276, 1545616]
   bytes.wirePerSecond.max: [3975217, 6087056, 2740664]
+  bytes.wirePerSecondPerNode.mean: [38519.71805555555, 37634.81694444444, 19990.222777777777]
+  bytes.wirePerSecondPerNode.p50: [39548.45, 40035.38333333333, 15303.133333333333]
+  bytes.wirePerSecondPerNode.p90: [65441.28333333333, 54947.15, 43511.88333333333]
+  bytes.wirePerSecondPerNode.p99: [81927.96666666666, 73895.06666666667, 49633.76666666667]
+  bytes.wirePerSecondPerNode.max: [81927.96666666666, 73895.06666666667, 49633.76666666667]
+  bytes.busiestNode: [12, 9, 5]
   bytes.request-first: [55078, 51780, 24216]
   messages.request-first: [156, 180, 90]
   bytes.request-delta: [40033847, 42341916, 16301398]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null, null, null]
   detection.returned.max: [null, null, null]
   detection.undetected: [0, 0, 0]
+  detection.excused: [0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1]
+  messages.perNodeAndUpdate: [70.4720238095238, 71.58363636363636, 35.51858407079646]
+  infos.perNodeAndUpdate: [52.62083333333333, 52.95969696969697, 29.2976401179941]
   workload.updates: [112, 110, 113]
   workload.sources: [30, 30, 30]
   workload.overtaken: [0, 0, 0]
+  workload.share: [0.02114891422397439, 0.019648714961288616, 0.025145588917448152]
   workload.kinds: [1, 1, 1]
+  readable.keys: [24.069943999656285, 23.803351879399738, 23.900882763204105]
+  readable.pending: [5.930056000343716, 6.196648120600263, 6.099117236795895]
+  readable.growth: [0, 0, 0]
   recovery.membership: [0, 0, 0]
   recovery.connections: [3851673194, 3144966869, 3105474224]
   recovery.dissemination: [1578339728, 5672486057, 3241339717]
@@ -206,4 +231,4 @@ runs:
   - { seed: 1, fingerprint: "d44aeed44ac971a5", events: 875812, marks: "BxpsG7LdHSZLaRexu6mHN_sLc_TSOa2ZzDton_wAxvXXmJxdr35pwgF0_okR57YScjBOt9JS_TsLuuBHA_ZPVn5nV-DfRp5-vwsmVbhzVUOOtxwzK2E5cHcJPLmUZ_vZkR9DzjKD_Myx6DeUNK94JAVKympcmnxu0USFiHA7EZvx9m9GlgCjT5J-X9xm44vt07Szr2gfL5cyYWagpr1MPZEHTVXqxscw0Ya4yRSzrH_rQgq-bWKXvlT_seXTh6hqYnjNkWJSOcfSucfu8_pCnWwmGwmnEhkPwEeEQTa6clxEeBWZlXLCaDK_Y2X7CyIhWYVeo00Uau4ymPv4ZaNN9A5oIT4BZuY6g5CJz7fNtXenm5IeiUc1tWVgz7stqJyVPvXBFseN6WQY5RlrzBxYkEnIjZmsWVRykC0_mkH4UxC7doHUUu1EJnlg1PQ0JNNU7IFDzJw80eEz1hQ1dbZ8ec2Bwi5hilQRawyJaSFV0DaqWHqMoCxxEzGEDDvUcdYw2zM3zueOhlrn1vGAxOhvu8toNS6Ln3duhISP3f1s0-Ecq1C9tDJPcFolzgvORXTvHBPNQepaNj3z0Xrh1YMcWDb8QKDS5jwTkGBQU7u" }
   - { seed: 2, fingerprint: "8f32b888dd1e104f", events: 861386, marks: "EGPyipBIngt2uENfswfYeCgWt9r-edFZX7aZy11SXHE-hqoD75QUZmk9BjgkZKfcsCADg-BQlAoGqphDPxBhVjaaVpfVSTnjhxpBX9ZG7oMuHcqi7O_XwfXsh-8wyGRlafQEOh02C3BGD10VPzgJv25Bhc5K9PrYiAh4nyo7oTLx0gkWKYAUU2fSXiEgaj8SGYErMjnn9Cg-aDE4nMmh5CJEVfVpivtn4FolWsatkWjl94-Y-X-0izHChRdUjMGw1nlyWtZpCfJS1ESdkLBkKUhDgqkgjPYRK1SQuZkv-sK3B0t9fVZ2wIYZTe4xUqts4_dKv5l1FJix6bHnc2RVsLITFkx_NGXG0qNzQ5JyHOmvs_av4VMdjd19Fl9Ls94OOLrp-_cL_W0V4RpLr3OQ5aqb1kXbKgXWRfrx89ljtWQhZO6hTJ7EWw1FmMvdPou92JROmr4lFhhTDf6oL1c9LceWjVgF_7PyE9cl0F-aYR7HGtJ0vAYnK9Dxzu-Po9goldS4htDFTEHUgmpr2L1z3vRXt9idNU77rzdxqEsOC-yVQ5VinIIt2LWKywYRLe3naGhY-jb5f9LowbpWzNbdVX_ex7eS-mhlT11wIir" }
   - { seed: 3, fingerprint: "fb59ce473fad5c4c", events: 488182, marks: "ACxqP4DCAE2noPw6TvO0RK6GkcZS8JjOSqoK7-KND75JcnuYR2WnS2ZXY3izovUfmG9_5LNOpfaY3EQ5Iq04XHO7ColtWmYeVqKJRHrAZfRMf-B7Q6D25cyTZM-hkGY-2nH75rtNCdEDa_-f-wDAmrrOIeXzV4XSBJeSI-djvAw82GmPDOLuvyn_tGkt9f8MkA6mtVHH062fDW50JkJayeHWympqZdw53WcKFzdlSSertL5Znu4_i7tTQSyOOYP7Ju7gGkPRO903Moy8lfdsvsN_-j5HT7CDxCoXOQAu4moNT390EUDhYocOZwcNTgAbIHYDoNNFT-tkcJLpCCZ78_o6B2FDDQ5ikjMw9m9WgnGmxTd41QUyKhZ7uV9v0tdkNH0NmaEli5yxKonlXtL_C7yzRsvnSPrUL96xKbg0Jv_5h6WJocRxx7NBSvEn6K_PElpxy4BRA_Zx_8YOAqku8tEkVsTBklMD3hNZfFehQQ0nFSFQ_XWHCfo22Lt4GgZSFTJSRjECr1-nusgQowZAcG8ttRD5Gur93cMGx0Eg1qdhdzmZKMx2SSs8E2kbaP_KeGHKIyH5c" }
-digest: "7bdf0759"
+digest: "dbe21a4b"

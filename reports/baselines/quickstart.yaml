@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/quickstart.yaml --update
+# Recorded by: npx gossipsim check scenarios/quickstart.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: quickstart
 settings: "b8411428"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "37cd2691", stop: "3170c1f1", network: "3c90e0a7", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "64dbc32a", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [978757533]
   dissemination.t100.p99: [999818524]
   dissemination.t100.max: [999818524]
+  dissemination.arrival.mean: [98210843.76822558]
+  dissemination.arrival.p50: [1146879]
+  dissemination.arrival.p90: [721420287]
+  dissemination.arrival.p99: [989855743]
+  dissemination.arrival.max: [999818524]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4321286128.554776]
   age.p50: [3221225471]
   age.p90: [9932111871]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [82750]
   bytes.wirePerSecond.p99: [85152]
   bytes.wirePerSecond.max: [85152]
+  bytes.wirePerSecondPerNode.mean: [4449.14072662786]
+  bytes.wirePerSecondPerNode.p50: [1257.2500142688316]
+  bytes.wirePerSecondPerNode.p90: [11308.996956720173]
+  bytes.wirePerSecondPerNode.p99: [15423.583934867183]
+  bytes.wirePerSecondPerNode.max: [15423.583934867183]
+  bytes.busiestNode: [1]
   bytes.request-first: [1442]
   messages.request-first: [16]
   bytes.request-delta: [51211]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
+  messages.perNodeAndUpdate: [0.6576271186440678]
+  infos.perNodeAndUpdate: [0.9231638418079096]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -214,4 +239,4 @@ metrics:
   infos.sent.system-db: [9]
 runs:
   - { seed: 1, fingerprint: "fd94b4c569bf1392", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxxaUUDodFc-9lSwzDQkYJa28HAgPLYjO5PSTAKuuR8WfkaXjYN0d_lUqWViVgdXx8GW4yqX8oY5pHELgJobbwW_F0mS6NXiPqqE1KG8FTL" }
-digest: "3167752a"
+digest: "d83eff01"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference/in-phase-27.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference/in-phase-27.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-in-phase-27
 settings: "e1bb4eed"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a0874c1f", protocol: "c12bf2eb", workload: "cd03ae16" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [4315000]
   dissemination.t100.p99: [29351000]
   dissemination.t100.max: [36191584]
+  dissemination.arrival.mean: [2128540.55630452]
+  dissemination.arrival.p50: [933887]
+  dissemination.arrival.p90: [2555903]
+  dissemination.arrival.p99: [24117247]
+  dissemination.arrival.max: [36191584]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [14173664486.744526]
   age.p50: [3019898879]
   age.p90: [48318382079]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1175278]
   bytes.wirePerSecond.p99: [2368514]
   bytes.wirePerSecond.max: [2368514]
+  bytes.wirePerSecondPerNode.mean: [28658.5962962963]
+  bytes.wirePerSecondPerNode.p50: [26348.52857142857]
+  bytes.wirePerSecondPerNode.p90: [51023.44285714286]
+  bytes.wirePerSecondPerNode.p99: [56531.385714285716]
+  bytes.wirePerSecondPerNode.max: [56531.385714285716]
+  bytes.busiestNode: [7]
   bytes.request-first: [29038]
   messages.request-first: [120]
   bytes.request-delta: [15309683]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [6.85360824742268]
+  infos.perNodeAndUpdate: [8.684765177548682]
   workload.updates: [485]
   workload.sources: [29]
   workload.overtaken: [0]
+  workload.share: [0.07621247015486247]
   workload.kinds: [3]
+  readable.keys: [42.15993100479365]
+  readable.pending: [12.051099002763491]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [2453]
 runs:
   - { seed: 1, fingerprint: "8cc6830dca6fa554", events: 376079, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-Gwn1Tt1yNvuMcg1MzrBYVDQwjRq5_EbBjBR4cWwznI8HvfC8OA3gvCMFKSG391g3llqaIHA3v4NW1xTZNzv-R615y374D3PtPPfC6vtPEJ-dN8McudzDx_yfkJCaSOE3PNN4g9ud83EQJb6_Sv2HBf4vjpeEiG6JtYWgS9ScnByWK1yd-sr7kPwzUdXmWYmp14D3eKouiHG_HWXpEqv47RS2YLezbaVWzyG1lfgAwWMe7EnrzSTd9UUQl7ZrVMvHFIO4sauNGbtmMqerg3ExWH-IGp0ewW5cQxjnh0yMPK3V8DYWN4N6AZRGGUQXt9u0ytaLkazDwOHiTIRU4-C26ECzdcSgtgQFgHtf5uchJ7GMyAwMzOXbA-Kmk04INLf1VuYS7s2V6Det74RJ78H4N6K9D3IN9ukJbh25NDlhaNWuMg07n_9iLg81R1Ou-QREkGLZ2tke2Gwg0nGr1n1Zb--jlXz5iwDdjysQ5tI3UNMo" }
-digest: "e7e03880"
+digest: "67affabe"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference/in-phase-3.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference/in-phase-3.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-in-phase-3
 settings: "c2b04ffb"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "b7915f39", protocol: "c12bf2eb", workload: "dab42ef2" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [257000]
   dissemination.t100.p99: [3866700]
   dissemination.t100.max: [3866700]
+  dissemination.arrival.mean: [280185.3658536585]
+  dissemination.arrival.p50: [245759]
+  dissemination.arrival.p90: [258047]
+  dissemination.arrival.p99: [3407871]
+  dissemination.arrival.max: [3866700]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [12014678412.730928]
   age.p50: [2013265919]
   age.p90: [44023414783]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [4238]
   bytes.wirePerSecond.p99: [6710]
   bytes.wirePerSecond.max: [6710]
+  bytes.wirePerSecondPerNode.mean: [764.9571428571429]
+  bytes.wirePerSecondPerNode.p50: [474.85714285714283]
+  bytes.wirePerSecondPerNode.p90: [1551.3]
+  bytes.wirePerSecondPerNode.p99: [1551.3]
+  bytes.wirePerSecondPerNode.max: [1551.3]
+  bytes.busiestNode: [1]
   bytes.request-first: [260]
   messages.request-first: [4]
   bytes.request-delta: [35947]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.3292682926829267]
+  infos.perNodeAndUpdate: [2.1260162601626016]
   workload.updates: [82]
   workload.sources: [5]
   workload.overtaken: [0]
+  workload.share: [0.20650265922607353]
   workload.kinds: [3]
+  readable.keys: [5.822015766680953]
+  readable.pending: [1.1133842333190476]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "c1952fb386fd6b46", events: 3280, marks: "7RnJzt1gmUdNMXTToLOke4sFYyqe3M6MosRQmCmrbJplK3vr8jp03JcP709YkfVI0Z6J4je-U7-C-dAbsRl1Z3Sq5_j2-lPMU_y-PCPjTjDlQrMuqEgCs7BwBHcTG0zwv7kuB6whfcoEZB1VC9NFe1teY-_3kjcaElCgqshxzq7KN4Jqhwdpqta36ma8lvP6JBL0OWQMMm7ftQD248qj6kV8TCLN670wgU1cTM2sYBtAQuiMd-bpA_0FDoRwPUvhJyK7Z9WDF3fZWSYrtNey69tODyr6LgcR7QytSujx_rBSYX0OzqPCWhTS3ETyi6lD4dx4fwLP1ShNvgcrz-S" }
-digest: "f06a1cc0"
+digest: "cfc28097"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference/in-phase-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference/in-phase-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-in-phase-9
 settings: "9059ef3e"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6d0441c8", protocol: "c12bf2eb", workload: "add118ba" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [648000]
   dissemination.t100.p99: [5963878]
   dissemination.t100.max: [11951639]
+  dissemination.arrival.mean: [504873.2554644809]
+  dissemination.arrival.p50: [491519]
+  dissemination.arrival.p90: [622591]
+  dissemination.arrival.p99: [1081343]
+  dissemination.arrival.max: [11951639]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13861942741.127354]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [36816]
   bytes.wirePerSecond.p99: [52526]
   bytes.wirePerSecond.max: [52526]
+  bytes.wirePerSecondPerNode.mean: [2485.347619047619]
+  bytes.wirePerSecondPerNode.p50: [628.7285714285714]
+  bytes.wirePerSecondPerNode.p90: [6539.471428571429]
+  bytes.wirePerSecondPerNode.p99: [6539.471428571429]
+  bytes.wirePerSecondPerNode.max: [6539.471428571429]
+  bytes.busiestNode: [1]
   bytes.request-first: [1248]
   messages.request-first: [15]
   bytes.request-delta: [206319]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.732847601700061]
+  infos.perNodeAndUpdate: [2.8269581056466304]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.14469100606215915]
   workload.kinds: [3]
+  readable.keys: [15.567374337534922]
+  readable.pending: [3.1959685196079364]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7597971fb2907d83", events: 23466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e0dKcDW2aLWH16jlzXrVZrZimUP50LFvPv1ubPVfQNp69AWW-ORYBdJgsbwluP8LOFVewP2EuzgszWYdc1Wom8LoZbJlOB4E64wGhTrjGSmj8si32TvsTEdjt0abHIpozcQv53JwEO4c8nFfSMqdfIAE6B3q-MXq9WNi2DrMZI1M-F4I7cHNnNL79eBuO2wzCJTthjahfDHf9RSNcRxXmMn4Hm0bLT_rqFF-NVKWuk3bNYa4WKXfEnDlAFszKn_8XKudxxWk3dsWemopo7NGvecnYibQd0uv4VKAzRHus-FeBaNpvJVMTOu22e6A_LioMfdlrBqPWGBroou6YSU7aR0rvw4eoHPoo_KWyeQEdXYDn3Cm0aJZT45a87Nrt4hgtQWFFHWd1Cy-C-kUBRKRx5fc5" }
-digest: "e4225fa8"
+digest: "8ca17bb8"

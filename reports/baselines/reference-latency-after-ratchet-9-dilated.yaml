@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9-dilated.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9-dilated.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-after-ratchet-9-dilated
 settings: "cdd45d37"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "b53132a9", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [20100998]
   dissemination.t100.p99: [60270429]
   dissemination.t100.max: [60280698]
+  dissemination.arrival.mean: [17243810.62773224]
+  dissemination.arrival.p50: [20447231]
+  dissemination.arrival.p90: [20447231]
+  dissemination.arrival.p99: [60280698]
+  dissemination.arrival.max: [60280698]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864626298.01642]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [36152]
   bytes.wirePerSecond.p99: [89531]
   bytes.wirePerSecond.max: [89531]
+  bytes.wirePerSecondPerNode.mean: [2478.952380952381]
+  bytes.wirePerSecondPerNode.p50: [665.9285714285714]
+  bytes.wirePerSecondPerNode.p90: [6693.157142857143]
+  bytes.wirePerSecondPerNode.p99: [6693.157142857143]
+  bytes.wirePerSecondPerNode.max: [6693.157142857143]
+  bytes.busiestNode: [6]
   bytes.request-first: [1388]
   messages.request-first: [15]
   bytes.request-delta: [217998]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.636308439587128]
+  infos.perNodeAndUpdate: [2.9538554948391016]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.1469779224021973]
   workload.kinds: [3]
+  readable.keys: [15.563120083096823]
+  readable.pending: [3.1868783755460317]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "9949a9baa4bd78ac", events: 23325, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutYJWt0fHZrqchK3fip9iZv2zwO7p2PLjYmwMnfHytgmMXH2ZuaWDqQg5wdd_kjmLBsO_U0YXmDxocKUIJEscqJ8bwEse4bliKiWWO8k5mNEGQUmrxg1BSeo5yVGxJSdoSppqo5-lpoq9a-ZJZOletmU_jxhtmTOtYlvZnZ69K__CYsyPUxwVzrD61CRCsDQqqU_4fzyVdCerev7wPyor_JtlHhe3K-v97-NILgSDx9vhlSmzkiNDelSehxmPpYkwvkAAHK_KBld-kd919HzTiaFuDVD4lXvsgQgIBC7NVc6ma" }
-digest: "be19b4df"
+digest: "7fbd858e"

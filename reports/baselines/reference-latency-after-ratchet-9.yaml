@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-after-ratchet-9
 settings: "47bad4a4"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "b53132a9", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [21050227]
   dissemination.t100.p99: [62664056]
   dissemination.t100.max: [62766746]
+  dissemination.arrival.mean: [17832807.691256832]
+  dissemination.arrival.p50: [20971519]
+  dissemination.arrival.p90: [20971519]
+  dissemination.arrival.p99: [61865983]
+  dissemination.arrival.max: [62766746]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864297674.4998]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [34904]
   bytes.wirePerSecond.p99: [92307]
   bytes.wirePerSecond.max: [92307]
+  bytes.wirePerSecondPerNode.mean: [2389.0222222222224]
+  bytes.wirePerSecondPerNode.p50: [645.6]
+  bytes.wirePerSecondPerNode.p90: [6363.242857142857]
+  bytes.wirePerSecondPerNode.p99: [6363.242857142857]
+  bytes.wirePerSecondPerNode.max: [6363.242857142857]
+  bytes.busiestNode: [6]
   bytes.request-first: [1402]
   messages.request-first: [15]
   bytes.request-delta: [209108]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.493624772313297]
+  infos.perNodeAndUpdate: [2.9611414693381906]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.15196991873811938]
   workload.kinds: [3]
+  readable.keys: [15.562892352874602]
+  readable.pending: [3.2013774953968253]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fce8dddcbfc2c508", events: 22466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgunsd0bb_Vcx-ikLpXwCgVT8hpKD1p8UL3Bv2RTeFNYR8Tx10apYTLfa4I1al4XPJ2MWQFjEggwLN2jAkJ0IzYDi2Z17i_3hZfaOkSZbI7BuLOozWOMPOypYAtmoaCszaGz9aH7mVa8S_RQb2Xfk0RbCNglZEvIUm_VssBhG6v4tqChQ9LcDY45Hkd9jA8paPbs4Soe7FC4RZs2VuJvzEGSfmKnckfxOa59gWAECQ5agcKubXOrfdu8wHj0JKl99_ishbQpAQkM2FPt9LNJ_guqX3BNuEt-ALSm3APJAVyc3N" }
-digest: "85b6bc91"
+digest: "9c235c34"

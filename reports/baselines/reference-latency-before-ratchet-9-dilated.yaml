@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9-dilated.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9-dilated.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-before-ratchet-9-dilated
 settings: "a856f22c"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "f7091ac8", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [20118769]
   dissemination.t100.p99: [60282522]
   dissemination.t100.max: [60292791]
+  dissemination.arrival.mean: [16053169.891393442]
+  dissemination.arrival.p50: [20447231]
+  dissemination.arrival.p90: [20447231]
+  dissemination.arrival.p99: [60292791]
+  dissemination.arrival.max: [60292791]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13865006340.189026]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [100789]
   bytes.wirePerSecond.p99: [207305]
   bytes.wirePerSecond.max: [207305]
+  bytes.wirePerSecondPerNode.mean: [6771.620634920634]
+  bytes.wirePerSecondPerNode.p50: [966.1857142857143]
+  bytes.wirePerSecondPerNode.p90: [20258.042857142857]
+  bytes.wirePerSecondPerNode.p99: [20258.042857142857]
+  bytes.wirePerSecondPerNode.max: [20258.042857142857]
+  bytes.busiestNode: [1]
   bytes.request-first: [1558]
   messages.request-first: [16]
   bytes.request-delta: [745297]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [4.828172434729812]
+  infos.perNodeAndUpdate: [17.917425622343654]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.2068800022957157]
   workload.kinds: [3]
+  readable.keys: [15.563373987584125]
+  readable.pending: [3.2009106257301587]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "682fa5c27b2c5f59", events: 34984, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDODToQpgAf2cfyeXtR-ebvjeLGs-aL3Qh1Vt6vDtfigl-JZjQN2UJtK9BIhvB-rVoQy1wlP_ahyeWAE7AiwDn96w6rqZV0VImYhAxMEmku-GW3WWD9KYlWMQGndnMzrWpJv_-kpDealmGAkGzcCTHtRLIooVZK5ox2yF0Cs0dZuN4k-av_Roapj5EjcrwP1_bIULr6rBUGlII8MTEjUr4VYNZHaCLjCx3rarJzAFMjuwpbxrt6sxEed3jPux5U3JRo1Gdj2xC8rW5qvE_F7WnFCWLFIFIlJqhogodKUeM9lRT61R267ACIrN1LQnWmv0JNbCX6" }
-digest: "5bef44ab"
+digest: "8e522e77"

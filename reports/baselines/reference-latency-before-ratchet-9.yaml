@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-before-ratchet-9
 settings: "96b5e477"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "f7091ac8", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [21176936]
   dissemination.t100.p99: [62774989]
   dissemination.t100.max: [62877679]
+  dissemination.arrival.mean: [16682326.103142077]
+  dissemination.arrival.p50: [20971519]
+  dissemination.arrival.p90: [21495807]
+  dissemination.arrival.p99: [61865983]
+  dissemination.arrival.max: [62877679]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864659342.890268]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [104917]
   bytes.wirePerSecond.p99: [186738]
   bytes.wirePerSecond.max: [186738]
+  bytes.wirePerSecondPerNode.mean: [6798.492063492063]
+  bytes.wirePerSecondPerNode.p50: [5979.142857142857]
+  bytes.wirePerSecondPerNode.p90: [19777.22857142857]
+  bytes.wirePerSecondPerNode.p99: [19777.22857142857]
+  bytes.wirePerSecondPerNode.max: [19777.22857142857]
+  bytes.busiestNode: [1]
   bytes.request-first: [1572]
   messages.request-first: [16]
   bytes.request-delta: [768050]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [5.020643594414087]
+  infos.perNodeAndUpdate: [17.41651487553127]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.20991866029410255]
   workload.kinds: [3]
+  readable.keys: [15.563079974122221]
+  readable.pending: [3.2011922035349207]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "62b694bca08a15ff", events: 36013, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0_-5l6ZVzPYUctmehwxV_Q952q5GVEUH1wKWrIAgFv1b_-7Kat3EzH8jomJiqepwYPdxwc8S3vcTIUXB29dDogP4fBAXNLd1lan3Hmu463g7Z1ROYBT_JS5zzVVHOXrMBrFDywRdP-AvnGygfqno3BYS-ZiwCUDcP7glatPPjoOaL0-JXOVaWNVuHEgc7aa51Jm0Rcvktkou_nM_bR4lOwq9Tgnk-loNbxNNAwNRRgq8bw_o8EXvOlpCzoxkrsKNbVKXXFNihRFPCLKGk-cYoquWi0WXEQKnjRRAzc4lhUR51iAOSGlSav_qfwia6l3y2R8Sp" }
-digest: "6938bf5c"
+digest: "b76ac00b"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27-dilated.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27-dilated.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-in-phase-27-dilated
 settings: "70ee7462"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c058e782", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [30146995]
   dissemination.t100.p99: [40153429]
   dissemination.t100.max: [120493757]
+  dissemination.arrival.mean: [24309747.061697066]
+  dissemination.arrival.p50: [30408703]
+  dissemination.arrival.p90: [30408703]
+  dissemination.arrival.p99: [30408703]
+  dissemination.arrival.max: [120493757]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [14178608469.489779]
   age.p50: [3019898879]
   age.p90: [48318382079]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1991161]
   bytes.wirePerSecond.p99: [4827376]
   bytes.wirePerSecond.max: [4827376]
+  bytes.wirePerSecondPerNode.mean: [47809.957142857136]
+  bytes.wirePerSecondPerNode.p50: [48444.77142857143]
+  bytes.wirePerSecondPerNode.p90: [70481.65714285715]
+  bytes.wirePerSecondPerNode.p99: [82935.45714285714]
+  bytes.wirePerSecondPerNode.max: [82935.45714285714]
+  bytes.busiestNode: [2]
   bytes.request-first: [38086]
   messages.request-first: [143]
   bytes.request-delta: [26506275]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [12.025200458190149]
+  infos.perNodeAndUpdate: [11.848415425735013]
   workload.updates: [485]
   workload.sources: [29]
   workload.overtaken: [0]
+  workload.share: [0.06281764273979332]
   workload.kinds: [3]
+  readable.keys: [42.147928398568254]
+  readable.pending: [12.066339621374604]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [3182]
 runs:
   - { seed: 1, fingerprint: "ed8fff48ce07fb33", events: 602472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a57uWbub8JdLbg7JPDDL_JMAbEzTuk-TlsT_yFNGaxFIUK9xmuQKOW-tcxbjke0DcVoBwz-TjsO2TDK2S_tQGbRmp_Le4_BnCfhmhGgF2WKmOnQjnIfha2cDEXO--fd-NlufBj2bzoEgO1fg3M-DSTRFrHUD5CM81fuMdaXFWHXGQDGOciMlpUZVhUwj3HQmLN2B0zCAj7lo_Q5fA9s9x8kDgFHxmwGU0eLbECS8Dl1yIeCMY11XAh7fbgrWZ3bEXyD9ZX8zPMBiwEBAkLgO-guuUXmoA3tgBAin56DedsvCHwB8uj5uRAxzJTQSoT9BJuvljpAAoKZzY5VAM2dROaFtkJaHXpKayg1tsMvKNhZUc4hcj66hny5h7AcPzlwezxY7XU-c23U-Ub5Nnhl1bo2hgiI9_" }
-digest: "30620e2a"
+digest: "8bb9d558"

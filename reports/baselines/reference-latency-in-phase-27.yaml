@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-in-phase-27
 settings: "aadd88ce"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "547ded94", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [41459094]
   dissemination.t100.p99: [41681023]
   dissemination.t100.max: [124983856]
+  dissemination.arrival.mean: [25308768.611895323]
+  dissemination.arrival.p50: [31457279]
+  dissemination.arrival.p90: [31457279]
+  dissemination.arrival.p99: [41943039]
+  dissemination.arrival.max: [124983856]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [14178543672.16819]
   age.p50: [3019898879]
   age.p90: [48318382079]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1887002]
   bytes.wirePerSecond.p99: [4333273]
   bytes.wirePerSecond.max: [4333273]
+  bytes.wirePerSecondPerNode.mean: [45664.288359788356]
+  bytes.wirePerSecondPerNode.p50: [41617.87142857143]
+  bytes.wirePerSecondPerNode.p90: [74623.31428571428]
+  bytes.wirePerSecondPerNode.p99: [78018.1]
+  bytes.wirePerSecondPerNode.max: [78018.1]
+  bytes.busiestNode: [21]
   bytes.request-first: [34272]
   messages.request-first: [133]
   bytes.request-delta: [25378498]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [11.40610920198549]
+  infos.perNodeAndUpdate: [11.71004200076365]
   workload.updates: [485]
   workload.sources: [29]
   workload.overtaken: [0]
+  workload.share: [0.06603808293763132]
   workload.kinds: [3]
+  readable.keys: [42.14669100839524]
+  readable.pending: [12.067488280061903]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [3098]
 runs:
   - { seed: 1, fingerprint: "944f8090f67c60e1", events: 574954, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-5yot8UXpjxOGdcgbe7kx2ywMSTSYOj6rdXzslz6iH3Ak_sy5-9Awev2oVy7d8pQ_ewn67iHKje2pD1zoMluJ70YuWMFzsG1051deOCi2acpqKJq1UsQTdBd6Il9kjNyBNv0HHTSKneRtOxz89sPkKdJ6NVwmViTs-LkkwQcmxAToeHVQpaB4UzCDfirQDdstiXCxvQ7KaFSQzEcJaC2DbuVnVYA0J1QW2jJi77PIX_FY-p9JO-r03EcRsQqTQjkl4vBbGc7H2PtRgMBD4VXEOrgmA373cq9TaoN1POZzyLbMO-692QpaML5N6mCCLF205eHUImQ8Q4L-Q1mAonTTTzwyTInikgGK861lTbTHhP0khVOWOvLGlOIFPCEt1lltaW28f6wi3RrqHPWddESd2p6b2UmKBIgrYDeRwbGOGwGnRraMvILjvMf4PBmk0GsAXfX1a6kDrN5mpn07w7OT9XDO5Em3cLuXdn17ysaiurJuKxSXZ7lHMxCi_MBYGQQC4" }
-digest: "5f075317"
+digest: "0e141a78"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-3.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-3.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-in-phase-3
 settings: "38396cf1"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "bd3f90fb", protocol: "c12bf2eb", workload: "8490364e" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [10474441]
   dissemination.t100.p99: [61709552]
   dissemination.t100.max: [61709552]
+  dissemination.arrival.mean: [11745586.963414634]
+  dissemination.arrival.p50: [10485759]
+  dissemination.arrival.p90: [10485759]
+  dissemination.arrival.p99: [61709552]
+  dissemination.arrival.max: [61709552]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [12016855068.339176]
   age.p50: [2013265919]
   age.p90: [44023414783]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [3906]
   bytes.wirePerSecond.p99: [6440]
   bytes.wirePerSecond.max: [6440]
+  bytes.wirePerSecondPerNode.mean: [747.5666666666666]
+  bytes.wirePerSecondPerNode.p50: [451.9142857142857]
+  bytes.wirePerSecondPerNode.p90: [1475.2714285714285]
+  bytes.wirePerSecondPerNode.p99: [1475.2714285714285]
+  bytes.wirePerSecondPerNode.max: [1475.2714285714285]
+  bytes.busiestNode: [1]
   bytes.request-first: [260]
   messages.request-first: [4]
   bytes.request-delta: [34743]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.1504065040650406]
+  infos.perNodeAndUpdate: [2.130081300813008]
   workload.updates: [82]
   workload.sources: [5]
   workload.overtaken: [0]
+  workload.share: [0.21383903742590105]
   workload.kinds: [3]
+  readable.keys: [5.820768288128571]
+  readable.pending: [1.1149401404857142]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "eefa3380e7e00b09", events: 3184, marks: "7RnJzt1gmnxwl84UnU759gbTPADUjSRYdQVXjaCxW_l6fzBSLLV8qFA-Ylfb_pROXYYThn7zvLf6BbCwO4B-EkN7gFSI4UWeKo6A9U7Wcejr2XQqPHYhaEH74c-dz8yn3vb5MGccj6XpKRvn2zf2_6C55wbvLKi6mVghfnG4fkoVToIQI_IowW67FUFioa_eZl23sgC3sGNGXA8-IDkAYY33LSGv6zTSq4J4fk2__izQ1l9jU4X_SQrBlSB60fpINtvfJww81GcAB555f32wDmn3BwML1Y7L_qga3ioFTXQCaoUzEILuXBXl5zFWHSqZegL5Sp2VAJj2dAOj" }
-digest: "fb636d14"
+digest: "62f206f7"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-9-dilated.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-9-dilated.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-in-phase-9-dilated
 settings: "f8b9cd5d"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [20098838]
   dissemination.t100.p99: [60202393]
   dissemination.t100.max: [60212662]
+  dissemination.arrival.mean: [17257609.849043716]
+  dissemination.arrival.p50: [20447231]
+  dissemination.arrival.p90: [20447231]
+  dissemination.arrival.p99: [60212662]
+  dissemination.arrival.max: [60212662]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864626011.857029]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [35056]
   bytes.wirePerSecond.p99: [49981]
   bytes.wirePerSecond.max: [49981]
+  bytes.wirePerSecondPerNode.mean: [2358.222222222222]
+  bytes.wirePerSecondPerNode.p50: [626.6285714285714]
+  bytes.wirePerSecondPerNode.p90: [6449.357142857143]
+  bytes.wirePerSecondPerNode.p99: [6449.357142857143]
+  bytes.wirePerSecondPerNode.max: [6449.357142857143]
+  bytes.busiestNode: [5]
   bytes.request-first: [1052]
   messages.request-first: [15]
   bytes.request-delta: [191867]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.490588949605343]
+  infos.perNodeAndUpdate: [2.8263509411050394]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.1536471041001549]
   workload.kinds: [3]
+  readable.keys: [15.563058152344443]
+  readable.pending: [3.201226547769841]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "1d1d4685e729bfff", events: 22366, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlJfxviCUmcyZg9nXrDCb9uRHNDRcLi0qMpIcOEMC0DhfLclsrC5L_C7AZKVf55YgQCmViVLsL9rZcWPzJNhMBKthCI_pFnBfG3mQiU54S1l497_PH8ni7urrD1Mfwlh7ey236V-0eDM7DVNF7hI9TMrwWxdaaWvWukT3A2yymgkDLwjOuj9FGQ5DfwcNZK2IraW2yEDKIoY4ILE1m0xK9OTS8PS7E77sM1xG69CImUX8lDsdrE5z0qTc_74mwU4NTp1jbqsQg-kIx-xKyBjRvIDwY_QErHR13-fjnIWyLFaU" }
-digest: "ab93ff92"
+digest: "98ad95ed"

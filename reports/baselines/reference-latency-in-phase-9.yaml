@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-in-phase-9
 settings: "4728b316"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [21003891]
   dissemination.t100.p99: [62029056]
   dissemination.t100.max: [62131746]
+  dissemination.arrival.mean: [17831728.677595627]
+  dissemination.arrival.p50: [20971519]
+  dissemination.arrival.p90: [20971519]
+  dissemination.arrival.p99: [61865983]
+  dissemination.arrival.max: [62131746]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864283403.418903]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [36364]
   bytes.wirePerSecond.p99: [51230]
   bytes.wirePerSecond.max: [51230]
+  bytes.wirePerSecondPerNode.mean: [2421.2079365079367]
+  bytes.wirePerSecondPerNode.p50: [626.6285714285714]
+  bytes.wirePerSecondPerNode.p90: [6594.214285714285]
+  bytes.wirePerSecondPerNode.p99: [6594.214285714285]
+  bytes.wirePerSecondPerNode.max: [6594.214285714285]
+  bytes.busiestNode: [5]
   bytes.request-first: [1052]
   messages.request-first: [15]
   bytes.request-delta: [198781]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.588949605343048]
+  infos.perNodeAndUpdate: [2.8263509411050394]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.14999475883913996]
   workload.kinds: [3]
+  readable.keys: [15.562841439949207]
+  readable.pending: [3.2014313800222225]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "73f01f87b5f55d53", events: 22958, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0DZA2Uvas-SYNoyexbV_9J4JpvoMrAwcydiW7M2XY8SmZGK8dzQzd98F9PnMmcfrHPB9sCTystVCRsQQTuv7_H9pdJyATs_HZS30Ss405-zb0mJM2mr_uru7185CpmhRPKWCUqU-FM-VPl8604fN3NGCqpjBPDho01GlWfEDPgTmvMEHPXPw9TEhKEsybz7A65wUDBnIh-jJlloAA87cT_CGFmCzyqM8r2h8MdQSDR1UfK2tohWxT8lckU_38JZHk_7uDGZ7F4U8GgNa57PAhnydycl1G9uINhTQLMfvdnf9WH-B" }
-digest: "ab7f1c09"
+digest: "cfaabe44"

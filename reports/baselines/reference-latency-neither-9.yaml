@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/neither-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/neither-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-neither-9
 settings: "6cb13b33"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "3c8037d4", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [21012432]
   dissemination.t100.p99: [62664056]
   dissemination.t100.max: [62766746]
+  dissemination.arrival.mean: [17825536.260928962]
+  dissemination.arrival.p50: [20971519]
+  dissemination.arrival.p90: [20971519]
+  dissemination.arrival.p99: [61865983]
+  dissemination.arrival.max: [62766746]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864301430.593912]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [36584]
   bytes.wirePerSecond.p99: [92343]
   bytes.wirePerSecond.max: [92343]
+  bytes.wirePerSecondPerNode.mean: [2439.1555555555556]
+  bytes.wirePerSecondPerNode.p50: [650.8]
+  bytes.wirePerSecondPerNode.p90: [6481.642857142857]
+  bytes.wirePerSecondPerNode.p99: [6481.642857142857]
+  bytes.wirePerSecondPerNode.max: [6481.642857142857]
+  bytes.busiestNode: [6]
   bytes.request-first: [1402]
   messages.request-first: [15]
   bytes.request-delta: [213188]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.5768063145112325]
+  infos.perNodeAndUpdate: [2.9611414693381906]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.1490056220833146]
   workload.kinds: [3]
+  readable.keys: [15.562901048944445]
+  readable.pending: [3.2013687031412696]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "195b56b201bc26e4", events: 22941, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgKoKXVcq9mQWSuwPAP40Yvn7KSRhKgujtI0okC8RDIFWbOm_PAhKMwpbAVX4fIXWY73aewhiYH9rpfsFmQqjKmouyshaT27o4ZwSSuHXpW6rDeIzCmKvGJg_H9bS5nUdgkh3yhoHJ-74MtR2c-OekGrFWc34_L4XHD4OKoUHnF13pSydzp_RVfrwwYiJSeee8hruyD_bDnkKbzzw3I7SG_CuxiP9Ho0ImLzQ-X4W10SqZr1AyQSzRoSr3sNF1W5C6k1xkDKRtlRDIxGz78IukayMEcLEC5qLft8BKdLHpCya1" }
-digest: "247e495c"
+digest: "a626104f"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9-dilated.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9-dilated.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-no-markers-9-dilated
 settings: "dea5adb8"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "58063782", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [20105069]
   dissemination.t100.p99: [60206193]
   dissemination.t100.max: [60216462]
+  dissemination.arrival.mean: [17243621.50273224]
+  dissemination.arrival.p50: [20447231]
+  dissemination.arrival.p90: [20447231]
+  dissemination.arrival.p99: [60216462]
+  dissemination.arrival.max: [60216462]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864626460.704845]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [35124]
   bytes.wirePerSecond.p99: [48290]
   bytes.wirePerSecond.max: [48290]
+  bytes.wirePerSecondPerNode.mean: [2355.8333333333335]
+  bytes.wirePerSecondPerNode.p50: [613.5285714285715]
+  bytes.wirePerSecondPerNode.p90: [6387.257142857143]
+  bytes.wirePerSecondPerNode.p99: [6387.257142857143]
+  bytes.wirePerSecondPerNode.max: [6387.257142857143]
+  bytes.busiestNode: [6]
   bytes.request-first: [1052]
   messages.request-first: [15]
   bytes.request-delta: [198678]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.493624772313297]
+  infos.perNodeAndUpdate: [2.79538554948391]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.15423476493092794]
   workload.kinds: [3]
+  readable.keys: [15.56312175161746]
+  readable.pending: [3.201162769153968]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "67e76c9abc389d0d", events: 22394, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOdUM36OAkriZ7IwEI0PFlt5bpb__0K359z26YWvMblzdVPP6OjEX-Lw57YwZg2RlFSGL3QJYf094WK5vkHrwP19xEISipd9r6iN-HXQI6jsTDK7ptJOJDQ5aQqOq215XsxmpG_VptjNLq_5gA2cUl-A3ebHKuPrcjprXLxbxuocQrsaY2n-Cidf1Phcjv4Uv4gU4Gw3I72PFVvkp6QdGhMYyTiZLovh0x_kR6RUX8QdIb2wrm1gibDOXA6z_WqT0fynQRErEYZPxBCyOhqZL9aCbJEWsrsk2yfu0yb8zGVay2" }
-digest: "cf25604d"
+digest: "ea8463e0"

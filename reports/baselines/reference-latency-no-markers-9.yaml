@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-no-markers-9
 settings: "b93b1749"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "58063782", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [21010054]
   dissemination.t100.p99: [62038056]
   dissemination.t100.max: [62140746]
+  dissemination.arrival.mean: [17820579.491803277]
+  dissemination.arrival.p50: [20971519]
+  dissemination.arrival.p90: [20971519]
+  dissemination.arrival.p99: [61865983]
+  dissemination.arrival.max: [62140746]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864295179.423708]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [35312]
   bytes.wirePerSecond.p99: [49135]
   bytes.wirePerSecond.max: [49135]
+  bytes.wirePerSecondPerNode.mean: [2312.5555555555557]
+  bytes.wirePerSecondPerNode.p50: [606.1]
+  bytes.wirePerSecondPerNode.p90: [6174.257142857143]
+  bytes.wirePerSecondPerNode.p99: [6174.257142857143]
+  bytes.wirePerSecondPerNode.max: [6174.257142857143]
+  bytes.busiestNode: [6]
   bytes.request-first: [1052]
   messages.request-first: [15]
   bytes.request-delta: [196086]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.4262295081967213]
+  infos.perNodeAndUpdate: [2.7947783849423193]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.15683329734281456]
   workload.kinds: [3]
+  readable.keys: [15.562910156166668]
+  readable.pending: [3.187071463504762]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f729220517b8a2ac", events: 21980, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0hJ8xEuI4bKCNepGZN40O3BAcvDvG4Swt__qY2MEAh4PGMs2M_HvfY-vq6ReS8CIps_iuszoKu4lIDOi26XG2ahM_jvzPZkVEvhsAENuSouPVga1lm3HDmLMXIWQCPhymScA69N0MFKKBSjpgtLZGeEi2PY2guCR4YQCszwJjijAbeL7NnLT9YxwOT_lw0MJKXjKmTJwY2HskYavqVgCOwAVj5eIemaOhXjRq3bdJaiQPP7kKrnNHVfViIXeGpSX7f14FCUyNM_A1MTq35LGSzpDgJX2kOe_miHg6Sk2fzFIS" }
-digest: "3aabef12"
+digest: "90af84bd"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9-dilated.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9-dilated.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-no-wait-9-dilated
 settings: "5954450f"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "4ffaeb75", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [20101676]
   dissemination.t100.p99: [60258829]
   dissemination.t100.max: [60269098]
+  dissemination.arrival.mean: [17339925.24521858]
+  dissemination.arrival.p50: [20447231]
+  dissemination.arrival.p90: [20447231]
+  dissemination.arrival.p99: [60269098]
+  dissemination.arrival.max: [60269098]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864626481.24149]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [35100]
   bytes.wirePerSecond.p99: [94479]
   bytes.wirePerSecond.max: [94479]
+  bytes.wirePerSecondPerNode.mean: [2400.8460317460317]
+  bytes.wirePerSecondPerNode.p50: [646.2571428571429]
+  bytes.wirePerSecondPerNode.p90: [6291.5]
+  bytes.wirePerSecondPerNode.p99: [6291.5]
+  bytes.wirePerSecondPerNode.max: [6291.5]
+  bytes.busiestNode: [1]
   bytes.request-first: [1388]
   messages.request-first: [15]
   bytes.request-delta: [191368]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.5021250758955675]
+  infos.perNodeAndUpdate: [2.979356405585914]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.15135015209038752]
   workload.kinds: [3]
+  readable.keys: [15.562993603609524]
+  readable.pending: [3.201291030647619]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fac876fa4f62a274", events: 22539, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutiuq0AN8XchqST7LvT4QYRoH0xtJW7mjF4jEZl_Fak3CWpClr1i3aWc0H_ZysxAGNr7bPhV2Hdi6sWxHDoi1yGQoGF76FKUEYRdTIUdUr4meMHFl9wa-faJ0LuUFas9VxKFKzCYRLxYCarR5UDHyn-nEzw0tT8JmRl7lu_wZjuISIYepz5nRJMOimAkhm5idxwlxJ2JJoAD8WYSjz7vEOovfNtTlLrJafRUwZwYBL2zXhsBcCkZW3Aob3shQVSzSPFSuqzjViDtqnxMdGvK0RC8f4yBO3ysjPcS2eIYgj16bH" }
-digest: "2a5776d5"
+digest: "0909aece"

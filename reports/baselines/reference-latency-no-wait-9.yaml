@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-no-wait-9
 settings: "ca7d5dc8"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "4ffaeb75", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [21039680]
   dissemination.t100.p99: [62635719]
   dissemination.t100.max: [62738409]
+  dissemination.arrival.mean: [17924197.510928962]
+  dissemination.arrival.p50: [20971519]
+  dissemination.arrival.p90: [20971519]
+  dissemination.arrival.p99: [61865983]
+  dissemination.arrival.max: [62738409]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13864302244.097317]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [34464]
   bytes.wirePerSecond.p99: [93735]
   bytes.wirePerSecond.max: [93735]
+  bytes.wirePerSecondPerNode.mean: [2426.5761904761903]
+  bytes.wirePerSecondPerNode.p50: [653.0285714285715]
+  bytes.wirePerSecondPerNode.p90: [6341.385714285714]
+  bytes.wirePerSecondPerNode.p99: [6341.385714285714]
+  bytes.wirePerSecondPerNode.max: [6341.385714285714]
+  bytes.busiestNode: [1]
   bytes.request-first: [1402]
   messages.request-first: [15]
   bytes.request-delta: [191256]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.5446265938069215]
+  infos.perNodeAndUpdate: [2.978749241044323]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.14988972807806514]
   workload.kinds: [3]
+  readable.keys: [15.562771950168255]
+  readable.pending: [3.2014998294174606]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7b424cc06b49eecd", events: 22797, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgg8ahOQkWo52xrYxTWJFW5LJ_pe0wjjP_hLd_NcDFN9lIA8RFHLutLsr6YDpRSA5opTPq5fuLyaQ9kicCuG90eYKP5GZNn0Jz6icMwCib5a4BqxA-Q4FShnFWpQp5_YSHqPyZd1W_O6JVqj8fWRBRWEyC0sl3_bVlsm7e_kbIwO3ZLSqP_ZnTVmYiyU0tsrjXD9va32gg4CV1UFXyflHuvGL0x1fWCFCkxB6sUE_IZRqO_7BwyfnC-ZHyCSSz29VAdanhe8sGZ-m0wfa8QJBZTuVgPKVC8nuNBhRPv60MhAzk" }
-digest: "521dbd04"
+digest: "ce6db9c3"

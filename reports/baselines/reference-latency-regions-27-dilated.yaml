@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/regions-27-dilated.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/regions-27-dilated.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-regions-27-dilated
 settings: "77c2afac"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "c78536a3", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a4b4675f", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [60935227]
   dissemination.t100.p99: [387142514]
   dissemination.t100.max: [720341666]
+  dissemination.arrival.mean: [34140302.4371927]
+  dissemination.arrival.p50: [30932991]
+  dissemination.arrival.p90: [61865983]
+  dissemination.arrival.p99: [81788927]
+  dissemination.arrival.max: [720341666]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [14181843262.8453]
   age.p50: [3019898879]
   age.p90: [48318382079]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1464901]
   bytes.wirePerSecond.p99: [1513520]
   bytes.wirePerSecond.max: [1513520]
+  bytes.wirePerSecondPerNode.mean: [32555.938095238103]
+  bytes.wirePerSecondPerNode.p50: [32093.628571428573]
+  bytes.wirePerSecondPerNode.p90: [53523.71428571428]
+  bytes.wirePerSecondPerNode.p99: [65785.15714285715]
+  bytes.wirePerSecondPerNode.max: [65785.15714285715]
+  bytes.busiestNode: [6]
   bytes.request-first: [19544]
   messages.request-first: [91]
   bytes.request-delta: [15458074]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [8.379152348224514]
+  infos.perNodeAndUpdate: [7.031004200076365]
   workload.updates: [485]
   workload.sources: [29]
   workload.overtaken: [0]
+  workload.share: [0.05622874905332318]
   workload.kinds: [3]
+  readable.keys: [42.126541329203704]
+  readable.pending: [12.08772708808201]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [1961]
 runs:
   - { seed: 1, fingerprint: "9c3b6945ab937327", events: 440593, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a5Fd2WKWbtSoG9hFiJqNQA29FGGRKxEJ5FXz-uHDgMTBAZzi5PmmEOFiokfoUlr7xInSym9DXD3-inqh0vVMrqW4D5XAwVWXU-m--ZvIHntdDYGrslgZThaPuV7KhrN56yVmv8FyWqQzQAGuNY6CynNt3ASROjEu2EqOerARv-CIDoQDA9r7GaInkKnXUWzB6X74pzP5z1yy6ROzpPh3Wt-D0KHgyEBdvBSc_tRsvPcrQUZCKQ7sRz3lCPGDD0gpJ_7sDtJoK5CRARUEgaO1LM-r7M4TZUoB---5oT1xmF6Cr83_MHlDF7dySqftWFaR3JOrdji_sEzBSXbyubzW2h4eFl_JUAjEhcpYsjbnPJztHXCjkVkxwrF8RUejPz8_HesAHvELZpGFl2" }
-digest: "71a1a885"
+digest: "91a3d8a7"

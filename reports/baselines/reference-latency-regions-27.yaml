@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/regions-27.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/regions-27.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-regions-27
 settings: "2e62e298"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "19bb2294", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [63100569]
   dissemination.t100.p99: [391589661]
   dissemination.t100.max: [723418106]
+  dissemination.arrival.mean: [35138980.6409199]
+  dissemination.arrival.p50: [31981567]
+  dissemination.arrival.p90: [62914559]
+  dissemination.arrival.p99: [83886079]
+  dissemination.arrival.max: [723418106]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [14179677906.007523]
   age.p50: [3019898879]
   age.p90: [48318382079]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1634123]
   bytes.wirePerSecond.p99: [1707613]
   bytes.wirePerSecond.max: [1707613]
+  bytes.wirePerSecondPerNode.mean: [36981.76349206349]
+  bytes.wirePerSecondPerNode.p50: [35943.68571428571]
+  bytes.wirePerSecondPerNode.p90: [61149.68571428571]
+  bytes.wirePerSecondPerNode.p99: [65245.885714285716]
+  bytes.wirePerSecondPerNode.max: [65245.885714285716]
+  bytes.busiestNode: [21]
   bytes.request-first: [21188]
   messages.request-first: [94]
   bytes.request-delta: [19182112]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [9.435051546391753]
+  infos.perNodeAndUpdate: [8.476441389843451]
   workload.updates: [485]
   workload.sources: [29]
   workload.overtaken: [0]
+  workload.share: [0.059436121799237046]
   workload.kinds: [3]
+  readable.keys: [42.12492753883915]
+  readable.pending: [12.089164331346561]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [2354]
 runs:
   - { seed: 1, fingerprint: "7f389ad355ec928e", events: 489036, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-2a4-_xX9Ah8pM11vzGmUwFCfr4Z3UIPeX9fc-qdcrekgbWhoUIEqRbSWLFSpp5XwMmh67pb5E0XOsykwXHvhdkILzwbvRY4oeJW00BwljszI0GPL-pg2JnxsSHpc1qbkbPFL0T3R5eq3stNqsTk9UiQ9GoeDPQyoLac12TumSTBFA1rjF_l5zLzGw1XzVgL0AzARAdbJJo2U-TJ5SmgR1NOXqHTq-7EOz7Sv_R3hRzUxqrET-l7xPTd2eYtlRCujUr6FQZTuYMzxjqn--K74Q5RIVCRwJNIdHLeP_W-R7w236sn4U-JG8mCuVsY4q17KPHn0vbrV-Sx89qISfoMx-R7stMUSck6fqAbO--gfJSnwbyk1TIeETTlyv3FNUvqTEbqMrea9Gu5hEW_7gDNzDZugjKo3eZEhMVzCenKhmKp2mmZcMsCUpW6P3WE2_wUiSnq62v9eHkqz_iLDUvtrZFFY49y3uaWOsWoH7FMK3MEAbbszHpngjTrJ" }
-digest: "60813c69"
+digest: "b1e4f389"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/regions-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/regions-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-regions-9
 settings: "ca884c7f"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "538e7937", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [110979636]
   dissemination.t100.p99: [361713328]
   dissemination.t100.max: [361816018]
+  dissemination.arrival.mean: [50486526.22131147]
+  dissemination.arrival.p50: [31457279]
+  dissemination.arrival.p90: [111149055]
+  dissemination.arrival.p99: [184549375]
+  dissemination.arrival.max: [361816018]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13870594251.987228]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [37384]
   bytes.wirePerSecond.p99: [51695]
   bytes.wirePerSecond.max: [51695]
+  bytes.wirePerSecondPerNode.mean: [2522.4857142857145]
+  bytes.wirePerSecondPerNode.p50: [655.5]
+  bytes.wirePerSecondPerNode.p90: [6972.714285714285]
+  bytes.wirePerSecondPerNode.p99: [6972.714285714285]
+  bytes.wirePerSecondPerNode.max: [6972.714285714285]
+  bytes.busiestNode: [5]
   bytes.request-first: [1276]
   messages.request-first: [15]
   bytes.request-delta: [189387]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.7304189435336976]
+  infos.perNodeAndUpdate: [2.8330297510625377]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.14498185269079755]
   workload.kinds: [3]
+  readable.keys: [15.549671125549205]
+  readable.pending: [3.214600842422222]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "3abf1d423390a825", events: 23952, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLD1mbab8P6k4pyNPF5pQcM-_CKS_HIU3Oz94_YP7Vfa4rFvXszo0sUIAWedODXZB_WQJf-ybuIz2spYfSN5PLoVW81UmhRUIO8WHKQfwFe1jQul_fPWQAgXxVejOrTywIqwW5jY7BYPQjz0N4wZXEM6OhZ3cT5Up3CF2G2Xf6Ew3keQTX_UW7e5KlXLxg19KgZqVNz28GuqBO2JRwjPeVfOO2ReyS3Ejx6N8oCtAG4IySUTpw7U4OgfULGb0Z6WDBT5EgOmbBqvtqyHGkJlgAqe7Ad3af4_PraSFipVha1pqA9STXK8eJFtEX_2qC1x" }
-digest: "5d0ca360"
+digest: "1ef0591d"

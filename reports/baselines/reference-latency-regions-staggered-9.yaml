@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/regions-staggered-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/regions-staggered-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-regions-staggered-9
 settings: "de32e59b"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "eff31a8d", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [141072610]
   dissemination.t100.p99: [2241403268]
   dissemination.t100.max: [2241505958]
+  dissemination.arrival.mean: [84792231.60860656]
+  dissemination.arrival.p50: [60817407]
+  dissemination.arrival.p90: [142606335]
+  dissemination.arrival.p99: [956301311]
+  dissemination.arrival.max: [2241505958]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13599587919.22941]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [27214]
   bytes.wirePerSecond.p99: [43794]
   bytes.wirePerSecond.max: [43794]
+  bytes.wirePerSecondPerNode.mean: [2611.6841269841266]
+  bytes.wirePerSecondPerNode.p50: [674]
+  bytes.wirePerSecondPerNode.p90: [8911]
+  bytes.wirePerSecondPerNode.p99: [8911]
+  bytes.wirePerSecondPerNode.max: [8911]
+  bytes.busiestNode: [1]
   bytes.request-first: [1190]
   messages.request-first: [14]
   bytes.request-delta: [220898]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.867030965391621]
+  infos.perNodeAndUpdate: [2.830601092896175]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.13987833454985824]
   workload.kinds: [3]
+  readable.keys: [15.504753144996824]
+  readable.pending: [3.244265114288889]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "34a4b948d1b44a00", events: 24826, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOzVTXg9Q5q-Hop6yLvudbHZWk-h-gC3NZ_vsGqZ-vpcthcPXBmed4hrebDURYYndkHSnux6SMVShaqv7kUbChRZHrtHDm2jXFW2qgJYrfrD0D_dFpyWbtcI9djWd7Z5z8XbBVn60DVRrBWlj5LlFLOvVjZ6rVVwHar5quQgHcNQ9I1tY7m3M-yYopgZDaBwaI4DgCudpynMepjkOamm-JT7RcNxtOJI4tSJ1IhAF4ambNKzTK9MW6PtZq0z-y429EQ_HxXEJpiePuJGcls7yZQ5hL8JM1PAIVPYIA1tLln3lWn6Haq5lkZFC7UKWzc-hIlL" }
-digest: "a4592a74"
+digest: "9b2bc362"

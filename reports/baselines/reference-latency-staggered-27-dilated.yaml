@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27-dilated.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27-dilated.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-staggered-27-dilated
 settings: "5e8c959f"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "1471f81c", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [30161165]
   dissemination.t100.p99: [1450247349]
   dissemination.t100.max: [1950262131]
+  dissemination.arrival.mean: [37816155.36042823]
+  dissemination.arrival.p50: [20447231]
+  dissemination.arrival.p90: [30408703]
+  dissemination.arrival.p99: [654311423]
+  dissemination.arrival.max: [1950262131]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.003965107057890563]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13792341539.52442]
   age.p50: [2952790015]
   age.p90: [48318382079]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1066253]
   bytes.wirePerSecond.p99: [1848674]
   bytes.wirePerSecond.max: [1848674]
+  bytes.wirePerSecondPerNode.mean: [33329.28095238095]
+  bytes.wirePerSecondPerNode.p50: [30574.77142857143]
+  bytes.wirePerSecondPerNode.p90: [51405.84285714286]
+  bytes.wirePerSecondPerNode.p99: [79010.28571428571]
+  bytes.wirePerSecondPerNode.max: [79010.28571428571]
+  bytes.busiestNode: [23]
   bytes.request-first: [20220]
   messages.request-first: [86]
   bytes.request-delta: [16880556]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [8.669492172584956]
+  infos.perNodeAndUpdate: [6.74578083237877]
   workload.updates: [485]
   workload.sources: [29]
   workload.overtaken: [0]
+  workload.share: [0.05376231760137122]
   workload.kinds: [3]
+  readable.keys: [42.047497907174076]
+  readable.pending: [12.164002499825925]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [1810]
 runs:
   - { seed: 1, fingerprint: "2ce1be53e2d87995", events: 445867, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-9TJ4bKlnYpY-4setDFdaAGb-xxNDxd6FkdIF2RNPPMUAf-TgsRWlcji9G7PjpQPKtUCcrNlRLMvh5pJiMvmFcvj13TTAGQxyL_MUyisowxPcyDdGlstze6hiwzvCAFdntteqCb5rIZAdbsOsDPVMzP3E3Yh7w1DCmmhUfrH-r8SfOmX2Zae2VOdtVc0YCWQgT5fIruZpVO7ts12ZSAyIakMgf3WZ43eQrPACLQPzwODf3nEX0KDKvf5jeibUtHMeqwgsuDB8KcqpRXKPwc60_sWvbulKYX8j2zfph9G_uZuuJd9BGnicKJNvjXkNWBW9VuB1MqcLztHxrWQSIzPhvzEy5TNokNyNEy-3dIXkTqjxwNGuUyoxbs6pStcVkbsV21AE0WcrPKFDeR9QIXLMA_rhyC2YARzIyiWI09IIGQEI02SzLAK2iRORqZ-8rlTc6HU9wwQlE4C-_sN4Pmcis25ZFPhOcmoAtW2BAoT5b" }
-digest: "c5d67095"
+digest: "6bb2052c"

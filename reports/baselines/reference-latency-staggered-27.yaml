@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-staggered-27
 settings: "f6f5a1f7"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [41557128]
   dissemination.t100.p99: [1451949380]
   dissemination.t100.max: [1952097204]
+  dissemination.arrival.mean: [38709730.34892942]
+  dissemination.arrival.p50: [20971519]
+  dissemination.arrival.p90: [31457279]
+  dissemination.arrival.p99: [654311423]
+  dissemination.arrival.max: [1952097204]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.003965107057890563]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13791904208.306833]
   age.p50: [2952790015]
   age.p90: [48318382079]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1170190]
   bytes.wirePerSecond.p99: [2644692]
   bytes.wirePerSecond.max: [2644692]
+  bytes.wirePerSecondPerNode.mean: [37327.22592592594]
+  bytes.wirePerSecondPerNode.p50: [41363.27142857143]
+  bytes.wirePerSecondPerNode.p90: [66290]
+  bytes.wirePerSecondPerNode.p99: [88210.07142857143]
+  bytes.wirePerSecondPerNode.max: [88210.07142857143]
+  bytes.busiestNode: [10]
   bytes.request-first: [24438]
   messages.request-first: [95]
   bytes.request-delta: [18932740]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [9.697976326842307]
+  infos.perNodeAndUpdate: [7.589232531500572]
   workload.updates: [485]
   workload.sources: [29]
   workload.overtaken: [0]
+  workload.share: [0.053384035859098185]
   workload.kinds: [3]
+  readable.keys: [42.04683103225661]
+  readable.pending: [12.164662778786242]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [1981]
 runs:
   - { seed: 1, fingerprint: "761ceb1f802639da", events: 494150, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-0j9D3rVhhVEJ1XTplb7TOVKNczlNq6WrAD86RtSoWHP0H5_rBy1V99EXYb2F1g6N6cA9uIqm-tVzAPX_laJvENO6fUZU8uyp39V6Tb1DzEtJruOiW9iz7fYEmRq5nXUm4NpvCCcsc0krCq4cSLJOSZBmwrs01g9HhHXf25tbYG8ranhbcKXEn-dY2XAXVNsjgO6nLJD8-2Wezj6Xo0j5szjhNeX8h60y0OUwgYpLDLXlIlg8-Eja7j93q6Y5L29h_7a42ByNWVT2vNPtBag0AKhvvwD3s13u1EoN6Z7DBkUud9TjVF5XOZXanswSfAkI8APFsOezhj96I9YoBJV92rfY0V168FxvFapbeKCc7Uesh2RJjM87V8SP4fHs9nqqJtfVYP_3DiC90MtKEnuoMB-f-jYWmYok-ccx9-A1Biy1PiQjStF_UMGStlXcjFSacrWWkTQj9NfS9X8oODIeOvEF4eaem-SwnDvlFnVIefsO" }
-digest: "758a0b81"
+digest: "3714e808"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/staggered-3.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/staggered-3.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-staggered-3
 settings: "89994109"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3f8671cd", protocol: "c12bf2eb", workload: "8490364e" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [10552499]
   dissemination.t100.p99: [1108689322]
   dissemination.t100.max: [1108689322]
+  dissemination.arrival.mean: [31298176.222222224]
+  dissemination.arrival.p50: [10485759]
+  dissemination.arrival.p90: [10747903]
+  dissemination.arrival.p99: [1108689322]
+  dissemination.arrival.max: [1108689322]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.012345679012345678]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [11646717375.947496]
   age.p50: [1879048191]
   age.p90: [42949672959]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [3184]
   bytes.wirePerSecond.p99: [7765]
   bytes.wirePerSecond.max: [7765]
+  bytes.wirePerSecondPerNode.mean: [757.8285714285715]
+  bytes.wirePerSecondPerNode.p50: [458.0571428571429]
+  bytes.wirePerSecondPerNode.p90: [1500.1285714285714]
+  bytes.wirePerSecondPerNode.p99: [1500.1285714285714]
+  bytes.wirePerSecondPerNode.max: [1500.1285714285714]
+  bytes.busiestNode: [1]
   bytes.request-first: [332]
   messages.request-first: [5]
   bytes.request-delta: [34837]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.2016460905349793]
+  infos.perNodeAndUpdate: [2.1358024691358026]
   workload.updates: [81]
   workload.sources: [5]
   workload.overtaken: [0]
+  workload.share: [0.21109905020352782]
   workload.kinds: [3]
+  readable.keys: [5.768771276666667]
+  readable.pending: [1.1484732411761904]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "11496ea974c9657e", events: 3234, marks: "7RnJzt1gmgCujl3RGLEcYZp1YSD3jdqCvpY-899sGJnyg5AfauCuhIAIo9aG7X2jmb9wUTZO2BUDC_B4ZFoAV98zpqBslUf0rHshXwLT435D-e69fVZmaxmJ1j83sSWN1a8nnd3ehbenGQIV0Ro_WB8SYj6iAWXQ29XoBhsJkD06QDOo97TgK5aFVdOnxZBPQbtcQLnWKEjn_eHBprnnTlgGrfTWJmFhyhh2_IKPc05Vi0I2sDtbwgvDgy2C-xFBNkevSTCXYIi54EqFbsJyooiL3LI5FgiarmCaUyNULor5RoPj62d9zMxSanvAB5X1SDAbNHX825U-koapp6W" }
-digest: "0025c21d"
+digest: "2dd2c532"

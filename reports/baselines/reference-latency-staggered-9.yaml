@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference-latency/staggered-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference-latency/staggered-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-latency-staggered-9
 settings: "35543ac2"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [21038682]
   dissemination.t100.p99: [1941359202]
   dissemination.t100.max: [1941461892]
+  dissemination.arrival.mean: [32316663.467213117]
+  dissemination.arrival.p50: [20971519]
+  dissemination.arrival.p90: [20971519]
+  dissemination.arrival.p99: [738197503]
+  dissemination.arrival.max: [1941461892]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.00546448087431694]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13567104073.343914]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [26528]
   bytes.wirePerSecond.p99: [39524]
   bytes.wirePerSecond.max: [39524]
+  bytes.wirePerSecondPerNode.mean: [2592.5761904761903]
+  bytes.wirePerSecondPerNode.p50: [682.6142857142858]
+  bytes.wirePerSecondPerNode.p90: [8801.4]
+  bytes.wirePerSecondPerNode.p99: [8801.4]
+  bytes.wirePerSecondPerNode.max: [8801.4]
+  bytes.busiestNode: [1]
   bytes.request-first: [1332]
   messages.request-first: [15]
   bytes.request-delta: [202157]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.819672131147541]
+  infos.perNodeAndUpdate: [2.8372799028536733]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.1413585240212185]
   workload.kinds: [3]
+  readable.keys: [15.525268587455557]
+  readable.pending: [3.2381789280301585]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f8b852332d2cfa73", events: 24696, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOz4BCbCutPXuZVBtLuOh5Ofqng1lSkLFj3suIcS-byRyAWZrKZbxccWH0mJ2wYF8doYr-aRKPm7h-2STxFLGFBJFW7DgKPBr9xLi-PYjSo9LqX2alKNKp28xVzZelYYOM4XLD3_ryccR4Yyp8Z-MFmJc-uY58pmgFdkIPri8aG5xBtgmxX12zchrsHwhDnqxt2qdFF3u_kDz_VSIrevDLPoJOdv54QBN4tPMcQFijE3xzCQkA-j2Zg3MKVCJRJUDg5rdwD8DGWQDpt0zbNV8V2w4QSDxh9QwT0ocMcyuX96F0zNruoBRYLd5rolDGdkNzIF" }
-digest: "33fbab4b"
+digest: "e3b0d35d"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/reference/staggered-9.yaml --update
+# Recorded by: npx gossipsim check scenarios/reference/staggered-9.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: reference-staggered-9
 settings: "0b35d3ea"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "add118ba" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [648000]
   dissemination.t100.p99: [1880246378]
   dissemination.t100.max: [1881558431]
+  dissemination.arrival.mean: [15710188.663934426]
+  dissemination.arrival.p50: [466943]
+  dissemination.arrival.p90: [622591]
+  dissemination.arrival.p99: [687865855]
+  dissemination.arrival.max: [1881558431]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.00546448087431694]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [13567471426.760904]
   age.p50: [3019898879]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [27268]
   bytes.wirePerSecond.p99: [45761]
   bytes.wirePerSecond.max: [45761]
+  bytes.wirePerSecondPerNode.mean: [2668.1079365079368]
+  bytes.wirePerSecondPerNode.p50: [1587.9714285714285]
+  bytes.wirePerSecondPerNode.p90: [9084.5]
+  bytes.wirePerSecondPerNode.p99: [9084.5]
+  bytes.wirePerSecondPerNode.max: [9084.5]
+  bytes.busiestNode: [1]
   bytes.request-first: [1346]
   messages.request-first: [15]
   bytes.request-delta: [222398]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.938676381299332]
+  infos.perNodeAndUpdate: [2.830601092896175]
   workload.updates: [183]
   workload.sources: [11]
   workload.overtaken: [0]
+  workload.share: [0.13761311806333465]
   workload.kinds: [3]
+  readable.keys: [15.531857070534919]
+  readable.pending: [3.2314857866079367]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -208,4 +233,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "a91c8901817656e5", events: 25387, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWOLYwcxMh3115FVlUf9QrcpG_gVpHaAhRwDGhoA5xylRtw9aQ806oTahsgpfRprGthUBHLeYbftMOELMcQ6QOFb9W29XJ3jd49h-SX-BAAvvrwUodjvw8uf1SiYBB1kxwqs_Qvsx1_V9flZZSBg9cROGWvE1NI2oYsgHBjKqnYYlBkuq4yVK3vHomOZes_awb4R20C4RfugfcigX77MTx5lG206zVqVLvDDNbtSH9Dyq67nCYB0hhc5811SieFMAIX0hWwvK3iX01rvK0XwLcgrPDnrwHU9DQCAxAhxu7yaExkSdUAIHK18DJlkrWbh_GImmg8JXdbuAHui4eTphrCnK0REPQ-OVph2KSeMW3MFpbBbpm8NitWPVbcBa_cNh5iTGHwIFdsseqK_ZRBkI" }
-digest: "3525e897"
+digest: "6e24a687"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/region-lost.yaml --update
+# Recorded by: npx gossipsim check scenarios/region-lost.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: region-lost
 settings: "f2e1e68e"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "2ebd860f", stop: "0e7c22ea", network: "9c3d8f7b", host: "44eab019", faults: "19da7045", measure: "c11d4777", cluster: "6c234339", protocol: "c12bf2eb", workload: "6817c76e" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [188349015]
   dissemination.t100.p99: [2506374946]
   dissemination.t100.max: [3506374946]
+  dissemination.arrival.mean: [77230445.99482368]
+  dissemination.arrival.p50: [61865983]
+  dissemination.arrival.p90: [121634815]
+  dissemination.arrival.p99: [419430399]
+  dissemination.arrival.max: [3506374946]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.0006470397929472663]
+  catchUp.mean: [494897077.6666667]
+  catchUp.p50: [497627210]
+  catchUp.p90: [515687763]
+  catchUp.p99: [515687763]
+  catchUp.max: [515687763]
   age.mean: [20990547515.970123]
   age.p50: [12348030975]
   age.p90: [59055800319]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1826508]
   bytes.wirePerSecond.p99: [2740252]
   bytes.wirePerSecond.max: [2740252]
+  bytes.wirePerSecondPerNode.mean: [33445.61342592593]
+  bytes.wirePerSecondPerNode.p50: [27470.2]
+  bytes.wirePerSecondPerNode.p90: [70832.375]
+  bytes.wirePerSecondPerNode.p99: [76373.9125]
+  bytes.wirePerSecondPerNode.max: [76373.9125]
+  bytes.busiestNode: [21]
   bytes.request-first: [36786]
   messages.request-first: [128]
   bytes.request-delta: [18796874]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [1055760687]
   detection.returned.max: [1055760687]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [35.853846153846156]
+  infos.perNodeAndUpdate: [32.56894586894587]
   workload.updates: [130]
   workload.sources: [2]
   workload.overtaken: [0.0019411193788417987]
+  workload.share: [0.03968854247150857]
   workload.kinds: [2]
+  readable.keys: [1.9786033288971914]
+  readable.pending: [0.021396671102808615]
+  readable.growth: [0]
   recovery.membership: [515687763]
   recovery.connections: [3141970211]
   recovery.dissemination: [515687763]
@@ -216,4 +241,4 @@ metrics:
   infos.sent.system-db: [36]
 runs:
   - { seed: 1, fingerprint: "30d1bec2bcf22530", events: 503330, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy0mZ9dcgx6ngtVR6yOuWWe8T-fYMP8qeMU01-OxT-wSrGfwykHBl1buCIMPYnlCQiDvAieNVgn7qjLAfU7uUSMMgVwrFwSqLxbbZBsZrwBQMstBMKZebfpkmcSyfKR_vT3dSS5S9S6l2qvJgdgD_aIrMeZ5mGFlGXDa8YSUcJeI8CuMcwXq693FAKkcailzG36Auw0SdZ8Xnic1-nscKTFrdPc7fypzriiFqMWHarhDq312qG9kjPGGBiszjA3X2dEW7t_Q4cxjqFGHbNIRe82IS4v6XmrNSGgTSccnGXfrY8JZHAU1J8PUlzpE0AVWK0QjJGjYJhgmd463h5TQZ_Ke-kO2pIH0bYRsWQ1HK00fj3Il_0t7N7iAlsZ6zoJ4yi3JK6t4-rdddfojb_jiUJqhoC0fZEh7GU01jQt08c_eVoOurWHryq7m7d1E_WqhGRLYeAlMIePLle0ICC6-TPV93tbkefN_4fXOobKqv1j_29Uw3tfb68LvW78BUahZ9XJlVeT9ETntI2Wdvm1J-BuTXpzgzXgP5HDVC7b" }
-digest: "b8f96545"
+digest: "ff474a9b"

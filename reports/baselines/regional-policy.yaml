@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/regional-policy.yaml --update
+# Recorded by: npx gossipsim check scenarios/regional-policy.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: regional-policy
 settings: "33d2c96e"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "e75b2d0f", stop: "0e7c22ea", network: "3a003c7d", host: "44eab019", faults: "1a2aaa18", measure: "30c20a65", cluster: "0f29d1a6", protocol: "fec2fa40", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [105544743]
   dissemination.t100.p99: [125176889]
   dissemination.t100.max: [138091559]
+  dissemination.arrival.mean: [48345741.00364452]
+  dissemination.arrival.p50: [49283071]
+  dissemination.arrival.p90: [90177535]
+  dissemination.arrival.p99: [115343359]
+  dissemination.arrival.max: [138091559]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [9489037752.025164]
   age.p50: [9395240959]
   age.p90: [20401094655]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [207116]
   bytes.wirePerSecond.p99: [208475]
   bytes.wirePerSecond.max: [208475]
+  bytes.wirePerSecondPerNode.mean: [5940.292857142858]
+  bytes.wirePerSecondPerNode.p50: [1419.2142857142858]
+  bytes.wirePerSecondPerNode.p90: [18897.214285714286]
+  bytes.wirePerSecondPerNode.p99: [20406.64285714286]
+  bytes.wirePerSecondPerNode.max: [20406.64285714286]
+  bytes.busiestNode: [2]
   bytes.request-first: [0]
   messages.request-first: [0]
   bytes.request-delta: [121581]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [0.8078590785907859]
+  infos.perNodeAndUpdate: [0.9245257452574526]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -204,4 +229,4 @@ metrics:
   infos.sent.store: [1189]
 runs:
   - { seed: 1, fingerprint: "b937b7487471476a", events: 105187, marks: "BxpsG7LdHfzW61RJ1KTyYB8NsdN7tV3PmskD8TS66N1GY9xW9iEL-TdesU5z1bdX-1BcYtX62isMzxV-OcdIXjwmCrqjQ-LuNwPHUXRLWZRpda8hn5hGpREZIGHzn5So9PcEX4Uem0fq6_9Cza-ovzJPDOip0B61D3sRhy1Q_tbaEJAaZIzqdvUclDkVO356SwfF3sLSfCzaa7X_aaz2wDlLOLYhZe5T-4DwfwtGAUfqQolJqzhHAya4Idw4LhRgkZUs2aoK_IPd9rUVqZj1M7gcD-5CHCCPu3DR6UODTr-GiUusarR6pM7lMlmr3yjhFHbg5tyxKIYj8nDeFg572qCbHIXNz3Eogkm7y28xsOPiiZZHoMiI_D1HSIqEwQ0DY6gMtcUrq7rZzYzRSeNsbuNYpRbe83ltfpO52f1_NILtRjId2qiSfNRWfLfSzGWxWTP0e7ZMqGT7YHtkVOazLS_RDJdRmUFmQkie40oLpJWL4QyOdMkbd-PiYX2Id7" }
-digest: "4d0c9d9c"
+digest: "8884312f"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/releases/relay-crash.yaml --update
+# Recorded by: npx gossipsim check scenarios/releases/relay-crash.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: releases-relay-crash
 settings: "b477ebf2"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "1da13f9e", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "25c8b89f", measure: "69dae927", cluster: "f0576d91", protocol: "d7b4caf7", workload: "457b7e0a" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [53493722]
   dissemination.t100.p99: [1841653563]
   dissemination.t100.max: [2141653563]
+  dissemination.arrival.mean: [59365536.604216866]
+  dissemination.arrival.p50: [32505855]
+  dissemination.arrival.p90: [53477375]
+  dissemination.arrival.p99: [1342177279]
+  dissemination.arrival.max: [2141653563]
+  dissemination.completeShare: [1]
+  dissemination.late: [0.012048192771084338]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [8973357036.8844]
   age.p50: [5234491391]
   age.p90: [25232932863]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [112410]
   bytes.wirePerSecond.p99: [204450]
   bytes.wirePerSecond.max: [1516590]
+  bytes.wirePerSecondPerNode.mean: [4926.15625]
+  bytes.wirePerSecondPerNode.p50: [3332.03125]
+  bytes.wirePerSecondPerNode.p90: [11244.5]
+  bytes.wirePerSecondPerNode.p99: [12470.6875]
+  bytes.wirePerSecondPerNode.max: [12470.6875]
+  bytes.busiestNode: [5]
   bytes.request-first: [2934]
   messages.request-first: [25]
   bytes.request-delta: [240097]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [1.61015625]
+  infos.perNodeAndUpdate: [1.7484375]
   workload.updates: [320]
   workload.sources: [1]
   workload.overtaken: [0.02530120481927711]
+  workload.share: [0.19802542901878617]
   workload.kinds: [1]
+  readable.keys: [0.997735983195055]
+  readable.pending: [0.002264016804945055]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -210,4 +235,4 @@ metrics:
   infos.sent.store: [509]
 runs:
   - { seed: 1, fingerprint: "c235dc57bc886466", events: 33287, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2ccZETkJMh3uwpN8JqAFRvDSw0QsPX6Y3yepOSWmdzY43xBtZGie9VG8NIZdlzaBeZTwSxReFi1akuJp85G5wq8ziX1gc28nw1lbPb1uAMOA5MrWT82cv76bamTYAMytCMGHes8KB55fbOgt2Naxc0Rbho1dM8_AUHOQw6fMx7_CX380ILeDpjpnynxSyaU__NHmUsuVshLejfFBKDZSbKAcL1vFE3LBryhhc5DLXEGJDvf8UoE-zzCJUgKmqHnBiC4aakDyYL5eiimq0fY9Tn0Jbs0BXpKPRMQQo2fpQg2eVNjQN5UhvRGN5D2A38JCxGakLhh7ElwJtnw1JAF7oxIG0ylpeFWeWwccfrIJ0pL_ZwxCnIuv6aCe8lyVD98oiJjCHIkVa359YbqbqhWxIsxl0kzoIrATuXxd" }
-digest: "49138b2f"
+digest: "bc91f483"

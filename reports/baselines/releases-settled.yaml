@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/releases/settled.yaml --update
+# Recorded by: npx gossipsim check scenarios/releases/settled.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: releases-settled
 settings: "08f1205b"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1da0cf5", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1979711487]
   dissemination.arrival.max: [2061401375]
   dissemination.completeShare: [1]
+  dissemination.late: [0.043233082706766915]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [8727783959.98725]
   age.p50: [4966055935]
   age.p90: [24159191039]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [35319]
   bytes.wirePerSecond.p99: [89293]
   bytes.wirePerSecond.max: [89293]
+  bytes.wirePerSecondPerNode.mean: [2763.7814814814815]
+  bytes.wirePerSecondPerNode.p50: [1055.2]
+  bytes.wirePerSecondPerNode.p90: [7478.1]
+  bytes.wirePerSecondPerNode.p99: [7478.1]
+  bytes.wirePerSecondPerNode.max: [7478.1]
+  bytes.busiestNode: [1]
   bytes.request-first: [1302]
   messages.request-first: [14]
   bytes.request-delta: [74645]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [0.6831566548881036]
   infos.perNodeAndUpdate: [0.8405967805261092]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -216,4 +233,4 @@ metrics:
   infos.sent.store: [270]
 runs:
   - { seed: 1, fingerprint: "94620b449e53f4f1", events: 11097, marks: "BxpsG7LdHeSICHMRVwTU1ZvrAU7tESg-J5mbIXIxhV5C5Cu9xYs6r-3O8BzdnUT7LeTcdge8ipOnvEZ7FinZLXUSVVizQOJvv-DHI9IpLRXWRUi-Qg2JMdciCffYzVwgAaoipcarf5VOgfGp48Zv6ykDSSTQHqejECzBQiHZsGgf8SF_xIZT4wrcIhcY__WxWdoJZBf0GuGhnvOlMu0fonN3Kh4SAGTNZix2cfBeWdUjb3pmJL09RZ48haTfXevvmawmt4snuNKwasBbPjL2wzysDKwdYbDc64frJHyR8cKcapgrLb63c5GqmPGf0chCKC4xthsTb8ltWaHCL9b_N5jbjtWxDVTaBkLw7Gr4TUnCnZbjn3rpoVzbMXfDfR2NRI8w47rK3E5XEtg" }
-digest: "8fcde69b"
+digest: "bfcc35aa"

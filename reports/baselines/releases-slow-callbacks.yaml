@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/releases/slow-callbacks.yaml --update
+# Recorded by: npx gossipsim check scenarios/releases/slow-callbacks.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: releases-slow-callbacks
 settings: "e406fbcd"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "062635a3", stop: "0e7c22ea", network: "843d0e26", host: "613b9df8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "67e3aa29", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1979711487]
   dissemination.arrival.max: [2071937200]
   dissemination.completeShare: [1]
+  dissemination.late: [0.02756570895739845]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [11662153922.359077]
   age.p50: [6308233215]
   age.p90: [32212254719]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [2013126]
   bytes.wirePerSecond.p99: [3290831]
   bytes.wirePerSecond.max: [3290831]
+  bytes.wirePerSecondPerNode.mean: [33478.189583333326]
+  bytes.wirePerSecondPerNode.p50: [37900.75]
+  bytes.wirePerSecondPerNode.p90: [55479.775]
+  bytes.wirePerSecondPerNode.p99: [58815.15]
+  bytes.wirePerSecondPerNode.max: [58815.15]
+  bytes.busiestNode: [40]
   bytes.request-first: [120240]
   messages.request-first: [291]
   bytes.request-delta: [18376937]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [0.999125304747548]
   messages.perNodeAndUpdate: [3.2687392611683848]
   infos.perNodeAndUpdate: [3.142271620847652]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -216,4 +233,4 @@ metrics:
   infos.sent.store: [32063]
 runs:
   - { seed: 1, fingerprint: "6298d09df6070b3b", events: 755040, marks: "BxpsG7LdHUpH7_anG_dA8427FM-_106sDcm_fAVqnlYLkzpk02MmJ3wQHwgFs_6bXyCN5BLKy-Ow2p3Sd4pNM9AMgDqOoBhOdEMJMpjInWiYn96rc2K2TnVp7jhMvkbwMwrJJ8USttiYd6bZ2SPOvlvClPEGWfhgd1oXfJoyiExTBGEdsQ41pvghx_n9Wuqvd9wjWIJWxMxc8cNFdxok85ljRFvbJ6krMr1Pzye8t2zHK0UQ7CL11D2_FgmHwgrbB1RNZFmJrRqzeYR3quWZkRcpiYB60crYQ1kF4YBdXKu95yA_gvg82K5Yvn7msEkEz75KL_Sid61mvhhjUZOHwZHL57f74_0MSqwbZeBqyNR0w2mmwkqeeI4fduF_-M2Nmg9LAMfrLRHBouiFRf6iBH8a30e-4XmSN24L5NE4j-6I-5Z0KwJHKXZTgkwoHzBRGWgkZTEVzD9K0fVfI-KNw0j5XQVgbYt83ue7PJShWs60uR4Emtk_fwc4lk_Hv7pdsFEX0E1CvtxpEJ9Re3jmdFu3AUJzD79csl_vaKg7jOHcFdHbY4PN8ZFReK6HwssZw1m7ktLmZgfA1XwoA_N4_gQ1VDndCN" }
-digest: "01ef391e"
+digest: "7b298d15"

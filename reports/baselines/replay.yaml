@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/replay.yaml --update
+# Recorded by: npx gossipsim check scenarios/replay.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: replay
 settings: "e381758b"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "f89fb48a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "333cc702", protocol: "c12bf2eb", workload: "2f8a27f1" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [190863448]
   dissemination.t100.p99: [1070722746]
   dissemination.t100.max: [1101880573]
+  dissemination.arrival.mean: [51449411.33039259]
+  dissemination.arrival.p50: [36700159]
+  dissemination.arrival.p90: [94371839]
+  dissemination.arrival.p99: [738197503]
+  dissemination.arrival.max: [1101880573]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [16191033932.604353]
   age.p50: [7381975039]
   age.p90: [46170898431]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [2445862]
   bytes.wirePerSecond.p99: [2488265]
   bytes.wirePerSecond.max: [2488265]
+  bytes.wirePerSecondPerNode.mean: [135343.29305555555]
+  bytes.wirePerSecondPerNode.p50: [3512.616666666667]
+  bytes.wirePerSecondPerNode.p90: [435316.7166666667]
+  bytes.wirePerSecondPerNode.p99: [436004.85]
+  bytes.wirePerSecondPerNode.max: [436004.85]
+  bytes.busiestNode: [3]
   bytes.request-first: [1766]
   messages.request-first: [19]
   bytes.request-delta: [8062162]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [4.123798076923077]
+  infos.perNodeAndUpdate: [4.322115384615385]
   workload.updates: [208]
   workload.sources: [25]
   workload.overtaken: [0.0030877812086457872]
+  workload.share: [0.9728528533914004]
   workload.kinds: [4]
+  readable.keys: [13.264155528456303]
+  readable.pending: [4.29449504323275]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -218,4 +243,4 @@ metrics:
   infos.sent.table-stat-added: [220]
 runs:
   - { seed: 1, fingerprint: "07f3a41cca768dd3", events: 82429, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TR54uHUc-S_vg6CxCy4u0TLK2_s5MNDPvoxZPlDp6Ael9KVXV0s9pda4OO1Djx0-mD6UrVz4SuEAF36fyYgtuugM2bLl4s0_PBg3kTt7-bM0zFPOSSkRl524GB6mEXKFkWjaKKQerDH-0NMpN6ON468roqyVcI8OPVuvo5Rt9yrZeI6hSvWEi3hN-cq3fg6yY9M5N_829hf_JhXK0Ohkn9ss_A2V6FKtKTVdj0soQUfALKWEfWiIciRA7BCRaXZkJJNgNBDDM_uL5dwLzRuzzVfEN8AnFHxTt_oJeGoWtTs2NL-zDYsF1fcQ6" }
-digest: "05971738"
+digest: "46b3ff00"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/research-network.yaml --update
+# Recorded by: npx gossipsim check scenarios/research-network.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: research-network
 settings: "39052e94"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "3170c1f1", network: "f7ef5bbd", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "94699da5", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1006632959]
   dissemination.arrival.max: [1100199949]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4145954007.4378586]
   age.p50: [3355443199]
   age.p90: [9395240959]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [6983130]
   bytes.wirePerSecond.p99: [28800470]
   bytes.wirePerSecond.max: [30710670]
+  bytes.wirePerSecondPerNode.mean: [53415.80915815459]
+  bytes.wirePerSecondPerNode.p50: [4251.709185666788]
+  bytes.wirePerSecondPerNode.p90: [181414.7542834618]
+  bytes.wirePerSecondPerNode.p99: [337861.7006089312]
+  bytes.wirePerSecondPerNode.max: [337861.7006089312]
+  bytes.busiestNode: [1]
   bytes.request-first: [48610]
   messages.request-first: [142]
   bytes.request-delta: [2547271]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
   messages.perNodeAndUpdate: [0.5912616719358871]
   infos.perNodeAndUpdate: [1.026009116976693]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -222,4 +239,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "016ed4d566e83020", events: 171022, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDReoxbwsMy2A66ehY5dNSkxdjKi809eAJvk1qOaL1RmvEtXOBeGcROkvd2KpPIlw-wy5KcIB7N_egYHjLL-fBroJCSCSFmeSrkgacGpCGDGAkRs9m5XwSrXGttd2HHEajf59ay2SDWJm1-qpY_KDFhuDoZNfg9TG_pV46zWE3AXo29U7iVP0FMa_mGvE0lSh4TWuipjoUfz4p5umPargcfPyLg_Ik-mPo3q49YdJgshV-qHms0_w7nJ9Ibhz1Q04PHUfuHFSy7vL3y34Nvl5SPqT3EdRgu7o_nYthCBDx9_fAte5y47Q4_3YzomC1wEXCbJQVCZxIhnBDsfki0sLVNc2gWVTt" }
-digest: "94203780"
+digest: "83260cb6"

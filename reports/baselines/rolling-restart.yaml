@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/rolling-restart.yaml --update
+# Recorded by: npx gossipsim check scenarios/rolling-restart.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: rolling-restart
 settings: "ba4116b8"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "9543045b", host: "44eab019", faults: "a7b1b40f", measure: "c11d4777", cluster: "cc0ea12a", protocol: "c12bf2eb", workload: "13e084aa" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [989855743]
   dissemination.arrival.max: [1004613407]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [6184027.94117647]
+  catchUp.p50: [7023595]
+  catchUp.p90: [7229983]
+  catchUp.p99: [13360231]
+  catchUp.max: [13360231]
   age.mean: [21503323008.232304]
   age.p50: [11005853695]
   age.p90: [59055800319]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [345819]
   bytes.wirePerSecond.p99: [468895]
   bytes.wirePerSecond.max: [551307]
+  bytes.wirePerSecondPerNode.mean: [11822.448148148149]
+  bytes.wirePerSecondPerNode.p50: [10446.258333333333]
+  bytes.wirePerSecondPerNode.p90: [20040.266666666666]
+  bytes.wirePerSecondPerNode.p99: [27995.458333333332]
+  bytes.wirePerSecondPerNode.max: [27995.458333333332]
+  bytes.busiestNode: [1]
   bytes.request-first: [22842]
   messages.request-first: [112]
   bytes.request-delta: [5352898]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [1399068060]
   detection.returned.max: [1399068060]
   detection.undetected: [17]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [125.81481481481481]
   infos.perNodeAndUpdate: [123.83564814814815]
   workload.updates: [24]
   workload.sources: [1]
   workload.overtaken: [0]
+  workload.share: [0.032142283259784396]
   workload.kinds: [1]
+  readable.keys: [0.9975093025063213]
+  readable.pending: [0.0024906974936786705]
+  readable.growth: [0]
   recovery.membership: [13360231]
   recovery.connections: [85012483206]
   recovery.dissemination: [1399068060]
@@ -224,4 +241,4 @@ metrics:
   infos.sent.system-db: [52]
 runs:
   - { seed: 1, fingerprint: "a99522f53ab11b88", events: 242359, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7uUK-pU08PieaQUcEG6FCRF4jnnPgM0XipTljxHQ4QiKf6LDbFY8HmUExi-62Rk8KXBleKy7B9k7YgaRErm3G9q6UpzwTfdtnTqqqidDrf8HdRbeLjczz5FjJ6q-Lq4rr7YEEwhe9VuxXkeIp7c7sAwVl1UF8Oo7J9RGbJ7VzTDpfsDK6KhO9TYAhjhHlouu-XdpEsbM4f2KuFf5ZSXDXNM4DXd2Ao5JTqW8Z-qRqgCCYMYv4TWKdXp0kMf3_SiJ4i9xQsQePrFCx77XjhDgEBSRU8dEFiC_DSfVkZe2VRyU83btI7nyFupTXS-aspSpy57KsSQSzx2z1MW9NlfsbFb5ctt4-1LS" }
-digest: "7a8ab7ba"
+digest: "c3c59505"

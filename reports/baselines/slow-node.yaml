@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/slow-node.yaml --update
+# Recorded by: npx gossipsim check scenarios/slow-node.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: slow-node
 settings: "35d3fcb9"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "7b8bb5d4", host: "44eab019", faults: "77863271", measure: "c11d4777", cluster: "960f5582", protocol: "c12bf2eb", workload: "1c04c31d" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [17390197]
   dissemination.t100.p99: [629583537]
   dissemination.t100.max: [982621099]
+  dissemination.arrival.mean: [8532813.742636908]
+  dissemination.arrival.p50: [5111807]
+  dissemination.arrival.p90: [7602175]
+  dissemination.arrival.p99: [20447231]
+  dissemination.arrival.max: [982621099]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [16512386896.69128]
   age.p50: [6039797759]
   age.p90: [47244640255]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1075000]
   bytes.wirePerSecond.p99: [1116464]
   bytes.wirePerSecond.max: [1116464]
+  bytes.wirePerSecondPerNode.mean: [25515.551666666663]
+  bytes.wirePerSecondPerNode.p50: [2792.0666666666666]
+  bytes.wirePerSecondPerNode.p90: [76478.88333333333]
+  bytes.wirePerSecondPerNode.p99: [101012.25]
+  bytes.wirePerSecondPerNode.max: [101012.25]
+  bytes.busiestNode: [12]
   bytes.request-first: [13154]
   messages.request-first: [68]
   bytes.request-delta: [2575160]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [2.6348148148148147]
+  infos.perNodeAndUpdate: [2.813925925925926]
   workload.updates: [900]
   workload.sources: [30]
   workload.overtaken: [0]
+  workload.share: [0.08497305789691817]
   workload.kinds: [1]
+  readable.keys: [29.532791342817102]
+  readable.pending: [0.4672086571828978]
+  readable.growth: [0]
   recovery.membership: [0]
   recovery.connections: [0]
   recovery.dissemination: [60178025]
@@ -216,4 +241,4 @@ metrics:
   infos.sent.system-db: [29]
 runs:
   - { seed: 1, fingerprint: "e276912f564d4b00", events: 352172, marks: "BxpsG7LdHtF_pxEZ3aM5BwZEncqxXuJWVuE75NoHdeWaXke460AbD0Mfhp7kos_p66iU_il6YCbkVR873N1lf05ZCH9IsyZoSQjncaUUqO97ou-NfKywIf6LQgd46mMGwvXZrfAVHZ2uMtug2X68Kt5g2ygjzvPfUeuIVu28XGrRdCsYaXrNqyKSQ7h_ShP1NvhwRbuLeAE-t0KhKXPeigNRx9boFgtoG9cUfXyrx4BHYJL92d2T5glRzu6m6uiHhAU5x0cPvKu5UjhZA8es1Ard2Qh_ECq-08vfbmP_7y4NnJxEMWOeqaN2_cUl7hMm5ttMC2GzTJl0rt-tFXI_-_f8AAa516ouLgWEgIyorBqjL15BiI4EC_PqX49vGmXeKl7uzJG0HMeXKuwUNVQ-tZ07hVq-N2kA6c3ay71TIWYgYRVKAcnMnf3vDjnI6grWpWpZKqJ5XgH07I6x800kHU03KloNLdZU_wQ1HPCAAUexjqa4dOaQqKUUHSTJQamfKPS-v3Ela_teRJk7-fiBameivxAKpwRwagqwzRz_B_ji9c6vuXYybMuvEp" }
-digest: "09a00e07"
+digest: "b0c09d13"

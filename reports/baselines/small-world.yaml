@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/small-world.yaml --update
+# Recorded by: npx gossipsim check scenarios/small-world.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: small-world
 settings: "0e64a6e1"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "096539c7", network: "5cdefe5a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "85ae2db3", protocol: "c12bf2eb", workload: "af16eb6c" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [71013192]
   dissemination.arrival.max: [71013192]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [5088637410.180336]
   age.p50: [3825205247]
   age.p90: [11811160063]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [52212763]
   bytes.wirePerSecond.p99: [78356944]
   bytes.wirePerSecond.max: [78356944]
+  bytes.wirePerSecondPerNode.mean: [441996.951305542]
+  bytes.wirePerSecondPerNode.p50: [488637.27478988894]
+  bytes.wirePerSecondPerNode.p90: [587703.8594944512]
+  bytes.wirePerSecondPerNode.p99: [620406.3507806677]
+  bytes.wirePerSecondPerNode.max: [620406.3507806677]
+  bytes.busiestNode: [54]
   bytes.request-first: [278700]
   messages.request-first: [813]
   bytes.request-delta: [125681136]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
   messages.perNodeAndUpdate: [6907.783333333334]
   infos.perNodeAndUpdate: [6354]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [0]
+  workload.share: [0.0010177541555246303]
   workload.kinds: [1]
+  readable.keys: [0.3469075573721002]
+  readable.pending: [0.6530924426278998]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -224,4 +241,4 @@ metrics:
   infos.sent.system-db: [78]
 runs:
   - { seed: 1, fingerprint: "07f1a132b8a5627b", events: 1488807, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHowtlg05fpPFYEj2rStpKEPGD8RpPWZm1jVsnEY1VNoTDuYVaM_nEwK0sjX7jO2nVyYZatLHP_7ZHdN0D_S8kDI-xJBUnGG1XXMVs0kpYzOGo3X7_CwXso0BvPRr5kmRCekMAGDqdu1wYoLGuq6mx_P8xL_DV0i3NSRxpnSyucvRWmZtmI-jq7fSl9cOm1YZRdgV-tzGtANBh4sJiwQ33mYOrkXRgX2tTO3_2UhJCcTqMsybeY7sms0A562mm11aThyzVvz_DIfk2Ijf36rKzZlkHjBhOrkl75CnKzeWaXyAKn0I6qL-jTFzy0dSAZsY_7II_v2bxO6jILUJroMIfTvX7eOrxkqmWVWDI9xZJW39hDkNluX4kcSEoQ759QemW4sT_bohK5yoeB5jGnsNu67yGMhy0VXDf678NPjazOdVvZZklEtJjHV-qw4PVn89jzFU2_0Ff2eTl8ZmY6AiQnxx1gPmWbgPr_T-JP3GQXjkb9PL4rmjzSTnjA2Oc0_PquCv7dbxNqTwWF5ga4Byi6iq1r5ZR5RYhk5pU7MnfHFe7frQYzTOUzlB9u6sj3jpi-irWqDl988I22aj8qu2XJOW5PSbyEa" }
-digest: "0f73e13f"
+digest: "f20c0090"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/stamps-delta.yaml --update
+# Recorded by: npx gossipsim check scenarios/stamps-delta.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: stamps-delta
 settings: "733bce59"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "8b94d578", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [962048912]
   dissemination.t100.p99: [1133692659]
   dissemination.t100.max: [1144705449]
+  dissemination.arrival.mean: [78237384.74812278]
+  dissemination.arrival.p50: [42991615]
+  dissemination.arrival.p90: [155189247]
+  dissemination.arrival.p99: [956301311]
+  dissemination.arrival.max: [1144705449]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [10444236693.810106]
   age.p50: [7113539583]
   age.p90: [25232932863]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [948561]
   bytes.wirePerSecond.p99: [3779215]
   bytes.wirePerSecond.max: [3779215]
+  bytes.wirePerSecondPerNode.mean: [11913.29]
+  bytes.wirePerSecondPerNode.p50: [2917.6]
+  bytes.wirePerSecondPerNode.p90: [32044.266666666666]
+  bytes.wirePerSecondPerNode.p99: [94146.6]
+  bytes.wirePerSecondPerNode.max: [94146.6]
+  bytes.busiestNode: [1]
   bytes.request-first: [58876]
   messages.request-first: [153]
   bytes.request-delta: [1539116]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [0.6682088744588744]
+  infos.perNodeAndUpdate: [1.0057178932178932]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -214,4 +239,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "81cddeb87c2574aa", events: 390261, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXWUY1qOh8Iyzr1p57baOGzDznshWjZTM0EIyyfkA7c9mAh4HzaMT33Blav7YK-_8FXZJCdW-Ba42oJxDtoekyEmo6PvovuOFhNDNZsPCSXbI4erapmWavNxsmmk4iC5Nqr94j7NuFWFhcU9j-jZCbdWsjHCMtBUuJGyVAgcEYndP51aDqFaET_RnMaCGqBf9ZQILGbnlhvf7dnZ9g8tFWK88_SJNUX4qu1A7smP3MrIk-nx4pHgYjFv0_1MEtYscDs2_JAFY3U6PyfprpNkbGZoHVSM46d" }
-digest: "6cc86162"
+digest: "b698ebc7"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/stamps-full.yaml --update
+# Recorded by: npx gossipsim check scenarios/stamps-full.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: stamps-full
 settings: "d261dacc"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [962048944]
   dissemination.t100.p99: [1133692691]
   dissemination.t100.max: [1144705481]
+  dissemination.arrival.mean: [73446997.95932932]
+  dissemination.arrival.p50: [39845887]
+  dissemination.arrival.p90: [146800639]
+  dissemination.arrival.p99: [956301311]
+  dissemination.arrival.max: [1144705481]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [10444066774.70192]
   age.p50: [7113539583]
   age.p90: [25232932863]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [4343550]
   bytes.wirePerSecond.p99: [5963800]
   bytes.wirePerSecond.max: [5963800]
+  bytes.wirePerSecondPerNode.mean: [45800.47833333334]
+  bytes.wirePerSecondPerNode.p50: [3022.366666666667]
+  bytes.wirePerSecondPerNode.p90: [173765.1]
+  bytes.wirePerSecondPerNode.p99: [253689.3]
+  bytes.wirePerSecondPerNode.max: [253689.3]
+  bytes.busiestNode: [1]
   bytes.request-first: [58876]
   messages.request-first: [153]
   bytes.request-delta: [2869546]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [0.6883567821067821]
+  infos.perNodeAndUpdate: [1.0048881673881673]
   workload.updates: [0]
   workload.sources: [0]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -214,4 +239,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "ae769ca0b7fa0151", events: 396521, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyCBswN6dcTLK_9AQgzvZSj7jqQpTHV1ntuXlCt-MN2fNTQUt3H4U1tO7b8UMJmGg_XiWSSsZ3kB7pBlfCPxuqPZDezih8lpOdb4EYJsAMrfkd8Qbe3522LUOJ8O-BgQEA1hFktJb--FWuOsdwDdsuUBjcnZ3o1uqr0Jgz_vEfIcwG_J0X_RdfcLrWVJc17bkySzyEXVowouXuC5Tfo6zr6DecVPIxNCWvEy9mPl1Urxgph_1H7Q_Hmb_9vpwTdUNjW6QahJU7ZZ4UQX_78-dsx9oCTNMgyp" }
-digest: "3b21c36b"
+digest: "e5f84a57"

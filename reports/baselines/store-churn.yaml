@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/store-churn.yaml --update
+# Recorded by: npx gossipsim check scenarios/store-churn.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: store-churn
 settings: "3550c8d1"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "1c5def55", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "7b2af176", protocol: "c12bf2eb", workload: "6e91ba98" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [5214488]
   dissemination.t100.p99: [5598855]
   dissemination.t100.max: [730772211]
+  dissemination.arrival.mean: [3737379.241255365]
+  dissemination.arrival.p50: [3670015]
+  dissemination.arrival.p90: [4587519]
+  dissemination.arrival.p99: [5242879]
+  dissemination.arrival.max: [730772211]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4663900313.737962]
   age.p50: [3690987519]
   age.p90: [9663676415]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [5117910]
   bytes.wirePerSecond.p99: [5180262]
   bytes.wirePerSecond.max: [5180262]
+  bytes.wirePerSecondPerNode.mean: [67503.11899999999]
+  bytes.wirePerSecondPerNode.p50: [4662.15]
+  bytes.wirePerSecondPerNode.p90: [256847.9]
+  bytes.wirePerSecondPerNode.p99: [273802.9]
+  bytes.wirePerSecondPerNode.max: [273802.9]
+  bytes.busiestNode: [27]
   bytes.request-first: [35584]
   messages.request-first: [124]
   bytes.request-delta: [3293514]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
+  messages.perNodeAndUpdate: [1.7215505913272011]
+  infos.perNodeAndUpdate: [1.8557161629434955]
   workload.updates: [761]
   workload.sources: [50]
   workload.overtaken: [0]
+  workload.share: [0.20200486269752435]
   workload.kinds: [1]
+  readable.keys: [260.2258390749012]
+  readable.pending: [12.655374706600185]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -204,4 +229,4 @@ metrics:
   infos.sent.store: [37290]
 runs:
   - { seed: 1, fingerprint: "7c859a9dd8b08170", events: 314083, marks: "xV7HKo675fTva4tThv4rvJYF6svekiKbvhWHeRbbAtamGjqgJZq8lpQmyDJ38u0q6u8TBMIbD6xuEv6hfTInyRP__rmUkbqVi1Uv2qNsJOoiVPfGFveoKPEHsPN_uC7ajAsVjDVc5AGNAds8Bae1BlnzTjYFk6C7uWYThHiXGyY7wR6EQBHuW4cSeB06-C0U_gQDVVR7sjzm6Sb1U4Ae22J3VB3b-wRP9ALp55rj-8j3VZ-3CE_sYpggO00gYOX9W47FtmQKkGRlsrq79Ud_eLDrX0PoOKnpfdNZu-Ru0tzqhPWlrFFgVrOd4NBHCE6iibfTawtfZn1GfUPHg4_oKrwA6Kzz-YKMwk2RBadWzb5ILQkkNuKEWRa3P4HQbKFbACCz1QG9khEWN5Ntk2kYrkwg77OxYWhsul7eqKUKBYXS-UwYSajszbZopR-tAGbYBZvLRILfSBrymY-koTY7XzXnVeUovo2BChe289HciiimlYQKHsJ1U2M6z1E_gjrvv3KPlua2XR9pXJK0AkJ5EbaErwUMBW1r6ShLABUvVaFwy6XxKdqZ" }
-digest: "59c17475"
+digest: "c9c37c5a"

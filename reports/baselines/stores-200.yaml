@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/stores-200.yaml --update
+# Recorded by: npx gossipsim check scenarios/stores-200.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: stores-200
 settings: "ebd26a33"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "ee6fae49", protocol: "c12bf2eb", workload: "1f434a08" }
 seeds: [1]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [6697552]
   dissemination.t100.p99: [7450414]
   dissemination.t100.max: [917442475]
+  dissemination.arrival.mean: [5550893.035790731]
+  dissemination.arrival.p50: [4849663]
+  dissemination.arrival.p90: [5767167]
+  dissemination.arrival.p99: [6684671]
+  dissemination.arrival.max: [917442475]
+  dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [3356290063.0753307]
   age.p50: [2281701375]
   age.p90: [7918845951]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [236939292]
   bytes.wirePerSecond.p99: [251397219]
   bytes.wirePerSecond.max: [251397219]
+  bytes.wirePerSecondPerNode.mean: [693078.3866666667]
+  bytes.wirePerSecondPerNode.p50: [20667.416666666668]
+  bytes.wirePerSecondPerNode.p90: [3376137]
+  bytes.wirePerSecondPerNode.p99: [4253068.833333333]
+  bytes.wirePerSecondPerNode.max: [4536797.666666667]
+  bytes.busiestNode: [1]
   bytes.request-first: [602702]
   messages.request-first: [570]
   bytes.request-delta: [27787647]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [0.9999761030980626]
+  messages.perNodeAndUpdate: [1.7043346911065853]
+  infos.perNodeAndUpdate: [2.291242362525458]
   workload.updates: [1473]
   workload.sources: [200]
   workload.overtaken: [0]
+  workload.share: [0.06239131867788194]
   workload.kinds: [1]
+  readable.keys: [525.9261052481198]
+  readable.pending: [84.18888614976856]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -204,4 +229,4 @@ metrics:
   infos.sent.store: [293144]
 runs:
   - { seed: 1, fingerprint: "785157b9866cb2e0", events: 2721968, marks: "xV7HKo675fTvrBcwVvCVo3lGHm4aPN_0TEbwgVUaOZrcwexQVcrYprpAjqRBg6ABCtoo5tiaHy3HYt1r2YSKhqXsg4ngSgSHtEZFEqa9g_i89jaLNKNP2-cpmIoBZ2DoouaFyp5lUlSkeqe3Pn_0XpjZjeiSpVU8ddpjYYnEy_s4e_JXnUgZ5pFhgwU_m225Glz1nUp4nXDWP3Z9tp_Md4KX7yVfBOZwuqkcCO5UwWf_9ymDTcR4CuIs77J6SXyijCe6r7d0mB0ystk3uN289Fi0XFzhPYGhfwCMiNhRzAA_Jb49nEzNJ3eyeMn6T2yM-0Dc4pxZ4gIqP0YxsuWF3uhM3tQTfHzokyYh4r3l6pS_qHt-W1JnuwljRAwqtSil3aDJMgCOJxO5fCplNIm4zR7QtrpJ6RN74diyBsldID3lk0CQGd-V6wQ5EVdagZkiN0nl9WRNjG7rN9E6BvJKekcrkNsaeM9JDgrRY1y0d4-8H_1QRg5KZt36ndGx2Su6rFdP4m1u-E_FA-RD1cfBFrEpBn5U5T0Uk_seDYQOc12fMkUNU-Wa2xTxJ0AQovKvkGTlqIMN-O8zJaj_kTuz09y32OPs2aLIj9gIMWha_qC-lkbSXJ-vQytZkxnH2nJa3iNLa18lW-mnAOpweE9kCH1W1lJco5eV" }
-digest: "2b026068"
+digest: "8918693c"

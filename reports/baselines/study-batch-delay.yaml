@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/studies/batch-delay.yaml --update
+# Recorded by: npx gossipsim check scenarios/studies/batch-delay.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: study-batch-delay
 settings: "e4d63561"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "d79b6885", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "16bedc1a", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1006632959, 1010372568, 1013116656, 1010160091, 1010178933, 1010147430, 1010304148, 989855743, 989855743, 1010444950, 989855743, 1010338859, 1006632959, 1010255425, 1010443522, 10223615, 1010092680, 1010072728, 1010136888, 1010481267]
   dissemination.arrival.max: [1010647674, 1010372568, 1013116656, 1010160091, 1010178933, 1010147430, 1010304148, 1009082626, 1010268691, 1010444950, 1010237392, 1010338859, 1010162859, 1010255425, 1010443522, 10328535, 1010092680, 1010072728, 1010136888, 1010481267]
   dissemination.completeShare: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.late: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  catchUp.mean: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  catchUp.p50: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  catchUp.p90: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  catchUp.p99: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  catchUp.max: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   age.mean: [8286581554.54633, 8133321994.7599745, 8439920851.062068, 8397571336.716085, 8513477138.14918, 8198230169.915756, 8364184215.029317, 8489188050.650505, 8438121739.571301, 8402106812.6917715, 8368997513.579284, 8357291835.918934, 8219947429.618851, 8204181163.815945, 8580388894.079955, 8267084863.254015, 8300727848.263201, 8413135759.499273, 8183579821.952926, 8270461983.316582]
   age.p50: [5100273663, 5100273663, 5905580031, 5234491391, 6039797759, 5100273663, 5502926847, 6039797759, 6039797759, 5905580031, 5100273663, 6039797759, 5100273663, 4966055935, 6039797759, 5100273663, 5100273663, 5234491391, 5100273663, 5100273663]
   age.p90: [20401094655, 20401094655, 20401094655, 20401094655, 20401094655, 20401094655, 20401094655, 20937965567, 20937965567, 20401094655, 20401094655, 20401094655, 20401094655, 20401094655, 20937965567, 20401094655, 20401094655, 20401094655, 20401094655, 20401094655]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [60024, 47256, 47132, 60594, 45292, 59245, 45036, 58040, 56382, 56534, 67774, 58449, 57753, 57583, 44704, 59983, 59327, 60494, 61294, 46812]
   bytes.wirePerSecond.p99: [75582, 115536, 114859, 134210, 116352, 98801, 112686, 68848, 81612, 98670, 73940, 91047, 69026, 117640, 105358, 111521, 94573, 105573, 128533, 115664]
   bytes.wirePerSecond.max: [75582, 115536, 114859, 134210, 116352, 98801, 112686, 68848, 81612, 98670, 73940, 91047, 69026, 117640, 105358, 111521, 94573, 105573, 128533, 115664]
+  bytes.wirePerSecondPerNode.mean: [3963.3194444444443, 3223.939814814815, 3296.6111111111113, 3828.782407407407, 3103.449074074075, 3822.2638888888887, 3129.8194444444443, 3864.046296296296, 3843.143518518519, 3883.722222222222, 3828.949074074075, 3845.282407407408, 3978.773148148148, 3790.2916666666665, 3331.939814814815, 3927.3379629629635, 3902.847222222222, 3824.1296296296296, 3950.152777777778, 3198.8981481481483]
+  bytes.wirePerSecondPerNode.p50: [886, 868.125, 829.6666666666666, 3677.7083333333335, 818.3333333333334, 901.75, 812.875, 762.6666666666666, 4027.3333333333335, 3065.9583333333335, 3220.5833333333335, 3204.875, 770.75, 3078.4583333333335, 1884.7083333333333, 3922.5, 3800.2083333333335, 3060.75, 887.9583333333334, 851.5]
+  bytes.wirePerSecondPerNode.p90: [12169.875, 9597.25, 9765.25, 9498.708333333334, 9088.833333333334, 9533.625, 9320, 11883.541666666666, 9387.125, 11978.916666666666, 9278.083333333334, 9366.458333333334, 12190.541666666666, 9725.25, 9365.125, 9523.708333333334, 9697.291666666666, 9491.416666666666, 12076.833333333334, 9521.833333333334]
+  bytes.wirePerSecondPerNode.p99: [12169.875, 9597.25, 9765.25, 9498.708333333334, 9088.833333333334, 9533.625, 9320, 11883.541666666666, 9387.125, 11978.916666666666, 9278.083333333334, 9366.458333333334, 12190.541666666666, 9725.25, 9365.125, 9523.708333333334, 9697.291666666666, 9491.416666666666, 12076.833333333334, 9521.833333333334]
+  bytes.wirePerSecondPerNode.max: [12169.875, 9597.25, 9765.25, 9498.708333333334, 9088.833333333334, 9533.625, 9320, 11883.541666666666, 9387.125, 11978.916666666666, 9278.083333333334, 9366.458333333334, 12190.541666666666, 9725.25, 9365.125, 9523.708333333334, 9697.291666666666, 9491.416666666666, 12076.833333333334, 9521.833333333334]
+  bytes.busiestNode: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   bytes.request-first: [1728, 1360, 1842, 1530, 1276, 1572, 1332, 1558, 1544, 1572, 1558, 1544, 1516, 1544, 1530, 1488, 1544, 1530, 1714, 1360]
   messages.request-first: [17, 15, 18, 16, 15, 16, 15, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 17, 15]
   bytes.request-delta: [131694, 94105, 107864, 131729, 78854, 124268, 87634, 129324, 127403, 132568, 128625, 130865, 134660, 137447, 128828, 133138, 134699, 125139, 135671, 95346]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  detection.excused: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   messages.perNodeAndUpdate: [0.9385342789598109, 0.7364066193853428, 0.7479674796747967, 0.9067460317460317, 0.7133655394524959, 0.9111111111111111, 0.7216248506571087, 0.9505271695052717, 0.9400161030595813, 0.9448441247002398, 0.9341414141414142, 0.9336530775379697, 0.9592326139088729, 0.901103230890465, 0.7991143317230274, 0.9513381995133819, 0.9337301587301587, 0.921146953405018, 0.9354460093896714, 0.7306635257165293]
   infos.perNodeAndUpdate: [1.0066981875492513, 0.8341213553979512, 0.8362369337979094, 0.9896825396825397, 0.8490338164251208, 0.9912698412698413, 0.8323377140581442, 1.0077047850770477, 1.0072463768115942, 1.0003996802557953, 1.004040404040404, 1.0023980815347722, 1.0147881694644285, 0.954688731284476, 0.8490338164251208, 1.0206812652068127, 0.9892857142857143, 0.991636798088411, 0.9945226917057903, 0.8319591676482135]
   workload.updates: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   workload.sources: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   workload.overtaken: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.share: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   workload.kinds: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  readable.keys: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  readable.pending: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  readable.growth: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -241,4 +258,4 @@ runs:
   - { seed: 18, fingerprint: "150fa09803535dd2", events: 11436, marks: "uVc_bdaaxzHFZptII9kuVYQR34FWTsLmOyxUATrE9AhCLQHPTTUz70ra1-aFkp9kBu-FJIM7GEPd8nVXbAq0wf0ssx5U9hSxL0oNEyxamloqwQyBm7YJesRmRJGnW_Ze9EJ9z-K8GkNzMWEPbzWgr16yqU0DMdUt2Gwq2tG_fsmUNuBdUH_JrDGkhKIVr7kvPyT1T9jykWH_AUAVQKz2JHxBrvyLPzP8z-9kjdxZQE3GqphAq6FZAl_UWUuFT0F28FapLOBuhavCS6v0R5wAKHceJDpatGiaXadieRQmeM_Ose1BorSbn-8kBf_KtK0vHKnSIvvg-5phUcSVZy5fXG_IEYLZxRlcujT5Xh4sfMEthLM_-UJGE-Lmjx43uqx9bWstk6Ane7q3YC6" }
   - { seed: 19, fingerprint: "4a9f98816b1a4fa4", events: 11677, marks: "YzllL4srW1EaY7IyhLx4SRdu2a9MH0uteCnz0kXYDjuB2tg7td0BVw9F0ln7bUmW0zK9hWuM7kfJD_XD0fNYOvy4cGSrEs-M8Q-RgU6B4eYEA7B9AD6tJAtHE5wSjD7EogEfKbsDk8agF1A4GfNMDjvftB1h3Blz_D-fur7MOFNthvGjUxuB7OKSDZILn4FymjxTR4JYX4pIyo4SjXshbDjuMASyoPQ2m5B4pzEhQwXEBXtilhJvle71WWE-K7InHj9-DqaDng4FoZ3JsJqL6UMPd6wJIZ3KmY9k9w7ycE3hEVxvaLSk8Ly1k3Dbxmb_pLA4Y9BQpn4spxd6e6-BOLakrB33mh_hdS1kToNGNI3x3rgyR8RWiJfu4VrFIrzaNTTLEKJafG2ac5wBi5" }
   - { seed: 20, fingerprint: "0491a7eb8dcf7d65", events: 9814, marks: "4t8RV0lYr5rzxfNKuNzvHZQInx_8W8zW1ay-UB4XNXVQW_jKsHPZ3Jp6ioOXhqAvG31ofZJ5HUeiMGOWCn5AT0uWmFx0C97zQfTwxpRnLlM8_9jTBKXVHHzDdYOhWXM9J4gnm9N6sPns0u2xZgmY8WJ1AgHphQchrJfqULKfGhUj6ZeCXn02wJlBMs_0Jf26Qdid7_BXP39HM3-adytc-K9MHGrURFFMAsRNk0LlpTzraOzvPqrfinreKQ1S9qHxYiSZiSsrvGg3XLK_xlf4pNrllXAY2NbLX8vVxOh60zdJb3tqOpjgLUxFW5Pqj4r-4eZyxyUMpxu8p1NSJQ7yzlYh_iC5j2zSyRrzHyXr67vPWtE_eq4oTVmuI_15vyzClZ0q0Xrfa" }
-digest: "89a1a5a8"
+digest: "305399ed"

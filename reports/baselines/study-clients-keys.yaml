@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/studies/clients-keys.yaml --update
+# Recorded by: npx gossipsim check scenarios/studies/clients-keys.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: study-clients-keys
 settings: "ce076487"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "92e647a9", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1023410175, 1022188382, 1018183044]
   dissemination.arrival.max: [1027153644, 1022188382, 1018183044]
   dissemination.completeShare: [1, 1, 1]
+  dissemination.late: [0, 0, 0]
+  catchUp.mean: [null, null, null]
+  catchUp.p50: [null, null, null]
+  catchUp.p90: [null, null, null]
+  catchUp.p99: [null, null, null]
+  catchUp.max: [null, null, null]
   age.mean: [3487693984.308797, 3425455838.671983, 3458401305.166565]
   age.p50: [2952790015, 2952790015, 2952790015]
   age.p90: [6979321855, 6979321855, 6979321855]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1718610, 3322527, 2843701]
   bytes.wirePerSecond.p99: [1718610, 3322527, 2843701]
   bytes.wirePerSecond.max: [1718610, 3322527, 2843701]
+  bytes.wirePerSecondPerNode.mean: [37182.375, 54168.74074074074, 46771.194444444445]
+  bytes.wirePerSecondPerNode.p50: [45833.375, 56492.125, 48846.125]
+  bytes.wirePerSecondPerNode.p90: [83136.625, 80505.125, 78169.375]
+  bytes.wirePerSecondPerNode.p99: [93456.375, 97637.5, 94864]
+  bytes.wirePerSecondPerNode.max: [93456.375, 97637.5, 94864]
+  bytes.busiestNode: [1, 1, 1]
   bytes.request-first: [21184, 29730, 24042]
   messages.request-first: [92, 116, 100]
   bytes.request-delta: [1995949, 3207253, 2669029]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null, null, null]
   detection.returned.max: [null, null, null]
   detection.undetected: [0, 0, 0]
+  detection.excused: [0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1]
   messages.perNodeAndUpdate: [1.1424566768603466, 1.5011384335154827, 1.3901072124756335]
   infos.perNodeAndUpdate: [1.3847264695888548, 1.7229811778992108, 1.5958414554905782]
   workload.updates: [0, 0, 0]
   workload.sources: [0, 0, 0]
   workload.overtaken: [null, null, null]
+  workload.share: [null, null, null]
   workload.kinds: [0, 0, 0]
+  readable.keys: [null, null, null]
+  readable.pending: [null, null, null]
+  readable.growth: [null, null, null]
   recovery.membership: [null, null, null]
   recovery.connections: [null, null, null]
   recovery.dissemination: [null, null, null]
@@ -224,4 +241,4 @@ runs:
   - { seed: 1, fingerprint: "124ca02c486f4211", events: 56725, marks: "BxpsG7LdHeSICHMRVwHL28otsK9wfzGSj1DZBMOBqijTtG4dyhtxeHNP3pqEiVzaOZQ9PrXRT35jc2gu7VF_RW1DrmIFqUUcKyDV3mK7OVf5r1vZ4LKxGmPO8M0L23KrPmZYBTureR13Ew4obh1OAFCaWggGGktKGRKOUNHkRunmnhnMRPCvcWkkBqXvQ61BXWIu4NUl6oyNvonyDjgMVNyKPzNAmo0q8tgiBS6r-iber5Goy4a1zQD31krPzhb4g6Lw-LzK5GZI-yVo8olZ-dtIM0KPxwAx5sevXYtgocS2iSlr9NI5ShBzXb8La04r_3cRNfvnS-j2Q4yCz7dFJySd1Op77qL0jxE8MN0ro-FZGMg9ruSGZ8LdrwCL701v5s7UK0qhTiNAPZ2Ic04S67DZ0WAyIp1XXfLAfeXGXogV7oeQHPuoCqF8pHdLsOdRValmhDDnuD6aZCk_ZmOq2d27-e-7psAK" }
   - { seed: 2, fingerprint: "b43684ae403da771", events: 79436, marks: "EGPyipBInD02wEnB6hbDcH0GEpRzf3FUD0ANqquQPv88YN5nzQG5I3S1iXC2uUTBEG6GNhq1GoFAz_mYxFdWaDHskE56ZsL_HLpEASShHSxNRWsfPb8O9C0_dbQGGCfnle6QZKHWduzbu5xqodYrP14apR-gReLH1G3a-Ry4YjPQOrEXwHM1UqmAq0T6IkvdMe309BoWhjavEu38zvDckT0IaO2j6pERzmzmZStQcZakfRkAXHpTGtiR2ErxiMwt307z-u1oOoOnK201kbpnjrhCjdF7Lyl_ib9uGtsV-J0mkndJ0YQQBxHpr7j4aG5UWjXaGg7GRdrFyE-mociHb7eOHrf8bCoGsVGtwU4674pxRtwbtRQ4OSW02vBWAGFUUu0KrpGXzMiCIcECmyJ8MZjdlyT7QhHqPzCOtTjwMMwkuQrnsgAKeB_hOQll-WsNQAkbJWwnn-_iJJcvwC1HOsKA-B5O4LUZiFDjSNqkk4nWuSo" }
   - { seed: 3, fingerprint: "37a5daa6dd9eabad", events: 69813, marks: "knklRl8bvVx9lFcuhU6U5ItYQ-nx3MD1mloZc8IPuicbG3revXivvb32--aim1vszkdsezjJXWLVPqbl0v528Vp9unqT5YgDyjmAqAEDuvxODBXSXqGMAzhO_Iga-YmfRDbZtmMZxAFK6eXT1_ZOcEHhdqZYhuyAivYHYCO2YWj0R2dympOGXAbcaNb9qNzXK7gwj2_KqSFxwCtBdwIOLgWpLeBw7P20jnX0aYaQ0X4DkyVD9HG_8EpJnCe6Qw5TUc0Hp2Zl22E_TR7zx8KqsF9z6oEsFmJaUetTAebO_rHTzbU1Olme0PUblLT3bknQfVjMiO0DMHY0lDWRRlAK78sGYGyXDxXlh7dMlYTd_vwOckJiOar0_TQiu3FMCA0SSHL7VtpIhsdTuMkIz3RIV6iZhKTAEl3yIRW_WSa0DOyzMm7oY2zAwRidUWUcHqSiswtBojGoF-_5bYBX3kIPirIyWo9jXi6v0zAOZgmqd" }
-digest: "b7f4e8e1"
+digest: "732f6154"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/studies/hops-and-peers.yaml --update
+# Recorded by: npx gossipsim check scenarios/studies/hops-and-peers.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: study-hops
 settings: "7d989c0c"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "32ac14bd", stop: "0e7c22ea", network: "a370f1a9", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1f97d58", protocol: "abe0fd9a", workload: "90e8110c" }
 seeds: [1, 2, 3]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [57671679, 62914559, 50331647]
   dissemination.arrival.max: [62982542, 65187366, 52467364]
   dissemination.completeShare: [1, 1, 1]
+  dissemination.late: [0, 0, 0]
+  catchUp.mean: [null, null, null]
+  catchUp.p50: [null, null, null]
+  catchUp.p90: [null, null, null]
+  catchUp.p99: [null, null, null]
+  catchUp.max: [null, null, null]
   age.mean: [2891536325.7782807, 2882628030.7716894, 2845855519.580645]
   age.p50: [1979711487, 1979711487, 1979711487]
   age.p90: [6039797759, 6039797759, 6039797759]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [298384, 258362, 304449]
   bytes.wirePerSecond.p99: [298384, 258362, 304449]
   bytes.wirePerSecond.max: [298384, 258362, 304449]
+  bytes.wirePerSecondPerNode.mean: [8809.570422535211, 6589.021126760563, 10393.161971830985]
+  bytes.wirePerSecondPerNode.p50: [6303.098591549296, 5082.2535211267605, 11109.577464788732]
+  bytes.wirePerSecondPerNode.p90: [16640.845070422536, 14067.042253521127, 18713.23943661972]
+  bytes.wirePerSecondPerNode.p99: [22147.323943661973, 17361.830985915494, 22108.309859154928]
+  bytes.wirePerSecondPerNode.max: [22147.323943661973, 17361.830985915494, 22108.309859154928]
+  bytes.busiestNode: [1, 8, 1]
   bytes.request-first: [8182, 6524, 10548]
   messages.request-first: [52, 49, 59]
   bytes.request-delta: [286118, 179387, 372060]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null, null, null]
   detection.returned.max: [null, null, null]
   detection.undetected: [0, 0, 0]
+  detection.excused: [0, 0, 0]
   dissemination.beforeEnd: [1, 0.9887218045112782, 1]
   messages.perNodeAndUpdate: [2.807142857142857, 2.0892857142857144, 3.3890243902439026]
   infos.perNodeAndUpdate: [3.2071428571428573, 2.498809523809524, 3.892682926829268]
   workload.updates: [42, 42, 41]
   workload.sources: [20, 20, 20]
   workload.overtaken: [0, 0, 0]
+  workload.share: [0.1692392456207754, 0.170016602341577, 0.1651667740860292]
   workload.kinds: [1, 1, 1]
+  readable.keys: [9.504609824869378, 9.17702058788847, 8.372938628446896]
+  readable.pending: [10.495390175130622, 10.82297941211153, 11.627061371553104]
+  readable.growth: [0, 0, 0]
   recovery.membership: [null, null, null]
   recovery.connections: [null, null, null]
   recovery.dissemination: [null, null, null]
@@ -210,4 +227,4 @@ runs:
   - { seed: 1, fingerprint: "2617e5b5227a7566", events: 11009, marks: "BxpsG7LdHeSIgKolsngrWPP4Bi-o1nwse3cH8jBv8Rv_gUp8WWrP8ybxNHqAo0KKqqf4WhOvarawfgxu7dvVoHQK3JavM48yRlKElT3xz3Dpj3ptqjaPSdVwq_fAE-tfcU4euC7nZqXVj8mLiG1cAdU38yt_oMQXIsIXIdzVnqQxs6lXx3Z7L4sUXqXSlfLqjzT0RS9m9c3QksMDVShQkL_LLP2ory-0ABouVRpSoAV78c3Bky8Hllzr1k7Ktyl58zwbWA7S8VIL0CukNSS7vMrLX8CmrpUdknoZ_moAO8GsAKcMPBRKjUe31JU3txDQOKhfbM6mD-dj4syUGpzVorM1q3y0zU10_QjqwgCH2lGK1ml5MmHHAbcfYmHkxw7H_DCLiqach3CI1W-" }
   - { seed: 2, fingerprint: "c14e79d1d8097531", events: 8777, marks: "EGPyipBInD02nf1_X98AzxkKgatK8vreQMJQbhQmhpcFI1G78hDfiu2j8JsepYjxpIRWEheZXgbxGpwhdoHTn4bQzVTzycvYm9XXCGey4vdtnVg7lFW82IUKGZjvmJp_2QaPDyg55_bF_J6xi3Rn3AhS5mm8uxThF0JcToQ1aS21UBuvDGehIBGK2paj0r7ZqEhmii5Jx7P_-DHf-i9_9AgKNXtrPO2cOqubVD8iesOElWigas5yqGHu0w30Ylg_GKmbdctpzi8HubTJv7YM4dQ_E8rMH_Ww7_SB3L9WjzuBBRYh8KTz5XiGLaFrLCbUswp7sJxd8e5iT-5l23HllZ8_-SjA-yCddh-Q4TGqeWKIYWJ59s5B9OdCiyymr-X0Rnn" }
   - { seed: 3, fingerprint: "999d029946914ec8", events: 12527, marks: "8tihjJv-Z22K3C_67ncDIyps0QLz5Im83mJfYHIh4JTjnEe7Li3nXGdleWM3jvYMTNWbY_J8q6br2VF98kE7RpNeOtuCEcNXgo2wpKtomNufNB4mr3Se1Uh8MZMKI0bpUn9b3rfSMHwMNDAT78uNfsuHBApS24uQ70v0l34cqekBMEXb2NW-LpOtPDGOHBdrbBBOORTAaki8SCTM7hgtc9TLELYAmmS-76_-p4VzEiIo25RGCrZXxVpN6zD3vYRvddnGwm-dyFXsxUE4WDJo6ecHxEvzKtZrgQTKi-5rcUtZM5OGwYbw5CEUBQgCKgL5sKAlkgxVipDvyRmNaBz-X7L0_Elk2GKUblQTdU1aiy9CzqefhKVYEtccMTWaeStj991qc9xAnbbaSMUlm5ZKQ" }
-digest: "984898b9"
+digest: "b5fd9795"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/studies/joining.yaml --update
+# Recorded by: npx gossipsim check scenarios/studies/joining.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: study-joining
 settings: "3e249155"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e0b8c59a", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1020170303, 1021532594, 1016431236, 1017037976, 1020473234]
   dissemination.arrival.max: [1020170303, 1021532594, 1016431236, 1017037976, 1020473234]
   dissemination.completeShare: [1, 1, 1, 1, 1]
+  dissemination.late: [0, 0, 0, 0, 0]
+  catchUp.mean: [null, null, null, null, null]
+  catchUp.p50: [null, null, null, null, null]
+  catchUp.p90: [null, null, null, null, null]
+  catchUp.p99: [null, null, null, null, null]
+  catchUp.max: [null, null, null, null, null]
   age.mean: [917081072.1852307, 927267255.8189473, 899236824.3729134, 912047821.2242017, 933639427.9306897]
   age.p50: [939524095, 956301311, 939524095, 922746879, 939524095]
   age.p90: [989855743, 989855743, 976186279, 998610478, 989855743]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [702696, 18518, 192028, 79191, 89185]
   bytes.wirePerSecond.p99: [702696, 18518, 192028, 79191, 89185]
   bytes.wirePerSecond.max: [702696, 18518, 192028, 79191, 89185]
+  bytes.wirePerSecondPerNode.mean: [48316.502486959886, 69501.39140426661, 48616.123610875045, 56784.55869699463, 64353.589170194355]
+  bytes.wirePerSecondPerNode.p50: [38419.103136766076, 49206.302511784656, 26525.71726395, 37390.9779458371, 51554.68661359053]
+  bytes.wirePerSecondPerNode.p90: [101751.67961332324, 124391.56370430285, 92237.51327977328, 105113.36497343722, 107029.41308922207]
+  bytes.wirePerSecondPerNode.p99: [331468.32073034043, 341007.3037532038, 329644.68645625527, 331146.4252071693, 328722.2915564838]
+  bytes.wirePerSecondPerNode.max: [331468.32073034043, 341007.3037532038, 329644.68645625527, 331146.4252071693, 328722.2915564838]
+  bytes.busiestNode: [1, 1, 1, 1, 1]
   bytes.request-first: [12962, 23896, 14776, 17338, 19074]
   messages.request-first: [69, 97, 73, 80, 87]
   bytes.request-delta: [237555, 415265, 216443, 325732, 417787]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0]
+  detection.excused: [0, 0, 0, 0, 0]
   dissemination.beforeEnd: [null, null, null, null, null]
   messages.perNodeAndUpdate: [0.23015873015873015, 0.32130718954248366, 0.21752808988764044, 0.27783393501805054, 0.303202846975089]
   infos.perNodeAndUpdate: [0.8674603174603175, 0.9976470588235294, 0.8659176029962546, 0.9389169675090253, 1.0348754448398576]
   workload.updates: [null, null, null, null, null]
   workload.sources: [null, null, null, null, null]
   workload.overtaken: [null, null, null, null, null]
+  workload.share: [null, null, null, null, null]
   workload.kinds: [0, 0, 0, 0, 0]
+  readable.keys: [null, null, null, null, null]
+  readable.pending: [null, null, null, null, null]
+  readable.growth: [null, null, null, null, null]
   recovery.membership: [null, null, null, null, null]
   recovery.connections: [null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null]
@@ -226,4 +243,4 @@ runs:
   - { seed: 3, fingerprint: "6ad73e0902104c23", events: 10322, marks: "8tihjJv-Z22K7hgZljLHWiuDsmgMcZ5kbA8GSVYdaxawt-o9KnXyA476LNbFZ70oJNxIbdcVKsHA9tCGK4BC0dNoDst9bYJXaL7NiIJkVPQH3SOzHbZP_kkWv-8IkeLjlKESCOgtZxeLA6CRuOjPiHmGZS1JD-PkjAF7vfbuummgjM_k47KKx_4Xo-73Q0D2MAmHZ1MNu8eumFj2gAnB7q4hob7ZJKfoGoGjePuOFHrQbpYkeGUyHVoki1mSaDX_VV5xrvHw3OZzxy6w2LfFsUA8pc4bPs91rkMvEX91sHHsn0x8iPI2SFZ_oVBUtjQXdkKA1TnqoWD_ZhQgjrCUYV7xTcZm3-H-GYIe93JPUn7arid7PEd5q38MgmJVLXvTs2XYPuB41J4z" }
   - { seed: 4, fingerprint: "350dfdfa0b3ac33b", events: 11997, marks: "Jw9rwOoyR8tx6cR1MOoMcyZfe7U6PUJ3bf01-laAu7LmHosyxYefT7pifpmNrMoiAZ-ho7pvC5F2mV34DlaYX6EeujwlvuoYkS1Jj9p2e_EGs40rYgcbgUVVBZ17Ah9umBkHBf419qeh-5zqEnGL7E95VKV8cyT9T2GK5hKyXIcjYur1YbEPWIbvobvhDpy70wGshzCzFEfqyzCcydQFnMzNEx0N5f22E8quLcmqh85RaiXMyqz-Dj3BY_RjtLp4uZ56YTusMnOSWbrhqB7s0Nie_9BV2uzAeWZQr7YujnEdAvuVrdWqMYK0CkWF1CG3WyShV4rm7IoFS5j24hqK1agtJe_XYy0FIg_PzH-V6Kzo1NJXWPLooTr3DJC7hyErmajwxWG6O2zG1We63f" }
   - { seed: 5, fingerprint: "591c12584a354568", events: 12804, marks: "lyD42db7KeQCVxNnuppWkMZE_EMeeBZLrOeu05uAt8bCCDkiWtCdf4mJIFPJWgNiZ5TkoDw_0C9GsFy_QtDgXOdOLV6y85D8mHhqXXvnfKiBuVmh-6q_ui4ImgUgIoSpBU5jYJsxzYKvwqMwjzjQcBDG9kT9SaSN_ctCXvQYn_DTURZvJL_lS3T73ur1M0p3G-sqV9e9ps0iw8erziv-4PvIwk9YVnu0L6QzJWLLUN-OMXzoCT3kKSkn6gwDc92yP7caE_GmitmZVdA7ydoa3Fi9b0DfiXuPuqLg0piRns7LAGxAQbdeoAVf8gOtjk_ikF5F72TEaR9xyj4MlOqqmjf1-g3BKxmskQKtJZ9-U1DXmQUWbeOCCpL1RrY_6ztotJR2pAafTe_qQhBB9cYJB" }
-digest: "dc27aa20"
+digest: "84bb2040"

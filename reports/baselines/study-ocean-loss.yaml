@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/studies/ocean-loss.yaml --update
+# Recorded by: npx gossipsim check scenarios/studies/ocean-loss.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: study-ocean-loss
 settings: "33c45714"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "062635a3", stop: "0e7c22ea", network: "0e67c4cf", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "62e250f3", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [956301311, 1577058303, 1023410175, 1543503871, 1409286143, 1006632959, 1409286143, 956301311, 1174405119, 1375731711, 1207959551, 1476395007, 1308622847, 1509949439, 1375731711]
   dissemination.arrival.max: [1363694153, 2608994044, 1416738661, 1905372545, 1533084003, 1399337686, 1677237785, 1237730839, 1492792201, 1719692662, 1603920676, 2801437638, 1697862428, 2570677194, 1610221491]
   dissemination.completeShare: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.late: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  catchUp.mean: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  catchUp.p50: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  catchUp.p90: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  catchUp.p99: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  catchUp.max: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   age.mean: [13289055468.277342, 13327602444.334646, 13429299490.962883, 13280103806.576662, 13441242721.735205, 13254316798.25431, 13265651534.393002, 13177951401.695614, 13524736603.924608, 13235596026.88575, 13313859941.127522, 13599687961.155127, 13373394642.28856, 13273037078.323431, 13300497618.181028]
   age.p50: [9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503, 9126805503]
   age.p90: [33285996543, 33822867455, 34359738367, 33285996543, 33285996543, 33285996543, 33285996543, 33285996543, 34359738367, 33285996543, 33285996543, 34359738367, 33822867455, 33285996543, 33285996543]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [648840, 631562, 673934, 948531, 835652, 1091536, 532437, 513748, 541280, 489810, 649342, 501395, 675469, 553218, 831199]
   bytes.wirePerSecond.p99: [736817, 711778, 735560, 1179912, 973078, 1466946, 682318, 585930, 587635, 602574, 749846, 585995, 711433, 684530, 879197]
   bytes.wirePerSecond.max: [736817, 711778, 735560, 1179912, 973078, 1466946, 682318, 585930, 587635, 602574, 749846, 585995, 711433, 684530, 879197]
+  bytes.wirePerSecondPerNode.mean: [20016.298749999998, 18067.80625, 19087.375, 26543.989999999998, 23612.739999999998, 30957.314999999995, 16462.991250000003, 15011.527499999997, 16015.203749999997, 14642.659999999998, 18376.0075, 14767.775000000003, 20349.141250000004, 15824.05, 23246.275]
+  bytes.wirePerSecondPerNode.p50: [17772.075, 16967.7, 21106.2, 22343.825, 22129.05, 30984.5, 12792.975, 12813.475, 12586.625, 12628.55, 17429.325, 12959.25, 12586.25, 17177.975, 20159.275]
+  bytes.wirePerSecondPerNode.p90: [34604.6, 33420.275, 32703.05, 40326.975, 38293.675, 46592.325, 29681.125, 28376.375, 27842.475, 27432.425, 30587.8, 27817.95, 38442.775, 30401.625, 34414.15]
+  bytes.wirePerSecondPerNode.p99: [38091.325, 36878.25, 35576.7, 50709.975, 44250.15, 52816.775, 36119.275, 35116.1, 35038.1, 33533.45, 40486.4, 33298.15, 45137.325, 34026.4, 52134.575]
+  bytes.wirePerSecondPerNode.max: [38091.325, 36878.25, 35576.7, 50709.975, 44250.15, 52816.775, 36119.275, 35116.1, 35038.1, 33533.45, 40486.4, 33298.15, 45137.325, 34026.4, 52134.575]
+  bytes.busiestNode: [11, 1, 2, 2, 2, 4, 1, 1, 1, 1, 13, 1, 1, 1, 4]
   bytes.request-first: [9068, 9376, 9140, 15280, 9330, 17270, 7988, 7940, 8770, 8250, 9940, 7926, 12842, 7830, 11184]
   messages.request-first: [54, 54, 55, 73, 59, 81, 53, 50, 52, 51, 56, 50, 65, 51, 62]
   bytes.request-delta: [4028985, 3329760, 3716568, 5752856, 5278991, 6885127, 3236446, 2286862, 2654050, 2374079, 3528054, 2527620, 4102097, 2974380, 4846647]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  detection.excused: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   dissemination.beforeEnd: [1, 0.9993060374739764, 1, 1, 0.9984978406459285, 1, 0.9997467392680764, 0.9992887624466572, 1, 1, 0.9998101866497944, 1, 1, 0.999241897782551, 0.999058734939759]
   messages.perNodeAndUpdate: [2.015995260663507, 1.794718309859155, 1.8857058823529411, 2.574689265536723, 2.3484302325581394, 2.9775280898876404, 1.6232079905992949, 1.4726460071513707, 1.5907738095238095, 1.4120872641509434, 1.824263839811543, 1.4604415274463007, 1.9974537037037037, 1.5651586368977672, 2.2922002328288706]
   infos.perNodeAndUpdate: [1.7037914691943128, 1.5815727699530517, 1.6576470588235295, 2.1298870056497177, 1.9008139534883721, 2.3973595505617977, 1.418566392479436, 1.394159713945173, 1.4739880952380953, 1.3647995283018868, 1.6034157832744405, 1.3480310262529833, 1.697974537037037, 1.3954171562867215, 1.9193247962747382]
   workload.updates: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   workload.sources: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   workload.overtaken: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.share: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   workload.kinds: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  readable.keys: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  readable.pending: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  readable.growth: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -236,4 +253,4 @@ runs:
   - { seed: 13, fingerprint: "79f2da066c807198", events: 142014, marks: "65KbFPfuEewnvVijUWUYbYdc4IuRTkdu91aNVthK2WuQ8sWc5RrlfYa64hRVws1A9IUUdARpgph2cJxFVS2KLBq7n164Ly_pNBfKeFCkw9aZMtu4sqDM6e_vbc5W_E_1UinjYdg7mrSu6rPqRic85l-7t7Ti4lPZ0cA08DgyS1NyEN-y5Qt5XQOpmCrzHZ7H_i5vWbUiQVbHu1tCC7YvAB-FN6KSHWN4z9_3rqsRLAipqfqTrCCuQgk4IngKjipeuKuQmfcsBCG228nfDNo9sBSsYWer2-5ZILX_bF3i-izppD7A5Wl1RzP5IkS0-WdOhCuoXaeE2njMqNtFyLTiRf3uUcs6VXAF14DMHO-yvhvBT918Pb6PkJjgPkR8CXduRSyq-Y6vzyO5x1F17yh4YMZiwERmoIZKNz7m_ude-CV60zjkexsn8057oqR6pp9QdhWPfXno92MwuADb1UNxYjliE0mZoBlnXpPSZaHlZaGCuEuEsRU2lFzZ-Id3GrWt4Rn1B3U91BGot" }
   - { seed: 14, fingerprint: "1528c51e898805b6", events: 113497, marks: "p89Ik6SNWWnHFqRYErNQ4Fb4e9zlF1qL-7X8lJp2tGO1BJKHrL5IbJMEsolM3faPZLcDmsgaGxno8rec_-nKgQzZVeSXHlT_s9erGsxSQkMPtXQdGGiaTMxWbJJ8h5YBPXwvhKerNpFi3Mz5Ck-zO7xrfRQZCr9N1_UJEHYHjPEWCZcqSSLpnyhNVdb2L2lOtKOtfAEB3EVibjYXRiP-uxYGrh_0YkGHsmzF_zE5dKlnqTPWLAtpPCGcjo6WwATtrwXXRsix1GlKAts2aLaGX7KVRSkLAXGqpLYcey7DnxO1Qx4_8lST574cIEOLhJ_DFhONXYRI83ZA61BWZk0SD9AqEXIM0rGWrxlkhCvptXkoHMDDPlF2FgcDw1vkDROmUboOjD54zOUp0_2gA3JbCjfiZnOSYxQo9ioJQIUC-i9ufzpbdPiwg6S0SVUjO7aK76jcZx_ztw8FHqpJ2HTpCVWQKaHBL0dOaSlFrL2TcJJ5EOpeEyXzGLpw63kzvUeUM" }
   - { seed: 15, fingerprint: "fd919cb46d9b3fe4", events: 161010, marks: "qF6I85ZW0VNU9erSRVDefo1Ygtd87U4KPUm98LNe5CQdwAVJj9o5J_vOlbD0gBLCQ-_lsw9UqewnFLCV3iZRjlGptkwq1wAV-SXMprzjygkGasAQV2S3sVm5clND9qjhCCqSokG1-Kyu019rnfsDzFzJP_zs3P47Zt7dqUoRPKUPQcXF0yWmMTlvML5KckT_sz9LTObfhWP1fqQqrRX5OLT6MGmgCTtsCPmHXo6TTFCoduzspwpMQJ2VSG3EK5RPqpkH147myHfFKFZNEYilWZY5KDIyESZY1vtP34pOlVWS9-XBGeGVOpGdnrmGm49sArid-BJFojBx-C1eB-ml5s73adZYFEfQeGu4OFohM60amIAF1q6NnN2o7oWmckEGthP1_UlX8yvt5iGL0niPBpmJibWHjvlqIrg76eB1kcLGWjp7yUpN07sp_YgCbGpcTaVF78kqXxsvilFbSlG8e-B5-R4ifNSJFTxvbVRbzu_5jqXZrmx7uGnzS4pfrbPpabD76pTND536Opn_0yZ" }
-digest: "52d5e702"
+digest: "35be4bc2"

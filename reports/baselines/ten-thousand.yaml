@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/ten-thousand.yaml --update
+# Recorded by: npx gossipsim check scenarios/ten-thousand.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: ten-thousand
 settings: "dd7bc4be"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "1c5def55", stop: "0e7c22ea", network: "acd4d050", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6008d8ac", protocol: "abe0fd9a", workload: "02b9e91b" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [71303167]
   dissemination.arrival.max: [79575513]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [8762627265.714285]
   age.p50: [7113539583]
   age.p90: [18253611007]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [6910593]
   bytes.wirePerSecond.p99: [18766539]
   bytes.wirePerSecond.max: [18766539]
+  bytes.wirePerSecondPerNode.mean: [327.7369249999992]
+  bytes.wirePerSecondPerNode.p50: [309.45]
+  bytes.wirePerSecondPerNode.p90: [493.2]
+  bytes.wirePerSecondPerNode.p99: [658.9]
+  bytes.wirePerSecondPerNode.max: [1116.5]
+  bytes.busiestNode: [8021]
   bytes.request-first: [768694]
   messages.request-first: [17056]
   bytes.request-delta: [3237046]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [11.2753]
   infos.perNodeAndUpdate: [4.1981]
   workload.updates: [1]
   workload.sources: [1]
   workload.overtaken: [0]
+  workload.share: [0.4120196654002376]
   workload.kinds: [1]
+  readable.keys: [0.39820153856545126]
+  readable.pending: [0.6017984614345487]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -206,4 +223,4 @@ metrics:
   infos.sent.sentinel: [20946]
 runs:
   - { seed: 1, fingerprint: "8f128d6c9b6dab0a", events: 1163288, marks: "ulZiwk349Z6NdUr-CKi7BwDxY6Bkypz8BVd0NNjvOv-3Ra-EGfYvWVrMOF29MrgfFvKyQzz8xQFIvCCuIZrDnSZ_dpOjNU05VQxeUQHLALpfK-WWrZJ4wMQyTogO8xWjlazwY5BvrWO59ikYDOkZpkG5zZcQZS84ZYRzA9IJKumZCS7pJoars6qz1_sdDjk_LIys3YcVx8houGzADrkF9crlHYDFPg-AbupnAL8jZ8mPpoJi2Li2Wi3tOL8sVYAtkNlAi5MmYw6rYU5hkWcsNX3_TCM4jXSmge8kHo0a73RBJ4p9fBkKo_9TS3Vt69wuCn1y8YjdV5sBjIj7zqthuliR_hWX93SiJDviW4KStwGTmm4ORG062GU36XFvTYzRgqJ5maaYfLdtXHL8p-xY6FNXpAB_FwxMNJwW3B5UHtWIFrJ1Qp6-HbnmGE20Okt3GvPl9WAYeeeozo-RH9moTVRlur4_SxYyeAPWUrLAHXAOmDASXnWvdkH02_4xckrNAlPFJu9bPtSCI0-BWAeYYVp1LZO0OoC7hfd-joWVx9mdmMi33FEOrYKSH8i9I5AtIjZWtzGRyTM9MDHoaDek5MOc4DC04dMKwYGTT_z43NAwOe6iISIs1o" }
-digest: "e74861e8"
+digest: "6a646b17"

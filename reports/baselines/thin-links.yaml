@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/thin-links.yaml --update
+# Recorded by: npx gossipsim check scenarios/thin-links.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: thin-links
 settings: "ff228b71"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "f046132c", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "8409e9f6", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [4294967295]
   dissemination.arrival.max: [7669469093]
   dissemination.completeShare: [1]
+  dissemination.late: [0.16815794877812656]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [5751402033.789303]
   age.p50: [4429185023]
   age.p90: [13153337343]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [4302436]
   bytes.wirePerSecond.p99: [7551096]
   bytes.wirePerSecond.max: [7551096]
+  bytes.wirePerSecondPerNode.mean: [47022.67659091771]
+  bytes.wirePerSecondPerNode.p50: [4857.064744817159]
+  bytes.wirePerSecondPerNode.p90: [146805.75121827412]
+  bytes.wirePerSecondPerNode.p99: [414472.33815285016]
+  bytes.wirePerSecondPerNode.max: [414472.33815285016]
+  bytes.busiestNode: [1]
   bytes.request-first: [65422]
   messages.request-first: [157]
   bytes.request-delta: [2055558]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
   messages.perNodeAndUpdate: [0.5612098138747885]
   infos.perNodeAndUpdate: [1.0439650310208686]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -222,4 +239,4 @@ metrics:
   infos.sent.system-db: [70]
 runs:
   - { seed: 1, fingerprint: "671e678418cb8765", events: 211027, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIDe1lUtkFW3K6R06iHaX9elg199C893MFjnvB42ozR123xj0baLgusxt2jifpMS4Gm6mzi_xNSgacTtMbx9wUcE0Cmm0BQhtATiEEG2su6CQHuePI7uHZcfchHouZRJApW6Cin5rS2nYXzHzWg0rQXkMvW3FeTdZj-JxS3wSuwU03roXEvVoSZQIyNy1Q9hJYpnPC7ouwVEIkkO-kx3js6sNvHi_YT7ZlNhOV8TsoItrlgd1HaV-3fEfG7RvfEem" }
-digest: "d6feb24b"
+digest: "fe0f5958"

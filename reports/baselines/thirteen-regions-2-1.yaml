@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/thirteen-regions-2-1.yaml --update
+# Recorded by: npx gossipsim check scenarios/thirteen-regions-2-1.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: thirteen-regions-2-1
 settings: "629b88ad"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "61c96ef7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [2751463423]
   dissemination.arrival.max: [4279070144]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4860450361.943364]
   age.p50: [3825205247]
   age.p90: [11005853695]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [149799080]
   bytes.wirePerSecond.p99: [288946280]
   bytes.wirePerSecond.max: [301392670]
+  bytes.wirePerSecondPerNode.mean: [288385.25326732127]
+  bytes.wirePerSecondPerNode.p50: [10853.362803727416]
+  bytes.wirePerSecondPerNode.p90: [1191544.1721208591]
+  bytes.wirePerSecondPerNode.p99: [2627449.2325237095]
+  bytes.wirePerSecondPerNode.max: [4449939.5889797555]
+  bytes.busiestNode: [1]
   bytes.request-first: [648867]
   messages.request-first: [554]
   bytes.request-delta: [16261605]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
   messages.perNodeAndUpdate: [0.3474205391490046]
   infos.perNodeAndUpdate: [0.9971199555341027]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -222,4 +239,4 @@ metrics:
   infos.sent.system-db: [198]
 runs:
   - { seed: 1, fingerprint: "90b929b32ebb2b8f", events: 1585526, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myII5X7eeX1p2Fs4yFZwqRdwMeELAeULhzFJLW7n3HN5GegXaVmEO2lNr_MwD5s8XXmqX5M62cZYLFiWZb9pmVgaBox-hh6LoeGFKHpMnaFCOYdJ4IHuqbMuL6c3XEuoF9eowVJK3tFGZ3roVBswpDya19V8yQUGVKlKIp97eO9K2a01O7LMeVknERXheWTT6icKXdq03IdDjJBjU5jnl7LNIaPyz2PZWAhIbXCqvgv5LHV3KMlfsZAFzlgMYwG_qLCkJKNf3AP-0uXIka2qONeyUy3VjZeFKxlff-K5yUgKF0ZZc9Bn1XyMCRlg_tTeCFeZOP0G2fiP2a9IooDGaNTBimvH7MEkA1giAhl2sNqLQQOnaNxsKjqvCWLxJTcLHVzmS" }
-digest: "3548c0a6"
+digest: "200abe74"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/thirteen-regions.yaml --update
+# Recorded by: npx gossipsim check scenarios/thirteen-regions.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: thirteen-regions
 settings: "5ff8358e"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "a3da9aa7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1644167167]
   dissemination.arrival.max: [4322386342]
   dissemination.completeShare: [1]
+  dissemination.late: [0]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [4659114089.106343]
   age.p50: [3556769791]
   age.p90: [10468982783]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [21057100]
   bytes.wirePerSecond.p99: [51789890]
   bytes.wirePerSecond.max: [67045870]
+  bytes.wirePerSecondPerNode.mean: [50870.88257082209]
+  bytes.wirePerSecondPerNode.p50: [6763.910172265825]
+  bytes.wirePerSecondPerNode.p90: [156813.3382935923]
+  bytes.wirePerSecondPerNode.p99: [480223.51742206136]
+  bytes.wirePerSecondPerNode.max: [2040961.1819971704]
+  bytes.busiestNode: [1]
   bytes.request-first: [658096]
   messages.request-first: [555]
   bytes.request-delta: [10573201]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [null]
   messages.perNodeAndUpdate: [0.308829954112973]
   infos.perNodeAndUpdate: [1.328615619181657]
   workload.updates: [null]
   workload.sources: [null]
   workload.overtaken: [null]
+  workload.share: [null]
   workload.kinds: [0]
+  readable.keys: [null]
+  readable.pending: [null]
+  readable.growth: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -216,4 +233,4 @@ metrics:
   infos.sent.store: [94422]
 runs:
   - { seed: 1, fingerprint: "737d2690591e3b20", events: 790174, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDGzT4BbShrmspaYr8I2EkGKR2I1cSqF929VdyuULlKpjUd3YzEye9kbyQBsgNQz6b-HygDeJ9RCuV7K2kYg4uWw-1km5B_Fpd9GZBmLcGdX6k6W_y4l45r2E1LJFtz_B8NX-9XdW4QRPH0L0oh-ARZIY72U__FLImpcnDzEQv15A5o49EaIzwMRWo0RI9tI79DO3h5UDsMm_JfiNGpuOeU8xrinCZU_Y4fHLQe2vTM5854hWxVg2-6Cl8r0Sr9GrsHIRddZ-bUCWmrNcoeVqOFR57SXOoB7qfqhUKipiO7RUVLcgby81HFY2oZEBbfa-Y6duDqIpZdf-tnmvIb0cTjbPsh9-4pDmQ_Gy0GDQaS" }
-digest: "e9cda650"
+digest: "cfcb861e"

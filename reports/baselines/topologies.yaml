@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/topologies.yaml --update
+# Recorded by: npx gossipsim check scenarios/topologies.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: topologies
 settings: "72fbbfd1"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "13c600f9", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1, 2, 3, 4, 5, 6]
 metrics:
@@ -43,6 +43,18 @@ metrics:
   dissemination.t100.p90: [145741349, 140033158, 141874017, 141133792, 137837261, 136478174]
   dissemination.t100.p99: [184189237, 182560990, 157596133, 191697449, 175005383, 165079432]
   dissemination.t100.max: [184189237, 184102547, 159124849, 191697449, 185135806, 172944050]
+  dissemination.arrival.mean: [57442705.59191646, 55713897.39759215, 55534731.108587176, 56586989.930884555, 54868048.95091101, 55659573.27081581]
+  dissemination.arrival.p50: [52428799, 52428799, 52428799, 52428799, 52428799, 52428799]
+  dissemination.arrival.p90: [113246207, 109051903, 109051903, 111149055, 104857599, 106954751]
+  dissemination.arrival.p99: [167772159, 159383551, 150994943, 176160767, 155189247, 155189247]
+  dissemination.arrival.max: [184189237, 184102547, 159124849, 191697449, 185135806, 172944050]
+  dissemination.completeShare: [1, 1, 1, 1, 1, 1]
+  dissemination.late: [0, 0, 0, 0, 0, 0]
+  catchUp.mean: [null, null, null, null, null, null]
+  catchUp.p50: [null, null, null, null, null, null]
+  catchUp.p90: [null, null, null, null, null, null]
+  catchUp.p99: [null, null, null, null, null, null]
+  catchUp.max: [null, null, null, null, null, null]
   age.mean: [4822211114.898051, 4774447058.761415, 4793198684.672518, 4842917293.20498, 4856014781.88, 4876101215.127451]
   age.p50: [3959422975, 3892314111, 3892314111, 3959422975, 3959422975, 3959422975]
   age.p90: [11005853695, 11005853695, 11005853695, 11005853695, 11005853695, 11005853695]
@@ -86,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [1063389, 1089095, 1029317, 1065734, 1063063, 1053957]
   bytes.wirePerSecond.p99: [1341336, 1420624, 1423898, 1410915, 1215884, 1274756]
   bytes.wirePerSecond.max: [1341336, 1420624, 1423898, 1410915, 1215884, 1274756]
+  bytes.wirePerSecondPerNode.mean: [20492.511111111107, 20836.43888888889, 20882.67777777778, 20371.99166666666, 19631.586111111108, 19818.141666666663]
+  bytes.wirePerSecondPerNode.p50: [20425.5, 20646.75, 20577.916666666668, 20333.583333333332, 19507.583333333332, 19762.916666666668]
+  bytes.wirePerSecondPerNode.p90: [20985.166666666668, 21552.833333333332, 21204.166666666668, 20966.416666666668, 20381.833333333332, 20227.25]
+  bytes.wirePerSecondPerNode.p99: [28219.166666666668, 28521.25, 28629.416666666668, 28068.666666666668, 26915, 27273.083333333332]
+  bytes.wirePerSecondPerNode.max: [28219.166666666668, 28521.25, 28629.416666666668, 28068.666666666668, 26915, 27273.083333333332]
+  bytes.busiestNode: [1, 1, 1, 1, 1, 1]
   bytes.request-first: [1992, 2090, 2090, 1950, 1992, 2090]
   messages.request-first: [30, 30, 30, 30, 30, 30]
   bytes.request-delta: [1825972, 1906153, 1888018, 1802018, 1730991, 1775985]
@@ -172,11 +190,18 @@ metrics:
   detection.returned.p99: [null, null, null, null, null, null]
   detection.returned.max: [null, null, null, null, null, null]
   detection.undetected: [0, 0, 0, 0, 0, 0]
+  detection.excused: [0, 0, 0, 0, 0, 0]
   dissemination.beforeEnd: [1, 0.9985879904875149, 0.9999255231995233, 0.9981259370314842, 1, 1]
+  messages.perNodeAndUpdate: [0.8457516339869281, 0.8487068965517242, 0.8518358531317495, 0.842463768115942, 0.8101892285298399, 0.830820399113082]
+  infos.perNodeAndUpdate: [0.9604212055192447, 0.9474137931034483, 0.9579553635709144, 0.9542753623188406, 0.9371906841339156, 0.9545454545454546]
   workload.updates: [0, 0, 0, 0, 0, 0]
   workload.sources: [0, 0, 0, 0, 0, 0]
   workload.overtaken: [null, null, null, null, null, null]
+  workload.share: [null, null, null, null, null, null]
   workload.kinds: [0, 0, 0, 0, 0, 0]
+  readable.keys: [null, null, null, null, null, null]
+  readable.pending: [null, null, null, null, null, null]
+  readable.growth: [null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null]
@@ -219,4 +244,4 @@ runs:
   - { seed: 4, fingerprint: "2d36121807c7709a", events: 54160, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wly-WZ1cYKpRBwmvQ2nIQE9ApprTMToYf5W5pLgz1ACEa64SMP-g85G0ICgXEBbmKArkQNs_MjJzmrxKtLyj4hfJ81wzP-sR4Xfwu1xndQ2DmLlDo7aOOVGXd4XJf3hNYlw_W0iDX1vpd7iIp7RYHojXMT9GjveuV8OPr6DFgE4Yf7GTRCNR6V5tO5xa9xLmRSizAHryWhdSFo4wBYzMZTZfGY0t-iVZt17KvuL1YMynA_rYDWXSuZgEK4DHUB9F6Rk9hCDuAg8LBNpPcA7vZBVMjXD48kg2yU_1gH_ci9WM3J8qIsXCIE5SI45qGut8CeKoy9oUwlN8b24Oc9rbeKeB2-QpjRZPRV8tuZUGGKEY_aPbPQh1Y42QbOEQimBFHdQYIh" }
   - { seed: 5, fingerprint: "2f36918554dec605", events: 52113, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyelFZinXDK9h5IAZIfjq6bZ9TX7n3Q3lQU6M7KxKygZyAbBXBkCZPi83zK-UH_iqKl8wjZuKE5u7QMiZjMeiPPtK5fkm7JlzscpQo3fRmN7NkJHFO6qT7ZfuyTUpP-Z8hl6wKAtpWfbFTu9QgE2TY6HNB9Wd_9IoEnz5826fd0XsCI19GXDN368_YMp4UaTXaXpfIpBZIQt-knt1g-7PNexl0-ynXwdOGr8f33vqSommC67pA9Zvdcv_xiRk0B2tRQOYQQNGNrB0imzjaZUvG5gHT2_YGQC4ZLkPcRee5iGLmYIfkhr4B-N5qXJ5_3p6z2Aqnmnivw1Yw6Uq41PP41KXKqpVka_Tlfpl2um7cuuTKNnCcuacGBQRPaJGAMFGp" }
   - { seed: 6, fingerprint: "7ce9a081bcefa4e0", events: 52364, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyu8jBtMAIq7r234rFczMaOXN0piIPO2hqLtj7DOu4amqrmRbnl_5FjtoLLSASKa-YwnCsipKk6PffjNTqIIE3MCwAneqokr8q18GjavvbmtCA0dvINUzC1ND9YjBwdgSGnT048P7-kX5dCIaqhuLGPN_mmF4sbKttJTnycIJWDEMYUmpCueIDW_BKCV_cQereBHVDdogzMX0RXpcAhexairvD5pjPsTzOSE7O6XasPTTYS7QPq6UUQDpJKP5zQF-HskUneKvGryw3PMjnUYawmh6IqbSXXrlK8D79wkELALSX1Z2HwZxMc33o2fRTa6yqTAPTGFDOcupSTu0Ru6O4SPV2W_j-NzayK1QCQq_WiHnSXOZ6w-NwDi8cOpwmTBCa" }
-digest: "cd6476f9"
+digest: "6b4014f1"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/two-clusters.yaml --update
+# Recorded by: npx gossipsim check scenarios/two-clusters.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: two-clusters
 settings: "45b901d8"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "5bb6961a", protocol: "c12bf2eb", workload: "697d589d" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [1946157055]
   dissemination.arrival.max: [2001388251]
   dissemination.completeShare: [1]
+  dissemination.late: [0.011817670230725942]
+  catchUp.mean: [null]
+  catchUp.p50: [null]
+  catchUp.p90: [null]
+  catchUp.p99: [null]
+  catchUp.max: [null]
   age.mean: [8853755923.525751]
   age.p50: [3959422975]
   age.p90: [24159191039]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [147930]
   bytes.wirePerSecond.p99: [187785]
   bytes.wirePerSecond.max: [187785]
+  bytes.wirePerSecondPerNode.mean: [5000.86]
+  bytes.wirePerSecondPerNode.p50: [1238.2]
+  bytes.wirePerSecondPerNode.p90: [13342.666666666666]
+  bytes.wirePerSecondPerNode.p99: [18264.933333333334]
+  bytes.wirePerSecondPerNode.max: [18264.933333333334]
+  bytes.busiestNode: [1]
   bytes.request-first: [3080]
   messages.request-first: [41]
   bytes.request-delta: [400389]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [null]
   detection.returned.max: [null]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [2]
   infos.perNodeAndUpdate: [2.137]
   workload.updates: [200]
   workload.sources: [20]
   workload.overtaken: [0]
+  workload.share: [0.10686551872678798]
   workload.kinds: [2]
+  readable.keys: [9.66163280055867]
+  readable.pending: [0.5917470869583576]
+  readable.growth: [0]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -226,4 +243,4 @@ metrics:
   infos.sent.system-db: [18]
 runs:
   - { seed: 1, fingerprint: "287ba0e74e6873d2", events: 40566, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxVjvED8NeukPPi__luGWszkBM0OPnboFpzfH6djnOCi0cfrfXDThrB8Il67JPvxubup1OUzfo4x0057mSUTywdrLAq2-bV8TIsDQH-OsN618x6Hgo9msXE9Mly2S1Wo8RmA1W9UB_mJZ1yadl1qLkA459DFkgsl9wsy4A0JdPzIGtlUClEE0ezyNXzbc_EEgqlOLH2GNJbw9M5P7ttupwXEKYV8BTccUItms-O9FIc9w6AGEbA59uN5H2ITtUs_ZCuBJNBGwISGgUdfInoNSnAd96kLIRAcKIYw-DzYmiUXsvGdClpHeslxG09O58pyiyNsSKzsFTVeWjJ7n3-FRuMzGVzXRJVrj95nqRuhdCNE2pRPnD6" }
-digest: "07c91e05"
+digest: "c8a70d5b"

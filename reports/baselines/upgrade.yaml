@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/upgrade.yaml --update
+# Recorded by: npx gossipsim check scenarios/upgrade.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: upgrade
 settings: "2206da44"
 inputs:
-  gossipsim: "0.4.0"
+  gossipsim: "0.5.0"
   settings: { duration: "9fadf0e1", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "e717c438", measure: "c11d4777", cluster: "be43982e", protocol: "f7ee21c4", workload: "a18b9cda" }
 seeds: [1]
 metrics:
@@ -49,6 +49,12 @@ metrics:
   dissemination.arrival.p99: [989855743]
   dissemination.arrival.max: [2722402424]
   dissemination.completeShare: [1]
+  dissemination.late: [0.007680491551459293]
+  catchUp.mean: [3569953.125]
+  catchUp.p50: [3529882]
+  catchUp.p90: [3712502]
+  catchUp.p99: [3712502]
+  catchUp.max: [3712502]
   age.mean: [172217333585.01654]
   age.p50: [44023414783]
   age.p90: [541165879295]
@@ -92,6 +98,12 @@ metrics:
   bytes.wirePerSecond.p90: [70285]
   bytes.wirePerSecond.p99: [154179]
   bytes.wirePerSecond.max: [195729]
+  bytes.wirePerSecondPerNode.mean: [4074.6793650793647]
+  bytes.wirePerSecondPerNode.p50: [4482.895238095238]
+  bytes.wirePerSecondPerNode.p90: [5418.719047619048]
+  bytes.wirePerSecondPerNode.p99: [5418.719047619048]
+  bytes.wirePerSecondPerNode.max: [5418.719047619048]
+  bytes.busiestNode: [5]
   bytes.request-first: [5832]
   messages.request-first: [47]
   bytes.request-delta: [7128910]
@@ -178,13 +190,18 @@ metrics:
   detection.returned.p99: [53500781]
   detection.returned.max: [53500781]
   detection.undetected: [0]
+  detection.excused: [0]
   dissemination.beforeEnd: [1]
   messages.perNodeAndUpdate: [95.29451137884872]
   infos.perNodeAndUpdate: [90.99732262382865]
   workload.updates: [83]
   workload.sources: [1]
   workload.overtaken: [0]
+  workload.share: [0.05147237004694832]
   workload.kinds: [1]
+  readable.keys: [0.9989170920490716]
+  readable.pending: [0.001082907950928384]
+  readable.growth: [0]
   recovery.membership: [3712502]
   recovery.connections: [607059784]
   recovery.dissemination: [5064391252]
@@ -220,4 +237,4 @@ metrics:
   infos.sent.store: [8901]
 runs:
   - { seed: 1, fingerprint: "d0d54727b920e35e", events: 367435, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecVyyNvrCr4qt3kBFMn_k_q44A5na5Gcmxk3ajL6giWI50rVG3S5scW0xuceSPrpQcECLiXJO1pn6ChdAxf_VK53qNsbBRUDrttQyDB0wmgAWOwXtc-mZxkDi87lRW6iCyRG2Yif_MbZvX4xwvXjhl9j0glDnitTTRF83rfsGGWeP7VTJ8s4BvCookom7RMRqFya1g-1WOQHxtHf9-9o8nYNzBkJ2ic7qgle3CpeZPrqHEqHMNUGYmIMi1erRRbLTGmo-wNm0fQttPp2qdjqagYNtE6-Qg5AIVolSuytMiFlWTP8TJmgc_9_xoatQuO1-zcMxc_VqYQrDjyOzNrzpjGw-GOsA0o2htKxNki_W21j3vt4t5JZkK3c0afwOdih36UA7gPZveYaBOMIwiY6rf2WG9KicWXOm3mKgYSge3japbXi52o2od3Kj3EZgCoI58Ep6VMvdbn-CR1dycrSCLQodFxMYp6f-NODpbdA3ZAMqPirWlhnZwQQ7qkyphS9uzsHwudMQdiKVDCC67fNBtmGiPkVtQncU" }
-digest: "8ceaf211"
+digest: "e81f99bc"
