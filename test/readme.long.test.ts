@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { withBlock } from "../scripts/docs/blocks.mjs";
 import { follow } from "../scripts/docs/transcripts.mjs";
 import { steps } from "../src/gossip/releases/versions.ts";
-import { folderWith, repository } from "./cli/support.ts";
+import { folderWith, gossipsim, repository } from "./cli/support.ts";
 
 const read = (page: string) => readFileSync(join(repository, page), "utf8");
 const readme = read("README.md");
@@ -17,6 +17,13 @@ test.each(["README.md", "docs/tutorial.md"])(
     for (const { block, text } of outputs) expect(withBlock(read(page), block, text)).toBe(read(page));
   },
 );
+
+test("its scenario meets its expectation, and shows what the text describes", async () => {
+  const folder = folderWith({ "two-regions.yaml": /^```yaml\n([\s\S]*?)^```$/m.exec(readme)![1]! });
+  const { code, out } = await gossipsim(folder, ["run", "two-regions.yaml"]);
+  expect(code).toBe(0);
+  expect(out.replace(/\s+/g, " ")).toMatch(/after the deadline.* cut off .*traffic stayed higher.*✓ dissemination/);
+});
 
 test("the figures on fidelity are those of docs/fidelity.md", () => {
   const figures = /^Against .*/m.exec(readme)![0].match(/\d+ (?:%|recorded clusters|to \d+ nodes)/g)!;

@@ -1,5 +1,5 @@
 // @ts-check
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gossipsim, inTemporaryFolder } from "./command-line.mjs";
 import { repository } from "./outputs.mjs";
@@ -13,9 +13,8 @@ import { repository } from "./outputs.mjs";
  */
 export async function transcripts() {
   const readme = await inTemporaryFolder(async (folder) => [
-    transcript("readme-overlays", await run("npx gossipsim compare overlays", folder)),
-    { image: "overlays.png", bytes: readFileSync(join(folder, "reports/overlays-compared/convergence.png")) },
     ...(await follow("README.md", folder)),
+    { image: "overlays.png", bytes: readFileSync(join(folder, "reports/overlays-compared/convergence.png")) },
   ]);
   return inTemporaryFolder(async (folder) => [
     ...readme,
@@ -30,6 +29,7 @@ export async function transcripts() {
 /**
  * Does what a reader of the page would, in `folder`: saves each YAML block that begins with `# FILE`, and runs each line that begins with
  * `npx gossipsim`, which must exit with 0 unless it ends with `# exit code N`. A generated block right after a command gets its whole output.
+ * Files under `scenarios/` that a command names are copied from the checkout.
  *
  * @param {string} page
  * @param {string} folder
@@ -63,8 +63,11 @@ function save(text, folder) {
 /** @type {(commands: string, cwd: string) => Promise<string>} */
 async function run(commands, cwd) {
   let out = "";
-  for (const [, line = "", code = "0"] of commands.matchAll(/^npx gossipsim (.*?)(?: +# exit code (\d))?$/gm)) {
+  for (const [, line = "", code = "0"] of commands.matchAll(/^(?:npm ci && )?npx gossipsim (.*?)(?: +# exit code (\d))?$/gm)) {
     const args = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+    for (const file of args.filter((word) => word.startsWith("scenarios/"))) {
+      cpSync(join(repository, file), join(cwd, file));
+    }
     out += (await gossipsim(args, { cwd, codes: [Number(code)] })).out;
   }
   return out;
