@@ -40,7 +40,7 @@ const read = (path: string) => {
 const message = /^(?:templates|scenarios)\/[\w/.-]+:\d+:\d+: [^\p{Cc}\u2028\u2029]+$/u;
 
 /** The first of the same mutations, unless a release is being checked. */
-const [fileCount, runCount] = isRelease ? [10_000, 300] : [1000, 50];
+const [fileCount, runCount] = isRelease ? [10_000, 300] : [1500, 50];
 
 /** Kept for the second test. */
 const small: { readonly scenario: Scenario; readonly text: string }[] = [];
