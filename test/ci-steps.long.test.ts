@@ -64,7 +64,7 @@ test("the shards of CI together do everything once, and CI remembers nothing", (
   const [whole, ...halves] = ["", "1/2", "2/2"].map((shard) => run(`bash .ci/run ${shard}`).ran);
   const dealt = (ran: string[]) =>
     ran
-      .filter((line) => !/npm ci|gossipsim run|--shard/.test(line))
+      .filter((line) => !/npm ci|gossipsim compare|--shard/.test(line))
       .flatMap((line) => line.match(/scenarios\/\w\.yaml/g) ?? line)
       .sort();
   expect(dealt(halves.flat())).toEqual(dealt(whole));

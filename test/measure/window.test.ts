@@ -24,9 +24,12 @@ describe("measure.from and measure.to", () => {
 
   test("restrict each metric that can have a window, as an expectation does", () => {
     const limit = (unit: string) => ({ ns: "1 s", B: "1 B", "B/s": "1 B/s", share: "1 %" })[unit] ?? 1;
-    const expectations = restricted!.map(({ name, unit }) => [name, { min: limit(unit), ...window }]);
+    // A node's id takes no limit.
+    expect(() => scenarioOf({ ...lostSite, expect: { "bytes.busiestNode": { min: 1 } } })).toThrow("a node's id");
+    const quantities = restricted!.filter(({ name }) => name !== "bytes.busiestNode");
+    const expectations = quantities.map(({ name, unit }) => [name, { min: limit(unit), ...window }]);
     const { verdicts } = reportOf({ ...lostSite, expect: Object.fromEntries(expectations) });
-    expect(verdicts).toHaveLength(restricted!.length);
+    expect(verdicts).toHaveLength(quantities.length);
     for (const { metric, values } of verdicts) expect(windowed.metrics[metric], metric).toBe(values[0]!.value);
     expect(windowed.metrics["bytes.total"]).toBe(bytesIn(10 * second, 30 * second));
     expect(windowed.metrics["bound.overhead"]).toBe(
