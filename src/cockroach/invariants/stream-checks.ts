@@ -257,8 +257,9 @@ export class StreamChecks {
     for (const info of message.delta) {
       const held = node.infos.get(info.key);
       const isHeld = held?.record === info.record && held.hops === info.hops && held.peerId === info.peerId;
-      // A library node also sends a version that was replaced while it waited.
-      const hasWaited = node.isLibrary && (node.newest.get(info.key) ?? never) >= info.value.time;
+      // A library node also sends a version that was replaced while it waited, or that it has stripped.
+      const storedTime = Number(info.value.time) - Number(info.isEmpty);
+      const hasWaited = node.isLibrary && (node.newest.get(info.key) ?? never) >= storedTime;
       must(isHeld || hasWaited, "sends what it holds", () => `${info.key} in a ${where()}`);
       must(
         node.isLibrary || info.ttlStamp > time - node.skew(),

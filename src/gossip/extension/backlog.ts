@@ -11,9 +11,9 @@ const bulkLength = 8 * 1024;
 
 interface Entry {
   /** The backlog has a reference to it. */
-  readonly id: InfoId;
-  readonly info: Info;
-  readonly cost: number;
+  id: InfoId;
+  info: Info;
+  cost: number;
   isMarked: boolean;
 }
 
@@ -159,10 +159,25 @@ export class DeltaBacklog {
     while (queue.round.size + queue.next.size > 0) {
       if (queue.round.size === 0) [queue.round, queue.next] = [queue.next, queue.round];
       for (const entry of queue.round.values()) {
+        this.#followStrip(queue, entry);
         if (entry.info.originStamp > queue.covered && !this.#isRemoved(entry.info)) yield entry;
         else this.#remove(queue, queue.round, entry);
       }
     }
+  }
+
+  /** `InfoStore.strip` queues nothing, so its tombstone has to take the value's place. */
+  #followStrip(queue: Queue, entry: Entry): void {
+    const { keyIndex, nodeId, originStamp, peerId } = entry.info;
+    const id = this.#store.heldUnder(keyIndex);
+    if (id === entry.id || id === noInfo) return;
+    const info = this.#infos.read(id, peerId);
+    if (!info.isEmpty || info.nodeId !== nodeId || info.originStamp !== originStamp) return;
+    const cost = this.#costOf(info.record);
+    this.#infos.retain(id);
+    this.#removed.push(entry.id);
+    queue.bytes += cost - entry.cost;
+    Object.assign(entry, { id, info, cost });
   }
 
   #isRemoved({ keyIndex, isEmpty }: Info): boolean {

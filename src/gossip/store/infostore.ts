@@ -7,7 +7,7 @@ import { type Dialect, Info, InfoRecord, ttlStampOf } from "../info.ts";
 import { Key } from "../keys.ts";
 import type { NodeSet } from "../peers/node-set.ts";
 import { sameBytes } from "../same-bytes.ts";
-import { type Stamp, unset } from "../stamp.ts";
+import { later, type Stamp, unset } from "../stamp.ts";
 import { encodeValue, hasData } from "../wire/checksum.ts";
 import { makeResponse } from "../wire/messages.ts";
 import type { InfoCallback, Sleeper } from "./callback-queue.ts";
@@ -27,6 +27,7 @@ import type { Records } from "./records/records.ts";
 import type { StampMapId } from "./records/stamp-maps.ts";
 import { lengthened } from "./short-list.ts";
 import { drawOrder, type Rng, shuffled, skipShuffle } from "./shuffle.ts";
+import { SortedKeys } from "./sorted-keys.ts";
 
 export interface InfoStoreOptions {
   /** See `InfoStore.nodeId`. */
@@ -82,6 +83,8 @@ export class InfoStore {
   /** The indices of the keys that have an info, in order of arrival: the first `#size` elements. */
   #keys: number[] = [];
   #size = 0;
+  /** Null until a prefix is read, which a simulated CockroachDB node never does. */
+  #sorted: SortedKeys | null = null;
   readonly #nodes = new NodeDistances();
   readonly #expiry: ExpiryQueue;
   /** The last answer of `#newsOf`, and for how many arrivals it was; 0 once the store has changed. */
@@ -107,6 +110,7 @@ export class InfoStore {
 
   /** Frees its records. It must not be used afterwards. */
   dispose(): void {
+    this.#sorted = null;
     for (let place = 0; place < this.#size; place++) this.#drop(this.#keys[place]!);
     this.#size = 0;
     this.#releaseDropped();
@@ -271,6 +275,12 @@ export class InfoStore {
     return held;
   }
 
+  /** The keys of `held` that begin with `prefix`, sorted. */
+  keysWith(prefix: string): string[] {
+    this.#sorted ??= new SortedKeys(this.held().map(({ key }) => key));
+    return this.#sorted.withPrefix(prefix);
+  }
+
   /** All unexpired infos, and those that an extension retains. */
   infos(): Info[] {
     this.#visit();
@@ -318,6 +328,19 @@ export class InfoStore {
   evict(infos: readonly Info[]): void {
     for (const { keyIndex } of infos) this.#drop(keyIndex);
     this.#forgetDropped();
+  }
+
+  /**
+   * Turns a held info into a tombstone that is 1 ns newer. It keeps its stamp, so only peers that lack the info are
+   * sent the tombstone. No callback runs.
+   */
+  strip({ record, keyIndex, hops, peerId }: Info): Info {
+    const value = { bytes: encodeValue(record.key.text, new Uint8Array()), time: later(record.time, 1) };
+    const tombstone = this.#infos.create(new InfoRecord(record.key, { ...record, value }, record.dialect), hops);
+    this.#infos.release(this.#held.infoAt(keyIndex));
+    this.#held.set(keyIndex, tombstone, peerId);
+    this.#newsArrivals = 0;
+    return this.#read(keyIndex);
   }
 
   /** The node's next infos get higher stamps than this. */
@@ -479,6 +502,7 @@ export class InfoStore {
   #addKey(key: Key): void {
     if (this.#size === this.#keys.length) this.#keys = lengthened(this.#keys, this.#size + 1, 0);
     this.#keys[this.#size++] = key.index;
+    this.#sorted?.add(key.text);
   }
 
   /** Drops expired infos (S11) and ticks the clock (C3). */
@@ -506,6 +530,7 @@ export class InfoStore {
   #drop(keyIndex: number): void {
     const key = this.keyTable.at(keyIndex);
     if (key.nodeId !== null) this.#nodes.drop(key);
+    this.#sorted?.delete(key.text);
     this.#dropped ??= [];
     this.#dropped.push(this.#held.infoAt(keyIndex));
     this.#held.set(keyIndex, noInfo, 0);

@@ -68,7 +68,7 @@ export class AppNode implements FullGossipNode {
       {
         tick: () => {
           this.#subscriptions.checkClock();
-          for (const info of replica.expiries.takeOverdue()) replica.retract(info);
+          replica.expire();
         },
         join: (member) => listeners.emit("join", member),
         leave: (member, reason) => listeners.emit("leave", member, reason),

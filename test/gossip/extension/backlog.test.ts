@@ -104,3 +104,13 @@ test("a write that joins a round under way is not lost with it, and sent version
   expect([take(), take(), take(), take()]).toEqual(["b2", "c3", "a4", ""]);
   expect(records.infos.size).toBe(3);
 });
+
+test("a value that is stripped while it waits leaves as a tombstone, in its turn", () => {
+  const { store, records, backlog, write, take } = setUp();
+  for (const key of "ab") write(key);
+  store.strip(store.get("a")!);
+  expect(infosOf(backlog.take(10, false), records).map(({ key, isEmpty }) => [key, isEmpty])).toEqual([["a", true]]);
+  expect(take()).toBe("b2");
+  backlog.clear();
+  expect(records.infos.size).toBe(2);
+});

@@ -1,6 +1,6 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import type { Info } from "../../../gossip/info.ts";
-import { type Stamp, unset } from "../../../gossip/stamp.ts";
+import { later, type Stamp, unset } from "../../../gossip/stamp.ts";
 import { parseOnce } from "../../../gossip/wire/parse-once.ts";
 import { auditKey, inventoryKey } from "../keys.ts";
 import type { NodeParts } from "../parts.ts";
@@ -140,6 +140,8 @@ export class AntiEntropy {
       const theirs = times.get(keyHash(info.key));
       const isLacked = theirs === undefined ? replica.live(info.key) !== undefined : theirs < info.value.time;
       if (!isLacked || info.originStamp > (audit.stamps[0]?.get(info.nodeId) ?? unset)) continue;
+      // The neighbour has the value that this node has stripped, and sees it expire too.
+      if (theirs === later(info.value.time, -1) && replica.expiries.hasEnded(info)) continue;
       coverage.mark?.("anti-entropy");
       replica.republish(info);
     }

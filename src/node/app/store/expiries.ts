@@ -12,6 +12,8 @@ export type KeyVersion = Pick<Info, "value" | "ttlStamp">;
 const tolerance: Duration = 50 * millisecond;
 /** Nanoseconds. A write is at least this much later than the version it replaces, and an adoption less. */
 export const writeSpacing = 128;
+/** Nodes sweep within a tick of each other, so their digests agree for the rest of this many ticks. */
+const sweepTicks = 5;
 
 /**
  * When a value written `now` expires. The nanosecond is odd if the value's `time` lies ahead, as when it replaces one
@@ -32,6 +34,10 @@ export class Expiries {
   readonly #ends = new Map<string, { readonly time: Stamp; readonly ttlStamp: Stamp; readonly at: number }>();
   /** The keys whose values the wall clock may keep beyond their end. */
   #watched = new Set<string>();
+  /** The keys of `#ends` that `takeEnded` has yet to return. */
+  readonly #unswept = new Set<string>();
+  /** A wall time. */
+  #sweptUntil = 0;
 
   constructor(platform: Platform) {
     this.#platform = platform;
@@ -40,6 +46,7 @@ export class Expiries {
   arrived(info: Info): void {
     const { key, value, ttlStamp } = info;
     if (ttlStamp === never || info.isEmpty || isOdd(ttlStamp)) return;
+    this.#unswept.add(key);
     if (this.#endOf(key, info) < never) {
       this.#watched.add(key);
       return;
@@ -50,23 +57,49 @@ export class Expiries {
 
   forget(key: string): void {
     this.#ends.delete(key);
+    this.#unswept.delete(key);
   }
 
   isOver(key: string, version: KeyVersion): boolean {
     return version.ttlStamp <= this.#platform.wallTime() || this.#endOf(key, version) <= this.#platform.elapsed();
   }
 
+  /** Whether the version has expired by both clocks. */
+  hasEnded(info: Info): boolean {
+    return info.isExpired(this.#platform.wallTime()) && this.#endOf(info.key, info) <= this.#platform.elapsed();
+  }
+
+  /** The values that have expired by both clocks, each once, a few ticks late. Nobody needs their data any more. */
+  takeEnded(): Info[] {
+    const { timing, gossip } = this.#platform;
+    const period = sweepTicks * timing.tick;
+    // A tick's margin, since a value's end also depends on when it reached each node.
+    const until = Math.floor(Number(this.#platform.wallTime()) / period) * period - timing.tick;
+    if (until === this.#sweptUntil) return [];
+    this.#sweptUntil = until;
+    const now = this.#platform.elapsed();
+    const ended: Info[] = [];
+    for (const key of this.#unswept) {
+      const end = this.#ends.get(key);
+      if (end !== undefined && (end.ttlStamp > until || end.at > now)) continue;
+      this.#unswept.delete(key);
+      const info = gossip.store.peek(key, Number.NEGATIVE_INFINITY);
+      if (info !== undefined && !info.isEmpty && this.hasEnded(info)) ended.push(info);
+    }
+    return ended;
+  }
+
   clockStepped(): void {
     this.#watched = new Set(this.#ends.keys());
   }
 
-  /** The values that have ended against the wall clock, each once. Other nodes have to be told. */
+  /** The values that have ended against the wall clock, stripped or not, each once. Other nodes have to be told. */
   takeOverdue(): Info[] {
     const [wallTime, now] = [this.#platform.wallTime(), this.#platform.elapsed()];
     const overdue: Info[] = [];
     for (const key of this.#watched) {
       const info = this.#platform.gossip.store.peek(key, wallTime);
-      const left = info === undefined || info.isEmpty ? never : this.#endOf(key, info) - now;
+      const left = info === undefined ? never : this.#endOf(key, info) - now;
       const isKept = info !== undefined && timeBetween(wallTime, info.ttlStamp) > left + tolerance;
       if (isKept && left <= 0) overdue.push(info);
       if (!isKept || left <= 0) this.#watched.delete(key);

@@ -16,7 +16,7 @@ import { parseMemberRecord } from "../member-record.ts";
 import { isOfApplication } from "../values.ts";
 
 /**
- * Whether the store keeps and sends an info after its expiry. An expired value is its own tombstone: without it, a node
+ * Whether the store keeps and sends an info after its expiry. An expired value becomes a tombstone: without it, a node
  * that missed it would keep the value before. And membership does not depend on anybody's wall clock.
  */
 export function isRetained(info: InfoRecord): boolean {

@@ -177,3 +177,12 @@ test("the protocol's own infos are no recent writes", () => {
   one.audits.memberFailed();
   expect(wait(3) ?? one.link.sendInAdvance).not.toHaveBeenCalled();
 });
+
+test("a stripped value is not published to a neighbour that still has its data", () => {
+  const { one, other, wait } = setUp();
+  for (const side of [one, other]) side.write("k:expired", 100 * second, { ttlStamp: 101 * second });
+  one.rig.timers.every(second, () => one.rig.replica.expire());
+  wait(40);
+  expect([one, other].map(({ rig }) => rig.replica.stored("k:expired")!.isEmpty)).toEqual([true, false]);
+  expect([one.rig.published(), other.rig.published()]).toEqual([[], []]);
+});

@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { never } from "../../../../src/gossip/stamp.ts";
 import { valueData } from "../../../../src/gossip/wire/checksum.ts";
 import { rollCallKey } from "../../../../src/node/app/keys.ts";
@@ -267,4 +267,20 @@ test("a step of the clock retracts no value that has expired or been removed", (
   rig.wait(2);
   rig.replica.expiries.clockStepped();
   expect(rig.replica.expiries.takeOverdue()).toEqual([]);
+});
+
+test("only the first read of a prefix scans the store, and later ones see every change at once", () => {
+  const rig = new Rig(1, { isHolding: true });
+  const { replica } = rig;
+  expect(replica.keys("k:")).toEqual([]);
+  const scans = vi.spyOn(rig.platform.gossip.store, "held");
+  for (const key of ["k:c", "k:b", "l"]) rig.receive(key, text("v"));
+  for (const key of ["k:b", "k:a", "k"]) replica.write(key, text("v"), 0);
+  expect(replica.keys("k:")).toEqual(["k:a", "k:b", "k:c"]);
+  replica.release(() => {});
+  replica.evict([replica.stored("k:b")!]);
+  replica.write("k:d", text("v"), 0);
+  expect([replica.keys("k:"), scans.mock.calls]).toEqual([["k:a", "k:c", "k:d"], []]);
+  replica.freeze();
+  expect(replica.keys("k:")).toEqual(["k:a", "k:c", "k:d"]);
 });
