@@ -7,6 +7,7 @@ import { repository, tiny } from "../cli/support.ts";
 import { isRelease } from "../tier.ts";
 import { applicationBlocks, describeApplications } from "./applications.ts";
 import { describeInstallations } from "./installations.ts";
+import { describeLibraryAlone } from "./library-alone.ts";
 import { describePrograms } from "./programs.ts";
 import { commandIn, filesUnder, install, namedBlocks, pack, run } from "./support.ts";
 
@@ -128,6 +129,7 @@ describe("examples in the documentation", () => {
 describeApplications(project);
 describePrograms(project);
 describeInstallations(folder, () => tarball);
+describeLibraryAlone(folder);
 
 describe("the library", () => {
   const forever = `
