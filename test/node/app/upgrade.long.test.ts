@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Gossip, type Member, type StartOptions } from "../../../src/node/index.ts";
+import type { RealNode } from "../../../src/node/process/real-node.ts";
 import { hasCommit, releasedLibrary } from "../../compat/released-node.ts";
 import { isRelease } from "../../tier.ts";
+import { until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 import { freePort } from "./proxy.ts";
 
@@ -77,6 +79,24 @@ describe.runIf(isRelease || hasCommit(release))(`with real nodes of ${release} (
     old = await releasedLibrary(release);
   });
   afterAll(() => old.remove());
+
+  test.concurrent("an old node takes a stripped value for a removal, and passes it on", async ({ onTestFinished }) => {
+    const start = async (version: typeof Gossip, ...peers: Gossip[]) => {
+      const node = await version.start({ cluster: "stripped", join: peers.map(({ address }) => address) });
+      onTestFinished(() => crash(node));
+      await node.ready();
+      return node as RealNode;
+    };
+    const isStripped = ({ platform }: RealNode) => platform.gossip.store.peek("k", Number.NEGATIVE_INFINITY)?.isEmpty;
+    const writer = await start(Gossip);
+    writer.addInfo("k", new Uint8Array(100_000), { ttl: 100 });
+    await until(() => isStripped(writer) === true);
+    const relay = await start(old.Gossip, writer);
+    for (const node of [relay, await start(Gossip, relay)]) {
+      expect([isStripped(node), node.getInfo("k")]).toEqual([true, undefined]);
+      expect(node.metrics().counters.bytesReceived).toBeLessThan(100_000);
+    }
+  });
 
   test.concurrent.for([
     { title: "a named cluster with a shared join list, root first", isShared: true, order: slots },

@@ -56,7 +56,7 @@ test("a node that has missed expired values drops the older ones, and downloads 
     node.addInfo("k", "older");
     host.after("20 s", () => node.addInfo("k", new Uint8Array(size), { ttl: "2 s" }));
   });
-  expect(run.expectations.map(({ met }) => met)).toEqual([true]);
+  expect(run.measurements.invariants).toBeNull();
   expect([...nodes.values()].map((node) => node.getInfos("").size)).toEqual([0, 0, 0, 0, 0]);
   // Three nodes get the value while it lives.
   expect(Math.floor(metricOf(run, "bytes.total") / size)).toBe(3);
