@@ -9,7 +9,8 @@ const maxPatternLength = 72;
 
 /** Null for a metric that is not of one kind. */
 export function kindIn(name: string): { readonly metric: string; readonly pattern: string } | null {
-  const [, metric, pattern] = /^(dissemination\.t99\.p(?:50|99)|readable\.\w+)\.(.+)$/s.exec(name) ?? [];
+  const [, metric, pattern] =
+    /^(dissemination\.t99\.p(?:50|99)|readable\.\w+|workload\.updates)\.(.+)$/s.exec(name) ?? [];
   return metric === undefined || pattern === undefined ? null : { metric, pattern };
 }
 
@@ -23,8 +24,11 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
       metrics[name] = t99[statistic];
       if (t99.censored?.includes(statistic)) censored.add(name);
     }
-  for (const kind of firstKinds(readable))
+  for (const kind of firstKinds(readable)) {
     for (const name of ["keys", "pending", "growth"] as const) metrics[`readable.${name}.${kind.pattern}`] = kind[name];
+    const published = dissemination.byKey.find(({ pattern }) => pattern === kind.pattern)?.published;
+    if (published && metrics["workload.updates"]) metrics[`workload.updates.${kind.pattern}`] = published;
+  }
   return { ...run, metrics, ...(censored.size > 0 && { censored: [...censored] }) };
 }
 

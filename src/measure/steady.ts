@@ -29,6 +29,12 @@ export interface TrafficRecord {
   between(from: Time, to: Time): Traffic;
 }
 
+interface Window {
+  readonly span: Span;
+  /** How the rate changes within the span; null if it does not. */
+  readonly change: string | null;
+}
+
 /** No shorter window counts as steady. */
 const minLength = 4 * second;
 /** A rate is still changing if the two halves of its window differ by a larger factor. */
@@ -60,7 +66,7 @@ export class SteadyRates {
     const from = roundUp(isSettled ? regular : Math.max(regular, (rest + to) / 2), bin);
     const length = bestFit(sources, to - from, bin);
     if (length !== null && to - from >= minLength) {
-      const { span, change } = this.#windowIn({ from, to }, length);
+      const { span, change } = this.#windowAfterStartUp({ from, to }, length);
       const reason = this.#whySaturated(until) ?? this.#whyIncomplete(until) ?? change;
       return { traffic: this.#trafficIn(span), ...(reason !== null && { unsteady: { reason, needs: null } }) };
     }
@@ -129,8 +135,19 @@ export class SteadyRates {
     return canComplete && (known ?? until) >= until && faultChanges.length === 0 ? "membership is not complete" : null;
   }
 
+  /** The user's code has a start-up of unknown length. A timer that fires in the first quarter fires again after it. */
+  #windowAfterStartUp(room: Span, length: Duration): Window {
+    const { bin } = this.#scenario.measure;
+    const whole = this.#windowIn(room, length);
+    if (whole.change === null || !this.#rhythm.hasUnknownTimers) return whole;
+    const from = roundUp(room.to / 4, bin);
+    const fit = from > room.from ? bestFit(this.#rhythm.sources, room.to - from, bin) : null;
+    const later = fit !== null && fit >= minLength ? this.#windowIn({ ...room, from }, fit) : whole;
+    return later.change === null ? later : whole;
+  }
+
   /** The end of `room` that spans whole periods, and how the rate changes there. `length` fits the declared periods. */
-  #windowIn(room: Span, length: Duration): { span: Span; change: string | null } {
+  #windowIn(room: Span, length: Duration): Window {
     const { bin } = this.#scenario.measure;
     const { sources, hasUnknownTimers } = this.#rhythm;
     const bytesBetween = (from: Time, to: Time) => this.#run.between(from, to).total;

@@ -101,7 +101,7 @@ function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
   const advice = seed === null ? [] : [`replay: ${commands.replay(seed)}`];
   if (outcomeOf(checked) === "violated") return advice;
   if (comparison.empty !== undefined) return [emptyAdvice];
-  if (gate?.result === "undecided") advice.push(undecidedAdvice(gate, seeds.length));
+  if (gate?.result === "undecided") advice.push(undecidedAdvice(gate, comparison.after.runs));
   if (gate?.isOutdated)
     advice.push(
       "this baseline is from before 0.4.0; record it again (--update) to gate publishing, detection, the steady rate and more",

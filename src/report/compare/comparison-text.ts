@@ -7,7 +7,7 @@ import { keysOf } from "../run/record.ts";
 import { alignedTable } from "../text-table.ts";
 import { type Attribution, attribute } from "./attribution.ts";
 import { exactMetric, formatDifference, relativeOf } from "./change-words.ts";
-import { bySize, type Change, type Comparison, isNoticeable, isUnclear, isUndecided } from "./comparison.ts";
+import { bySize, type Change, type Comparison, isNoticeable, isUnclear } from "./comparison.ts";
 
 /** Where two runs diverge, and the events there, as far as they are known. */
 export interface ShownDivergence {
@@ -123,11 +123,11 @@ export function changeCells(change: Change): [string, string, string, string, st
 }
 
 function judgementOf(change: Change): string {
-  const { metric, direction, isTolerated, isFromLoss } = change;
+  const { direction, isTolerated, isFromLoss } = change;
   if (isFromLoss) return "no gain";
   if (isTolerated) return "tolerated";
   if (direction !== "neither") return direction;
-  return metric.worse !== "neither" && (isUnclear(change) || isUndecided(change)) ? "unclear" : "";
+  return isUnclear(change) ? "unclear" : "";
 }
 
 /** "the first 272 of 12,345 events are the same, the 273rd is not". */

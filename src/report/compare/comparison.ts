@@ -61,16 +61,9 @@ export interface Change {
   readonly isWithinNoise?: boolean;
 }
 
-/** The seeds differ so much that the mean difference may as well be none; few seeds have to agree. */
-export function isUnclear({
-  interval,
-  pairs,
-  isWithinNoise,
-}: Pick<Change, "interval" | "pairs" | "isWithinNoise">): boolean {
-  if (isWithinNoise) return true;
-  if (interval !== null) return interval[0] <= 0 && interval[1] >= 0;
-  const differences = pairs.map(({ before, after }) => (before === null || after === null ? 0 : after - before));
-  return differences.some((difference) => difference < 0) && differences.some((difference) => difference > 0);
+/** The rule found no direction, although the metric has one. */
+export function isUnclear({ metric, direction, isFromLoss }: Change): boolean {
+  return direction === "neither" && metric.worse !== "neither" && !isFromLoss;
 }
 
 /** The smaller of the two values is censored, so it may well be the larger one. */

@@ -2,7 +2,7 @@
 
 import { mean, meanBy, sampleVariance } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
-import { kindsWith } from "../../measure/kind-metrics.ts";
+import { kindIn, kindsWith } from "../../measure/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { studentTails } from "../../measure/significance.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
@@ -36,7 +36,7 @@ const manyOvertaken = 0.1;
 /** For each duty, so that all together add little to the false alarms of a check. */
 const falseAlarms = 0.0005;
 
-const duties: readonly Duty[] = [
+const deliveryDuties: readonly Duty[] = [
   {
     metric: "dissemination.delivered",
     duty: "delivered",
@@ -49,13 +49,9 @@ const duties: readonly Duty[] = [
     slack: 0.001,
     format: (is, was) => `${formatShare(is)} of membership known at the end (against ${formatShare(was)})`,
   },
-  {
-    metric: "workload.updates",
-    duty: "published",
-    slack: usualSlack,
-    format: (is, was) =>
-      `${formatCount(Math.round(is))} updates were published instead of ${formatCount(Math.round(was))}`,
-  },
+];
+
+const duties: readonly Duty[] = [
   {
     metric: "workload.kinds",
     duty: "published",
@@ -94,6 +90,13 @@ const duties: readonly Duty[] = [
     format: () => "live nodes are declared dead",
   },
   {
+    metric: "app.errors",
+    duty: "converged",
+    scoreOf: ({ metrics: { "app.errors": count = null } }) => (count === null ? null : Number(count === 0)),
+    slack: 0.5,
+    format: () => "the application's callbacks have unhandled errors",
+  },
+  {
     metric: "detection.undetected",
     duty: "detected",
     scoreOf: ({ metrics: { "detection.undetected": count = null } }) => count && -count,
@@ -118,6 +121,27 @@ const duties: readonly Duty[] = [
       `${formatPercent(1 - is)} of its deliveries came after the end, and their bytes are not counted; try a longer duration`,
   },
 ];
+
+/** A shifted timer may cost a rare kind of key one update of three. */
+const slackOfKind = 0.35;
+
+/** The updates of one kind of key or, without a pattern, of all. */
+function updateDuty(pattern: string | null, runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty {
+  const seenIn = (side: readonly RunMetrics[]) => 1 - meanBy(side, ({ metrics }) => metrics["workload.overtaken"] ?? 0);
+  // Updates that were overwritten before any node saw them are not missed.
+  const needed = Math.min(1, seenIn(others) / seenIn(runs));
+  return {
+    metric: pattern === null ? "workload.updates" : `workload.updates.${pattern}`,
+    duty: "published",
+    slack: 1 - needed + needed * (pattern === null ? usualSlack : slackOfKind),
+    format(is, was) {
+      const [now, before] = [is, was].map((count) => formatCount(Math.round(count)));
+      return pattern === null
+        ? `${now} updates were published instead of ${before}`
+        : `the updates of ${pattern} fell from ${before} to ${now}`;
+    },
+  };
+}
 
 /** What nodes hold of one kind of key or, without a pattern, of all. A renamed kind only counts among all. */
 function storeDuties(pattern: string | null, runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
@@ -165,7 +189,7 @@ function gaugeDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[])
 }
 
 export function dutySlack(name: string): number {
-  return duties.find(({ metric }) => metric === name)?.slack ?? 0;
+  return [...deliveryDuties, ...duties].find(({ metric }) => metric === name)?.slack ?? 0;
 }
 
 /** The duties in which `runs` fell short of `others`, by more than chance explains. */
@@ -175,13 +199,19 @@ export function lapsesOf(runs: readonly RunMetrics[], others: readonly RunMetric
 
 /** Large drops in what was published or can be read, which must not pass for "ok" even where the seeds cannot prove them. */
 export function suspectedLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
-  const found = findLapses(runs, others, (is, was) => mean(is) < (1 - 2 * usualSlack) * mean(was));
-  return found.filter(({ duty, metric }) => duty === "published" || metric === "readable.keys");
+  const found = findLapses(
+    runs,
+    others,
+    (is, was, slack) => mean(is) < (1 - Math.max(slack, 2 * usualSlack)) * mean(was),
+  );
+  return found.filter(({ duty, metric }) => (duty === "published" && !kindIn(metric)) || metric === "readable.keys");
 }
 
 function findLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[], isLess: typeof isClearlyLess): Lapse[] {
   const kinds = [...kindsWith("readable.keys", [...runs.slice(0, 1), ...others.slice(0, 1)]), null];
   const all = [
+    ...deliveryDuties,
+    ...kinds.toReversed().map((pattern) => updateDuty(pattern, runs, others)),
     ...duties,
     ...gaugeDuties(runs, others),
     ...kinds.flatMap((pattern) => storeDuties(pattern, runs, others)),

@@ -40,7 +40,7 @@ const rowOf =
 const [job, time, cost] = [rowOf("job"), rowOf("time"), rowOf("cost")];
 
 const definitions: readonly RowDefinition[] = [
-  job("workload.updates", "published"),
+  job("workload.updates", "published", { isByKind: true }),
   job("workload.sources", "publishers", { isDetail: true }),
   job("workload.kinds", "kinds of key", { isDetail: true }),
   job("dissemination.delivered", "delivered", { complete: 1 }),
@@ -54,6 +54,7 @@ const definitions: readonly RowDefinition[] = [
   job("membership.falseDeaths", "false deaths", { complete: 0 }),
   job("detection.undetected", "outages unnoticed", { complete: 0 }),
   job("gauges.converged", "gauges converged", { complete: 1 }),
+  job("app.errors", "unhandled errors", { complete: 0 }),
 
   time("dissemination.t99.p50", "median update", { subject: "the median update takes", isByKind: true }),
   time("dissemination.t99.p99", "slow update (p99)", { subject: "slow updates take", isByKind: true }),
@@ -144,7 +145,8 @@ function byKind(row: RowDefinition, runs: readonly RunMetrics[]): RowDefinition[
   const highest = (pattern: string) =>
     runs.reduce((most, { metrics }) => Math.max(most, metrics[`${row.metric}.${pattern}`] ?? 0), 0);
   const kinds = kindsWith(row.metric, runs);
-  const shown = kinds.toSorted((a, b) => highest(b) - highest(a)).slice(0, shownKinds);
+  const room = row.metric === "workload.updates" ? 0 : shownKinds;
+  const shown = kinds.toSorted((a, b) => highest(b) - highest(a)).slice(0, room);
   const rows = kinds.map((pattern) => ({
     ...row,
     metric: `${row.metric}.${pattern}`,
@@ -152,7 +154,7 @@ function byKind(row: RowDefinition, runs: readonly RunMetrics[]): RowDefinition[
     ...(row.subject && { subject: row.subject.replace(/(?= \w+$)/, () => ` of ${visibleLine(pattern, 32)}`) }),
     isDetail: !shown.includes(pattern),
   }));
-  return [{ ...row, isDetail: kinds.length > 0 && (row.group === "time" || kinds.length <= shownKinds) }, ...rows];
+  return [{ ...row, isDetail: kinds.length > 0 && (row.group === "time" || kinds.length <= room) }, ...rows];
 }
 
 function gaugeRows(runs: readonly RunMetrics[]): RowDefinition[] {

@@ -5,7 +5,7 @@ import { crossSiteMetric, formatAssumed, monthlyRows } from "../cross-site.ts";
 import { metricNamed } from "../run/record.ts";
 import { visibleLine } from "../safe-text.ts";
 import { busiestMetric, isMeasuredIn, type RowDefinition } from "./rows.ts";
-import { isUnsteady, type SeededRun } from "./rule.ts";
+import { isUnsteady, type SeededRun, signOf } from "./rule.ts";
 import { type ScoredSide, type Standing, tradeOffIn, winsRow } from "./standing.ts";
 import { maxSentences } from "./verdict.ts";
 
@@ -67,7 +67,14 @@ export function scorecardOf(
   const summary = definitions.find(({ complete }) => complete === 1);
   const rows = definitions.flatMap((row): ScorecardRow[] => {
     const { metric, label } = row;
-    const cells = sides.map((side) => cellOf(row, side, ownStandings.get(side)));
+    const all = sides.map((side) => cellOf(row, side, ownStandings.get(side)));
+    // A side that violates `expect` may be unranked, but a star beside its better value would look like a mistake.
+    const cost = ({ value }: ScorecardCell) => signOf(metricNamed(metric)) * (value ?? Number.NaN);
+    const unranked = all.filter((_, index) => sides[index]?.meets === false);
+    const cells = all.map((cell) => ({
+      ...cell,
+      isBest: cell.isBest && !unranked.some((one) => cost(one) < cost(cell)),
+    }));
     const isShown = row === summary || row.isAsked || deciding.includes(metric) || isWorthShowing(row, cells);
     return [{ metric, label, isDetail: !isShown, cells }, ...rowsBelow(metric, cells, sides)];
   });

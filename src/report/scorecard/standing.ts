@@ -47,7 +47,7 @@ export function standingOf(
     )
     .sort((a, b) => Number(!!a.row?.isDetail) - Number(!!b.row?.isDetail) || b.factor - a.factor || 0);
   const mayWin = ({ runs, meets }: ScoredSide) =>
-    !deliveredNothing(runs) && (meets !== false || !sides.some((side) => side.meets));
+    !deliveredNothing(runs) && (meets !== false || sides.every((side) => side.meets === false));
   // A likely defeat counts too: bytes need fewer seeds than times, and would otherwise decide alone.
   const unbeaten = sides.filter((side) => mayWin(side) && !defeats.some(({ loser }) => loser === side));
   // Being given more to do is no merit.

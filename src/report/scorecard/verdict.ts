@@ -39,9 +39,7 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
         "dissemination.delivered",
       ) ?? 1;
     if (delivered < 0.99) return `${verdict}, but delivered only ${formatPercent(delivered)}.`;
-    const lead = defeats.find(
-      ({ winner, loser, row }) => row && best.includes(winner) && lossOf(standing, loser) === null,
-    );
+    const lead = defeats.find(({ winner, loser }) => best.includes(winner) && lossOf(standing, loser) === null);
     return `${verdict}${lead ? `: ${formatDefeat(lead, best.length > 1)}` : ""}.`;
   }
   // A loss has its own sentence, and an unlucky seed must not hide the largest difference.
@@ -57,7 +55,8 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
 
 /** `slow updates take 30 × as long with ring`. */
 export function formatDefeat({ row, gap, loser, winner, factor }: Defeat, namesWinner: boolean): string {
-  if (gap !== undefined) return `${loser.name} ${gapLabel(gap)}${gap.isLoss ? "" : ` (${gap.words})`}`;
+  if (gap !== undefined)
+    return `${loser.name} ${gapLabel(gap)}${gap.isLoss ? "" : ` (${gap.words.replace(/ \((against .*)\)$/, ", $1")})`}`;
   const metric = metricNamed(row.metric);
   const [lost, won] = [meanValueOf(loser.runs, metric), meanValueOf(winner.runs, metric)];
   if (row.subject === undefined || !Number.isFinite(factor) || lost.value === null || won.isCensored)

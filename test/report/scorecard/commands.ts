@@ -16,7 +16,7 @@ export const [median, tail, wire, busiest] = [
 ];
 
 export const healthy = {
-  ...{ "workload.updates": 100, "workload.sources": 8, "workload.kinds": 2, "workload.overtaken": 0 },
+  ...{ "workload.updates": 100, "workload.sources": 8, "workload.kinds": 2, "workload.overtaken": 0, "app.errors": 0 },
   ...{ "dissemination.published": 100, "dissemination.incomplete": 0, "dissemination.delivered": 1 },
   ...{ "dissemination.beforeEnd": 1, "readable.keys": 8, "readable.pending": 0, "readable.growth": 0 },
   ...{ "membership.share": 1, "membership.falseDeaths": 0, "detection.undetected": 0, "gauges.converged": 1 },

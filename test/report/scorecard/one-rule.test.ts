@@ -64,6 +64,7 @@ test.each([
   [{ "membership.share": 0.5 }, "knew fewer members", { savings: false, tune: false }],
   [{ "membership.falseDeaths": 9 }, "had false deaths", { savings: false, tune: false }],
   [{ "gauges.converged": 0 }, "converged less", { savings: false, tune: false }],
+  [{ "app.errors": 3 }, "threw errors", { savings: false, tune: false }],
   [{ "workload.sources": 2 }, "published less", { savings: false, tune: false }],
   [{ "workload.kinds": 1 }, "published less", { savings: false, tune: false }],
   [{ "readable.keys": 2 }, "held fewer keys", { savings: false, tune: false }],
@@ -94,7 +95,23 @@ test.each([
 describe("the rule", () => {
   const kinds = (counts) =>
     Object.fromEntries(Object.entries(counts).map(([kind, count]) => [`readable.keys.${kind}`, count]));
+  const rare = { ...kinds({ a: 7, b: 1 }), "workload.updates.a": 97, "workload.updates.b": 3 };
+  const twice = { "workload.updates": 200, "workload.overtaken": 0.5 };
   test.each([
+    ["a rare kind that loses one update of three", rare, { "workload.updates.b": 2 }, [], "ok"],
+    ["a rare kind that loses two", rare, { "workload.updates.b": 1 }, [0], "worse"],
+    ["writing each value twice", {}, twice, [0], "worse"],
+    ["no longer writing each value twice", twice, { "workload.updates": 100, "workload.overtaken": 0 }, [1], "ok"],
+    ["dropping more than the second writes", twice, { "workload.updates": 80, "workload.overtaken": 0 }, [0], "worse"],
+    [
+      "a higher rate that no longer settles",
+      {},
+      { "steady.wirePerSecond": 1.3e5, "steady.needs": null },
+      [],
+      "undecided",
+    ],
+    ["a similar rate that no longer settles", {}, { "steady.wirePerSecond": 1.2e5, "steady.needs": null }, [], "ok"],
+    ["a higher rate that never settled", { "steady.needs": null }, { "steady.wirePerSecond": 9e5 }, [], "ok"],
     ["a rise of the threshold", {}, { [busiest]: 10_500 }, [], "ok"],
     ["a rise just beyond it", {}, { [busiest]: 10_501 }, [0], "worse"],
     ["a slower start-up beside the user's keys", {}, { "membership.time": 9e9 }, [], "ok"],

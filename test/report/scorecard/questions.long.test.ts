@@ -78,6 +78,11 @@ describe("compare", () => {
     });
   });
 
+  test("gives the reason where only a job row decides", async () => {
+    const { words } = await ask("compare tail.yaml --set-both workload.0.every=2s --set workload.0.ttl=1s --seeds 3");
+    expect(words).toContain("is best: ttl=1s held fewer keys");
+  });
+
   test("shows the updates that a thin link skips", async () => {
     const { row } = await ask("compare thin.yaml --vary workload.0.every=200ms,25ms");
     expect(row("skipped")).toEqual(["0 %", expect.stringMatching(/^[34]\d/)]);
@@ -133,6 +138,19 @@ describe("check", () => {
       const { code, out } = await check(`--set workload.0.options.bug=${bug} --reporter json`);
       expect([code, JSON.parse(out).scenarios[0].baseline.gate.lapses[0].metric]).toEqual([1, metric]);
     }
+  });
+
+  test("sees a rate behind a large first write, and a rare key behind a frequent one", async () => {
+    const check = await recorded("service.yaml");
+    const withBug = async (bug) => (await check(`--set workload.0.options.bug=${bug}`)).words;
+    expect(await withBug("big")).toMatch(/^FAILED.*worse by more than 20 %: steady rate/);
+    expect(await withBug("freeze")).toMatch(/^FAILED.*the updates of config fell from 4 to 1/);
+    expect(await withBug("grow")).toMatch(/steady rate \S+ \S+ ~ [^(]* undecided/);
+  });
+
+  test("does not call the loss of half the nodes an improvement", async () => {
+    const check = await recorded("tail.yaml", { "tail.yaml": `${files["tail.yaml"]}seeds: 5\n` });
+    expect((await check('--set faults=[{"at":3s,"crash":6-10}]')).words).toMatch(/^ok .*had less to deliver/);
   });
 
   test("passes a renamed key", async () => {

@@ -4,11 +4,13 @@ import { type Attribution, attribute } from "../../compare/attribution.ts";
 import { type Change, type Comparison, compareRecords } from "../../compare/comparison.ts";
 import { gapOf, isDeliveryMetric } from "../../compare/delivery-gap.ts";
 import { type Lapse, lapsesOf, suspectedLapses } from "../../compare/duties.ts";
+import { isTaskField } from "../../compare/task.ts";
 import type { Recorded, RecordedRun } from "../../run/record.ts";
 import { isScored, type RowDefinition, rowsFor } from "../../scorecard/rows.ts";
 import { usualThreshold } from "../../scorecard/rule.ts";
 import { standingOf } from "../../scorecard/standing.ts";
 import type { Baseline } from "../baseline.ts";
+import { changedKeys } from "../inputs.ts";
 import { type JudgedMetric, judgeFurther, judgeMetric } from "./judge.ts";
 import { maximumOf, valuesOf } from "./outliers.ts";
 
@@ -67,7 +69,7 @@ function roundedMean(runs: readonly RecordedRun[], name: string): number | null 
 /** Compares the seeds that both sides have. */
 export function compareWithThreshold(
   baseline: Baseline,
-  current: Recorded,
+  current: Baseline,
   gate: Gate,
   added: readonly string[] = [],
 ): Comparison & { gate: GateResult } {
@@ -80,9 +82,11 @@ export function compareWithThreshold(
   const judged = judgeAll(gate, rows, lapses, before, after);
   const shortfall = lapses[0] === undefined ? ofMeans.shortfall : gapOf(lapses[0]);
   const isOutdated = ofSeeds.unpaired.includes("workload.kinds");
+  const sections = changedKeys(baseline.inputs?.settings, current.inputs?.settings);
+  const isOtherTask = sections.some((section) => section === "cluster" || isTaskField(section));
   const isLoss =
-    // An old baseline cannot tell the user's updates from housekeeping, so any drop may be a loss.
-    (shortfall !== null && (shortfall.isLoss || isOutdated)) ||
+    // Only less housekeeping is a gain, and an old baseline cannot tell that from the user's updates.
+    (shortfall !== null && (shortfall.isLoss || isOutdated || (shortfall.isLighter && isOtherTask))) ||
     judged.some(({ metric, result }) => result === "worse" && isDeliveryMetric(metric.name));
   // A cluster that loses updates sends less, which is no improvement.
   const metrics = judged.map(

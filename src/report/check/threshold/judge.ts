@@ -127,10 +127,17 @@ export function judgeFurther(
     .map(({ metric }) => metric)
     .filter((name) => isIn(before, name) && isIn(after, name));
   const strictness = { threshold, tests: names.length, enoughSeeds: 5 };
+  // A rate that was steady and now never settles proves nothing, but may be a leak.
+  const wasSteady = before.every(({ metrics }) => metrics["steady.needs"] === 0);
+  const asSteady = after.map((run) =>
+    wasSteady && run.metrics["steady.needs"] === null
+      ? { ...run, metrics: { ...run.metrics, "steady.needs": 0 } }
+      : run,
+  );
   return names.map((name) => {
     const isSuspect =
       !noisyTimes.test(name) &&
-      setbackIn(name, after, before, { ...strictness, threshold: Math.max(threshold, plainRise) });
+      setbackIn(name, asSteady, before, { ...strictness, threshold: Math.max(threshold, plainRise) });
     const result = directionOf(name, before, after, strictness) ?? (isSuspect ? "undecided" : "ok");
     return { ...judgeMetric(name, threshold, before, after), result, outliers: [] };
   });

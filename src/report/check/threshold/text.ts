@@ -1,9 +1,11 @@
 import { exactPercent, formatPercent } from "../../../kernel/units.ts";
+import type { RunMetrics } from "../../../measure/metric-values.ts";
 import { formatRelative, signed } from "../../compare/change-words.ts";
 import { type DeliveryGap, formatDeliveryGap, gapOf } from "../../compare/delivery-gap.ts";
 import { countOf, formatMetric, shortList } from "../../format.ts";
 import { keysOf } from "../../run/record.ts";
 import { rowLabel, withoutDetails } from "../../scorecard/rows.ts";
+import { isUnsteady } from "../../scorecard/rule.ts";
 import { type GateResult, openMetrics } from "./gate.ts";
 import type { JudgedMetric } from "./judge.ts";
 import { maxSeeds, minSeeds, type Sensitivity } from "./sensitivity.ts";
@@ -137,10 +139,12 @@ function noiseAdvice(noisy: readonly Sensitivity[]): string[] {
 }
 
 /** What to do about an undecided check. */
-export function undecidedAdvice({ metrics }: GateResult, seeds: number): string {
+export function undecidedAdvice({ metrics }: GateResult, runs: readonly RunMetrics[]): string {
+  if (openMetrics(metrics).every(({ metric }) => isUnsteady(runs, metric.name)))
+    return "to decide, run for longer: a rate that never settles may be a leak";
   if (openMetrics(metrics).every(({ unfinished }) => unfinished.after > 0))
     return "to decide, let every run reach a final value, or change baseline.metrics";
-  return `to decide, ${seeds < minSeeds ? removeSeeds : `record more seeds, ${lessNoise}`}`;
+  return `to decide, ${runs.length < minSeeds ? removeSeeds : `record more seeds, ${lessNoise}`}`;
 }
 
 const removeSeeds = "remove `seeds` from the scenario, and --update records enough";

@@ -46,6 +46,7 @@ function safeguardsOf({ expect }: Scenario): Safeguard[] {
     share("gauges.converged", 0, 1),
     count("membership.falseDeaths"),
     count("detection.undetected"),
+    count("app.errors"),
     silence,
     // Bytes after the end of the run are not counted, so mere slowness would look like a saving.
     ...(limits(times) ? [] : [share("dissemination.beforeEnd", 0.05, 0.9999)]),
