@@ -1,13 +1,9 @@
-// Content for summary.md and the page. Each of them only adds its markup.
-
-import type { Metric } from "../../scenario/metrics/catalog.ts";
-import { absentMetric, countOf, describeMetric } from "../format.ts";
-import { formatInterruption, isPending } from "./interrupted.ts";
+import { countOf } from "../format.ts";
+import { formatInterruption } from "./interrupted.ts";
 import { formatLateRuns } from "./real-time.ts";
 import { runRemarks } from "./remarks.ts";
 import type { Report } from "./report.ts";
 import { refusalsOf } from "./rows.ts";
-import { formatReplication } from "./terminal.ts";
 import { rateWarnings } from "./unfinished.ts";
 
 /** Something that the reader must know before trusting the figures. `text` and `items` may hold users' text. */
@@ -39,20 +35,4 @@ export function warningsOf(report: Report): ReportWarning[] {
       })),
     ...refusalsOf(report).map((refusal) => ({ title: "Refused:", text: `${refusal}.` })),
   ];
-}
-
-/** The headings above `metricCells`. */
-export function metricHeadings({ runs }: Report): string[] {
-  return runs.length > 1 ? ["median", "mean", "95 % interval", "worst (seed)"] : ["value"];
-}
-
-/** A metric's value, or its statistics if there are several seeds. */
-export function metricCells(report: Report, metric: Pick<Metric, "name" | "unit">): readonly string[] {
-  const { runs, replications } = report;
-  const { name } = metric;
-  if (isPending(name, report)) return [absentMetric("")];
-  if (runs.length === 1)
-    return [describeMetric(metric, runs[0]?.metrics[name] ?? null, runs[0]?.censored?.includes(name))];
-  const replication = replications.find((candidate) => candidate.name === name);
-  return replication === undefined ? [] : formatReplication(replication);
 }

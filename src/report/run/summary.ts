@@ -14,6 +14,7 @@ import { formatSubject } from "../subject.ts";
 import { causesOf } from "./causes.ts";
 import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
+import { keyMetricTable } from "./metric-table.ts";
 import { formatClock, formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
 import { accountRows, formatWindow, type Row } from "./rows.ts";
@@ -37,6 +38,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
   const first = assertDefined(runs[0]);
   const many = runs.length > 1;
   const window = formatWindow(scenario);
+  const [head = [], ...metrics] = keyMetricTable(report).map((cells) => cells.map(plain));
   const parts = [
     `# ${scenario.name}: ${plain(formatSubject([scenario]))}`,
     scenario.description === "" ? "" : `> ${plain(scenario.description.trim())}`,
@@ -51,6 +53,7 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
     prose([...savingsOf(report), ...causesOf(report)].join(" ")),
     rowList(accountRows(report)),
+    markdownTable("l".padEnd(head.length, "r"), head, metrics),
     many ? seedTable(report) : "",
     ...charts.map(({ file, title }) => `![${title}](${file})`),
     `## Seed ${first.seed}, ${formatDuration(first.measurements.endTime)} of ${formatClock({ runs: [first] })}`,
