@@ -45,6 +45,8 @@ export class PacedSender implements Loops {
   #isFragmentsTurn = false;
   /** The flags that describe the infos of the message that is being sent. */
   #content = 0;
+  /** When infos last left, or the peer was first heard, as `Environment.elapsed`. */
+  #sentAt = Number.NEGATIVE_INFINITY;
 
   constructor(node: LinkNode, extension: Extension, owner: LinkOwner, send: (delta: Delta) => void) {
     this.#node = node;
@@ -63,6 +65,11 @@ export class PacedSender implements Loops {
     return isLeft || this.#awaitedReceipts > 0;
   }
 
+  /** A quiet link has nothing to batch. A new one is not quiet, since the server may yet forward the caller. */
+  isQuiet(batchDelay: number): boolean {
+    return this.isPaced && this.#node.environment.elapsed() - this.#sentAt > 2 * batchDelay;
+  }
+
   stop(): void {
     this.#loop?.stop();
     this.backlog.clear();
@@ -76,6 +83,7 @@ export class PacedSender implements Loops {
     this.#isPeerLeaving ||= (bits & flags.goodbye) !== 0;
     if ((bits & flags.paces) === 0 || pacing === null || this.#window !== null) return;
     this.#window = new SendWindow(pacing.targetDelay);
+    this.#sentAt = this.#node.environment.elapsed();
     for (const info of pacing.advanceCopies()) this.sendInAdvance(info);
   }
 
@@ -133,6 +141,7 @@ export class PacedSender implements Loops {
   /** The flags of the message that leaves now with these infos. */
   takeFlags(delta: Delta): StampEntries | null {
     const { phase, pacing } = this.#extension;
+    if (delta.length > 0) this.#sentAt = this.#node.environment.elapsed();
     let bits = this.#content + flags.receipt * this.#owedReceipts;
     this.#owedReceipts = 0;
     if ((delta.length > 0 || this.#owesPing) && this.#wantsReceipt(delta)) bits += flags.wantsReceipt;

@@ -219,7 +219,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     if (this.#link.wake()) return;
     const { batchDelay, resend } = this.#node.options;
     this.#awaitsBatch = batchDelay > 0;
-    if (batchDelay > 0) this.#sender?.signalAfter(batchDelay);
+    if (batchDelay > 0) this.#sender?.signalAfter(this.#link.batchWait(batchDelay));
     else if (this.#sender?.signal() === false && resend === "replace") this.#isSignalledAgain = true;
   }
 

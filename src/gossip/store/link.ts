@@ -72,6 +72,11 @@ export class PeerLink<Outbound extends Request | Response> {
     return this.#policyLink?.wake() === true;
   }
 
+  /** How long the next delta waits for more infos. */
+  batchWait(batchDelay: number): number {
+    return this.#extended?.sender.isQuiet(batchDelay) ? 0 : batchDelay;
+  }
+
   /** Forgets what the peer has of all other nodes. */
   keepOnly(nodeIds: ReadonlySet<number>): void {
     this.#records.stampMaps.keepOnly(this.#view, nodeIds);
