@@ -7,7 +7,7 @@ import type { NodeParts } from "../parts.ts";
 const pollInterval: Duration = 10 * millisecond;
 const longestSilence: Duration = 5 * second;
 const longestWait: Duration = 5 * minute;
-/** How many members a node without a neighbour that stays dials. */
+/** How many members a node dials if no neighbour confirms. */
 const attempts = 8;
 
 /**
@@ -20,20 +20,28 @@ export function handOver(
   catchUp = (): void => {},
 ): void {
   const { failureTimeout } = platform.timing;
+  const patience = Math.min(failureTimeout, longestSilence);
   const began = platform.elapsed();
   const stays = (id: number) => id !== platform.id && replica.known(memberKey(id))?.isEmpty !== true;
   const hasAll = ({ confirmed, isSending }: Neighbour) =>
     confirmed >= platform.gossip.store.highWater.get(platform.id) && !isSending;
   let candidates = [...shuffled(roster.others(), { uniform: () => platform.random() })];
   let dials = 0;
+  let widenedAt = began;
   let seeds: { readonly addresses: readonly (string | null)[]; readonly until: number } | undefined;
   let confirmedAfter = Number.POSITIVE_INFINITY;
 
   const dialAnother = (): boolean => {
-    candidates = candidates.filter(({ id }) => stays(id));
+    candidates = candidates.filter(({ id }) => stays(id) && !extension.isLinked(id));
     const next = dials++ < attempts ? candidates.pop() : undefined;
     if (next !== undefined) platform.dial(next.address);
     return next !== undefined;
+  };
+  // Silent neighbours may be dead, and many other members with them.
+  const widenIfSilent = (now: number): void => {
+    if (now - Math.max(widenedAt, extension.transferredAt) < patience / 5) return;
+    widenedAt = now;
+    for (let count = dials + 1; count > 0 && dialAnother(); ) count--;
   };
   // In a quick rolling restart, all the members that it knows may have left, and be back already.
   const triesSeeds = (now: number): boolean => {
@@ -54,8 +62,8 @@ export function handOver(
     );
     if (links.some(hasAll)) confirmedAfter = Math.min(confirmedAfter, waited);
     const isConfirmed = confirmedAfter <= waited;
-    const mayWait =
-      waited < Math.min(failureTimeout, longestSilence) || extension.isBusySince(now - 2 * failureTimeout);
+    const mayWait = waited < patience || extension.isBusySince(now - 2 * failureTimeout);
+    if (mayWait && !isConfirmed) widenIfSilent(now);
     // Once one neighbour has it all, the others can get it from there.
     if (isConfirmed && (links.every(hasAll) || waited > confirmedAfter + 20 * pollInterval)) done(false);
     else if (!mayWait || waited > longestWait) done(!isConfirmed);
