@@ -1,7 +1,14 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import { routineReasons } from "../../../gossip/peers/close-reason.ts";
+import type { Duration } from "../../../kernel/time.ts";
 import type { Member } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
+import type { Timing } from "../platform.ts";
+
+/** The pause between two dials of a search that has lasted that long: by default from 2 s to a minute. */
+export function redialPause(age: Duration, { tick }: Timing): Duration {
+  return Math.min(age / 10 + 2 * tick, 60 * tick);
+}
 
 /** The dials of one search. */
 export class Dials {

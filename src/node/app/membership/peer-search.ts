@@ -3,11 +3,14 @@ import { shuffled } from "../../../gossip/store/shuffle.ts";
 import type { Member } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
 import type { Platform } from "../platform.ts";
+import { Aliases } from "./aliases.ts";
+import { redialPause } from "./dials.ts";
 import type { Roster } from "./roster.ts";
 
 /** An address at which no member is known. Times are `Platform.elapsed`. */
 interface Absent {
   readonly since: number;
+  readonly reason: keyof typeof redialFor;
   /** From then on it is dialled only by a node that is cut off. */
   readonly giveUpAt: number;
   nextDialAt: number;
@@ -17,7 +20,6 @@ interface Absent {
 const maxAbsent = 100;
 
 // In ticks, which are seconds by default.
-const longestPause = 60;
 const unmetPause = 10;
 const redialFor = { left: 600, failed: 24 * 3600 } as const;
 
@@ -35,14 +37,15 @@ export class PeerSearch {
   readonly #untried = new Set<string>();
   /** Join addresses at which it has never known a member. The holder may have another list, and so not dial them. */
   readonly #unmet = new Set<string>();
-  /** The ids that answered at join addresses, which need not be the addresses that those nodes advertise. */
-  readonly #ids = new Map<string, number>();
+  readonly #aliases: Aliases;
   readonly #links: ReadonlySet<Neighbour>;
   #join: readonly string[] = [];
   #hasChanged = false;
   #ticks = 0;
 
-  constructor({ platform, roster, extension }: NodeParts) {
+  constructor(parts: NodeParts) {
+    const { platform, roster, extension } = parts;
+    this.#aliases = new Aliases(parts);
     this.#platform = platform;
     this.#roster = roster;
     this.#links = extension.links;
@@ -51,8 +54,12 @@ export class PeerSearch {
 
   identify({ dialled, peerId }: Neighbour): void {
     if (dialled === null || peerId === 0 || !this.#platform.join.includes(dialled)) return;
-    this.#ids.set(dialled, peerId);
+    this.#aliases.set(dialled, peerId);
     if (this.#roster.has(peerId)) this.#unmet.delete(dialled);
+  }
+
+  answered(link: Neighbour): void {
+    this.#aliases.answered(link);
   }
 
   /** A node has a record, but is no member: it may have been cut off before this one joined. */
@@ -71,14 +78,15 @@ export class PeerSearch {
 
   left({ address }: Member, reason: keyof typeof redialFor): void {
     this.#miss(address, reason);
+    if (reason === "failed") this.#aliases.resetBackoff();
     this.#hasChanged = true;
   }
 
-  /** Once a tick; dials one address at most. */
   tick(holdsSentinel: boolean): void {
     if (this.#platform.isGuest()) return;
     for (const link of this.#links) this.identify(link);
     this.share();
+    this.#aliases.tick(holdsSentinel);
     const [untried] = this.#untried;
     if (untried !== undefined) {
       this.#untried.delete(untried);
@@ -117,7 +125,7 @@ export class PeerSearch {
       if (isFirst && join.length > 1) this.#untried.add(address);
     }
     for (const address of before) {
-      this.#ids.delete(address);
+      this.#aliases.delete(address);
       this.#unmet.delete(address);
       if (this.#absent.has(address)) this.#miss(address, "left");
     }
@@ -125,20 +133,25 @@ export class PeerSearch {
 
   #isMemberAt(address: string): boolean {
     return (
-      this.#roster.has(this.#ids.get(address) ?? -1) ||
+      this.#aliases.leadsToMember(address) ||
       this.#roster.others().some((member) => member.address === address)
     );
   }
 
+  /** Each address gets its turn, but the likeliest do not queue behind pods that are gone for good. */
   #dialAbsent(candidates: readonly [address: string, Absent][]): void {
     const now = this.#platform.elapsed();
-    const { tick } = this.#platform.timing;
+    const { join, timing } = this.#platform;
     const due = candidates.filter(([, { nextDialAt, giveUpAt }]) => nextDialAt <= now && now < giveUpAt);
-    const [first] = due.sort(([, a], [, b]) => a.nextDialAt - b.nextDialAt);
-    if (first === undefined) return;
-    const [address, absent] = first;
-    absent.nextDialAt = now + Math.min((now - absent.since) / 10 + 2 * tick, longestPause * tick);
-    if (!this.#isMemberAt(address)) this.#platform.dial(address);
+    const latestFailure = due.findLast(([, { reason }]) => reason === "failed");
+    due.sort(([, a], [, b]) => a.nextDialAt - b.nextDialAt);
+    const seed = due.find(([address]) => join.includes(address));
+    for (const entry of new Set([due[0], seed, latestFailure])) {
+      if (entry === undefined) continue;
+      const [address, absent] = entry;
+      absent.nextDialAt = now + redialPause(now - absent.since, timing);
+      if (!this.#isMemberAt(address)) this.#platform.dial(address);
+    }
   }
 
   #miss(address: string, reason: keyof typeof redialFor): void {
@@ -147,9 +160,10 @@ export class PeerSearch {
     const since = this.#platform.elapsed();
     const giveUpAt = join.includes(address) ? Number.POSITIVE_INFINITY : since + redialFor[reason] * timing.tick;
     this.#absent.delete(address);
-    this.#absent.set(address, { since, giveUpAt, nextDialAt: since + 2 * timing.tick });
+    this.#absent.set(address, { since, reason, giveUpAt, nextDialAt: since + 2 * timing.tick });
     if (this.#absent.size <= maxAbsent + join.length) return;
-    const oldest = [...this.#absent.keys()].find((other) => !join.includes(other));
+    const former = [...this.#absent].filter(([other]) => other !== address && !join.includes(other));
+    const [oldest] = former.find(([, absent]) => absent.reason === "left") ?? former[0] ?? [];
     if (oldest !== undefined) this.#absent.delete(oldest);
   }
 }

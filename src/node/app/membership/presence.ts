@@ -167,6 +167,7 @@ export class NodePresence implements ExtensionHooks {
   answered(link: Neighbour): void {
     this.#parts.timers.after(0, () => {
       this.#seeds.answered(link);
+      this.#search.answered(link);
       this.#sentinel.upstream.answered(link);
       this.#followParent();
     });
