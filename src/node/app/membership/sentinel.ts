@@ -10,6 +10,7 @@ import type { NodeParts } from "../parts.ts";
 import { pruneEvery } from "../platform.ts";
 import { coverage } from "../repairs.ts";
 import type { LocalHealth } from "./local-health.ts";
+import { localityOf, possibleParents } from "./locality.ts";
 import type { RollCall } from "./roll-call.ts";
 import { keepsTree, Upstream } from "./upstream.ts";
 
@@ -73,7 +74,8 @@ export class Sentinel {
     if (isRival && this.#outranks(origin)) return;
     this.holder = origin;
     this.upstream.heardFrom(this.isHeld ? 0 : peerId);
-    if (isRival && hops > 1) this.#shortcut();
+    this.upstream.review(this.#sincePruning === 0);
+    if (isRival && hops > 1) this.#shortcut(origin);
     else if (this.#sincePruning === 0) this.#checkDepth(hops);
   }
 
@@ -121,20 +123,23 @@ export class Sentinel {
 
   /** Only the top of a deep subtree acts. It backs off, since the root may be out of reach, or no faster directly. */
   #checkDepth(hops: number): void {
-    const maxDepth = Math.max(1, Math.floor(this.#parts.platform.gossip.options.maxHops / 2));
+    const { id, gossip } = this.#parts.platform;
+    // Each tier below the region can put one more gateway on the path.
+    const gateways = localityOf(this.#parts, id).slice(1).length;
+    const maxDepth = Math.max(1, Math.floor(gossip.options.maxHops / 2)) + gateways;
     const times = hops === maxDepth + 1 ? this.#timesTooDeep + 1 : 0;
     this.#timesTooDeep = times;
     const isPowerOfTwo = times > 0 && (times & (times - 1)) === 0;
-    if (isPowerOfTwo) this.#shortcut();
+    if (isPowerOfTwo) this.#shortcut(possibleParents(this.#parts, this.holder)[0] ?? this.holder);
   }
 
-  /** Moves this node's subtree up to the root. Pruning then drops the slower path. */
-  #shortcut(): void {
+  /** Moves this node's subtree up to the root, or to its gateway. Pruning then drops the slower path. */
+  #shortcut(to: number): void {
     const { platform, roster } = this.#parts;
-    const root = roster.get(this.holder);
-    if (root === undefined || !keepsTree(this.#parts)) return;
+    const target = roster.get(to);
+    if (target === undefined || !keepsTree(this.#parts)) return;
     coverage.mark?.("shortcut");
-    platform.dial(root.address);
+    platform.dial(target.address);
   }
 
   #check(): void {

@@ -2,6 +2,8 @@ import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import { type CloseCode, isForward } from "../../../gossip/peers/close-reason.ts";
 import { memberKey } from "../keys.ts";
 import type { NodeParts } from "../parts.ts";
+import { possibleParents } from "./locality.ts";
+import { Placement } from "./placement.ts";
 import { Reattachment } from "./reattachment.ts";
 
 /** Whether the node keeps a tree by itself. Otherwise a policy or the core's bootstrap loop chooses its links. */
@@ -19,6 +21,7 @@ interface Root {
 export class Upstream {
   readonly #parts: NodeParts;
   readonly #root: Root;
+  readonly #placement: Placement;
   /** 0 for the holder. */
   #id = 0;
   #search: Reattachment | null = null;
@@ -26,6 +29,9 @@ export class Upstream {
   constructor(parts: NodeParts, root: Root) {
     this.#parts = parts;
     this.#root = root;
+    this.#placement = new Placement(parts, (parent) => {
+      this.#id = parent;
+    });
   }
 
   /** The parent for the node's record. A change is sent to every member, so the old one stays while it serves. */
@@ -53,9 +59,16 @@ export class Upstream {
     search?.stop();
   }
 
+  /** After each sentinel. A move during pruning could cut a cycle twice. */
+  review(isPruning: boolean): void {
+    if (isPruning || this.#id === 0 || !keepsTree(this.#parts)) this.#placement.cancel();
+    else this.#placement.review(this.#root.holder, this.#id);
+  }
+
   answered(link: Neighbour): void {
     if (!this.#isUsable(link.peerId) || this.#root.holder === this.#parts.platform.id) return;
     if (this.#search?.answered(link) ?? (link.dialled !== null && !this.#isUsable(this.#id))) this.#id = link.peerId;
+    else this.#placement.answered(link);
   }
 
   closed(link: Neighbour, code: CloseCode): void {
@@ -74,10 +87,10 @@ export class Upstream {
 
   /** Starts a search, unless one is under way. */
   search(): void {
-    const { platform, roster } = this.#parts;
+    const { platform } = this.#parts;
     if (this.#search !== null || !keepsTree(this.#parts) || this.#root.holder === platform.id) return;
-    const succession = roster.graph.succession(this.#root.holder);
-    const ahead = succession.slice(0, succession.indexOf(platform.id));
+    this.#placement.cancel();
+    const ahead = possibleParents(this.#parts, this.#root.holder);
     const candidates = new Set(this.#isUsable(this.#id) ? [this.#id, ...ahead] : ahead);
     this.#search = new Reattachment(this.#parts, [...candidates], () => {
       // Its dials go on, since they may only be slow.

@@ -3,6 +3,8 @@
  * other when it breaks. While these edges connect all members, any set of dead ones has a live neighbour to report it.
  */
 export class WatchGraph {
+  /** Counts the changes. */
+  version = 0;
   /** As `MemberRecord.parent`, for every member. */
   readonly #parents = new Map<number, number | null>();
 
@@ -22,11 +24,13 @@ export class WatchGraph {
   }
 
   set(id: number, parent: number | null): void {
+    this.version++;
     this.#parents.set(id, parent);
   }
 
   /** Its children lose their edges too, since the next process with that id has no link to them. */
   delete(id: number): void {
+    this.version++;
     this.#parents.delete(id);
     for (const [child, parent] of this.#parents) if (parent === id) this.#parents.set(child, 0);
   }
@@ -51,6 +55,15 @@ export class WatchGraph {
       for (const next of neighbours.get(id) ?? [])
         if (!distances.has(next) && !excluded.has(next)) distances.set(next, distance + 1);
     return distances;
+  }
+
+  /** Each connected member's next hop to the root. Its record may still name the one towards an earlier root. */
+  parentsTowards(root: number): Map<number, number> {
+    const neighbours = this.#neighbours();
+    const parents = new Map([[root, 0]]);
+    for (const id of parents.keys())
+      for (const next of neighbours.get(id) ?? []) if (!parents.has(next)) parents.set(next, id);
+    return parents;
   }
 
   /**

@@ -1,0 +1,98 @@
+import type { Neighbour } from "../../../gossip/extension/extension.ts";
+import { routineReasons } from "../../../gossip/peers/close-reason.ts";
+import type { NodeParts } from "../parts.ts";
+import { Dials } from "./dials.ts";
+import { localityOf, possibleParents, sharedTiers } from "./locality.ts";
+import { planMoves } from "./tree-plan.ts";
+
+/** In ticks, between attempts that fail. */
+const pauses = { first: 4, longest: 60 };
+
+/** Moves a node that has a locality to its planned parent (tree-plan.ts). The old link stays until the new one stands. */
+export class Placement {
+  readonly #parts: NodeParts;
+  readonly #adopt: (parent: number) => void;
+  readonly #dials: Dials;
+  #move: { readonly root: number; readonly from: number; readonly to: number } | null = null;
+  /** Since the node was last in its place. */
+  #attempts = 0;
+  /** As `Platform.elapsed`. */
+  #retryAt = Number.NEGATIVE_INFINITY;
+  /** The version of the watch graph, and the root, with which the node was last in its place. */
+  #settled = { version: -1, root: 0 };
+
+  /** `adopt` is told the new parent, before the link to the old one closes. */
+  constructor(parts: NodeParts, adopt: (parent: number) => void) {
+    this.#adopt = adopt;
+    this.#parts = parts;
+    this.#dials = new Dials(parts);
+  }
+
+  /** To be called when a sentinel arrives. All members then move together, and their new records share messages. */
+  review(root: number, parent: number): void {
+    const { platform, roster } = this.#parts;
+    const { graph } = roster;
+    if (sharedTiers(this.#parts, parent) === localityOf(this.#parts, platform.id).length) return;
+    if (platform.elapsed() < this.#retryAt) return;
+    if (this.#settled.version === graph.version && this.#settled.root === root) return;
+    const parents = graph.parentsTowards(root);
+    // The ranks mean nothing while the records lag behind the tree.
+    if (!graph.isKnown || parents.get(platform.id) !== parent) return;
+    const members = graph
+      .succession(root)
+      .filter((id) => parents.has(id))
+      .map((id) => ({ id, parent: parents.get(id) ?? 0, locality: localityOf(this.#parts, id) }));
+    const planned = planMoves(members, platform.gossip.server.incoming.maxSize).get(platform.id);
+    if (planned === undefined) this.#settled = { version: graph.version, root };
+    else this.#begin(root, parent, this.#attempts % 2 === 0 ? planned : this.#substitute(root, parent, planned));
+  }
+
+  answered(link: Neighbour): void {
+    const { extension } = this.#parts;
+    const move = this.#move;
+    if (move?.to !== link.peerId || !extension.links.has(link)) return;
+    // A refusal is a server's second message at the latest.
+    if (!Number.isFinite(link.responseTime)) {
+      link.ping();
+      return;
+    }
+    this.cancel();
+    if (!extension.isLinked(move.from) || this.#isBelow(move.to, move.root)) return;
+    this.#attempts = 0;
+    this.#retryAt = Number.NEGATIVE_INFINITY;
+    this.#adopt(move.to);
+    for (const old of [...extension.links]) if (old.peerId === move.from) old.hangUp(routineReasons.pruned);
+  }
+
+  cancel(): void {
+    this.#move = null;
+    this.#dials.cancel();
+  }
+
+  #begin(root: number, from: number, to: number): void {
+    const { platform, extension, roster } = this.#parts;
+    const member = roster.get(to);
+    this.cancel();
+    if (member === undefined) return;
+    const pause = Math.min(pauses.first * 2 ** this.#attempts++, pauses.longest);
+    this.#retryAt = platform.elapsed() + pause * platform.timing.tick;
+    this.#move = { root, from, to };
+    const link = [...extension.links].find(({ peerId }) => peerId === to);
+    if (link === undefined) this.#dials.add(member);
+    else link.ping();
+  }
+
+  /** The planned parent may be the only one that is out of reach. */
+  #substitute(root: number, parent: number, planned: number): number {
+    const parts = this.#parts;
+    const shared = sharedTiers(parts, parent);
+    const nearer = possibleParents(parts, root).filter((id) => id !== planned && sharedTiers(parts, id) > shared);
+    return nearer[Math.floor(parts.platform.random() * nearer.length)] ?? planned;
+  }
+
+  /** The tree may have changed during a slow dial. */
+  #isBelow(id: number, root: number): boolean {
+    const { platform, roster } = this.#parts;
+    return !roster.graph.distancesFrom(root, new Set([platform.id])).has(id);
+  }
+}
