@@ -36,6 +36,13 @@ export class Dials {
     this.#addresses.delete(address);
   }
 
+  /** One link is enough, even if others have answered in the same instant. */
+  keepOnly(kept: Neighbour): void {
+    const others = [...this.#parts.extension.links].filter((link) => link !== kept && this.has(link.dialled));
+    this.#addresses.clear();
+    for (const link of others) link.hangUp(routineReasons.unneeded);
+  }
+
   /** Gives up on those that have no answer. Otherwise they would all become links when the outage ends. */
   cancel(): void {
     if (this.#addresses.size === 0) return;

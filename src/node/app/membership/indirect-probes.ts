@@ -1,5 +1,6 @@
 import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import { shuffled } from "../../../gossip/store/shuffle.ts";
+import type { Member } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
 import { coverage } from "../repairs.ts";
 import type { Deadlines } from "./deadlines.ts";
@@ -9,7 +10,8 @@ const maxDialsPerTick = 64;
 
 /**
  * Looks for another path to members whose answer is late, as SWIM's indirect probes do. At first a few members dial
- * them, and shortly before the deadline all do. A link to a member behind a late one helps as much.
+ * them. Shortly before the deadline all do, which finds any member that reaches both sides. Trying every pair would
+ * leave thousands of links when a partition heals. A link to a member behind a late one helps as much.
  */
 export class IndirectProbes {
   readonly #parts: NodeParts;
@@ -66,20 +68,32 @@ export class IndirectProbes {
     // A policy changes links as it likes, so a member that names a new parent may never have been out of reach.
     // It also causes suspicions, whose answers can take over a tick on full links.
     this.#missing = new Set(platform.gossip.policyName === null ? missing.map(({ id }) => id) : this.#dueWithin(3));
-    const share = Math.floor(this.#budget() / (roster.size + 1 - missing.length) + platform.random());
-    const untried = missing.filter(({ address }) => !this.#dials.has(address));
-    const targets = [...shuffled(untried, { uniform: () => platform.random() })];
-    targets.sort((a, b) => Number(late.has(b.id)) - Number(late.has(a.id)));
-    for (const member of targets.slice(0, Math.min(share, maxDialsPerTick))) {
+    const share = this.#dueWithin(2).length > 0 ? this.#shareOf(missing) : [];
+    for (const member of new Set([...this.#sampleOf(missing, late), ...share])) {
       coverage.mark?.("indirect probe");
       this.#dials.add(member);
     }
   }
 
-  /** How many dials the members on this side make together in this tick. */
-  #budget(): number {
-    if (this.#dueWithin(2).length > 0) return Math.max(maxDialsPerTick * maxDialsPerTick, 2 * this.#parts.roster.size);
-    return this.#dueWithin(3).length > 0 ? 16 : 4;
+  /** The members on this side make a few dials a tick together, first to the late ones. */
+  #sampleOf(missing: readonly Member[], late: ReadonlySet<number>): Member[] {
+    const { platform, roster } = this.#parts;
+    const budget = this.#dueWithin(3).length > 0 ? 16 : 4;
+    const share = Math.floor(budget / (roster.size + 1 - missing.length) + platform.random());
+    const untried = missing.filter(({ address }) => !this.#dials.has(address));
+    const targets = [...shuffled(untried, { uniform: () => platform.random() })];
+    return targets.sort((a, b) => Number(late.has(b.id)) - Number(late.has(a.id))).slice(0, share);
+  }
+
+  /** Pairs off the two sides by id, so that every member dials, and every missing one is dialled. */
+  #shareOf(missing: readonly Member[]): Member[] {
+    const { platform, roster } = this.#parts;
+    const rank = roster.rank() - missing.filter(({ id }) => id < platform.id).length;
+    const pairs = Math.min(missing.length, roster.size + 1 - missing.length);
+    return missing
+      .toSorted((a, b) => a.id - b.id)
+      .filter(({ address }, index) => index % pairs === rank % pairs && !this.#dials.has(address))
+      .slice(0, maxDialsPerTick);
   }
 
   #dueWithin(ticks: number): number[] {

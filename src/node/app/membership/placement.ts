@@ -50,7 +50,7 @@ export class Placement {
   answered(link: Neighbour): void {
     const { extension } = this.#parts;
     const move = this.#move;
-    if (move?.to !== link.peerId || !extension.links.has(link)) return;
+    if (move?.to !== link.peerId) return;
     // A refusal is a server's second message at the latest.
     if (!Number.isFinite(link.responseTime)) {
       link.ping();

@@ -6,11 +6,11 @@ import { Dials } from "./dials.ts";
 
 /** In ticks: for the answer to a ping and to a dial, and for a node that has answered to bring the sentinel. */
 const waits = { ping: 0.75, dial: 0.5, sentinel: 3 };
-const maxBatch = 32;
+const maxSpeedup = 32;
 
 /**
  * One search for a way back to the root, which is also the election of the next root, as in the bully algorithm
- * (Garcia-Molina, 1982). The node tries the members that precede it in the succession, ever more at a time, and takes
+ * (Garcia-Molina, 1982). The node tries the members that precede it in the succession, ever faster, and takes
  * over if none helps. While its parent answers, it waits: so only the top of a subtree moves, and the tree stays wide.
  */
 export class Reattachment {
@@ -36,7 +36,7 @@ export class Reattachment {
   answered(link: Neighbour): boolean {
     if (link.dialled === null && !this.#pinged.has(link)) return false;
     this.#tried = 0;
-    this.#dials.cancel();
+    this.#dials.keepOnly(link);
     this.#continueAfter(waits.sentinel);
     return true;
   }
@@ -68,11 +68,12 @@ export class Reattachment {
     this.#cancelTimer = timers.after(Math.round(ticks * platform.timing.tick), () => this.#tryNext());
   }
 
+  /** One at a time, as in Happy Eyeballs (RFC 8305): dials that start together would all become links. */
   #tryNext(): void {
-    const batch = this.#candidates.splice(0, Math.min(Math.max(1, this.#tried), maxBatch));
-    this.#tried += batch.length;
-    if (batch.length === 0) this.#takeOver();
-    else this.#continueAfter(Math.max(...batch.map((id) => this.#try(id))));
+    const id = this.#candidates.shift();
+    const speedup = this.#candidates.length === 0 ? 1 : Math.min(Math.max(1, this.#tried++), maxSpeedup);
+    if (id === undefined) this.#takeOver();
+    else this.#continueAfter(this.#try(id) / speedup);
   }
 
   /** Returns how long to wait. */

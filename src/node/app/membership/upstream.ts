@@ -66,7 +66,8 @@ export class Upstream {
   }
 
   answered(link: Neighbour): void {
-    if (!this.#isUsable(link.peerId) || this.#root.holder === this.#parts.platform.id) return;
+    const { platform, extension } = this.#parts;
+    if (!extension.links.has(link) || !this.#isUsable(link.peerId) || this.#root.holder === platform.id) return;
     if (this.#search?.answered(link) ?? (link.dialled !== null && !this.#isUsable(this.#id))) this.#id = link.peerId;
     else this.#placement.answered(link);
   }
