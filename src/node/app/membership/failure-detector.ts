@@ -10,7 +10,6 @@ import { coverage } from "../repairs.ts";
 import { latest, timeBetween } from "../time.ts";
 import { Deadlines } from "./deadlines.ts";
 import { IndirectProbes } from "./indirect-probes.ts";
-import { LocalHealth } from "./local-health.ts";
 import { RollCall } from "./roll-call.ts";
 
 /**
@@ -23,7 +22,6 @@ import { RollCall } from "./roll-call.ts";
  */
 export class FailureDetector {
   readonly rollCall: RollCall;
-  readonly health: LocalHealth;
   readonly #parts: NodeParts;
   readonly #deadlines: Deadlines;
   readonly #probes: IndirectProbes;
@@ -36,12 +34,7 @@ export class FailureDetector {
     this.#parts = parts;
     this.#answer = answer;
     this.rollCall = new RollCall(parts);
-    this.#deadlines = new Deadlines(
-      parts,
-      (id) => this.#missed(id),
-      (id) => (this.#isSuspected(id) ? this.health.holdsUntil : Number.NEGATIVE_INFINITY),
-    );
-    this.health = new LocalHealth(parts, this.#deadlines);
+    this.#deadlines = new Deadlines(parts, (id) => this.#missed(id));
     this.#probes = new IndirectProbes(parts, this.#deadlines);
   }
 
@@ -60,7 +53,6 @@ export class FailureDetector {
     const [member, suspect] = [idAfter(memberPrefix, info.key), idAfter(suspectPrefix, info.key)];
     if (member !== null && member !== platform.id) this.#recordArrived(member, info);
     if (suspect !== null) this.#challenge(suspect, suspicion);
-    if (suspect !== null && this.#isSuspected(suspect)) this.health.heardSuspicion();
     if (info.key !== rollCallKey) return;
     this.rollCall.arrived();
     for (const { id } of [roster.self, ...roster.others()]) this.#challenge(id, rollCall);
@@ -98,16 +90,6 @@ export class FailureDetector {
     this.#deadlines.tick();
     this.#followRoster();
     this.#probes.tick();
-    this.#lookBehindHeld();
-  }
-
-  /** The dead behind a suspect must not get its extra time on top of their own, so the roll is called meanwhile. */
-  #lookBehindHeld(): void {
-    const { platform, roster } = this.#parts;
-    if (this.health.holdsUntil <= platform.elapsed()) return;
-    const held = new Set(this.#deadlines.dueWithin(0).filter((id) => this.#isSuspected(id)));
-    if (held.size === 0 || roster.graph.distancesFrom(platform.id, held).size + held.size > roster.size) return;
-    for (const id of held) this.rollCall.request(this.#timeOf(suspectKey(id)));
   }
 
   #grace(): number {
@@ -138,15 +120,12 @@ export class FailureDetector {
     const { platform, roster } = this.#parts;
     const record = parseMemberRecord(info.value.bytes);
     const known = roster.get(id);
-    const wasLate = this.#probes.isLate(id);
     this.#deadlines.clear(id);
     if (known !== undefined && (known.startedAt !== record?.startedAt || known.address !== record.address)) {
       this.rollCall.requestIfUnwatched(info.value.time);
       this.#remove(id, info.isEmpty);
-    } else {
-      if (wasLate) this.health.heardLateAnswer();
-      this.#probes.heardFrom(id);
     }
+    this.#probes.heardRecord();
     if (record !== null) {
       roster.foundedAt = Math.min(roster.foundedAt, record.foundedAt ?? record.startedAt);
       if (!roster.has(id) && this.#isCurrent(id, record, info)) roster.add(id, record);

@@ -132,10 +132,7 @@ export class PeerSearch {
   }
 
   #isMemberAt(address: string): boolean {
-    return (
-      this.#aliases.leadsToMember(address) ||
-      this.#roster.others().some((member) => member.address === address)
-    );
+    return this.#aliases.leadsToMember(address) || this.#roster.others().some((member) => member.address === address);
   }
 
   /** Each address gets its turn, but the likeliest do not queue behind pods that are gone for good. */

@@ -71,7 +71,7 @@ export class NodePresence implements ExtensionHooks {
       () => Math.round(0.85 * timing.tick),
     );
     this.#detector = new FailureDetector(parts, this.#renewSoon);
-    this.#sentinel = new Sentinel(parts, this.#detector);
+    this.#sentinel = new Sentinel(parts, this.#detector.rollCall);
     this.#advance = new AdvanceCopies(parts, (copy) =>
       isGoodbye(copy) ? this.#detector.expectGoodbye(copy) : this.#observe(copy),
     );

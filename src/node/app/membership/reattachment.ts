@@ -6,7 +6,8 @@ import { Dials } from "./dials.ts";
 
 /** In ticks: for the answer to a ping and to a dial, and for a node that has answered to bring the sentinel. */
 const waits = { ping: 0.75, dial: 0.5, sentinel: 3 };
-const maxSpeedup = 32;
+/** After so many candidates in vain, the waits are that many times shorter. */
+const speedups = [2, 4, 8, 16, 32];
 
 /**
  * One search for a way back to the root, which is also the election of the next root, as in the bully algorithm
@@ -71,7 +72,9 @@ export class Reattachment {
   /** One at a time, as in Happy Eyeballs (RFC 8305): dials that start together would all become links. */
   #tryNext(): void {
     const id = this.#candidates.shift();
-    const speedup = this.#candidates.length === 0 ? 1 : Math.min(Math.max(1, this.#tried++), maxSpeedup);
+    const isLast = !this.#candidates.some((other) => this.#parts.roster.has(other));
+    const speedup = isLast ? 1 : (speedups.findLast((factor) => factor <= this.#tried) ?? 1);
+    this.#tried++;
     if (id === undefined) this.#takeOver();
     else this.#continueAfter(this.#try(id) / speedup);
   }

@@ -9,7 +9,6 @@ import type { Cancel } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
 import { pruneEvery } from "../platform.ts";
 import { coverage } from "../repairs.ts";
-import type { LocalHealth } from "./local-health.ts";
 import { localityOf, possibleParents } from "./locality.ts";
 import type { RollCall } from "./roll-call.ts";
 import { keepsTree, Upstream } from "./upstream.ts";
@@ -27,7 +26,6 @@ export class Sentinel {
   readonly upstream: Upstream;
   readonly #parts: NodeParts;
   readonly #rollCall: RollCall;
-  readonly #health: LocalHealth;
   #last: { readonly time: Stamp; readonly origin: number } = { time: unset, origin: 0 };
   /** The sentinels of any holder since the last one that pruned. */
   #sincePruning = 0;
@@ -38,10 +36,9 @@ export class Sentinel {
   #enteredAt = 0;
   #cancel: Cancel | null = null;
 
-  constructor(parts: NodeParts, { rollCall, health }: { readonly rollCall: RollCall; readonly health: LocalHealth }) {
+  constructor(parts: NodeParts, rollCall: RollCall) {
     this.#parts = parts;
     this.#rollCall = rollCall;
-    this.#health = health;
     this.upstream = new Upstream(parts, this);
   }
 
@@ -66,7 +63,6 @@ export class Sentinel {
     const { platform } = this.#parts;
     const { nodeId: origin, peerId, hops, value } = info;
     if (value.time === this.#last.time) return;
-    this.#health.heardSentinel(origin !== this.#last.origin);
     this.#last = { time: value.time, origin };
     this.#seenAt = platform.elapsed();
     this.#sincePruning = this.#prunes(info) ? 0 : this.#sincePruning + 1;
@@ -86,7 +82,11 @@ export class Sentinel {
     // Two nodes that have dialled each other form no cycle: the core closes one link, and this may be the other.
     if (info.peerId === link.peerId) return;
     coverage.mark?.("pruning");
-    timers.after(0, () => link.hangUp(routineReasons.pruned));
+    timers.after(0, () => {
+      // A second copy with fewer hops replaces the first in the store, so its sender may pass for the parent.
+      if (!this.isHeld) this.upstream.heardFrom(info.peerId);
+      link.hangUp(routineReasons.pruned);
+    });
   }
 
   memberLeft(id: number): void {
@@ -167,7 +167,6 @@ export class Sentinel {
     const age = platform.elapsed() - Math.max(this.#seenAt, this.#enteredAt);
     const overdue = Math.round(0.75 * sentinelTtl);
     if (age < overdue) return overdue - age;
-    if (!roster.needsHeartbeats) this.#health.missedSentinel();
     const rank = roster.rank(this.holder);
     if (keepsTree(this.#parts)) this.upstream.search();
     else if (rank === 0 || age >= sentinelTtl + (2 + rank) * tick) this.takeOver();

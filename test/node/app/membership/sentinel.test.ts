@@ -1,12 +1,12 @@
 import { expect, test, vi } from "vitest";
 import { rollCallKey } from "../../../../src/node/app/keys.ts";
-import { FailureDetector } from "../../../../src/node/app/membership/failure-detector.ts";
+import { RollCall } from "../../../../src/node/app/membership/roll-call.ts";
 import { Sentinel } from "../../../../src/node/app/membership/sentinel.ts";
 import { Rig } from "../rig.ts";
 
 function setUp(parents: Record<number, number> = { 1: 2, 2: 0 }) {
   const rig = new Rig().withMembers(parents);
-  const sentinel = new Sentinel(rig, new FailureDetector(rig, () => {}));
+  const sentinel = new Sentinel(rig, new RollCall(rig));
   rig.onArrival = (arrived) => sentinel.arrived(arrived);
   const hear = (prunes = false, hops = 1) =>
     rig.receive("sentinel", new Uint8Array(prunes ? 17 : 16), { hops: hops - 1 });
@@ -88,7 +88,7 @@ test.each([
 ])("in a fixed overlay with 3 and 5, node %i succeeds node 1 after %d s, and dials it", (id, seconds) => {
   const rig = new Rig(id).withMembers({ 1: 0, 3: 1, 5: 1 });
   Object.assign(rig.platform, { hasFixedOverlay: true, founds: true });
-  const sentinel = new Sentinel(rig, new FailureDetector(rig, () => {}));
+  const sentinel = new Sentinel(rig, new RollCall(rig));
   sentinel.holder = 1;
   sentinel.start();
   expect([seconds - 0.01, 0.01].map((span) => rig.wait(span) ?? sentinel.isHeld)).toEqual([false, true]);
@@ -159,7 +159,7 @@ test("a hub that holds no sentinel follows a leaf that does", () => {
 test("in a fixed overlay, only the lowest id succeeds a holder that leaves", () => {
   const rig = new Rig(4).withMembers({ 3: 0 });
   Object.assign(rig.platform, { hasFixedOverlay: true });
-  const sentinel = Object.assign(new Sentinel(rig, new FailureDetector(rig, () => {})), { holder: 2 });
+  const sentinel = Object.assign(new Sentinel(rig, new RollCall(rig)), { holder: 2 });
   sentinel.start();
   sentinel.memberLeft(2);
   expect(sentinel.isHeld).toBe(false);
@@ -174,4 +174,14 @@ test("a hub yields to a rival that persists for ten sentinels", () => {
     return sentinel.holder;
   });
   expect(holders).toEqual([...Array(9).fill(1), 2]);
+});
+
+test("a node that prunes the neighbour that it took for its parent follows the first copy", () => {
+  const { rig, sentinel, hear } = setUp();
+  const link = rig.link(3);
+  hear(true);
+  sentinel.repeated(link);
+  sentinel.upstream.heardFrom(3);
+  rig.wait(0);
+  expect([rig.extension.isLinked(3), sentinel.upstream.bypasses(3)]).toEqual([false, true]);
 });
