@@ -55,7 +55,7 @@ function setUp(peerFlags: number | null = paces, resend = "ratchet") {
     return sent();
   };
   if (peerFlags !== null) sender.heard(peerFlags);
-  return { sender, extension, records, write, sent };
+  return { sender, environment, extension, records, write, sent };
 }
 
 test("small writes leave at once, and only the first has flags", () => {
@@ -216,4 +216,18 @@ test("advance copies leave together, in the order of their keys", () => {
   const { sender, sent } = setUp();
   for (const key of ["b", "c", "a", "b"]) sender.sendInAdvance(info({ key }));
   expect(sent().map(([keys]) => keys)).toEqual(["a,b,c"]);
+});
+
+test.each([
+  ["a library node", paces, [false, true, false, true]],
+  ["another program", 0, [false, false, false, false]],
+])("only a link between library nodes becomes quiet, after two batch delays: %s", (_, peerFlags, expected) => {
+  const { sender, environment, write } = setUp(peerFlags);
+  const isQuietAt = (time: number) => {
+    environment.elapsed = () => time;
+    return sender.isQuiet(5);
+  };
+  const whenNew = [10, 11].map(isQuietAt);
+  write(["a"]);
+  expect([...whenNew, ...[21, 22].map(isQuietAt)]).toEqual(expected);
 });

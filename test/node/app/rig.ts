@@ -67,6 +67,7 @@ export class Rig implements NodeParts {
         this.link(0, { dialled: address });
       },
     } as Partial<Platform> as Platform;
+    gossip.connect = (address) => this.platform.dial(address);
     this.extension = gossip.extension!;
     this.timers = new NodeTimers(this.platform);
     this.replica = new Replica(this.platform);

@@ -40,7 +40,8 @@ test("it starts anew after a crash, waits during a pause, and says goodbye in a 
     { at: "3 s", pause: 3, for: "4 s" },
     { at: "3 s", stop: 4, drain: "1 s" },
   ];
-  const { leaves, nodes } = watch({ faults, cluster: { nodes: 5, start: { within: "0 s" } } }, (node, host) => {
+  const scenario = { duration: "10.5 s", faults, cluster: { nodes: 5, start: { within: "0 s" } } };
+  const { leaves, nodes } = watch(scenario, (node, host) => {
     starts.push(node.id);
     host.every("1 s", () => ticks.set(node.id, (ticks.get(node.id) ?? 0) + 1));
     return () => node.addInfo("bye", node.id);

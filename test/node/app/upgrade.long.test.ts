@@ -26,7 +26,7 @@ class MixedCluster {
 
   async start(slot: number, version: typeof Gossip, options: StartOptions): Promise<void> {
     // So few links to a node that the versions have to relay and forward for each other.
-    const node = await version.start({ ...options, protocol: { incomingSlack: 0 } });
+    const node = await version.start({ ...options, locality: `region=${slot % 2}`, protocol: { incomingSlack: 0 } });
     this.nodes.set(slot, node);
     node.on("error", ({ message }) => this.#problems.push(`${slot}: ${message}`));
     node.on("leave", (member, reason) => {

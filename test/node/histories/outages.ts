@@ -42,6 +42,7 @@ export const outageHistories = fc.record({
   seed: fc.integer({ min: 1, max: 1000 }),
   policy: fc.constantFrom("shipped", "shipped", "shipped", "regional"),
   latency: fc.constantFrom("1 ms", "20 ms", "60 ms"),
+  hasLocality: fc.boolean(),
   incomingSlack: fc.constantFrom(16, 2),
   steps: fc.array(
     fc.record({
@@ -57,10 +58,12 @@ export const outageHistories = fc.record({
 export type OutageHistory = typeof outageHistories extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** Aims faults at the tree as it stands, and checks membership, values and the tree's shape. */
-export async function problemsInOutages({ nodes, seed, latency, steps, ...protocol }: OutageHistory) {
+export async function problemsInOutages(history: OutageHistory) {
+  const { nodes, seed, latency, steps, hasLocality = true, ...protocol } = history;
+  const locality = (hasLocality || protocol.policy === "regional") && { locality: "region={site}" };
   const cluster = new Cluster();
   const scenario = {
-    cluster: { nodes, placement: "round-robin", locality: "region={site}", join: { first: nodes } },
+    cluster: { nodes, placement: "round-robin", ...locality, join: { first: nodes } },
     network: { sites: { names: ["a", "b", "c"], latency, within: "0.25 ms" } },
     protocol,
   };
@@ -72,6 +75,7 @@ export async function problemsInOutages({ nodes, seed, latency, steps, ...protoc
   }
   await cluster.sim.advance("50 s");
   const problems = cluster.problems(protocol.policy === "shipped");
+  if (hasLocality && protocol.policy === "shipped") problems.push(...cluster.spareGateways());
   await cluster.sim.stop();
   return problems;
 }
@@ -163,6 +167,11 @@ class Cluster {
     if (links > (isTree ? nodes.length - 1 : 3 * nodes.length)) problems.push(`${links} links, ${nodes.length} nodes`);
     if (isTree && Math.max(...depths) > 4) problems.push(`too deep: ${depths}`);
     return problems;
+  }
+
+  spareGateways(): string[] {
+    const gateways = this.ids.filter((id) => id === this.root || this.#sentinelAt(id)!.peerId % 3 !== id % 3);
+    return gateways.length > new Set(gateways.map((id) => id % 3)).size ? [`too many gateways: ${gateways}`] : [];
   }
 
   #now(): number {

@@ -102,3 +102,14 @@ test("a link to a neighbour that leaves too does not end the wait for the join l
   handOver(rig, done);
   expect([1, 0.1].map((seconds) => rig.wait(seconds) ?? done.mock.calls.length)).toEqual([0, 1]);
 });
+
+test.each([false, true])(
+  "behind a silent parent, the dials double each second (unsent parts: %s)",
+  (isTransferring) => {
+    const rig = new Rig().withMembers(Object.fromEntries(Array.from({ length: 20 }, (_, at) => [at + 2, 1])));
+    rig.link(2, { isTransferring });
+    handOver(rig, () => {});
+    expect([0.9, 1, 1, 1, 1].map((seconds) => rig.wait(seconds) ?? rig.dialled.length)).toEqual([0, 1, 3, 7, 8]);
+    expect(rig.dialled).not.toContain(2);
+  },
+);

@@ -70,11 +70,17 @@ test("every node redials, each tenth tick, a join address at which it has never 
   expect(dialsIn(30)).toEqual([]);
 });
 
-test("absent members take turns, and hearing of one again does not postpone it", () => {
-  const { search, dialsAfter } = searching({ remembered: [3, 2, 1].map(addressOf) });
-  expect([10, 10].flatMap((seconds) => dialsAfter(seconds))).toEqual([2, 3]);
-  for (const id of [2, 4]) search.heardOf(addressOf(id));
-  expect([0, 10].flatMap((seconds) => dialsAfter(seconds))).toEqual([2, 4]);
+test("absent members take turns beside the latest, and hearing of one again does not postpone it", () => {
+  const { search, dialsAfter } = searching({ remembered: [4, 3, 2, 1].map(addressOf) });
+  expect([10, 10].flatMap((seconds) => dialsAfter(seconds))).toEqual([2, 4, 3, 4]);
+  for (const id of [2, 5]) search.heardOf(addressOf(id));
+  expect([0, 2].flatMap((seconds) => dialsAfter(seconds))).toEqual([2, 5]);
+});
+
+test("pods that leave before or after a failure neither delay its redial nor displace it", () => {
+  const { search, dialsAfter } = searching();
+  for (let id = 10; id < 300; id++) search.left({ ...member, address: addressOf(id) }, id === 99 ? "failed" : "left");
+  expect(dialsAfter(2)).toContain(99);
 });
 
 test("an address at which a member has appeared is not dialled", () => {
@@ -135,5 +141,6 @@ test("a changed join list is passed on, and only the holder dials its old and ne
 test("an unanswered dial does not erase who is at a join address", () => {
   const { rig, dialsAfter } = searching({ join: [addressOf(2)] });
   for (const id of [9, 0]) rig.withMembers({ 9: 1 }).link(id, { dialled: addressOf(2) });
-  expect([0, 5].flatMap((seconds) => dialsAfter(seconds))).toEqual([]);
+  // Once as an alias, and not again as an absent member.
+  expect([0, 5].flatMap((seconds) => dialsAfter(seconds))).toEqual([2]);
 });

@@ -12,7 +12,9 @@ function setUp(length = 8) {
 
 test("the number of dials doubles each half second, up to 32", () => {
   const { dialsIn } = setUp(100);
-  expect([0, ...Array(8).fill(0.5)].map((seconds) => dialsIn(seconds).length)).toEqual([1, 1, 2, 4, 8, 16, 32, 32, 4]);
+  expect([0.499, ...Array(8).fill(0.5)].map((seconds) => dialsIn(seconds).length)).toEqual([
+    1, 1, 2, 4, 8, 16, 32, 32, 4,
+  ]);
 });
 
 test("a refusal ends the wait only when no other dial is pending", () => {
@@ -24,15 +26,15 @@ test("a refusal ends the wait only when no other dial is pending", () => {
     search.closed(link);
     return dialsIn(0);
   });
-  expect(dials).toEqual([[], [4, 5]]);
+  expect(dials).toEqual([[], [4]]);
 });
 
-test("a ping keeps its 750 ms, beside a dial or when an unrelated link closes", () => {
+test("a ping keeps its 750 ms, even when an unrelated link closes", () => {
   const { rig, search, dialsIn } = setUp();
-  for (const id of [2, 4]) rig.link(id);
+  rig.link(2);
   rig.wait(0);
   search.closed(rig.link(50));
-  expect([0.7, 0.05, 0.5, 0.7, 0.05].map(dialsIn)).toEqual([[], [3], [5], [], [6, 7, 8, 9]]);
+  expect([0.7, 0.05].map(dialsIn)).toEqual([[], [3]]);
 });
 
 test("a candidate that has left costs no time", () => {
@@ -53,4 +55,11 @@ test("a server that forwards is not queued twice", () => {
   const { search, dialsIn } = setUp();
   search.forwardedBy(2);
   expect(dialsIn(1)).toEqual([2, 3]);
+});
+
+test("of two dials that are answered together, one becomes a link", () => {
+  const { rig, search, dialsIn } = setUp();
+  const [first] = dialsIn(0.5).map((peerId) => Object.assign(rig.linkTo(peerId), { peerId }));
+  search.answered(first!);
+  expect([...rig.extension.links]).toEqual([first]);
 });

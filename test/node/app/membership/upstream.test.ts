@@ -33,7 +33,7 @@ test("a node whose parent answers leaves the search to it for 3 s", () => {
 test("without answers it dials ever more of those before it, never its child, and then takes over", () => {
   const { rig, upstream, takeOver } = setUp();
   upstream.search();
-  const rounds = [0.7, 0.1, 0.5, 0.5].map((seconds) => rig.wait(seconds) ?? rig.dialled.splice(0));
+  const rounds = [0.7, 0.5, 0.5, 0.5].map((seconds) => rig.wait(seconds) ?? rig.dialled.splice(0));
   expect(rounds).toEqual([[], [1], [3, 4], [5, 6]]);
   expect(takeOver).not.toHaveBeenCalled();
   rig.wait(10);
@@ -44,6 +44,7 @@ test("refusals cost no time, and the first to answer becomes the parent", () => 
   const { rig, upstream, close, answer } = setUp();
   close();
   for (const id of [1, 2]) close(rig.linkTo(id));
+  rig.wait(0.25);
   answer(4);
   expect([upstream.parent, rig.linkTo(3)]).toEqual([4, undefined]);
   upstream.heardFrom(4);
