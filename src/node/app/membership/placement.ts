@@ -18,8 +18,8 @@ export class Placement {
   #attempts = 0;
   /** As `Platform.elapsed`. */
   #retryAt = Number.NEGATIVE_INFINITY;
-  /** The version of the watch graph, and the root, with which the node was last in its place. */
-  #settled = { version: -1, root: 0 };
+  /** For that version of the watch graph and that root: the parent by the records, and by the plan. */
+  #plan = { version: -1, root: 0, recorded: 0, planned: 0 };
 
   /** `adopt` is told the new parent, before the link to the old one closes. */
   constructor(parts: NodeParts, adopt: (parent: number) => void) {
@@ -30,21 +30,10 @@ export class Placement {
 
   /** To be called when a sentinel arrives. All members then move together, and their new records share messages. */
   review(root: number, parent: number): void {
-    const { platform, roster } = this.#parts;
-    const { graph } = roster;
-    if (sharedTiers(this.#parts, parent) === localityOf(this.#parts, platform.id).length) return;
-    if (platform.elapsed() < this.#retryAt) return;
-    if (this.#settled.version === graph.version && this.#settled.root === root) return;
-    const parents = graph.parentsTowards(root);
-    // The ranks mean nothing while the records lag behind the tree.
-    if (!graph.isKnown || parents.get(platform.id) !== parent) return;
-    const members = graph
-      .succession(root)
-      .filter((id) => parents.has(id))
-      .map((id) => ({ id, parent: parents.get(id) ?? 0, locality: localityOf(this.#parts, id) }));
-    const planned = planMoves(members, platform.gossip.server.incoming.maxSize).get(platform.id);
-    if (planned === undefined) this.#settled = { version: graph.version, root };
-    else this.#begin(root, parent, this.#attempts % 2 === 0 ? planned : this.#substitute(root, parent, planned));
+    const planned = this.#plannedParent(root, parent);
+    if (planned === parent) this.#settle();
+    else if (planned !== null && this.#parts.platform.elapsed() >= this.#retryAt)
+      this.#begin(root, parent, this.#attempts % 2 === 0 ? planned : this.#substitute(root, parent, planned));
   }
 
   answered(link: Neighbour): void {
@@ -58,8 +47,7 @@ export class Placement {
     }
     this.cancel();
     if (!extension.isLinked(move.from) || this.#isBelow(move.to, move.root)) return;
-    this.#attempts = 0;
-    this.#retryAt = Number.NEGATIVE_INFINITY;
+    this.#settle();
     this.#adopt(move.to);
     for (const old of [...extension.links]) if (old.peerId === move.from) old.hangUp(routineReasons.pruned);
   }
@@ -67,6 +55,30 @@ export class Placement {
   cancel(): void {
     this.#move = null;
     this.#dials.cancel();
+  }
+
+  #settle(): void {
+    this.cancel();
+    this.#attempts = 0;
+    this.#retryAt = Number.NEGATIVE_INFINITY;
+  }
+
+  /** Null while the records lag behind the tree, since the ranks then mean nothing. */
+  #plannedParent(root: number, parent: number): number | null {
+    const { platform, roster } = this.#parts;
+    const { graph } = roster;
+    if (sharedTiers(this.#parts, parent) === localityOf(this.#parts, platform.id).length) return parent;
+    if (this.#plan.version !== graph.version || this.#plan.root !== root) {
+      const parents = graph.parentsTowards(root);
+      const members = graph
+        .succession(root)
+        .filter((id) => parents.has(id))
+        .map((id) => ({ id, parent: parents.get(id) ?? 0, locality: localityOf(this.#parts, id) }));
+      const recorded = parents.get(platform.id) ?? 0;
+      const planned = planMoves(members, platform.gossip.server.incoming.maxSize).get(platform.id) ?? recorded;
+      this.#plan = { version: graph.version, root, recorded, planned };
+    }
+    return this.#plan.recorded === parent && graph.isKnown ? this.#plan.planned : null;
   }
 
   #begin(root: number, from: number, to: number): void {

@@ -65,9 +65,10 @@ export class Sentinel {
     if (value.time === this.#last.time) return;
     this.#last = { time: value.time, origin };
     this.#seenAt = platform.elapsed();
-    this.#sincePruning = this.#prunes(info) ? 0 : this.#sincePruning + 1;
+    this.#sincePruning++;
     const isRival = this.isHeld && origin !== platform.id;
     if (isRival && this.#outranks(origin)) return;
+    if (this.#prunes(info)) this.#sincePruning = 0;
     this.holder = origin;
     this.upstream.heardFrom(this.isHeld ? 0 : peerId);
     this.upstream.review(this.#sincePruning === 0);
@@ -109,7 +110,8 @@ export class Sentinel {
 
   /**
    * Of two holders, the one that hears the other gives up, but a hub not for a leaf that was cut off. If the members
-   * follow each in turn, both look like the hub. Rivals never prune, so a long time without pruning ends the privilege.
+   * follow each in turn, both look like the hub. And a rival whose sentinels are always a moment later never hears
+   * the hub. A holder that hears a rival does not prune, so a long time without pruning ends the privilege.
    */
   #outranks(rival: number): boolean {
     const { platform, roster } = this.#parts;

@@ -165,12 +165,12 @@ test("in a fixed overlay, only the lowest id succeeds a holder that leaves", () 
   expect(sentinel.isHeld).toBe(false);
 });
 
-test("a hub yields to a rival that persists for ten sentinels", () => {
+test.each([false, true])("a hub yields to a rival that persists for ten sentinels (pruning: %s)", (prunes) => {
   const { rig, sentinel, hear } = setUp({ 2: 0, 3: 1, 4: 1 });
   sentinel.takeOver();
   const holders = Array.from({ length: 10 }, () => {
     rig.wait(0.1);
-    hear();
+    hear(prunes);
     return sentinel.holder;
   });
   expect(holders).toEqual([...Array(9).fill(1), 2]);
