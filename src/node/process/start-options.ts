@@ -40,7 +40,7 @@ export interface StartOptions {
   readonly policy?: "shipped" | "regional" | GossipPolicy;
   /** For the `start` of an own policy. */
   readonly policyOptions?: PolicyOptions;
-  /** Where the node is, such as `region=eu,zone=a`. Policies read it. */
+  /** Where the node is, such as `region=eu,zone=a`. Widest tier first. A value enters each region and zone once. */
   readonly locality?: string;
   /**
    * Mutual TLS, from PEM texts. Whoever has a certificate of this CA may gossip; each node's must name its advertised

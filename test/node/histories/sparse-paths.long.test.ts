@@ -19,6 +19,7 @@ const shapes = {
     ];
   },
   "a bridge between two halves": (ids) => [[ids.slice(1, ids.length / 2), ids.slice(ids.length / 2)]],
+  "a bridge between three sides": (ids) => [[0, 1, 2].map((side) => ids.slice(1).filter((id) => id % 3 === side))],
   "a bridge to three nodes": (ids) => [[ids.slice(1, 4), ids.slice(4)]],
   "a bridge to the first node": (ids) => [[[1], ids.filter((id) => id !== 1).slice(1)]],
 } satisfies Record<string, (ids: number[]) => number[][][]>;
@@ -45,6 +46,7 @@ function historyOf(nodes: number, seed: number, at: number, faults: object[], se
 
 test.each([
   ["a bridge between two halves", 100],
+  ["a bridge between three sides", 30],
   ["a bridge to three nodes", 60],
   ["a bridge to the first node", 60],
   ["one pair between two halves", 8],

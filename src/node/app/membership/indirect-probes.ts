@@ -10,7 +10,7 @@ const maxDialsPerTick = 64;
 
 /**
  * Looks for another path to members whose answer is late, as SWIM's indirect probes do. At first a few members dial
- * them. Shortly before the deadline all do, which finds any member that reaches both sides. Trying every pair would
+ * them. A tick later all do, which finds any member that reaches both sides. Trying every pair would
  * leave thousands of links when a partition heals. A link to a member behind a late one helps as much.
  */
 export class IndirectProbes {
@@ -44,7 +44,8 @@ export class IndirectProbes {
     const { platform, roster } = this.#parts;
     const near = roster.graph.isKnown ? roster.graph.distancesFrom(platform.id, late) : null;
     const missing = roster.others().filter(({ id }) => late.has(id) || near?.has(id) === false);
-    const share = this.#dueWithin(2).length > 0 ? this.#shareOf(missing) : [];
+    // Over distant links, a handshake, the challenge and its answer take nearly two ticks.
+    const share = this.#dueWithin(3).length > 0 ? this.#shareOf(missing) : [];
     for (const member of new Set([...this.#sampleOf(missing, late), ...share])) {
       coverage.mark?.("indirect probe");
       this.#dials.add(member);

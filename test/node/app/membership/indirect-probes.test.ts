@@ -14,9 +14,9 @@ function setUp(parents: Record<number, number>, id = 1) {
 
 test("in a large cluster most members wait, but each dials once before the deadline", () => {
   const { rig } = setUp(Object.fromEntries(Array.from({ length: 100 }, (_, index) => [index + 2, 1])));
-  rig.wait(3);
-  expect(rig.dialled).toEqual([]);
   rig.wait(2);
+  expect(rig.dialled).toEqual([]);
+  rig.wait(3);
   expect(rig.dialled).toEqual([2]);
 });
 
