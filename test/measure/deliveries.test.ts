@@ -138,7 +138,7 @@ describe("deliveries stay undecided, and the result says so,", () => {
 describe("a value is not delivered", () => {
   test("where it has expired on the way", () => {
     expect(accountOf(line([item({ ttl: "150 ms" })]))).toMatchObject({ done: 1, missed: 1 });
-    const report = app({ ttl: 2 });
+    const report = app({ ttl: 1 });
     expect(accountOf(report)).toMatchObject({ done: 0, missed: 3 * 4 * 3 });
     expect(causesOf(report).at(-1)).toContain("expired before it reached");
   });

@@ -4,14 +4,14 @@ import type { Tier } from "../../../gossip/wire/descriptors.ts";
 import type { NodeParts } from "../parts.ts";
 
 /** A member's tiers, the widest first. Empty if it has none, or its descriptor has yet to arrive. */
-export function localityOf({ replica }: NodeParts, id: number): readonly Tier[] {
+export function memberLocality({ replica }: NodeParts, id: number): readonly Tier[] {
   const info = replica.stored(nodeKey(id));
   return (info && parseNode(info.value.bytes)?.locality) ?? [];
 }
 
 /** How many leading tiers a member shares with this node. */
 export function sharedTiers(parts: NodeParts, id: number): number {
-  const [own, other] = [localityOf(parts, parts.platform.id), localityOf(parts, id)];
+  const [own, other] = [memberLocality(parts, parts.platform.id), memberLocality(parts, id)];
   const first = own.findIndex(({ key, value }, tier) => key !== other[tier]?.key || value !== other[tier]?.value);
   return first < 0 ? own.length : first;
 }

@@ -2,14 +2,15 @@ import type { Neighbour } from "../../../gossip/extension/extension.ts";
 import { routineReasons } from "../../../gossip/peers/close-reason.ts";
 import type { NodeParts } from "../parts.ts";
 import { Dials } from "./dials.ts";
-import { localityOf, possibleParents, sharedTiers } from "./locality.ts";
+import { memberLocality, possibleParents, sharedTiers } from "./locality.ts";
 import { planMoves } from "./tree-plan.ts";
 
 /** In ticks, between attempts that fail. */
-const pauses = { first: 4, longest: 60 };
+const firstPauses = [4, 8, 16, 32];
+const longestPause = 60;
 
 /** Moves a node that has a locality to its planned parent (tree-plan.ts). The old link stays until the new one stands. */
-export class Placement {
+export class TreePlacement {
   readonly #parts: NodeParts;
   readonly #adopt: (parent: number) => void;
   readonly #dials: Dials;
@@ -67,13 +68,13 @@ export class Placement {
   #plannedParent(root: number, parent: number): number | null {
     const { platform, roster } = this.#parts;
     const { graph } = roster;
-    if (sharedTiers(this.#parts, parent) === localityOf(this.#parts, platform.id).length) return parent;
+    if (sharedTiers(this.#parts, parent) === memberLocality(this.#parts, platform.id).length) return parent;
     if (this.#plan.version !== graph.version || this.#plan.root !== root) {
       const parents = graph.parentsTowards(root);
       const members = graph
         .succession(root)
         .filter((id) => parents.has(id))
-        .map((id) => ({ id, parent: parents.get(id) ?? 0, locality: localityOf(this.#parts, id) }));
+        .map((id) => ({ id, parent: parents.get(id) ?? 0, locality: memberLocality(this.#parts, id) }));
       const recorded = parents.get(platform.id) ?? 0;
       const planned = planMoves(members, platform.gossip.server.incoming.maxSize).get(platform.id) ?? recorded;
       this.#plan = { version: graph.version, root, recorded, planned };
@@ -86,7 +87,7 @@ export class Placement {
     const member = roster.get(to);
     this.cancel();
     if (member === undefined) return;
-    const pause = Math.min(pauses.first * 2 ** this.#attempts++, pauses.longest);
+    const pause = firstPauses[this.#attempts++] ?? longestPause;
     this.#retryAt = platform.elapsed() + pause * platform.timing.tick;
     this.#move = { root, from, to };
     const link = [...extension.links].find(({ peerId }) => peerId === to);

@@ -9,7 +9,7 @@ import type { Cancel } from "../interface.ts";
 import type { NodeParts } from "../parts.ts";
 import { pruneEvery } from "../platform.ts";
 import { coverage } from "../repairs.ts";
-import { localityOf, possibleParents } from "./locality.ts";
+import { memberLocality, possibleParents } from "./locality.ts";
 import type { RollCall } from "./roll-call.ts";
 import { keepsTree, Upstream } from "./upstream.ts";
 
@@ -127,7 +127,7 @@ export class Sentinel {
   #checkDepth(hops: number): void {
     const { id, gossip } = this.#parts.platform;
     // Each tier below the region can put one more gateway on the path.
-    const gateways = localityOf(this.#parts, id).slice(1).length;
+    const gateways = memberLocality(this.#parts, id).slice(1).length;
     const maxDepth = Math.max(1, Math.floor(gossip.options.maxHops / 2)) + gateways;
     const times = hops === maxDepth + 1 ? this.#timesTooDeep + 1 : 0;
     this.#timesTooDeep = times;

@@ -3,7 +3,7 @@ import { type CloseCode, isForward } from "../../../gossip/peers/close-reason.ts
 import { memberKey } from "../keys.ts";
 import type { NodeParts } from "../parts.ts";
 import { possibleParents } from "./locality.ts";
-import { Placement } from "./placement.ts";
+import { TreePlacement } from "./placement.ts";
 import { Reattachment } from "./reattachment.ts";
 
 /** Whether the node keeps a tree by itself. Otherwise a policy or the core's bootstrap loop chooses its links. */
@@ -21,7 +21,7 @@ interface Root {
 export class Upstream {
   readonly #parts: NodeParts;
   readonly #root: Root;
-  readonly #placement: Placement;
+  readonly #placement: TreePlacement;
   /** 0 for the holder. */
   #id = 0;
   #search: Reattachment | null = null;
@@ -29,7 +29,7 @@ export class Upstream {
   constructor(parts: NodeParts, root: Root) {
     this.#parts = parts;
     this.#root = root;
-    this.#placement = new Placement(parts, (parent) => {
+    this.#placement = new TreePlacement(parts, (parent) => {
       this.#id = parent;
     });
   }

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { nodeKey } from "../../../../src/gossip/keys.ts";
 import { encodeNodeDescriptor } from "../../../../src/gossip/wire/descriptors.ts";
-import { Placement } from "../../../../src/node/app/membership/placement.ts";
+import { TreePlacement } from "../../../../src/node/app/membership/placement.ts";
 import { planMoves } from "../../../../src/node/app/membership/tree-plan.ts";
 import { ownDescriptor } from "../../../../src/node/process/own-descriptor.ts";
 import { addressOf, second } from "../../../gossip/support.ts";
@@ -17,7 +17,7 @@ function setUp() {
     rig.receive(nodeKey(nodeId), encodeNodeDescriptor(descriptor, rig.platform.gossip.options.descriptorFields));
   }
   rig.link(1);
-  const placement = new Placement(rig, adopt);
+  const placement = new TreePlacement(rig, adopt);
   placement.review(1, 1);
   const answer = (responseTime: number) =>
     placement.answered(Object.assign(rig.linkTo(2), { peerId: 2, responseTime }));
