@@ -9,3 +9,8 @@ test("behind a balancer and after churn, clusters merge in time and keep the las
   const numRuns = Number(process.env.HISTORIES ?? (isRelease ? 150 : 8));
   await fc.assert(fc.asyncProperty(deploymentHistories, checkDeployment), { numRuns, endOnFailure: true });
 });
+
+test.each([false, true])("a long partition heals in time after 110 pods have gone (crashed: %s)", (podsCrash) => {
+  const cluster = { nodes: 9, seed: 1, hasLocality: false, latency: "1 ms" } as const;
+  return checkDeployment({ ...cluster, waves: 11, podsCrash, losesBalancer: true, order: ["partition"], choice: 30 });
+});

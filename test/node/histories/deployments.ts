@@ -47,8 +47,10 @@ export const deploymentHistories = fc.noBias(
     hasLocality: fc.boolean(),
     latency: fc.constantFrom("1 ms", "30 ms"),
     /** Ten pods come and go in each. */
-    waves: fc.constantFrom(0, 3, 11),
+    waves: fc.constantFrom(0, 3, 11, 11),
     podsCrash: fc.boolean(),
+    /** Otherwise the balancer would hide a slow search among former members. */
+    losesBalancer: fc.boolean(),
     order: fc.shuffledSubarray([...names, ...names], { minLength: 3 }),
     choice: fc.nat(99_999),
   }),
@@ -72,6 +74,7 @@ export async function checkDeployment(history: DeploymentHistory): Promise<void>
     deployment.isMixed = true;
     await deployment.expectHealed("merge");
     await sim.advance(`${Math.round(churnAt + 3 * history.waves + 24 - sim.now / 1e9)} s`);
+    deployment.hasBalancer = !history.losesBalancer;
     for (const [step, name] of history.order.entries()) {
       await episodes[name](deployment, history.choice >> step);
       await sim.advance("3 s");
@@ -110,6 +113,7 @@ function scenarioOf({ nodes, hasLocality, latency, waves, podsCrash }: Deploymen
 class Deployment {
   sim!: Simulation;
   isMixed = false;
+  hasBalancer = true;
   /** Without the pods that come and go. */
   readonly running = new Map<number, { node: GossipNode; host: AppHost }>();
   readonly #model = new Model();
@@ -147,7 +151,7 @@ class Deployment {
 
   route(caller: number, address: string): string {
     const backends = [...this.running.values()].filter(({ node }) => this.isMixed || node.id % 2 === caller % 2);
-    if (address !== this.#balancer || backends.length === 0) return address;
+    if (address !== this.#balancer || !this.hasBalancer || backends.length === 0) return address;
     return backends[Math.floor(backends[0]!.host.random() * backends.length)]!.node.address;
   }
 
