@@ -131,8 +131,9 @@ export class CockroachCluster implements AppWorld {
     );
     const codecs = { v1: new Codec("v1"), v2: new Codec("v2") };
     this.#codecs = encodes ? codecs : null;
+    this.#isLibrary = isLibraryCluster(scenario);
     this.#compressedLength =
-      network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect]) : null;
+      network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect], this.#isLibrary) : null;
     this.#createNode = outside?.createNode ?? ((host, options) => new CockroachNode(host, options));
     const isBare = hasOwnPreset(scenario) && applicationOf(scenario) === undefined;
     this.impliedWorkload = isBare ? [emptyApplication] : [];
@@ -140,7 +141,6 @@ export class CockroachCluster implements AppWorld {
     this.#write = hasOwnPreset(scenario)
       ? (node, infos) => assertDefined(this.#applications).write(node, infos)
       : undefined;
-    this.#isLibrary = isLibraryCluster(scenario);
     this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? run.joinList(index + 1) : []));
     this.#policyOf = policyChooser(scenario, policy);
     this.#founders = this.#foundersOf(cluster);

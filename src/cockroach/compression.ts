@@ -4,12 +4,14 @@ import { framedSnappyLength } from "../node/compression/framed-length.ts";
 
 /**
  * Gives the length after compression of what travels on a stream: a message that is counted only is encoded for it, and
- * for nothing else.
+ * for nothing else. `onlyIfShorter`: a message that would grow travels uncompressed, as between library nodes.
  */
-export function snappyLengths(codec: Codec): (payload: unknown) => number {
+export function snappyLengths(codec: Codec, onlyIfShorter: boolean): (payload: unknown) => number {
   return (payload) => {
     const travelling = payload as Request | Response | { readonly bytes: Uint8Array };
-    return framedSnappyLength("bytes" in travelling ? travelling.bytes : encoded(codec, travelling));
+    const bytes = "bytes" in travelling ? travelling.bytes : encoded(codec, travelling);
+    const length = framedSnappyLength(bytes);
+    return onlyIfShorter ? Math.min(length, bytes.length) : length;
   };
 }
 

@@ -6,6 +6,7 @@ import { Topology } from "../network/fabric/topology.ts";
 import { Network, type NetworkOptions } from "../network/network.ts";
 import { overheadOf } from "../network/tcp/overhead.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
+import { isLibraryCluster } from "../scenario/cockroach/library-nodes.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { jitterOf } from "./jitter.ts";
 import { linksOf, scheduleLatencyChanges } from "./links.ts";
@@ -17,10 +18,11 @@ const congestionFrom = { distant: 10 * millisecond, all: 0, none: Number.POSITIV
 
 /** The network that a scenario describes, without hosts. */
 export function createNetwork(
-  { cluster, network }: Scenario,
+  scenario: Scenario,
   { scheduler, random, trace }: { scheduler: Scheduler; random: Random; trace: Trace },
   changes: Partial<NetworkOptions> = {},
 ): Network {
+  const { cluster, network } = scenario;
   const { sites, latency, loopback, jitter } = network;
   assert(
     cluster.nodes.every(({ site }) => site < sites.length),
@@ -33,7 +35,7 @@ export function createNetwork(
     random,
     topology: new Topology({ siteCount: sites.length, latency, loopback, jitter: jitterOf(jitter) }),
     links,
-    overhead: overheadOf(network.transport),
+    overhead: overheadOf(network.transport, isLibraryCluster(scenario) ? "frame" : "call"),
     up: network.host.up,
     down: network.host.down,
     buffer: network.buffer,

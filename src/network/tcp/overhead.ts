@@ -56,6 +56,8 @@ const framePayload = 16_384;
 const tlsRecord = 22;
 const tlsPayload = 16_384;
 const heartbeatContent = 80;
+/** RFC 9113 6.7. */
+const pingFrame = frameHeader + 8;
 
 /** HTTP/2 connection preface (24 bytes) and an empty SETTINGS frame. */
 const preface = 24 + frameHeader;
@@ -69,7 +71,8 @@ export function segmentsOf(bytes: number): number {
   return Math.max(1, Math.ceil(bytes / fullSegment));
 }
 
-export function overheadOf(counted: Counted): Overhead {
+/** `ping`: whether heartbeats after the first are gRPC calls, or HTTP/2 PING frames. */
+export function overheadOf(counted: Counted, ping: "call" | "frame" = "call"): Overhead {
   const { kind, acknowledgements = true, handshakes = true, heartbeats = true } = counted;
   if (kind === "none") return none;
   const isEncrypted = kind === "grpc-tls";
@@ -100,7 +103,7 @@ export function overheadOf(counted: Counted): Overhead {
     reset: handshakes ? bare(segmentHeaders) : nothing,
     acknowledgement: acknowledgements ? headersOf : 0,
     handshake: handshakes ? roundTrips : roundTrips.map(() => ({ there: nothing, back: nothing })),
-    heartbeat: heartbeats ? packet(heartbeatContent) : nothing,
+    heartbeat: heartbeats ? packet(ping === "call" ? heartbeatContent : pingFrame) : nothing,
   };
 }
 

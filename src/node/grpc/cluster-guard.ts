@@ -8,6 +8,11 @@ import { RpcError, statusCode } from "./rpc-error.ts";
 /** The text of a ping that a library node answers with its cluster id, in hex. Other programs echo it. */
 export const clusterQuestion = "cluster?";
 
+/** Whether the answer to `clusterQuestion` is a library node's. */
+export function namesCluster(text = ""): boolean {
+  return /^[\da-f]{32}$/.test(text);
+}
+
 /** Keeps named clusters apart: a node without a name takes the id of the first one that it meets. */
 export class ClusterGuard {
   readonly #own: Uint8Array;
@@ -20,7 +25,7 @@ export class ClusterGuard {
 
   /** @throws RpcError if the answer to `clusterQuestion` names another cluster */
   checkAnswer(text = ""): void {
-    if (/^[\da-f]{32}$/.test(text)) this.#meet(Buffer.from(text, "hex"));
+    if (namesCluster(text)) this.#meet(Buffer.from(text, "hex"));
   }
 
   /** @throws RpcError if the infos are another cluster's */

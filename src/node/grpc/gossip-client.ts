@@ -2,13 +2,13 @@ import type { ClientStream, ClientStreamHandler } from "../../gossip/environment
 import { closeTexts } from "../../gossip/peers/close-reason.ts";
 import type { Request, ResponseKind } from "../../gossip/wire/messages.ts";
 import type { Codec } from "../../gossip/wire/wire.ts";
-import { type ClusterGuard, clusterQuestion } from "./cluster-guard.ts";
+import { type ClusterGuard, clusterQuestion, namesCluster } from "./cluster-guard.ts";
 import { type Handshake, introductionQuestion } from "./handshake.ts";
 import { announcedVersion, anyMaxOffset, decodePong, encodePing, type Pong, unmeasured } from "./heartbeat.ts";
 import type { Intake } from "./intake.ts";
 import type { Log } from "./log.ts";
 import { paths } from "./paths.ts";
-import { type ClientOptions, type ClientStreamOfMessages, RpcClient } from "./rpc-client.ts";
+import { type ClientOptions, type ClientStreamOfMessages, RpcClient, type RpcReplyHandler } from "./rpc-client.ts";
 import type { GrpcSink } from "./timer-activity.ts";
 
 export interface GossipClientOptions {
@@ -28,7 +28,8 @@ export interface GossipClientOptions {
 
 /**
  * The stream that a node opens to another one, on a connection of its own. A first ping has to succeed before the
- * stream opens, and each further one for it to stay, as in CockroachDB.
+ * stream opens, and each further one for it to stay, as in CockroachDB. Library nodes take any byte for a sign of life
+ * (keepalive.ts), so between them an HTTP/2 PING replaces each call that has nothing to ask.
  */
 export class GossipClient implements ClientStream, GrpcSink {
   readonly #address: string;
@@ -39,6 +40,7 @@ export class GossipClient implements ClientStream, GrpcSink {
   #timer: NodeJS.Timeout | null = null;
   #wasReached = false;
   #hasReceived = false;
+  #isLibraryLink = false;
   #closed = false;
 
   constructor(address: string, handler: ClientStreamHandler, options: GossipClientOptions) {
@@ -75,8 +77,17 @@ export class GossipClient implements ClientStream, GrpcSink {
     this.#connection.close();
   }
 
+  #pingLater(): void {
+    const { pingInterval, handshake } = this.#options;
+    this.#timer = setTimeout(() => {
+      if (!this.#isLibraryLink || handshake?.asks(false)) return void this.#ping();
+      this.#connection.ping();
+      this.#pingLater();
+    }, pingInterval);
+  }
+
   async #ping(): Promise<void> {
-    const { pingInterval, guard, handshake } = this.#options;
+    const { guard, handshake } = this.#options;
     const isFirst = this.#stream === null;
     try {
       const before = Date.now();
@@ -89,8 +100,10 @@ export class GossipClient implements ClientStream, GrpcSink {
       if (introduction !== null) handshake?.introduced(this.#address, introduction.text ?? "", isFirst);
       guard?.checkAnswer(pong.text);
       this.#compareClocks(pong.time, before);
-      this.#timer = setTimeout(() => void this.#ping(), pingInterval);
-      if (isFirst) this.#open();
+      this.#pingLater();
+      if (!isFirst) return;
+      this.#isLibraryLink = handshake?.imitatesCockroach() === false && namesCluster(pong.text);
+      this.#open();
     } catch (error) {
       this.#end(`ping failed: ${(error as Error).message}`);
     }
@@ -106,7 +119,7 @@ export class GossipClient implements ClientStream, GrpcSink {
 
   #open(): void {
     const { codec, intake } = this.#options;
-    this.#stream = this.#connection.open(paths.gossip, {
+    const replies: RpcReplyHandler = {
       received: (bytes) => {
         const kind: ResponseKind = this.#hasReceived ? "response-delta" : "response-first";
         const response = intake.read(bytes, "response", (message) => codec.decodeResponse(message, kind));
@@ -115,7 +128,8 @@ export class GossipClient implements ClientStream, GrpcSink {
         this.#handler.received(response);
       },
       closed: (reason) => this.#end(reason),
-    });
+    };
+    this.#stream = this.#connection.open(paths.gossip, replies, { onlyIfShorter: this.#isLibraryLink });
     this.#handler.opened();
   }
 

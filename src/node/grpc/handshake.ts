@@ -8,6 +8,8 @@ export type Contact = "none" | "silent" | "replied";
 export interface Handshake {
   /** This node's answer to `introductionQuestion`. */
   introduction(): string;
+  /** Whether the node is one of CockroachDB's cluster, or poses as one. */
+  imitatesCockroach(): boolean;
   /** Whether to ask now; `isFirst` for a connection's first ping. */
   asks(isFirst: boolean): boolean;
   /** Takes a server's answer. Throws if the node must not gossip with it. */

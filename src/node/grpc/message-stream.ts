@@ -3,9 +3,14 @@ import { MessageReader, type StreamLimits, withHead } from "./message-reader.ts"
 import { RpcError, statusCode } from "./rpc-error.ts";
 import { compressFrames } from "./snappy-frames.ts";
 
+/** The request header by which a client turns on `onlyIfShorter` at the server. */
+export const ifShorterHeader = "compress-if-shorter";
+
 export interface MessageStreamOptions {
   readonly limits: StreamLimits;
   readonly compresses: boolean;
+  /** Snappy's framing adds 18 bytes, which a short message does not win back. CockroachDB compresses it anyway. */
+  readonly onlyIfShorter: boolean;
   /**
    * A stream is closed when its peer has neither read pending data nor continued an incomplete message for this many
    * milliseconds.
@@ -80,8 +85,10 @@ export class MessageStream {
 
   send(message: Uint8Array): void {
     if (this.#closed) return;
-    const { compresses } = this.#options;
-    const framed = withHead(compresses ? compressFrames(message) : message, compresses);
+    const { compresses, onlyIfShorter } = this.#options;
+    const compressed = compresses ? compressFrames(message) : message;
+    const isCompressed = compresses && (!onlyIfShorter || compressed.length < message.length);
+    const framed = withHead(isCompressed ? compressed : message, isCompressed);
     if (!this.#options.limits.budget.take(framed.length)) {
       const error = new RpcError(statusCode.resourceExhausted, "too much waits for peers that do not read");
       // Later: the sender is in the middle of something.

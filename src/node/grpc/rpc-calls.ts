@@ -3,7 +3,7 @@ import { closeCodeOf, closeTexts, isRoutine } from "../../gossip/peers/close-rea
 import { afterReading } from "./after-reading.ts";
 import type { Log, OnLimit } from "./log.ts";
 import { MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
-import { MessageStream } from "./message-stream.ts";
+import { ifShorterHeader, MessageStream } from "./message-stream.ts";
 import { isGrpcType, RpcError, type Status, statusCode, statusHeaders, statusOf } from "./rpc-error.ts";
 import { snappy } from "./snappy.ts";
 import { acceptedEncodings, compressFrames } from "./snappy-frames.ts";
@@ -67,7 +67,7 @@ export function answerCall(
   else if (headers[":method"] !== "POST") call.refuse(unimplemented("not a POST"), 405);
   else if (encoding !== "identity" && !call.compresses) call.refuse(unimplemented(`unknown compression ${encoding}`));
   else if (answer !== undefined) call.answer(answer);
-  else if (open !== undefined) call.open(open);
+  else if (open !== undefined) call.open(open, ifShorterHeader in headers);
   else call.refuse(unimplemented(`unknown method ${path}`));
   call.endAfter(timeoutOf(headers["grpc-timeout"]));
   return call;
@@ -144,13 +144,14 @@ class Call implements OpenCall {
     });
   }
 
-  open(method: (stream: RpcStream) => RpcStreamHandler): void {
+  open(method: (stream: RpcStream) => RpcStreamHandler, onlyIfShorter: boolean): void {
     const stream = this.#stream;
     if (stream.destroyed || stream.closed) return;
     const { limits, timeoutMs } = this.#options;
     const messages = new MessageStream(stream, {
       limits,
       compresses: this.compresses,
+      onlyIfShorter,
       timeoutMs,
       answers: true,
       onMessage: (message) => handler.received(message),

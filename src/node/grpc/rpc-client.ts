@@ -9,7 +9,7 @@ import type { TlsIdentity } from "./credentials.ts";
 import { keepAlive, sessionOptions } from "./keepalive.ts";
 import type { OnLimit } from "./log.ts";
 import { MemoryBudget, MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
-import { MessageStream } from "./message-stream.ts";
+import { ifShorterHeader, MessageStream } from "./message-stream.ts";
 import { readResponse, readStatus, type Status, statusCode, statusOf } from "./rpc-error.ts";
 import { snappy } from "./snappy.ts";
 import { acceptedEncodings, compressFrames } from "./snappy-frames.ts";
@@ -187,10 +187,16 @@ export class RpcClient {
     });
   }
 
-  /** Opens a stream of messages. */
-  open(path: string, handler: RpcReplyHandler): ClientStreamOfMessages {
-    const options = { ...this.#options, compresses: this.#compresses, address: this.#address };
-    const stream = new ClientStreamOfMessages(this.#request(path, {}), options, handler);
+  /** Sends an HTTP/2 PING frame. `keepAlive` notices if no answer comes. */
+  ping(): void {
+    if (this.#session?.destroyed === false) this.#session.ping(() => {});
+  }
+
+  /** Opens a stream of messages. `onlyIfShorter` is as in `MessageStreamOptions`, for both directions. */
+  open(path: string, handler: RpcReplyHandler, { onlyIfShorter = false } = {}): ClientStreamOfMessages {
+    const options = { ...this.#options, compresses: this.#compresses, onlyIfShorter, address: this.#address };
+    const headers = onlyIfShorter ? { [ifShorterHeader]: "1" } : {};
+    const stream = new ClientStreamOfMessages(this.#request(path, headers), options, handler);
     this.#streams.push(stream);
     return stream;
   }
@@ -259,7 +265,7 @@ export class ClientStreamOfMessages {
 
   constructor(
     stream: ClientHttp2Stream,
-    options: ClientOptions & { readonly address: string },
+    options: ClientOptions & { readonly address: string; readonly onlyIfShorter: boolean },
     handler: RpcReplyHandler,
   ) {
     this.#stream = stream;
@@ -274,6 +280,7 @@ export class ClientStreamOfMessages {
     this.#messages = new MessageStream(stream, {
       limits: options.limits,
       compresses: options.compresses,
+      onlyIfShorter: options.onlyIfShorter,
       timeoutMs: 6 * options.timeoutMs,
       answers: false,
       onMessage: (message) => handler.received(message),

@@ -83,9 +83,13 @@ export class Introductions implements Handshake {
     } satisfies Introduction);
   }
 
+  imitatesCockroach(): boolean {
+    return this.#node.isLegacy || this.#node.isGuest();
+  }
+
   asks(isFirst: boolean): boolean {
     const node = this.#node;
-    return !node.isLegacy && !node.isGuest() && (!node.isAdmitted || (isFirst && !isKnownCluster(node.clusterId)));
+    return !this.imitatesCockroach() && (!node.isAdmitted || (isFirst && !isKnownCluster(node.clusterId)));
   }
 
   introduced(address: string, answer: string, isFirst: boolean): void {
