@@ -63,7 +63,9 @@ function save(text, folder) {
 /** @type {(commands: string, cwd: string) => Promise<string>} */
 async function run(commands, cwd) {
   let out = "";
-  for (const [, line = "", code = "0"] of commands.matchAll(/^(?:npm ci && )?npx gossipsim (.*?)(?: +# exit code (\d))?$/gm)) {
+  for (const [, line = "", code = "0"] of commands.matchAll(
+    /^(?:npm ci && )?npx gossipsim (.*?)(?: +# exit code (\d))?$/gm,
+  )) {
     const args = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
     for (const file of args.filter((word) => word.startsWith("scenarios/"))) {
       cpSync(join(repository, file), join(cwd, file));
