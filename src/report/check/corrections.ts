@@ -199,6 +199,13 @@ const corrections: readonly Correction[] = [
     changes: /^(?:steady\.|recovery\.bytes)/,
     affects: (scenario) => applicationOf(scenario) !== undefined || "module" in scenario.protocol,
   },
+  {
+    since: "0.5.0",
+    reason:
+      "library nodes follow `locality`, send at once on quiet links, dial less after a fault, and ping with fewer bytes",
+    changes: "events",
+    affects: (scenario) => libraryNodesOf(scenario) !== undefined,
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {
