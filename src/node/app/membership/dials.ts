@@ -19,10 +19,6 @@ export class Dials {
     this.#parts = parts;
   }
 
-  get isEmpty(): boolean {
-    return this.#addresses.size === 0;
-  }
-
   get pending(): Neighbour[] {
     return [...this.#parts.extension.links].filter(({ peerId, dialled }) => peerId === 0 && this.has(dialled));
   }
@@ -49,7 +45,7 @@ export class Dials {
 
   /** Gives up on those that have no answer. Otherwise they would all become links when the outage ends. */
   cancel(): void {
-    if (this.isEmpty) return;
+    if (this.#addresses.size === 0) return;
     const { pending } = this;
     this.#addresses.clear();
     for (const link of pending) link.hangUp(routineReasons.unneeded);

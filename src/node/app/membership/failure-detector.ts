@@ -124,8 +124,9 @@ export class FailureDetector {
     if (known !== undefined && (known.startedAt !== record?.startedAt || known.address !== record.address)) {
       this.rollCall.requestIfUnwatched(info.value.time);
       this.#remove(id, info.isEmpty);
+    } else {
+      this.#probes.heardFrom(id);
     }
-    this.#probes.heardRecord();
     if (record !== null) {
       roster.foundedAt = Math.min(roster.foundedAt, record.foundedAt ?? record.startedAt);
       if (!roster.has(id) && this.#isCurrent(id, record, info)) roster.add(id, record);

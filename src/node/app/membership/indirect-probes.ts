@@ -15,10 +15,14 @@ const maxDialsPerTick = 64;
  */
 export class IndirectProbes {
   readonly #parts: NodeParts;
-  readonly #deadlines: Pick<Deadlines, "dueWithin">;
+  readonly #deadlines: Pick<Deadlines, "dueWithin" | "extend">;
   readonly #dials: Dials;
+  /** The late members and those behind them whose records would show a new path, as of the last tick. */
+  #missing = new Set<number>();
+  /** The members heard during this search. A split watch graph keeps them "missing". */
+  readonly #heard = new Set<number>();
 
-  constructor(parts: NodeParts, deadlines: Pick<Deadlines, "dueWithin">) {
+  constructor(parts: NodeParts, deadlines: Pick<Deadlines, "dueWithin" | "extend">) {
     this.#parts = parts;
     this.#deadlines = deadlines;
     this.#dials = new Dials(parts);
@@ -26,13 +30,20 @@ export class IndirectProbes {
 
   tick(): void {
     const late = this.#dueWithin(4);
-    if (late.length === 0 || this.#parts.platform.isGuest()) this.#dials.cancel();
+    if (late.length === 0 || this.#parts.platform.isGuest()) this.#stop();
     else this.#probe(new Set(late));
   }
 
-  /** A member has renewed its record, and may have been the last one missing. */
-  heardRecord(): void {
-    if (!this.#dials.isEmpty && this.#dueWithin(4).length === 0) this.#dials.cancel();
+  /**
+   * A member has renewed its record. If it was missing, a new link has joined two parts of the overlay. Others may lie
+   * beyond that part, which only now learns of the suspicions and begins its own search. So their time starts again.
+   */
+  heardFrom(id: number): void {
+    const isNews = !this.#heard.has(id);
+    if (this.#missing.size > 0) this.#heard.add(id);
+    if (!this.#missing.delete(id)) return;
+    if (this.#dueWithin(4).length === 0) this.#stop();
+    else if (isNews) this.#deadlines.extend(this.#parts.platform.timing.suspicion);
   }
 
   /** A member that answered is worth another dial: it may have taken this link for a duplicate of a dead one. */
@@ -40,10 +51,19 @@ export class IndirectProbes {
     if (peerId !== 0) this.#dials.forget(dialled);
   }
 
+  #stop(): void {
+    this.#missing.clear();
+    this.#heard.clear();
+    this.#dials.cancel();
+  }
+
   #probe(late: ReadonlySet<number>): void {
     const { platform, roster } = this.#parts;
     const near = roster.graph.isKnown ? roster.graph.distancesFrom(platform.id, late) : null;
     const missing = roster.others().filter(({ id }) => late.has(id) || near?.has(id) === false);
+    // A policy changes links as it likes, so a member that names a new parent may never have been out of reach.
+    // It also causes suspicions, whose answers can take over a tick on full links.
+    this.#missing = new Set(platform.gossip.policyName === null ? missing.map(({ id }) => id) : this.#dueWithin(3));
     // Over distant links, a handshake, the challenge and its answer take nearly two ticks.
     const share = this.#dueWithin(3).length > 0 ? this.#shareOf(missing) : [];
     for (const member of new Set([...this.#sampleOf(missing, late), ...share])) {

@@ -36,3 +36,15 @@ test("after a pause of 4 s, members get 8 s", () => {
   rig.wait(20);
   expect(missed).toEqual([[2, 12]]);
 });
+
+test("extensions shorten no deadline, and add a failure timeout at most", () => {
+  const { rig, missed, deadlines } = setUp();
+  rig.timers.every(second, () => deadlines.tick());
+  for (const seconds of [2, 10, 30]) deadlines.set(seconds, seconds * second);
+  for (let times = 0; times < 4; times++) {
+    deadlines.extend(5 * second);
+    rig.wait(4);
+  }
+  rig.wait(20);
+  expect(missed.map(([, at]) => at)).toEqual([14, 17, 30]);
+});

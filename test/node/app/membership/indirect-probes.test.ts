@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { IndirectProbes } from "../../../../src/node/app/membership/indirect-probes.ts";
 import { second } from "../../../gossip/support.ts";
 import { Rig } from "../rig.ts";
@@ -7,9 +7,10 @@ import { Rig } from "../rig.ts";
 function setUp(parents: Record<number, number>, id = 1) {
   const rig = new Rig(id).withMembers(parents);
   const due = { at: rig.now + 5 * second };
-  const probes = new IndirectProbes(rig, { dueWithin: (span) => (due.at <= rig.now + span ? [2] : []) });
+  const extend = vi.fn();
+  const probes = new IndirectProbes(rig, { extend, dueWithin: (span) => (due.at <= rig.now + span ? [2] : []) });
   rig.timers.every(second, () => probes.tick(), second / 2);
-  return { rig, due, probes };
+  return { rig, due, probes, extend };
 }
 
 test("in a large cluster most members wait, but each dials once before the deadline", () => {
@@ -46,11 +47,19 @@ test.each([
   expect(rig.dialled).toEqual(dialled);
 });
 
+test("only the first news of a missing member extends the deadlines", () => {
+  const { rig, probes, extend } = setUp({ 2: 1, 3: 1, 4: 2 });
+  rig.wait(2);
+  const extensions = [3, 4, 4].map((id) => probes.heardFrom(id) ?? extend.mock.calls.length);
+  expect(extensions).toEqual([0, 1, 1]);
+  expect(extend).toHaveBeenCalledWith(5 * second);
+});
+
 test("the last answer cancels the open dials at once", () => {
   const { rig, due, probes } = setUp({ 2: 1, 3: 1, 4: 2 });
   rig.wait(2);
   due.at = Number.POSITIVE_INFINITY;
-  probes.heardRecord();
+  probes.heardFrom(2);
   expect([rig.dialled.length, rig.extension.links.size]).toEqual([2, 0]);
 });
 
@@ -74,4 +83,20 @@ test.each([0, 0.5, 0.99])("the late member is dialled before those behind it (dr
   const { rig } = setUp({ 2: 1, 3: 2, 4: 2, 5: 2, 6: 2, 7: 2 });
   rig.platform.random = () => draw;
   expect(rig.wait(2) ?? rig.dialled[0]).toBe(2);
+});
+
+test("under a policy, a member behind the late one is dialled, but its record extends no deadline", () => {
+  const { rig, probes, extend } = setUp({ 2: 1, 3: 1, 4: 2 });
+  Object.defineProperty(rig.platform.gossip, "policyName", { value: "regional" });
+  rig.wait(2);
+  probes.heardFrom(4);
+  expect([rig.dialled, extend.mock.calls]).toEqual([[2, 4], []]);
+});
+
+test("a member that still seems missing extends the deadlines only once in each search", () => {
+  const { rig, due, probes, extend } = setUp({ 2: 1, 3: 1, 4: 2 });
+  const heardAfter = (seconds: number) => rig.wait(seconds) ?? probes.heardFrom(4) ?? extend.mock.calls.length;
+  expect([0, 2, 1].map(heardAfter)).toEqual([0, 1, 1]);
+  due.at = rig.now + 5 * second;
+  expect(heardAfter(2)).toBe(2);
 });
