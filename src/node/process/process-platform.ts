@@ -181,6 +181,14 @@ export class ProcessPlatform implements Platform {
     this.gossip.assignId(this.id);
   }
 
+  /** Nodes that redial in step can each get themselves from a round-robin balancer for ever. A stray dial shifts it. */
+  dialledItself(address: string): void {
+    if (this.isLegacy || this.isAdmitted || this.random() < 0.5) return;
+    this.after(0, () => {
+      if (!this.#exited.signal.aborted) this.dial(address);
+    });
+  }
+
   publish(info: NewInfo): void {
     this.gossip.addInfos([info]);
   }

@@ -39,6 +39,10 @@ export class RealNode extends AppNode {
       if (event === "hung-up" && !isRoutine(details?.reason))
         lastFailure = `${details?.address}: ${withHint(String(details?.reason))}`;
       if (details?.reason === routineReasons.loopback) node?.platform.metLoopback();
+      if (event === "hung-up" && details?.reason === routineReasons.loopback) {
+        lastFailure = `${details.address}: answered with this node's own id (to start alone behind a load balancer, add the node's own address to join)`;
+        node?.platform.dialledItself(String(details.address));
+      }
       node?.listeners.guard(() => settings.log(level, event, details));
     };
     const failed = (error: unknown) =>

@@ -68,6 +68,25 @@ test.each([
   },
 );
 
+test("nodes meet behind a round-robin balancer that first leads each to itself", async () => {
+  const ports = [await freePort(), await freePort()];
+  let turn = 0;
+  const balancer = await serving((socket) =>
+    pipeline(socket, connect(ports[turn++ % 2]!, "127.0.0.1"), socket, () => {}),
+  );
+  const first = await start({ ...quick, listen: `127.0.0.1:${ports[0]}`, join: [balancer] });
+  await until(() => turn > 0);
+  const second = await start({ ...quick, listen: `127.0.0.1:${ports[1]}`, join: [balancer] });
+  await Promise.all([first.ready(), second.ready()]);
+  await expect.poll(() => [first, second].map((node) => node.members().length)).toEqual([2, 2]);
+});
+
+test("a node that finds only itself behind a balancer says how to start alone", async () => {
+  const port = await freePort();
+  const balancer = await serving((socket) => pipeline(socket, connect(port, "127.0.0.1"), socket, () => {}));
+  await expectWaiting(await start({ ...quick, listen: `127.0.0.1:${port}`, join: [balancer] }), "own address to join");
+});
+
 describe("a node founds no cluster", () => {
   test("while a lookup fails, nor does one that joins through it", async () => {
     const old = await start(quick);
