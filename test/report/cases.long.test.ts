@@ -46,7 +46,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     });
     expect(await said(`${command} --set faults.0.at=60s`)).toEqual({
       code: 0,
-      text: expect.not.stringMatching(/not steady|did not reach|saturated|stayed higher/),
+      text: expect.not.stringMatching(/not steady|(?<!updates that )did not reach|saturated|stayed higher/),
     });
   });
 

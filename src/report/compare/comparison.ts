@@ -61,9 +61,12 @@ export interface Change {
   readonly isWithinNoise?: boolean;
 }
 
-/** The rule found no direction, although the metric has one. */
-export function isUnclear({ metric, direction, isFromLoss }: Change): boolean {
-  return direction === "neither" && metric.worse !== "neither" && !isFromLoss;
+/** The rule found no direction, although the metric has one. A single seed has no noise to blame. */
+export function isUnclear(change: Change): boolean {
+  const { metric, direction, isFromLoss, pairs } = change;
+  return (
+    direction === "neither" && metric.worse !== "neither" && !isFromLoss && (pairs.length > 1 || isUndecided(change))
+  );
 }
 
 /** The smaller of the two values is censored, so it may well be the larger one. */
