@@ -83,8 +83,8 @@ export const edits = {
       kind: "costly",
       name: "batches three times as long",
       file: "dist/gossip/peers/server.js",
-      from: "signalAfter(this.#options.batchDelay)",
-      to: "signalAfter(3 * this.#options.batchDelay)",
+      from: "batchWait(this.#options.batchDelay)",
+      to: "batchWait(3 * this.#options.batchDelay)",
     },
     {
       kind: "broken",
