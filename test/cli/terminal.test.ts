@@ -22,7 +22,7 @@ describe("colours", () => {
 test("texts use the width of the terminal, within limits", () => {
   expect([null, 0, 20, 80, 120, 400].map(textWidth)).toEqual([100, 100, 60, 80, 120, 140]);
   for (const width of [60, 80, 140]) {
-    const lines = terminalSummary(madeReport("ten-nodes"), width).split("\n").slice(1);
+    const lines = terminalSummary(madeReport("ten-nodes"), width).split("\n");
     const longest = Math.max(...lines.map(({ length }) => length));
     expect(longest).toBeLessThanOrEqual(width);
     expect(longest).toBeGreaterThan(width - 20);

@@ -4,7 +4,7 @@ import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { andMore, countOf, formatMetric, shareOf, shortList } from "../format.ts";
 import { scorecardLines } from "../scorecard/layout.ts";
-import { aligned, columns, hanging } from "../text-layout.ts";
+import { aligned, columns, hanging, wrap } from "../text-layout.ts";
 import { causesOf } from "./causes.ts";
 import { byteComponents } from "./components.ts";
 import { occurrenceLines, sentenceOf } from "./fault-lines.ts";
@@ -33,7 +33,7 @@ import { rateWarnings } from "./unfinished.ts";
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
 export function terminalSummary(report: Report, width: number, shownRemarks?: readonly string[]): string {
   const lines = [
-    runHeading(report),
+    ...wrap(runHeading(report), width),
     ...aligned(warningRows(report), width),
     "",
     ...scorecardLines(runScorecard(report), width, true),
