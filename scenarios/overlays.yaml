@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # Which topology spreads one key to 200 nodes fastest, and what does it cost?
 #
-# `gossipsim compare overlays` runs all four. Look at the median update beside the busiest node: the star takes one hop,
+# `gossipsim compare overlays` runs all three. Look at the median update beside the busiest node: the star takes one hop,
 # but its hub sends every copy.
 
 name: overlays
 description: Which topology spreads one key to 200 nodes fastest, and what does it cost?
-seeds: 5
-duration: 13 s
+seeds: 4
+duration: 6 s
 
 protocol: { preset: cockroach-25.4 }
 
@@ -20,7 +20,7 @@ network:
   sites: { latency: 5 ms }
 
 workload:
-  - { key: config, from: 1, at: 1 s, every: 2 s, size: 1 KiB }
+  - { key: config, from: 1, at: 250 ms, every: 2 s, size: 1 KiB }
 
 sweep:
-  cluster.overlay: [ring, star, tree, random]
+  cluster.overlay: [ring, star, tree]

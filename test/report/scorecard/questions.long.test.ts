@@ -29,7 +29,7 @@ async function recorded(file, changed = {}) {
 
 describe("compare", () => {
   test("fits four healthy topologies into 24 lines of 100 columns, without a caveat", async () => {
-    const { out, err, row } = await ask("compare overlays");
+    const { out, err, row } = await ask("compare overlays --vary cluster.overlay=ring,star,tree,random --seeds 5");
     // The line with the chart's path is left out here.
     expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(23);
     expect(out).not.toMatch(/.{101}|[~>] |remark|--seeds/);
