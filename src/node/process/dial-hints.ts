@@ -10,3 +10,6 @@ export function withHint(reason: string): string {
     return `${reason.trim()} (do both nodes use TLS with the same CA, or neither?)`;
   return reason;
 }
+
+export const ownIdHint =
+  "answered with this node's own id (to start alone behind a load balancer, add the node's own address to join)";

@@ -16,7 +16,7 @@ import type { Log, OnLimit } from "../grpc/log.ts";
 import { NetworkNode, type NetworkNodeSettings } from "../grpc/network-node.ts";
 import { AddressFile } from "./address-file.ts";
 import { credentialsWatch } from "./certificates.ts";
-import { withHint } from "./dial-hints.ts";
+import { ownIdHint, withHint } from "./dial-hints.ts";
 import { NodeEventTarget } from "./node-event-target.ts";
 import { ProcessPlatform } from "./process-platform.ts";
 import { credentialsFrom, type RealNodeSettings } from "./settings.ts";
@@ -36,12 +36,13 @@ export class RealNode extends AppNode {
     let node: RealNode | null = null;
     let lastFailure: string | null = null;
     const log: Log = (level, event, details) => {
+      const [address, isLoopback] = [String(details?.address), details?.reason === routineReasons.loopback];
       if (event === "hung-up" && !isRoutine(details?.reason))
-        lastFailure = `${details?.address}: ${withHint(String(details?.reason))}`;
-      if (details?.reason === routineReasons.loopback) node?.platform.metLoopback();
-      if (event === "hung-up" && details?.reason === routineReasons.loopback) {
-        lastFailure = `${details.address}: answered with this node's own id (to start alone behind a load balancer, add the node's own address to join)`;
-        node?.platform.dialledItself(String(details.address));
+        lastFailure = `${address}: ${withHint(String(details?.reason))}`;
+      if (isLoopback) node?.platform.metLoopback();
+      if (event === "hung-up" && isLoopback && node?.platform.join.includes(address)) {
+        if (settings.mayFound !== false) lastFailure = `${address}: ${ownIdHint}`;
+        node.platform.dialledItself(address);
       }
       node?.listeners.guard(() => settings.log(level, event, details));
     };
