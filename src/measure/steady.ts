@@ -135,7 +135,10 @@ export class SteadyRates {
     return canComplete && (known ?? until) >= until && faultChanges.length === 0 ? "membership is not complete" : null;
   }
 
-  /** The user's code has a start-up of unknown length. A timer that fires in the first quarter fires again after it. */
+  /**
+   * The user's code may take a while to start up, so an unsteady rate is measured again without the run's first quarter.
+   * That hides no periodic traffic, since a timer that fires so early fires again later.
+   */
   #windowAfterStartUp(room: Span, length: Duration): Window {
     const { bin } = this.#scenario.measure;
     const whole = this.#windowIn(room, length);

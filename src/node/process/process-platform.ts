@@ -181,7 +181,10 @@ export class ProcessPlatform implements Platform {
     this.gossip.assignId(this.id);
   }
 
-  /** Nodes that redial in step can each get themselves from a round-robin balancer for ever. A stray dial shifts it. */
+  /**
+   * If nodes redial in lockstep, a round-robin balancer can route each one back to itself every time. A random extra
+   * dial shifts the rotation.
+   */
   dialledItself(address: string): void {
     if (this.isLegacy || this.isAdmitted || this.random() < 0.5) return;
     this.after(0, () => {

@@ -61,7 +61,7 @@ export interface Change {
   readonly isWithinNoise?: boolean;
 }
 
-/** The rule found no direction, although the metric has one. A single seed has no noise to blame. */
+/** Whether noise between seeds, or a censored value, leaves open if the change is better or worse. */
 export function isUnclear(change: Change): boolean {
   const { metric, direction, isFromLoss, pairs } = change;
   return (

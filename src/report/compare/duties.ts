@@ -122,7 +122,7 @@ const duties: readonly Duty[] = [
   },
 ];
 
-/** A shifted timer may cost a rare kind of key one update of three. */
+/** A key that is written three times in a run can lose one update merely because its timer shifts. */
 const slackOfKind = 0.35;
 
 /** The updates of one kind of key or, without a pattern, of all. */

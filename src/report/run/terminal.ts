@@ -70,7 +70,7 @@ function eventRows(report: Report): Row[] {
 
 const maxOccurrences = 20;
 
-/** What no single metric says of the first run. */
+/** Details of the first run that do not fit the table of metrics. */
 export function detailRows(report: Report): Row[] {
   const run = assertDefined(report.runs[0]);
   const { cluster } = report.scenario;

@@ -85,7 +85,8 @@ export function compareWithThreshold(
   const sections = changedKeys(baseline.inputs?.settings, current.inputs?.settings);
   const isOtherTask = sections.some((section) => section === "cluster" || isTaskField(section));
   const isLoss =
-    // Only less housekeeping is a gain, and an old baseline cannot tell that from the user's updates.
+    // Fewer deliveries are an improvement only if the protocol dropped housekeeping, not if the scenario asks for less.
+    // An old baseline cannot tell housekeeping from the user's updates.
     (shortfall !== null && (shortfall.isLoss || isOutdated || (shortfall.isLighter && isOtherTask))) ||
     judged.some(({ metric, result }) => result === "worse" && isDeliveryMetric(metric.name));
   // A cluster that loses updates sends less, which is no improvement.
