@@ -81,7 +81,7 @@ export function leftUndecided({ metric }: Expectation, spread: DisseminationMeas
 
 function whyUnconverged(name: string, { gauges = [] }: Evidence["whole"]): string {
   const gauge = gauges.find((one) => one.name === name);
-  if (gauge?.series.length) return `not ${formatGaugeTolerance(gauge)}: ${formatGaugeEnd(gauge)}`;
+  if (gauge?.series.length) return `not ${formatGaugeTolerance(gauge)}: ${gauge.holders ?? formatGaugeEnd(gauge)}`;
   const known = gauges.filter(({ series }) => series.length > 0).map((one) => one.name);
   return `no node set this gauge${suggestion(name, known)}`;
 }

@@ -2,7 +2,7 @@ import { assertDefined } from "../kernel/assert.ts";
 import { sumBy } from "../kernel/sum.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
-import { isProgram } from "../scenario/protocol/settings.ts";
+import { isProgram, isUsersProtocol, mayCall } from "../scenario/protocol/settings.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -32,6 +32,7 @@ import { ReadableProbe } from "./readable/readable-probe.ts";
 import { expectedValues, type Readings } from "./readings.ts";
 import { SettledProbe } from "./settled.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
+import { StatesProbe } from "./states/states-probe.ts";
 import { ratioOf } from "./statistics.ts";
 import { SteadyRates, steadyRate } from "./steady.ts";
 import { Uptime } from "./uptime.ts";
@@ -110,6 +111,7 @@ export function measure(driver: Driver): {
   const processors = processorsProbe({ nodes });
   const expectations = measureExpectations(driver, conditions);
   const invariants = driver.invariants();
+  const states = scenario.invariants === "converge" ? new StatesProbe(deadlines.delivery) : null;
   const digest = fingerprint();
   const rest: Probe = {
     ended: (time) => {
@@ -143,6 +145,7 @@ export function measure(driver: Driver): {
       ...expectations.probes,
       ...conditions.probes,
       ...invariants.probes,
+      ...(states === null ? [] : [states]),
     ],
     fingerprint: () => digest.digest(),
     course: () => digest.trail(),
@@ -180,6 +183,7 @@ export function measure(driver: Driver): {
       const impacts = impact.impacts(phases, steadyIn, bytes.between);
       const readableKinds = readable.measurement();
       const gauged = gauges.measurement();
+      const disseminated = dissemination.measurement();
       const measured = {
         endTime,
         nodes,
@@ -193,7 +197,7 @@ export function measure(driver: Driver): {
         },
         ...circumstances,
         workload: { ...spread.workload(), ...(scenario.stop !== null && { updates: null, sources: null }) },
-        dissemination: dissemination.measurement(),
+        dissemination: disseminated,
         ...(readableKinds && { readable: readableKinds }),
         age: windowed.age.measurement(),
         bytes: {
@@ -217,6 +221,8 @@ export function measure(driver: Driver): {
         faults: happened.map((fault, index) => withImpact(fault, assertDefined(impacts[index]))),
         ...own.measurement(),
         ...(gauged.length > 0 && { gauges: gauged }),
+        ...(states?.isUsed && { comparesStates: true }),
+        ...(neverDelivers(scenario, disseminated) && { neverDelivers: true }),
       };
       readings = expectations.readings({
         detection: detectionMetrics(own.times("judged")),
@@ -227,9 +233,16 @@ export function measure(driver: Driver): {
       const expected = { expected: expectedValues(scenario, measured, readings) };
       return scenario.invariants === null
         ? { ...measured, ...expected }
-        : { ...measured, ...expected, invariants: invariants.broken() };
+        : { ...measured, ...expected, invariants: invariants.broken() ?? states?.broken ?? null };
     },
   };
+}
+
+function neverDelivers(
+  { protocol }: Driver["scenario"],
+  { published, deliveries }: Measurements["dissemination"],
+): boolean {
+  return published > 0 && deliveries === 0 && isUsersProtocol(protocol) && !mayCall(protocol, "deliver");
 }
 
 /** Without node descriptors there is no membership. */

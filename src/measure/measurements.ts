@@ -84,6 +84,10 @@ export interface Measurements {
    * it.
    */
   readonly invariants?: BrokenInvariant | null;
+  /** Convergence was judged by what the nodes gave to `host.state`. */
+  readonly comparesStates?: boolean;
+  /** The user's protocol has no call of `host.deliver`, so its updates cannot be followed. */
+  readonly neverDelivers?: boolean;
 }
 
 /** What a protocol has declared, and reported. */

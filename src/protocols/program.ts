@@ -1,4 +1,5 @@
 import type { Gauging } from "../kernel/gauge.ts";
+import type { StateReporting } from "../kernel/state.ts";
 import type { OptionValue } from "./options.ts";
 import type { PeerState } from "./protocol.ts";
 
@@ -16,7 +17,7 @@ import type { PeerState } from "./protocol.ts";
 export type Program = (host: ProgramHost) => ProgramNode | undefined | Promise<ProgramNode | undefined>;
 
 /** @experimental */
-export interface ProgramHost extends Gauging {
+export interface ProgramHost extends Gauging, StateReporting {
   readonly id: number;
   /** How many nodes the scenario has, running or not. */
   readonly nodes: number;

@@ -6,6 +6,7 @@
  */
 
 import type { Gauging } from "../kernel/gauge.ts";
+import type { StateReporting } from "../kernel/state.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { ConfigurationReader } from "./configuration.ts";
 import type { OptionSpecs, OptionValue } from "./options.ts";
@@ -71,7 +72,10 @@ export interface Node<Message = unknown, Published = Item> {
 }
 
 /** All that a node can do. */
-export interface Host<Message = unknown> extends Gauging {
+export interface Host<Message = unknown> extends Gauging, StateReporting {
+  /** `wallTime(): number` is `now()` plus the error that `clock` faults give this node. It can jump, and be negative. */
+  // biome-ignore lint/suspicious/noExplicitAny: only so do both plain calls and test doubles without it compile.
+  readonly wallTime?: any;
   readonly id: number;
   /** How many nodes the scenario has, running or not. */
   readonly nodes: number;

@@ -1,10 +1,13 @@
 import { meanBy, sumBy } from "../kernel/sum.ts";
 import type { Duration } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
+import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metric-values.ts";
 import { countOf } from "./format.ts";
 
-type Runs = readonly { readonly metrics: MetricValues }[];
+type Runs = readonly { readonly metrics: MetricValues; readonly measurements?: Pick<Measurements, "neverDelivers"> }[];
+
+export const noDeliverCall = "the code never calls host.deliver";
 
 /**
  * Whether `runs` delivered less than `others`, by their mean delivery ratio. Such runs must not be called faster or
@@ -25,6 +28,7 @@ export function formatShortfall(runs: Runs, deadline?: Duration): string | null 
   const sum = (name: string) => sumBy(runs, ({ metrics }) => metrics[name] ?? 0);
   const incomplete = sum("dissemination.incomplete");
   if (incomplete === 0) return null;
+  if (runs.every(({ measurements }) => measurements?.neverDelivers)) return noDeliverCall;
   const inTime = deadline === undefined ? "" : " in time";
   return `${formatCount(incomplete)} of ${countOf(sum("dissemination.published"), "update")} did not reach every node${inTime}`;
 }

@@ -2,10 +2,14 @@ import { assertDefined } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
 import type { PeerState } from "../protocols/protocol.ts";
+import { isUsersProtocol, mayCall } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { isMemberState } from "./membership.ts";
 import type { Probe } from "./trace.ts";
 import type { BrokenInvariant, TracedInfo } from "./traced.ts";
+
+/** Marks a run that neither shows convergence nor refutes it. */
+export const unproven = "nothing shows it";
 
 /** What one process holds. */
 interface Holdings {
@@ -26,7 +30,7 @@ interface Published {
 /**
  * `invariants: converge` for a protocol without a known deadline: at the end, every running node takes every other for
  * a member, and holds what was published `measure.settle` before. A value need not outlive its expiry or the process
- * that published it.
+ * that published it. Where nodes report their states, those are compared in place of the values.
  */
 export class ConvergenceCheck implements Probe {
   readonly #scenario: Scenario;
@@ -34,6 +38,8 @@ export class ConvergenceCheck implements Probe {
   readonly #processes = new Map<number, Holdings>();
   /** By key, oldest first. */
   readonly #published = new Map<string, Published[]>();
+  #hasStates = false;
+  #hasDeliveries = false;
 
   constructor(scenario: Scenario, broke: (broken: BrokenInvariant) => void) {
     this.#scenario = scenario;
@@ -62,6 +68,10 @@ export class ConvergenceCheck implements Probe {
     else members.delete(peer);
   }
 
+  stateOffered(): void {
+    this.#hasStates = true;
+  }
+
   replaced(_: Time, id: number): void {
     for (const { members } of this.#processes.values()) members.delete(id);
   }
@@ -69,6 +79,7 @@ export class ConvergenceCheck implements Probe {
   stored(_: Time, id: number, { key, peerId, record, ttlStamp }: TracedInfo): void {
     const [origin, time] = [this.#holdingsOf(id), Number(record.time)];
     origin.versions.set(key, time);
+    this.#hasDeliveries ||= peerId !== 0;
     if (peerId !== 0) return;
     const versions = this.#published.get(key) ?? [];
     versions.push({ time, expires: Number(ttlStamp), origin });
@@ -85,22 +96,24 @@ export class ConvergenceCheck implements Probe {
   }
 
   #missing(end: Time): string | null {
-    const { cluster, measure } = this.#scenario;
+    const { cluster, measure, protocol } = this.#scenario;
     const running = [...this.#processes.values()].filter(({ isPaused }) => !isPaused).sort((a, b) => a.id - b.id);
-    const due = [...this.#published].flatMap(([key, versions]) => {
+    const due = [...(this.#hasStates ? [] : this.#published)].flatMap(([key, versions]) => {
       const latest = dueOf(versions, end - measure.settle);
       const isOwed = ({ expires, origin }: Published) =>
         expires > end && !origin.isPaused && this.#processes.get(origin.id) === origin;
       return latest.length > 0 && latest.every(isOwed) ? [{ key, ...assertDefined(latest[0]) }] : [];
     });
     if (running.length === 0) return "no node runs at the end";
-    if (due.length === 0 && !cluster.descriptors)
-      return `nothing shows it: no running node published a lasting value ${formatDuration(measure.settle)} or more before the end`;
+    if (due.length === 0 && !cluster.descriptors && !this.#hasStates)
+      return `${unproven}: no running node published a lasting value ${formatDuration(measure.settle)} or more before the end`;
     for (const { id, since, members, versions } of running) {
       const stranger = cluster.descriptors ? running.find((other) => !members.has(other.id)) : undefined;
       if (stranger !== undefined) return `node ${id} does not know node ${stranger.id} at the end`;
       const lacked = due.find(({ key, time }) => (versions.get(key) ?? -1) < time);
       if (lacked === undefined) continue;
+      if (!this.#hasDeliveries && isUsersProtocol(protocol) && !mayCall(protocol, "deliver"))
+        return "the code calls neither host.state nor host.deliver, so there is nothing to compare";
       const late = since > lacked.time ? `, before node ${id} started at ${formatDuration(since)}` : "";
       return `node ${id} lacks ${lacked.key} as node ${lacked.origin.id} published it at ${formatDuration(lacked.time)}${late}`;
     }

@@ -97,6 +97,7 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
     network.messages.check();
     network.settle();
     trace.queues(endTime, network.limitedQueues());
+    world.hasEnded = true;
     trace.ended(endTime);
     if (drains)
       yield* drain(

@@ -50,6 +50,9 @@ export class World implements SystemRun, HostedRun, MachineOwner {
   readonly items: ItemMaker;
   readonly timers = new TimerPool();
   isObserved = false;
+  comparesStates = false;
+  /** The measured part of the run is over. */
+  hasEnded = false;
   /** By node id - 1. */
   readonly machines: readonly Machine[];
   readonly endpoints: readonly Endpoint[];
@@ -131,8 +134,10 @@ export class World implements SystemRun, HostedRun, MachineOwner {
   }
 
   // An arrow function, since workloads hand it around.
-  readonly publish = (node: number, publications: readonly Publication[]): void =>
-    this.machine(node).publish(publications);
+  readonly publish = (node: number, publications: readonly Publication[]): void => {
+    // States can only become equal once the writes stop.
+    if (!(this.hasEnded && this.comparesStates)) this.machine(node).publish(publications);
+  };
 
   hasStarted(node: number): boolean {
     const { life, isMember } = this.machine(node);

@@ -1,5 +1,6 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { GaugeSettings } from "../../scenario/metrics/gauge-settings.ts";
+import { formatHolders } from "../states/difference.ts";
 import { NodeValues } from "./node-values.ts";
 
 export interface GaugeMeasurement extends Omit<GaugeSettings, "nodes"> {
@@ -7,6 +8,8 @@ export interface GaugeMeasurement extends Omit<GaugeSettings, "nodes"> {
   readonly time: Time | null;
   /** Live nodes without a value at the end. */
   readonly silent: number;
+  /** Which nodes ended with which values, in words; absent if the gauge converged. */
+  readonly holders?: string;
   /** Steps, which are exact at the end of each bin and of the run. */
   readonly series: readonly GaugePoint[];
 }
@@ -61,7 +64,29 @@ export class Gauge {
   measurement(): GaugeMeasurement {
     this.#advance(Infinity);
     const { nodes: _, ...settings } = this.#settings;
-    return { ...settings, time: this.#since, silent: this.#live.size - this.#values.count, series: this.#series };
+    const silent = this.#live.size - this.#values.count;
+    const hasFailed = this.#since === null && this.#values.count > 0;
+    return {
+      ...settings,
+      time: this.#since,
+      silent,
+      ...(hasFailed && { holders: this.#holders() }),
+      series: this.#series,
+    };
+  }
+
+  /** The furthest from the median come first, since only a few are named. */
+  #holders(): string {
+    const median = this.#values.median();
+    const distance = (value: number) => (Number.isFinite(value) ? Math.abs(value - median) : Number.MAX_VALUE);
+    const ends = [...this.#live].map((node) => ({ node, value: this.#latest.get(node) ?? Number.NaN }));
+    ends.sort((a, b) => distance(b.value) - distance(a.value) || a.node - b.node);
+    return formatHolders(
+      ends.map(({ node, value }) => [
+        node,
+        Number.isFinite(value) ? String(Number(value.toPrecision(12))) : "no value",
+      ]),
+    );
   }
 
   #advance(time: Time): void {

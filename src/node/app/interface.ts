@@ -1,4 +1,5 @@
 import type { Gauging } from "../../kernel/gauge.ts";
+import type { StateReporting } from "../../kernel/state.ts";
 /** What applications see of a node, real or simulated. docs/library.md tells the contract. */
 
 /** A text such as `"1 min"` or `"250 ms"`, or a number of milliseconds. */
@@ -220,7 +221,7 @@ export type AppOptions = Readonly<Record<string, string | number | boolean>>;
 /**
  * The clock, timers and random numbers of an application: virtual and seeded in a simulation. Timers end with the node.
  */
-export interface AppHost<Options = AppOptions> extends Gauging {
+export interface AppHost<Options = AppOptions> extends Gauging, StateReporting {
   readonly options: Options;
   /** Milliseconds since 1970. */
   now(): number;

@@ -1,4 +1,5 @@
 import { checkGauge } from "../../kernel/gauge.ts";
+import { checkStateReader } from "../../kernel/state.ts";
 import type { AppNode } from "./app-node.ts";
 import type { AppHost, FullApp } from "./interface.ts";
 import { mustBeFunction } from "./listeners.ts";
@@ -12,11 +13,13 @@ export interface AppStart<Options> {
   readonly random: () => number;
   /** Only a simulation measures gauges. */
   readonly onGauge?: (name: string, value: number) => void;
+  /** Only a simulation compares states. */
+  readonly onState?: (read: () => unknown) => void;
 }
 
 /** Starts an application on a node. Throws what the application throws. */
 export function runApp<Options>(node: AppNode, platform: Platform, start: AppStart<Options>): void {
-  const { app, options, random, onGauge } = start;
+  const { app, options, random, onGauge, onState } = start;
   const { timers, listeners } = node;
   const guarded = (method: string, callback: () => void) => {
     mustBeFunction(method, callback);
@@ -29,6 +32,10 @@ export function runApp<Options>(node: AppNode, platform: Platform, start: AppSta
     gauge(name: string, value: number) {
       checkGauge(name, value);
       if (!node.hasStopped) onGauge?.(name, value);
+    },
+    state(read: () => unknown) {
+      checkStateReader(read);
+      onState?.(read);
     },
     after: (delay, callback) => timers.after(durationOfSpan("after", delay, 0), guarded("after", callback)),
     every: (interval, callback) => timers.every(durationOfSpan("every", interval), guarded("every", callback)),

@@ -152,6 +152,10 @@ function programHost(life: Life, context: ProgramContext): ProgramHost {
       if (problem === null) life.afterTurn(() => host.gauge(name, value));
       else life.fail(deepError(problem));
     },
+    state(read: () => unknown) {
+      if (typeof read === "function") life.afterTurn(() => host.state(() => readInTurn(life, read)));
+      else misuse("state: expected a function, as in host.state(() => map)", read);
+    },
     sees(peer, state) {
       if (!(Number.isInteger(peer) && peer >= 1 && peer <= nodes))
         misuse(`sees: expected a node from 1 to ${nodes}`, peer);
@@ -159,6 +163,19 @@ function programHost(life: Life, context: ProgramContext): ProgramHost {
       else if (life.cluster.run.scenario.cluster.descriptors) life.afterTurn(() => host.sees(peer, state));
     },
   };
+}
+
+/** In a turn, the function sees its own process's clock, files and globals. */
+function readInTurn(life: Life, read: () => unknown): unknown {
+  let state: unknown = null;
+  life.turn(() => {
+    try {
+      state = read();
+    } catch (error) {
+      life.fail(error);
+    }
+  });
+  return state;
 }
 
 /** The bytes are opaque, so the sender is a guess. It shows in the page's replay, and in no metric. */

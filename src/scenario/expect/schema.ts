@@ -63,7 +63,7 @@ export function expectationFields() {
     invariants: enumOf("hold", "converge")
       .exactOptional()
       .describe(
-        "`hold` ends a run at the first violated invariant. `converge` also requires timely convergence after the start and after faults; with other protocols, by the end of the run.",
+        "`hold` ends a run at the first violated invariant. `converge` also requires timely convergence after the start and after faults; with other protocols, by the end of the run. If your code calls `host.state`, all nodes must end in the same state.",
       ),
     ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>),
     gauge: anyKeys(

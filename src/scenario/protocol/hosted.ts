@@ -14,7 +14,7 @@ import { withGroupPrograms } from "./group-programs.ts";
 import { shippedWith } from "./registry.ts";
 import type { ProtocolChoice, ScenarioReading, ScenarioRules } from "./rules.ts";
 import type { DeclaredHosted } from "./schema.ts";
-import type { HostedSettings } from "./settings.ts";
+import { type HostedSettings, hasWallClock, mayCall } from "./settings.ts";
 
 export interface HostedChoice {
   readonly settings: HostedSettings;
@@ -38,8 +38,8 @@ export const defaultRules: Omit<ScenarioRules, "choose"> = {
     idleness(scenario).length > 0 ? ["nothing is published, and membership is not measured"] : [],
 };
 
-function idleness({ workload, cluster, measure }: Scenario): Remark[] {
-  return workload.length === 0 && !cluster.descriptors && measure.gauges === undefined
+function idleness({ workload, cluster, measure, protocol }: Scenario): Remark[] {
+  return workload.length === 0 && !cluster.descriptors && measure.gauges === undefined && !mayCall(protocol, "state")
     ? [remark("emptyWorkload")`nothing is published: \`workload\` is empty`]
     : [];
 }
@@ -74,7 +74,7 @@ export function chooseHosted(
     },
     complete(common) {
       const scenario = withHosted(common, hosted);
-      remarks.push(...ignoredFields(declared, tree, preset));
+      remarks.push(...ignoredFields(declared, tree, hosted.settings));
       if (scenario.stop !== null && !scenario.cluster.descriptors)
         problems.add(
           ["stop"],
@@ -149,9 +149,9 @@ export function cockroachOnlyIn({ workload, faults, cluster }: Scenario): (reado
  * count.
  */
 function ignoredFields(
-  { cluster, network, host, workload = [], faults, protocol }: Declared,
+  { cluster, network, host, workload = [], faults }: Declared,
   tree: WrittenMapping,
-  preset: string,
+  settings: HostedSettings,
 ): Remark[] {
   const { transport, keepalive } = network;
   const { kind, compression } = typeof transport === "string" ? { kind: transport, compression: "none" } : transport;
@@ -171,8 +171,8 @@ function ignoredFields(
     "TLS and snappy in `network.transport`": kind === "grpc-tls" || compression !== "none",
     "`host.callbacks`": (host.callbacks?.length ?? 0) > 0,
     "`host.processing.stream` and `wakeDelay`": host.processing.stream > 0 || host.processing.wakeDelay > 0,
-    "a `clock` fault": !("program" in protocol) && faults.some((fault) => "clock" in fault),
+    "a `clock` fault": faults.some((fault) => "clock" in fault) && !hasWallClock(settings),
   };
   const fields = Object.entries(isSet).flatMap(([field, is]) => (is ? [field] : []));
-  return cockroachOnlyRemarks(preset, fields);
+  return cockroachOnlyRemarks(settings.preset, fields);
 }

@@ -70,3 +70,21 @@ export function protocolModuleOf({
 }): ModuleCode | null {
   return isCockroach(protocol) ? null : (protocol.module ?? null);
 }
+
+/** Whether the nodes run a module or program of the user's. */
+export function isUsersProtocol(protocol: ProtocolSettings | HostedSettings): boolean {
+  return !isCockroach(protocol) && protocol.module !== undefined;
+}
+
+/** Whether a user's protocol may use this method of its host, judging by its source, if that is known. */
+export function mayCall(protocol: ProtocolSettings | HostedSettings, method: string): boolean {
+  const use = new RegExp(`\\.${method}\\b|[{,]\\s*${method}\\s*[,}]`);
+  return (
+    isUsersProtocol(protocol) && (protocolModuleOf({ protocol })?.files.some(({ text }) => use.test(text)) ?? true)
+  );
+}
+
+/** Whether a `clock` fault can affect the protocol. */
+export function hasWallClock(protocol: ProtocolSettings | HostedSettings): boolean {
+  return isCockroach(protocol) || isProgram(protocol) || mayCall(protocol, "wallTime");
+}

@@ -1,6 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { checkGauge } from "../../kernel/gauge.ts";
 import type { Random } from "../../kernel/random.ts";
+import { checkStateReader, snapshotOf } from "../../kernel/state.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../../network/endpoint.ts";
 import type { Network } from "../../network/network.ts";
@@ -34,6 +35,8 @@ export interface HostedRun {
   readonly endpoints: readonly Endpoint[];
   /** Probes are at work inside a call of the protocol: what is thrown now is not the protocol's error. */
   isObserved: boolean;
+  /** Some node has called `state`, and the scenario expects the states to agree. */
+  comparesStates: boolean;
   readonly joinsByDns: boolean;
   seedsOf(id: number): readonly number[];
   lifeOf(id: number): number;
@@ -237,6 +240,11 @@ export class HostedProcess extends Process implements SystemHost, ClusterHost, S
     return this.scheduler.now;
   }
 
+  wallTime(): Time {
+    const { now } = this.scheduler;
+    return now + (this.clock?.errorAt(now) ?? 0);
+  }
+
   random(): number {
     return this.randomStream.uniform();
   }
@@ -334,6 +342,24 @@ export class HostedProcess extends Process implements SystemHost, ClusterHost, S
     this.#run.isObserved = true;
     this.trace.gauged(this.scheduler.now, this.id, name, value);
     this.#run.isObserved = false;
+  }
+
+  state(read: () => unknown): void {
+    checkStateReader(read);
+    this.offerState(read, (error) => this.failure(error));
+  }
+
+  /** `failure` gives what to throw if the state cannot be read. */
+  offerState(read: () => unknown, failure: (error: unknown) => unknown): void {
+    if (this.#run.scenario.invariants !== "converge") return;
+    this.#run.comparesStates = true;
+    this.trace.stateOffered(this.id, () => {
+      try {
+        return snapshotOf(read());
+      } catch (error) {
+        throw failure(error);
+      }
+    });
   }
 
   #checkNode(caller: string, id: number): void {

@@ -38,12 +38,12 @@ export const globalObjectOf: (life: Life) => object = perLife(() => {
 });
 
 /** Replaces a global variable by one value for each life, which a program may replace in turn. */
-export function virtualizeGlobal(name: string, create: (life: Life) => unknown): void {
+export function virtualizeGlobal(name: string, create: (life: Life) => unknown, outsideTurns: unknown = null): void {
   const ownValue = perLife(create);
   const original = {
     get [name]() {
       const life = lifeInTurn();
-      return life && ownValue(life);
+      return life === null ? outsideTurns : ownValue(life);
     },
   };
   // Redefining one of Node's lazy properties would load its value first.

@@ -4,7 +4,8 @@ import { type Duration, microsecond, millisecond, type Time } from "../../../ker
 import type { Cancellable } from "../../../protocols/protocol.ts";
 import { currentContext } from "../async-context.ts";
 import { type Life, perLife } from "../life.ts";
-import { type Callback, virtualize } from "../patch.ts";
+import { type Callback, virtualize, virtualizeValue } from "../patch.ts";
+import { virtualizeGlobal } from "./global-object.ts";
 
 /** Without `milliseconds` it is an immediate. */
 interface TimerOptions {
@@ -142,13 +143,24 @@ export function virtualizeTimers(): void {
     sleep(life, { milliseconds }, undefined, options),
   );
   virtualize(promised.scheduler, "yield", (life) => sleep(life, {}));
-  for (const owner of [globalThis, timers]) virtualizeCallbackTimers(owner);
+  virtualizeCallbackTimers(timers);
+  for (const kind of ["Timeout", "Interval", "Immediate"]) for (const verb of ["set", "clear"]) separate(verb + kind);
   virtualize(AbortSignal, "timeout", (life, milliseconds) => {
     const controller = new AbortController();
     const abort = () => controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError"));
     new VirtualTimer(life, abort, { milliseconds });
     return controller.signal;
   });
+}
+
+/** Some libraries keep their scheduler's queue on a timer function, so each life gets its own on first use. */
+function separate(name: string): void {
+  const shared: Callback = Reflect.get(timers, name);
+  const ownOf = perLife(() =>
+    Object.defineProperties((...values: unknown[]) => shared(...values), Object.getOwnPropertyDescriptors(shared)),
+  );
+  virtualizeValue(timers, name, ownOf);
+  virtualizeGlobal(name, ownOf, shared);
 }
 
 function virtualizeCallbackTimers(owner: object): void {
