@@ -4,6 +4,7 @@ import type { TracedInfo, TracedVersion } from "../simulation/traced.ts";
 import type { Wait, Waits } from "./detection-account.ts";
 import type { Case } from "./explain/case.ts";
 import { followLiveness } from "./liveness.ts";
+import { Notices } from "./notices.ts";
 
 /**
  * A record of this key, renewed at even intervals, says that the node lives. It counts for two intervals: 9 s for 4.5
@@ -34,6 +35,7 @@ export interface DetectionHooks {
 
 /** How long it takes until a dead node is detected, and until a returned node is known to all. */
 export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): Probe & {
+  readonly notices: Notices;
   waits(): Waits;
   /** Outages and returns that not all had noticed, in either way. */
   undetected(): number;
@@ -54,6 +56,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   const returned: Wait[] = [];
   /** When infos were published, as far as somebody asks. */
   const published = new WeakMap<TracedVersion, Time>();
+  const notices = new Notices();
   let undetected = 0;
 
   const peersOf = (node: number) => {
@@ -72,8 +75,10 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     connect(node, peer, -1);
     const outage = outages.get(peer);
     if (outage === undefined || peersOf(node).has(peer)) return;
-    if (!outage.connected.delete(node) || outage.connected.size > 0) return;
+    if (!outage.connected.delete(node)) return;
     const took = time - outage.since;
+    notices.add(took);
+    if (outage.connected.size > 0) return;
     byConnections.push({ time: took, end: "noticed" });
     onMissed?.({ time, took, what: { type: "connection", nodes: [node, peer] } });
   };
@@ -100,6 +105,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     if (lapse !== null) byLiveness.push(lapse <= unnoticed.time ? { time: lapse, end: "noticed" } : unnoticed);
     if (outage.connected.size > 0) byConnections.push(unnoticed);
     if (outage.connected.size > 0 || (lapse !== null && outage.since + lapse > time)) undetected++;
+    notices.miss(outage.connected.size);
     outages.delete(node);
   };
 
@@ -157,6 +163,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
       for (const { since } of returns.values()) returned.push({ time: time - since, end: "open" });
       for (const [node, outage] of outages) endOutage(time, node, outage, "open");
     },
+    notices,
     waits: () => ({ connections: byConnections, liveness: byLiveness, dead: [], returned }),
     undetected: () => undetected + returns.size,
   };

@@ -171,6 +171,11 @@ export interface DetectionMeasurement {
   readonly falseDeaths?: number;
   /** Where nodes have views or member lists. Absent from reports before 0.4.0. */
   readonly alarms?: AlarmsMeasurement;
+  /**
+   * The share of observers that had noticed an outage within `time`, over all outages: by `dead` where nodes have views
+   * or member lists, else by `connections`. Absent without outages, and from reports before 0.5.0.
+   */
+  readonly noticed?: readonly { readonly time: Duration; readonly share: number }[];
   /** Times that a node was back, or the run over, before all had noticed. */
   readonly undetected: number;
   /** Absent from reports before 0.3.0. */

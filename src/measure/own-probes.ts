@@ -51,6 +51,7 @@ export function ownProbes(driver: Driver, window: Part, deadlines: AccountDeadli
       ...((driver.hasOverlay ? hasLists : descriptors) && {
         alarms: { firstSuspicion, firstDeath, paused, accused: views.accused() },
       }),
+      ...(hasLists ? views : detector).notices.measurement(),
       ...outcomes(),
     };
   };

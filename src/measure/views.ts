@@ -6,6 +6,7 @@ import { Alarms, victimsOf } from "./alarms.ts";
 import type { Wait, Waits } from "./detection-account.ts";
 import { LivenessProbe } from "./liveness.ts";
 import type { AlarmsMeasurement, ViewCounts } from "./measurements.ts";
+import { Notices } from "./notices.ts";
 import { everything, type Part } from "./part.ts";
 
 const states: readonly (PeerState | undefined)[] = [undefined, "alive", "suspect", "dead", "left"];
@@ -30,6 +31,7 @@ interface FormerMember {
 /** Compares the nodes' views with the ground truth, to measure false positives and detection times. */
 export class ViewsProbe extends LivenessProbe {
   readonly alarms = new Alarms();
+  readonly notices = new Notices();
   readonly #part: Part;
   /** By observer, while its process lives: by subject, an index into `states`. */
   readonly #views = new Map<number, Uint8Array>();
@@ -86,7 +88,9 @@ export class ViewsProbe extends LivenessProbe {
   formerViewChanged(time: Time, node: number, peer: number, state: PeerState, life: number): void {
     const key = `${peer} ${life}`;
     this.alarms.seen(time, key, state);
-    if (isMemberState(state)) this.#former.get(key)?.believers.add(node);
+    const former = this.#former.get(key);
+    if (!isMemberState(state) && former?.believers.has(node)) this.notices.add(time - former.death.since);
+    if (isMemberState(state)) former?.believers.add(node);
     else this.#dropFormer(time, node, key);
     const { from, to, hasNode } = this.#part;
     if (state === "suspect" && time >= from && time < to && hasNode(node)) this.#counts.suspicions++;
@@ -128,6 +132,8 @@ export class ViewsProbe extends LivenessProbe {
     view[peer] = states.indexOf(state);
     const change = Number(isMemberState(state)) - Number(before !== undefined && isMemberState(before));
     if (this.isLive(node)) this.#believers[peer] = (this.#believers[peer] ?? 0) + change;
+    const outage = change < 0 && this.isLive(node) && !this.isLive(peer) ? this.#pending.get(peer) : undefined;
+    if (outage !== undefined) this.notices.add(time - outage.since);
     this.#review(time, peer);
     this.alarms.seen(time, peer, state);
     if (state === "dead" && this.#isPauseNoticed(peer)) this.alarms.raise(time, peer, "paused");
@@ -145,6 +151,8 @@ export class ViewsProbe extends LivenessProbe {
 
   ended(time: Time): void {
     for (const change of this.#openChanges()) change.lasted = time - change.since;
+    for (const node of this.#pending.keys()) if (!this.isLive(node)) this.notices.miss(this.#believers[node] ?? 0);
+    for (const { believers } of this.#former.values()) this.notices.miss(believers.size);
     this.alarms.endAll(time);
   }
 
@@ -205,6 +213,7 @@ export class ViewsProbe extends LivenessProbe {
   #begin(time: Time, node: number, changes: Change[]): void {
     const before = this.#pending.get(node);
     if (before !== undefined) before.lasted = time - before.since;
+    if (before !== undefined && changes === this.#returns) this.notices.miss(this.#believers[node] ?? 0);
     const change = { node, since: time, took: null, lasted: null };
     changes.push(change);
     if (changes === this.#deaths) this.alarms.begin(time, node, "down");

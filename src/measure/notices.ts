@@ -1,0 +1,26 @@
+import type { Duration } from "../kernel/time.ts";
+import { Histogram } from "./histogram.ts";
+import type { DetectionMeasurement } from "./measurements.ts";
+
+/** How long each observer took to notice each outage, in constant memory. One that goes down first does not count. */
+export class Notices {
+  readonly #delays = new Histogram(128);
+  #missed = 0;
+
+  add(delay: Duration): void {
+    this.#delays.add(delay);
+  }
+
+  /** These had not noticed when the node came back or the run ended. */
+  miss(observers: number): void {
+    this.#missed += observers;
+  }
+
+  measurement(): Pick<DetectionMeasurement, "noticed"> {
+    const { count, max } = this.#delays.summary();
+    if (max === null) return this.#missed === 0 ? {} : { noticed: [{ time: 0, share: 0 }] };
+    const reached = count / (count + this.#missed);
+    const steps = this.#delays.cumulative();
+    return { noticed: steps.map(({ bound, share }) => ({ time: Math.min(max, bound - 1), share: share * reached })) };
+  }
+}
