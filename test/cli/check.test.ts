@@ -44,7 +44,7 @@ describe("check", () => {
     expect(out).toMatch(/^FAILED +tiny /);
     expect(out).toContain("\n  changed since the baseline: settings (cluster)\n");
     expect(out).toMatch(/\n {2}wire bytes .*B .*B +\+[\d.]+ % +worse\n/);
-    expect(out).toMatch(/\n {2}payload bytes: /);
+    expect(out).toMatch(/\n {2}worse: .*; most in \w+/);
     expect(out).toMatch(/\n {2}first difference: seed 1: /);
     expect(read(folder)).toBe(before);
   });

@@ -98,9 +98,11 @@ describe("a comparison", () => {
     const usual = { "bytes.total": 1000, "bytes.infos": 1000, "dissemination.deliveries": 100 };
     const halved = { "bytes.total": 500, "bytes.infos": 500 };
     expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 50 }))).toMatch(
-      /^better: payload -50 %; had less to deliver: 50 % fewer deliveries/,
+      /^better: payload -50 %; most in infos; had less to deliver: 50 % fewer deliveries/,
     );
-    expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 94 }))).toBe("better: payload -50 %");
+    expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 94 }))).toBe(
+      "better: payload -50 %; most in infos",
+    );
   });
 });
 

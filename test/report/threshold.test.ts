@@ -3,11 +3,11 @@ import { describe, expect, test } from "vitest";
 import { type Baseline, parseBaseline, serializeBaseline } from "../../src/report/check/baseline.ts";
 import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts";
 import { comparisonDetails } from "../../src/report/check/details.ts";
+import { formatChange } from "../../src/report/check/headline.ts";
 import { gateRecord } from "../../src/report/check/threshold/gate.ts";
 import { judgeMetric } from "../../src/report/check/threshold/judge.ts";
 import { studentT } from "../../src/report/check/threshold/noise.ts";
 import { nextSeeds, sensitivityOf } from "../../src/report/check/threshold/sensitivity.ts";
-import { formatGate } from "../../src/report/check/threshold/text.ts";
 import { headlineMetrics } from "../../src/scenario/expect/threshold.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
@@ -84,16 +84,16 @@ describe("a program", () => {
     };
     return makeRecord(...[1, 2, 3].map((seed) => makeRun(seed, metrics, `${payload} ${headers}`)));
   };
-  const gateOf = (current: Baseline) =>
-    compareToBaseline(record(1000, 100), current, { tolerances: [], gate: gateOn(...headlineMetrics) }).gate!;
+  const compared = (current: Baseline) =>
+    compareToBaseline(record(1000, 100), current, { tolerances: [], gate: gateOn(...headlineMetrics) });
 
   test("blames the transport only where that grew most", () => {
-    expect(formatGate(gateOf(record(1200, 110)))).toContain("most in tcp");
-    expect(formatGate(gateOf(record(1010, 300)))).toContain("most in transport overhead");
+    expect(formatChange(compared(record(1200, 110)))).toContain("most in tcp");
+    expect(formatChange(compared(record(1010, 300)))).toContain("most in transport overhead");
   });
 
   test("gets no credit for sending and delivering nothing", () => {
-    expect(gateOf(record(0, 10, null)).metrics.map(({ result }) => result)).toEqual([
+    expect(compared(record(0, 10, null)).gate!.metrics.map(({ result }) => result)).toEqual([
       "ok",
       "ok",
       "unmeasured",

@@ -104,7 +104,7 @@ export function isRedefined({ comparison }: CheckedScenario): boolean {
 
 /** Whether its threshold's baseline is from before 0.5.0, and so lacks rows that are judged today. */
 export function lacksRows({ comparison }: CheckedScenario): boolean {
-  return comparison?.gate !== undefined && comparison.unpaired.includes(busiestMetric);
+  return comparison?.gate !== undefined && (comparison.gate.isOutdated ?? comparison.unpaired.includes(busiestMetric));
 }
 
 /** Whether there is more to say than its row in the overview. */

@@ -8,8 +8,9 @@ import { type BaselineComparison, hasSameEvents } from "./baseline-comparison.ts
 import { checkScorecard, recordScorecard } from "./check-scorecard.ts";
 import { type CheckedScenario, lacksRows, outcomeOf, type Recording } from "./checked.ts";
 import { emptyAdvice } from "./empty-baseline.ts";
-import { mayBeNoise } from "./threshold/gate.ts";
-import { isTotal, outlierLines, sensitivityLines, undecidedAdvice } from "./threshold/text.ts";
+import { hasOtherTotal } from "./overall.ts";
+import { decidingOutliers, mayBeNoise } from "./threshold/gate.ts";
+import { outlierLines, sensitivityLines, undecidedAdvice } from "./threshold/text.ts";
 
 /** What the reporters say about one scenario, in the order of reading. Each of them only lays it out. */
 export interface Details extends ComparisonDetails {
@@ -69,8 +70,9 @@ export function comparisonDetails(comparison: BaselineComparison): ComparisonDet
   if (verdict === "same") return { ...nothing, scorecard, notes: redefinitions(comparison) };
   const notes = notesOn(comparison);
   if (gate === undefined) return { notes, scorecard, changes, sources: attribute(comparison).map(formatAttribution) };
-  const bytesMoved = gate.metrics.some(({ metric, result }) => isTotal(metric) && result !== "ok");
-  const sources = [...gate.metrics.flatMap(outlierLines), ...(bytesMoved ? gate.sources.map(formatAttribution) : [])];
+  const parts = hasOtherTotal(comparison) ? gate.sources.map(formatAttribution) : [];
+  const outliers = gate.metrics.flatMap(outlierLines);
+  const sources = decidingOutliers(gate).length > 0 ? [...outliers, ...parts] : [...parts, ...outliers];
   return { notes, scorecard, changes: [], sources };
 }
 
@@ -100,14 +102,10 @@ function adviceOn(checked: CheckedScenario, recording: Recording): string[] {
   const seed = suspectSeed(comparison);
   const advice = seed === null ? [] : [`replay: ${commands.replay(seed)}`];
   if (outcomeOf(checked) === "violated") return advice;
-  if (comparison.empty !== undefined) return [emptyAdvice];
-  if (gate?.result === "undecided") advice.push(undecidedAdvice(gate, comparison.after.runs));
-  if (gate?.isOutdated)
-    advice.push(
-      "this baseline is from before 0.4.0; record it again (--update) to gate publishing, detection, the steady rate and more",
-    );
-  else if (lacksRows(checked))
-    advice.push("this baseline lacks slow updates, catch-up and readable keys; record it again (--update)");
+  const strict = "undecided fails with --strict";
+  if (comparison.empty !== undefined) return [`${emptyAdvice}; ${strict}`];
+  if (gate?.result === "undecided") advice.push(`${undecidedAdvice(gate, comparison.after.runs)}; ${strict}`);
+  if (lacksRows(checked)) advice.push("this baseline lacks rows that are judged today; record it again (--update)");
   // With --set, recording would not give what was compared.
   if (commands.record === null) return advice;
   if (gate?.result === "worse") advice.push(`if this is intended, record it: ${commands.record}`);

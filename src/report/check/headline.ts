@@ -1,15 +1,18 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { exactPercent } from "../../kernel/units.ts";
+import { type Attribution, attribute } from "../compare/attribution.ts";
 import { changeSize, comesOrGoes } from "../compare/change-words.ts";
 import type { Change } from "../compare/comparison.ts";
 import { mostSignificant, uncomparedFingerprints } from "../compare/comparison-text.ts";
 import { formatDeliveryGap } from "../compare/delivery-gap.ts";
 import { meanValueOf } from "../compare/mean-value.ts";
-import { countOf } from "../format.ts";
-import { rowLabel } from "../scorecard/rows.ts";
+import { countOf, shortList } from "../format.ts";
+import { keysOf, type RecordedMetric } from "../run/record.ts";
+import { rowLabel, withoutDetails } from "../scorecard/rows.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
-import { decisiveChanges, largestChanges, overallOf } from "./overall.ts";
-import { formatGateWith } from "./threshold/text.ts";
+import { decisiveChanges, hasOtherTotal, largestChanges, overallOf } from "./overall.ts";
+import { decidingOutliers, openMetrics } from "./threshold/gate.ts";
 
 /**
  * The result of a scenario in a few words, without its name, as all reporters print it.
@@ -42,19 +45,55 @@ export function formatChange(comparison: BaselineComparison): string {
   if (verdict === "same" && redefined.length > 0) return "the same events as recorded";
   if (verdict === "same")
     return comparison.fingerprintsCompared ? "as recorded" : `the same metrics; ${uncomparedFingerprints}`;
-  if (gate !== undefined) return formatGateWith(gate, shortfall);
-  if (changes.length === 0) return "other events, with the same metrics";
-  if (shortfall?.isLoss) return formatDeliveryGap(shortfall);
-  const largest = largestChanges(comparison);
-  const told = (largest.length > 0 ? largest : mostSignificant(decisiveChanges(comparison)).slice(0, 2)).map(
-    (change) => `${rowLabel(change.metric.name)} ${formatSize(change, comparison)}`,
-  );
-  const lighter =
-    shortfall !== null && largest.at(-1)?.direction === "better" ? `; ${formatDeliveryGap(shortfall)}` : "";
-  return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}: ${told.join(", ")}${lighter}`;
+  if (gate === undefined && changes.length === 0) return "other events, with the same metrics";
+  if (shortfall?.isLoss && gate?.lapses?.length !== 0) return formatDeliveryGap(shortfall);
+  const named = namedRows(comparison).map(({ metric }) => metric);
+  const rows = named.map((metric) => `${rowLabel(metric.name)} ${formatSize(metric, comparison)}`);
+  return [
+    formatResult(comparison) + (rows.length === 0 ? "" : `: ${shortList(rows, 3)}`),
+    ...(named.some(isCost) && hasOtherTotal(comparison) ? mainSource(gate?.sources ?? attribute(comparison)) : []),
+    ...(shortfall === null ? [] : [formatDeliveryGap(shortfall)]),
+  ].join("; ");
 }
 
-function formatSize(change: Change, { before, after }: BaselineComparison): string {
-  if (!comesOrGoes(change)) return changeSize(change);
-  return [before, after].map(({ runs }) => meanValueOf(runs, change.metric).words).join(" → ");
+function formatResult(comparison: BaselineComparison): string {
+  const { gate, verdict } = comparison;
+  if (gate === undefined) return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}`;
+  const threshold = exactPercent(gate.threshold);
+  const gatesBytes = gate.metrics.some(({ metric }) => isCost(metric));
+  if (gate.result === "ok")
+    return `no regression beyond the threshold of ${threshold}${gatesBytes ? "" : "; baseline.metrics gates no bytes"}`;
+  if (gate.result === "undecided") return `cannot tell at a threshold of ${threshold}`;
+  const seeds = [...new Set(decidingOutliers(gate).flatMap(({ outliers }) => outliers.map(({ seed }) => `${seed}`)))];
+  if (seeds.length === 0) return `${gate.result} by more than ${threshold}`;
+  return `far worse in seed${seeds.length > 1 ? "s" : ""} ${shortList(seeds, 4)}`;
+}
+
+function namedRows(comparison: BaselineComparison): readonly Pick<Change, "metric">[] {
+  const { gate } = comparison;
+  if (gate?.result === "undecided") return withoutDetails(openMetrics(gate.metrics));
+  if (gate !== undefined)
+    return largestChanges(comparison, Infinity).filter(({ direction }) => direction === gate.result);
+  const largest = largestChanges(comparison);
+  return largest.length > 0 ? largest : mostSignificant(decisiveChanges(comparison)).slice(0, 2);
+}
+
+function formatSize(metric: RecordedMetric, { changes, before, after }: BaselineComparison): string {
+  const change = changes.find((one) => one.metric.name === metric.name);
+  if (change !== undefined && !comesOrGoes(change)) return changeSize({ ...change, interval: null });
+  return [before, after].map(({ runs }) => meanValueOf(runs, metric).words).join(" → ");
+}
+
+function mainSource(sources: readonly Attribution[]): string[] {
+  const payload = sources.find(({ area }) => area === "bytes");
+  const part = payload?.parts[0]?.metric.name;
+  const overhead = sources.find(({ area }) => area === "wire")?.parts[0];
+  if (Math.abs(overhead?.difference ?? 0) > Math.abs(payload?.total?.difference ?? 0))
+    return ["most in transport overhead"];
+  const key = part === "bytes.infos" ? keysOf(payload?.keys[0]?.metric.name ?? "") : null;
+  return part === undefined ? [] : [`most in ${part.split(".").at(-1)}${key === null ? "" : ` (${key})`}`];
+}
+
+function isCost({ unit }: RecordedMetric): boolean {
+  return unit === "B" || unit === "B/s";
 }

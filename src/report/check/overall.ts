@@ -24,15 +24,27 @@ export function decisiveChanges({ changes }: BaselineComparison): readonly Chang
   return beyond.length > 0 ? beyond : changes;
 }
 
-/** The row that got worse by most, and the one that got better by most. */
-export function largestChanges(comparison: BaselineComparison): Change[] {
-  const { before, after, addedRows = [] } = comparison;
-  const rows = rowsFor([...before.runs, ...after.runs], [...addedRows, "dissemination.delivered"]).filter(isJudged);
+/** The `count` rows that got worse by most, then those that got better by most. */
+export function largestChanges(comparison: BaselineComparison, count = 1): Change[] {
+  const { before, after, gate, addedRows = [] } = comparison;
+  const asked = [...addedRows, "dissemination.delivered", ...(gate?.metrics ?? []).map(({ metric }) => metric.name)];
+  const rows = rowsFor([...before.runs, ...after.runs], asked).filter(isJudged);
   const all = decisiveChanges(comparison).filter((change) => rows.some(({ metric }) => metric === change.metric.name));
-  const telling = (all.some(isNoticeable) ? all.filter(isNoticeable) : all).sort(bySize);
+  const telling = (gate === undefined && all.some(isNoticeable) ? all.filter(isNoticeable) : all).sort(bySize);
   // Healing a split costs bytes, and the repair is the reason to accept that.
   const delivery = telling.filter(({ metric }) => metric.name === "dissemination.delivered");
   return ["worse", "better"].flatMap((way) =>
-    withoutDetails([...delivery, ...telling].filter(({ direction }) => direction === way)).slice(0, 1),
+    withoutDetails([...new Set([...delivery, ...telling])].filter(({ direction }) => direction === way)).slice(
+      0,
+      count,
+    ),
+  );
+}
+
+/** Only the totals of bytes are broken down by source. */
+export function hasOtherTotal(comparison: BaselineComparison): boolean {
+  return comparison.changes.some(
+    ({ metric: { name, unit }, isTolerated }) =>
+      !isTolerated && unit === "B" && !/^bytes\.(?:per|crossSite)/.test(name),
   );
 }

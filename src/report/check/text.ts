@@ -3,6 +3,7 @@ import { formatLoss } from "../compare/delivery-gap.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
 import { scorecardLines } from "../scorecard/layout.ts";
+import { maxSentences } from "../scorecard/verdict.ts";
 import { hanging, width, wrap } from "../text-layout.ts";
 import { alignedTable, padCells, transposed } from "../text-table.ts";
 import { type CheckedScenario, hasDetails, type Recording, type State, stateOf, subjectLines } from "./checked.ts";
@@ -29,7 +30,6 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
     ...others.map((checked) => section(checked, briefLines(checked, recording))).filter((lines) => lines.length > 1),
     [
       `${countOf(all.length, "scenario")}: ${formatStates(rows)}${hint}`,
-      ...strictHint(rows),
       ...(bandwidth === null ? [] : [`bandwidth: ${bandwidth}`]),
     ],
   ];
@@ -42,14 +42,8 @@ function aloneLines(row: OverviewRow, recording: Recording, isVerbose: boolean):
   return [
     `${formatState(row.state)}  ${name} (${file}): ${countOf(seeds.length, "seed")}${subject === undefined ? "" : `; ${subject}`}`,
     "",
-    ...indented([...detailLines(row.checked, recording, isVerbose), ...strictHint([row])]),
+    ...indented(detailLines(row.checked, recording, isVerbose)),
   ];
-}
-
-function strictHint(rows: readonly OverviewRow[]): string[] {
-  const undecided = rows.find(({ state }) => state === "undecided");
-  if (undecided === undefined) return [];
-  return [undecided.fails ? "undecided fails with --strict" : "--strict makes undecided scenarios fail"];
 }
 
 function formatState(state: State): string {
@@ -95,7 +89,8 @@ function section({ name, file }: CheckedScenario, lines: readonly string[]): str
 function briefLines(checked: CheckedScenario, recording: Recording): string[] {
   const details = detailsOf(checked, recording);
   const result = checked.comparison?.gate?.result;
-  const advice = result === undefined && checked.sensitivity === undefined ? [] : details.advice;
+  const advice =
+    result === undefined && checked.sensitivity === undefined && !checked.comparison?.empty ? [] : details.advice;
   return [...(result === undefined || result === "ok" ? [] : [headline(checked)]), ...problemLines(details), ...advice];
 }
 
@@ -131,7 +126,8 @@ export function comparedLines(
 ): string[] {
   const table =
     scorecard === null ? [] : [...scorecardLines(scorecard, width, isVerbose).map((line) => line.slice(2)), ""];
-  // Without a threshold nearly everything differs: the first line has the bytes, and the last the first event.
-  const main = changes.length === 0 ? sources : sources.toSpliced(1, sources.length - 2);
-  return [...table, ...verdict, ...notes, ...(isVerbose ? [...changeLines(changes), ...sources] : main)];
+  if (isVerbose) return [...table, ...verdict, ...notes, ...changeLines(changes), ...sources];
+  // Without a threshold, the last source is the first event that differs.
+  const source = changes.length === 0 ? sources.slice(0, 1) : sources.slice(-1);
+  return [...table, ...verdict, ...notes, ...(verdict.length + notes.length < maxSentences ? source : [])];
 }

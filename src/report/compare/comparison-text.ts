@@ -2,8 +2,8 @@ import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { andMore, countOf, shortList } from "../format.ts";
-import { keyMetrics } from "../run/key-metrics.ts";
 import { keysOf } from "../run/record.ts";
+import { rowLabel } from "../scorecard/rows.ts";
 import { alignedTable } from "../text-table.ts";
 import { type Attribution, attribute } from "./attribution.ts";
 import { exactMetric, formatDifference, relativeOf } from "./change-words.ts";
@@ -92,10 +92,10 @@ function formatDetails(details: readonly Change[]): string {
   return ` (${most.join(", ")}${details.length > 3 ? ", …" : ""})`;
 }
 
-/** The key metrics that changed noticeably, or else the other metrics that changed most; the largest change first. */
+/** The rows of the scorecard that changed noticeably, or else the other metrics that changed most; the largest change first. */
 export function mostSignificant(changes: readonly Change[]): readonly Change[] {
   const sorted = changes.toSorted(bySize);
-  const key = sorted.filter(({ metric }) => keyMetrics.has(metric.name));
+  const key = sorted.filter(({ metric }) => rowLabel(metric.name) !== metric.name);
   const noticeable = key.filter(isNoticeable);
   if (noticeable.length > 0) return noticeable;
   return key.length > 0 ? key : sorted.slice(0, 12);

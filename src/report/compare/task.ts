@@ -11,7 +11,7 @@ export function taskOf({ cluster, duration, workload, faults, measure }: Reporte
 /** Whether changing this field changes the task. */
 export function isTaskField(path: string): boolean {
   return (
-    /^(?:faults|duration|measure|workload|cluster\.(?:nodes|groups|scale))\b/.test(path) &&
+    /^(?:faults|duration|measure|workload|cluster$|cluster\.(?:nodes|groups|scale))\b/.test(path) &&
     !/^(?:workload\.\d+\.(?:options|module|failureTimeout)|cluster\.groups\.\d+\.protocol)\b/.test(path)
   );
 }

@@ -46,7 +46,7 @@ ${failures.length === 0 ? null : html`<div class="verdict is-worse">${failures.m
 ${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}
 </header>
 <p class="note">Upper bar: the baseline; lower bar: now.</p>
-<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, failures.includes(row), recording, commandOf))}</div>`,
+<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, rows.length === 1 || failures.includes(row), recording, commandOf))}</div>`,
   };
 }
 

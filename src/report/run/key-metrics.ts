@@ -8,7 +8,7 @@ import { isPending } from "./interrupted.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
-/** The names shown where there is no room for all. */
+/** The metrics whose statistics over the seeds are listed in `--verbose`, `summary.md` and a sweep's files. */
 export const keyMetrics: ReadonlySet<string> = new Set([
   "membership.time",
   "membership.share",

@@ -39,7 +39,9 @@ function formatReplication({ name, unit, over, missing }: Replication): string[]
   if (over === null) return [absentMetric(name), "", seeds === "" ? "" : `all ${missing.length} seeds`];
   const metric = (value: number, statistic: "mean" | "median" | "worst") =>
     describeMetric({ name, unit }, value, over.censored?.includes(statistic));
-  const half = over.interval === null || over.censored?.includes("mean") ? 0 : over.interval[1] - over.mean;
+  // An interval ends at the metric's own limits, so one half may be cut short.
+  const [low, high] = (over.censored?.includes("mean") ? null : over.interval) ?? [over.mean, over.mean];
+  const half = Math.max(high - over.mean, over.mean - low);
   const worst = `${metric(over.worst.value, "worst")} (${over.worst.seed})`;
   return [
     over.median === null ? absentMetric(name) : metric(over.median, "median"),

@@ -78,7 +78,7 @@ test("the terminal gives the verdict and advice of every gate, but the table of 
   expect(text).not.toMatch(/no regression|today's definitions|--strict/);
   expect(text.match(/baseline +now/g)).toHaveLength(1);
   expect(checkedText([checks.worse, tooNoisy], "done")).toContain("set seeds: 900");
-  expect(checkedText([checks.worse, checks.undecided], "none")).toContain("--strict makes");
+  expect(checkedText([checks.worse, checks.undecided], "none")).toContain("undecided fails with --strict");
   expect(checkedText([checks.strict], "none")).toMatch(/fails with --strict\n$/);
 });
 

@@ -70,7 +70,7 @@ describe("advice", () => {
     ["twenty noisy seeds", checkedWith(fromHundred(100, 140, 140, 140)), ["REPLAY 1", "record more seeds"]],
     ["unfinished seeds", checkedWith(gated({ [time]: [">5"] }, { [time]: [">4"] })), ["final value"]],
     ["a redefinition", checks.redefined, ["today's definitions.*RECORD"]],
-    ["an old baseline", checkedWith(outdated), ["before 0.4.0"]],
+    ["an old baseline", checkedWith(outdated), ["lacks rows.*--update"]],
     ["a small change", afterEdit("a"), ["only noise"]],
     ["a small change that the settings explain", afterEdit("b"), []],
     ["a large change", checkedWith(payload(130)), []],
@@ -95,9 +95,9 @@ describe("the headline", () => {
     ],
     ["better by more than 5 %: wire bytes -20 %", "better", fromHundred(80)],
     ["cannot tell at a threshold of 5 %: wire bytes +10 %", "different", noisy],
-    ["worse: seed 1 far outside the baseline in wire bytes", "worse", fromHundred(100, 900)],
-    ["worse: seeds 1, 2, 3, 4 far outside the baseline in wire bytes", "worse", fromHundred(100, ...seeds(4, 900))],
-    ["worse: 5 seeds far outside the baseline in wire bytes", "worse", fromHundred(100, ...seeds(5, 900))],
+    ["far worse in seed 1: wire bytes +40 %", "worse", fromHundred(100, 900)],
+    ["far worse in seeds 1, 2, 3, 4: wire bytes +160 %", "worse", fromHundred(100, ...seeds(4, 900))],
+    ["far worse in seeds 1, 2, 3, 4 and 1 more: wire bytes +200 %", "worse", fromHundred(100, ...seeds(5, 900))],
     [
       "worse by more than 5 %: payload +20 %; most in infos (load)",
       "worse",
@@ -309,7 +309,7 @@ test("a baseline without today's rows passes, asks to be recorded again, and is 
     "ok",
     "updated",
   ]);
-  expect(checkedText([checks.same, checked], "none")).toMatch(/lacks slow updates.*--update/);
+  expect(checkedText([checks.same, checked], "none")).toMatch(/lacks rows.*--update/);
 });
 
 test("the short table has the row that the headline names", () =>
@@ -321,7 +321,7 @@ test("outliers do not hide which key grew", () => {
       ["bytes.total", "bytes.infos", "infos.bytes.load"].map((name) => [name, seeds(20, 100, ...first)]),
     );
   const text = checkedText([checkedWith(gated(columns(), columns(900), gateOn("bytes.total")))], "none");
-  expect(text).toMatch(/900 B in seed 1.*\n.*infos \+40 B \(load \+40 B\)/);
+  expect(text).toMatch(/most in infos \(load\)\n.*\n.*900 B in seed 1/);
 });
 
 test.each([

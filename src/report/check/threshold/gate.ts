@@ -83,7 +83,7 @@ export function compareWithThreshold(
   const shortfall = lapses[0] === undefined ? ofMeans.shortfall : gapOf(lapses[0]);
   const isOutdated = ofSeeds.unpaired.includes("workload.kinds");
   const sections = changedKeys(baseline.inputs?.settings, current.inputs?.settings);
-  const isOtherTask = sections.some((section) => section === "cluster" || isTaskField(section));
+  const isOtherTask = sections.some(isTaskField);
   const isLoss =
     // Fewer deliveries are an improvement only if the protocol dropped housekeeping, not if the scenario asks for less.
     // An old baseline cannot tell housekeeping from the user's updates.
@@ -169,6 +169,12 @@ export function openMetrics(metrics: readonly JudgedMetric[]): JudgedMetric[] {
     ({ metric, result }) =>
       result === "undecided" || (result === "unmeasured" && (isBlind || !headlineMetrics.includes(metric.name))),
   );
+}
+
+/** The metrics that fail a check, if each does so in single seeds. */
+export function decidingOutliers({ metrics }: GateResult): JudgedMetric[] {
+  const worse = metrics.filter(({ result }) => result === "worse");
+  return worse.every(({ outliers }) => outliers.length > 0) ? worse : [];
 }
 
 function asJudged(change: Change, metrics: readonly JudgedMetric[]): Change {

@@ -1,70 +1,13 @@
-import { exactPercent, formatPercent } from "../../../kernel/units.ts";
+import { formatPercent } from "../../../kernel/units.ts";
 import type { RunMetrics } from "../../../measure/metric-values.ts";
 import { formatRelative, signed } from "../../compare/change-words.ts";
-import { type DeliveryGap, formatDeliveryGap, gapOf } from "../../compare/delivery-gap.ts";
 import { countOf, formatMetric, shortList } from "../../format.ts";
-import { keysOf } from "../../run/record.ts";
-import { rowLabel, withoutDetails } from "../../scorecard/rows.ts";
 import { isUnsteady } from "../../scorecard/rule.ts";
 import { type GateResult, openMetrics } from "./gate.ts";
 import type { JudgedMetric } from "./judge.ts";
 import { maxSeeds, minSeeds, type Sensitivity } from "./sensitivity.ts";
 
-/** The verdict, after any shortfall that it must be read with. */
-export function formatGateWith(gate: GateResult, shortfall: DeliveryGap | null): string {
-  if (shortfall === null || gate.lapses?.length) return formatGate(gate);
-  const parts = [formatDeliveryGap(shortfall), formatGate(gate)];
-  return (gate.result === "worse" ? parts.reverse() : parts).join("; ");
-}
-
-/** `worse by more than 5 %: wire bytes +12 %; most in infos (load)`. */
-export function formatGate(gate: GateResult): string {
-  const [lapse] = gate.lapses ?? [];
-  if (lapse !== undefined) return formatDeliveryGap(gapOf(lapse));
-  const { result, metrics } = gate;
-  const threshold = exactPercent(gate.threshold);
-  const list = (some: readonly JudgedMetric[]) =>
-    shortList(
-      largestFirst(some).map((one) => `${rowLabel(one.metric.name)} ${formatShift(one)}`),
-      3,
-    );
-  const gatesBytes = metrics.some(({ metric: { unit } }) => unit === "B" || unit === "B/s");
-  if (result === "ok")
-    return `no regression beyond the threshold of ${threshold}${gatesBytes ? "" : "; baseline.metrics gates no bytes"}`;
-  if (result === "undecided") return `cannot tell at a threshold of ${threshold}: ${list(openMetrics(metrics))}`;
-  const moved = metrics.filter((one) => one.result === result);
-  const source = moved.some(({ metric }) => isTotal(metric)) ? mainSource(gate) : "";
-  if (moved.some(({ outliers }) => outliers.length === 0))
-    return `${result} by more than ${threshold}: ${list(moved)}${source}`;
-  const seeds = [...new Set(moved.flatMap(({ outliers }) => outliers.map(({ seed }) => seed)))];
-  const which =
-    seeds.length > maxOutliers ? `${seeds.length} seeds` : `seed${seeds.length > 1 ? "s" : ""} ${seeds.join(", ")}`;
-  return `worse: ${which} far outside the baseline in ${moved.map(({ metric }) => rowLabel(metric.name)).join(", ")}${source}`;
-}
-
 const maxOutliers = 4;
-
-function largestFirst(metrics: readonly JudgedMetric[]): JudgedMetric[] {
-  const size = ({ before, after }: JudgedMetric) =>
-    before && after ? Math.max(after / before, before / after) : Number.MAX_VALUE;
-  return withoutDetails(metrics).toSorted((a, b) => size(b) - size(a));
-}
-
-/** Only the totals are broken down by source. */
-export function isTotal({ name, unit }: JudgedMetric["metric"]): boolean {
-  return unit === "B" && !/^bytes\.(?:per|crossSite)/.test(name);
-}
-
-function mainSource({ sources }: GateResult): string {
-  const payload = sources.find(({ area }) => area === "bytes");
-  const part = payload?.parts[0]?.metric.name;
-  const overhead = sources.find(({ area }) => area === "wire")?.parts[0];
-  if (Math.abs(overhead?.difference ?? 0) > Math.abs(payload?.total?.difference ?? 0))
-    return "; most in transport overhead";
-  if (part === undefined) return "";
-  const key = part === "bytes.infos" ? keysOf(payload?.keys[0]?.metric.name ?? "") : null;
-  return `; most in ${part.split(".").at(-1)}${key === null ? "" : ` (${key})`}`;
-}
 
 function formatShift({ metric, before, after }: JudgedMetric): string {
   if (before === null || after === null) return "(no value)";

@@ -20,8 +20,8 @@ export function tuningMarkdown(result: TuningResult): string {
   return `${[`# ${plain(headingOf(result))}`, ...table, codeBlock(outcomeLines(result, 100)), rejected].join("\n\n").trimEnd()}\n`;
 }
 
-function headingOf({ name, objectives, subject }: TuningResult): string {
-  return `${name}: ${formatAim(objectives)}; ${subject}`;
+function headingOf(result: TuningResult): string {
+  return `${result.name}: ${formatAim(result.objectives)}; ${result.subject}; ${formatSearch(result)}`;
 }
 
 function outcomeLines(result: TuningResult, width: number): string[] {
@@ -30,7 +30,7 @@ function outcomeLines(result: TuningResult, width: number): string[] {
   const [first = nearest ?? usual] = recommended;
   const finalist = rejected.find(({ warnings }) => outcome === "unconfirmed" || warnings.includes(notSteady));
   const rows: [string, string | false | undefined][] = [
-    ["search", [formatSearch(result), ...skipped(result), ...guarded(result)].join("; ")],
+    ["search", [...skipped(result), ...guarded(result)].join("; ")],
     ["present fails", outcome !== "infeasible" && !usual.meets && violationsOf(usual)],
     ["finalist", outcome !== "tuned" && finalist && formatRejected(finalist)],
     ["result", conclusions[outcome](first, isFront)],
