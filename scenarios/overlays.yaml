@@ -7,20 +7,20 @@
 name: overlays
 description: Which topology spreads one key to 200 nodes fastest, and what does it cost?
 seeds: 4
-duration: 6 s
+duration: 20 s
 
 protocol: { preset: cockroach-25.4 }
 
 cluster:
   nodes: 200
   overlay: tree
-  descriptors: false # much faster, and nodes of a fixed overlay need no addresses; remove it for other presets, or without an overlay
+  descriptors: auto # far quicker: nodes learn each other's addresses only where that changes the answer
 
 network:
   sites: { latency: 5 ms }
 
 workload:
-  - { key: config, from: 1, at: 250 ms, every: 2 s, size: 1 KiB }
+  - { key: config, from: 1, at: 5 s, size: 1 KiB }
 
 sweep:
   cluster.overlay: [ring, star, tree]

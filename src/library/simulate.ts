@@ -10,6 +10,7 @@ import { hasModule } from "../runner/code/permission.ts";
 import type { GivenCode } from "../runner/code/user-code.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { simulateSeed } from "../runner/simulate.ts";
+import { omitsDescriptors, withDescriptors } from "../scenario/cockroach/auto-descriptors.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { withApplication } from "./application.ts";
 import { readBaseline } from "./comparisons.ts";
@@ -96,7 +97,10 @@ export function givenCode({ app, protocol, policy }: AppSimulateOptions): GivenC
 
 /** The scenario as it runs with the given code. Throws if it has a module that may not run. */
 export function withCode(caller: string, given: Scenario, options: AppSimulateOptions): Scenario {
-  const scenario = withProtocol(caller, withApplication(caller, givenScenario(given), options), options);
+  const plain = givenScenario(given);
+  // `descriptors: auto` has decided without knowing of this code.
+  const base = givenCode(options) !== undefined && omitsDescriptors(plain) ? withDescriptors(plain, true) : plain;
+  const scenario = withProtocol(caller, withApplication(caller, base, options), options);
   const whole = withGivenPolicy(caller, scenario, options);
   if (options.allowCode === true || !hasModule(whole)) return whole;
   throw new Error(`${caller}: the scenario has a module, which runs only with { allowCode: true }`);

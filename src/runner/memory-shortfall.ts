@@ -3,6 +3,7 @@ import { formatBytes } from "../kernel/units.ts";
 import { UserError } from "../kernel/user-error.ts";
 import { visibleText } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { fewerDescriptors } from "./cost/shortcuts.ts";
 import type { Io } from "./io.ts";
 import { formatCost, memoryOf, untriedCost } from "./run-cost.ts";
 
@@ -23,9 +24,10 @@ export function memoryShortfall(scenario: Scenario, memory: number = machineMemo
 export function refuseIfTooLarge(scenarios: readonly Scenario[], memory: number = machineMemory()): void {
   const problems = scenarios.flatMap((scenario) => {
     const why = memoryShortfall(scenario, memory);
-    return why === null
-      ? []
-      : [[scenario.name, `${scenario.name}: ${why}; use fewer nodes, or start it anyway with --yes`] as const];
+    if (why === null) return [];
+    const shortcut = fewerDescriptors(scenarios);
+    const advice = `${shortcut === null ? "" : `use ${shortcut}; or `}use fewer nodes, or start it anyway with --yes`;
+    return [[scenario.name, `${scenario.name}: ${why}; ${advice}`] as const];
   });
   // One line for all sides of a comparison.
   if (problems.length > 0) throw new UserError(...new Map(problems).values());

@@ -69,6 +69,10 @@ export function real(min: number, max: number) {
 
 export const boolean = once(() => z.boolean(expected("true or false")));
 
+export function booleanOr<const Word extends string>(word: Word) {
+  return z.literal([true, false, word], expected(`true, false or ${word}`));
+}
+
 /** One of a few words. */
 export function enumOf<const W extends readonly [string, ...string[]]>(...words: W) {
   return z.enum(words, expected(list(words)));

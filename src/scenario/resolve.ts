@@ -7,6 +7,7 @@ import { resolveLocalities } from "./cluster/locality.ts";
 import type { NodeNames } from "./cluster/node-names.ts";
 import { resolveNodeNames } from "./cluster/node-names.ts";
 import type { Join } from "./cluster/settings.ts";
+import { withAutoDescriptors } from "./cockroach/auto-descriptors.ts";
 import { writtenFieldsOf } from "./cockroach/library-defaults.ts";
 import { withRemarks } from "./coded-remark.ts";
 import { type Context, checkBeforeEnd, createContext } from "./context.ts";
@@ -152,14 +153,15 @@ export function resolve(
   problems.throwIfAny();
   const { assumed } = scenario;
   const ofSites = sites.warnings ?? [];
+  const whole: Scenario = {
+    ...withRemarks(scenario, [...ofSites, ...context.remarks, ...idleBuffer(scenario), ...rules.remarks(scenario)]),
+    expect: expect.map((one) => (assumed && isBilledMetric(one.metric) ? { ...one, assumed } : one)),
+    invariants,
+    ...gate,
+    ...scorecard,
+  };
   return {
-    scenario: {
-      ...withRemarks(scenario, [...ofSites, ...context.remarks, ...idleBuffer(scenario), ...rules.remarks(scenario)]),
-      expect: expect.map((one) => (assumed && isBilledMetric(one.metric) ? { ...one, assumed } : one)),
-      invariants,
-      ...gate,
-      ...scorecard,
-    },
+    scenario: declared.cluster.descriptors === "auto" ? withAutoDescriptors(whole, sweep?.metrics ?? []) : whole,
     sweep,
     exploration,
     tuning,

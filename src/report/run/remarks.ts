@@ -36,11 +36,24 @@ export function settingRemarks(scenario: Scenario | ReportedScenario): string[] 
     ];
   // GreatDB's gossip is that of 2.0.
   const releaseOf = (name: string) => (name === "greatdb" ? "cockroach-2.0" : name);
-  return workload.flatMap((item) =>
+  const mismatches = workload.flatMap((item) =>
     "use" in item && releaseOf(item.use) !== releaseOf(protocol.preset)
       ? `the workload is that of ${item.use}, but the protocol is ${protocol.preset}; \`protocol.preset: ${item.use}\` makes them match`
       : [],
   );
+  return [...mismatches, ...missingDescriptors(scenario)];
+}
+
+function missingDescriptors({ cluster, protocol }: Scenario | ReportedScenario): string[] {
+  if (cluster.descriptors || !isCockroach(protocol)) return [];
+  const effects = [
+    ...(cluster.overlay === undefined ? ["nodes find no better peers, which changes the times"] : []),
+    ...(protocol.highWaterStamps === "full"
+      ? ["messages lack the stamps of silent nodes, which lowers the bytes"]
+      : []),
+  ];
+  const advice = "`cluster.descriptors: auto` keeps them where they matter";
+  return effects.length === 0 ? [] : [`without descriptors, ${effects.join(", and ")}; ${advice}`];
 }
 
 /** Null unless memberlist refused to broadcast a value. */

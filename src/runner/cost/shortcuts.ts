@@ -1,5 +1,6 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { second } from "../../kernel/time.ts";
+import { descriptorsMatterUntil, firstAction, hasAutoDescriptors } from "../../scenario/cockroach/auto-descriptors.ts";
 import { endOfFault } from "../../scenario/faults/faults.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -15,11 +16,23 @@ export function shortcutsFor(scenarios: readonly Scenario[], seeds: number): str
   const isQuadratic = scenarios.some(({ cluster }) => cluster.descriptors);
   const hasThreshold = scenarios.some(({ gate }) => gate !== undefined);
   return [
+    fewerDescriptors(scenarios),
     newerPreset(scenarios),
     shorterDuration(scenarios),
     seeds > 1 && !hasThreshold ? `one seed instead of ${seeds}, for a first look` : null,
     nodes >= 50 ? `fewer nodes: half as many take about ${isQuadratic ? "a quarter of" : "half"} the time` : null,
   ].filter((shortcut) => shortcut !== null);
+}
+
+/** Null unless all sides can do without descriptors, if need be by publishing later. */
+export function fewerDescriptors(scenarios: readonly Scenario[]): string | null {
+  const full = scenarios.filter(({ cluster }) => cluster.descriptors);
+  const ends = full.map((scenario) => descriptorsMatterUntil(scenario));
+  const seconds = Math.ceil(ends.reduce((a, b) => Math.max(a, b), 0) / second);
+  const isEarly = full.some((scenario, index) => firstAction(scenario) < (ends[index] ?? 0));
+  if (full.length === 0 || !Number.isFinite(seconds) || (!isEarly && full.every(hasAutoDescriptors))) return null;
+  const later = isEarly ? ` with no update or fault before \`at: ${seconds} s\`` : "";
+  return `\`cluster.descriptors: auto\`${later}, so that nodes do not learn each other's addresses; membership is then not measured`;
 }
 
 /** Null if the command compares presets. */

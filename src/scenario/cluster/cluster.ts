@@ -40,7 +40,7 @@ export function resolveCluster(
       start.ids === undefined
         ? { as, dialSelf, within, listen, order, ids }
         : { as, ids, dialSelf, within, listen, order },
-    descriptors: declared.descriptors,
+    descriptors: declared.descriptors !== false,
     ...localities,
   };
 }

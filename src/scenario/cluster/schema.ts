@@ -5,6 +5,7 @@ import { defaults } from "../defaults.ts";
 import {
   anyKeys,
   boolean,
+  booleanOr,
   duration,
   enumOf,
   filePath,
@@ -138,10 +139,10 @@ export const clusterSchema = mapping({
   })
     .prefault({})
     .describe("When the nodes start."),
-  descriptors: boolean()
+  descriptors: booleanOr("auto")
     .prefault(defaults.descriptors)
     .describe(
-      "Whether nodes publish their descriptors. Without them a node knows only its peers, which saves memory in very large clusters.",
+      "Whether nodes publish their descriptors (their addresses). Without them a run is far quicker, and membership is not measured. `auto` leaves them out only [where they do not matter](performance.md#leaving-out-descriptors).",
     ),
   autoSentinel: boolean()
     .prefault(defaults.autoSentinel)

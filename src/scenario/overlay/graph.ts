@@ -51,6 +51,13 @@ export function overlayDepth(overlay: FixedOverlay, count: number): number {
   return walkOf(overlay, count).depths.reduce((a, b) => Math.max(a, b), 0);
 }
 
+/** The most connections that one node has. */
+export function overlayDegree({ connections }: FixedOverlay, count: number): number {
+  const degrees = new Uint32Array(count + 1);
+  for (const ends of connections) for (const id of ends) degrees[id] = (degrees[id] ?? 0) + 1;
+  return degrees.reduce((a, b) => Math.max(a, b));
+}
+
 /** By node id - 1: the ids that the node dials, and those that dial it. */
 export function overlayNeighbours(
   { connections }: FixedOverlay,

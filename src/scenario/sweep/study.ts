@@ -1,5 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { assign, readLayers, type ScenarioSource } from "../layers.ts";
+import { hasAutoDescriptors, isAskedFor, keepDescriptors, omitsDescriptors } from "../cockroach/auto-descriptors.ts";
+import { once } from "../fields.ts";
+import { assign, readLayers, type ScenarioSource, withOverrides } from "../layers.ts";
 import { overridePath } from "../override-path.ts";
 import { completeScenario, completeStudy } from "../parse.ts";
 import type { Resolved } from "../resolve.ts";
@@ -16,6 +18,8 @@ export interface Study {
   readonly charts: Resolved["charts"];
   /** What a point, by its number, replaces in the scenario: assignments as `--set` takes them. */
   readonly settingsAt: (point: number) => string[];
+  /** What every point replaces besides, so that all are simulated alike. */
+  readonly commonSettings: () => string[];
   /**
    * The scenario of a point, which expects nothing. Throws `ScenarioError` when the values of its levels do not go
    * together.
@@ -76,13 +80,33 @@ function studyOf(
       );
     }
   };
+  const alone = pointsOf(withoutSections(tree, ["sweep"]));
+  const hasDescriptors = (point: number) => {
+    try {
+      const one = alone(point);
+      return one.cluster.descriptors || (omitsDescriptors(one) && isAskedFor(one, sweep.metrics ?? []));
+    } catch (error) {
+      // Whoever asks for that point reports its mistake.
+      if (error instanceof ScenarioError) return true;
+      throw error;
+    }
+  };
+  const isAuto = hasAutoDescriptors(scenario) && !sweep.axes.some(({ paths }) => paths.includes("cluster.descriptors"));
+  const commonSettings = once(() =>
+    isAuto && sweep.points.some((_, point) => hasDescriptors(point)) ? [keepDescriptors] : [],
+  );
+  const alike =
+    (...omitted: string[]) =>
+    (point: number) =>
+      pointsOf(withOverrides(withoutSections(tree, omitted), commonSettings()))(point);
   return {
     scenario,
     sweep,
+    commonSettings,
     charts,
     settingsAt,
-    scenarioAt: pointsOf(withoutSections(tree, ["sweep", "expect", "baseline"])),
-    expectingAt: pointsOf(withoutSections(tree, ["sweep", "baseline"])),
+    scenarioAt: alike("sweep", "expect", "baseline"),
+    expectingAt: alike("sweep", "baseline"),
   };
 }
 

@@ -8,6 +8,7 @@ import { type LoadedScenario, loadScenarios } from "../../../runner/files/load-s
 import type { Source } from "../../../runner/files/piped.ts";
 import { readReport } from "../../../runner/files/read-report.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
+import { keepDescriptors, omitsDescriptors, withDescriptors } from "../../../scenario/cockroach/auto-descriptors.ts";
 import { levelsLabel } from "../../../studies/sweep/report/words.ts";
 
 /** What is compared, as the user named it. */
@@ -43,7 +44,19 @@ export function readSides(request: SidesRequest, source: Source): ComparedSide[]
   const report = sides.slice(1).find(({ kind }) => kind === "report");
   if (isReal && report !== undefined) throw new UserError(`${report.file}: --real applies to scenarios`);
   checkSeeds(sides);
-  return sides;
+  const isVaried = [...overrides, ...sides.map(({ name }) => name)].some((setting) => /\bdescriptors=/.test(setting));
+  return isVaried ? sides : withDescriptorsAlike(sides);
+}
+
+/** Descriptors on one side alone would decide the bytes. */
+function withDescriptorsAlike(sides: ComparedSide[]): ComparedSide[] {
+  if (!sides.some((side) => (side.kind === "report" ? side.report : side.loaded).scenario.cluster.descriptors))
+    return sides;
+  return sides.map((side) => {
+    if (side.kind === "report" || !omitsDescriptors(side.loaded.scenario)) return side;
+    const loaded = { ...side.loaded, scenario: withDescriptors(side.loaded.scenario, true) };
+    return { ...side, loaded, overrides: [...side.overrides, keepDescriptors] };
+  });
 }
 
 export function scenarioNameOf(side: ComparedSide): string {

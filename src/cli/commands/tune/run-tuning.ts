@@ -136,7 +136,15 @@ async function writeTuning(
 /** A sweep of one point, by which the time of all candidates is estimated. */
 function presentStudy(scenario: Scenario): Study {
   const sweep = { axes: [], points: [[]], metrics: null };
-  return { scenario, sweep, charts: {}, settingsAt: () => [], scenarioAt: () => scenario, expectingAt: () => scenario };
+  return {
+    scenario,
+    sweep,
+    charts: {},
+    settingsAt: () => [],
+    commonSettings: () => [],
+    scenarioAt: () => scenario,
+    expectingAt: () => scenario,
+  };
 }
 
 /** What varies, the seeds, and about how long the search takes. */

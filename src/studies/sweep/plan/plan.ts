@@ -57,7 +57,12 @@ export function loadSweep(
       seeds: seeds ?? study.scenario.seeds,
       command: sweepCommand(file, seeds, overrides, ...codeOption(source)),
       commandFor: (point, seed) =>
-        runCommand(file, seed, [...overrides, ...study.settingsAt(point)], ...codeOption(source)),
+        runCommand(
+          file,
+          seed,
+          [...overrides, ...study.commonSettings(), ...study.settingsAt(point)],
+          ...codeOption(source),
+        ),
     };
   } catch (error) {
     throw asUserError(error);

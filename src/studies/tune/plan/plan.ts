@@ -4,6 +4,7 @@ import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
+import { hasAutoDescriptors, keepDescriptors } from "../../../scenario/cockroach/auto-descriptors.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
@@ -45,6 +46,9 @@ export interface TuningPlan {
 export function planTuning(file: string, request: TuningRequest, source: Source): TuningPlan {
   const tuned = readTuned(readSource(file, request.overrides, source));
   const { scenario, tuning } = tuned;
+  // Any candidate may need descriptors, and its bytes must be comparable with those of the others.
+  if (hasAutoDescriptors(scenario))
+    return planTuning(file, { ...request, overrides: [...request.overrides, keepDescriptors] }, source);
   const objectives = objectivesFor(request, tuning, scenario);
   const named = [...objectives.map(({ metric }) => metric.name), ...scenario.expect.map(({ metric }) => metric)];
   const search = request.seeds ?? [

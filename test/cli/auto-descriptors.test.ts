@@ -1,0 +1,95 @@
+import { expect, test } from "vitest";
+import { parseScenario, simulate } from "../../src/index.ts";
+import { shortcutsFor } from "../../src/runner/cost/shortcuts.ts";
+import { refuseIfTooLarge } from "../../src/runner/memory-shortfall.ts";
+import { readStudy } from "../../src/scenario/sweep/study.ts";
+import { folderWith, gossipsim } from "./support.ts";
+
+const text = `name: a
+duration: 10 s
+protocol: { preset: cockroach-25.4 }
+cluster: { nodes: 8, overlay: ring, descriptors: auto }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: config, from: 1, at: 3 s, size: 1 KiB }]`;
+const scenarioWith = (...set: string[]) => parseScenario(text, { set });
+const run = (command: string, ...args: string[]) =>
+  gossipsim(folderWith({ "a.yaml": text }), [command, "a.yaml", "--no-charts", "--no-html", ...args]);
+
+test.each([
+  ["cluster.overlay=tree", false],
+  ["cluster.nodes=2000", false],
+  ["protocol.preset=cockroach-24.3", false],
+  ["faults=[{ at: 4 s, crash: 2 }]", false],
+  ["expect={ dissemination.t99.max: { max: 1 s } }", false],
+  ["cluster.overlay=self-organizing", true],
+  ["protocol.preset=cockroach-23.1", true],
+  ["protocol.preset=gossipsim", true],
+  ["protocol.preset=memberlist-lan", true],
+  ["workload.0.at=0 s", true],
+  ["workload=[]", true],
+  ["workload=", true],
+  ["network.loss=1 %", true],
+  ["network.host.up=1 Mbit/s", true],
+  ["faults=[{ at: 4 s, crash: 2, restart: 1 s }]", true],
+  ["expect={ membership.time: { max: 1 s } }", true],
+  ["scorecard=[coldStart.bytes]", true],
+  ["measure.keys=node:*", true],
+  ["baseline.threshold=5 %", true],
+])("with %s, auto means %s", (setting, descriptors) => {
+  expect(scenarioWith(setting).cluster.descriptors).toBe(descriptors);
+});
+
+test("an update among the descriptors of a long ring needs them where links are short", () => {
+  expect(scenarioWith("cluster.nodes=2000", "network.sites.latency=0.2 ms").cluster.descriptors).toBe(true);
+});
+
+test("all sides of a comparison get descriptors if one needs them", async () => {
+  const vary = ["--vary", "cluster.overlay=ring,self-organizing"];
+  const [auto, full] = [
+    await run("compare", ...vary),
+    await run("compare", ...vary, "--set", "cluster.descriptors=true"),
+  ];
+  expect(auto.out.split("report")[0]).toBe(full.out.split("report")[0]);
+  expect(auto.out).toMatch(/start-up +\d.* \d/);
+  expect((await run("compare", "--vary", "cluster.overlay=ring,star")).out).toMatch(/slow update.*\n +wire bytes/);
+  expect((await run("compare", "--vary", "cluster.descriptors=auto,true")).out).toMatch(/start-up +– +\d/);
+});
+
+test.each([
+  [["sweep={ cluster.overlay: [ring, star] }"], [false, false]],
+  [["sweep={ protocol.preset: [cockroach-25.4, cockroach-23.1] }"], [true, true]],
+  [["sweep={ cluster.nodes: [8, 9], metrics: [membership.time] }"], [true, true]],
+  [
+    ["sweep={ cluster.nodes: [8, 9] }", "expect={ membership.time: { max: 1 s } }"],
+    [true, true],
+  ],
+  [["sweep={ cluster.descriptors: [auto, true] }"], [false, true]],
+])("the points of %s have descriptors: %s", (overrides, expected) => {
+  const study = readStudy({ file: "a.yaml", text, overrides, read: () => "" });
+  for (const at of [study.scenarioAt, study.expectingAt])
+    expect([0, 1].map((point) => at(point).cluster.descriptors)).toEqual(expected);
+});
+
+test("an application that a program adds gets its descriptors", () => {
+  expect(simulate(scenarioWith(), { app: () => {} }).metrics["membership.share"]).toBe(1);
+});
+
+test("the estimate suggests auto first, with a time that makes it apply, and only where it does", () => {
+  const advice = (...set: string[]) =>
+    shortcutsFor([scenarioWith("cluster.nodes=300", "cluster.descriptors=true", ...set)], 10);
+  expect(advice()[0]).toMatch(/^`cluster.descriptors: auto`, .*membership is then not measured/);
+  const [, at] = /`at: (.*?)`/.exec(advice("workload.0.at=0 s")[0]);
+  expect(scenarioWith("cluster.nodes=300", `workload.0.at=${at}`).cluster.descriptors).toBe(false);
+  expect(advice("cluster.overlay=self-organizing").join()).not.toContain("descriptors");
+  expect(() => refuseIfTooLarge([scenarioWith("cluster.nodes=5000", "cluster.descriptors=true")], 1e9)).toThrow(
+    /descriptors: auto/,
+  );
+});
+
+test("`descriptors: false` says so where it changes the answer", async () => {
+  const remarks = async (setting: string) =>
+    (await run("run", "--set", "cluster.descriptors=false", "--set", setting)).err.replaceAll(/\s+/g, " ");
+  expect(await remarks("protocol.preset=cockroach-23.1")).toContain("lowers the bytes");
+  expect(await remarks("cluster.overlay=self-organizing")).toContain("changes the times");
+  expect(await remarks("cluster.overlay=star")).toBe("");
+});
