@@ -6,6 +6,7 @@ import { clocksProbe, type WallTime } from "./clocks.ts";
 import { type AccountDeadlines, deadlinesOf } from "./deadlines.ts";
 import { type KeyClasses, keyClassesOf } from "./measured-keys.ts";
 import type { Measurements } from "./measurements.ts";
+import { NodeTable } from "./node-table.ts";
 import { queueingProbe } from "./queueing.ts";
 import { type Reach, reachProbe } from "./reach.ts";
 import { saturationProbe } from "./saturation.ts";
@@ -15,6 +16,7 @@ import type { Closing } from "./spread/deliveries.ts";
 export interface Conditions {
   /** They go after the probes that use these conditions, so that a node that is going down still counts as live. */
   readonly probes: readonly Probe[];
+  readonly table: NodeTable;
   /** The cluster of each node, by its id - 1. */
   readonly clusters: readonly number[];
   readonly bound: PathBound;
@@ -30,16 +32,18 @@ export interface Conditions {
 
 export function conditionsOf(driver: Driver): Conditions {
   const { scenario } = driver;
-  const reach = reachProbe(driver);
+  const table = new NodeTable(scenario.cluster.nodes.length);
+  const reach = reachProbe(driver, table);
   const paths = boundProbe(scenario);
-  const saturation = saturationProbe(driver);
+  const saturation = saturationProbe(driver, table);
   const clocks = clocksProbe();
   const queueing = queueingProbe();
   const { nodes, start } = scenario.cluster;
   const firstDelay = nodes.reduce((least, { startDelay }) => Math.min(least, startDelay), Number.POSITIVE_INFINITY);
   return {
     // Only CockroachDB's nodes and the library's read a wall clock.
-    probes: [reach, paths, saturation, queueing, ...(driver.hasOverlay ? [clocks] : [])],
+    probes: [table, reach, paths, saturation, queueing, ...(driver.hasOverlay ? [clocks] : [])],
+    table,
     clusters: nodes.map(({ cluster }) => cluster),
     bound: paths.bound,
     deadlines: deadlinesOf(driver),

@@ -12,7 +12,7 @@ export type LifeEvents = Required<Pick<Probe, (typeof lifeEvents)[number]>>;
  */
 export abstract class LivenessProbe implements Probe {
   /** By node id. */
-  readonly #isLive: boolean[] = [];
+  #isLive = new Uint8Array(64);
 
   /** Called once for each change, which `isLive` already shows. */
   protected abstract liveChanged(time: Time, node: number, isLive: boolean): void;
@@ -21,7 +21,7 @@ export abstract class LivenessProbe implements Probe {
   protected memoryLost(_time: Time, _node: number): void {}
 
   isLive(node: number): boolean {
-    return this.#isLive[node] === true;
+    return this.#isLive[node] === 1;
   }
 
   nodeUp(time: Time, node: number): void {
@@ -44,8 +44,12 @@ export abstract class LivenessProbe implements Probe {
 
   #set(time: Time, node: number, isLive: boolean): void {
     if (this.isLive(node) === isLive) return;
-    while (this.#isLive.length < node) this.#isLive.push(false);
-    this.#isLive[node] = isLive;
+    if (node >= this.#isLive.length) {
+      const grown = new Uint8Array(2 * node);
+      grown.set(this.#isLive);
+      this.#isLive = grown;
+    }
+    this.#isLive[node] = Number(isLive);
     this.liveChanged(time, node, isLive);
   }
 }
@@ -54,12 +58,13 @@ export abstract class LivenessProbe implements Probe {
 export function followLiveness(
   liveChanged: (time: Time, node: number, isLive: boolean) => void,
   memoryLost: (time: Time, node: number) => void = () => {},
-): Pick<LivenessProbe, keyof LifeEvents> {
+): Pick<LivenessProbe, keyof LifeEvents | "isLive"> {
   const probe = new (class extends LivenessProbe {
     protected liveChanged = liveChanged;
     protected override memoryLost = memoryLost;
   })();
   return {
+    isLive: (node) => probe.isLive(node),
     nodeUp: (time, node) => probe.nodeUp(time, node),
     nodeDown: (time, node) => probe.nodeDown(time, node),
     suspended: (time, node, isSuspended) => probe.suspended(time, node, isSuspended),

@@ -103,12 +103,12 @@ export function measure(driver: Driver): {
   });
   const readable = new ReadableProbe(driver, conditions.keys, window);
   const inBatches = batched([dissemination, age, ...(conditions.keys.mayHaveUsers ? [readable] : [])]);
-  const nodesAtEnd = nodesAtEndProbe(scenario);
+  const nodesAtEnd = nodesAtEndProbe(scenario, conditions.table);
   const appErrors = applicationOf(scenario) === undefined ? null : appErrorsProbe();
   const conduct = scenario.customPolicy === undefined ? null : policyConductProbe(nodes);
   const gauges = gaugesProbe(scenario);
-  const uptime = new Uptime();
-  const processors = processorsProbe({ nodes });
+  const uptime = new Uptime(nodes);
+  const processors = processorsProbe(nodes, conditions.table);
   const expectations = measureExpectations(driver, conditions);
   const invariants = driver.invariants();
   const states = scenario.invariants === "converge" ? new StatesProbe(deadlines.delivery) : null;

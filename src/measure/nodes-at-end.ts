@@ -1,8 +1,7 @@
 import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
-import type { TracedNode } from "../simulation/traced.ts";
-import { followLiveness } from "./liveness.ts";
+import type { NodeTable } from "./node-table.ts";
 
 /** The state of the nodes when a run ends: the evidence for why it did not converge. */
 export interface NodesAtEnd {
@@ -19,12 +18,11 @@ export interface NodesAtEnd {
   readonly sentinelExpired: Time | null;
 }
 
-export function nodesAtEndProbe({ cluster: { nodes }, faults }: Scenario): Probe & { measurement(): NodesAtEnd } {
-  const live = new Array<TracedNode | null>(nodes.length).fill(null);
-  const states = live.slice();
-  const liveness = followLiveness((_, node, isLive) => {
-    live[node - 1] = isLive ? (states[node - 1] ?? null) : null;
-  });
+export function nodesAtEndProbe(
+  { cluster: { nodes }, faults }: Scenario,
+  table: NodeTable,
+): Probe & { measurement(): NodesAtEnd } {
+  let down = nodes.length;
   let allStarted = false;
   let withoutId = 0;
   let sentinelExpiry: Time | null = null;
@@ -36,20 +34,17 @@ export function nodesAtEndProbe({ cluster: { nodes }, faults }: Scenario): Probe
   return {
     // Only a fault stops its publishers, and other runs are spared a call for each info.
     ...(faults.length > 0 ? sentinel : {}),
-    ...liveness,
-    nodeUp(time, node, state) {
-      states[node - 1] = state;
-      liveness.nodeUp(time, node);
-    },
     startsOver() {
       allStarted = true;
     },
     ended(time) {
-      withoutId = live.filter((state) => state?.nodeId === 0).length;
+      const live = table.live();
+      down = nodes.length - live.length;
+      withoutId = live.filter((node) => table.stateOf(node).nodeId === 0).length;
       if (sentinelExpiry !== null && !(sentinelExpiry <= time)) sentinelExpiry = null;
     },
     measurement: () => ({
-      down: live.filter((state) => state === null).length,
+      down,
       withoutId,
       allStarted,
       clusters: new Set(nodes.map(({ cluster }) => cluster)).size,

@@ -2,61 +2,38 @@ import type { Time } from "../kernel/time.ts";
 import type { ProcessorLoad } from "../simulation/processor.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { ProcessorsMeasurement } from "./measurements.ts";
+import type { NodeTable } from "./node-table.ts";
 import { summarize } from "./statistics.ts";
 
 /** Each node's processor utilization while it was up. A shared processor counts for each of its nodes. */
-export function processorsProbe(options: { nodes: number }): Probe & { measurement(): ProcessorsMeasurement } {
-  const latest = new Array<Life | null>(options.nodes).fill(null);
+export function processorsProbe(nodes: number, table: NodeTable): Probe & { measurement(): ProcessorsMeasurement } {
+  // By node id. Each life subtracts the readings at its start, and adds those at its end.
+  const [busy, up, isOpen] = [new Float64Array(nodes + 1), new Float64Array(nodes + 1), new Uint8Array(nodes + 1)];
+  const earlier = new Map<number, Set<ProcessorLoad>>();
   let measured: ProcessorsMeasurement = { busy: summarize([]), backlog: summarize([]) };
+  const read = (time: Time, node: number, load: ProcessorLoad, sign: 1 | -1) => {
+    busy[node] = (busy[node] ?? 0) + sign * load.busy;
+    up[node] = (up[node] ?? 0) + sign * time;
+    isOpen[node] = Number(sign < 0);
+  };
+  const longestBacklog = (node: number) => {
+    let longest = table.loadOf(node).backlog;
+    for (const { backlog } of earlier.get(node) ?? []) longest = Math.max(longest, backlog);
+    return longest;
+  };
   return {
-    nodeUp(time, node, _, load) {
-      latest[node - 1] = {
-        load,
-        before: load.busy,
-        after: null,
-        from: time,
-        to: null,
-        earlier: latest[node - 1] ?? null,
-      };
-    },
+    nodeUp: (time, node, _, load) => read(time, node, load, -1),
     nodeDown(time, node) {
-      const life = latest[node - 1];
-      if (life == null) return;
-      life.to = time;
-      life.after = life.load.busy;
+      if (!isOpen[node]) return;
+      read(time, node, table.loadOf(node), 1);
+      earlier.set(node, (earlier.get(node) ?? new Set<ProcessorLoad>()).add(table.loadOf(node)));
     },
     // The loads are live, and the run may go on after its end.
-    ended(endTime) {
-      const ran = latest.filter((life) => life !== null);
-      const busy = ran.map((life) => busyShare(life, endTime));
-      measured = { busy: summarize(busy), backlog: summarize(ran.map(longestBacklog)) };
+    ended(time) {
+      for (const node of table.started) if (isOpen[node]) read(time, node, table.loadOf(node), 1);
+      const shares = table.started.map((node) => (up[node] ? Math.min(1, (busy[node] ?? 0) / up[node]) : 0));
+      measured = { busy: summarize(shares), backlog: summarize(table.started.map(longestBacklog)) };
     },
     measurement: () => measured,
   };
-}
-
-interface Life {
-  readonly load: ProcessorLoad;
-  /** The processor's busy time at the start and the end of this life. A shared one also works outside it. */
-  readonly before: Time;
-  after: Time | null;
-  readonly from: Time;
-  to: Time | null;
-  readonly earlier: Life | null;
-}
-
-function busyShare(latest: Life, endTime: Time): number {
-  let [busy, up] = [0, 0];
-  for (let life: Life | null = latest; life !== null; life = life.earlier) {
-    busy += (life.after ?? life.load.busy) - life.before;
-    up += (life.to ?? endTime) - life.from;
-  }
-  return up === 0 ? 0 : Math.min(1, busy / up);
-}
-
-function longestBacklog(latest: Life): number {
-  let longest = 0;
-  for (let life: Life | null = latest; life !== null; life = life.earlier)
-    longest = Math.max(longest, life.load.backlog);
-  return longest;
 }

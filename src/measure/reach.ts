@@ -6,7 +6,7 @@ import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedNode } from "../simulation/traced.ts";
 import { isRerouted } from "./impact/active-fault.ts";
-import { followLiveness } from "./liveness.ts";
+import type { NodeTable } from "./node-table.ts";
 import { cutsOf } from "./recording/cuts.ts";
 
 /** Which live nodes can reach each other over connections that work: now, or when the run ended. */
@@ -24,16 +24,13 @@ export interface Reach {
 }
 
 /** The nodes themselves take seconds to notice that a connection is dead, so the faults are consulted as well. */
-export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
-  const live = new Map<number, TracedNode>();
-  const states = new Map<number, TracedNode>();
+export function reachProbe({ scenario, hasOverlay }: Driver, table: NodeTable): Probe & Reach {
   const pausedSince = new Map<number, Time>();
   const frozenBefore = (time = Number.POSITIVE_INFINITY) =>
-    new Set([...pausedSince].flatMap(([node, since]) => (live.has(node) && since < time ? node : [])));
+    new Set([...pausedSince].flatMap(([node, since]) => (table.isLive(node) && since < time ? node : [])));
   const cuts = new Map<FaultEffect, Set<number>[][]>();
   const { nodes, overlay } = scenario.cluster;
   const isFixed = hasOverlay && overlay !== undefined;
-  let wasAnyDown = false;
   let isSplit = false;
 
   /** `peers`: whom each node has dialled; null if any node may turn to any other. */
@@ -43,36 +40,21 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
   ) => {
     const all = [...cuts.values()].flat();
     const isCut = (a: number, b: number) => all.some(([one, other]) => one?.has(a) && other?.has(b));
-    const runs = (node: number) => live.has(node) && !frozen.has(node);
+    const runs = (node: number) => table.isLive(node) && !frozen.has(node);
     const works = (a: number, b: number) => runs(a) && runs(b) && !isCut(a, b) && !isCut(b, a);
     const classOf = (node: number) =>
       frozen.has(node) ? "frozen" : all.map((sides) => sides.map((side) => side.has(node))).join();
-    return peers === null ? unconnectedComponents(live, works, classOf) : componentsOf(peers, works);
+    return peers === null ? unconnectedComponents(table.live(), works, classOf) : componentsOf(peers, works);
   };
   const fixedPeers = () => {
     const neighbours = overlayNeighbours(assertDefined(overlay), nodes.length);
-    return new Map([...live.keys()].map((node) => [node, { clientPeers: () => neighbours[node - 1]?.dials ?? [] }]));
+    return new Map(table.live().map((node) => [node, { clientPeers: () => neighbours[node - 1]?.dials ?? [] }]));
   };
-  const liveness = followLiveness(
-    (_, node, isLive) => {
-      if (isLive) live.set(node, assertDefined(states.get(node)));
-      else live.delete(node);
-      wasAnyDown ||= !isLive;
-    },
-    (_, node) => pausedSince.delete(node),
-  );
 
   return {
-    ...liveness,
-    nodeUp(time, node, state) {
-      states.set(node, state);
-      liveness.nodeUp(time, node);
-    },
+    nodeDown: (_, node) => void pausedSince.delete(node),
     paused: (time, node) => void pausedSince.set(node, pausedSince.get(node) ?? time),
-    resumed(time, node) {
-      pausedSince.delete(node);
-      liveness.resumed(time, node);
-    },
+    resumed: (_, node) => void pausedSince.delete(node),
     fault(_, effect, isActive) {
       const isTotal = effect.kind === "degrade" && effect.loss >= 1;
       const own =
@@ -89,6 +71,7 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
     ended() {
       const frozen = frozenBefore();
       if (!hasOverlay && cuts.size + frozen.size === 0) return;
+      const live = new Map(table.live().map((node) => [node, table.stateOf(node)]));
       const clusters = new Set([...live.keys()].map((node) => nodes[node - 1]?.cluster));
       isSplit = new Set(componentsOver(hasOverlay ? live : null, frozen).values()).size > clusters.size;
     },
@@ -98,13 +81,13 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
       const total = [...cuts.keys()].flatMap((effect) => {
         if (effect.kind !== "partition") return [];
         const sideOf = new Map(effect.sides.flatMap((side, index) => side.map((node) => [node, index] as const)));
-        return [...live.keys()].every((node) => sideOf.has(node)) ? sideOf : [];
+        return table.live().every((node) => sideOf.has(node)) ? sideOf : [];
       });
       return (a, b) => total.some((sideOf) => sideOf.get(a) !== sideOf.get(b));
     },
     cutOff(time) {
       const frozen = frozenBefore(time);
-      if (cuts.size + frozen.size === 0 && !(isFixed && wasAnyDown)) return () => false;
+      if (cuts.size + frozen.size === 0 && !(isFixed && table.wasAnyDown)) return () => false;
       const components = componentsOver(isFixed ? fixedPeers() : null, frozen);
       const hasParts = new Set(components.values()).size > 1;
       return (origin, node) => (components.has(origin) ? components.get(origin) !== components.get(node) : hasParts);
@@ -117,13 +100,13 @@ export function reachProbe({ scenario, hasOverlay }: Driver): Probe & Reach {
  * so one of them stands for all.
  */
 function unconnectedComponents(
-  live: ReadonlyMap<number, TracedNode>,
+  live: readonly number[],
   works: (a: number, b: number) => boolean,
   classOf: (node: number) => string,
 ): Map<number, number> {
   const firsts = new Map<string, number>();
   const components = new Map<number, number>();
-  for (const node of live.keys()) {
+  for (const node of live) {
     const kind = classOf(node);
     if (!firsts.has(kind)) firsts.set(kind, node);
     components.set(node, firsts.get(kind) ?? node);

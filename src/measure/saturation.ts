@@ -4,6 +4,7 @@ import type { Driver } from "../simulation/driver.ts";
 import type { ProcessorLoad } from "../simulation/processor.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { derivedDeadlines } from "./deadlines.ts";
+import type { NodeTable } from "./node-table.ts";
 
 /** The saturated links or processors of one kind, and the worst of them. */
 export interface Saturation extends Pick<LimitedQueue, "ends"> {
@@ -26,9 +27,11 @@ export const maxBusyShare = 0.8;
  * A link or a processor is saturated if it is busy most of the time, or has had no pause for as long as a delivery may
  * take (or half the run).
  */
-export function saturationProbe({ scenario, timing }: Driver): Probe & { measurement(): Saturation[] } {
+export function saturationProbe(
+  { scenario, timing }: Driver,
+  table: NodeTable,
+): Probe & { measurement(): Saturation[] } {
   const limit = Math.max(2 * second, Math.min(derivedDeadlines(scenario, timing).delivery, scenario.duration / 2));
-  const processors = new Map<number, ProcessorLoad>();
   const found = new Map<Saturation["kind"], Saturation>();
   const note = (end: Time, kind: Saturation["kind"], ends: readonly number[], load: ProcessorLoad | QueueLoad) => {
     const busyShare = Math.min(1, load.busy / end);
@@ -39,10 +42,9 @@ export function saturationProbe({ scenario, timing }: Driver): Probe & { measure
     found.set(kind, { ...(worstFirst(own, others) < 0 ? own : others), count: others.count + 1, queuedBytes });
   };
   return {
-    nodeUp: (_, node, __, load) => void processors.set(node, load),
     queues(time, queues) {
       for (const { kind, ends, queue } of queues) note(time, kind, ends, queue.loadAt(time));
-      for (const [node, load] of processors) note(time, "processor", [node], load);
+      for (const node of table.started) note(time, "processor", [node], table.loadOf(node));
     },
     measurement: () => [...found.values()].sort(worstFirst),
   };

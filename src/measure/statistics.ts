@@ -59,7 +59,7 @@ export function median(values: Iterable<number>): number | null {
 }
 
 export function summarize<T extends number>(sample: Iterable<T>): Summary<T> {
-  const sorted = Float64Array.from(sample).sort();
+  const sorted = new Float64Array(sample).sort();
   const count = sorted.length;
   if (count === 0) return { count, mean: null, min: null, p50: null, p90: null, p99: null, max: null };
   let sum = 0;

@@ -1,24 +1,32 @@
-import { sumBy } from "../kernel/sum.ts";
 import type { Time } from "../kernel/time.ts";
 import { LivenessProbe } from "./liveness.ts";
+import { NumberLog } from "./number-log.ts";
 import type { Span } from "./phases.ts";
 import { quantile } from "./statistics.ts";
 
 /** When nodes were live. */
 export class Uptime extends LivenessProbe {
-  readonly #lives: { readonly from: Time; to: Time }[] = [];
-  readonly #current = new Map<number, { to: Time }>();
-  /** When each node last went down or was paused; infinity while it runs. */
-  readonly #runsUntil = new Map<number, Time>();
+  // Each span in which a node was live, in the order of their starts.
+  readonly #from = new NumberLog();
+  readonly #to = new NumberLog();
+  /** By node id: the index of its latest span. */
+  readonly #current: Int32Array;
+  /** By node id: when it last went down or was paused; infinity while it runs. */
+  readonly #runsUntil: Float64Array;
+
+  constructor(nodes: number) {
+    super();
+    this.#current = new Int32Array(nodes + 1);
+    this.#runsUntil = new Float64Array(nodes + 1);
+  }
 
   protected liveChanged(time: Time, node: number, isLive: boolean): void {
     if (isLive) {
-      const life = { from: time, to: Number.POSITIVE_INFINITY };
-      this.#lives.push(life);
-      this.#current.set(node, life);
+      this.#current[node] = this.#from.length;
+      this.#from.push(time);
+      this.#to.push(Number.POSITIVE_INFINITY);
     } else {
-      const life = this.#current.get(node);
-      if (life !== undefined) life.to = time;
+      this.#to.set(this.#current[node] ?? 0, time);
       this.paused(time, node);
     }
   }
@@ -28,34 +36,29 @@ export class Uptime extends LivenessProbe {
   }
 
   paused(time: Time, node: number): void {
-    this.#runsUntil.set(node, Math.min(time, this.#runsUntil.get(node) ?? 0));
+    this.#runsUntil[node] = Math.min(time, this.#runsUntil[node] ?? 0);
   }
 
   override resumed(time: Time, node: number): void {
     super.resumed(time, node);
-    this.#runsUntil.set(node, Number.POSITIVE_INFINITY);
+    this.#runsUntil[node] = Number.POSITIVE_INFINITY;
   }
 
   /** When the last of these nodes (null: all) stopped running; infinity if one still runs. */
   lastRunning(nodes: readonly number[] | null): Time {
-    return (nodes ?? [...this.#runsUntil.keys()]).reduce(
-      (last, node) => Math.max(last, this.#runsUntil.get(node) ?? 0),
-      0,
-    );
+    const times = nodes === null ? this.#runsUntil : Float64Array.from(nodes, (node) => this.#runsUntil[node] ?? 0);
+    return times.reduce((a, b) => Math.max(a, b), 0);
   }
 
   /** The mean number of live nodes. */
   meanIn({ from, to }: Span): number {
-    return sumBy(this.#lives, (life) => Math.max(0, Math.min(to, life.to) - Math.max(from, life.from)) / (to - from));
+    const overlap = (start: Time, span: number) => Math.max(0, Math.min(to, this.#to.at(span)) - Math.max(from, start));
+    return this.#from.values().reduce((sum, start, span) => sum + overlap(start, span) / (to - from), 0);
   }
 
   /** Since when four in five of the nodes that are up just before `time` have been. */
   mostUpSince(time: Time): Time {
-    return (
-      quantile(
-        this.#lives.filter(({ from, to }) => from < time && to >= time),
-        80,
-      )?.from ?? 0
-    );
+    const starts = this.#from.values().filter((start, span) => start < time && this.#to.at(span) >= time);
+    return quantile(starts, 80) ?? 0;
   }
 }

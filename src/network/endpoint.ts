@@ -49,7 +49,7 @@ export class Endpoint implements AttachedHost {
   readonly up: HostQueue;
   readonly down: HostQueue;
   /** Gives the handler of a stream that was opened to this host; null while the host is down. */
-  accept: ((stream: StreamEnd) => StreamHandler) | null = null;
+  accept: ((stream: StreamEnd, host: Endpoint) => StreamHandler) | null = null;
   /** Takes the datagrams that reach this host; null while no process does. */
   receiver: DatagramReceiver | null = null;
   /** The process is suspended: the machine receives data, but the process does not read it. */
@@ -77,7 +77,7 @@ export class Endpoint implements AttachedHost {
     return this.accept !== null;
   }
 
-  listen(accept: (stream: StreamEnd) => StreamHandler): void {
+  listen(accept: (stream: StreamEnd, host: Endpoint) => StreamHandler): void {
     this.accept = accept;
   }
 

@@ -2,6 +2,8 @@ import { totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { Piscina } from "piscina";
 import type { ReplayedWindow } from "../measure/event-window.ts";
+import type { NodePlace } from "../scenario/cluster/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import { outOfMemory } from "./out-of-memory.ts";
 import { ownDiskFolders } from "./programs/disk-folders.ts";
 import type { WorkerProgress } from "./simulation-worker.ts";
@@ -39,7 +41,12 @@ export function createWorkerSimulator({ min, max }: Threads): Simulator {
     try {
       return await new Promise<Answer>((resolve, reject) => {
         underWay.set(task.id, { onProgress, reject });
-        pool.run(task, limit === undefined ? {} : { signal: limit }).then(resolve, reject);
+        pool
+          .run(
+            { ...task, job: { ...task.job, scenario: withSharedPlaces(task.job.scenario) } },
+            limit === undefined ? {} : { signal: limit },
+          )
+          .then(resolve, reject);
       });
     } catch (error) {
       throw isOutOfMemory(error) ? outOfMemory(task.job.scenario) : fromThread(error);
@@ -56,6 +63,17 @@ export function createWorkerSimulator({ min, max }: Threads): Simulator {
     explain: (job, onProgress) => ask({ kind: "explain", id: started++, job }, onProgress),
     close: () => pool.destroy(),
   };
+}
+
+/** A message keeps the identity of objects, so equal neighbours are then copied to the thread once. */
+function withSharedPlaces(scenario: Scenario): Scenario {
+  let last: NodePlace | undefined;
+  const nodes = scenario.cluster.nodes.map((place) => {
+    let field: keyof NodePlace;
+    for (field in place) if (last?.[field] !== place[field]) last = place;
+    return last ?? place;
+  });
+  return { ...scenario, cluster: { ...scenario.cluster, nodes } };
 }
 
 /**

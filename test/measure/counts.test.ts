@@ -7,7 +7,7 @@ import { nodesAtEndProbe } from "../../src/measure/nodes-at-end.ts";
 import { everything } from "../../src/measure/part.ts";
 import { protocolCountsProbe } from "../../src/measure/protocol-counts.ts";
 import { windowedProbes } from "../../src/measure/windowed.ts";
-import { clusterOf, crash, dialled, hungUp, ids, relayed, start, version } from "./rig.ts";
+import { clusterOf, crash, dialled, hungUp, ids, relayed, start, version, withTable } from "./rig.ts";
 
 test("refused publications are grouped by prefix, the most frequent first", () => {
   const probe = countsProbe();
@@ -70,7 +70,9 @@ test.for([
   [[{}], 19, null],
   [[], 20, null],
 ])("with the faults %j, nodes at %i are reported with the sentinel's expiry %s", ([faults, end, sentinelExpired]) => {
-  const probe = nodesAtEndProbe({ cluster: { nodes: [1, 1, 1, 2, 2].map((cluster) => ({ cluster })) }, faults });
+  const probe = withTable((table) =>
+    nodesAtEndProbe({ cluster: { nodes: [1, 1, 1, 2, 2].map((cluster) => ({ cluster })) }, faults }, table),
+  );
   for (const [index, nodeId] of [0, 2, 3, 0].entries()) probe.nodeUp(0, index + 1, { nodeId });
   expect(probe.measurement().allStarted).toBe(false);
   probe.startsOver(0);

@@ -4,7 +4,7 @@ import { processorsProbe } from "../../src/measure/processors.ts";
 import { queueingProbe } from "../../src/measure/queueing.ts";
 import { saturationProbe } from "../../src/measure/saturation.ts";
 import { summarize } from "../../src/measure/statistics.ts";
-import { idle, instantPair, s, start } from "./rig.ts";
+import { idle, instantPair, s, start, withTable } from "./rig.ts";
 
 const queue = (kind: string, node: number, load: object) => ({
   kind,
@@ -13,7 +13,7 @@ const queue = (kind: string, node: number, load: object) => ({
 });
 
 test("a shared processor's work counts for a node only while that node is up", () => {
-  const [probe, load] = [processorsProbe({ nodes: 2 }), { ...idle }];
+  const [probe, load] = [withTable((table) => processorsProbe(2, table)), { ...idle }];
   for (const [event, time, busy] of [
     ["nodeUp", 10, 1],
     ["nodeDown", 20, 3],
@@ -25,7 +25,7 @@ test("a shared processor's work counts for a node only while that node is up", (
 });
 
 test("utilization is at most 1, and the backlog is the longest of a node's lives", () => {
-  const [probe, load] = [processorsProbe({ nodes: 3 }), { ...idle }];
+  const [probe, load] = [withTable((table) => processorsProbe(3, table)), { ...idle }];
   probe.nodeUp(0, 1, null, load);
   Object.assign(load, { busy: 99, backlog: 7 });
   for (const node of [1, 3]) probe.nodeDown(8, node);
@@ -37,7 +37,9 @@ test("utilization is at most 1, and the backlog is the longest of a node's lives
 const scenario = instantPair();
 /** The deadline is 5 s. */
 const saturationOf = (duration: number) =>
-  saturationProbe({ scenario: { ...scenario, duration }, timing: { hops: 1, round: 4 * s } });
+  withTable((table) =>
+    saturationProbe({ scenario: { ...scenario, duration }, timing: { hops: 1, round: 4 * s } }, table),
+  );
 
 test.for([
   [100, "backlog", 5],

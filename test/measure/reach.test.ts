@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { reachProbe } from "../../src/measure/reach.ts";
-import { between, clusterOf, degrade, ids, partition, start } from "./rig.ts";
+import { between, clusterOf, degrade, ids, partition, start, withTable } from "./rig.ts";
 
 const free = clusterOf(4);
 const line = clusterOf(4, { cluster: { nodes: 4, overlay: "line" } });
 
 function reachOf(faults: object[], scenario = free, hasOverlay = false) {
-  const probe = reachProbe({ scenario, hasOverlay });
+  const probe = withTable((table) => reachProbe({ scenario, hasOverlay }, table));
   for (const node of ids(4)) probe.nodeUp(0, node, { clientPeers: () => (node < 4 ? [node + 1] : []) });
   for (const effect of faults) probe.fault(1, effect, true);
   return probe;

@@ -1,4 +1,6 @@
 // Builds the events that tests feed to a probe, in place of a simulation.
+import { lifeEvents } from "../../src/measure/liveness.ts";
+import { NodeTable } from "../../src/measure/node-table.ts";
 import { addressOf } from "../../src/simulation/address.ts";
 import type { OverlayEvent, TracedInfo, TracedMessage } from "../../src/simulation/traced.ts";
 import { scenarioOf } from "./support.ts";
@@ -112,4 +114,17 @@ export const plain = (columns: Record<string, Iterable<unknown>>) =>
 export function rowsOf(columns: Record<string, Iterable<unknown>>): unknown[][] {
   const all = Object.values(plain(columns));
   return all[0]!.map((_, row) => all.map((column) => column[row]));
+}
+
+/** A probe that reads a table of nodes, together with that table, which gets each event first. */
+export function withTable(make) {
+  const table = new NodeTable(8);
+  const probe = make(table);
+  const both =
+    (name) =>
+    (...event) => {
+      table[name](...event);
+      probe[name]?.(...event);
+    };
+  return { ...probe, ...Object.fromEntries(lifeEvents.map((name) => [name, both(name)])) };
 }

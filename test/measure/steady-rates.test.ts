@@ -13,7 +13,7 @@ const every = (period: number) => ({ name: "sync", period: period * s });
 
 /** Two nodes that start at 1 s, settle at 5 s, and send 100 B/s until 100 s. */
 function steady({ timing = {}, phases = {}, window = {}, scenario = base, rateFrom = (_: number) => 100, ...run }) {
-  const uptime = new Uptime();
+  const uptime = new Uptime(100);
   start(uptime, [1, 2], s);
   const between = (from: number, to: number) => {
     const total = (rateFrom(from) * (to - from)) / s;
@@ -130,7 +130,7 @@ test.for([
 });
 
 test("uptime gives the mean number of live nodes, the start of four in five, and the last moment that any ran", () => {
-  const uptime = new Uptime();
+  const uptime = new Uptime(100);
   for (const node of ids(5)) uptime.nodeUp(10 * node, node);
   for (const node of [1, 2]) uptime.paused(55, node);
   uptime.resumed(56, 2);
@@ -148,7 +148,7 @@ test("uptime gives the mean number of live nodes, the start of four in five, and
 
 test("nodes that restart as a fault ends warm up again, but not those that start later", () => {
   const startingAt = (time: number) => {
-    const uptime = new Uptime();
+    const uptime = new Uptime(100);
     start(uptime, [1], time);
     return steady({ phases: fault, timing: { warmUp: 10 * s }, uptime }).traffic.from / s;
   };

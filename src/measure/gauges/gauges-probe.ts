@@ -13,25 +13,25 @@ const maxGauges = 16;
 export function gaugesProbe({ cluster, measure }: Scenario): Probe & { measurement(): GaugeMeasurement[] } {
   const size = { nodes: cluster.nodes.length, bin: measure.bin };
   const gauges = new Map(measure.gauges?.map((settings) => [settings.name, new Gauge(settings, size)]));
-  const live = new Set<number>();
   let excess: string | undefined;
 
-  const setLive = (time: Time, node: number, isLive: boolean): void => {
-    if (isLive) live.add(node);
-    else live.delete(node);
-    for (const gauge of gauges.values()) gauge.setLive(time, node, isLive);
-  };
+  const liveness = followLiveness(
+    (time, node, isLive) => {
+      for (const gauge of gauges.values()) gauge.setLive(time, node, isLive);
+    },
+    (time, node) => {
+      for (const gauge of gauges.values()) gauge.set(time, node, Number.NaN);
+    },
+  );
   const add = (time: Time, name: string): Gauge => {
     const gauge = new Gauge({ name, ...defaultGauge }, size);
-    for (const node of live) gauge.setLive(time, node, true);
+    for (let node = 1; node <= size.nodes; node++) if (liveness.isLive(node)) gauge.setLive(time, node, true);
     gauges.set(name, gauge);
     return gauge;
   };
 
   return {
-    ...followLiveness(setLive, (time, node) => {
-      for (const gauge of gauges.values()) gauge.set(time, node, Number.NaN);
-    }),
+    ...liveness,
     gauged(time, node, name, value) {
       // A probe must not throw into the user's code, which might swallow the error.
       if (gauges.size >= maxGauges && !gauges.has(name)) excess ??= name;

@@ -104,7 +104,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   }
 
   accept(end: StreamEnd): StreamHandler | null {
-    return this.target.accept?.(end) ?? null;
+    return this.target.accept?.(end, this.target) ?? null;
   }
 
   // The beginning

@@ -38,15 +38,15 @@ export function resolveNodeNames(
   const sites = knownSites ?? [];
   const ids = nodes.map((_, index) => index + 1);
   const named = new Map<string, number[]>(sites.map((site) => [site, []]));
-  for (const [index, { site }] of nodes.entries()) named.get(sites[site] ?? "")?.push(index + 1);
   // A group comes before a site of the same name: it is what the scenario's author named.
   const groups = new Map<string, number[]>();
-  for (const [index, { group }] of nodes.entries()) {
-    if (group === "") continue;
+  nodes.forEach(({ site, group }, index) => {
+    named.get(sites[site] ?? "")?.push(index + 1);
+    if (group === "") return;
     const members = groups.get(group) ?? [];
     members.push(index + 1);
     groups.set(group, members);
-  }
+  });
   for (const [group, members] of groups) named.set(group, members);
   named.set("all", ids);
   const known = [...new Set(["all", ...groups.keys(), ...sites])];

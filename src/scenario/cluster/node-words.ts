@@ -14,15 +14,17 @@ export interface NodeSite {
 /** One entry for each pair of group and site that has nodes, in the order of their first node. */
 export function nodeSitesOf(nodes: readonly NodePlace[], sites: readonly string[]): NodeSite[] {
   const found = new Map<string, NodeSite & { readonly nodes: number[] }>();
-  for (const [index, { group, site }] of nodes.entries()) {
-    const key = `${site} ${group}`;
-    let place = found.get(key);
-    if (place === undefined) {
-      place = { group, site: sites[site] ?? String(site), nodes: [] };
+  let ids: number[] = [];
+  nodes.forEach(({ group, site }, index) => {
+    const before = nodes[index - 1];
+    if (before?.site !== site || before.group !== group) {
+      const key = `${site} ${group}`;
+      const place = found.get(key) ?? { group, site: sites[site] ?? String(site), nodes: [] };
       found.set(key, place);
+      ids = place.nodes;
     }
-    place.nodes.push(index + 1);
-  }
+    ids.push(index + 1);
+  });
   return [...found.values()];
 }
 

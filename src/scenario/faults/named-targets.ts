@@ -12,6 +12,7 @@ export function namedTargets(
   names: NodeNames,
   nodes: readonly NodePlace[],
 ): { readonly faultTargets?: readonly NamedNodes[] } {
+  if (faults.length === 0) return {};
   const groups = new Set(["all", ...nodes.map(({ group }) => group)]);
   const faultTargets = [...new Set(textsIn(faults))].flatMap((name) => {
     const members = groups.has(name) || (/^[\d -]+$/.test(name) && !names.known.includes(name)) ? [] : names.seek(name);

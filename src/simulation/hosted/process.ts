@@ -51,6 +51,10 @@ const peerStates: readonly PeerState[] = ["alive", "suspect", "dead", "left"];
 /** Below this cost of a message, threads delay each other too little to matter, and each runs to its end. */
 const minInterleavedCost: Duration = millisecond;
 
+/** One function serves all processes, where a closure would cost each of them a hundred bytes. */
+const acceptStream: NonNullable<Endpoint["accept"]> = (end, { receiver }) =>
+  StreamChannel.accept(receiver as HostedProcess, end);
+
 /** One life of a node, of any protocol. It is that node's `Host`, and its UDP socket. */
 export class HostedProcess extends Process implements SystemHost, ClusterHost, StreamProcess, Channel, TracedNode {
   readonly life: number;
@@ -101,7 +105,7 @@ export class HostedProcess extends Process implements SystemHost, ClusterHost, S
 
   #openSockets(): void {
     this.endpoint.receiver = this;
-    this.endpoint.listen((end) => StreamChannel.accept(this, end));
+    this.endpoint.listen(acceptStream);
   }
 
   start(): void {
