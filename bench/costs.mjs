@@ -1,6 +1,6 @@
 // @ts-check
 // npm run bench -- costs [CASE …] [--rounds 5] [--against CHECKOUT] [--node PROGRAM] [--write]
-// What whole runs cost, beside the C++ model of a message (gossip/model.cpp) and the peers. `--write` puts the table into docs/performance.md.
+// What whole runs cost, beside the C++ model of a message (gossip/model.cpp). `--write` puts the table into docs/performance.md.
 // `--against` and `--node` run each case of CockroachDB with another checkout or another Node.js too, in turn, and print how that compares.
 import { mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, cpus, loadavg, tmpdir } from "node:os";
@@ -11,15 +11,28 @@ import { publish } from "../scripts/docs/outputs.mjs";
 import { buildModel } from "./gossip/against-model.mjs";
 import { median } from "./gossip/run-case.mjs";
 import { wholeNumber, words } from "./options.mjs";
-import { modelOfPeers, peers } from "./protocols/peers.mjs";
 import { modelCost, wholeRun } from "./whole-run.mjs";
 
 /** @typedef {import("./whole-run.mjs").Usage} Usage */
-/** @typedef {{ name: string, what: string, args: string, isDrawn?: boolean }} Case */
+/** @typedef {{ name: string, what: string, args: string, isDrawn?: boolean, command?: string }} Case */
 
 /** @type {readonly Case[]} */
 const cases = [
   { name: "quickstart", what: "10 nodes, with charts and page", args: "scenarios/quickstart.yaml", isDrawn: true },
+  {
+    name: "overlays-500",
+    what: "4 overlays of 500 nodes, 10 seeds, with charts and page",
+    command: "compare",
+    args: "bench/waiting/overlays.yaml --seeds 10",
+    isDrawn: true,
+  },
+  {
+    name: "overlays-10000",
+    what: "4 overlays of 10,000 nodes, with charts and page",
+    command: "compare",
+    args: "bench/waiting/overlays.yaml --vary cluster.overlay=ring,star,tree,random --set cluster.nodes=10000",
+    isDrawn: true,
+  },
   {
     name: "thirteen-regions",
     what: "195 nodes of 25.4 in 13 regions, 60 s",
@@ -71,10 +84,10 @@ try {
 function measure(program) {
   const models = [];
   for (let round = 1; round <= rounds; round++) {
-    for (const { name, args, isDrawn, ours, others } of results) {
+    for (const { name, args, isDrawn, command, ours, others } of results) {
       const all = [...args.split(" "), ...(isDrawn ? [] : ["--no-charts", "--no-html"])];
       models.push({ cost: modelCost(program) });
-      ours.push(wholeRun(all));
+      ours.push(wholeRun(all, { command }));
       if (hasOther && args.startsWith("scenarios/"))
         others.push(wholeRun(all, { checkout: options.against, node: options.node }));
       const times = [ours, others].flatMap((runs) => runs.at(-1)?.cpu.toFixed(1) ?? []);
@@ -86,7 +99,7 @@ function measure(program) {
 
 /** @type {(model: number) => void} */
 function report(model) {
-  const head = ["run", "cluster", "messages", "processor time", "wall time", "peak memory", "× model", "× peer"];
+  const head = ["run", "cluster", "messages", "processor time", "wall time", "peak memory", "× model"];
   const processor = cpus()[0]
     ?.model.replaceAll(/\((?:R|TM)\)/g, "")
     .replaceAll(/\s+/g, " ")
@@ -105,15 +118,7 @@ function report(model) {
 
 /** @type {(result: Case & { ours: Usage[] }, model: number) => string[]} */
 function rowOf({ name, what, isDrawn, ours }, model) {
-  const peer = new Map(Object.entries(peers)).get(name);
-  const toPeer = peer && (median(ours, "cpu") / peer.seconds) * (modelOfPeers / model);
-  return [
-    `\`${name}\``,
-    what,
-    ...cellsOf(ours),
-    isDrawn ? "" : (costOf(ours) / model).toFixed(0),
-    toPeer === undefined ? "" : toPeer.toPrecision(2),
-  ];
+  return [`\`${name}\``, what, ...cellsOf(ours), isDrawn ? "" : (costOf(ours) / model).toFixed(0)];
 }
 
 /** @type {(result: Case & { ours: Usage[], others: Usage[] }) => string[]} */
@@ -124,7 +129,8 @@ function comparisonOf({ name, ours, others }) {
 /** @type {(runs: Usage[]) => string[]} */
 function cellsOf(runs) {
   const times = ["cpu", "wall"].map((key) => median(runs, key)).map((time) => `${time.toFixed(time < 10 ? 1 : 0)} s`);
-  return [median(runs, "messages").toLocaleString("en"), ...times, `${median(runs, "mebibytes").toFixed(0)} MiB`];
+  const messages = median(runs, "messages");
+  return [messages === 0 ? "" : messages.toLocaleString("en"), ...times, `${median(runs, "mebibytes").toFixed(0)} MiB`];
 }
 
 /**

@@ -5,7 +5,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildModel } from "./gossip/against-model.mjs";
-import { modelOfPeers, peers } from "./protocols/peers.mjs";
 import { modelCost, wholeRun } from "./whole-run.mjs";
 
 /**
@@ -17,7 +16,8 @@ const cases = {
   push: { goal: "4 × the model", seconds: (model, messages) => (4 * model * messages) / 1e6, megabytes: 400 },
   "memberlist-256": {
     goal: "a tenth of the real library's",
-    seconds: (model) => (peers["memberlist-256"].seconds / 10) * (model / modelOfPeers),
+    // On a virtual clock it took 32 s, on a machine where the C++ model took 0.55 µs for a message.
+    seconds: (model) => (32 / 10) * (model / 0.55),
   },
   "memberlist-2000": { goal: "real time", seconds: () => 60, megabytes: 1000 },
 };

@@ -18,6 +18,8 @@ const maxSources = 32;
 export function diameterOf(nodes: number, edges: readonly (readonly [number, number])[]): number | null {
   const graph = new Graph(nodes, edges);
   if (sumBy(graph.search([1]), (level) => level.nodes.length) < nodes) return null;
+  // All nodes of a ring are equally central, so no search would rule out another.
+  if (graph.isRing()) return nodes >> 1;
   return nodes > exactUpTo ? longestFound(graph) : longest(graph, nodes);
 }
 
@@ -111,6 +113,11 @@ class Graph {
       this.#neighbours[free[a]!++] = b;
       this.#neighbours[free[b]!++] = a;
     }
+  }
+
+  /** The graph must be connected. */
+  isRing(): boolean {
+    return this.#begin.every((begin, node) => node === 0 || begin === 2 * (node - 1));
   }
 
   /**

@@ -93,3 +93,9 @@ test("`descriptors: false` says so where it changes the answer", async () => {
   expect(await remarks("cluster.overlay=self-organizing")).toContain("changes the times");
   expect(await remarks("cluster.overlay=star")).toBe("");
 });
+
+test("the hub of a large star takes a node back each time that it restarts", () => {
+  const faults = "faults=[{ at: 1 s, crash: 7, restart: 1 s }, { at: 5 s, crash: 7, restart: 1 s }]";
+  const { connections } = simulate(scenarioWith("cluster.overlay=star", "cluster.nodes=50", faults)).measurements;
+  expect([connections.duplicate, connections.overlay.edges.length]).toEqual([0, 49]);
+});

@@ -39,6 +39,10 @@ test("a failed gate is red, unfolded and first, with its metric", async () => {
   const result = await (await grown(5))();
   expectFailure(result);
   expect(JSON.parse(result.json).scenarios[0].outcome).toBe("changed");
+  const afterTable = result.out.trimEnd().split("\n\n").at(-1).split("\n");
+  expect(afterTable.filter((line) => !/gossipsim |^report/.test(line))).toEqual(
+    [/worse by more than 5 %/, /changed since/, /payload bytes: infos/].map((words) => expect.stringMatching(words)),
+  );
 });
 
 test("--strict fails an undecided gate in every report, and renames nothing", async () => {

@@ -23,6 +23,16 @@ describe("NodeSet", () => {
     expect([set.has(2), set.ids(), set.size]).toEqual([false, [1], 1]);
   });
 
+  test("agrees with a Set while it grows to a hub's size and shrinks again", () => {
+    const [set, model] = [new NodeSet(3), new Set<number>()];
+    for (let step = 0; step < 400; step++) {
+      const id = (step * 37) % 100;
+      if (model.delete(id)) set.remove(id);
+      else for (const one of [set, model]) one.add(id);
+      expect([set.has(id), set.has(0), set.ids()]).toEqual([model.has(id), model.has(0), [...model]]);
+    }
+  });
+
   test("N2: a node that is added twice takes two places", () => {
     const set = new NodeSet(3);
     set.add(1);

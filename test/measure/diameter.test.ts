@@ -82,3 +82,13 @@ it("the diameter is found wherever its ends lie among the ids", () => {
       ),
     ).toBe(79);
 });
+
+it.each([
+  [3, 1],
+  [7, 3],
+  [8, 4],
+  [10_000, 5000],
+])("a ring of %i nodes has the diameter %i, unless it is cut", (nodes, diameter) => {
+  const ring = Array.from({ length: nodes }, (_, index) => [index + 1, ((index + 1) % nodes) + 1] as const);
+  expect([diameterOf(nodes, ring), diameterOf(nodes, ring.slice(1))]).toEqual([diameter, nodes - 1]);
+});

@@ -1,3 +1,5 @@
+import { appended, manyPeers } from "./peer-lists.ts";
+
 /**
  * The nodes on one side of a node's connections (N1 to N3). A connection whose other node is not known yet takes a
  * place as a placeholder. The maximum is not enforced: callers can exceed it.
@@ -6,8 +8,9 @@
  */
 export class NodeSet {
   maxSize: number;
-  /** In order of joining. There are too few for an index to pay off. */
-  #ids: readonly number[] = [];
+  /** In order of joining. */
+  #ids: number[] = [];
+  #index: Set<number> | null = null;
   #placeholders = 0;
 
   constructor(maxSize: number) {
@@ -23,7 +26,7 @@ export class NodeSet {
   }
 
   has(nodeId: number): boolean {
-    return this.#ids.includes(nodeId);
+    return this.#index?.has(nodeId) ?? this.#ids.includes(nodeId);
   }
 
   /** In order of joining. */
@@ -34,7 +37,9 @@ export class NodeSet {
   /** N2: a node that is in already takes one more place. */
   add(nodeId: number): void {
     if (this.has(nodeId)) this.#placeholders++;
-    else this.#ids = this.#ids.concat(nodeId);
+    else this.#ids = appended(this.#ids, nodeId);
+    if (this.#ids.length >= manyPeers) this.#index ??= new Set(this.#ids);
+    this.#index?.add(nodeId);
   }
 
   /**
@@ -44,6 +49,7 @@ export class NodeSet {
     const index = this.#ids.indexOf(nodeId);
     if (index < 0) this.#releasePlaceholder();
     else this.#ids = this.#ids.toSpliced(index, 1);
+    this.#index?.delete(nodeId);
   }
 
   addPlaceholder(): void {

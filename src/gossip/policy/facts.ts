@@ -62,7 +62,7 @@ export class Facts implements NodeFacts {
   }
 
   admitted(): readonly Peer[] {
-    return this.#node.server.connectedNodes();
+    return [...this.#node.server.connectedNodes()];
   }
 
   isDialled(address: string): boolean {

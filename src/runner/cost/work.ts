@@ -25,6 +25,12 @@ const cost = {
 /** How long updates that are published together keep a cluster busy. */
 const burst = 300 * millisecond;
 
+/** The share of a node's cost that is spent before virtual time begins. */
+const built = 0.05;
+
+/** How long a node takes to open its connections. */
+const connecting = 50 * millisecond;
+
 /** How long most clusters take to form, once their nodes have started. */
 const usualJoin = 3 * second;
 
@@ -92,9 +98,11 @@ function cumulativeWork(scenario: Scenario): (time: Time, formed: number) => num
       span: replay.at(-1)?.at ?? 0,
       work: replay.length * nodes * deliveryCost(scenario, 1),
     });
+  // Nodes that need nobody's address are busiest as they start. The others go on to look for peers.
+  const setUp = cluster.start.within + (cluster.descriptors ? second : connecting);
   return (time, formed) =>
     cost.run +
-    nodes * cost.node[family] * Math.min(1, time / (cluster.start.within + second)) +
+    nodes * cost.node[family] * Math.min(1, built + time / setUp) +
     (nodes * cost.idle[family] * time) / tick +
     formed * sumBy(sources, ({ at, every, span, work }) => work * repetitions(time - at, every, span));
 }
