@@ -6,17 +6,17 @@ import { clocksProbe, type WallTime } from "./clocks.ts";
 import { type AccountDeadlines, deadlinesOf } from "./deadlines.ts";
 import { type KeyClasses, keyClassesOf } from "./measured-keys.ts";
 import type { Measurements } from "./measurements.ts";
-import { NodeTable } from "./node-table.ts";
 import { queueingProbe } from "./queueing.ts";
 import { type Reach, reachProbe } from "./reach.ts";
 import { saturationProbe } from "./saturation.ts";
 import type { Closing } from "./spread/deliveries.ts";
+import { StateTable } from "./state-table.ts";
 
 /** The circumstances under which deliveries are judged, shared by all parts of a run. */
 export interface Conditions {
   /** They go after the probes that use these conditions, so that a node that is going down still counts as live. */
   readonly probes: readonly Probe[];
-  readonly table: NodeTable;
+  readonly table: StateTable;
   /** The cluster of each node, by its id - 1. */
   readonly clusters: readonly number[];
   readonly bound: PathBound;
@@ -32,7 +32,7 @@ export interface Conditions {
 
 export function conditionsOf(driver: Driver): Conditions {
   const { scenario } = driver;
-  const table = new NodeTable(scenario.cluster.nodes.length);
+  const table = new StateTable(scenario.cluster.nodes.length);
   const reach = reachProbe(driver, table);
   const paths = boundProbe(scenario);
   const saturation = saturationProbe(driver, table);

@@ -1,7 +1,7 @@
 import type { Time } from "../kernel/time.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
-import type { NodeTable } from "./node-table.ts";
+import type { StateTable } from "./state-table.ts";
 
 /** The state of the nodes when a run ends: the evidence for why it did not converge. */
 export interface NodesAtEnd {
@@ -20,7 +20,7 @@ export interface NodesAtEnd {
 
 export function nodesAtEndProbe(
   { cluster: { nodes }, faults }: Scenario,
-  table: NodeTable,
+  table: StateTable,
 ): Probe & { measurement(): NodesAtEnd } {
   let down = nodes.length;
   let allStarted = false;

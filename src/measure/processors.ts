@@ -2,11 +2,11 @@ import type { Time } from "../kernel/time.ts";
 import type { ProcessorLoad } from "../simulation/processor.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { ProcessorsMeasurement } from "./measurements.ts";
-import type { NodeTable } from "./node-table.ts";
+import type { StateTable } from "./state-table.ts";
 import { summarize } from "./statistics.ts";
 
 /** Each node's processor utilization while it was up. A shared processor counts for each of its nodes. */
-export function processorsProbe(nodes: number, table: NodeTable): Probe & { measurement(): ProcessorsMeasurement } {
+export function processorsProbe(nodes: number, table: StateTable): Probe & { measurement(): ProcessorsMeasurement } {
   // By node id. Each life subtracts the readings at its start, and adds those at its end.
   const [busy, up, isOpen] = [new Float64Array(nodes + 1), new Float64Array(nodes + 1), new Uint8Array(nodes + 1)];
   const earlier = new Map<number, Set<ProcessorLoad>>();

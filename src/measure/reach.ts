@@ -6,8 +6,8 @@ import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedNode } from "../simulation/traced.ts";
 import { isRerouted } from "./impact/active-fault.ts";
-import type { NodeTable } from "./node-table.ts";
 import { cutsOf } from "./recording/cuts.ts";
+import type { StateTable } from "./state-table.ts";
 
 /** Which live nodes can reach each other over connections that work: now, or when the run ended. */
 export interface Reach {
@@ -24,7 +24,7 @@ export interface Reach {
 }
 
 /** The nodes themselves take seconds to notice that a connection is dead, so the faults are consulted as well. */
-export function reachProbe({ scenario, hasOverlay }: Driver, table: NodeTable): Probe & Reach {
+export function reachProbe({ scenario, hasOverlay }: Driver, table: StateTable): Probe & Reach {
   const pausedSince = new Map<number, Time>();
   const frozenBefore = (time = Number.POSITIVE_INFINITY) =>
     new Set([...pausedSince].flatMap(([node, since]) => (table.isLive(node) && since < time ? node : [])));

@@ -4,7 +4,7 @@ import type { Driver } from "../simulation/driver.ts";
 import type { ProcessorLoad } from "../simulation/processor.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { derivedDeadlines } from "./deadlines.ts";
-import type { NodeTable } from "./node-table.ts";
+import type { StateTable } from "./state-table.ts";
 
 /** The saturated links or processors of one kind, and the worst of them. */
 export interface Saturation extends Pick<LimitedQueue, "ends"> {
@@ -29,7 +29,7 @@ export const maxBusyShare = 0.8;
  */
 export function saturationProbe(
   { scenario, timing }: Driver,
-  table: NodeTable,
+  table: StateTable,
 ): Probe & { measurement(): Saturation[] } {
   const limit = Math.max(2 * second, Math.min(derivedDeadlines(scenario, timing).delivery, scenario.duration / 2));
   const found = new Map<Saturation["kind"], Saturation>();

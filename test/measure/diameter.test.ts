@@ -57,7 +57,8 @@ describe("the diameter of the overlay", () => {
   });
 
   it("is exact when every node needs a search, and these take several rounds", () => {
-    expect(diameterOf(101, [...line(101), [101, 1]])).toBe(50);
+    // The repeated edge keeps it from being recognized as a ring.
+    expect(diameterOf(101, [...line(101), [101, 1], [1, 2]])).toBe(50);
   });
 
   it("is found from the ends of a graph that is too large to search from every node", () => {

@@ -1,6 +1,6 @@
 // Builds the events that tests feed to a probe, in place of a simulation.
 import { lifeEvents } from "../../src/measure/liveness.ts";
-import { NodeTable } from "../../src/measure/node-table.ts";
+import { StateTable } from "../../src/measure/state-table.ts";
 import { addressOf } from "../../src/simulation/address.ts";
 import type { OverlayEvent, TracedInfo, TracedMessage } from "../../src/simulation/traced.ts";
 import { scenarioOf } from "./support.ts";
@@ -118,7 +118,7 @@ export function rowsOf(columns: Record<string, Iterable<unknown>>): unknown[][] 
 
 /** A probe that reads a table of nodes, together with that table, which gets each event first. */
 export function withTable(make) {
-  const table = new NodeTable(8);
+  const table = new StateTable(8);
   const probe = make(table);
   const both =
     (name) =>

@@ -51,7 +51,7 @@ describe("the summary line", () => {
     ["ok", "as recorded"],
     ["tolerated", "within tolerance: worse: payload +0.1 %"],
     ["beyond-tolerance", "different: hops.max +25 %"],
-    ["better", "better: wire bytes -14.3 %"],
+    ["better", "better: wire bytes -14.3 %; most in stamps"],
     ["worse", "worse: start-up 1.32 s → never"],
     ["violated-expectation", "violates bytes.total at most 500 KB; different: redundancy +24 %"],
     ["failed-run", "1 of 3 runs failed"],
@@ -251,7 +251,7 @@ describe("Markdown", () => {
   test("is complete if there is room", () => {
     const text = checkedMarkdown([hugeCheck("huge", 3000)], "none", 1024 * 1024);
     expect(text).not.toContain("too long");
-    expect(text.match(/infos\.bytes\.key-/g)).toHaveLength(3000);
+    expect(text.match(/\| `infos\.bytes\.key-/g)).toHaveLength(3000);
   });
 });
 

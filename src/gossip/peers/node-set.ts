@@ -1,4 +1,7 @@
-import { appended, manyPeers } from "./peer-lists.ts";
+import { appended } from "../store/short-list.ts";
+
+/** Most nodes have far fewer connections, for which an index is slower than a search. The hub of a star has thousands. */
+export const manyPeers = 32;
 
 /**
  * The nodes on one side of a node's connections (N1 to N3). A connection whose other node is not known yet takes a

@@ -142,7 +142,7 @@ export const clusterSchema = mapping({
   descriptors: booleanOr("auto")
     .prefault(defaults.descriptors)
     .describe(
-      "Whether nodes publish their descriptors (their addresses). Without them a run is far quicker, and membership is not measured. `auto` leaves them out only [where they do not matter](performance.md#leaving-out-descriptors).",
+      "Whether nodes publish their descriptors (their addresses). Without them a run is far quicker, and membership is not measured. `auto` leaves them out only where they do not matter (performance.md#leaving-out-descriptors).",
     ),
   autoSentinel: boolean()
     .prefault(defaults.autoSentinel)

@@ -58,7 +58,7 @@ bytes.stamps    300,000 B  →  100,000 B  -195 KiB  -66.7 %  better
     <testcase classname="better" name="baseline: overlay"/>
     <testcase classname="better" name="baseline: other metrics"/>
     <testcase classname="better" name="baseline: course">
-      <failure type="baseline" message="better: wire bytes -14.3 %">better: wire bytes -14.3 %
+      <failure type="baseline" message="better: wire bytes -14.3 %; most in stamps">better: wire bytes -14.3 %; most in stamps
 payload bytes: stamps -195 KiB
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>

@@ -8,7 +8,7 @@ import { LivenessProbe } from "./liveness.ts";
  * The present state of every node, for probes that would otherwise each keep a copy. It follows a run beyond its end,
  * so a probe that reports on the end must read it in `ended`.
  */
-export class NodeTable extends LivenessProbe {
+export class StateTable extends LivenessProbe {
   /** The nodes that have been up, in the order of their first start. */
   readonly started: number[] = [];
   wasAnyDown = false;
