@@ -15,7 +15,8 @@ network:
   loss: 1 %
 
 workload:                             # each value becomes an item for the protocol's `publish`
-  - { key: config, size: 100 B, from: 1, at: 1 s, every: 4 s }
+  - { key: config, size: 100 B, from: 1, at: 1 s, burst: { count: 3, spacing: 4 s } }
 
-expect:
+expect:                               # `gossipsim explore FILE --faults --allow-code` looks for bugs
+  invariants: converge                # all nodes end with the same `host.state`
   dissemination.t100: { max: 3 s }

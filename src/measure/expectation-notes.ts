@@ -20,11 +20,19 @@ interface Evidence {
 }
 
 /** Why the value of an expectation is provisional or missing; null if there is nothing to add. */
-export function noteOn({ metric, scope, max }: Expectation, found: ExpectedValue, evidence: Evidence): string | null {
+export function noteOn(
+  { metric, scope, min, max }: Expectation,
+  found: ExpectedValue,
+  evidence: Evidence,
+): string | null {
   const { scenario, whole, spread, unsteady } = evidence;
   if ("why" in found && found.why === "ended") return null;
   const gauge = gaugeIn(metric);
-  if (gauge !== undefined) return found.value === null ? whyUnconverged(gauge, whole) : null;
+  if (gauge !== undefined) {
+    if (found.value === null) return whyUnconverged(gauge, whole);
+    const isMet = found.value >= (min ?? -Infinity) && found.value <= (max ?? Infinity);
+    return isMet ? null : (whole.gauges?.find(({ name }) => name === gauge)?.holders ?? null);
+  }
   const before = metric === "recovery.bytes" ? whole.bytes.unsteadyBeforeFaults : undefined;
   if (before !== undefined) return `no steady rate before the fault: ${formatUnsteady(before, scenario, "fault")}`;
   if (metric.startsWith("steady.") || (metric === "recovery.bytes" && whole.bytes.steadyBeforeFaults !== null)) {

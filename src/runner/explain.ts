@@ -12,7 +12,9 @@ import { DisseminationProbe } from "../measure/spread/dissemination.ts";
 import type { MetricName } from "../scenario/metrics/catalog.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type RunOptions, resumableRun } from "../simulation/run.ts";
+import type { GivenCode } from "./code/user-code.ts";
 import { driverOf } from "./drivers.ts";
+import { withinEventLimit } from "./event-limit.ts";
 import { withinHeapLimit } from "./out-of-memory.ts";
 import { resumableTrial, type Trial } from "./trial.ts";
 
@@ -52,6 +54,8 @@ export interface ExplainJob<Asked extends Question = Question> {
   readonly scenario: Scenario;
   readonly seed: number;
   readonly question: Asked;
+  /** Only for a job that stays in this thread. */
+  readonly given?: GivenCode;
 }
 
 type OnProgress = (time: number, membership: number) => void;
@@ -64,14 +68,14 @@ export function explain<Asked extends Question>(
   job: ExplainJob<Asked>,
   onProgress: OnProgress,
 ): Resumable<Answer<Asked>>;
-export function* explain({ scenario, seed, question }: ExplainJob, onProgress: OnProgress): Resumable<Answer> {
+export function* explain({ scenario, seed, question, given }: ExplainJob, onProgress: OnProgress): Resumable<Answer> {
   const options = {
     seed,
-    onProgress: (time: number, membership: number) => onProgress(time, membership),
+    onProgress: withinEventLimit(scenario, (time, membership) => onProgress(time, membership)),
     onGrowth: withinHeapLimit(scenario),
   };
-  if (question.about === "trial") return yield* resumableTrial(scenario, { ...options, wire: question.wire });
-  const driver = driverOf(scenario);
+  if (question.about === "trial") return yield* resumableTrial(scenario, { ...options, wire: question.wire }, given);
+  const driver = driverOf(scenario, given);
   switch (question.about) {
     case "key": {
       const probe = spreadProbe(scenario, question);

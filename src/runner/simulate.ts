@@ -3,7 +3,7 @@ import { measure } from "../measure/measure.ts";
 import { maxRecordedNodes, recorder } from "../measure/recording/recorder.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Inspection } from "../simulation/inspection.ts";
-import { type RunOptions, resumableRun } from "../simulation/run.ts";
+import { type RunOptions, resumableRun, runUntilError } from "../simulation/run.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { driverOf } from "./drivers.ts";
 import { withinEventLimit } from "./event-limit.ts";
@@ -29,7 +29,7 @@ export function* resumableSeed(
   driver = driverOf(job.scenario, job.given),
 ): Resumable<SimulationResult> {
   const { options, result } = observed(driver, job, onProgress, writers);
-  const { events } = yield* resumableRun(driver, options);
+  const { events } = yield* (job.endsAtError ? runUntilError : resumableRun)(driver, options);
   return result(events);
 }
 

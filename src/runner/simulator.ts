@@ -54,6 +54,8 @@ export interface SimulationJob {
   /** How often to write down what each node knows; without it never. */
   readonly statusInterval?: Duration | undefined;
   readonly halt?: HaltFlag;
+  /** An error of the user's code ends the run with the results so far, instead of rejecting. */
+  readonly endsAtError?: boolean;
 }
 
 export interface SimulationResult {

@@ -6,7 +6,9 @@ import { type MetricValues, runMetrics } from "../measure/metric-values.ts";
 import { allVerdicts } from "../report/run/report.ts";
 import type { BoundVerdict } from "../report/run/verdicts.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { unproven } from "../simulation/convergence.ts";
 import { type RunOptions, resumableRun } from "../simulation/run.ts";
+import type { GivenCode } from "./code/user-code.ts";
 import { driverOf } from "./drivers.ts";
 
 /** What a search needs to know about a run. */
@@ -22,6 +24,8 @@ export interface Trial {
   readonly metrics: MetricValues | null;
   /** The metrics that are only lower bounds; absent: none. */
   readonly censored?: readonly string[];
+  /** Absent when the run crashed. */
+  readonly events?: number;
   /** What happened in it; see coverage.ts. */
   readonly situations: readonly string[];
 }
@@ -33,17 +37,22 @@ export interface Failure {
 }
 
 /** Runs a scenario with one seed. A crash of the simulation is a failure like any other. */
-export function* resumableTrial(scenario: Scenario, options: Omit<RunOptions, "probes">): Resumable<Trial> {
+export function* resumableTrial(
+  scenario: Scenario,
+  options: Omit<RunOptions, "probes">,
+  given?: GivenCode,
+): Resumable<Trial> {
   const coverage = coverageProbe();
-  const driver = driverOf(scenario);
+  const driver = driverOf(scenario, given);
   const measured = measure(driver);
+  let events: number;
   try {
-    yield* resumableRun(driver, { ...options, probes: [...measured.probes, coverage] });
+    ({ events } = yield* resumableRun(driver, { ...options, probes: [...measured.probes, coverage] }));
   } catch (error) {
     const { name, message, stack } = error as Error;
     // An error in the user's code has its line in the message; its stack is the simulator's.
     const text = error instanceof UserError ? message : (stack ?? message);
-    const failure = { name: `${name}: ${message.replace(/\d+/g, "#")}`, text };
+    const failure = { name: `${name}: ${message.replace(/ at [\d.]+ \S+:/, ":").replace(/\d+/g, "#")}`, text };
     return { failures: [failure], strain: Number.POSITIVE_INFINITY, metrics: null, situations: coverage.situations() };
   }
   const measurements = measured.measurements();
@@ -59,6 +68,7 @@ export function* resumableTrial(scenario: Scenario, options: Omit<RunOptions, "p
       })),
     strain: Math.max(0, ...verdicts.flatMap(({ bounds }) => bounds.map(strainOf))),
     ...runMetrics(measurements),
+    events,
     situations: coverage.situations(),
   };
 }
@@ -70,6 +80,11 @@ const missingSuffix = " is missing";
 
 export function isMissingEvent(failure: Failure | undefined): boolean {
   return failure?.name.endsWith(missingSuffix) ?? false;
+}
+
+/** Whether the run had nothing to judge, as when the only publisher was down. */
+export function isUnproven({ text }: Failure): boolean {
+  return text.includes(unproven) || /: no (?:update was due|info was published)/.test(text);
 }
 
 /** An event that never happens is a different failure from a late one. */

@@ -113,6 +113,7 @@ export function resolve(
     seeds: resolveSeeds(declared, problems),
     duration: declared.duration,
     stop: declared.stop ?? null,
+    ...(declared.maxEvents !== undefined && { maxEvents: declared.maxEvents }),
     cluster,
     network,
     host,

@@ -27,6 +27,8 @@ export interface Scenario extends WithRemarks {
   readonly duration: Duration;
   /** Ends a run `settle` after membership is complete and the faults are over. */
   readonly stop: { readonly when: "membership"; readonly settle: Duration } | null;
+  /** A run is abandoned after so many events. Unlike a limit on time, this ends the same runs on every machine. */
+  readonly maxEvents?: number;
   readonly cluster: Cluster;
   readonly network: NetworkSettings;
   readonly host: HostSettings;

@@ -69,6 +69,9 @@ export const scenarioSchema = mapping({
   })
     .exactOptional()
     .describe("Ends a run before its duration is over."),
+  maxEvents: whole(10_000, Number.MAX_SAFE_INTEGER)
+    .exactOptional()
+    .describe("Fails a run after about this many events, before a message storm fills the memory."),
   cluster: clusterSchema.describe("The nodes, how they start, and how they find each other."),
   network: networkSchema.describe("Latency, bandwidth, loss and transport."),
   host: hostSchema.prefault({}).describe("Processing costs and scheduling."),

@@ -15,9 +15,9 @@ export const unproven = "nothing shows it";
 interface Holdings {
   readonly id: number;
   readonly since: Time;
-  /** By key: the time of its version. */
-  readonly versions: Map<string, number>;
-  readonly members: Set<number>;
+  /** By key: the time of its version. Both collections are made on first use. */
+  versions: Map<string, number> | null;
+  members: Set<number> | null;
   isPaused: boolean;
 }
 
@@ -47,7 +47,7 @@ export class ConvergenceCheck implements Probe {
   }
 
   nodeUp(since: Time, id: number): void {
-    this.#processes.set(id, { id, since, versions: new Map(), members: new Set([id]), isPaused: false });
+    this.#processes.set(id, { id, since, versions: null, members: null, isPaused: false });
   }
 
   nodeDown(_: Time, id: number): void {
@@ -63,9 +63,10 @@ export class ConvergenceCheck implements Probe {
   }
 
   viewChanged(_: Time, id: number, peer: number, state: PeerState): void {
-    const { members } = this.#holdingsOf(id);
-    if (isMemberState(state)) members.add(peer);
-    else members.delete(peer);
+    const holdings = this.#holdingsOf(id);
+    holdings.members ??= new Set();
+    if (isMemberState(state)) holdings.members.add(peer);
+    else holdings.members.delete(peer);
   }
 
   stateOffered(): void {
@@ -73,11 +74,13 @@ export class ConvergenceCheck implements Probe {
   }
 
   replaced(_: Time, id: number): void {
-    for (const { members } of this.#processes.values()) members.delete(id);
+    for (const { members } of this.#processes.values()) members?.delete(id);
   }
 
   stored(_: Time, id: number, { key, peerId, record, ttlStamp }: TracedInfo): void {
+    if (this.#hasStates) return;
     const [origin, time] = [this.#holdingsOf(id), Number(record.time)];
+    origin.versions ??= new Map();
     origin.versions.set(key, time);
     this.#hasDeliveries ||= peerId !== 0;
     if (peerId !== 0) return;
@@ -102,15 +105,22 @@ export class ConvergenceCheck implements Probe {
       const latest = dueOf(versions, end - measure.settle);
       const isOwed = ({ expires, origin }: Published) =>
         expires > end && !origin.isPaused && this.#processes.get(origin.id) === origin;
-      return latest.length > 0 && latest.every(isOwed) ? [{ key, ...assertDefined(latest[0]) }] : [];
+      // A value that has outlived its publisher on every node is owed to none, but shows convergence all the same.
+      const hasSpread = ({ time, expires }: Published) =>
+        expires > end && running.length > 1 && running.every((node) => (node.versions?.get(key) ?? -1) >= time);
+      return latest.length > 0 && (latest.every(isOwed) || latest.every(hasSpread))
+        ? [{ key, ...assertDefined(latest[0]) }]
+        : [];
     });
     if (running.length === 0) return "no node runs at the end";
     if (due.length === 0 && !cluster.descriptors && !this.#hasStates)
       return `${unproven}: no running node published a lasting value ${formatDuration(measure.settle)} or more before the end`;
     for (const { id, since, members, versions } of running) {
-      const stranger = cluster.descriptors ? running.find((other) => !members.has(other.id)) : undefined;
+      const stranger = cluster.descriptors
+        ? running.find((other) => other.id !== id && !members?.has(other.id))
+        : undefined;
       if (stranger !== undefined) return `node ${id} does not know node ${stranger.id} at the end`;
-      const lacked = due.find(({ key, time }) => (versions.get(key) ?? -1) < time);
+      const lacked = due.find(({ key, time }) => (versions?.get(key) ?? -1) < time);
       if (lacked === undefined) continue;
       if (!this.#hasDeliveries && isUsersProtocol(protocol) && !mayCall(protocol, "deliver"))
         return "the code calls neither host.state nor host.deliver, so there is nothing to compare";

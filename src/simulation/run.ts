@@ -59,6 +59,26 @@ export function* resumableRun(driver: Driver, options: RunOptions): Resumable<Ru
 
 export const run = blocking(resumableRun);
 
+/** Like `resumableRun`, but a `UserError` only ends the run, so that the probes can show what led to it. */
+export function* runUntilError(driver: Driver, options: RunOptions): Resumable<RunResult> {
+  const { world, scheduler, isOver, resumableFinish } = begin(driver, options);
+  let drains = true;
+  try {
+    yield* runEvents(world, driver.scenario.duration, isOver);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    drains = false;
+  }
+  const result = { endTime: scheduler.now, events: scheduler.executed };
+  try {
+    yield* resumableFinish({ drains });
+  } catch (error) {
+    // Code that has failed may fail again when it is asked for its state, after the other probes have ended.
+    if (!(error instanceof UserError && world.hasEnded)) throw error;
+  }
+  return result;
+}
+
 /** A run before its first event. */
 export interface BegunRun {
   readonly scheduler: Scheduler;

@@ -24,6 +24,7 @@ import { runCheck } from "./run-check.ts";
  * Rejects with an `AssertionError`, which holds the results and a command that replays the worst seed, if `expect` is
  * violated, your code throws, a delivery is missed that `expect` does not allow, the cluster did nothing, or the
  * comparison with `baseline` fails as in `gossipsim check --strict`. A mistake in the scenario gives a `ScenarioError`.
+ * With `explore`, it also rejects if invented faults cause a failure.
  *
  * @example
  * test("gossip stays within its budget", () => assertScenario("gossip.yaml", { baseline: true }));
@@ -50,6 +51,11 @@ export async function assertScenario(
   const result = await runCheck(check, folder, { ...options, update });
   const message = failureMessage(scenario, result, { ...options, update });
   if (message !== null) throw failure(message, result.cause);
+  if (options.explore) {
+    const { findBug } = await import("./find-bug.ts");
+    const found = await findBug(scenario, originOf(plain), options, cwd);
+    if (found !== null) throw failure(found);
+  }
   if (update && folder !== null) {
     const record = notNull(result.record);
     if (options.update === undefined) claimBaseline(folder, record);

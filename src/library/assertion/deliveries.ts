@@ -2,6 +2,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import { noDeliverCall } from "../../report/delivery.ts";
 import type { Run } from "../../report/run/report.ts";
 import { measureWindow } from "../../scenario/measure-window.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -31,7 +32,7 @@ export function deliveryFailures(scenario: Scenario, runs: readonly Run[], allow
 
 function whyEmpty(
   scenario: Scenario,
-  { nodes, nodesAtEnd, workload, dissemination, bytes, faults }: Measurements,
+  { nodes, nodesAtEnd, workload, dissemination, bytes, faults, comparesStates, neverDelivers }: Measurements,
 ): string | null {
   const expectsNo = (...metrics: string[]) =>
     scenario.expect.some(({ metric, max, scope }) => metrics.includes(metric) && max === 0 && isWhole(scope));
@@ -43,7 +44,11 @@ function whyEmpty(
   if (new Set(paused).size === nodes) return "every node is paused at the end";
   if (hasOwnKeys(scenario) && (dissemination.published === 0 || (workload?.kinds === 0 && !scenario.measure.keys)))
     return expectsNo("dissemination.published", "workload.updates") ? null : "none of your keys was published";
-  const isIdle = dissemination.published > 0 ? dissemination.deliveries === 0 : bytes.messages === 0;
+  const isJudgedByValues =
+    comparesStates || (neverDelivers && scenario.expect.some(({ metric }) => metric.startsWith("gauge.")));
+  if (neverDelivers && !isJudgedByValues && nodes > 1) return noDeliverCall;
+  const isIdle =
+    dissemination.published > 0 && !isJudgedByValues ? dissemination.deliveries === 0 : bytes.messages === 0;
   return nodes > 1 && isIdle ? "nothing reached another node" : null;
 }
 
@@ -66,7 +71,8 @@ function limitsLosses({ metric, min, max, share, scope }: Scenario["expect"][num
 }
 
 /** The missed deliveries of those keys whose losses `expect` does not limit itself. */
-function unexpectedMisses(scenario: Scenario, { dissemination }: Measurements): number {
+function unexpectedMisses(scenario: Scenario, { dissemination, comparesStates, neverDelivers }: Measurements): number {
+  if (comparesStates || neverDelivers) return 0;
   const limited = scenario.expect
     .filter((expectation) => limitsLosses(expectation, scenario))
     .map(({ scope }) => scope.keys ?? "*");

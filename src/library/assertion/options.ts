@@ -16,10 +16,22 @@ export interface AssertScenarioOptions extends LoadOptions, Omit<SimulateAllOpti
   readonly strict?: boolean;
   /** Passes a run that publishes or delivers nothing, or ends with every node down. */
   readonly allowEmpty?: boolean;
+  /**
+   * Once all else passes, searches for a failure under invented faults, as `gossipsim explore --faults` does. The error
+   * then holds the shrunk scenario.
+   */
+  readonly explore?:
+    | boolean
+    | {
+        /** The most runs of the search; 200 by default. */
+        readonly runs?: number;
+        /** The seed of the search; 1 by default. */
+        readonly seed?: number;
+      };
 }
 
 const names = Object.keys({
-  ...{ set: 0, seed: 0, baseline: 0, update: 0, strict: 0, allowEmpty: 0, jobs: 0, signal: 0 },
+  ...{ set: 0, seed: 0, baseline: 0, update: 0, strict: 0, allowEmpty: 0, explore: 0, jobs: 0, signal: 0 },
   ...{ allowCode: 0, app: 0, protocol: 0, protocolOptions: 0, policy: 0, policyOptions: 0 },
 } satisfies Record<keyof AssertScenarioOptions, 0>);
 
@@ -40,6 +52,23 @@ export function checkOptions(options: AssertScenarioOptions): void {
       throw new TypeError(`assertScenario: ${name}: expected true or false`);
   if (update && !baseline) throw new TypeError("assertScenario: update needs a baseline, as in { baseline: true }");
   checkJobs("assertScenario", jobs);
+  checkExplore(options);
+}
+
+function checkExplore({ explore = false }: AssertScenarioOptions): void {
+  if (typeof explore === "boolean") return;
+  if (typeof explore !== "object" || explore === null)
+    throw new TypeError("assertScenario: explore: expected true, or { runs, seed }");
+  for (const [name, value] of Object.entries(explore)) {
+    if (name !== "runs" && name !== "seed")
+      throw new TypeError(
+        `assertScenario: explore: expected runs or seed, found "${name}"; faults and recovery belong in the scenario's \`explore\``,
+      );
+    // The first run has no invented fault.
+    const min = name === "runs" ? 2 : 0;
+    if (value !== undefined && !(Number.isSafeInteger(value) && value >= min))
+      throw new TypeError(`assertScenario: explore.${name}: expected a whole number of at least ${min}`);
+  }
 }
 
 /** Unlike `instanceof`, this also works in a test runner's sandbox. */

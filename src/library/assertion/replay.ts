@@ -1,4 +1,4 @@
-import { relative, resolve } from "node:path";
+import { resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fnv1a } from "../../report/fnv.ts";
 import { settingsOf } from "../../report/run/record.ts";
@@ -6,9 +6,8 @@ import { hasModule } from "../../runner/code/permission.ts";
 import { runCommand } from "../../runner/command-lines.ts";
 import { loadScenarios } from "../../runner/files/load-scenarios.ts";
 import { writeReportFile } from "../../runner/files/report-file.ts";
-import { resolvePath } from "../../scenario/file-path.ts";
+import { scenarioTextIn } from "../../runner/files/scenario-text.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { writeScenario } from "../../scenario/write.ts";
 import type { WrittenMapping } from "../../scenario/written.ts";
 import type { Origin } from "../scenario-origin.ts";
 
@@ -33,15 +32,22 @@ function describes({ file, set }: FileOrigin, scenario: Scenario, cwd: string): 
 const folder = "reports/replays";
 
 function saved(name: string, tree: WrittenMapping, cwd: string): FileOrigin | undefined {
-  const text = writeScenario(tree, {
-    comment: ["The scenario of a failed test."],
-    pathOf: (path, file) => relative(resolve(cwd, folder), resolve(cwd, resolvePath(file, path))).replaceAll("\\", "/"),
-  });
+  const file = writeReplayFile(
+    name,
+    "yaml",
+    scenarioTextIn(folder, tree, ["The scenario of a failed test."], cwd),
+    cwd,
+  );
+  return file === undefined ? undefined : { file, set: [] };
+}
+
+/** Returns the file's path; undefined if it cannot be written. */
+export function writeReplayFile(name: string, extension: string, text: string, cwd: string): string | undefined {
   // Tests often vary a scenario under one name.
-  const file = `${folder}/${name}-${fnv1a(text)}.yaml`;
+  const file = `${folder}/${name}-${fnv1a(text)}.${extension}`;
   try {
     writeReportFile(resolve(cwd, file), file, text);
-    return { file, set: [] };
+    return file;
   } catch (error) {
     // A read-only folder must not hide why the test failed.
     if (error instanceof UserError) return undefined;

@@ -1,6 +1,5 @@
 import { type Duration, second, type Time } from "../../kernel/time.ts";
-import type { Distribution } from "../distribution.ts";
-import type { Fault } from "../faults/settings.ts";
+import { endOfFault } from "../faults/fault-end.ts";
 import { overlayDepth } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
 import { autoSentinelTimers } from "./sentinel.ts";
@@ -36,7 +35,7 @@ export function recoveryOf(scenario: Scenario): RecoveryDeadline {
   const search = overlayRepair(scenario) ?? sentinel + (cluster.nodes.length + 2) * attempt;
   const wayBack = 2 * silence + network.connectTimeout + search;
   const started = cluster.start.within + Math.max(...cluster.nodes.map(({ startDelay }) => startDelay));
-  const from = Math.max(started, ...faults.map(endOf)) + wayBack + spread;
+  const from = Math.max(started, ...faults.map(endOfFault)) + wayBack + spread;
   const automatic = Math.max(0, ...autoSentinelTimers(scenario).map(({ sentinelTtl }) => sentinelTtl));
   // A duration that suffices without the automatic sentinel stays valid; such a run is judged at its end.
   return {
@@ -56,25 +55,4 @@ function overlayRepair(scenario: Scenario): Duration | null {
   // A breaker may fail some dials, and nodes without an id join one hop at a time.
   const redials = 3 + (start.ids === "at-start" ? 0 : 2 * depth);
   return redials * Math.max(second, protocol.bootstrapInterval) + 2 * depth * hop;
-}
-
-/** When the last consequence of a fault is over. A node that is gone for good is none: the others are the cluster. */
-function endOf(fault: Fault): Time {
-  if (fault.kind === "churn") return fault.until + longestOutage(fault.down);
-  const begins = fault.at + fault.within + (fault.every ?? 0) * (fault.times - 1);
-  if (fault.kind === "heal") return begins;
-  if ("for" in fault) return begins + fault.for + spanOf(fault);
-  return begins + spanOf(fault) + ("drain" in fault ? fault.drain : 0) + (fault.restart ?? 0);
-}
-
-/** From the first node to the last, one after the other. */
-function spanOf(fault: Fault): Duration {
-  if (!("each" in fault)) return 0;
-  const { nodes, each } = fault;
-  return each * (("random" in nodes ? nodes.random : nodes.length) - 1);
-}
-
-function longestOutage(down: Duration | Distribution): Duration {
-  if (typeof down === "number") return down;
-  return "max" in down ? down.max : Number.POSITIVE_INFINITY;
 }

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import type { Duration } from "../../kernel/time.ts";
 import { type MetricName, metricByName } from "../metrics/catalog.ts";
 import { suggestion } from "../nearest-name.ts";
 import { isWhole, outlinesAt } from "../outline.ts";
@@ -8,7 +9,7 @@ import type { DeclaredRange } from "../sweep/schema.ts";
 import { levelRangeOf, listedValues } from "../sweep/sweep-levels.ts";
 import { checkVariedField } from "../sweep/varied-field.ts";
 import { type FieldPath, show, type Written, type WrittenMapping } from "../written.ts";
-import type { DeclaredExploration } from "./schema.ts";
+import { type DeclaredExploration, type InventedKind, inventedKinds } from "./schema.ts";
 
 /** What `gossipsim explore` looks for, and where. */
 export interface Exploration {
@@ -16,6 +17,10 @@ export interface Exploration {
   readonly metric: MetricName | null;
   /** Null: what usually varies. */
   readonly fields: readonly ExploredField[] | null;
+  /** The kinds of fault to invent; null: the scenario does not say. */
+  readonly faults: readonly InventedKind[] | null;
+  /** Null: derived. */
+  readonly recovery: Duration | null;
 }
 
 /** A field of the scenario that differs from run to run. */
@@ -32,7 +37,7 @@ export function resolveExploration(
   tree: WrittenMapping,
   problems: Problems,
 ): Exploration {
-  const { metric = null, vary } = declared ?? {};
+  const { metric = null, vary, faults, recovery = null } = declared ?? {};
   if (metric !== null && !metricByName.has(metric)) {
     problems.add(
       ["explore", "metric"],
@@ -46,7 +51,19 @@ export function resolveExploration(
     const isField = checkVariedField(column, columns, add);
     return isField ? (fieldAt(column.path, assertDefined(vary?.[column.path]), tree, problems) ?? []) : [];
   });
-  return { metric: metric as MetricName | null, fields: vary === undefined ? null : fields };
+  return {
+    metric: metric as MetricName | null,
+    fields: vary === undefined ? null : fields,
+    faults: kindsIn(faults),
+    recovery,
+  };
+}
+
+function kindsIn(declared: DeclaredExploration["faults"]): Exploration["faults"] {
+  if (declared === undefined) return null;
+  if (declared === "all") return inventedKinds;
+  const named = declared.flatMap((kind) => (kind === "degrade" ? ["loss", "delay", "duplicate"] : kind));
+  return inventedKinds.filter((kind) => named.includes(kind));
 }
 
 function fieldAt(

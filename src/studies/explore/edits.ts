@@ -1,4 +1,7 @@
-import type { FieldPath, Written, WrittenMapping } from "../../scenario/written.ts";
+import { parseDuration } from "../../kernel/units.ts";
+import { writtenValue } from "../../scenario/definition.ts";
+import { assign } from "../../scenario/layers.ts";
+import { type FieldPath, type Written, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
 
 /** The tree without what stands at `path`, which must not be empty. */
 export function without(tree: WrittenMapping, path: FieldPath): WrittenMapping {
@@ -8,6 +11,38 @@ export function without(tree: WrittenMapping, path: FieldPath): WrittenMapping {
 /** The tree with another value in place of the one at `path`. */
 export function withValue(tree: WrittenMapping, path: FieldPath, value: string | number): WrittenMapping {
   return edited(tree, path, ({ place }) => ({ kind: "scalar", place, value })) as WrittenMapping;
+}
+
+/** The tree with a field that it may have lacked. */
+export function withField(tree: WrittenMapping, path: FieldPath, value: unknown): WrittenMapping {
+  return assign(tree, path.map(String), writtenValue(value));
+}
+
+export function itemsAt(tree: WrittenMapping, path: FieldPath): readonly Written[] {
+  const node = writtenAt(tree, path);
+  return node?.kind === "list" ? node.items : [];
+}
+
+export function scalarAt(tree: Written, path: FieldPath): unknown {
+  const node = writtenAt(tree, path);
+  return node?.kind === "scalar" ? node.value : undefined;
+}
+
+/** Null where no time is written. */
+export function timeAt(tree: Written, path: FieldPath): number | null {
+  const value = scalarAt(tree, path);
+  return typeof value === "string" && /^[\d.]+ ?(?:ns|[uµμm]?s|min|h|d)$/.test(value) ? parseDuration(value) : null;
+}
+
+export function stepsIn(node: Written | undefined): (string | number)[] {
+  if (node?.kind === "mapping") return [...node.entries.keys()];
+  return node?.kind === "list" ? [...node.items.keys()] : [];
+}
+
+export function inFlowStyle(node: Written): string {
+  if (node.kind === "scalar") return String(node.value);
+  if (node.kind === "list") return `[${node.items.map(inFlowStyle).join(", ")}]`;
+  return `{ ${[...node.entries].map(([key, { value }]) => `${key}: ${inFlowStyle(value)}`).join(", ")} }`;
 }
 
 /** `edit` gives what replaces the value at `path`; null removes it. */

@@ -1,6 +1,8 @@
+import type { Duration } from "../../kernel/time.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import { formatShortfall } from "../../report/delivery.ts";
 import type { Failure, Trial } from "../../runner/trial.ts";
+import type { FaultPlan } from "./fault-plan.ts";
 import type { Goal } from "./goal.ts";
 import type { Shrunk } from "./shrink.ts";
 
@@ -20,10 +22,28 @@ export interface ExploredRun {
   readonly situations: number;
 }
 
+/** The faults of a search, and what it has judged under them. */
+export interface TriedFaults {
+  /** How many there were of each kind, in all runs. */
+  readonly tried: Readonly<Record<string, number>>;
+  /** Null: there were only the scenario's own. */
+  readonly invented: FaultPlan | null;
+  readonly recovery: Duration;
+  /** The expectations that apply under invented faults, and those that do not. */
+  readonly checked: readonly string[];
+  readonly skipped: readonly string[];
+  /** Runs that passed only with more time than `recovery`. */
+  readonly slowRuns: number;
+  /** Runs whose faults left nothing to judge. */
+  readonly unprovenRuns: number;
+}
+
 /** The result of an exploration. */
 export interface ExplorationResult {
   readonly name: string;
   readonly goal: Goal;
+  /** Random worlds have only the counts. */
+  readonly faults: TriedFaults | Pick<TriedFaults, "tried">;
   /** In the order of the search. */
   readonly runs: readonly ExploredRun[];
   /** The worst of all; null when it is no worse than the scenario as it is written. */

@@ -10,9 +10,9 @@ import type { Space } from "./space.ts";
 /** What an exploration looks for: a violated expectation, or the worst value of a metric. */
 export type Goal = { readonly kind: "violation" } | { readonly kind: "metric"; readonly metric: Metric };
 
-export function goalOf({ metric, scenario }: Pick<Space, "metric" | "scenario">): Goal {
+export function goalOf({ metric, plan, asWritten: { scenario } }: Space): Goal {
   if (metric !== null) return { kind: "metric", metric: assertDefined(metricByName.get(metric)) };
-  if (scenario.expect.length > 0 || scenario.invariants !== null) return { kind: "violation" };
+  if (plan !== null || scenario.expect.length > 0 || scenario.invariants !== null) return { kind: "violation" };
   return { kind: "metric", metric: assertDefined(metricByName.get(usualMetric(scenario))) };
 }
 

@@ -1,5 +1,7 @@
 import type { Random } from "../../kernel/random.ts";
 
+export const defaultRuns = { search: 200, shrink: 100 };
+
 /** One run of an exploration. */
 export interface Variation {
   readonly seed: number;
@@ -29,10 +31,13 @@ interface Known extends Variation, Found {
 export class Search {
   readonly #random: Random;
   readonly #fields: number;
+  readonly #kinds: readonly Kind[];
   readonly #known: Known[] = [];
   readonly #situations = new Set<string>();
 
-  constructor(fields: number, random: Random) {
+  /** `isBlind`: a run that passes says nothing about its neighbours, so nearly all runs are random. */
+  constructor(fields: number, random: Random, isBlind = false) {
+    this.#kinds = isBlind ? blindKinds : guidedKinds;
     this.#fields = fields;
     this.#random = random;
   }
@@ -44,6 +49,7 @@ export class Search {
 
   /** The candidates of the next round, to be run in any order. */
   next(count: number): Variation[] {
+    const kinds = this.#kinds;
     return Array.from({ length: count }, (_, index) => this.#candidate(kinds[index % kinds.length] ?? "random"));
   }
 
@@ -88,7 +94,17 @@ export class Search {
 type Kind = "as written" | "random" | "badness" | "news";
 
 /** The kinds of trial, which the search takes in turn. */
-const kinds: readonly Kind[] = ["as written", "badness", "news", "badness", "as written", "badness", "news", "random"];
+const guidedKinds: readonly Kind[] = [
+  "as written",
+  "badness",
+  "news",
+  "badness",
+  "as written",
+  "badness",
+  "news",
+  "random",
+];
+const blindKinds: readonly Kind[] = [...new Array<Kind>(15).fill("random"), "as written"];
 
 const maxSeed = 1_000_000;
 /** Runs that are worth a change. */

@@ -1,12 +1,12 @@
-import { exactDuration, parseDuration } from "../../kernel/units.ts";
+import { exactDuration } from "../../kernel/units.ts";
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import { completeScenario } from "../../scenario/parse.ts";
-import { isCockroach } from "../../scenario/protocol/settings.ts";
+import { isCockroach, writtenOptionsOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
-import { type FieldPath, plainValue, type Written, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
-import { without, withValue } from "./edits.ts";
+import { type FieldPath, plainValue, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
+import { stepsIn, timeAt, without, withValue } from "./edits.ts";
 import { countAt, fewestWithLimits, lowLimits, nodeCounts, totalNodes, withLimits, withNodes } from "./fewer-nodes.ts";
 
 export interface ShrinkOptions {
@@ -162,15 +162,10 @@ function removable(tree: WrittenMapping, path: FieldPath, all: boolean): FieldPa
   });
 }
 
-function stepsIn(node: Written | undefined): (string | number)[] {
-  if (node?.kind === "mapping") return [...node.entries.keys()];
-  return node?.kind === "list" ? [...node.items.keys()] : [];
-}
-
 /** Where times stand, the length of the run first. */
 function durations(tree: WrittenMapping, path: FieldPath = []): FieldPath[] {
   const node = path.length === 0 ? tree : writtenAt(tree, path);
-  if (node?.kind === "scalar") return timeOf(node.value) === null ? [] : [path];
+  if (node?.kind === "scalar") return timeAt(node, []) === null ? [] : [path];
   return stepsIn(node)
     .filter((step) => step !== "expect")
     .sort((a, b) => Number(b === "duration") - Number(a === "duration"))
@@ -179,21 +174,13 @@ function durations(tree: WrittenMapping, path: FieldPath = []): FieldPath[] {
 
 /** Halves the duration of the run while the problem persists, and rounds all other times to one digit. */
 async function shorten(path: FieldPath, current: () => WrittenMapping, attempt: Attempt): Promise<void> {
-  const timeNow = () => {
-    const node = writtenAt(current(), path);
-    return node?.kind === "scalar" ? (timeOf(node.value) ?? 0) : 0;
-  };
+  const timeNow = () => timeAt(current(), path) ?? 0;
   const set = (time: number) => attempt(withValue(current(), path, exactDuration(time)));
   const half = () => roundTime(timeNow() / 2);
   // Half of a nanosecond is rounded up again.
   while (path[0] === "duration" && half() < timeNow() && (await set(half()))) {}
   const time = timeNow();
   if (roundTime(time) !== time) await set(roundTime(time));
-}
-
-function timeOf(value: unknown): number | null {
-  if (typeof value !== "string" || !/^[\d.]+ ?(?:ns|us|µs|ms|s|min|h|d)$/.test(value)) return null;
-  return parseDuration(value);
 }
 
 /** Rounds a time to one significant digit. */
@@ -209,6 +196,9 @@ function hasSameSubject(original: Scenario, smaller: Scenario): boolean {
     JSON.stringify([
       scenario.protocol.preset,
       scenario.measure.keys,
+      scenario.measure.gauges,
+      writtenOptionsOf(scenario),
+      applicationOf(scenario)?.options,
       namedPatterns(scenario).length > 0,
       applicationOf(scenario) !== undefined,
     ]);

@@ -1,57 +1,150 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import { Random } from "../../kernel/random.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
+import { exactDuration } from "../../kernel/units.ts";
+import type { GivenCode } from "../../runner/code/user-code.ts";
 import type { ExploredField } from "../../scenario/explore/exploration.ts";
-import { assign, readLayers, type ScenarioSource } from "../../scenario/layers.ts";
+import { inventedKinds } from "../../scenario/explore/schema.ts";
+import { assign } from "../../scenario/layers.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { overridePath } from "../../scenario/override-path.ts";
 import { completeScenario, completeStudy } from "../../scenario/parse.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
-import { plainValue, type WrittenMapping } from "../../scenario/written.ts";
-import { without } from "./edits.ts";
-import { usualFields } from "./usual-fields.ts";
+import { plainValue, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
+import { inFlowStyle, itemsAt, withField, without } from "./edits.ts";
+import { type FaultPlan, planFaults } from "./fault-plan.ts";
+import { inventFaults } from "./invent-faults.ts";
+import { withLastingLimits, withTimeUntil } from "./limits.ts";
+import { derivedRecovery, horizonOf, lastChangeOf, patience, wholeSeconds } from "./recovery.ts";
+import { fieldsOfFaults, usualFields } from "./usual-fields.ts";
 
-/** All scenarios that an exploration may run. */
-export interface Space {
-  /** The base scenario, before any field is varied. */
+/** One scenario of a search. */
+export interface Variant {
+  readonly tree: WrittenMapping;
   readonly scenario: Scenario;
-  /** Null: an expectation is to be violated, or membership to come late. */
-  readonly metric: MetricName | null;
-  readonly fields: readonly ExploredField[];
-  /** With a share for each field; null: as it is written. */
-  readonly treeAt: (shares: readonly number[] | null) => WrittenMapping;
-  /** The resolved scenario for these shares; null if the values conflict. */
-  readonly scenarioAt: (shares: readonly number[] | null) => Scenario | null;
   /** What differs from the scenario, as `--set` takes it. */
-  readonly settingsAt: (shares: readonly number[] | null) => string[];
+  readonly settings: readonly string[];
+  /** When its faults are over, if the search has invented or postponed any. */
+  readonly calm?: Time;
 }
 
-/** Throws `ScenarioError`. */
-export function readSpace(source: ScenarioSource): Space {
-  const tree = readLayers(source);
-  const { scenario, exploration } = completeStudy(tree, source.read);
-  const fields = exploration.fields ?? usualFields(tree, scenario);
-  const bare = ["sweep", "explore", "baseline", "seed", "seeds"].reduce((rest, key) => without(rest, [key]), tree);
-  const treeAt: Space["treeAt"] = (shares) =>
-    (shares ?? []).reduce((changed, share, index) => {
-      const field = fields[index];
-      return field === undefined ? changed : assign(changed, overridePath(field.path), field.at(share));
-    }, bare);
-  return {
-    scenario,
-    metric: exploration.metric,
-    fields,
-    treeAt,
-    scenarioAt(shares) {
-      try {
-        return completeScenario(treeAt(shares), source.read);
-      } catch (error) {
-        if (error instanceof ScenarioError) return null;
-        throw error;
-      }
-    },
-    settingsAt: (shares) =>
-      (shares ?? []).flatMap((share, index) => {
-        const field = fields[index];
-        return field === undefined ? [] : `${field.path}=${plainValue(field.at(share))}`;
-      }),
-  };
+export interface SpaceOptions {
+  /** Reads the files that the scenario names. */
+  readonly read: (path: string) => string;
+  /** Invents faults even without `explore.faults`. */
+  readonly inventsFaults?: boolean;
+  /** A test's functions in place of the scenario's modules, and the scenario as it runs with them. */
+  readonly given?: GivenCode | undefined;
+  readonly withGiven?: (scenario: Scenario) => Scenario;
+}
+
+/** All scenarios that an exploration may run. */
+export class Space {
+  readonly asWritten: Variant;
+  /** The seed of the scenario's own first run. */
+  readonly seed: number;
+  /** Null: an expectation is to be violated, or membership to come late. */
+  readonly metric: MetricName | null;
+  /** Null: no fault is invented. */
+  readonly plan: FaultPlan | null;
+  /** The metrics whose limits do not apply under invented faults. */
+  readonly skipped: readonly string[] = [];
+  /** What every variant starts from. */
+  readonly base: Variant;
+  readonly recovery: Duration;
+  readonly #isRecoveryGiven: boolean;
+  readonly #fields: readonly ExploredField[];
+  readonly #options: SpaceOptions;
+
+  /** Throws `ScenarioError` and `UserError`. */
+  constructor(written: WrittenMapping, options: SpaceOptions) {
+    this.#options = options;
+    const { exploration, scenario: whole } = completeStudy(written, options.read);
+    const tree = ["sweep", "explore", "baseline", "seed", "seeds"].reduce((rest, key) => without(rest, [key]), written);
+    const scenario = this.#complete(tree);
+    const kinds = exploration.faults ?? (options.inventsFaults ? inventedKinds : null);
+    this.asWritten = this.base = { tree, scenario, settings: [] };
+    this.seed = assertDefined(whole.seeds[0]);
+    this.metric = exploration.metric;
+    this.#isRecoveryGiven = exploration.recovery !== null;
+    this.recovery =
+      exploration.recovery ?? (kinds ? derivedRecovery(scenario, options.given) : Math.floor(horizonOf(scenario) / 3));
+    this.plan = kinds && planFaults(scenario, kinds, this.recovery);
+    const calm = this.plan?.calm ?? horizonOf(scenario) - this.recovery;
+    this.#fields = exploration.fields ?? (this.plan ? fieldsOfFaults : usualFields)(tree, scenario, calm);
+    if (this.plan === null) return;
+    const lasting = withLastingLimits(without(tree, ["stop"]), calm + this.recovery);
+    const longer = withTimeUntil(lasting.tree, scenario, calm + this.recovery);
+    this.skipped = lasting.skipped;
+    this.base = { tree: longer, scenario: this.#complete(longer), settings: [], calm };
+  }
+
+  /** How many shares `variantAt` takes: one for each field, and one for the invented faults. */
+  get dimensions(): number {
+    return this.#fields.length + (this.plan === null ? 0 : 1);
+  }
+
+  /** Null if the values conflict. */
+  variantAt(shares: readonly number[]): Variant | null {
+    const values = this.#fields.map(({ path, at }, index) => ({ path, value: at(assertDefined(shares[index])) }));
+    const tree = values.reduce(
+      (changed, { path, value }) => assign(changed, overridePath(path), value),
+      this.base.tree,
+    );
+    const scenario = this.resolve(tree);
+    if (scenario === null) return null;
+    const settings = values.map(({ path, value }) => `${path}=${inFlowStyle(value)}`);
+    const varied = { ...this.base, tree, scenario, settings };
+    const variant = this.plan === null ? varied : this.#withFaults(varied, this.plan, assertDefined(shares.at(-1)));
+    const last = lastChangeOf(scenario.faults);
+    const calm = last > lastChangeOf(this.base.scenario.faults) ? Math.max(last, varied.calm ?? 0) : varied.calm;
+    return variant === null || calm === undefined ? variant : this.#until({ ...variant, calm }, calm + this.recovery);
+  }
+
+  /** The same run with much more time to recover; null where the user has chosen that time. */
+  withPatience(variant: Variant): Variant | null {
+    if (variant.calm === undefined || this.#isRecoveryGiven) return null;
+    return this.#until(variant, wholeSeconds(variant.calm + patience * this.recovery));
+  }
+
+  /** Null for an invalid scenario. */
+  resolve(tree: WrittenMapping): Scenario | null {
+    try {
+      return this.#complete(tree);
+    } catch (error) {
+      if (error instanceof ScenarioError) return null;
+      throw error;
+    }
+  }
+
+  #complete(tree: WrittenMapping): Scenario {
+    const scenario = completeScenario(tree, this.#options.read);
+    return this.#options.withGiven?.(scenario) ?? scenario;
+  }
+
+  #withFaults(variant: Variant, plan: FaultPlan, share: number): Variant | null {
+    const random = new Random(`faults ${share}`);
+    const own = itemsAt(variant.tree, ["faults"]).map(plainValue);
+    // About one draw in ten is invalid, as when it crashes a node that is down.
+    for (let draw = 0; draw < 10; draw++) {
+      const tree = withField(variant.tree, ["faults"], [...own, ...inventFaults(variant.scenario, plan, random)]);
+      const changed = this.#changed(variant, tree, "faults", inFlowStyle(assertDefined(writtenAt(tree, ["faults"]))));
+      if (changed !== null) return changed;
+    }
+    return null;
+  }
+
+  #until(variant: Variant, end: Time): Variant | null {
+    const tree = withTimeUntil(variant.tree, variant.scenario, end);
+    const duration = Math.max(end, variant.scenario.duration);
+    if (tree === variant.tree && duration === this.asWritten.scenario.duration) return variant;
+    return this.#changed(variant, tree, "duration", exactDuration(duration));
+  }
+
+  #changed(variant: Variant, tree: WrittenMapping, section: string, value: string): Variant | null {
+    const scenario = tree === variant.tree ? variant.scenario : this.resolve(tree);
+    const settings = [...variant.settings.filter((setting) => !setting.startsWith(section)), `${section}=${value}`];
+    return scenario && { ...variant, tree, scenario, settings };
+  }
 }

@@ -1,29 +1,41 @@
-import { second } from "../../kernel/time.ts";
-import { exactDuration, parseDuration } from "../../kernel/units.ts";
+import { sumBy } from "../../kernel/sum.ts";
+import { type Duration, second, type Time } from "../../kernel/time.ts";
+import { exactDuration } from "../../kernel/units.ts";
 import type { ExploredField } from "../../scenario/explore/exploration.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { type FieldPath, type Written, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
+import type { FieldPath, Written, WrittenMapping } from "../../scenario/written.ts";
+import { scalarAt, timeAt } from "./edits.ts";
+import { lastChangeOf } from "./recovery.ts";
 
 /**
  * What varies where a scenario does not say: when its faults come, how long they last and whom they hit, latencies that
  * are the same everywhere, and the span in which nodes start. Times and latencies are between half and twice of what is
  * written: beyond that, bad values would be no surprise.
  */
-export function usualFields(tree: WrittenMapping, scenario: Scenario): ExploredField[] {
-  const faults = writtenAt(tree, ["faults"]);
-  const count = faults?.kind === "list" ? faults.items.length : 0;
-  const latest = scenario.duration / 2;
-  return [
-    ...Array.from({ length: count }, (_, index): FieldPath => ["faults", index]).flatMap((fault) => [
-      ...spanAt(tree, [...fault, "at"], latest),
-      ...spanAt(tree, [...fault, "for"], latest),
-      ...spanAt(tree, [...fault, "restart"], latest),
-      ...targets.flatMap((target) => placeAt(tree, [...fault, ...target], scenario)),
-    ]),
-    ...spanAt(tree, ["network", "sites", "latency"], second),
-    ...spanAt(tree, ["network", "sites", "within"], second),
-    ...spanAt(tree, ["cluster", "start", "within"], second),
+export function usualFields(tree: WrittenMapping, scenario: Scenario, calm: Time): ExploredField[] {
+  const conditions = [
+    ["network", "sites", "latency"],
+    ["network", "sites", "within"],
+    ["cluster", "start", "within"],
   ];
+  return [
+    ...fieldsOfFaults(tree, scenario, calm),
+    ...conditions.flatMap((path) => spanAt(tree, path, growthAt(tree, path, second))),
+  ];
+}
+
+/** No fault is moved so that it ends after `calm`, or later than written if it does so already. */
+export function fieldsOfFaults(tree: WrittenMapping, scenario: Scenario, calm: Time): ExploredField[] {
+  return scenario.faults.flatMap((fault, index) => {
+    const times = ["at", "for", "restart"].map((name): FieldPath => ["faults", index, name]);
+    const growthOf = (path: FieldPath) => growthAt(tree, path, scenario.duration / 2);
+    const room = Math.max(0, calm - lastChangeOf([fault]));
+    const share = Math.min(1, room / Math.max(1, sumBy(times, growthOf)));
+    return [
+      ...times.flatMap((path) => spanAt(tree, path, share * growthOf(path))),
+      ...targets.flatMap((target) => placeAt(tree, ["faults", index, ...target], scenario)),
+    ];
+  });
 }
 
 /** Where a fault says whom it hits. */
@@ -36,13 +48,20 @@ const targets: readonly FieldPath[] = [
   ["clock", "node"],
 ];
 
-/** From half to twice of the time at `path`, and at most `longest`; nothing where no time is written there. */
-function spanAt(tree: WrittenMapping, path: FieldPath, longest: number): ExploredField[] {
-  const value = scalarAt(tree, path);
-  const time = typeof value === "string" && /^[\d.]+ ?[a-zµμ]+$/.test(value) ? parseDuration(value) : 0;
+/** By how much the time at `path` may grow: to twice as much, and at most to `longest`. */
+function growthAt(tree: WrittenMapping, path: FieldPath, longest: Duration): Duration {
+  const time = timeAt(tree, path) ?? 0;
+  return Math.max(0, Math.min(time, longest - time));
+}
+
+/** From half of the time at `path` to `growth` more than it; nothing where no time is written there. */
+function spanAt(tree: WrittenMapping, path: FieldPath, growth: Duration): ExploredField[] {
+  const time = timeAt(tree, path) ?? 0;
   if (time === 0) return [];
-  const [from, to] = [time / 2, Math.max(time, Math.min(2 * time, longest))];
-  return [field(path.join("."), (share) => exactDuration(Number((from + (to - from) * share).toPrecision(3))))];
+  const [from, to] = [time / 2, Math.floor(time + growth)];
+  return [
+    field(path.join("."), (share) => exactDuration(Math.min(to, Number((from + (to - from) * share).toPrecision(3))))),
+  ];
 }
 
 /** Any node where one is meant, any group or site where that is. */
@@ -54,11 +73,6 @@ function placeAt(tree: WrittenMapping, path: FieldPath, { cluster, network }: Sc
       ? cluster.nodes.map((_, index) => index + 1)
       : ([groups, network.sites].find((names) => names.includes(String(value))) ?? []);
   return places.length < 2 ? [] : [field(path.join("."), (share) => places[Math.floor(share * places.length)] ?? "")];
-}
-
-function scalarAt(tree: WrittenMapping, path: FieldPath): unknown {
-  const node = writtenAt(tree, path);
-  return node?.kind === "scalar" ? node.value : undefined;
 }
 
 function field(path: string, valueAt: (share: number) => string | number): ExploredField {

@@ -1,6 +1,7 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
 import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
+import { defaultRuns } from "../../../studies/explore/search.ts";
 import { chartOptions, readCharts } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readCount } from "../../count.ts";
@@ -15,9 +16,12 @@ export const explore: Command = {
   summary: "Search for the worst case of a scenario, and reduce it to a minimal scenario",
   positional: {
     name: "file",
-    describe: "A scenario file; without one, small random clusters, or with --set or --metric one of 20 nodes",
+    describe:
+      "A scenario file; without one, small random clusters, or with --set, --metric or --faults one of 20 nodes",
   },
   options: {
+    faults: { type: "boolean", describe: "Invent partitions, crashes, pauses, packet loss, wrong clocks and more" },
+    save: { type: "string", describe: "Also write the shrunk scenario to this new file, as a regression test" },
     metric: {
       type: "string",
       describe: "Make this metric as bad as possible (default: violate an expectation, or delay membership)",
@@ -42,13 +46,18 @@ export const explore: Command = {
   },
   examples: [
     ["explore quickstart", "can any expectation be violated? rerun the same command to resume"],
+    [
+      "explore quickstart --faults --set expect.invariants=hold",
+      "do the invariants hold under faults that nobody wrote?",
+    ],
     ["explore quickstart --metric membership.time", "how late can membership be complete?"],
     ["explore quickstart --runs 1000 --minutes 10", "look longer, but no more than ten minutes"],
     ["explore --runs 5000", "after a change of the protocol: do its invariants hold in random clusters?"],
   ],
   prepare: (given) => {
     const read = readRequest(given);
-    const file = given.text("file") ?? (read.overrides.length > 0 ? defaultScenarioFile : undefined);
+    const file =
+      given.text("file") ?? (read.overrides.length > 0 || read.inventsFaults ? defaultScenarioFile : undefined);
     return async (io) => {
       const request = { ...read, jobs: read.jobs ?? io.cores };
       return withSimulator(io, { min: 1, max: request.jobs }, async (simulator) => {
@@ -69,9 +78,11 @@ function readRequest(given: Arguments): Omit<ExploreRequest, "jobs"> & { readonl
   const minutes = given.text("minutes");
   return {
     overrides: [...given.list("set"), ...(metric === undefined ? [] : [`explore.metric=${metric}`])],
-    runs: readCount(given, "runs", "runs", 1) ?? 200,
+    inventsFaults: given.flag("faults"),
+    save: given.text("save") ?? null,
+    runs: readCount(given, "runs", "runs", 1) ?? defaultRuns.search,
     timeoutMs: minutes === undefined ? null : readMinutes(minutes),
-    shrinkRuns: readCount(given, "shrink", "runs", 0) ?? 100,
+    shrinkRuns: readCount(given, "shrink", "runs", 0) ?? defaultRuns.shrink,
     seed: readSeeds(given.text("seed"), undefined)?.[0] ?? 1,
     jobs: readJobs(given.text("jobs")),
     out: given.text("out") ?? "reports",

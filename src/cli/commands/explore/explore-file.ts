@@ -1,5 +1,3 @@
-import { resolve } from "node:path";
-import { Random } from "../../../kernel/random.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { hasModule } from "../../../runner/code/permission.ts";
@@ -8,21 +6,19 @@ import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Io } from "../../../runner/io.ts";
 import { warnIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
-import type { ScenarioSource } from "../../../scenario/layers.ts";
+import { readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
-import { caveatsOf, type ExploredRun, isAsWritten, worstOf } from "../../../studies/explore/found.ts";
-import { badnessOf, type Goal, goalOf } from "../../../studies/explore/goal.ts";
-import { Search, type Variation } from "../../../studies/explore/search.ts";
-import { readSpace, type Space } from "../../../studies/explore/space.ts";
+import { Explorer, type TryAll } from "../../../studies/explore/explorer.ts";
+import { type ExploredRun, isAsWritten, worstOf } from "../../../studies/explore/found.ts";
+import type { Goal } from "../../../studies/explore/goal.ts";
+import { type Counterexample, shrinkBug } from "../../../studies/explore/shrink-bug.ts";
+import { Space } from "../../../studies/explore/space.ts";
+import { formatNeeded } from "../../../studies/explore/text.ts";
 import { Remarks } from "../../remarks.ts";
 import { type ExploreRequest, folderFor } from "./request.ts";
-import type { Trials } from "./run-trials.ts";
 import { shrinkWorst } from "./shrink-worst.ts";
 import { withTrials } from "./with-trials.ts";
-import { writeExploration } from "./write-exploration.ts";
-
-/** Runs of a round: the search learns after each. A constant, so that the same runs are made on any number of cores. */
-const roundSize = 16;
+import { checkSaveFile, type Smallest, writeExploration } from "./write-exploration.ts";
 
 /** Searches for the worst case of a scenario, makes it smaller, and writes it as a scenario. Returns the exit code. */
 export async function exploreFile(
@@ -31,25 +27,35 @@ export async function exploreFile(
   simulator: Simulator,
   io: Io,
 ): Promise<number> {
-  const { source, space } = readFile(file, request.overrides, io);
-  const goal = goalOf(space);
-  const folder = folderFor(request, space.scenario.name);
-  new Remarks([space.scenario]).show(request, io);
-  if (!request.quiet) warnIfTooLarge(space.scenario, io);
-  const hasCode = hasModule(space.scenario);
+  const { source, space } = readFile(file, request, io);
+  const { scenario } = space.asWritten;
+  const { name } = scenario;
+  const folder = folderFor(request, name);
+  checkSaveFile(request, io);
+  new Remarks([scenario]).show(request, io);
+  if (!request.quiet) warnIfTooLarge(scenario, io);
+  const hasCode = hasModule(scenario);
   return withTrials({ ...request, folder, hasCode, total: request.runs }, simulator, io, async (trials) => {
-    const { runs, crashed } = await search(space, goal, trials, request, io);
+    const tryAll: TryAll = (jobs) => trials.run(jobs.map((job) => ({ ...job, wire: "counted" })));
+    const explorer = new Explorer(space, tryAll, request.seed);
+    const until = io.now() + (request.timeoutMs ?? Number.POSITIVE_INFINITY);
+    await explorer.search(request.runs, () => io.now() < until);
+    const { goal, runs, crashed, faults } = explorer;
     const asWritten = worstOf(runs.filter(isAsWritten));
-    const found = worstOf(runs);
+    const found = worstOf(runs.filter(({ failures }) => goal.kind === "metric" || failures.length > 0));
     const worst = isWorse(goal, asWritten, found) ? found : null;
-    const shrunk =
-      worst === null || request.shrinkRuns === 0
-        ? null
-        : await shrinkWorst(
-            { source, goal, worst, asWritten, wire: "counted" },
-            { trials, simulator, maxRuns: request.shrinkRuns, folder: resolve(io.cwd, folder), cwd: io.cwd },
-          );
-    await writeExploration({ name: space.scenario.name, goal, runs, worst }, shrunk, folder, request, io);
+    const shrink = async (worst: ExploredRun, maxRuns: number): Promise<Smallest> => {
+      const variant = explorer.variantOf(worst);
+      if (goal.kind === "violation" && (hasCode || space.plan !== null))
+        return described(await shrinkBug(worst, variant, { space, tryAll, maxRuns }), worst.seed, source.file);
+      return shrinkWorst(
+        { ...variant, source, goal, worst, asWritten, wire: "counted" },
+        { trials, simulator, maxRuns },
+      );
+    };
+    const isWanted = request.shrinkRuns > 0 || request.save !== null;
+    const shrunk = worst !== null && isWanted ? await shrink(worst, request.shrinkRuns) : null;
+    await writeExploration({ name, goal, faults, runs, worst }, shrunk, { ...request, folder, simulator }, io);
     if (goal.kind === "violation") return worst === null ? exitCode.ok : exitCode.violated;
     const [first] = crashed;
     if (first === undefined) return exitCode.ok;
@@ -61,61 +67,20 @@ export async function exploreFile(
 
 function readFile(
   file: string,
-  overrides: readonly string[],
+  { overrides, inventsFaults }: ExploreRequest,
   io: Io,
 ): { readonly source: ScenarioSource; readonly space: Space } {
   try {
     const source = readSource(file, overrides, io);
-    return { source, space: readSpace(source) };
+    return { source, space: new Space(readLayers(source), { read: source.read, inventsFaults }) };
   } catch (error) {
     throw error instanceof ScenarioError ? new UserError(...error.lines) : error;
   }
 }
 
-async function search(
-  space: Space,
-  goal: Goal,
-  trials: Trials,
-  { runs: total, timeoutMs, seed }: ExploreRequest,
-  io: Io,
-): Promise<{ runs: ExploredRun[]; crashed: ExploredRun[] }> {
-  const until = timeoutMs === null ? Number.POSITIVE_INFINITY : io.now() + timeoutMs;
-  const search = new Search(space.fields.length, new Random(`explore ${seed}`));
-  const runs: ExploredRun[] = [];
-  const crashed: ExploredRun[] = [];
-  while (runs.length < total && io.now() < until) {
-    const candidates = search.next(Math.min(roundSize, total - runs.length));
-    const jobs = candidates.map((candidate) => jobOf(space, candidate));
-    for (const [index, trial] of (await trials.run(jobs)).entries()) {
-      const candidate = candidates[index];
-      if (candidate === undefined) continue;
-      const badness = badnessOf(goal, trial);
-      search.learn(candidate, { badness, situations: trial.situations });
-      const settings = jobs[index]?.isAsWritten ? [] : space.settingsAt(candidate.shares);
-      runs.push({
-        seed: candidate.seed,
-        settings,
-        badness,
-        ...caveatsOf(goal, trial),
-        failures: trial.failures,
-        situations: search.situations,
-      });
-      if (trial.metrics === null) crashed.push(...runs.slice(-1));
-    }
-    if (goal.kind === "violation" && runs.some(({ failures }) => failures.length > 0)) break;
-  }
-  return { runs, crashed };
-}
-
-/** Values that do not go together leave the scenario as it is written. */
-function jobOf(space: Space, { seed, shares }: Variation) {
-  const varied = shares === null ? null : space.scenarioAt(shares);
-  return {
-    scenario: varied ?? space.scenarioAt(null) ?? space.scenario,
-    seed,
-    wire: "counted",
-    isAsWritten: varied === null,
-  } as const;
+function described({ shrunk, scenario, failure }: Counterexample, seed: number, file: string): Smallest {
+  const comment = [`${failure.text}.`, `Found by \`gossipsim explore\` in ${file}.`, ...formatNeeded(shrunk)];
+  return { shrunk, comment, failure: failure.text, job: { scenario, seed, wire: "counted" } };
 }
 
 /** An increase of less than this is not reported as a finding. */

@@ -1,14 +1,15 @@
-import { resolve } from "node:path";
 import { type RandomWorld, randomWorld } from "../../../cockroach/random-world.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import type { Io } from "../../../runner/io.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
+import { readLayers } from "../../../scenario/layers.ts";
 import { parseScenario } from "../../../scenario/parse.ts";
 import type { ExploredRun } from "../../../studies/explore/found.ts";
+import { kindsOfFault } from "../../../studies/explore/tried-faults.ts";
 import { type ExploreRequest, folderFor } from "./request.ts";
 import { shrinkWorst } from "./shrink-worst.ts";
 import { withTrials } from "./with-trials.ts";
-import { writeExploration } from "./write-exploration.ts";
+import { checkSaveFile, writeExploration } from "./write-exploration.ts";
 
 /** Worlds that are tried before the next look whether one has failed. */
 const roundSize = 64;
@@ -20,9 +21,11 @@ const roundSize = 64;
 export async function exploreWorlds(request: ExploreRequest, simulator: Simulator, io: Io): Promise<number> {
   const goal = { kind: "violation" } as const;
   const folder = folderFor(request, "worlds");
+  checkSaveFile(request, io);
   const until = request.timeoutMs === null ? Number.POSITIVE_INFINITY : io.now() + request.timeoutMs;
   return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (trials) => {
     const runs: ExploredRun[] = [];
+    const tried: Record<string, number> = {};
     const seen = new Set<string>();
     while (runs.length < request.runs && io.now() < until && !runs.some(isFailure)) {
       const numbers = Array.from(
@@ -33,6 +36,8 @@ export async function exploreWorlds(request: ExploreRequest, simulator: Simulato
         const { wire } = worldOf(number);
         return { scenario: parseScenario(sourceOf(number)), seed: 1, wire };
       });
+      for (const kind of jobs.flatMap(({ scenario }) => scenario.faults).flatMap(kindsOfFault))
+        tried[kind] = (tried[kind] ?? 0) + 1;
       for (const [index, { failures, strain, situations }] of (await trials.run(jobs)).entries()) {
         for (const situation of situations) seen.add(situation);
         const settings = [`random world ${numbers[index]}`];
@@ -47,14 +52,20 @@ export async function exploreWorlds(request: ExploreRequest, simulator: Simulato
         : await shrinkWorst(
             {
               source: sourceOf(number),
+              tree: readLayers(sourceOf(number)),
               goal,
-              worst: { ...worst, settings: [] },
+              worst,
               asWritten: null,
               wire: worldOf(number).wire,
             },
-            { trials, simulator, maxRuns: request.shrinkRuns, folder: resolve(io.cwd, folder), cwd: io.cwd },
+            { trials, simulator, maxRuns: request.shrinkRuns },
           );
-    await writeExploration({ name: "random worlds", goal, runs, worst }, shrunk, folder, request, io);
+    await writeExploration(
+      { name: "random worlds", goal, faults: { tried }, runs, worst },
+      shrunk,
+      { ...request, folder, simulator },
+      io,
+    );
     return worst === null ? exitCode.ok : exitCode.violated;
   });
 }

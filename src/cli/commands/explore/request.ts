@@ -3,6 +3,10 @@ import type { ChartFormat } from "../draw-charts.ts";
 /** The options of `explore`. */
 export interface ExploreRequest {
   readonly overrides: readonly string[];
+  /** Whether to invent faults even without `explore.faults`. */
+  readonly inventsFaults: boolean;
+  /** A file for a copy of the shrunk scenario; null for none. */
+  readonly save: string | null;
   readonly runs: number;
   /** Milliseconds after which no more runs begin; null for no limit. */
   readonly timeoutMs: number | null;

@@ -1,22 +1,24 @@
-import { relative, resolve } from "node:path";
 import type { Simulator } from "../../../runner/simulator.ts";
-import { isMissingEvent, type Trial } from "../../../runner/trial.ts";
-import { assign, readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
+import { isUnproven, type Trial } from "../../../runner/trial.ts";
+import { assign, type ScenarioSource } from "../../../scenario/layers.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isExplainable } from "../../../scenario/metrics/explainable.ts";
 import { completeScenario } from "../../../scenario/parse.ts";
-import { writeScenario } from "../../../scenario/write.ts";
-import type { Written, WrittenMapping } from "../../../scenario/written.ts";
-import { without } from "../../../studies/explore/edits.ts";
+import type { WrittenMapping } from "../../../scenario/written.ts";
+import { withField, without } from "../../../studies/explore/edits.ts";
+import { isJudgedAtEnd } from "../../../studies/explore/explorer.ts";
 import type { ExploredRun } from "../../../studies/explore/found.ts";
 import { badnessOf, expectationOf, type Goal } from "../../../studies/explore/goal.ts";
-import { type Shrunk, shrink } from "../../../studies/explore/shrink.ts";
+import { shrink } from "../../../studies/explore/shrink.ts";
 import { formatGoalValue, formatNeeded } from "../../../studies/explore/text.ts";
 import { explainMetric } from "../explain/explain-metric.ts";
 import type { Trials } from "./run-trials.ts";
+import type { Smallest } from "./write-exploration.ts";
 
 export interface WorstRun {
   readonly source: ScenarioSource;
+  /** The scenario of the worst run. */
+  readonly tree: WrittenMapping;
   readonly goal: Goal;
   readonly worst: ExploredRun;
   /** The worst with other seeds alone; null when there was none. */
@@ -28,19 +30,16 @@ export interface ShrinkWorstOptions {
   readonly trials: Trials;
   readonly simulator: Simulator;
   readonly maxRuns: number;
-  /** Where the scenario will be written, as an absolute path, and in which folder the program runs. */
-  readonly folder: string;
-  readonly cwd: string;
 }
 
 /**
- * Makes the worst run as small as it can, and writes it as a scenario that violates an expectation, with an account of
+ * Makes the worst run as small as it can, as a scenario that violates an expectation, with an account of
  * what goes wrong.
  */
 export async function shrinkWorst(
   found: WorstRun,
-  { trials, simulator, maxRuns, folder, cwd }: ShrinkWorstOptions,
-): Promise<{ readonly shrunk: Shrunk; readonly text: string }> {
+  { trials, simulator, maxRuns }: ShrinkWorstOptions,
+): Promise<Smallest> {
   const { source, goal, worst } = found;
   const tryOnce = async (scenario: ReturnType<typeof completeScenario>): Promise<Trial> => {
     const [trial] = await trials.run([{ scenario, seed: worst.seed, wire: found.wire }]);
@@ -61,24 +60,20 @@ export async function shrinkWorst(
         simulator.explain({ scenario: smallest, seed: worst.seed, question }, () => {}),
       )
     : null;
+  const text = failure?.text ?? formatGoalValue(goal, worst);
   const comment = [
-    `${failure?.text ?? formatGoalValue(goal, worst)}.`,
+    `${text}.`,
     `Found by \`gossipsim explore\` in ${source.file}${found.asWritten === null ? "" : `; with other seeds alone: ${formatGoalValue(goal, found.asWritten)}`}.`,
     ...(found.wire === "encoded" ? ["Run it with `--wire encoded`."] : []),
     ...formatNeeded(shrunk),
     ...(explained === null ? [] : ["", ...explained.text.trimEnd().split("\n")]),
   ];
-  const pathOf = (path: string, file: string) => relative(folder, resolve(cwd, file, "..", path));
-  return { shrunk, text: writeScenario(shrunk.tree, { comment, pathOf }) };
+  return { shrunk, comment, failure: text, job: { scenario: smallest, seed: worst.seed, wire: found.wire } };
 }
 
-/** The scenario with the settings of that run, and an expectation that the run violates. */
-function treeOf({ source, goal, worst, asWritten }: WorstRun): WrittenMapping {
-  const tree = readLayers({ ...source, overrides: [...(source.overrides ?? []), ...worst.settings] });
-  const dropped = ["sweep", "explore", "baseline", "seeds", "seed"].reduce((rest, key) => without(rest, [key]), tree);
-  const place = tree.place;
-  const seed: Written = { kind: "scalar", place, value: worst.seed };
-  const seeded = assign(dropped, ["seed"], seed);
+/** The scenario of that run, with an expectation that the run violates. */
+function treeOf({ tree, goal, worst, asWritten }: WorstRun): WrittenMapping {
+  const seeded = withField(without(tree, ["seed"]), ["seed"], worst.seed);
   if (goal.kind === "violation") return seeded;
   const limit = limitBetween(Math.abs(asWritten?.badness ?? Number.NaN), Math.abs(worst.badness));
   return assign(without(seeded, ["expect"]), ["expect"], expectationOf(goal.metric, limit));
@@ -96,12 +91,13 @@ function rounded(value: number): number {
 
 /** Whether something did not happen at all in the worst run. */
 function isAboutNever({ goal, worst }: WorstRun): boolean {
-  return goal.kind === "metric" ? !Number.isFinite(worst.badness) : isMissingEvent(worst.failures[0]);
+  return goal.kind === "metric" ? !Number.isFinite(worst.badness) : worst.failures.slice(0, 1).some(isJudgedAtEnd);
 }
 
 /** Whether a trial shows the worst run's failure. "Never happened" does not count as a case of "happened late". */
 function showsTheSame({ goal, worst }: WorstRun, trial: Trial): boolean {
-  if (goal.kind === "violation") return trial.failures.some(({ name }) => name === worst.failures[0]?.name);
+  if (goal.kind === "violation")
+    return trial.failures.some((one) => one.name === worst.failures[0]?.name && !isUnproven(one));
   const comes = Number.isFinite(badnessOf(goal, trial));
   return trial.failures.length > 0 && comes === Number.isFinite(worst.badness);
 }

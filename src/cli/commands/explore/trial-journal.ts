@@ -15,6 +15,7 @@ const trialSchema = z.strictObject({
   strain: z.number().nullable(),
   metrics: z.record(z.string(), z.number().nullable()).nullable(),
   censored: z.array(z.string()).exactOptional(),
+  events: z.number().exactOptional(),
   situations: z.array(z.string()),
 });
 

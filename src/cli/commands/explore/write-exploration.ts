@@ -1,21 +1,51 @@
-import { resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { UserError } from "../../../kernel/user-error.ts";
 import { writeJson } from "../../../report/json.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import { codeOption, runCommand } from "../../../runner/command-lines.ts";
+import { failurePage } from "../../../runner/failure-page.ts";
+import { checkReportFile, writeReportFile } from "../../../runner/files/report-file.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
+import { scenarioTextIn } from "../../../runner/files/scenario-text.ts";
 import type { Io } from "../../../runner/io.ts";
+import type { SimulationJob, Simulator } from "../../../runner/simulator.ts";
 import { explorationPicture } from "../../../studies/explore/curve.ts";
 import type { ExplorationResult } from "../../../studies/explore/found.ts";
 import type { Shrunk } from "../../../studies/explore/shrink.ts";
-import { explorationText } from "../../../studies/explore/text.ts";
+import { explorationText, type Handover } from "../../../studies/explore/text.ts";
 import { drawCharts } from "../draw-charts.ts";
 import type { ExploreRequest } from "./request.ts";
+
+/** The shrunk scenario, with the comment that opens its file. */
+export interface Smallest {
+  readonly shrunk: Shrunk;
+  readonly comment: readonly string[];
+  readonly failure: string;
+  readonly job: SimulationJob;
+}
+
+/** Throws `UserError` before a search whose result could not be saved. */
+export function checkSaveFile({ save }: ExploreRequest, { cwd }: Io): void {
+  if (save === null) return;
+  if (!/\.ya?ml$/.test(save))
+    throw new UserError(`--save: expected a file such as test/bug.yaml, found ${JSON.stringify(save)}`);
+  if (existsSync(resolve(cwd, save))) throw new UserError(`--save: ${save} exists already; choose another name`);
+  checkReportFile(resolve(cwd, save), save);
+}
 
 /** Writes the report of an exploration, with the shrunk scenario if there is one, and prints its summary. */
 export async function writeExploration(
   found: Omit<ExplorationResult, "shrunk">,
-  smallest: { readonly shrunk: Shrunk; readonly text: string } | null,
-  folder: string,
-  { charts, json: printsJson, quiet }: ExploreRequest,
+  smallest: Smallest | null,
+  {
+    charts,
+    json: printsJson,
+    quiet,
+    save,
+    folder,
+    simulator,
+  }: ExploreRequest & { readonly folder: string; readonly simulator: Simulator },
   io: Io,
 ): Promise<void> {
   const { interrupted } = io;
@@ -24,7 +54,17 @@ export async function writeExploration(
   const files = new Map<string, string | Uint8Array | Iterable<string | Uint8Array>>();
   const json = writeJson({ format: "gossipsim-exploration/1", ...result });
   files.set("exploration.json", json);
-  if (smallest !== null) files.set("worst.yaml", smallest.text);
+  const handover = smallest && handoverOf(smallest, save ?? `${folder}/worst.yaml`, io);
+  if (smallest !== null && handover !== null) {
+    const textIn = (place: string) => scenarioTextIn(place, handover.tree, smallest.comment, io.cwd);
+    files.set("worst.yaml", textIn(folder));
+    if (save !== null) writeReportFile(resolve(io.cwd, save), save, textIn(dirname(save)));
+    const about = { failure: smallest.failure, command: handover.replay };
+    // The simulator's own errors have a stack, and would only be thrown again.
+    const hasPage = found.goal.kind === "violation" && !/\n +at /.test(smallest.failure);
+    const page = hasPage ? await failurePage(simulator, smallest.job, about) : null;
+    if (page !== null) files.set("report.html", page);
+  }
   const warn = (warning: string): void => {
     if (!quiet) io.err(`gossipsim: ${warning}\n`);
   };
@@ -32,6 +72,11 @@ export async function writeExploration(
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (printsJson) io.out(json);
   else if (!quiet) {
-    io.out(visibleText(explorationText(result, { folder, file: smallest === null ? null : `${folder}/worst.yaml` })));
+    io.out(visibleText(explorationText(result, files.has("report.html") ? `${folder}/report.html` : folder, handover)));
   }
+}
+
+function handoverOf({ shrunk: { tree }, failure, job: { seed, wire } }: Smallest, file: string, io: Io): Handover {
+  const replay = runCommand(file, seed, [], ...(wire === "counted" ? [] : ["--wire", wire]), ...codeOption(io));
+  return { file, tree, failure, replay };
 }

@@ -101,13 +101,18 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
         { loaded: { file, scenario, overlayReading, charts }, index, runs, failed, recording, statuses },
         { out, warn },
       ) {
+        const [folder, first] = [folders[index], failed[0]];
+        if (first !== undefined && folder !== undefined && request.html && !request.isReal) {
+          const { writeFailurePage } = await import("./write-failure-page.ts");
+          const about = { folder, failure: first.reason, command: reproduction(file, first.seed, request, io) };
+          await writeFailurePage({ scenario, seed: first.seed, wire: request.wire }, about, io);
+        }
         if (runs.length === 0) return;
         // With `stop`, the end is known only now.
         const { endTime } = assertDefined(runs[0]).measurements;
         if (request.exports.from > endTime)
           warn(`--window: the run stopped at ${formatDuration(endTime)}, before it begins, so no event was exported`);
         const { reportScenario } = await import("./report-scenario.ts");
-        const folder = folders[index];
         const command = reproduction(file, assertDefined(runs[0]).seed, request, io);
         const options = {
           folder,

@@ -1,0 +1,24 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { Distribution } from "../distribution.ts";
+import type { Fault } from "./settings.ts";
+
+/** When the last consequence of a fault is over. A node that is gone for good is none: the others are the cluster. */
+export function endOfFault(fault: Fault): Time {
+  if (fault.kind === "churn") return fault.until + longestOutage(fault.down);
+  const begins = fault.at + fault.within + (fault.every ?? 0) * (fault.times - 1);
+  if (fault.kind === "heal") return begins;
+  if ("for" in fault) return begins + fault.for + spanOf(fault);
+  return begins + spanOf(fault) + ("drain" in fault ? fault.drain : 0) + (fault.restart ?? 0);
+}
+
+/** From the first node to the last, one after the other. */
+function spanOf(fault: Fault): Duration {
+  if (!("each" in fault)) return 0;
+  const { nodes, each } = fault;
+  return each * (("random" in nodes ? nodes.random : nodes.length) - 1);
+}
+
+function longestOutage(down: Duration | Distribution): Duration {
+  if (typeof down === "number") return down;
+  return "max" in down ? down.max : Number.POSITIVE_INFINITY;
+}

@@ -1,0 +1,83 @@
+// Which of a scenario's limits still make sense once the search has added faults, or made the run longer.
+
+import type { Time } from "../../kernel/time.ts";
+import { exactDuration } from "../../kernel/units.ts";
+import { expectedMetric } from "../../scenario/expect/schema.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { type FieldPath, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
+import { scalarAt, stepsIn, timeAt, withField, without } from "./edits.ts";
+
+interface Limit {
+  readonly metric: string;
+  readonly path: FieldPath;
+  readonly has: (field: string) => boolean;
+}
+
+/** The last first, so that removing one leaves the paths of the others valid. */
+function limitsIn(tree: WrittenMapping, path: FieldPath = ["expect"]): Limit[] {
+  const has = (field: string) => scalarAt(tree, [...path, field]) !== undefined;
+  const metric = path
+    .slice(1)
+    .filter((step) => typeof step === "string")
+    .join(".");
+  if (has("max") || has("min")) return [{ metric, path, has }];
+  return stepsIn(writtenAt(tree, path))
+    .reverse()
+    .flatMap((step) => limitsIn(tree, [...path, step]));
+}
+
+export function isTimeOfGauge(metric: string): boolean {
+  return /^gauge\..*\.time$/.test(metric);
+}
+
+export function isOfLosses(metric: string): boolean {
+  return /^dissemination\.(?:delivered|incomplete|completeShare)\b/.test(metric);
+}
+
+/** An upper limit on traffic or on one of the protocol's counters, over the whole run. */
+function isBudget({ metric, has }: Limit): boolean {
+  return /^(?:bytes|wire|messages|protocol)\b/.test(metric) && !has("min") && !has("from") && !has("to");
+}
+
+/**
+ * Keeps what correct code can meet under any fault: final values, budgets, and whatever is measured
+ * from `recovered` on. No protocol meets a limit on latency, missed deliveries or false deaths during a partition.
+ */
+export function withLastingLimits(
+  tree: WrittenMapping,
+  recovered: Time,
+): { readonly tree: WrittenMapping; readonly skipped: readonly string[] } {
+  const lasts = (limit: Limit) =>
+    /^(?:gauge|app)\./.test(limit.metric) ||
+    isBudget(limit) ||
+    (timeAt(tree, [...limit.path, "from"]) ?? 0) >= recovered;
+  const skipped = limitsIn(tree).filter((limit) => !lasts(limit));
+  return {
+    tree: skipped.reduce((rest, { path }) => pruned(rest, path), tree),
+    skipped: [...new Set(skipped.map(({ metric }) => metric))].reverse(),
+  };
+}
+
+/** Also removes the parents that this leaves empty. */
+function pruned(tree: WrittenMapping, path: FieldPath): WrittenMapping {
+  const [rest, parent] = [without(tree, path), path.slice(0, -1)];
+  return stepsIn(writtenAt(rest, parent)).length === 0 ? pruned(rest, parent) : rest;
+}
+
+/** The scenario with time until `end` to converge. Budgets go on covering only the span that they were written for. */
+export function withTimeUntil(tree: WrittenMapping, { duration, measure }: Scenario, end: Time): WrittenMapping {
+  const isLonger = end > duration;
+  const hasWindow = measure.to !== undefined;
+  return limitsIn(tree).reduce(
+    (changed, limit) => {
+      const { metric, path } = limit;
+      const set = (to: WrittenMapping, field: string, time: Time) =>
+        withField(to, [...path, field], exactDuration(time));
+      if (isTimeOfGauge(metric) && (timeAt(tree, [...path, "max"]) ?? end) < end) return set(changed, "max", end);
+      if (!isLonger || hasWindow || !isBudget(limit) || !expectedMetric(metric)?.qualifiers.includes("window"))
+        return changed;
+      return set(measure.from === undefined ? changed : set(changed, "from", measure.from), "to", duration);
+    },
+    isLonger ? withField(tree, ["duration"], exactDuration(end)) : tree,
+  );
+}

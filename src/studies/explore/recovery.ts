@@ -1,0 +1,45 @@
+import { type Duration, second, type Time } from "../../kernel/time.ts";
+import { derivedDeadlines } from "../../measure/deadlines.ts";
+import { type GivenCode, loadProtocol } from "../../runner/code/user-code.ts";
+import { recoveryOf, spread } from "../../scenario/cockroach/recovery.ts";
+import { endOfFault } from "../../scenario/faults/fault-end.ts";
+import type { Fault } from "../../scenario/faults/settings.ts";
+import { isCockroach } from "../../scenario/protocol/settings.ts";
+import { protocolTiming } from "../../scenario/protocol/timing.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { WorkloadItem } from "../../scenario/workload/settings.ts";
+import { isTimeOfGauge } from "./limits.ts";
+
+/** A derived time to recover is only an estimate, so a run fails only if this many times as much does not help. */
+export const patience = 5;
+
+/** What the protocol's periods suggest, and at least a third of the run. */
+export function derivedRecovery(scenario: Scenario, given?: GivenCode): Duration {
+  const timing = protocolTiming(scenario, loadProtocol(scenario, given?.protocol));
+  const { join, delivery, detection } = derivedDeadlines(scenario, timing);
+  const needed = isCockroach(scenario.protocol)
+    ? recoveryOf(scenario).wayBack + spread
+    : join + (scenario.cluster.descriptors ? detection : delivery) + (timing.repair ?? 0);
+  return wholeSeconds(Math.max(needed, scenario.duration / 3));
+}
+
+export function wholeSeconds(time: Time): Time {
+  return Math.ceil(time / second) * second;
+}
+
+/** By when the scenario expects the cluster to have converged. */
+export function horizonOf({ duration, expect }: Scenario): Time {
+  return Math.min(duration, ...expect.flatMap(({ metric, max }) => (isTimeOfGauge(metric) ? (max ?? []) : [])));
+}
+
+/** When the last of the faults ends, or begins if it never ends. */
+export function lastChangeOf(faults: readonly Fault[]): Time {
+  return Math.max(0, ...faults.map((fault) => (Number.isFinite(endOfFault(fault)) ? endOfFault(fault) : fault.at)));
+}
+
+/** Infinity for an item that goes on until the end. */
+export function lastWriteOf(item: WorkloadItem): Time {
+  if ("replay" in item) return item.replay.at(-1)?.at ?? 0;
+  if (!("infos" in item) || item.every !== null) return Number.POSITIVE_INFINITY;
+  return item.at + (item.burst === null ? 0 : (item.burst.count - 1) * item.burst.spacing);
+}
