@@ -17,8 +17,14 @@ interface Occasion {
  * write or to another fault, on the same node. Half of the runs use only two kinds, so that a kind also meets itself
  * (swarm testing, Groce et al. 2012).
  */
-export function inventFaults(scenario: Scenario, plan: FaultPlan, random: Random): object[] {
-  return new Inventor(scenario, plan, random).faults();
+export function inventFaults(
+  scenario: Scenario,
+  plan: FaultPlan,
+  random: Random,
+): { readonly kinds: InventedKind[]; readonly faults: object[] } {
+  const inventor = new Inventor(scenario, plan, random);
+  const kinds = inventor.kinds();
+  return { kinds, faults: inventor.faults(kinds) };
 }
 
 /** Partitions and crashes have the most variants. */
@@ -41,22 +47,24 @@ class Inventor {
     this.#latency = scenario.network.latency.reduce((a, b) => Math.max(a, b), millisecond);
   }
 
-  faults(): object[] {
+  kinds(): InventedKind[] {
     const all = this.#plan.kinds.flatMap((kind) => new Array<InventedKind>(weights[kind] ?? 1).fill(kind));
     const allowed = this.#chance(0.5) ? all : [this.#pick(all), this.#pick(all)];
-    return (
-      Array.from({ length: 1 + this.#random.below(5) }, () => this.#pick(allowed))
-        // Delays multiply, and two could hold a packet back beyond the time to recover.
-        .filter((kind, index, kinds) => kind !== "delay" || kinds.indexOf(kind) === index)
-        .map((kind) => ({ kind, ...this.#span() }))
-        .sort((a, b) => a.at - b.at)
-        .map(({ kind, node, at, length }) => ({
-          ...this.#effect(kind, node),
-          at: exactDuration(at),
-          [kind === "crash" || kind === "stop" ? "restart" : "for"]: exactDuration(length),
-        }))
-        .map((fault) => ("stop" in fault ? { ...fault, drain: exactDuration(this.#drain()) } : fault))
-    );
+    const kinds = Array.from({ length: 1 + this.#random.below(5) }, () => this.#pick(allowed));
+    // Delays multiply, and two could hold a packet back beyond the time to recover.
+    return kinds.filter((kind, index) => kind !== "delay" || kinds.indexOf(kind) === index);
+  }
+
+  faults(kinds: readonly InventedKind[]): object[] {
+    return kinds
+      .map((kind) => ({ kind, ...this.#span() }))
+      .sort((a, b) => a.at - b.at)
+      .map(({ kind, node, at, length }) => ({
+        ...this.#effect(kind, node),
+        at: exactDuration(at),
+        ...(kind === "stop" && { drain: exactDuration(this.#drain()) }),
+        [kind === "crash" || kind === "stop" ? "restart" : "for"]: exactDuration(length),
+      }));
   }
 
   #span(): { readonly node: number; readonly at: Time; readonly length: Duration } {

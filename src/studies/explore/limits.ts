@@ -58,6 +58,12 @@ export function withLastingLimits(
   };
 }
 
+/** For faults that bunch messages up: a node that answers its whole backlog at once exceeds any limit on a rate. */
+export function withoutRateLimits(tree: WrittenMapping): WrittenMapping {
+  const rates = limitsIn(tree).filter(({ metric }) => expectedMetric(metric)?.unit === "B/s");
+  return rates.reduce((rest, { path }) => pruned(rest, path), tree);
+}
+
 /** Also removes the parents that this leaves empty. */
 function pruned(tree: WrittenMapping, path: FieldPath): WrittenMapping {
   const [rest, parent] = [without(tree, path), path.slice(0, -1)];

@@ -16,7 +16,7 @@ import type { Shrunk } from "./shrink.ts";
 import type { Space, Variant } from "./space.ts";
 
 export interface BugOptions {
-  readonly space: Pick<Space, "resolve">;
+  readonly space: Pick<Space, "resolve" | "asWritten">;
   readonly tryAll: TryAll;
   readonly maxRuns: number;
 }
@@ -72,13 +72,16 @@ class BugShrinker {
       for (const fault of this.#paths("faults")) await this.#simplify(fault);
     }
     if (needsFaults) this.#allowMisses();
+    const { name, text } = this.#failure;
+    // The search's limit fits the code with the bug, and a fix may well send more.
+    if (!saysAbandoned(text) && this.#options.space.asWritten.scenario.maxEvents === undefined)
+      this.#tree = without(this.#tree, ["maxEvents"]);
     const needed = needsFaults
       ? this.#paths("faults")
           .map((path) => path.join("."))
           .reverse()
       : [];
     const shrunk = { tree: this.#tree, runs: this.#known.size, needed, isMinimal: !this.#isUsedUp };
-    const { name, text } = this.#failure;
     const failure = {
       name,
       text: saysAbandoned(text) ? `a storm of messages or timers: ${text} (\`maxEvents\`)` : text,

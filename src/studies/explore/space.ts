@@ -15,7 +15,7 @@ import { plainValue, type WrittenMapping, writtenAt } from "../../scenario/writt
 import { inFlowStyle, itemsAt, withField, without } from "./edits.ts";
 import { type FaultPlan, planFaults } from "./fault-plan.ts";
 import { inventFaults } from "./invent-faults.ts";
-import { withLastingLimits, withTimeUntil } from "./limits.ts";
+import { withLastingLimits, withoutRateLimits, withTimeUntil } from "./limits.ts";
 import { derivedRecovery, horizonOf, lastChangeOf, patience, wholeSeconds } from "./recovery.ts";
 import { fieldsOfFaults, usualFields } from "./usual-fields.ts";
 
@@ -128,7 +128,9 @@ export class Space {
     const own = itemsAt(variant.tree, ["faults"]).map(plainValue);
     // About one draw in ten is invalid, as when it crashes a node that is down.
     for (let draw = 0; draw < 10; draw++) {
-      const tree = withField(variant.tree, ["faults"], [...own, ...inventFaults(variant.scenario, plan, random)]);
+      const { faults, kinds } = inventFaults(variant.scenario, plan, random);
+      const bunches = kinds.some((kind) => kind === "pause" || kind === "delay" || kind === "duplicate");
+      const tree = withField(bunches ? withoutRateLimits(variant.tree) : variant.tree, ["faults"], [...own, ...faults]);
       const changed = this.#changed(variant, tree, "faults", inFlowStyle(assertDefined(writtenAt(tree, ["faults"]))));
       if (changed !== null) return changed;
     }

@@ -153,3 +153,15 @@ test("a run fails for a node that exits with an error, unless a fault restarts i
   expect((await command(folder, `run p.yaml ${flags}`)).err).toMatch(/node.cjs:2: node 2 .*exit\(7\), and no fault/);
   expect(await command(folder, `run q.yaml ${flags}`)).toMatchObject({ code: 0 });
 });
+
+test("each process has its own timer functions, and its state is read in its own turn", async () => {
+  const folder = folderWith({
+    "p.yaml": scenario,
+    "node.cjs": `module.exports = (host) => {
+      setTimeout.owner ??= host.id;
+      host.state(() => require("timers").setTimeout.owner);
+    };`,
+  });
+  const { out } = await command(folder, "run p.yaml --allow-code --no-charts --set expect.invariants=converge");
+  expect(out).toContain("state is 1 on node 1; 2 on node 2");
+});

@@ -1,0 +1,135 @@
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { assertScenario, loadScenario } from "../../../src/index.ts";
+import { tryScenario } from "../../../src/runner/trial.ts";
+import { folderWith, gossipsim, repository } from "../../cli/support.ts";
+import { isRelease } from "../../tier.ts";
+
+const store = join(repository, "test/studies/explore/store/store.yaml");
+const command = (folder: string, ...args: string[]) => gossipsim(folder, [...args, "--allow-code", "--no-charts"]);
+const hunt = (folder: string, file: string, ...more: string[]) =>
+  command(folder, "explore", file, "--faults", "--save", "test/bug.yaml", ...more);
+const regression = (folder: string) => assertScenario(join(folder, "test/bug.yaml"), { allowCode: true, jobs: 1 });
+
+describe.each(["no-retry", "resurrect", "restart", "dedup", "storm", "wall-clock"])("the bug %s", (bug) => {
+  test.each(isRelease ? [1, 2, 3, 4, 5, 6, 7, 8] : [1, 2, 3])(
+    "becomes a test that the fix passes, with seed %i",
+    async (seed) => {
+      const folder = folderWith();
+      const { code } = await hunt(
+        folder,
+        store,
+        "--set",
+        `protocol.options.bug=${bug}`,
+        "--seed",
+        `${seed}`,
+        "--runs",
+        "1000",
+      );
+      expect(code).toBe(1);
+      const failuresWith = (...set: string[]) => {
+        const scenario = loadScenario(join(folder, "test/bug.yaml"), { set });
+        return tryScenario(scenario, { seed: scenario.seeds[0] }).failures;
+      };
+      expect(failuresWith()).not.toEqual([]);
+      expect(failuresWith("protocol.options.bug=none")).toEqual([]);
+      const [written, shrunk] = [loadScenario(store), loadScenario(join(folder, "test/bug.yaml"))];
+      const writesOf = ({ workload }) => workload.map(({ from: _, ...item }) => item);
+      expect(writesOf(written)).toEqual(expect.arrayContaining(writesOf(shrunk)));
+      expect(shrunk.measure.gauges).toEqual(written.measure.gauges);
+      expect(shrunk.duration).toBeGreaterThanOrEqual(written.duration);
+    },
+  );
+});
+
+test("the correct store passes", async () => {
+  expect(await hunt(folderWith(), store, "--runs", isRelease ? "1000" : "50")).toMatchObject({ code: 0 });
+});
+
+describe("the manual's map", () => {
+  const section = readFileSync(join(repository, "docs/protocols.md"), "utf8").split("## Finding bugs")[1];
+  const [buggy, scenario, line, output] = [...section.matchAll(/```\w+\n(.*?)```/gs)].map(([, block]) => block);
+  const fixed = buggy.replace("// The fix: ", "");
+  const project = (code: string, more = "") => folderWith({ "map.mjs": code, "map.yaml": scenario + more });
+  const fix = (folder: string, code = fixed) => writeFileSync(join(folder, "map.mjs"), code);
+
+  test("fails as the manual shows, and passes with the fix", async () => {
+    const folder = project(buggy);
+    expect((await gossipsim(folder, [...line.trim().split(" ").slice(2), "--no-charts"])).out).toContain(output);
+    fix(folder);
+    await assertScenario(join(folder, "lost-write.yaml"), { allowCode: true });
+    expect((await command(folder, "explore", "map.yaml", "--save", "lost-write.yaml")).err).toContain("exists already");
+  });
+
+  test("is told that a search without the flag tried no faults", async () => {
+    expect((await command(project(buggy), "explore", "map.yaml", "--runs", "2")).out).toContain("no faults; --faults");
+  });
+
+  test("fails a test with the shrunk scenario, a page and a command", async () => {
+    const folder = project(buggy);
+    const cwd = vi.spyOn(process, "cwd").mockReturnValue(folder);
+    onTestFinished(() => cwd.mockRestore());
+    const { message } = await assertScenario("map.yaml", { allowCode: true, jobs: 1, explore: true }).catch(
+      (error) => error,
+    );
+    const [, text, page, replay] = /\n(name: .*)\npage: (.*)\nreplay: npx gossipsim (.*)/s.exec(message);
+    expect(existsSync(join(folder, page))).toBe(true);
+    expect((await gossipsim(folder, [...replay.split(" "), "--no-charts"])).code).toBe(1);
+    writeFileSync(join(folder, "saved.yaml"), text);
+    fix(folder);
+    await assertScenario("saved.yaml", { allowCode: true, jobs: 1, explore: { runs: 3 } });
+    const protocol = new Function(buggy.replace("export default", "return"))();
+    await expect(assertScenario("map.yaml", { protocol, explore: true })).rejects.toThrow("the nodes differ");
+    await expect(assertScenario("map.yaml", { explore: { run: 5 } })).rejects.toThrow("expected runs or seed");
+  });
+
+  test("is slow and not wrong with a rare repair, unless the user sets the time to recover", async () => {
+    const slow = fixed.replace("1e9", "70e9");
+    expect(await hunt(project(slow), "map.yaml", "--runs", "30")).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/slow +\d+ runs? needed more than 20 s/),
+    });
+    expect((await hunt(project(slow, "explore: { recovery: 20 s }"), "map.yaml")).code).toBe(1);
+  });
+
+  test("is not accused of writes that are under way at the end", async () => {
+    const busy = "workload=[{ key: k, from: all, size: 8 B, at: 999 ms, every: 1 s }]";
+    expect((await hunt(project(fixed), "map.yaml", "--set", busy, "--runs", "8")).code).toBe(0);
+  });
+
+  test("hands over a storm that would never end as a run that does", async () => {
+    const echo = "=> host.life > 1 ? [1, 2].forEach(() => host.send(host.id, entries, 8)) : merge(entries) }";
+    const folder = project(fixed.replace("=> merge(entries) }", echo), "explore: { faults: [crash] }");
+    expect((await hunt(folder, "map.yaml", "--runs", "2", "--shrink", "0")).out).toContain("a storm of messages");
+    await expect(regression(folder)).rejects.toThrow("abandoned after");
+    fix(folder);
+    await regression(folder);
+  });
+
+  test("gets a page up to a failed assertion", async () => {
+    const folder = project(buggy.replace("// The fix:", 'host.after(9e9, () => { throw new Error("too late"); }); //'));
+    expect((await command(folder, "run", "map.yaml")).err).toContain("reports/map-failure.html");
+    expect(readFileSync(join(folder, "reports/map-failure.html"), "utf8")).toContain("too late");
+  });
+
+  test("is searched over listed faults, and found from the report when --set names it", async () => {
+    const folder = project(buggy, "explore: { vary: { faults: [[{ crash: 2, at: 55 s, restart: 4.9 s }]] } }");
+    expect((await command(folder, "explore", "map.yaml", "--set", "protocol.module=./map.mjs")).code).toBe(1);
+    fix(folder);
+    expect((await command(folder, "run", "reports/map-explore/worst.yaml")).code).toBe(0);
+  });
+});
+
+test("the template passes, and a bug in it that only deliveries show becomes a test that the template passes", async () => {
+  const folder = folderWith();
+  await gossipsim(folder, ["init", "--template", "protocol"]);
+  const small = ["--set", "cluster.nodes=6"];
+  expect(await hunt(folder, "scenario.yaml", ...small, "--runs", "16")).toMatchObject({ code: 0 });
+  const file = join(folder, "push.mjs");
+  const correct = readFileSync(file, "utf8").replace(/host\.state.*/, "");
+  writeFileSync(file, correct.replace("items.filter(isNew)", "host.life > 1 ? [] : $&"));
+  expect((await hunt(folder, "scenario.yaml", ...small, "--set", "duration=20 s")).code).toBe(1);
+  writeFileSync(file, correct);
+  await regression(folder);
+});
