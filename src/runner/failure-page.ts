@@ -14,7 +14,7 @@ export async function failurePage(
   try {
     const { run, recording } = await simulator.simulate({ ...job, isRecorded: true, endsAtError: true }, () => {});
     const duration = run.measurements.endTime;
-    if (duration === 0) return null;
+    if (run.measurements.bytes.messages === 0 && duration <= job.scenario.cluster.start.within) return null;
     const report = buildReport(
       { ...job.scenario, seeds: [job.seed], duration, description: `The run failed: ${failure}` },
       [run],

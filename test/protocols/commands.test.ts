@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { simulate } from "../../src/index.ts";
+import { parseScenario, simulate } from "../../src/index.ts";
 import type { Protocol } from "../../src/protocols/protocol.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 import { example, scenarioOf } from "./support.ts";
@@ -21,8 +21,11 @@ const crash = "faults: [{ crash: 3, at: 3 s, restart: 12 s }]";
 const folderOf = (scenario: string) => folderWith({ "five.yaml": scenario, "push.mjs": example("push.mjs") });
 
 describe("invariants: converge", () => {
+  // Without `host.state`, convergence is judged by the deliveries.
+  const read = () => example("push.mjs").replace(/host\.state.*/, "");
+  const withoutState = (yaml: string) => parseScenario(yaml, { read });
   const finding = (protocol: string, more: string, given?: Protocol) => {
-    const scenario = scenarioOf(text(protocol, `expect: { invariants: converge }\n${more}`));
+    const scenario = withoutState(text(protocol, `expect: { invariants: converge }\n${more}`));
     const options = given === undefined ? { allowCode: true } : { protocol: given };
     return simulate(scenario, options).measurements.invariants?.text ?? null;
   };
@@ -54,7 +57,7 @@ describe("invariants: converge", () => {
 
   test("is refused where nothing could show it", () => {
     const idle = text(push, "expect: { invariants: converge }").replace(/workload: .*/, "workload: []");
-    expect(() => scenarioOf(idle)).toThrow("cannot be converge: nothing is published");
+    expect(() => withoutState(idle)).toThrow("cannot be converge: nothing is published");
   });
 });
 

@@ -250,7 +250,7 @@ describe("each field", () => {
     ["name: y", 'scenarios/x.yaml:10:1: duplicate key "name"; the first is on line 1'],
     [
       "weather: x",
-      'scenarios/x.yaml:10:1: unknown key "weather"; known: name, extends, description, assumed, seed, seeds, duration, stop, cluster, network, host, protocol, workload, faults, measure, expect, baseline, scorecard, charts, sweep, explore, tune',
+      'scenarios/x.yaml:10:1: unknown key "weather"; known: name, extends, description, assumed, seed, seeds, duration, stop, maxEvents, cluster, network, host, protocol, workload, faults, measure, expect, baseline, scorecard, charts, sweep, explore, tune',
     ],
     [
       "host: { __proto__: x }",

@@ -1,5 +1,5 @@
 import { type Duration, second, type Time } from "../../kernel/time.ts";
-import { endOfFault } from "../faults/fault-end.ts";
+import { lastEffectOf } from "../faults/fault-end.ts";
 import { overlayDepth } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
 import { autoSentinelTimers } from "./sentinel.ts";
@@ -35,7 +35,7 @@ export function recoveryOf(scenario: Scenario): RecoveryDeadline {
   const search = overlayRepair(scenario) ?? sentinel + (cluster.nodes.length + 2) * attempt;
   const wayBack = 2 * silence + network.connectTimeout + search;
   const started = cluster.start.within + Math.max(...cluster.nodes.map(({ startDelay }) => startDelay));
-  const from = Math.max(started, ...faults.map(endOfFault)) + wayBack + spread;
+  const from = Math.max(started, ...faults.map(lastEffectOf)) + wayBack + spread;
   const automatic = Math.max(0, ...autoSentinelTimers(scenario).map(({ sentinelTtl }) => sentinelTtl));
   // A duration that suffices without the automatic sentinel stays valid; such a run is judged at its end.
   return {

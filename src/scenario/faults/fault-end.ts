@@ -3,7 +3,7 @@ import type { Distribution } from "../distribution.ts";
 import type { Fault } from "./settings.ts";
 
 /** When the last consequence of a fault is over. A node that is gone for good is none: the others are the cluster. */
-export function endOfFault(fault: Fault): Time {
+export function lastEffectOf(fault: Fault): Time {
   if (fault.kind === "churn") return fault.until + longestOutage(fault.down);
   const begins = fault.at + fault.within + (fault.every ?? 0) * (fault.times - 1);
   if (fault.kind === "heal") return begins;

@@ -2,7 +2,7 @@ import { type Duration, second, type Time } from "../../kernel/time.ts";
 import { derivedDeadlines } from "../../measure/deadlines.ts";
 import { type GivenCode, loadProtocol } from "../../runner/code/user-code.ts";
 import { recoveryOf, spread } from "../../scenario/cockroach/recovery.ts";
-import { endOfFault } from "../../scenario/faults/fault-end.ts";
+import { lastEffectOf } from "../../scenario/faults/fault-end.ts";
 import type { Fault } from "../../scenario/faults/settings.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
@@ -34,7 +34,7 @@ export function horizonOf({ duration, expect }: Scenario): Time {
 
 /** When the last of the faults ends, or begins if it never ends. */
 export function lastChangeOf(faults: readonly Fault[]): Time {
-  return Math.max(0, ...faults.map((fault) => (Number.isFinite(endOfFault(fault)) ? endOfFault(fault) : fault.at)));
+  return Math.max(0, ...faults.map((fault) => (Number.isFinite(lastEffectOf(fault)) ? lastEffectOf(fault) : fault.at)));
 }
 
 /** Infinity for an item that goes on until the end. */

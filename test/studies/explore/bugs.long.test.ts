@@ -109,7 +109,7 @@ describe("the manual's map", () => {
 
   test("gets a page up to a failed assertion", async () => {
     const folder = project(buggy.replace("// The fix:", 'host.after(9e9, () => { throw new Error("too late"); }); //'));
-    expect((await command(folder, "run", "map.yaml")).err).toContain("reports/map-failure.html");
+    expect((await command(folder, "run", "map.yaml")).out).toContain("reports/map-failure.html");
     expect(readFileSync(join(folder, "reports/map-failure.html"), "utf8")).toContain("too late");
   });
 

@@ -6,6 +6,7 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { exportFormatOf, exportObstacle } from "../../../report/exports/export-format.ts";
 import type { Selection } from "../../../report/exports/narrowed.ts";
 import type { Report } from "../../../report/run/report.ts";
+import { visibleText } from "../../../report/safe-text.ts";
 import { RunCache } from "../../../runner/cache/run-cache.ts";
 import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
@@ -105,7 +106,9 @@ export async function runScenarios(request: RunRequest, simulator: Simulator, io
         if (first !== undefined && folder !== undefined && request.html && !request.isReal) {
           const { writeFailurePage } = await import("./write-failure-page.ts");
           const about = { folder, failure: first.reason, command: reproduction(file, first.seed, request, io) };
-          await writeFailurePage({ scenario, seed: first.seed, wire: request.wire }, about, io);
+          const page = await writeFailurePage({ scenario, seed: first.seed, wire: request.wire }, about, io);
+          if (page !== null && !request.quiet && !request.json)
+            out(visibleText(`the run up to the failure: ${page}\n`));
         }
         if (runs.length === 0) return;
         // With `stop`, the end is known only now.

@@ -1,5 +1,4 @@
 import { resolve } from "node:path";
-import { visibleText } from "../../../report/safe-text.ts";
 import { saysAbandoned } from "../../../runner/event-limit.ts";
 import { failurePage } from "../../../runner/failure-page.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
@@ -7,21 +6,21 @@ import type { Io } from "../../../runner/io.ts";
 import type { SimulationJob } from "../../../runner/simulator.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
 
-/** Writes the page of a run that the user's code has ended, beside the folder of the scenario's report. */
+/** Writes the page of a run that the user's code has ended, beside the report's folder, and returns its path. */
 export async function writeFailurePage(
   job: SimulationJob,
   { folder, ...about }: Readonly<Record<"folder" | "failure" | "command", string>>,
   io: Io,
-): Promise<void> {
+): Promise<string | null> {
   // Other failures, such as a lack of memory, would only happen again.
-  if (!/: node \d+ at /.test(about.failure) && !saysAbandoned(about.failure)) return;
+  if (!/: node \d+ at /.test(about.failure) && !saysAbandoned(about.failure)) return null;
   const page = await withSimulator(io, { min: 1, max: 1 }, (simulator) => {
     const stop = () => void simulator.close();
     io.interrupted.addEventListener("abort", stop);
     return failurePage(simulator, job, about).finally(() => io.interrupted.removeEventListener("abort", stop));
   });
-  if (page === null) return;
+  if (page === null) return null;
   const file = `${folder}-failure.html`;
   writeReportFile(resolve(io.cwd, file), file, page);
-  io.err(visibleText(`gossipsim: the run up to that moment: ${file}\n`));
+  return file;
 }
