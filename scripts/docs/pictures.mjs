@@ -1,5 +1,5 @@
 // @ts-check
-import { readFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { launchChromium } from "../chromium.mjs";
@@ -8,20 +8,29 @@ import { gossipsim, inTemporaryFolder } from "./command-line.mjs";
 /** @typedef {import("./outputs.mjs").Output} Output */
 
 /**
- * The charts, as the command line draws them.
+ * The gallery of docs/charts.md: each scenario there is run with the commands in its comments.
  *
  * @returns {Promise<Output[]>}
  */
 export function pictures() {
   return inTemporaryFolder(async (out) => {
-    const options = ["--no-html", "--out", out];
-    await gossipsim(["compare", "scenarios/quickstart.yaml", "--set", "protocol.batchDelay=10ms", ...options]);
-    return [
-      {
-        image: "comparison.png",
-        bytes: readFileSync(join(out, "quickstart-vs-protocol.batchDelay=10ms/comparison.png")),
-      },
-    ];
+    const page = readFileSync(new URL("../../docs/charts.md", import.meta.url), "utf8");
+    const outputs = [];
+    for (const [, text = "", name = ""] of page.matchAll(
+      /```yaml\n([^`]+)```\n\n!\[.*\]\(images\/chart-(\w+)\.png\)/g,
+    )) {
+      const folder = join(out, name);
+      mkdirSync(folder);
+      writeFileSync(join(folder, `${name}.yaml`), text);
+      for (const [, command = ""] of text.matchAll(/^# npx gossipsim (.*)$/gm))
+        await gossipsim(command.split(" "), { cwd: folder });
+      const figure = /figures:\s+\[?([\w.]+)/.exec(text)?.[1];
+      const file = readdirSync(folder, { recursive: true, encoding: "utf8" }).find((path) =>
+        path.endsWith(`/${figure}.png`),
+      );
+      outputs.push({ image: `chart-${name}.png`, bytes: readFileSync(join(folder, file ?? `${figure}.png`)) });
+    }
+    return outputs;
   });
 }
 

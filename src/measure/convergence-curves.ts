@@ -11,34 +11,56 @@ export interface ConvergenceCurves {
    * Share of the deliveries that were due, by the time since publication. It ends below 1 where some were never made.
    */
   readonly dissemination: readonly CurvePoint[];
-  /** Bytes sent so far; the last point is at the end of the run. */
+  /** Payload sent so far; the last point is at the end of the run. */
   readonly bytes: readonly CurvePoint[];
+  /** The same in wire bytes. This and the rest are absent from journals before version 3. */
+  readonly wire?: readonly CurvePoint[];
+  /** What `dissemination` lacks of 1, with points that suit a logarithmic scale. */
+  readonly tail?: readonly CurvePoint[];
+  /** Share of the observers that have noticed an outage, by the time since it began; empty without outages. */
+  readonly detection?: readonly CurvePoint[];
 }
 
-/** The most points that one curve keeps. */
+/** The most points that one curve keeps in a journal. */
 export const maxCurvePoints = 80;
 
-/** Journals hold the curve of the payload. */
-export function convergenceCurves(
-  measurements: Measurements,
-  bytes: "payload" | "wire" = "payload",
-): ConvergenceCurves {
-  const { membership, dissemination } = measurements;
-  const arrivals = dissemination.cdf.map(({ time, share }): CurvePoint => [time, share]);
+/** Where there are few runs. A histogram of deliveries has fewer. */
+export const fineCurvePoints = 1000;
+
+export function convergenceCurves(measurements: Measurements, maxPoints = maxCurvePoints): ConvergenceCurves {
+  const { membership, dissemination, detection } = measurements;
+  const pointsOf = (series: typeof dissemination.cdf) => series.map(({ time, share }): CurvePoint => [time, share]);
+  const isLost = dissemination.cdf.length === 0 && dissemination.undelivered > 0;
+  const arrivals: CurvePoint[] = isLost ? [[0, 0]] : pointsOf(dissemination.cdf);
   return {
-    membership: thinned(membership.series.map(({ time, share }) => [time, share])),
-    dissemination: arrivals.length === 0 && dissemination.undelivered > 0 ? [[0, 0]] : thinned(arrivals),
-    bytes: bytesSoFar(measurements, bytes === "wire"),
+    membership: thinned(pointsOf(membership.series), maxPoints),
+    dissemination: thinned(arrivals, maxPoints),
+    bytes: bytesSoFar(measurements, false),
+    wire: bytesSoFar(measurements, true),
+    tail: tailOf(arrivals, maxPoints),
+    detection: thinned(pointsOf(detection.noticed ?? []), maxPoints),
   };
+}
+
+/** Keeps the points at which the missing share has fallen by a factor, and the last one. */
+function tailOf(arrivals: readonly CurvePoint[], maxPoints: number): CurvePoint[] {
+  for (let step = 0.001; ; step *= 1.5) {
+    const kept: CurvePoint[] = [];
+    for (const [index, [time, share]] of arrivals.entries()) {
+      const missing = Math.max(0, Number((1 - share).toPrecision(5)));
+      if (missing * (1 + step) < (kept.at(-1)?.[1] ?? 1) || index === arrivals.length - 1) kept.push([time, missing]);
+    }
+    if (kept.length <= maxPoints) return kept;
+  }
 }
 
 /**
  * Keeps the points at which the share has moved by a step, those at which it becomes or stops being whole, and the last
  * change.
  */
-function thinned(shares: readonly CurvePoint[]): CurvePoint[] {
+function thinned(shares: readonly CurvePoint[], maxPoints: number): CurvePoint[] {
   const changes = shares.filter(([, share], index) => share !== shares[index - 1]?.[1]);
-  for (let step = 0.005; ; step *= 1.5) {
+  for (let step = 0.4 / maxPoints; ; step *= 1.5) {
     const kept: CurvePoint[] = [];
     for (const [index, [time, share]] of changes.entries()) {
       const before = kept.at(-1)?.[1] ?? -1;
@@ -46,7 +68,7 @@ function thinned(shares: readonly CurvePoint[]): CurvePoint[] {
       const isTurn = step < 0.1 && (share === 1) !== (before === 1);
       if (isTurn || Math.abs(share - before) >= step || index === changes.length - 1) kept.push([time, share]);
     }
-    if (kept.length <= maxCurvePoints) return kept.map(([time, share]) => [time, Math.floor(share * 1e4 + 1e-6) / 1e4]);
+    if (kept.length <= maxPoints) return kept.map(([time, share]) => [time, Math.floor(share * 1e4 + 1e-6) / 1e4]);
   }
 }
 

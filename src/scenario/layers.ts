@@ -163,11 +163,22 @@ export function assign(tree: WrittenMapping, path: readonly string[], value: Wri
   return withOneJoin(tree, assignWithin(tree, path, value, "") as WrittenMapping);
 }
 
+/** `[a, b]` as `{ a: {}, b: {} }`. */
+function namesAsKeys(names: Written): WrittenMapping {
+  const empty: WrittenMapping = { kind: "mapping", place: names.place, entries: new Map() };
+  const entries = (names.kind === "list" ? names.items : [names]).flatMap((item): [string, Entry][] =>
+    item.kind === "scalar" ? [[String(item.value), { keyPlace: item.place, value: empty }]] : [],
+  );
+  return { ...empty, entries: new Map(entries) };
+}
+
 /** `parent` names `node` in messages. */
 function assignWithin(node: Written, path: readonly string[], value: Written, parent: string): Written {
   const [step, ...rest] = path;
   if (step === undefined) return merge(node, value);
   const name = parent === "" ? step : `${parent}.${step}`;
+  if (parent === "charts.figures" && node.kind !== "mapping")
+    return assignWithin(namesAsKeys(node), path, value, parent);
   if (node.kind === "list") {
     const item = /^\d+$/.test(step) ? node.items[Number(step)] : undefined;
     if (item === undefined) {

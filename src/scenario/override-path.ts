@@ -11,6 +11,7 @@ export function overridePath(text: string): string[] {
     const isOwn = sweep === "sweep" && /^(?:together|sample|metrics)\b/.test(swept);
     return [...sweep.split("."), ...(isOwn ? swept.split(".") : [swept])];
   }
+  if (text.startsWith("charts.")) return ["charts", ...chartsPath(text.slice("charts.".length))];
   const [, varied] = /^explore\.vary\.(.+)$/.exec(text) ?? [];
   if (varied !== undefined) return ["explore", "vary", varied];
   if (text.startsWith("tune.")) return ["tune", text.slice("tune.".length)];
@@ -21,6 +22,16 @@ export function overridePath(text: string): string[] {
   if (isNestedMetric(rest)) return [parent, ...steps];
   const length = metricLength(steps);
   return [parent, steps.slice(0, length).join("."), ...steps.slice(length)];
+}
+
+/** Figures are named after metrics, and series after levels such as `0.5 %`. */
+function chartsPath(text: string): string[] {
+  const [first = "", ...rest] = text.split(".");
+  if (rest.length === 0 || !["figures", "titles", "labels", "colours"].includes(first)) return [first, ...rest];
+  const isField = (step: string) => /^(?:title|x|y|width|height|labels|colou?rs|order|hide)$/.test(step);
+  const field = rest.findIndex((step, index) => index > (rest[0] === "gauge" ? 1 : 0) && isField(step));
+  if (first !== "figures" || field < 0) return [first, rest.join(".")];
+  return [first, rest.slice(0, field).join("."), ...chartsPath(rest.slice(field).join("."))];
 }
 
 /** How many of the steps after `expect` name the metric, or were meant to. */

@@ -132,7 +132,9 @@ export const scenarioSchema = mapping({
   )
     .exactOptional()
     .describe("Metrics to add to the scorecard as rows, such as `[hops.max]` (guide.md#the-scorecard)."),
-  charts: chartsSchema.exactOptional().describe("The title and size of the charts of `run`, `compare` and `sweep`."),
+  charts: chartsSchema
+    .exactOptional()
+    .describe("Which [charts](charts.md) `run`, `compare` and `sweep` draw, and how."),
   sweep: sweepSchema
     .exactOptional()
     .describe("What `gossipsim sweep` varies: it runs every point of this grid with every seed."),

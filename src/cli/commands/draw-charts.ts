@@ -1,7 +1,11 @@
 import { setImmediate } from "node:timers/promises";
+import { figureCsv } from "../../report/charts/csv.ts";
 import type { Picture } from "../../report/charts/picture.ts";
 import { withSettings } from "../../report/charts/settings.ts";
-import type { ChartSettings } from "../../scenario/charts.ts";
+import type { PageFigures } from "../../report/html/figures-block.ts";
+import { visibleLine } from "../../report/safe-text.ts";
+import type { RecordedReport } from "../../report/web/replay-pictures.ts";
+import { type ChartSettings, chosenFigures } from "../../scenario/charts.ts";
 
 /** The files to write for each picture: none, or PNG and any others. */
 export type ChartFormat = readonly ("png" | "svg" | "pdf")[];
@@ -19,13 +23,46 @@ export async function prepareCharts(): Promise<void> {
   await loadCharts();
 }
 
-/** Draws charts into `files` and returns their names and titles. Warns once where charts cannot be drawn. */
+type Files = Map<string, string | Uint8Array | Iterable<string | Uint8Array>>;
+
+export interface DrawnCharts extends Required<PageFigures> {
+  /** The names and titles of the PNG files. */
+  readonly charts: readonly { readonly file: string; readonly title: string }[];
+}
+
+/** Applies the settings, and puts the chosen figures and their CSV into `files`. */
 export async function drawCharts(
   makePictures: () => Promise<readonly Picture[]>,
-  files: Map<string, string | Uint8Array | Iterable<string | Uint8Array>>,
-  { charts, chartSettings = {}, interrupted, warn }: DrawingOptions,
-): Promise<{ file: string; title: string }[]> {
-  if (charts.length === 0) return [];
+  files: Files,
+  options: DrawingOptions & { readonly html?: boolean },
+): Promise<DrawnCharts> {
+  const hasFiles = options.charts.length > 0;
+  if (!hasFiles && !options.html) return { charts: [], pictures: [], figures: [] };
+  const problems = new Set<string>();
+  const styled = withSettings(await makePictures(), options.chartSettings, (problem) => problems.add(problem));
+  for (const problem of problems) options.warn(visibleLine(problem));
+  if (hasFiles) for (const picture of styled.files) files.set(`${picture.file}.csv`, figureCsv(picture));
+  const drawn = hasFiles ? await render(styled.files, files, options) : [];
+  return { charts: drawn, pictures: drawn, figures: styled.page };
+}
+
+/** Reading a recording takes time, so its figures join the others only if `charts` names one that these lack. */
+export async function withReplayPictures(
+  pictures: readonly Picture[],
+  sides: readonly RecordedReport[],
+  settings: ChartSettings = {},
+): Promise<readonly Picture[]> {
+  if ([...chosenFigures(settings).keys()].every((name) => pictures.some(({ file }) => file === name))) return pictures;
+  return [...pictures, ...(await import("../../report/web/replay-pictures.ts")).replayPictures(sides)];
+}
+
+export async function allRunPictures({ report, recording }: Omit<RecordedReport, "name">, settings?: ChartSettings) {
+  const { runPictures } = await import("../../report/run/charts.ts");
+  return withReplayPictures(runPictures(report, recording !== null), [{ name: "", report, recording }], settings);
+}
+
+/** Warns once where charts cannot be drawn. */
+async function render(pictures: readonly Picture[], files: Files, { charts, interrupted, warn }: DrawingOptions) {
   const { ChartsUnavailable, renderPdf, renderPng, renderSvg } = await import("../../report/charts/render.ts");
   let turn = Promise.resolve();
   const draw = async (picture: Picture) => {
@@ -42,14 +79,13 @@ export async function drawCharts(
     return { ...picture, png, svg, pdf };
   };
   try {
-    const pictures = withSettings(await makePictures(), chartSettings, (warning) => warnOnce(warning, warn));
     const drawn = await Promise.all(pictures.map(draw));
     for (const { file, png, svg, pdf } of drawn) {
       files.set(`${file}.png`, png);
       if (svg !== null) files.set(`${file}.svg`, svg);
       if (pdf !== null) files.set(`${file}.pdf`, pdf);
     }
-    return drawn.map(({ file, title }) => ({ file: `${file}.png`, title }));
+    return drawn.map(({ file, title, png }) => ({ file: `${file}.png`, title, png }));
   } catch (error) {
     if (!(error instanceof ChartsUnavailable)) throw error;
     warnOnce(error.message, warn);

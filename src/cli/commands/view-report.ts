@@ -2,42 +2,98 @@ import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
+import type { Picture } from "../../report/charts/picture.ts";
+import { type PageFigures, withFiguresBlock } from "../../report/html/figures-block.ts";
 import { renderPage } from "../../report/html/page.ts";
 import { runPage } from "../../report/html/run-page.ts";
 import { pageTemplate } from "../../runner/files/page-template.ts";
 import { presentStored, readReport } from "../../runner/files/read-report.ts";
 import { writeReportFile } from "../../runner/files/report-file.ts";
 import { readPicture } from "../../runner/files/report-parts.ts";
+import { readStoredFigures, type StoredFigures } from "../../runner/files/stored-figures.ts";
 import type { Io } from "../../runner/io.ts";
+import type { ChartSettings } from "../../scenario/charts.ts";
+import { allRunPictures, type ChartFormat, drawCharts } from "./draw-charts.ts";
 import { openFile } from "./open-file.ts";
 import { readRecording } from "./read-recording.ts";
+import { type SettingsRequest, viewSettings } from "./view-settings.ts";
 
 /** The options of `view`. */
-export interface ViewRequest {
+export interface ViewRequest extends SettingsRequest {
+  /** Empty: write only the page. */
+  readonly charts: ChartFormat;
   /** A report's folder or its report.json, as the user named it. */
   readonly report: string;
   readonly open: boolean;
   readonly quiet: boolean;
 }
 
-/** Writes report.html for an existing report. Returns the exit code. */
-export async function viewReport({ report: shown, open, quiet }: ViewRequest, io: Io): Promise<number> {
+/** Redraws a stored result in its folder, and removes nothing from that. Returns the exit code. */
+export async function viewReport(request: ViewRequest, io: Io): Promise<number> {
+  const { report: shown, charts, open, quiet } = request;
   const isFile = /\.json$/i.test(shown);
   const path = resolve(io.cwd, isFile ? shown : join(shown, "report.json"));
-  for (const [name, kind] of otherReports)
-    if (!existsSync(path) && existsSync(join(dirname(path), name)))
-      throw new UserError(`${shown}: a ${kind}; its command in summary.md writes the page again`);
-  const report = readReport(path, shown);
-  const folder = dirname(path);
-  const { pictures, command } = summaryParts(folder);
-  const page = join(folder, "report.html");
-  const shownPage = join(isFile ? dirname(shown) : shown, "report.html");
-  const options = { recording: readRecording(path, shown), pictures, command };
-  const content = await presentStored([shown], () => runPage(report, options));
-  writeReportFile(page, shownPage, renderPage(pageTemplate(), content));
-  if (!quiet) io.out(`${shownPage}\n`);
-  if (open) await openFile(page, io);
+  const [folder, shownFolder] = [dirname(path), isFile ? dirname(shown) : shown];
+  const stored = readStoredFigures(folder, shownFolder);
+  const chartSettings = viewSettings(stored?.settings ?? {}, request, io);
+  const summary = summaryParts(folder);
+  const result = storedStudy(path, shown, stored) ?? storedRun(path, shown, chartSettings, summary.command);
+  const files = new Map<string, string | Uint8Array>();
+  const warn = (warning: string) => io.err(`gossipsim: ${warning}\n`);
+  await presentStored([shown], async () => {
+    const drawn = await drawCharts(result.pictures, files, {
+      charts,
+      chartSettings,
+      html: true,
+      interrupted: io.interrupted,
+      warn,
+    });
+    const page = result.page(charts.length > 0 ? drawn : { ...drawn, pictures: summary.pictures });
+    if (page !== null) files.set("report.html", page);
+    else if (open || files.size === 0)
+      throw new UserError(`${shown}: it has no page; its command in summary.md writes one`);
+  });
+  for (const [name, content] of files) {
+    writeReportFile(join(folder, name), join(shownFolder, name), content);
+    if (!quiet) io.out(`${join(shownFolder, name)}\n`);
+  }
+  if (open) await openFile(join(folder, "report.html"), io);
   return 0;
+}
+
+interface StoredResult {
+  readonly pictures: () => Promise<readonly Picture[]>;
+  /** Null if it cannot be made. */
+  readonly page: (figures: PageFigures) => string | null;
+}
+
+function storedRun(path: string, shown: string, settings: ChartSettings, command: string | null): StoredResult {
+  const [report, recording] = [readReport(path, shown), readRecording(path, shown)];
+  return {
+    pictures: () => allRunPictures({ report, recording }, settings),
+    page: (figures) => renderPage(pageTemplate(), runPage(report, { ...figures, recording, command })),
+  };
+}
+
+/** A comparison or a sweep does not store its runs, so only the figures of its page are replaced. Null for a run. */
+function storedStudy(path: string, shown: string, stored: StoredFigures | null): StoredResult | null {
+  const beside = (name: string) => join(dirname(path), name);
+  const kind = otherReports.find(([name]) => existsSync(beside(name)) && !existsSync(path))?.[1];
+  if (kind === undefined) return null;
+  if (stored === null)
+    throw new UserError(`${shown}: a ${kind} without stored figures; its command in summary.md writes them`);
+  return {
+    pictures: async () => stored.pictures,
+    page: (figures) => withFiguresBlock(optionalText(beside("report.html")), figures),
+  };
+}
+
+function optionalText(path: string): string {
+  try {
+    return readTextFile(path, sizeLimit.report);
+  } catch {
+    return "";
+  }
 }
 
 const otherReports = [
@@ -47,12 +103,7 @@ const otherReports = [
 
 /** The command that repeats the run, which is in summary.md but not in report.json. */
 function summaryParts(folder: string) {
-  let summary = "";
-  try {
-    summary = readTextFile(join(folder, "summary.md"), sizeLimit.report);
-  } catch {
-    // The page then has no command.
-  }
+  const summary = optionalText(join(folder, "summary.md"));
   const pictures = [...summary.matchAll(/^!\[(.*)\]\((.*)\)$/gm)].flatMap(([, title = "", name = ""]) => {
     const png = readPicture(folder, name);
     return png === null ? [] : [{ title, png }];

@@ -1,11 +1,11 @@
 import { hour, minute } from "../../kernel/time.ts";
 import { wrap } from "../text-layout.ts";
 import type { AxisQuantity, ChartAxis } from "./picture.ts";
-import { colours, fontFamily } from "./style.ts";
+import { colours, fontStack } from "./style.ts";
 
 /** A place for each label, at `first`, `first + 1` and so on. */
 export function namesAxis(title: string, labels: readonly (string | readonly string[])[], first = 0): ChartAxis {
-  const ticks = labels.map((label, index) => ({ value: first + index, label }));
+  const ticks = labels.map((label, index) => ({ value: first + index, label, name: [label].flat()[0] ?? "" }));
   return { title, quantity: "count", from: first - 0.5, to: first + labels.length - 0.5, ticks };
 }
 
@@ -46,56 +46,73 @@ export function unitOf(quantity: AxisQuantity, max: number): AxisUnit {
 export interface Extent {
   readonly min: number;
   readonly max: number;
-  readonly unit: AxisUnit;
+  readonly unit: Omit<AxisUnit, "from">;
 }
 
-export function extentOf({ quantity, logarithmic, from, to, ticks }: ChartAxis, values: readonly number[]): Extent {
+export function extentOf(axis: ChartAxis, values: readonly number[]): Extent {
+  const { quantity, logarithmic, from, to, ticks } = axis;
   const finite = values.filter((value) => Number.isFinite(value) && !(logarithmic && value <= 0));
-  const min = finite.reduce((a, b) => Math.min(a, b), from ?? finite[0] ?? 0);
-  const max = finite.reduce((a, b) => Math.max(a, b), to ?? finite[0] ?? 1);
+  const min = axis.min ?? finite.reduce((a, b) => Math.min(a, b), from ?? finite[0] ?? 0);
+  const max = axis.max ?? finite.reduce((a, b) => Math.max(a, b), to ?? finite[0] ?? 1);
   const typical = logarithmic ? Math.sqrt(min * max) : Math.max(-min, max);
   // Ticks with labels of their own need no unit.
-  const unit = ticks === undefined ? unitOf(quantity, typical) : { name: "", size: 1, from: 0 };
+  const unit = ticks === undefined ? (axis.unit ?? unitOf(quantity, typical)) : { name: "", size: 1 };
   return { min, max: max > min ? max : min + (Math.abs(min) || 1), unit };
 }
 
+function titleOf({ title, ownTitle, logarithmic }: ChartAxis, unit: string): string {
+  if (ownTitle === "" || ownTitle?.endsWith(`(${unit})`) || ownTitle?.endsWith(`[${unit}]`)) return ownTitle;
+  const notes = [unit, logarithmic && ownTitle === undefined ? "log scale" : ""].filter(Boolean).join(", ");
+  return `${ownTitle ?? title}${notes && ` (${notes})`}`;
+}
+
+export function formatTick(value: number): string {
+  const isTiny = value !== 0 && Math.abs(value) < 1e-4;
+  return isTiny
+    ? Number(value.toPrecision(3)).toExponential()
+    : value.toLocaleString("en", { maximumSignificantDigits: 4 });
+}
+
 /** The axis for Chart.js, which counts in the unit of the extent. */
-export function scaleOf(
-  { title, logarithmic = false, from, to, ticks }: ChartAxis,
-  extent: Extent,
-  isUpright: boolean,
-) {
+export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
+  const { logarithmic = false, from, to } = axis;
   const { name, size } = extent.unit;
-  const notes = [name, logarithmic ? "log scale" : ""].filter((note) => note !== "").join(", ");
-  const text = notes === "" ? title : `${title} (${notes})`;
+  const text = titleOf(axis, name);
   const [min, max] = [extent.min / size, extent.max / size];
+  const ticks = axis.ticks?.filter(({ value }) => value >= min && value <= max);
+  // A number that is skipped can be inferred, but a name cannot.
+  const hasWords = ticks?.some(({ name }) => name !== undefined && !/^\d+$/.test(name)) ?? false;
+  const isExact = logarithmic || !isUpright || ticks !== undefined;
   return {
     type: logarithmic ? "logarithmic" : "linear",
-    ...(logarithmic || !isUpright || ticks !== undefined
-      ? { min, max }
-      : { suggestedMin: (from ?? 0) / size, suggestedMax: (to ?? 0) / size }),
+    ...(isExact || axis.min !== undefined ? { min } : { suggestedMin: (from ?? 0) / size }),
+    ...(isExact || axis.max !== undefined ? { max } : { suggestedMax: (to ?? 0) / size }),
     title: {
       display: text !== "",
       text: fittedTitle(text, isUpright),
       color: colours.ink,
-      font: { family: fontFamily, size: 15 },
+      font: { family: fontStack, size: 15 },
       padding: 6,
     },
     ticks: {
       includeBounds: false,
       autoSkipPadding: 6,
-      maxRotation: 0,
+      maxRotation: hasWords ? 60 : 0,
+      ...(ticks === undefined && !logarithmic && { maxTicksLimit: 8 }),
       color: colours.ink,
-      font: { family: fontFamily, size: 14 },
+      font: { family: fontStack, size: 14 },
       padding: 5,
-      ...(logarithmic
-        ? { callback: (value: number) => value.toLocaleString("en", { maximumSignificantDigits: 3 }) }
-        : {}),
+      ...(logarithmic ? { callback: formatTick } : {}),
       ...(ticks === undefined ? {} : { callback: (_: unknown, index: number) => ticks[index]?.label }),
     },
-    afterBuildTicks(scale: { ticks: { value: number }[] }) {
+    afterBuildTicks(scale: { ticks: { value: number }[]; chart: { width: number; height: number } }) {
       if (ticks !== undefined) scale.ticks = ticks.map(({ value }) => ({ value }));
-      else if (logarithmic) scale.ticks = logTicks(min, max).map((value) => ({ value }));
+      else if (logarithmic)
+        scale.ticks = fittingLogTicks(
+          min,
+          max,
+          isUpright ? (scale.chart.height - 70) / 26 : (scale.chart.width - 100) / 48,
+        ).map((value) => ({ value }));
     },
     // Bars would move the ends of the axis.
     offset: false,
@@ -121,8 +138,20 @@ export function logTicks(min: number, max: number): number[] {
     .filter((value) => value >= min && value <= max);
 }
 
+/** Left to itself, Chart.js would skip every other tick, decades included. */
+function fittingLogTicks(min: number, max: number, room: number): number[] {
+  const all = logTicks(min, max);
+  const choices = [/./, /^[125]e/, /^1e/]
+    .map((digits) => all.filter((value) => digits.test(value.toExponential())))
+    .filter(({ length }) => length >= 2);
+  return choices.find(({ length }) => length <= room) ?? choices.at(-1) ?? [min, max];
+}
+
 /** Breaks a title that is longer than its axis; a letter is about 8 pixels wide. */
 function fittedTitle(text: string, isUpright: boolean) {
-  return ({ chart }: { readonly chart: { readonly width: number; readonly height: number } }) =>
-    wrap(text, Math.max(20, Math.floor(((isUpright ? chart.height : chart.width) - 60) / 8)));
+  return ({ chart }: { readonly chart: { readonly width: number; readonly height: number } }) => {
+    const room = Math.max(16, Math.floor(((isUpright ? chart.height : chart.width) - 60) / 8));
+    const parts = text.split(/ (?=\([^(]*$)/);
+    return text.length > room && parts.every(({ length }) => length <= room) ? parts : wrap(text, room);
+  };
 }

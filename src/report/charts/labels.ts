@@ -30,6 +30,7 @@ export interface MarkLabel {
   readonly kind: "band" | "line" | "cross";
   readonly text: string;
   readonly colour: string;
+  readonly value: number;
   /** The position of its line. */
   readonly place: number;
   readonly left: number;
@@ -59,7 +60,7 @@ export function markLabels(
     const width = Math.ceil(ctx.measureText(text).width) + 2 * padding;
     const fits = place + width <= area.right;
     const left = fits ? place : Math.max(area.left, Math.min(place, area.right) - width);
-    return { kind, text, colour, place, fits, left, right: left + width };
+    return { kind, text, colour, value, place, fits, left, right: left + width };
   });
   const starting = boxes.filter(({ fits }) => fits).sort((a, b) => a.place - b.place);
   const ending = boxes.filter(({ fits }) => !fits).sort((a, b) => b.place - a.place);
@@ -71,6 +72,13 @@ export function markLabels(
     labels.push({ ...box, row });
   }
   return labels;
+}
+
+/** Labels are laid out before the width of the axes is known. */
+export function alignedLabel(label: MarkLabel, { x, area }: PanelScales): MarkLabel {
+  const place = Math.max(area.left, x(label.value));
+  const shift = Math.min(place - label.place, area.right - label.right);
+  return { ...label, place, left: label.left + shift, right: label.right + shift };
 }
 
 /** Labels, and the lines that lead down from them: those of bands to the band, those of marks across the panel. */

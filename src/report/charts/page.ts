@@ -2,14 +2,16 @@ import type { Chart, ChartConfiguration, LegendItem } from "chart.js";
 import { sumBy } from "../../kernel/sum.ts";
 import { wrap } from "../text-layout.ts";
 import { legendOf } from "./legend.ts";
+import { drawKey, keyWidth } from "./markers.ts";
 import { layOut, panelConfig } from "./panel.ts";
 import type { Curve, Picture } from "./picture.ts";
-import { colours, font, fontFamily, pictureSize } from "./style.ts";
+import { colours, font, fontStack, pictureSize } from "./style.ts";
+
+/** A wider picture is laid out at this width and magnified, so that it stays legible when shrunk to a column. */
+const layoutWidth = 680;
 
 /** A picture for Chart.js. If its size leaves too little room for the panels, it is laid out larger and scaled down. */
 export function pageConfig(picture: Picture): ChartConfiguration {
-  const { width, height } = { ...pictureSize, ...picture.size };
-  if (width >= pictureSize.width && height >= pictureSize.height) return frameConfig(picture, drawPanels);
   return frameConfig({ ...picture, heading: "", notes: [], panels: [] }, (chart) => drawScaled(chart, picture));
 }
 
@@ -29,8 +31,9 @@ function drawScaled(chart: Chart, picture: Picture): void {
   };
   // At the default size, every picture fits as well as it can.
   const max = Math.max(pictureSize.width / width, pictureSize.height / height);
-  let zoom = 1;
-  while (zoom < max && !hasRoomAt(zoom)) zoom += 0.125;
+  const isDense = picture.panels.some(({ labels = [], y }) => labels.length > 12 || y.ticks !== undefined);
+  let zoom = Math.min(1, (isDense ? pictureSize.width : layoutWidth + 100 * ((picture.columns ?? 1) - 1)) / width);
+  while (zoom < max && !hasRoomAt(zoom)) zoom *= 1.1;
   ctx.save();
   ctx.scale(1 / zoom, 1 / zoom);
   pageAt(zoom, frameConfig(picture, drawPanels)).destroy();
@@ -40,46 +43,46 @@ function drawScaled(chart: Chart, picture: Picture): void {
 /** An empty chart with heading and legend, whose area `fill` draws. */
 function frameConfig(picture: Picture, fill: (chart: Chart, picture: Picture) => void): ChartConfiguration {
   const entries = legendOf(picture);
-  const [headingSize, noteSize] = (picture.size?.width ?? pictureSize.width) < 900 ? [18, 13] : [22, 15];
-  const text = (size: number, weight: "normal" | "bold" = "normal") => ({ family: fontFamily, size, weight });
+  const [headingSize, noteSize] = [16, 12];
+  const text = (size: number, weight: "normal" | "bold" = "normal") => ({ family: fontStack, size, weight });
   return {
     type: "line",
     data: { datasets: [] },
     options: {
       responsive: false,
       animation: false,
-      layout: { padding: { left: 12, right: 12, top: 10, bottom: 10 } },
+      devicePixelRatio: 1,
+      layout: { padding: { left: 4, right: 4, top: 4, bottom: 0 } },
       plugins: {
         title: {
           display: picture.heading !== "",
           text: fitted(picture.heading.split("\n"), font(headingSize, "bold")),
           color: colours.ink,
           font: text(headingSize, "bold"),
-          padding: 6,
+          padding: 3,
         },
         subtitle: {
           display: picture.notes.length > 0,
           text: fitted(picture.notes, font(noteSize)),
           color: colours.guide,
           font: text(noteSize),
-          padding: { top: 0, bottom: 10 },
+          padding: { top: 0, bottom: 4 },
         },
         legend: {
           display: entries.length > 0,
           position: "bottom",
           labels: {
-            font: text(noteSize),
+            font: text(14),
             usePointStyle: true,
-            // Lines are wide; points would become ovals.
-            ...(entries.some(({ radius = 0 }) => radius > 0) ? {} : { pointStyleWidth: 34 }),
-            boxHeight: noteSize - 4,
-            padding: noteSize - 2,
-            generateLabels: () => [...legendTitleOf(picture), ...entries.map(legendItem)],
+            pointStyleWidth: keyWidth,
+            boxWidth: keyWidth,
+            padding: 10,
+            generateLabels: () => [...legendTitleOf(picture), ...entries.map(({ label }) => legendItem(label))],
           },
         },
         tooltip: { enabled: false },
       },
-      scales: { x: { display: false }, y: { display: false } },
+      scales: { x: { type: "linear", display: false }, y: { display: false } },
     },
     plugins: [
       {
@@ -89,6 +92,7 @@ function frameConfig(picture: Picture, fill: (chart: Chart, picture: Picture) =>
           ctx.fillRect(0, 0, width, height);
         },
         afterDraw(chart) {
+          drawKeys(chart, entries);
           fill(chart, picture);
         },
       },
@@ -110,23 +114,20 @@ function fitted(lines: readonly string[], style: string): string[] {
 
 /** An entry without a symbol: on a line of its own, the title would pass for that of the axis above it. */
 function legendTitleOf({ legendTitle }: Picture): LegendItem[] {
-  return legendTitle === undefined
-    ? []
-    : [{ text: `${legendTitle}:`, fontColor: colours.guide, pointStyle: false, lineWidth: 0 }];
+  return legendTitle ? [{ ...legendItem(`${legendTitle}:`), fontColor: colours.guide }] : [];
 }
 
-function legendItem({ label, look, kind, width = 2, radius = 0, area }: Curve): LegendItem {
-  const isLine = kind !== "bars" && area === undefined && radius === 0;
-  return {
-    text: label,
-    fontColor: colours.ink,
-    fillStyle: area ?? look.colour,
-    strokeStyle: look.colour,
-    lineWidth: radius > 0 ? 0 : width,
-    lineDash: [...(look.dash ?? [])],
-    pointStyle: isLine ? "line" : radius > 0 ? (look.shape?.style ?? "circle") : "rect",
-    rotation: look.shape?.turn ?? 0,
-  };
+function legendItem(text: string): LegendItem {
+  return { text, fontColor: colours.ink, pointStyle: false, lineWidth: 0 };
+}
+
+/** Chart.js lays the legend out, but cannot draw a line and its marker together. */
+function drawKeys({ ctx, legend }: Chart, entries: readonly Curve[]): void {
+  const { legendHitBoxes = [] } = legend as { legendHitBoxes?: { left: number; top: number; height: number }[] };
+  for (const [index, curve] of entries.entries()) {
+    const box = legendHitBoxes.at(index - entries.length);
+    if (box !== undefined) drawKey(ctx, curve, { x: box.left, y: box.top + box.height / 2 });
+  }
 }
 
 /** The least size in pixels at which a panel's titles and ticks leave room for its curves. */
@@ -166,7 +167,14 @@ function drawPanels(chart: Chart, picture: Picture): void {
 /** A part of a canvas, from its current origin on, that Chart.js takes for a whole one. */
 export function canvasPart(ctx: Chart["ctx"], width: number, height: number) {
   const nothing = () => {};
-  const canvas = { width, height, style: {}, getContext: () => part };
+  // In a browser, Chart.js also treats it as an element.
+  const element = {
+    getAttribute: () => "1",
+    setAttribute: nothing,
+    addEventListener: nothing,
+    removeEventListener: nothing,
+  };
+  const canvas = { width, height, style: {}, getContext: () => part, ...element };
   const own: Record<string | symbol, unknown> = {
     canvas,
     setTransform: nothing,

@@ -1,21 +1,17 @@
 import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
 import { type Extent, extentOf, scaleOf } from "./axis.ts";
-import { drawMarkLabels, drawPointLabels, markLabels, type PanelScales, rowHeight } from "./labels.ts";
+import { alignedLabel, drawMarkLabels, drawPointLabels, markLabels, type PanelScales, rowHeight } from "./labels.ts";
+import { drawLineMarkers } from "./markers.ts";
 import type { Curve, Panel } from "./picture.ts";
-import { colours, fontFamily } from "./style.ts";
+import { colours, fontStack } from "./style.ts";
 
 /** All vertical axes are at least as wide, so that panels below each other are aligned. */
-const axisWidth = 88;
+const axisWidth = 76;
 const rightMargin = 18;
 
 /** A panel with its layout, which has to be known before drawing: the rows of labels reduce its height. */
 export function layOut(ctx: Chart["ctx"], panel: Panel, width: number) {
-  const [x, y] = (["x", "y"] as const).map((axis) =>
-    extentOf(
-      panel[axis],
-      panel.curves.flatMap(({ points }) => points.map((point) => point[axis])),
-    ),
-  ) as [Extent, Extent];
+  const [x, y] = (["x", "y"] as const).map((axis) => extentOf(panel[axis], valuesOn(panel, axis))) as [Extent, Extent];
   const area = { left: axisWidth, right: width - rightMargin, top: 0, bottom: 0 };
   const at = panel.x.logarithmic ? Math.log : (value: number) => value;
   const across = (value: number) =>
@@ -25,9 +21,29 @@ export function layOut(ctx: Chart["ctx"], panel: Panel, width: number) {
   return { panel, x, y, labels, above };
 }
 
+export function valuesOn({ curves }: Pick<Panel, "curves">, axis: "x" | "y"): number[] {
+  return curves.flatMap(({ points }) => points.map((point) => point[axis]));
+}
+
+function heldUntil({ points, until = 0 }: Curve, end: number): Curve["points"] {
+  const [last, x] = [points.at(-1), Math.min(until, end)];
+  return last === undefined || x <= last.x ? points : [...points, { ...last, x }];
+}
+
 /** The panel for Chart.js, with `above` pixels for labels between title and chart. */
 export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, above: number) {
-  const { title = "", curves } = panel;
+  const { title = "" } = panel;
+  // Chart.js would skip 0 on a logarithmic axis, and with it the line that leads there.
+  const placed = (on: "x" | "y", { min }: Extent, value: number) =>
+    panel[on].logarithmic && value === 0 ? min : value;
+  const curves = panel.curves.map((curve) => ({
+    ...curve,
+    points: heldUntil(curve, x.max).map((point) => ({
+      ...point,
+      x: placed("x", x, point.x),
+      y: placed("y", y, point.y),
+    })),
+  }));
   const draw = (task: (ctx: Chart["ctx"], places: PanelScales) => void) => (chart: Chart) => {
     const place =
       (axis: "x" | "y", { unit }: Extent) =>
@@ -44,15 +60,15 @@ export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, 
       responsive: false,
       animation: false,
       locale: "en",
-      layout: { padding: { top: title === "" ? above + 4 : 2, right: rightMargin } },
+      layout: { padding: { top: title === "" ? above + 10 : 2, right: rightMargin } },
       plugins: {
         legend: { display: false },
         title: {
           display: title !== "",
           text: title,
           color: colours.ink,
-          font: { family: fontFamily, size: 15, weight: "bold" },
-          padding: { top: 2, bottom: above + 4 },
+          font: { family: fontStack, size: 15, weight: "bold" },
+          padding: { top: 2, bottom: above + 8 },
         },
         tooltip: { enabled: false },
       },
@@ -81,7 +97,12 @@ export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, 
           for (const curve of curves) drawIntervals(ctx, places, curve);
         }),
         afterDatasetsDraw: draw((ctx, places) => {
-          drawMarkLabels(ctx, places.area, labels);
+          drawLineMarkers(ctx, places, curves);
+          drawMarkLabels(
+            ctx,
+            places.area,
+            labels.map((label) => alignedLabel(label, places)),
+          );
           drawPointLabels(ctx, places, panel);
         }),
       },
@@ -90,7 +111,7 @@ export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, 
 }
 
 function datasetOf(curves: readonly Curve[], index: number, [xUnit, yUnit]: readonly [number, number]): ChartDataset {
-  const { points, look, kind, width = 2, radius = 0, area, stacked = false } = curves[index] as Curve;
+  const { points, look, kind, width = 2, radius = 0, area, stacked = false, caveat } = curves[index] as Curve;
   const { colour, dash = [], shape = { style: "circle", turn: 0 } } = look;
   const isFirst = !curves.slice(0, index).some((other) => other.stacked);
   return {
@@ -108,11 +129,14 @@ function datasetOf(curves: readonly Curve[], index: number, [xUnit, yUnit]: read
     pointRadius: radius,
     pointStyle: shape.style,
     pointRotation: shape.turn,
-    pointBackgroundColor: colour,
-    pointBorderWidth: 0,
+    ...(radius > 0 && {
+      pointBackgroundColor: points.map((point) => ((point.caveat ?? caveat) ? "#ffffff" : (point.colour ?? colour))),
+      pointBorderColor: points.map((point) => point.colour ?? colour),
+    }),
+    pointBorderWidth: 1.5,
     fill: area === undefined ? false : stacked && !isFirst ? "-1" : "origin",
     maxBarThickness: 110,
-    clip: Math.max(4, radius + 2),
+    clip: radius + 2,
   } as ChartDataset;
 }
 
@@ -124,22 +148,24 @@ function drawBands(ctx: Chart["ctx"], { x, area }: PanelScales, { bands = [] }: 
 }
 
 /** A line over each interval, with an arrow where it leaves the panel, or one shaded area. */
-export function drawIntervals(
+function drawIntervals(
   ctx: Chart["ctx"],
   { x, y, area }: PanelScales,
   { points, intervals = [], look, shaded, kind }: Curve,
 ): void {
   ctx.beginPath();
   const known = points.flatMap((point, index) => ({ ...point, across: intervals[index]?.x, up: intervals[index]?.y }));
-  if (shaded !== undefined) {
+  if (shaded) {
     const upright = known.flatMap(({ x: at, up }, index) => {
       const until = kind === "steps" ? known[index + 1]?.x : undefined;
       return up ? [{ at, up }, ...(until === undefined ? [] : [{ at: until, up }])] : [];
     });
     for (const { at, up } of upright) ctx.lineTo(x(at), y(up[0]));
     for (const { at, up } of upright.reverse()) ctx.lineTo(x(at), y(up[1]));
-    ctx.fillStyle = shaded;
+    ctx.fillStyle = look.colour;
+    ctx.globalAlpha = 0.15;
     ctx.fill();
+    ctx.globalAlpha = 1;
     return;
   }
   for (const { x: at, y: height, across, up } of known) {

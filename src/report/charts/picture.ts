@@ -2,20 +2,24 @@ import type { MetricUnit } from "../../scenario/metrics/catalog.ts";
 
 /**
  * What a picture shows, as plain data: panels, each with its curves, bands and marks. Values are in base units
- * (nanoseconds, bytes, fractions of one); axes write them in units for people. `renderPng` and `renderSvg` draw it.
+ * (nanoseconds, bytes, fractions of one); axes write them in units for people. Files, CSV and pages all come from it.
  */
 export interface Picture {
   /** Name of the file, without folder and extension. */
   readonly file: string;
   /** Whether it is written as SVG too without being asked for. */
   readonly hasSvg?: boolean;
+  /** Written only if `charts.figures` names it. */
+  readonly isOptional?: boolean;
+  /** Left off the page unless `charts.figures` names it, since the page shows the same in another way. */
+  readonly isOffPage?: boolean;
   /** What it shows, for captions and alternative texts. */
   readonly title: string;
   /** The heading, which may have several lines. */
   readonly heading: string;
   /** Lines below the heading. */
   readonly notes: readonly string[];
-  /** In pixels; `pictureSize` unless given. */
+  /** In pixels; see `sizeOf` for the defaults. */
   readonly size?: { readonly width?: number; readonly height?: number };
   readonly panels: readonly Panel[];
   /** How many panels stand side by side; 1 unless given. */
@@ -25,6 +29,8 @@ export interface Picture {
 }
 
 export interface Panel {
+  /** Its name as a figure of its own. */
+  readonly name?: string;
   readonly title?: string;
   readonly x: ChartAxis;
   readonly y: ChartAxis;
@@ -49,24 +55,41 @@ export interface ChartAxis {
   /** The axis starts here or lower, and ends at `to` or higher. */
   readonly from?: number;
   readonly to?: number;
-  /** Instead of round numbers. A label of several lines is a list. */
-  readonly ticks?: readonly { readonly value: number; readonly label: string | readonly string[] }[];
+  /** Exact ends, which may cut curves off. */
+  readonly min?: number;
+  readonly max?: number;
+  /** What its numbers count; by default a unit that suits the values. */
+  readonly unit?: { readonly name: string; readonly size: number };
+  /** The user's words. `title` still names the column of the CSV. */
+  readonly ownTitle?: string;
+  /** Instead of round numbers. A label of several lines is a list. Categories have a `name`. */
+  readonly ticks?: readonly {
+    readonly value: number;
+    readonly label: string | readonly string[];
+    readonly name?: string;
+  }[];
 }
 
 export interface Point {
   readonly x: number;
   /** NaN: a gap. */
   readonly y: number;
+  /** Why its place alone would flatter it. Its marker is then hollow. */
+  readonly caveat?: string;
+  /** Instead of the name and the colour of its curve. */
+  readonly name?: string;
+  readonly colour?: string;
 }
 
 export interface Look {
   readonly colour: string;
   readonly dash?: readonly number[];
+  /** Of its points or, on a line without any, of a few markers along it. */
   readonly shape?: Shape;
 }
 
 export interface Shape {
-  readonly style: "circle" | "rect" | "triangle" | "rectRot";
+  readonly style: "circle" | "rect" | "triangle" | "rectRot" | "crossRot";
   /** The rotation, in degrees. */
   readonly turn: number;
 }
@@ -74,7 +97,13 @@ export interface Shape {
 export interface Curve {
   /** In the legend; "" for no entry, the same label as another for one entry together. */
   readonly label: string;
+  /** In the CSV and in `charts`, where that is not the label. */
+  readonly name?: string;
   readonly points: readonly Point[];
+  /** Applies to all its points. */
+  readonly caveat?: string;
+  /** Its last value holds until here, should the axis reach so far. */
+  readonly until?: number;
   readonly look: Look;
   /** A bound or the like, which comes last in the legend. */
   readonly isGuide?: boolean;
@@ -91,7 +120,7 @@ export interface Curve {
   /** The error of each point, vertical and horizontal. */
   readonly intervals?: readonly { readonly x?: Interval; readonly y?: Interval }[];
   /** Intervals as one shaded area instead of upright lines. */
-  readonly shaded?: string;
+  readonly shaded?: boolean;
 }
 
 export type Interval = readonly [number, number] | null;

@@ -4,7 +4,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { packageFolder } from "../package-folder.ts";
 import { canvasPart, pageConfig } from "./page.ts";
 import type { ChartAxis, Picture } from "./picture.ts";
-import { fontFamily, pictureSize } from "./style.ts";
+import { fontFamily, pictureSize, sizeOf } from "./style.ts";
 
 /**
  * Charts cannot be drawn here: @napi-rs/canvas is not installed or does not load, or the fonts are missing. It is
@@ -42,10 +42,6 @@ export async function renderPdf(picture: Picture): Promise<Uint8Array> {
 }
 
 type Size = Required<NonNullable<Picture["size"]>>;
-
-function sizeOf({ size }: Picture): Size {
-  return { ...pictureSize, ...size };
-}
 
 /**
  * Loads the packages and draws an empty chart, since the first one takes several times as long as the others. What is

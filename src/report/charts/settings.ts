@@ -1,18 +1,83 @@
-import type { ChartSettings } from "../../scenario/charts.ts";
+import { type ChartSettings, chosenFigures, type FigureSettings } from "../../scenario/charts.ts";
+import { withAxisSettings } from "./axis-settings.ts";
+import { hasData, withSinglePanels } from "./figures.ts";
 import type { Picture } from "./picture.ts";
+import { unknownSeries, withSeriesSettings } from "./series-settings.ts";
 
-/** Applies a scenario's `charts`. An unknown name is only a warning, since another command may draw that chart. */
+export interface StyledFigures {
+  /** Those to write. */
+  readonly files: readonly Picture[];
+  /** Those for the page, the chosen ones first. */
+  readonly page: readonly Picture[];
+}
+
+type Warn = (warning: string) => void;
+
+/** Below this many pixels for each, panels are too small to print, and are also written one by one. */
+const minPanelWidth = 350;
+
+/** Applies a scenario's `charts`. An unknown name is only a warning, since another command may draw that figure. */
 export function withSettings(
   pictures: readonly Picture[],
-  { title, titles = {}, ...size }: ChartSettings,
-  warn: (warning: string) => void,
-): Picture[] {
-  const files = pictures.map(({ file }) => file);
-  for (const name of Object.keys(titles).filter((name) => !files.includes(name)))
-    warn(`charts.titles: no chart here is named ${JSON.stringify(name)}; the charts are ${files.join(", ")}`);
-  return pictures.map((picture, index) => {
-    const heading = titles[picture.file] ?? (index === 0 || title === "" ? title : undefined);
-    if (heading !== undefined) return { ...picture, size, heading, notes: heading === "" ? [] : picture.notes };
-    return { ...picture, size, notes: title === undefined ? picture.notes : [`part of “${title}”`, ...picture.notes] };
-  });
+  settings: ChartSettings = {},
+  warn: Warn = () => {},
+): StyledFigures {
+  const all = withSinglePanels(pictures);
+  const own = chosenFigures(settings);
+  const names = all.map(({ file }) => file);
+  for (const [field, given] of Object.entries({ figures: [...own.keys()], titles: Object.keys(settings.titles ?? {}) }))
+    for (const name of given.filter((name) => !names.includes(name)))
+      warn(`charts.${field}: no figure here is named ${JSON.stringify(name)}; the figures are ${names.join(", ")}`);
+  for (const problem of unknownSeries(all, settings)) warn(`charts.${problem}`);
+  const chosen = [...own.keys()].flatMap((name) => all.filter(({ file }) => file === name));
+  const files = chosen.length > 0 ? chosen : defaultFigures(all, settings);
+  const page = new Set([...chosen, ...all.filter(({ isOffPage }) => !isOffPage)]);
+  const styled = new Map(
+    [...new Set([...files, ...page])].map((picture) => {
+      const headed = withHeading(picture, settings, picture === files[0]);
+      return [picture, styledFigure(headed, settings, own.get(picture.file) ?? {}, warn)];
+    }),
+  );
+  const listOf = (some: Iterable<Picture>) => [...some].flatMap((picture) => styled.get(picture) ?? []);
+  return { files: listOf(files), page: listOf(page) };
+}
+
+function defaultFigures(all: readonly Picture[], { width = Infinity }: ChartSettings): Picture[] {
+  const usual = all.filter(({ isOptional }) => !isOptional);
+  const cramped = usual.filter(({ columns = 1 }) => width / columns < minPanelWidth).flatMap(({ panels }) => panels);
+  return [...new Set([...usual, ...all.filter(({ file }) => cramped.some(({ name }) => name === file))])];
+}
+
+function withHeading(picture: Picture, settings: ChartSettings, isFirst: boolean): Picture {
+  const { title, titles = {} } = settings;
+  const given = chosenFigures(settings).get(picture.file)?.title ?? titles[picture.file];
+  const heading = given ?? (isFirst || title === "" ? title : undefined);
+  if (heading !== undefined) return { ...picture, heading, notes: heading === "" ? [] : picture.notes };
+  return title === undefined ? picture : { ...picture, notes: [`part of “${title}”`, ...picture.notes] };
+}
+
+function styledFigure(picture: Picture, common: ChartSettings, own: FigureSettings, warn: Warn): Picture {
+  const path = `charts.figures.${picture.file}`;
+  const merged: FigureSettings = {
+    ...common,
+    ...own,
+    ...(own.labels && { labels: { ...common.labels, ...own.labels } }),
+    ...(own.colours && { colours: { ...common.colours, ...own.colours } }),
+    ...(own.hide && { hide: [...(common.hide ?? []), ...own.hide] }),
+  };
+  for (const problem of unknownSeries([picture], own, merged.labels)) warn(`${path}.${problem}`);
+  let restyled = withSeriesSettings(picture, merged);
+  if (merged.hide && !restyled.panels.some(hasData)) {
+    warn(`${path}: "hide" leaves no data, and is ignored`);
+    restyled = withSeriesSettings(picture, { ...merged, hide: [] });
+  }
+  const panels = restyled.panels.map((panel) =>
+    (["x", "y"] as const).reduce(
+      (sofar, on) =>
+        own[on] ? withAxisSettings(sofar, on, own[on], (problem) => warn(`${path}.${on}: ${problem}`)) : sofar,
+      panel,
+    ),
+  );
+  const { width, height } = merged;
+  return { ...restyled, panels, size: { ...picture.size, ...(width && { width }), ...(height && { height }) } };
 }

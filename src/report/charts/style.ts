@@ -1,10 +1,21 @@
-import type { Look, Shape } from "./picture.ts";
+import type { Look, Picture, Shape } from "./picture.ts";
 
 /** The style that all charts share. Sizes in pixels. */
 
 export const fontFamily = "DejaVu Sans";
 
+/** Browsers may lack the bundled font. */
+export const fontStack = `"${fontFamily}", Verdana, sans-serif`;
+
 export const pictureSize = { width: 1200, height: 700 } as const;
+
+/** A picture is taller by default if it is narrow, or has several rows of panels. */
+export function sizeOf({ size, panels, columns = 1 }: Picture): { width: number; height: number } {
+  const width = size?.width ?? pictureSize.width;
+  const rows = width < 560 ? panels.length : Math.ceil(panels.length / columns);
+  const [first, further] = [Math.max(400, (width * pictureSize.height) / pictureSize.width), Math.max(240, width / 3)];
+  return { width, height: size?.height ?? Math.round(first + further * Math.max(0, rows - 1)) };
+}
 
 /**
  * Colours fall in even steps from dark to light, so that neighbours can be told apart in a black and white print and by
@@ -27,7 +38,7 @@ export const colours = {
 } as const;
 
 export function font(size: number, weight: "" | "bold" | "italic" = ""): string {
-  return `${weight} ${size}px "${fontFamily}"`.trim();
+  return `${weight} ${size}px ${fontStack}`.trim();
 }
 
 /** More lines than this cannot be distinguished. */
@@ -60,11 +71,6 @@ export function categoryLooks(count: number): Look[] {
 const hues = [
   ..."#0072b2 #d55e00 #009e73 #cc79a7 #e69f00 #56b4e9 #8a5fd0 #7f7f7f #a6761d #d81b60 #8db600 #17becf".split(" "),
 ] as [string, ...string[]];
-
-/** A translucent version of a colour, for overlapping areas. */
-export function paler(colour: string): string {
-  return `${colour}26`;
-}
 
 /** Between the colours above, from dark to light in grey too. */
 const palette = [

@@ -3,7 +3,7 @@ import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { namesAxis } from "../charts/axis.ts";
 import type { Curve, Look, Panel, Picture, Point } from "../charts/picture.ts";
-import { colours } from "../charts/style.ts";
+import { categoryLooks } from "../charts/style.ts";
 import { byteRates, protobufRates, stepWidth } from "../run/byte-rates.ts";
 import { arrivalCurve, delayAxis } from "../run/chart-dissemination.ts";
 import { membershipCurve, shareAxis, timeAxis } from "../run/chart-membership.ts";
@@ -16,12 +16,10 @@ import { readableDifferences } from "./settings-difference.ts";
  * Two reports over one another: how membership and infos spread, bytes over time, and what the bytes are for. Of
  * several seeds the median run, and the mean of bytes.
  */
-export function comparisonPicture(a: Report, b: Report, names: { readonly a: string; readonly b: string }): Picture {
-  const { heading, labels } = formatCompared(a, b, names);
-  const sides = [
-    { label: labels[0], runs: measurementsOf(a), look: { colour: colours.first }, width: 4 },
-    { label: labels[1], runs: measurementsOf(b), look: { colour: colours.second, dash: [7, 5] }, width: 2 },
-  ];
+export function comparisonPicture(first: LabelledReport, second: LabelledReport): Picture {
+  const [a, b] = [first.report, second.report];
+  const heading = formatCompared(a, b, { a: first.label, b: second.label });
+  const sides = sidesOf([first, second]);
   const span = formatMeasuredSpan(a, b);
   const [ofA, ofB] = [runConditions(a), runConditions(b)];
   const panels = [
@@ -34,29 +32,57 @@ export function comparisonPicture(a: Report, b: Report, names: { readonly a: str
     file: "comparison",
     title: "membership, dissemination and traffic",
     heading,
+    isOffPage: true,
     notes: [...new Set([ofA, ofB])],
     panels,
-    columns: panels.length === 4 ? 2 : panels.length,
+    columns: 2,
   };
 }
 
-/** One of the two sides. Where both are equal, the thin dashes of the second are on top of the first. */
-interface Side {
-  readonly label: string;
+/** The panels on traffic as optional figures, for any number of sides. */
+export function trafficPictures(
+  reports: readonly LabelledReport[],
+  { heading, notes }: Pick<Picture, "heading" | "notes">,
+): Picture[] {
+  const [first, ...others] = reports.map(({ report }) => report);
+  if (first === undefined) return [];
+  const sides = sidesOf(reports);
+  return [ratePanel(sides), componentPanel(sides, formatMeasuredSpan(first, ...others))].map(
+    ({ name = "", title = "", ...panel }) => ({
+      file: name,
+      title,
+      heading: `${heading}: ${title}`,
+      notes,
+      panels: [panel],
+      isOptional: true,
+      isOffPage: true,
+    }),
+  );
+}
+
+interface LabelledReport extends Pick<Curve, "label" | "name"> {
+  readonly report: Report;
+}
+
+interface Side extends Pick<Curve, "label" | "name" | "look"> {
   readonly runs: readonly Measurements[];
-  readonly look: Look;
-  readonly width: number;
+}
+
+function sidesOf(reports: readonly LabelledReport[]): Side[] {
+  const looks = categoryLooks(reports.length);
+  return reports.map(({ label, name = label, report }, index) => ({
+    label,
+    name,
+    runs: measurementsOf(report),
+    look: looks[index] as Look,
+  }));
 }
 
 /** A single setting that differs names the sides better than their files do. */
-function formatCompared(a: Report, b: Report, names: { readonly a: string; readonly b: string }) {
+function formatCompared(a: Report, b: Report, names: { readonly a: string; readonly b: string }): string {
   const [difference, ...others] = readableDifferences(a.scenario, b.scenario);
-  if (difference === undefined || others.length > 0) {
-    const isLong = names.a.length + names.b.length > 70;
-    return { heading: `${names.a} against${isLong ? "\n" : " "}${names.b}`, labels: [names.a, names.b] as const };
-  }
-  const { path, before, after } = difference;
-  return { heading: `${a.scenario.name}\n${path}: ${before} against ${after}`, labels: [before, after] as const };
+  if (difference === undefined || others.length > 0) return `${names.a} against ${names.b}`;
+  return `${a.scenario.name}\n${difference.path}: ${difference.before} against ${difference.after}`;
 }
 
 function curvesOf(sides: readonly Side[], pointsOf: (runs: readonly Measurements[]) => readonly Point[]): Curve[] {
@@ -70,6 +96,7 @@ function endOf(runs: readonly Measurements[]): number {
 function membershipPanel(sides: readonly Side[]): Panel {
   const known = (runs: readonly Measurements[]) => runs.filter(({ membership }) => membership.series.length > 0);
   return {
+    name: "membership",
     title: "membership known",
     x: timeAxis,
     y: shareAxis("pairs known"),
@@ -89,6 +116,7 @@ function disseminationPanel(sides: readonly Side[]): Panel {
   const arrived = (runs: readonly Measurements[]) => runs.filter(({ dissemination }) => dissemination.cdf.length > 0);
   const x = delayAxis(arrived(sides.flatMap(({ runs }) => runs)));
   return {
+    name: "dissemination",
     title: "dissemination",
     x,
     y: shareAxis("deliveries"),
@@ -101,9 +129,10 @@ function ratePanel(sides: readonly Side[]): Panel {
   const width = stepWidth(all);
   const rates = (runs: readonly Measurements[]) => protobufRates(byteRates(runs, width));
   return {
+    name: "bandwidth",
     title: "payload bytes per second",
     x: timeAxis,
-    y: { title: "all nodes", quantity: "B/s" },
+    y: { title: "payload sent", quantity: "B/s" },
     curves: curvesOf(sides, rates),
     bands: faultBands(all).map((band) => ({ ...band, label: "" })),
   };
@@ -124,11 +153,20 @@ function componentPanel(sides: readonly Side[], span: string): Panel {
   const parts: typeof allParts = isOpaque
     ? [{ name: "payload", of: ({ total }) => total }, ...allParts.slice(-1)]
     : allParts.filter(({ name }) => !hasOwnParts || (name !== "stamps" && name !== "identity"));
-  const bars = sides.map(({ label, runs, look }): Curve => {
+  const bars = sides.map(({ runs, ...side }, index): Curve => {
     const mean = (of: (typeof parts)[number]["of"]) => meanBy(runs, ({ bytes }) => of(bytes));
-    return { label, points: parts.map(({ of }, x) => ({ x, y: Math.max(0, mean(of)) })), kind: "bars", look, width: 0 };
+    // Every other bar is pale, for a print without colour.
+    const fill = index % 2 === 1 && { area: `${side.look.colour}55` };
+    return {
+      ...side,
+      ...fill,
+      points: parts.map(({ of }, x) => ({ x, y: Math.max(0, mean(of)) })),
+      kind: "bars",
+      width: 1,
+    };
   });
   return {
+    name: "components",
     title: "wire bytes by component",
     x: namesAxis(
       "",

@@ -1,6 +1,5 @@
 import { formatDuration } from "../../kernel/units.ts";
-import type { Picture } from "../charts/picture.ts";
-import { sidesGaugePictures } from "../compare/charts.ts";
+import { namesOf } from "../compare/charts.ts";
 import {
   type ComparedPair,
   type ComparedReports,
@@ -14,12 +13,11 @@ import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
 import { changeTable } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
-import { convergenceBlock, gaugeBlock } from "./convergence-block.ts";
+import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
 import type { Page } from "./page.ts";
 import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
-import { picturesOf, type RenderedPicture } from "./run-page.ts";
 import { scorecardBlock } from "./scorecard-table.ts";
 
 /**
@@ -28,23 +26,20 @@ import { scorecardBlock } from "./scorecard-table.ts";
  */
 export function comparePage(
   compared: ComparedReports,
-  options: {
+  options: PageFigures & {
     /** The recording of each side's first run; null if there is none. */
     readonly recordings: readonly (Uint8Array | null)[];
-    readonly convergence: Picture | null;
-    readonly pictures: readonly RenderedPicture[];
     readonly command: string;
   },
 ): Page {
   const { table, pairs } = compared;
   const pair = onlyPair(compared);
-  const curves = convergenceBlock(options.convergence);
-  const gauges = gaugeBlock(sidesGaugePictures(compared));
-  const runs = pair === null ? [] : runBlocks(pair, options.recordings);
+  const names = table.sides.map((side) => namesOf(side).label);
+  const runs = pair === null ? [] : runBlocks(pair, names, options.recordings);
   return {
     title: comparisonName(compared),
     kind: "compare",
-    data: new Map([...runs, ...curves.data, ...gauges.data]),
+    data: new Map(runs),
     body: html`
 <header class="intro">
 <h1>${comparisonName(compared)} <small>${formatConditions(table)}</small></h1>
@@ -52,29 +47,32 @@ ${scorecardBlock(table.scorecard)}
 ${remarksOnSides(table).map(warning)}
 </header>
 ${pair === null ? null : settingsChanged(pair)}
-${gauges.markup}${curves.markup}
-${picturesOf(options.pictures, true)}
-${pairs.length === 0 ? null : pair === null ? html`<section><h2 id="changes">Against ${table.sides[0]?.name ?? ""}</h2>${pairs.map(alternative)}</section>` : pairSections(pair, runs.length > 0)}
+${figuresBlock(options)}
+${pairs.length === 0 ? null : pair === null ? html`<section><h2 id="changes">Against ${names[0] ?? ""}</h2>${pairs.map((other, index) => alternative(other, names[index + 1] ?? ""))}</section>` : pairSections(pair, runs.length > 0)}
 <section><h2>Repeat this comparison</h2>${commandBlock(options.command)}</section>`,
   };
 }
 
 /** Empty unless both sides were recorded. */
-function runBlocks({ before, after }: ComparedPair, [a, b]: readonly (Uint8Array | null)[]): [string, Uint8Array][] {
+function runBlocks(
+  { before, after }: ComparedPair,
+  [nameA = "", nameB = ""]: readonly string[],
+  [a, b]: readonly (Uint8Array | null)[],
+): [string, Uint8Array][] {
   const [runA, runB] = [before.report.runs[0], after.report.runs[0]];
   if (!a || !b || runA === undefined || runB === undefined) return [];
   return [
-    ["run-a", packRunData(before.name, runA, before.report)],
-    ["run-b", packRunData(after.name, runB, after.report)],
+    ["run-a", packRunData(nameA, runA, before.report)],
+    ["run-b", packRunData(nameB, runB, after.report)],
     ...recordingBlocks("recording-a", a),
     ...recordingBlocks("recording-b", b),
   ];
 }
 
-function alternative(pair: ComparedPair): Markup {
-  const { after, comparison, headline } = pair;
+function alternative(pair: ComparedPair, name: string): Markup {
+  const { comparison, headline } = pair;
   const words = comparison.verdict === "same" ? "nothing differs" : headline;
-  return html`<details class="alternative"><summary><strong>${after.name}</strong>: ${withUnitsTied(words)}</summary>
+  return html`<details class="alternative"><summary><strong>${name}</strong>: ${withUnitsTied(words)}</summary>
 ${settingsChanged(pair)}${changeTable("changes", comparison.changes)}</details>`;
 }
 

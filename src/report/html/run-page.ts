@@ -2,10 +2,11 @@ import { stringify } from "yaml";
 import { formatDuration } from "../../kernel/units.ts";
 import { metrics, metricsNamed } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import { withSettings } from "../charts/settings.ts";
 import { countOf, labelOf } from "../format.ts";
 import { formatAge } from "../migrations/formats.ts";
 import { causesOf } from "../run/causes.ts";
-import { runGaugePictures } from "../run/charts.ts";
+import { runPictures } from "../run/charts.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
 import { formatKeys } from "../run/key-kinds.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
@@ -20,23 +21,16 @@ import { formatSettings } from "../run/settings.ts";
 import { codeSpans } from "../safe-text.ts";
 import { formatSubject, keysClause } from "../subject.ts";
 import { commandBlock } from "./command-block.ts";
-import { gaugeBlock } from "./convergence-block.ts";
+import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
-import { type Page, pngAddress } from "./page.ts";
+import type { Page } from "./page.ts";
 import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
-import { scorecardTiles } from "./scorecard-table.ts";
+import { scorecardBlock } from "./scorecard-table.ts";
 
-export interface RenderedPicture {
-  readonly title: string;
-  readonly png: Uint8Array;
-}
-
-export interface RunPageOptions {
+export interface RunPageOptions extends PageFigures {
   /** The recording of the first run; null if there is none. */
   readonly recording: Uint8Array | null;
-  /** Shown instead of the interactive part on paper, and where scripts do not run. */
-  readonly pictures: readonly RenderedPicture[];
   /** Repeats the first run; null: it is not known. */
   readonly command: string | null;
   /** Where it is the run of a point of a sweep. */
@@ -44,7 +38,14 @@ export interface RunPageOptions {
 }
 
 /** The report of a scenario as a page. */
-export function runPage(report: Report, { recording, pictures, command, sweep }: RunPageOptions): Page {
+export function runPage(report: Report, options: RunPageOptions): Page {
+  const {
+    recording,
+    pictures,
+    command,
+    sweep,
+    figures = withSettings(runPictures(report, recording !== null)).page,
+  } = options;
   const { scenario, runs } = report;
   const [first] = runs;
   if (first === undefined) throw new RangeError("a report without runs");
@@ -55,27 +56,27 @@ export function runPage(report: Report, { recording, pictures, command, sweep }:
       ? []
       : [["run", packRunData(scenario.name, first, report)], ...recordingBlocks("recording", recording)],
   );
-  const gauges = gaugeBlock(runGaugePictures(report));
   return {
     title: scenario.name,
     kind: "run",
-    data: new Map([...data, ...gauges.data]),
+    data,
     body: html`
 <header class="intro">
 ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}">${sweep.name}: sweep</a> › ${sweep.point}</p>`}
 <h1>${scenario.name} <small>${conditions(report, first)} · ${formatSubject([scenario])}${keysClause(formatKeys(runs))}</small></h1>
 ${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
-${scorecardTiles(runScorecard(report))}
+</header>
+<div class="opening"><div class="intro">
+${scorecardBlock(runScorecard(report))}
 ${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause)}</p>`}
 ${savingsOf(report).map((saving) => html`<p class="answer">${codeInText(saving)}</p>`)}
 ${warningsOf(report).map(warning)}
 ${olderNote(report)}
 ${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
-</header>
 ${faultList(report)}
-${expectationList(report)}${gauges.markup}
+${expectationList(report)}
+</div>${figuresBlock({ figures, pictures })}</div>
 ${recording === null ? noRecording(report) : html`<h2 class="unseen">Replay of the run</h2><div id="viewer"></div>`}
-${picturesOf(pictures, recording !== null)}
 <div class="columns">
 ${metricTable(report)}
 <div>
@@ -133,16 +134,6 @@ function noRecording({ scenario }: Report): Markup {
       ? "clusters of more than 20,000 nodes are not recorded"
       : "the report has no recording";
   return html`<p class="note">No replay: ${why}.</p>`;
-}
-
-/** Pictures; where there is an interactive part, only for paper and for browsers that run no scripts. */
-export function picturesOf(pictures: readonly RenderedPicture[], isInteractive: boolean): Markup | null {
-  if (pictures.length === 0) return null;
-  const figures = pictures.map(
-    ({ title, png }) =>
-      html`<figure><img src="${pngAddress(png)}" alt="${title}" width="1200" height="700"><figcaption>${title}</figcaption></figure>\n`,
-  );
-  return html`<div class="pictures${isInteractive ? " still" : ""}">${figures}</div>`;
 }
 
 function faultList(report: Report): Markup | null {

@@ -19,9 +19,11 @@ ${sentences.length === 0 ? null : html`<div class="verdict">${sentences.map((sen
 function table({ field, sides }: Scorecard, rows: readonly ScorecardRow[], name: string): Markup {
   const hasNotes = rows.some(({ notes }) => notes);
   const upright = [
-    [field || "metric", ...sides.map((side) => side || "value"), ...(hasNotes ? ["change"] : [])].map(
-      (title) => html`${title}`,
-    ),
+    [
+      field || "metric",
+      ...sides.map((side) => side || "value"),
+      ...(hasNotes ? [sides.length > 1 ? "change" : "note"] : []),
+    ].map((title) => html`${title}`),
     ...rows.map(({ metric, label, cells, notes = [] }) => [
       html`<span title="${metric}">${label}</span>`,
       ...cells.map(({ text, isBest, isBad }) =>
@@ -39,20 +41,6 @@ function table({ field, sides }: Scorecard, rows: readonly ScorecardRow[], name:
   return html`<div class="scroll" tabindex="0" role="region" aria-label="${name}"><table>
 <thead><tr>${head.map((title, column) => html`<th scope="col" class="${classOf(column)}">${title}</th>`)}</tr></thead>
 <tbody>${body.map(line)}</tbody></table></div>`;
-}
-
-/** The only side of a scorecard as a row of tiles, which leaves the first screen to the replay. */
-export function scorecardTiles(card: Scorecard): Markup {
-  const rows = shownRows(card);
-  const tiles = rows.map(
-    ({ metric, label, cells: [cell] }) =>
-      html`<div><dt title="${metric}">${label}</dt><dd><strong${cell?.isBad ? html` class="worse"` : null}>${cell?.text ?? ""}</strong></dd></div>\n`,
-  );
-  const notes = [
-    ...rows.flatMap(({ label, notes }) => (notes ? `${label}: ${notes.join("; ")}` : [])),
-    ...card.footnotes,
-  ];
-  return html`<dl class="figures">${tiles}</dl>${notes.length === 0 ? null : html`<p class="note">${withCode(notes.join(" · "))}</p>`}`;
 }
 
 function withCode(text: string): Markup {

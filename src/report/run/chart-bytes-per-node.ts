@@ -61,9 +61,10 @@ function meanOver(lists: readonly (readonly number[])[]): number[] {
   return longest.map((_, index) => meanBy(lists, (list) => list[index] ?? 0));
 }
 
-/** How many nodes have at least so much. Steps of the same height are one: drawing 100,000 would take seconds. */
+/** How many nodes have at least so much. Steps within 0.1 % are one: drawing 100,000 would take seconds. */
 function ranked(values: readonly number[]): Point[] {
-  const points = values.map((y, index) => ({ x: index, y })).filter(({ y }, index) => y !== values[index - 1]);
+  const points: Point[] = [];
+  for (const [x, y] of values.entries()) if (y < 0.999 * (points.at(-1)?.y ?? Infinity)) points.push({ x, y });
   return [...points, { x: values.length, y: values.at(-1) ?? 0 }];
 }
 

@@ -10,7 +10,11 @@ import type { Report } from "./report.ts";
 
 /** How long infos take to arrive: share of all arrivals within a time of the publication. Null without any arrival. */
 export function disseminationPicture(report: Report): Picture | null {
-  const runs = measurementsOf(report).filter(({ dissemination }) => dissemination.cdf.length > 0);
+  const arrived = {
+    ...report,
+    runs: report.runs.filter(({ measurements }) => measurements.dissemination.cdf.length > 0),
+  };
+  const runs = measurementsOf(arrived);
   if (runs.length === 0) return null;
   const x = delayAxis(runs);
   const title = "update delivery latency";
@@ -27,12 +31,13 @@ export function disseminationPicture(report: Report): Picture | null {
     panels: [
       {
         x,
-        y: shareAxis("cumulative share of deliveries"),
+        y: shareAxis("deliveries made"),
         curves: seedCurves(
           runs.map((run) => arrivalCurve(run, x)),
           "deliveries",
-        ),
-        marks: [0.5, 0.9, 0.99].flatMap((share) =>
+          arrived,
+        ).map((curve) => ({ ...curve, until: Number.MAX_SAFE_INTEGER })),
+        marks: [0.5, 0.99].flatMap((share) =>
           markAt(
             runs.map((run) => arrivalTime(run, share)),
             `${share * 100} % within`,

@@ -1,7 +1,7 @@
 import type { GaugeMeasurement } from "../../measure/gauges/gauge.ts";
 import { formatGaugeTolerance } from "../../measure/gauges/gauge-words.ts";
-import type { Curve, Panel, Picture } from "../charts/picture.ts";
-import { colours } from "../charts/style.ts";
+import type { Curve, Look, Panel, Picture } from "../charts/picture.ts";
+import { categoryLooks, colours } from "../charts/style.ts";
 import { timeAxis } from "./chart-membership.ts";
 import { faultBands, markAt } from "./chart-parts.ts";
 import { gaugeNamesOf, gaugeOf } from "./gauge-rows.ts";
@@ -9,14 +9,16 @@ import type { ReportedRun } from "./report.ts";
 
 /** A picture for each gauge, with a panel for the first run of each side. All panels have the same axes. */
 export function gaugePictures(
-  sides: readonly { readonly name: string; readonly runs: readonly ReportedRun[] }[],
+  sides: readonly { readonly label: string; readonly name?: string; readonly runs: readonly ReportedRun[] }[],
   subject: string,
 ): Picture[] {
-  const firsts = sides.flatMap(({ name, runs: [run] }) => (run ? { side: name, run } : []));
+  const firsts = sides.flatMap(({ label, name, runs: [run] }) =>
+    run ? { side: label, series: name ?? subject, run } : [],
+  );
   return gaugeNamesOf(firsts.map(({ run }) => run)).flatMap((name) => {
-    const shown = firsts.flatMap(({ side, run }) => {
+    const shown = firsts.flatMap(({ run, ...names }) => {
       const gauge = gaugeOf(run, name);
-      return gauge?.series.length ? { side, gauge, ...run } : [];
+      return gauge?.series.length ? { ...names, gauge, ...run } : [];
     });
     if (shown.length === 0) return [];
     const end = Math.max(...shown.map(({ gauge, measurements }) => endOfChange(gauge, measurements)));
@@ -27,9 +29,9 @@ export function gaugePictures(
     const panels = shown.map(
       ({ side, gauge, measurements }): Panel => ({
         title: side,
-        x: { ...timeAxis, from: 0, to: end },
+        x: { ...timeAxis, from: 0, max: end },
         y: { title: name, quantity: "count", ...range },
-        curves: curvesOf(gauge, Math.min(end, measurements.endTime)),
+        curves: curvesOf(gauge, measurements.endTime),
         bands: faultBands([measurements], end),
         marks: markAt([gauge.time], "converged at"),
       }),
@@ -38,8 +40,47 @@ export function gaugePictures(
     const tolerances = [...new Set(shown.map(({ gauge }) => formatGaugeTolerance(gauge)))].join(" / ");
     const notes = [`seed ${shown[0]?.seed} · to converge, all live nodes must stay ${tolerances}`];
     const columns = Math.ceil(Math.sqrt(panels.length));
-    return { file: `gauge.${name}`, title, heading: `${subject}: ${title}`, notes, panels, columns };
+    const overTime = { file: `gauge.${name}`, title, heading: `${subject}: ${title}`, notes, panels, columns };
+    const looks = categoryLooks(shown.length);
+    const spreads = shown.map(
+      ({ side, series, gauge }, index): Curve => ({
+        label: side,
+        name: series,
+        kind: "steps",
+        look: looks[index] as Look,
+        points: gauge.series.map(({ time, min, max }) => ({ x: time, y: (max ?? Number.NaN) - (min ?? 0) })),
+      }),
+    );
+    return [overTime, spreadPicture(name, spreads, { subject, end, notes: [`seed ${shown[0]?.seed}`] })];
   });
+}
+
+/** All sides in one panel. On a logarithmic scale, the slope is the rate of convergence. */
+function spreadPicture(
+  name: string,
+  curves: readonly Curve[],
+  { subject, end, notes }: { subject: string; end: number; notes: string[] },
+): Picture {
+  const spreads = curves.flatMap(({ points }) => points.flatMap(({ y }) => (y > 0 ? y : []))).sort((a, b) => a - b);
+  const [least = 0, most = 0] = [spreads[0], spreads.at(-1)];
+  // Further down, there are only rounding errors.
+  const scale = most > 100 * least && { logarithmic: true, min: Math.max(least, most / 1e6), to: 1.5 * most };
+  const title = `spread of ${name}`;
+  return {
+    file: `gauge.${name}.spread`,
+    title,
+    heading: `${subject}: ${title}`,
+    notes,
+    panels: [
+      {
+        x: { ...timeAxis, from: 0, max: end },
+        y: { title: `${name}, max − min`, quantity: "count", ...scale },
+        curves,
+      },
+    ],
+    isOptional: true,
+    isOffPage: curves.length === 1,
+  };
 }
 
 /** Leaves out a long flat tail. Values that agree can still move together, so the time of convergence does not tell. */
@@ -53,9 +94,9 @@ function endOfChange({ time, series }: GaugeMeasurement, { endTime, faults }: Re
 }
 
 const lines = [
-  { of: "max", label: "maximum", look: { colour: colours.second }, width: 2 },
+  { of: "max", label: "maximum", look: { colour: colours.second, dash: [9, 5] }, width: 2 },
   { of: "median", label: "median", look: { colour: colours.first }, width: 3 },
-  { of: "min", label: "minimum", look: { colour: colours.third }, width: 2 },
+  { of: "min", label: "minimum", look: { colour: colours.second, dash: [3, 3] }, width: 2 },
 ] as const;
 
 function curvesOf({ series, target }: GaugeMeasurement, end: number): Curve[] {

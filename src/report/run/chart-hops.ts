@@ -24,11 +24,13 @@ export function hopsPicture(report: Report): Picture | null {
     panels: [
       {
         x: namesAxis(
-          "hops, and their share of the deliveries",
-          points.map(({ x, y }) => [`${x}`, formatPercent(y)]),
+          "hops",
+          points.map(({ x, y }) => (length > 10 ? `${x}` : [`${x}`, formatPercent(y)])),
         ),
         y: { title: "share of deliveries", quantity: "share" },
-        curves: [{ label: "", points, kind: "bars", look: { colour: colours.first }, width: 0 }],
+        curves: [
+          { label: "", name: report.scenario.name, points, kind: "bars", look: { colour: colours.first }, width: 0 },
+        ],
       },
     ],
   };

@@ -30,7 +30,8 @@ export function membershipPicture(report: Report): Picture | null {
         curves: seedCurves(
           runs.map((run) => membershipCurve(run, Math.min(end, run.endTime))),
           "share known",
-        ),
+          report,
+        ).map((curve) => ({ ...curve, until: Math.max(...runs.map(({ endTime }) => endTime)) })),
         bands: faultBands(runs, end),
         marks: marksOf(runs),
       },

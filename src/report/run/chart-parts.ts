@@ -28,13 +28,24 @@ export function runConditions(report: Report): string {
 }
 
 /** The curve of a single run, or those of several runs behind that of the median run. */
-export function seedCurves(curves: readonly (readonly Point[])[], label: string): Curve[] {
+export function seedCurves(
+  curves: readonly (readonly Point[])[],
+  label: string,
+  { scenario, runs }: Pick<Report, "scenario" | "runs">,
+): Curve[] {
   const [only = []] = curves;
-  const first = { kind: "steps" as const, look: { colour: colours.first }, width: 3 };
+  const first = { kind: "steps" as const, look: { colour: colours.first }, width: 2.5, name: scenario.name };
   if (curves.length === 1) return [{ ...first, label: "", points: only }];
   return [
     ...curves.map(
-      (points): Curve => ({ label: "one seed each", points, kind: "steps", look: { colour: colours.one } }),
+      (points, index): Curve => ({
+        label: "one seed each",
+        name: `seed ${runs[index]?.seed}`,
+        width: 1,
+        points,
+        kind: "steps",
+        look: { colour: colours.one },
+      }),
     ),
     { ...first, label: `${label}, median`, points: medianCurve(curves) },
   ];

@@ -13,10 +13,12 @@ import {
 import type { Time } from "../../kernel/time.ts";
 import { clockText, tickText } from "./clock-text.ts";
 import { make, setText } from "./dom.ts";
+import { downloadButtons } from "./downloads.ts";
 import { drawFaults, type FaultSpan } from "./fault-spans.ts";
 import { type Points, valueAt } from "./reported-series.ts";
 import { theme } from "./theme.ts";
 import { binaryTicks } from "./ticks.ts";
+import { isEmpty, replayPicture, type Series, type TimePanel } from "./time-panel.ts";
 import type { View } from "./view.ts";
 
 Chart.register(
@@ -29,30 +31,6 @@ Chart.register(
   ScatterController,
   Tooltip,
 );
-
-/** A quantity over time, or a cloud of points. */
-export interface Series {
-  readonly label: string;
-  /** Called once, when the chart is drawn. */
-  readonly points: () => Points;
-  /** Index into the theme's colours. */
-  readonly colour: number;
-  readonly isDashed?: boolean;
-}
-
-export interface TimePanel {
-  readonly title: string;
-  /** What a value is and how it is counted. */
-  readonly about: string;
-  readonly series: readonly Series[];
-  readonly format: (value: number) => string;
-  readonly look: "steps" | "stacked" | "points";
-  readonly max?: number;
-  /** Its steps are not those of the report, so values at the cursor would contradict the others. */
-  readonly hidesValues?: boolean;
-  /** Ticks at round numbers of KiB, MiB and so on. */
-  readonly isInBytes?: boolean;
-}
 
 /** A chart whose cursor and range follow the timeline, once it is drawn. */
 export class PanelChart {
@@ -75,7 +53,12 @@ export class PanelChart {
     this.element = make(
       "figure",
       { class: "panel" },
-      make("figcaption", { title: panel.about }, panel.title),
+      make(
+        "figcaption",
+        { title: panel.about },
+        panel.title,
+        downloadButtons(panel.title, () => replayPicture(panel, faults, this.#view)),
+      ),
       make(
         "ul",
         { class: "legend" },
@@ -100,6 +83,10 @@ export class PanelChart {
   draw(): void {
     if (this.#drawn !== null) return;
     const points = this.#panel.series.map((series) => series.points());
+    if (isEmpty(points)) {
+      this.element.remove();
+      return;
+    }
     this.#drawn = { points, chart: this.#makeChart(points) };
     this.showValues();
   }
@@ -183,7 +170,7 @@ export class PanelChart {
             ...(panel.max === undefined ? {} : { max: panel.max }),
             grid: look.grid,
             ticks: { ...look.ticks, maxTicksLimit: 5, callback: (value) => panel.format(Number(value)) },
-            ...(panel.isInBytes ? binaryTicks : {}),
+            ...(panel.y.quantity === "B/s" ? binaryTicks : {}),
           },
         },
         plugins: {

@@ -14,3 +14,6 @@ export function kindGroups(kinds: readonly string[], totals: readonly number[], 
   const rest = bySize.slice(most - 1);
   return [...all.filter((_, kind) => !rest.includes(kind)), { label: `${rest.length} other kinds`, members: rest }];
 }
+
+/** Colours that can be told apart. */
+export const categoryCount = 9;

@@ -3,9 +3,8 @@ import type { Time } from "../../kernel/time.ts";
 import { microsecond } from "../../kernel/time.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type ColumnName, messageKinds } from "../../measure/recording/recording.ts";
-import type { Series, TimePanel } from "./charts.ts";
 import { deliveryTimes, timeToReach } from "./deliveries.ts";
-import { kindGroups } from "./kind-groups.ts";
+import { categoryCount, kindGroups } from "./kind-groups.ts";
 import {
   components,
   measuredKeysOf,
@@ -16,7 +15,7 @@ import {
   upToTheEnd,
 } from "./reported-series.ts";
 import type { RunModel } from "./run-model.ts";
-import { categoryCount } from "./theme.ts";
+import type { Series, TimePanel } from "./time-panel.ts";
 
 /** The charts over time for one run, or for two compared ones. */
 export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
@@ -33,6 +32,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
   const named = [...keys.slice(0, 3), ...(keys.length > 3 ? ["…"] : [])].join(", ");
   const panels: (TimePanel | null)[] = [
     {
+      name: "updates",
+      y: { title: "time to 99 %", quantity: "ns" },
       title: keys.length === 0 ? "Dissemination" : `Dissemination of ${named}`,
       about: "time for each update to reach 99 % of the nodes, by time of publication",
       look: "points",
@@ -41,6 +42,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
     },
     models.some(({ data }) => data.header.membership.length > 0)
       ? {
+          name: "membership",
+          y: { title: "membership known", quantity: "share" },
           title: "Membership",
           about: "mean share of the live nodes that each node knows",
           look: "steps",
@@ -50,26 +53,30 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
         }
       : null,
     {
+      name: "traffic",
+      y: { title: "payload sent", quantity: "B/s" },
       title: isOne ? "Traffic by component" : "Traffic",
       about: `payload bytes per second, in bins of ${formatDuration(models[0]?.data.header.bin ?? 0)}`,
       look: isOne ? "stacked" : "steps",
       format: rate,
-      isInBytes: true,
       series: isOne ? models.flatMap(componentSeries) : each(trafficSeries, "all"),
     },
     isOne
       ? {
+          name: "messages",
+          y: { title: "payload sent", quantity: "B/s" },
           title: "Traffic by message type",
           about: `payload bytes per second, in bins of ${formatDuration(models[0]?.run.header.frame ?? 0)}`,
           hidesValues: true,
           look: "stacked",
           format: rate,
-          isInBytes: true,
           series: models.flatMap(kindSeries),
         }
       : null,
     models.some(({ run }) => run.hasOverlay)
       ? {
+          name: "connections",
+          y: { title: "connections", quantity: "count" },
           title: "Connections",
           about: "open connections between nodes",
           look: "steps",
@@ -80,6 +87,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
     models.every((model) => hopSeries(model).times.length === 0)
       ? null
       : {
+          name: "hops",
+          y: { title: "hops", quantity: "count" },
           title: "Hops",
           about: "mean hop count of arriving updates",
           look: "steps",
@@ -87,6 +96,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
           series: each(hopSeries, "mean"),
         },
     {
+      name: "age",
+      y: { title: "age", quantity: "ns" },
       title: "Age",
       about: "mean age of stored values",
       look: "steps",
@@ -94,6 +105,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
       series: each(ageSeries, "mean"),
     },
     {
+      name: "processors",
+      y: { title: "utilization", quantity: "share" },
       title: "Processors",
       about: "processor utilization of the busiest node",
       look: "steps",
@@ -102,6 +115,8 @@ export function panelsOf(models: readonly ReportedModel[]): TimePanel[] {
       series: each(busiestSeries, "busiest node"),
     },
     {
+      name: "backlog",
+      y: { title: "backlog", quantity: "ns" },
       title: "Processor backlog",
       about: "longest busy period of any processor, an upper bound on queueing delay",
       look: "steps",

@@ -1,23 +1,18 @@
 import "./results.css";
-import type { CurvesData } from "../html/convergence-block.ts";
+import { withGaps } from "../charts/figures.ts";
+import type { Picture } from "../charts/picture.ts";
 import type { SweepData } from "../html/sweep-data.ts";
-import { startConvergence } from "./convergence.ts";
 import { button, make } from "./dom.ts";
+import { showFigures } from "./figures.ts";
 import { readBlock } from "./page-data.ts";
 import { startPlane } from "./sweep-plane.ts";
 
 /** Starts what the pages of compare, check and sweep have beside the viewer of runs. */
 export function startResults(): void {
-  const [scenarios, convergence, plane] = ["scenarios", "convergence", "plane"].map((id) =>
-    document.getElementById(id),
-  );
-  const [curves, sweep] = [readBlock<CurvesData>("curves"), readBlock<SweepData>("sweep")];
+  const [scenarios, figures, plane] = ["scenarios", "figures", "plane"].map((id) => document.getElementById(id));
+  const [pictures, sweep] = [readBlock<{ figures: Picture[] }>("figures-data"), readBlock<SweepData>("sweep")];
   if (scenarios) filterScenarios(scenarios);
-  if (convergence && curves !== null) startConvergence(convergence, curves.header);
-  for (const place of document.querySelectorAll<HTMLElement>("[data-chart]")) {
-    const picture = readBlock<CurvesData>(place.dataset.chart ?? "");
-    if (picture !== null) startConvergence(place, picture.header);
-  }
+  if (figures && pictures !== null) showFigures(figures, pictures.header.figures.map(withGaps));
   if (plane && sweep !== null) startPlane(plane, sweep.header);
 }
 

@@ -1,12 +1,12 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { make, setText } from "./dom.ts";
+import { categoryCount } from "./kind-groups.ts";
 import type { LinkPhase } from "./link-phases.ts";
 import { categoriesOf, scaleEnd } from "./node-colours.ts";
 import { Overlay, showsMessages, versionWithPath } from "./overlay.ts";
 import type { ReportedModel } from "./reported-series.ts";
 import type { RunModel } from "./run-model.ts";
 import type { ViewStore } from "./store.ts";
-import { categoryCount } from "./theme.ts";
 import type { NodeColour, View } from "./view.ts";
 
 /** Part of the page that shows the view. */

@@ -1,15 +1,16 @@
-import { Chart, type ChartDataset, Legend } from "chart.js";
+import { Chart, type ChartDataset } from "chart.js";
 import { isWide } from "../charts/axis.ts";
 import { paretoFront } from "../charts/pareto-front.ts";
+import type { Curve, Look, Picture } from "../charts/picture.ts";
+import { categoryLooks } from "../charts/style.ts";
 import { formatMetric } from "../format.ts";
 import type { SweepData, SweepPoint } from "../html/sweep-data.ts";
 import { copyableCommand } from "./command-block.ts";
 import { make } from "./dom.ts";
+import { downloadButtons } from "./downloads.ts";
 import { type PlaneChoice, planeControls } from "./sweep-controls.ts";
 import { onThemeChange, theme } from "./theme.ts";
 import { binaryTicks, logarithmicBinaryTicks } from "./ticks.ts";
-
-Chart.register(Legend);
 
 /** A point where it is drawn. */
 interface Shown {
@@ -31,6 +32,7 @@ export function startPlane(root: HTMLElement, data: SweepData): void {
     make("option", { value: "" }, "select a point"),
     ...data.points.map((point, index) => make("option", { value: index }, nameOf(data, point))),
   );
+  controls.element.append(downloadButtons("the trade-offs", () => planePicture(data, controls.choice())));
   root.replaceChildren(
     controls.element,
     make("div", { class: "stages" }, make("div", { class: "stage plane" }, canvas), make("div", {}, points, details)),
@@ -130,6 +132,46 @@ export function startPlane(root: HTMLElement, data: SweepData): void {
   else select(Number(named[1]) - 1);
 }
 
+function planePicture(data: SweepData, choice: PlaneChoice): Picture {
+  const shown = shownPoints(data, choice);
+  const axisOf = (on: "x" | "y") => {
+    const { label = "", unit = "count" } = data.metrics[choice[on]] ?? {};
+    const values = shown.map((point) => point[on]);
+    const logarithmic = isWide(values);
+    return {
+      title: label,
+      quantity: unit,
+      logarithmic,
+      from: logarithmic ? Math.min(...values) / 1.2 : 0,
+      to: 1.05 * Math.max(0, ...values),
+    };
+  };
+  const levels = data.axes[choice.colour]?.levels ?? [""];
+  const looks = categoryLooks(levels.length);
+  const curves = levels.map((label, level): Curve => {
+    const points = shown
+      .filter(({ point }) => (point.levels[choice.colour] ?? 0) === level)
+      .map(({ x, y, point }) => ({
+        x,
+        y,
+        name: nameOf(data, point),
+        ...(point.warnings.length > 0 && { caveat: caveatIn(data) }),
+      }));
+    return { label, points, kind: "dots", radius: 5, look: looks[level] as Look };
+  });
+  return {
+    file: "trade-offs",
+    title: "trade-offs",
+    heading: "",
+    notes: [],
+    panels: [{ x: axisOf("x"), y: axisOf("y"), curves }],
+  };
+}
+
+function caveatIn({ points }: SweepData): string {
+  return points.some(({ meets }) => meets !== null) ? "violates expect or delivered less" : "delivered less";
+}
+
 function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): Shown[] {
   return data.points.flatMap((point, index) => {
     const [across, up] = [point.values[x], point.values[y]];
@@ -138,7 +180,7 @@ function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): Shown[] {
 }
 
 /**
- * A cloud for each level that a colour stands for, the fronts, crosses on points with a warning, and a ring around the
+ * A cloud for each level that a colour stands for, in which points with a warning are hollow, the fronts, and a ring around the
  * selected point.
  */
 function datasetsOf(
@@ -148,7 +190,6 @@ function datasetsOf(
   selected: number | null,
 ): ChartDataset<"scatter">[] {
   const { series, ink, muted, surface } = theme();
-  const hasPages = data.points.some(({ page }) => page !== null);
   const levels = data.axes[choice.colour]?.levels ?? [""];
   const clouds = levels.map((label, level): ChartDataset<"scatter"> => {
     const colour = series[level % series.length] ?? ink;
@@ -156,7 +197,7 @@ function datasetsOf(
     return {
       label,
       data: cloud,
-      pointBackgroundColor: cloud.map(({ point }) => (point.page === null && hasPages ? surface : colour)),
+      pointBackgroundColor: cloud.map(({ point }) => (point.warnings.length > 0 ? surface : colour)),
       pointBorderWidth: 1.8,
       backgroundColor: colour,
       borderColor: colour,
@@ -195,15 +236,8 @@ function datasetsOf(
     borderWidth: 2,
     backgroundColor: "transparent",
   };
-  const crosses: ChartDataset<"scatter"> = {
-    ...ring,
-    label: data.points.some(({ meets }) => meets !== null) ? "violates expect or delivered less" : "delivered less",
-    data: shown.filter(({ point }) => point.warnings.length > 0),
-    pointStyle: "crossRot",
-    borderColor: theme().refused,
-    borderWidth: 1.5,
-  };
-  return [...clouds, ...lines, ...(crosses.data.length > 0 ? [crosses] : []), ring];
+  const hollow = { ...ring, label: caveatIn(data), data: [], borderColor: muted, borderWidth: 1.8 };
+  return [...clouds, ...lines, ...(shown.some(({ point }) => point.warnings.length > 0) ? [hollow] : []), ring];
 }
 
 /** One for each task: of those there is no choice. */
@@ -264,7 +298,7 @@ function howToOpen({ points }: SweepData): string {
   const pages = points.filter(({ page }) => page !== null).length;
   if (pages === 0) return "Click a point to see its settings, its metrics and the command that shows its run.";
   if (pages === points.length) return "Click a point to open its run.";
-  return `Click a point to open its run: ${pages} of ${points.length} have a page. The others are hollow; click one for the command that creates its page.`;
+  return `Click a point to open its run: ${pages} of ${points.length} have a page. The others show the command that creates theirs.`;
 }
 
 function runOf({ page, command }: SweepPoint): Node[] {

@@ -1,3 +1,5 @@
+import { categoryCount } from "./kind-groups.ts";
+
 /**
  * Colours of the page, from the custom properties of its style sheet: canvases follow the light and the dark theme with
  * it.
@@ -62,9 +64,6 @@ function readTheme(): Theme {
     series: Array.from({ length: categoryCount }, (_, index) => colour(`series-${index + 1}`)),
   };
 }
-
-/** Colours that can be told apart. */
-export const categoryCount = 9;
 
 export const scaleSteps = 32;
 

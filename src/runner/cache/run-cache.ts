@@ -12,6 +12,7 @@ import { renameRecording } from "../packed-recording.ts";
 import { type SimulationJob, type SimulationResult, type Simulator, writesFiles } from "../simulator.ts";
 import { cacheFolder } from "./cache-folder.ts";
 import { EntryStore } from "./entry-store.ts";
+import type { MemoryStore } from "./memory-store.ts";
 
 /** The digest that scripts/bundle.mjs puts into the bundle. Beyond the engine's, it covers dependencies and the build. */
 declare const bundledSources: string | undefined;
@@ -24,6 +25,8 @@ function runtime(): unknown[] {
   ];
 }
 
+type CachedJob = Pick<SimulationJob, "scenario" | "given" | "isReal">;
+
 interface StoredRun extends SimulationResult {
   /** Whether a recording was asked for; a very large cluster has none even then. */
   readonly isRecorded: boolean;
@@ -35,18 +38,30 @@ interface StoredRun extends SimulationResult {
  */
 export class RunCache {
   readonly #store: EntryStore | null;
+  readonly #memory: MemoryStore | null;
   readonly #keys = new WeakMap<Scenario, (seed: number) => string>();
   #warn: ((text: string) => void) | null;
 
-  constructor(io: Pick<Io, "env" | "cwd" | "err" | "noCache">, { quiet }: { readonly quiet: boolean }) {
+  /** `memory` keeps the runs that must not outlast the command. */
+  constructor(
+    io: Pick<Io, "env" | "cwd" | "err" | "noCache">,
+    { quiet }: { readonly quiet: boolean },
+    memory: MemoryStore | null = null,
+  ) {
+    this.#memory = memory;
     const folder = io.noCache ? null : cacheFolder(io);
     this.#store = folder === null ? null : new EntryStore(folder);
     this.#warn = quiet ? null : io.err;
   }
 
+  accepts(job: CachedJob): boolean {
+    return this.#storeFor(job) !== null;
+  }
+
   /** Users' code can read what no key covers. */
-  accepts({ scenario, given, isReal }: Pick<SimulationJob, "scenario" | "given" | "isReal">): boolean {
-    return this.#store !== null && !isReal && given === undefined && !hasModule(scenario);
+  #storeFor({ scenario, given, isReal }: CachedJob): EntryStore | MemoryStore | null {
+    if (isReal || given !== undefined) return null;
+    return this.#store === null || hasModule(scenario) ? this.#memory : this.#store;
   }
 
   /** Reads the entry to verify it, and drops it again: a batch may not fit into memory. */
@@ -71,8 +86,8 @@ export class RunCache {
   put(job: SimulationJob, result: SimulationResult): boolean {
     if (!this.accepts(job) || result.isCutShort) return false;
     const key = this.#keyOf(job);
-    const earlier = this.#store?.read<StoredRun>(key);
-    return this.#write(key, {
+    const earlier = this.#storeFor(job)?.read<StoredRun>(key);
+    return this.#write(job, key, {
       ...result,
       statuses: null,
       readings: { ...result.readings, parts: { ...earlier?.readings.parts, ...result.readings.parts } },
@@ -97,17 +112,18 @@ export class RunCache {
     const replay = async (job: ReplayJob): Promise<ReplayedWindow> => {
       if (!this.accepts(job)) return simulator.replay(job);
       const key = this.#keyOf(job, job.from, job.to);
-      const stored = this.#store?.read<ReplayedWindow>(key);
+      const stored = this.#storeFor(job)?.read<ReplayedWindow>(key);
       if (stored) return stored;
       const replayed = await simulator.replay(job);
-      this.#write(key, replayed);
+      this.#write(job, key, replayed);
       return replayed;
     };
     return { replay };
   }
 
   #sufficient(job: SimulationJob): StoredRun | null {
-    const stored = this.accepts(job) && !writesFiles(job) ? this.#store?.read<StoredRun>(this.#keyOf(job)) : null;
+    const stored =
+      this.accepts(job) && !writesFiles(job) ? this.#storeFor(job)?.read<StoredRun>(this.#keyOf(job)) : null;
     if (!stored || (job.isRecorded && !stored.isRecorded)) return null;
     return coversExpectations(stored.readings, job.scenario) ? stored : null;
   }
@@ -120,8 +136,8 @@ export class RunCache {
       .digest("hex");
   }
 
-  #write(key: string, value: unknown): boolean {
-    const error = this.#store?.write(key, value);
+  #write(job: CachedJob, key: string, value: unknown): boolean {
+    const error = this.#storeFor(job)?.write(key, value);
     if (!error) return true;
     const message = `cannot write to ${this.#store?.folder}: ${"syscall" in error ? fileProblem(error) : error.message}`;
     this.#warn?.(visibleText(`gossipsim: runs are not cached: ${message}; set GOSSIPSIM_CACHE to another folder\n`));

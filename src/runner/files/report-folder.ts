@@ -17,6 +17,7 @@ import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
+import { figureCsvStart } from "../../report/charts/csv.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
 
 /**
@@ -137,7 +138,7 @@ async function moveAside(target: string, shown: string): Promise<string | null> 
  * Files of a report, a comparison, a sweep, an exploration or a tuning. A folder with any other file is never replaced.
  */
 const reportFile =
-  /^(?:(?:report|comparison|sweep|exploration|tuning)\.json|worst\.yaml|(?:sweep|series)\.(?:csv|parquet)|summary\.md|report\.html|point-\d+\.html|recording\.bin|status\.zip|[\w.-]+\.(?:png|svg|pdf)|\.DS_Store)$/;
+  /^(?:(?:report|comparison|sweep|exploration|tuning|figures)\.json|worst\.yaml|(?:sweep|series)\.(?:csv|parquet)|summary\.md|report\.html|point-\d+\.html|recording\.bin|status\.zip|[\w.-]+\.(?:png|svg|pdf)|\.DS_Store)$/;
 
 function checkReplaceable(folder: string, shown: string): void {
   const names = namesIn(folder, shown);
@@ -148,7 +149,7 @@ function checkReplaceable(folder: string, shown: string): void {
       `cannot write to ${shown}: the folder holds something other than a report; choose another --out`,
     );
   }
-  const foreign = names.sort().find((name) => !reportFile.test(name));
+  const foreign = names.sort().find((name) => !reportFile.test(name) && !isFigureCsv(join(folder, name)));
   if (foreign !== undefined) {
     throw new UserError(
       `cannot replace the report in ${shown}: ${JSON.stringify(foreign)} is not part of it; move it away`,
@@ -167,11 +168,19 @@ function namesIn(folder: string, shown: string): string[] | null {
   }
 }
 
-/** Whether gossipsim wrote the file. True when it is gone: another run has just moved it away. */
 function isReport(path: string): boolean {
+  return startsWith(path, /^\{\s*"format": "gossipsim-(?:report|(?:partial-)?comparisons?|sweep|exploration|tuning)\//);
+}
+
+function isFigureCsv(path: string): boolean {
+  return path.endsWith(".csv") && startsWith(path, new RegExp(`^${figureCsvStart}`));
+}
+
+/** True also when the file is gone: another run has just moved it away. */
+function startsWith(path: string, start: RegExp): boolean {
   const head = Buffer.alloc(100);
   try {
-    const file = openSync(path, "r");
+    const file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
     try {
       readSync(file, head);
     } finally {
@@ -180,9 +189,7 @@ function isReport(path: string): boolean {
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "ENOENT";
   }
-  return /^\{\s*"format": "gossipsim-(?:report|(?:partial-)?comparisons?|sweep|exploration|tuning)\//.test(
-    head.toString("utf8"),
-  );
+  return start.test(head.toString("utf8"));
 }
 
 function existingAncestor(folder: string, shown: string): string {

@@ -16,6 +16,8 @@ import { newerFormat } from "../../report/migrations/formats.ts";
 export interface JournalFormat<Entry extends Keyed> {
   /** The first line of the file. */
   readonly name: string;
+  /** An earlier version that is read and appended to in the same way. */
+  readonly earlier?: string;
   /** What a line says, as JSON. */
   readonly write: (entry: Entry) => unknown;
   /** The entry again; null for anything else. */
@@ -130,7 +132,7 @@ export class JournalWriter<Entry extends Keyed> {
       try {
         const { size } = await file.stat();
         if (size === 0) await writeFirstLine(file, format.name);
-        else checkFormat(firstLineOf(file.fd), shown, format.name);
+        else checkFormat(firstLineOf(file.fd), shown, format);
         // Ends a torn line, so that the next one stays readable.
         if (size > 0 && (await lastByte(file, size)) !== newline) await file.appendFile("\n");
         return new JournalWriter(shown, file, format);
@@ -191,7 +193,7 @@ async function findLines<Entry extends Keyed>(
   let dropped = 0;
   for await (const { start, bytes } of linesIn(file)) {
     if (start === 0) {
-      checkFormat(`${bytes}`.trimEnd(), shown, format.name);
+      checkFormat(`${bytes}`.trimEnd(), shown, format);
       continue;
     }
     if (start < offset) continue;
@@ -203,7 +205,7 @@ async function findLines<Entry extends Keyed>(
   return { lines, dropped };
 }
 
-/** Bytes; a line has less than ten thousand. Longer ones are damaged, and not held in memory. */
+/** Bytes; a line has less than twenty thousand. Longer ones are damaged, and not held in memory. */
 const maxLine = 64 * 1024;
 
 /**
@@ -257,8 +259,12 @@ function firstLineOf(file: number): string {
   return bytes.toString("utf8", 0, Math.max(0, bytes.indexOf(newline))).trimEnd();
 }
 
-function checkFormat(found: string, shown: string, name: string): void {
-  if (found === name) return;
+function checkFormat(
+  found: string,
+  shown: string,
+  { name, earlier }: Pick<JournalFormat<Keyed>, "name" | "earlier">,
+): void {
+  if (found === name || found === earlier) return;
   throw new UserError(`${shown}: ${newerFormat(found, name) ?? `not a journal of this command (${name})`}`);
 }
 

@@ -16,6 +16,15 @@ const expectedValue = z.union([
  */
 export const runDetails = {
   censored: z.array(z.string().max(100)).readonly().exactOptional(),
-  curves: z.object({ membership: curve, dissemination: curve, bytes: curve }).exactOptional(),
+  curves: z
+    .object({
+      membership: curve,
+      dissemination: curve,
+      bytes: curve,
+      wire: curve.exactOptional(),
+      tail: curve.exactOptional(),
+      detection: curve.exactOptional(),
+    })
+    .exactOptional(),
   expected: z.record(z.string().max(64), expectedValue).exactOptional(),
 };

@@ -31,6 +31,8 @@ export interface Axis {
   readonly levels: readonly Level[];
   /** How the levels lie: on a line of numbers, or as names without one. */
   readonly scale: "linear" | "log" | "names";
+  /** Set where the user has labelled the levels. */
+  readonly hasLabels?: true;
   /** The unit of the levels. */
   readonly unit: LevelUnit;
 }
@@ -225,6 +227,7 @@ function axisOf(
     levels,
     scale: numbers === null ? "names" : (scale ?? (isGeometric(numbers) ? "log" : "linear")),
     unit: unit ?? "count",
+    ...(labels !== null && { hasLabels: true as const }),
     written: rows.map((row) => row.map(({ written }) => written)),
     draws: null,
   };

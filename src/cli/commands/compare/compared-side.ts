@@ -107,7 +107,7 @@ function sweepPoints(side: ComparedSide): { name: string; settings: string[] }[]
   }
   return points.map((levels, point) => {
     const settings = study.settingsAt(point);
-    const isPlain = settings.length === levels.length;
+    const isPlain = settings.length === levels.length && !study.sweep.axes.some(({ hasLabels }) => hasLabels);
     return { name: isPlain ? settings.map(shortSetting).join(", ") : levelsLabel(study.sweep, levels), settings };
   });
 }

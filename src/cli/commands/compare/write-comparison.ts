@@ -1,22 +1,17 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
-import { comparisonPicture } from "../../../report/compare/chart-comparison.ts";
-import { sidesGaugePictures, sidesPicture } from "../../../report/compare/charts.ts";
-import {
-  type ComparedReports,
-  comparisonJson,
-  comparisonSummary,
-  onlyPair,
-} from "../../../report/compare/comparison-report.ts";
+import { comparisonPictures, namesOf } from "../../../report/compare/charts.ts";
+import { type ComparedReports, comparisonJson, comparisonSummary } from "../../../report/compare/comparison-report.ts";
 import { renderPage } from "../../../report/html/page.ts";
 import { codeOption, fileArguments } from "../../../runner/command-lines.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
+import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
 import type { Io } from "../../../runner/io.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import type { PageChoice } from "../../page-options.ts";
-import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { type ChartFormat, drawCharts, withReplayPictures } from "../draw-charts.ts";
 import { openFile } from "../open-file.ts";
 import { type ComparedSide, type SidesRequest, scenarioNameOf } from "./compared-side.ts";
 
@@ -68,19 +63,20 @@ export async function writeComparison(
   io: Io,
 ): Promise<[label: string, path: string][]> {
   const files = new Map<string, string | Uint8Array>([["comparison.json", comparisonJson(compared)]]);
-  const convergence = sidesPicture(compared);
-  const pair = onlyPair(compared);
-  const makePictures = async () => [
-    ...sidesGaugePictures(compared),
-    ...(convergence === null ? [] : [convergence]),
-    ...(pair === null
-      ? []
-      : [comparisonPicture(pair.before.report, pair.after.report, { a: pair.before.name, b: pair.after.name })]),
-  ];
   const warn = (warning: string) => io.err(`gossipsim: ${warning}\n`);
   const chartSettings = sides.find((side) => side.kind === "scenario")?.loaded.charts ?? {};
-  const charts = await drawCharts(makePictures, files, {
-    charts: request.charts,
+  const makePictures = async () => {
+    const recorded = compared.table.sides.map((side, index) => ({
+      ...side,
+      name: namesOf(side).label,
+      recording: recordings[index] ?? null,
+    }));
+    const pictures = await withReplayPictures(comparisonPictures(compared), recorded, chartSettings);
+    files.set(figuresFile, figuresJson({ settings: chartSettings, pictures }));
+    return pictures;
+  };
+  const { charts, ...figures } = await drawCharts(makePictures, files, {
+    ...request,
     chartSettings,
     interrupted: io.interrupted,
     warn,
@@ -89,11 +85,7 @@ export async function writeComparison(
   files.set("summary.md", comparisonSummary(compared, { charts, command }));
   if (request.html) {
     const { comparePage } = await import("../../../report/html/compare-page.ts");
-    const pictures = charts.map(({ title, file }) => ({ title, png: files.get(file) as Uint8Array }));
-    files.set(
-      "report.html",
-      renderPage(pageTemplate(), comparePage(compared, { recordings, convergence, pictures, command })),
-    );
+    files.set("report.html", renderPage(pageTemplate(), comparePage(compared, { recordings, ...figures, command })));
   }
   await writeReportFolder(resolve(io.cwd, folder), folder, files, io.interrupted);
   if (request.open) await openFile(resolve(io.cwd, folder, "report.html"), io);

@@ -1,7 +1,7 @@
 // What the command, the page and its worker tell each other.
 
 import type { Band } from "../../../report/charts/picture.ts";
-import type { ConvergenceSeries } from "../../../report/compare/chart-convergence.ts";
+import type { ConvergenceSeries } from "../../../report/compare/curve-panels.ts";
 import type { Mistake } from "../../../scenario/scenario-error.ts";
 
 /** The name of the edited scenario in error messages. */

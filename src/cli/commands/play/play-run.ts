@@ -108,16 +108,13 @@ function playResultOf(report: Report, recording: Uint8Array): PlayResult {
   const first = assertDefined(runs[0]);
   const loss = formatLoss(runs);
   const card = runScorecard(report);
-  // These would push the costs off the screen.
-  const isCount = (metric: string) =>
-    /^(?:workload\.updates|readable\.keys)/.test(metric) && !scenario.scorecard?.includes(metric);
   const violated = verdicts.find(({ met }) => !met);
   return {
     heading: runHeading(report),
-    figures: card.rows.map(({ metric, label, cells, isDetail }) => ({
+    figures: card.rows.map(({ label, cells, isDetail }) => ({
       label,
       text: cells[0]?.text ?? "",
-      isDetail: isDetail || isCount(metric ?? ""),
+      isDetail,
     })),
     rows: [
       ...shownRows(card).flatMap(({ label, notes = [] }) => notes.map((note): Row => [label, note])),
@@ -128,7 +125,7 @@ function playResultOf(report: Report, recording: Uint8Array): PlayResult {
     remarks: [...warningRows(report), ...remarkRows(report)].map(([, text]) => text),
     warning: causesOf(report).at(-1) ?? loss ?? (violated ? `${violated.subject}: ${violated.finding}` : null),
     series: {
-      runs: measurementsOf(report).map((run) => convergenceCurves(run, "wire")),
+      runs: measurementsOf(report).map((run) => convergenceCurves(run)),
       bound: null,
       loss: loss && "incomplete",
     },

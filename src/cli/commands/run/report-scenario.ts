@@ -11,8 +11,9 @@ import type { ScenarioResults } from "../../../runner/batch-plan.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { recordingFile, statusFile } from "../../../runner/files/report-parts.ts";
+import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { type DrawingOptions, drawCharts } from "../draw-charts.ts";
+import { allRunPictures, type DrawingOptions, drawCharts } from "../draw-charts.ts";
 import { tableFiles } from "../table-files.ts";
 
 /** `runs` is never empty. */
@@ -56,16 +57,16 @@ export async function reportScenario(
       ...(await tableFiles("series", () => seriesTable(report), options)),
       ...(statuses === null ? [] : [[statusFile, statuses] as const]),
     ]);
-    const makePictures = async () => (await import("../../../report/run/charts.ts")).runPictures(report);
-    const drawn = await drawCharts(makePictures, files, options);
-    files.set("summary.md", summaryMarkdown(report, { charts: drawn, command: options.command }));
+    const { chartSettings: settings = {} } = options;
+    if (Object.keys(settings).length > 0) files.set(figuresFile, figuresJson({ settings, pictures: [] }));
+    const drawn = await drawCharts(() => allRunPictures({ report, recording }, settings), files, options);
+    files.set("summary.md", summaryMarkdown(report, { charts: drawn.charts, command: options.command }));
     if (options.html) {
       const { renderPage } = await import("../../../report/html/page.ts");
       const { runPage } = await import("../../../report/html/run-page.ts");
-      const pictures = drawn.map(({ title, file }) => ({ title, png: files.get(file) as Uint8Array }));
       files.set(
         "report.html",
-        renderPage(pageTemplate(), runPage(report, { recording, pictures, command: options.command })),
+        renderPage(pageTemplate(), runPage(report, { recording, ...drawn, command: options.command })),
       );
       if (recording !== null) files.set(recordingFile, recording);
     }

@@ -2,8 +2,10 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { renderPage } from "../../../report/html/page.ts";
 import { visibleText } from "../../../report/safe-text.ts";
+import type { RunCache } from "../../../runner/cache/run-cache.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { interruptedFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
+import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
 import type { Io } from "../../../runner/io.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import type { Plan } from "../../../studies/sweep/plan/plan.ts";
@@ -28,6 +30,8 @@ export interface SweepOutput extends PageChoice {
   readonly shownRemarks?: readonly string[];
   /** How many points get a page of their run beside it. */
   readonly pages: number;
+  /** Holds the runs that were recorded for these pages. */
+  readonly pageRuns?: RunCache;
   /** Print nothing but errors, and the JSON asked for. */
   readonly quiet: boolean;
   /** Print sweep.json instead of the summary. */
@@ -48,9 +52,13 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
   const json = sweepJson(analysis);
   for (const [name, content] of await tableFiles("sweep", () => runsTable(result), output)) files.set(name, content);
   files.set("sweep.json", json);
-  const makePictures = async () => (await import("../../../studies/sweep/report/charts.ts")).sweepPictures(analysis);
-  const charts = await drawCharts(makePictures, files, {
-    charts: output.charts,
+  const makePictures = async () => {
+    const pictures = (await import("../../../studies/sweep/report/charts.ts")).sweepPictures(analysis);
+    files.set(figuresFile, figuresJson({ settings: plan.study.charts, pictures }));
+    return pictures;
+  };
+  const { charts, ...figures } = await drawCharts(makePictures, files, {
+    ...output,
     chartSettings: plan.study.charts,
     interrupted,
     warn,
@@ -62,9 +70,8 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
     const { makeRunPages } = await import("./run-pages.ts");
     const pages = await makeRunPages(plan, analysis, output, io);
     for (const { file, text } of pages.values()) files.set(file, text);
-    const pictures = charts.map(({ title, file }) => ({ title, png: files.get(file) as Uint8Array }));
     const pageOf = (point: number) => pages.get(point)?.file ?? null;
-    const page = sweepPage(analysis, { pictures, pageOf, ...commands });
+    const page = sweepPage(analysis, { ...figures, pageOf, ...commands });
     files.set("report.html", renderPage(pageTemplate(), page));
   }
   const keepsEarlier = io.interrupted.aborted && hasCompleteReport(resolve(io.cwd, output.folder));

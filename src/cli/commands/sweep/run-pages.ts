@@ -27,7 +27,7 @@ export interface PointPage {
 export async function makeRunPages(
   plan: Plan,
   analysis: SweepAnalysis,
-  { pages: count, quiet }: { readonly pages: number; readonly quiet: boolean },
+  { pages: count, quiet, pageRuns }: { readonly pages: number; readonly quiet: boolean; readonly pageRuns?: RunCache },
   io: Io,
 ): Promise<ReadonlyMap<number, PointPage>> {
   const seeds = new Map(
@@ -44,9 +44,9 @@ export async function makeRunPages(
   });
   const pages = new Map<number, PointPage>();
   if (runs.length === 0 || io.interrupted.aborted) return pages;
-  const cache = new RunCache(io, { quiet });
+  const cache = pageRuns ?? new RunCache(io, { quiet });
   const missing = runs.filter((run) => !cache.has(jobOf(run)));
-  if (missing.length < runs.length && !quiet)
+  if (missing.length < runs.length && !quiet && !plan.hasCode && !io.noCache)
     io.err(formatReuse(runs.length - missing.length, runs.length, " for the pages"));
   const jobs = Math.max(1, Math.min(io.cores, missing.length));
   const progress = createProgress(io, { runs: missing.map(({ scenario }) => scenario), jobs, quiet });

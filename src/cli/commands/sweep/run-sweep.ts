@@ -2,6 +2,8 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { UserError } from "../../../kernel/user-error.ts";
 import { countOf } from "../../../report/format.ts";
+import { MemoryStore } from "../../../runner/cache/memory-store.ts";
+import { RunCache } from "../../../runner/cache/run-cache.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import { withLock } from "../../../runner/files/lock.ts";
 import { checkReportFolder } from "../../../runner/files/report-folder.ts";
@@ -48,7 +50,8 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
   const total = study.sweep.points.length * seeds.length;
   // Which points get a page is known only at the end. Of many points, repeating those few costs less than recording all.
   const recordsPages = shard === null && output.html && study.sweep.points.length <= 8 * output.pages;
-  const work = { study, recordsPages, seed: seeds[0] ?? 0, runs: total, quiet: output.quiet };
+  const recorded = recordsPages && { pageRuns: new RunCache(io, output, new MemoryStore()) };
+  const work = { study, ...recorded, seed: seeds[0] ?? 0, runs: total, quiet: output.quiet };
   return withExecutor(options.executor, work, io, async (executor) => {
     if (total > maxRuns && !options.yes) {
       const points = [...study.sweep.points.keys()];
@@ -91,7 +94,7 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
       start.begin();
       return doRuns(sweep, todo, start.applyTo(executor.runner), writer, io);
     });
-    await report(plan, { part, shard, journal, failed: done.failed }, { ...output, shownRemarks }, io);
+    await report(plan, { part, shard, journal, failed: done.failed }, { ...output, ...recorded, shownRemarks }, io);
     io.interrupted.throwIfAborted();
     start.finish();
     return done.code;

@@ -1,5 +1,5 @@
 import { countOf } from "../../../report/format.ts";
-import { RunCache } from "../../../runner/cache/run-cache.ts";
+import type { RunCache } from "../../../runner/cache/run-cache.ts";
 import type { Io } from "../../../runner/io.ts";
 import { localRunner } from "../../../runner/jobs/local-runner.ts";
 import type { SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
@@ -32,14 +32,14 @@ interface Work {
   /** How many there may be. */
   readonly runs: number;
   readonly quiet: boolean;
-  /** Whether to cache the runs of `seed` with their recordings, so that their pages need no second run. */
-  readonly recordsPages?: boolean;
+  /** Where to keep the runs of `seed` with their recordings, so that their pages need no second run. */
+  readonly pageRuns?: RunCache;
 }
 
 /** Provides an executor for as long as `action` lasts. */
 export async function withExecutor<Result>(
   choice: ExecutorChoice,
-  { study, seed, runs, quiet, recordsPages }: Work,
+  { study, seed, runs, quiet, pageRuns }: Work,
   io: Io,
   action: (executor: Executor) => Promise<Result>,
 ): Promise<Result> {
@@ -58,7 +58,7 @@ export async function withExecutor<Result>(
   const width = Math.min(choice.jobs ?? io.cores, runs);
   return withSimulator(io, { min: width, max: width }, (simulator) =>
     action({
-      runner: localRunner(recordsPages ? cachingSeed(simulator, seed, new RunCache(io, { quiet })) : simulator, width),
+      runner: localRunner(pageRuns ? cachingSeed(simulator, seed, pageRuns) : simulator, width),
       where: `on ${countOf(width, "thread")}`,
       estimate: (points) => estimateRuns(study, points, { seed, simulator, width, io }),
     }),

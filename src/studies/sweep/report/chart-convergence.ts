@@ -1,21 +1,21 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import type { Picture } from "../../../report/charts/picture.ts";
 import { maxLines } from "../../../report/charts/style.ts";
-import { convergencePicture } from "../../../report/compare/chart-convergence.ts";
+import { convergencePictures } from "../../../report/compare/chart-convergence.ts";
 import { lossLabel } from "../../../report/compare/delivery-gap.ts";
 import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
-import { shortened, sweepHeading } from "./chart-words.ts";
+import { shortened } from "./chart-words.ts";
 import { evenlyPicked, variedAxes } from "./grid.ts";
 import { formatIncomplete, formatSize, levelsLabel } from "./words.ts";
 
 /**
- * The curves of every point or, of too many, those of the best points and of others across the sweep. Null where no run
+ * The curves of every point or, of too many, those of the best points and of others across the sweep. Empty where no run
  * has any.
  */
-export function pointsPicture(analysis: SweepAnalysis): Picture | null {
+export function pointsPictures(analysis: SweepAnalysis): Picture[] {
   const { sweep, points, best, front } = analysis;
   const finished = points.filter(({ seeds }) => seeds.length > 0).map(({ point }) => point);
   const count = finished.length <= maxLines ? maxLines : manyPoints;
@@ -33,6 +33,7 @@ export function pointsPicture(analysis: SweepAnalysis): Picture | null {
     const runs = sweep.runsOf(point);
     return {
       label: shortened(levelsLabel(sweep, levels), 40),
+      name: levelsLabel(sweep, levels),
       runs: runs.flatMap(({ curves }) => curves ?? []),
       bound: meanValueOf(runs, metricNamed("bound.time")).value,
       loss: lossLabel(loss),
@@ -40,8 +41,8 @@ export function pointsPicture(analysis: SweepAnalysis): Picture | null {
   });
   const drawn = series.filter(({ runs }) => runs.length > 0);
   const some = drawn.length < points.length ? `${drawn.length} points are drawn` : null;
-  return convergencePicture(drawn, {
-    heading: sweepHeading(analysis, "convergence"),
+  return convergencePictures(drawn, {
+    heading: shortened(sweep.name, 60),
     notes: [[formatSize(analysis), some, formatIncomplete(analysis)].filter((note) => note !== null).join(" · ")],
     legendTitle: shortened(
       variedAxes(sweep.axes)

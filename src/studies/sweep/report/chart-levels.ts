@@ -26,12 +26,13 @@ export function isLogarithmic(axis: Axis): boolean {
 /** A label at each level; the ends are a little beyond the outermost, so that their points are whole. */
 export function levelAxis(axis: Axis, columns: number): ChartAxis {
   const places = levelPositions(axis);
-  const room = axis.scale === "names" ? Math.max(14, Math.floor(130 / columns / places.length) - 1) : 16;
+  const room = axis.scale === "names" ? Math.max(14, Math.floor(72 / columns / places.length) - 1) : 16;
   const ticks = axis.levels
     .map(({ label }) => formatLevel(label))
     .map((label, level) => ({
       value: levelPosition(axis, level),
       label: wrapped(label, room),
+      ...(axis.scale === "names" && { name: label }),
     }));
   const [min, max] = [Math.min(...places), Math.max(...places)];
   const logarithmic = isLogarithmic(axis);

@@ -19,7 +19,7 @@ import {
   titleOf,
 } from "./chart-layout.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
-import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
+import { caveatOf, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { formatAbsent, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { evenlyPicked } from "./grid.ts";
 import type { Growth } from "./growth.ts";
@@ -61,7 +61,7 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
   // Panels share one legend, so it can name the growth of only one.
   const growths = allPanels.length === 1 && sizeAxisOf([layout.along.axis]) !== null ? fits : [];
   const drawn = panels.map((points): Panel => {
-    const { curves, bounds, labels } = seriesOf(points, name, layout, isNear ? bound : null, growths);
+    const { curves, bounds } = seriesOf(points, name, layout, isNear ? bound : null, growths);
     return {
       title: titleOf(points, layout.panels),
       x,
@@ -72,7 +72,6 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
         ...curves,
       ],
       marks: marksOf(points, name, layout.along),
-      labels,
     };
   });
   const title = againstTitle(wordingOf(metric), axisTitle(layout.along.axis));
@@ -84,7 +83,6 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
     notes: sweepNotes(statistics, [
       ...assumedNotes(statistics.sweep, name),
       formatErrorBars(shown.flatMap(({ metrics }) => metrics.get(name) ?? [])),
-      caveatsNote(shown),
       layout.fixed.length === 0 ? null : titleOf(statistics.points, layout.fixed),
       missing === undefined
         ? null
@@ -143,7 +141,7 @@ function shiftOf(along: Axis, index: number, count: number): number {
   return isNamed(along) ? Math.min(0.08, 0.6 / count) * (index - (count - 1) / 2) : 0;
 }
 
-/** A curve for each level of the lines of a panel, their bounds, and the caveats of their points. */
+/** A curve for each level of the lines of a panel, and their bounds. */
 function seriesOf(
   points: readonly PointStatistics[],
   name: MetricName,
@@ -163,17 +161,19 @@ function seriesOf(
     }));
     return { places, look: looks[index] ?? { colour: colours.first } };
   });
-  const labels = placed.flatMap(({ places }) =>
-    places.flatMap(({ point, x }) => {
-      const [text, y] = [caveatOf(point, [name]), meanAt(point, name)];
-      return text === "" || y === null ? [] : [{ x, y, text, radius: 6, isMain: true }];
-    }),
-  );
-  return {
-    curves: placed.map((series) => curveOf(series, name, layout, growths)),
-    bounds: bound === null ? [] : boundCurves(placed, bound, along.axis),
-    labels,
-  };
+  const curves = placed.map((series) => curveOf(series, name, layout, growths));
+  const bounds = bound === null ? [] : boundCurves(placed, bound, along.axis);
+  if (bounds.length <= 1) return { curves, bounds };
+  // A bound of one series takes its colour, and is hidden with it.
+  const owned = bounds.map((curve, index) => {
+    const owner = curves[index]?.name ?? "";
+    return {
+      ...curve,
+      name: owner,
+      points: curve.points.map((point) => ({ ...point, name: `${curve.label} of ${owner}` })),
+    };
+  });
+  return { curves, bounds: owned };
 }
 
 /** The points of one curve from left to right, each with its place. */
@@ -195,10 +195,11 @@ function curveOf(
     lines === null ? "" : formatLevel(lines.axis.levels[places[0]?.point.levels[lines.index] ?? 0]?.label ?? "");
   return {
     label: label && growth ? `${shortened(label, 40)} (${growth})` : shortened(label, 40) || growth,
-    points: places.map(({ point, x }) => ({ x, y: meanAt(point, name) ?? Number.NaN })),
+    points: places.map(({ point, x }) => ({ x, y: meanAt(point, name) ?? Number.NaN, ...caveatOf(point, [name]) })),
+    name: label || name,
     look,
-    width: isSmall ? 2 : 2.5,
-    radius: (isSmall ? 4 : 5.5) + (isNamed(along.axis) ? 1.5 : 0),
+    width: 2,
+    radius: (isSmall ? 3.5 : 4.5) + (isNamed(along.axis) ? 1.5 : 0),
     intervals: places.map(({ point }) => ({ y: errorBarOf(point.metrics.get(name)) })),
     kind: isNamed(along.axis) ? "dots" : "line",
   };

@@ -1,26 +1,14 @@
-import type { ChartAxis, Curve } from "../../../report/charts/picture.ts";
+import type { ChartAxis, Curve, Point } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
 import { gapLabel } from "../../../report/compare/delivery-gap.ts";
-import { formatMetric } from "../../../report/format.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isCensoredAt, metricAt, type PointStatistics } from "./statistics.ts";
 import type { SweepResult } from "./sweep.ts";
 
-/** What has to stand beside a point whose place alone would flatter it; empty for nothing. */
-export function caveatOf(point: PointStatistics, names: readonly MetricName[]): string {
-  const bounds = names
-    .map((name) => metricAt(point, name))
-    .filter(isCensoredAt)
-    .map(({ over, unit }) => formatMetric(over?.mean ?? 0, unit, true));
-  return [...bounds, ...(point.loss === null ? [] : [gapLabel(point.loss)])].join(", ");
-}
-
-/** For the notes of a chart, since a crowded one has no room for every label. */
-export function caveatsNote(points: readonly PointStatistics[]): string | null {
-  const losses = points.flatMap(({ loss }) => (loss === null ? [] : gapLabel(loss)));
-  return losses.length === 0
-    ? null
-    : `${losses.length} of ${points.length} points ${[...new Set(losses)].join(" or ")}`;
+/** Why a point's place alone would flatter it, if it would. */
+export function caveatOf(point: PointStatistics, names: readonly MetricName[]): Pick<Point, "caveat"> {
+  if (point.loss !== null) return { caveat: gapLabel(point.loss) };
+  return names.some((name) => isCensoredAt(metricAt(point, name))) ? { caveat: "at least this value" } : {};
 }
 
 /** The limits that `expect` sets on a metric. */

@@ -1,5 +1,5 @@
 import { isWide } from "../../../report/charts/axis.ts";
-import type { ChartAxis, Curve, Interval, Picture } from "../../../report/charts/picture.ts";
+import type { ChartAxis, Curve, Interval, Picture, Point } from "../../../report/charts/picture.ts";
 import { colours, looksOf } from "../../../report/charts/style.ts";
 import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
@@ -10,7 +10,7 @@ import type { SweepAnalysis } from "./analysis.ts";
 import { againstTitle } from "./axis-words.ts";
 import { isRecommended } from "./best.ts";
 import { formatBound } from "./chart-bounds.ts";
-import { caveatOf, caveatsNote, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
+import { caveatOf, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { isEnvironment } from "./grid.ts";
 import { formatLevel } from "./level-words.ts";
@@ -47,7 +47,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
       // There is nothing between two categories.
       kind: hasNumbers ? "steps" : "dots",
       look,
-      radius: 8,
+      radius: 6,
     };
   });
   const rest = { ...curveOf(others), kind: "dots" as const, look: { colour: "rgba(120, 120, 120, 0.6)" }, radius: 4 };
@@ -75,6 +75,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
   const leaves = spots.some(({ intervals }) => isBeyond(x, intervals.x) || isBeyond(y, intervals.y));
   return {
     file: "time-and-bytes",
+    isOffPage: true,
     title,
     heading: sweepHeading(statistics, title.length > 66 ? "trade-off between traffic and speed" : title),
     notes: sweepNotes(statistics, [
@@ -82,8 +83,6 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
       spots.some(({ intervals }) => intervals.x !== null)
         ? `thin lines: 95 % confidence intervals of the means${leaves ? ", with an arrow where they extend beyond the chart" : ""}`
         : null,
-      statistics.best === null ? null : "✓ meets expect, ✗ does not",
-      caveatsNote(points),
       `labels: ${varied.map(({ name }) => name).join(" · ")}`,
       missing === 0 ? null : `without ${missing} of ${countOf(points.length, "point")}: no value with some seed`,
       ...[front.time, front.bytes].map((name) => formatBound(points, name)),
@@ -107,7 +106,7 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
             x: spot.x,
             y: spot.y,
             text: spot.label,
-            radius: others.includes(spot) ? 4 : 8,
+            radius: others.includes(spot) ? 4 : 6,
             isMain: main.includes(spot),
           };
         }),
@@ -120,12 +119,10 @@ export function planePicture(statistics: SweepAnalysis): Picture | null {
 const maxNamed = 6;
 
 /** A point of the sweep on the plane, in nanoseconds and bytes. */
-interface Spot {
+interface Spot extends Point {
   readonly point: number;
   readonly label: string;
   readonly isBest: boolean;
-  readonly x: number;
-  readonly y: number;
   readonly intervals: { readonly x: Interval; readonly y: Interval };
 }
 
@@ -137,15 +134,17 @@ function spotOf({ sweep, best }: SweepAnalysis, statistics: PointStatistics, { t
     axis.levels.length > 1 ? formatLevel(axis.levels[levels[index] ?? 0]?.label ?? "") : [],
   );
   const isBest = isRecommended(best, statistics);
-  const meets = meetsExpect(statistics);
-  const mark = meets === null ? "" : isBest ? "✓ best: " : meets ? "✓ " : "✗ ";
-  const caveat = caveatOf(statistics, [time, bytes]);
+  const caveat = {
+    ...(meetsExpect(statistics) === false && { caveat: "violates expect" }),
+    ...caveatOf(statistics, [time, bytes]),
+  };
   const name = labels.map((label) => shortened(label, Math.max(10, Math.floor(48 / labels.length)))).join(" · ");
   const intervals = { x: x.over.interval, y: y.over.interval };
   return [
     {
       point,
-      label: `${mark}${name}${caveat === "" ? "" : ` (${caveat})`}`,
+      label: name,
+      ...caveat,
       isBest,
       x: x.over.mean,
       y: y.over.mean,
@@ -155,7 +154,10 @@ function spotOf({ sweep, best }: SweepAnalysis, statistics: PointStatistics, { t
 }
 
 function curveOf(spots: readonly Spot[]) {
-  return { points: spots.map(({ x, y }) => ({ x, y })), intervals: spots.map(({ intervals }) => intervals) };
+  return {
+    points: spots.map(({ x, y, label, caveat }) => ({ x, y, name: label, ...(caveat && { caveat }) })),
+    intervals: spots.map(({ intervals }) => intervals),
+  };
 }
 
 function isBeyond({ from = 0, to = Number.POSITIVE_INFINITY }: ChartAxis, interval: Interval): boolean {

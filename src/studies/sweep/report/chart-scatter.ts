@@ -1,5 +1,5 @@
 import { isWide } from "../../../report/charts/axis.ts";
-import type { ChartAxis, Curve, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
+import type { ChartAxis, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
 import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
@@ -10,7 +10,7 @@ import { axisTitle } from "./axis-words.ts";
 import { meanAt } from "./chart-bounds.ts";
 import { columnsFor, maxPanels } from "./chart-layout.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
-import { caveatOf, caveatsNote } from "./chart-marks.ts";
+import { caveatOf } from "./chart-marks.ts";
 import { formatAbsent, sweepHeading, sweepNotes } from "./chart-words.ts";
 import type { SweepStatistics } from "./statistics.ts";
 
@@ -24,7 +24,6 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
   const shown = varied.slice(0, maxPanels);
   const columns = columnsFor(shown.length);
   const absent = points.filter(({ metrics }) => (metrics.get(name)?.missing.length ?? 0) > 0);
-  const doubtful = points.filter((point) => caveatOf(point, [name]) !== "");
   const y: ChartAxis = { title: wordingOf(metric), quantity: metric.unit, logarithmic: isWide(means) };
   const title = `${wordingOf(metric)} of random points`;
   return {
@@ -34,31 +33,21 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
     notes: sweepNotes(statistics, [
       ...assumedNotes(sweep, name),
       countOf(points.length, "point"),
-      caveatsNote(points),
-      doubtful.length === 0 ? null : "triangles: censored, or delivered less",
       absent.length === 0 ? null : `×: ${formatAbsent(name)} with some seed of ${countOf(absent.length, "point")}`,
       shown.length < varied.length ? `${shown.length} of ${varied.length} axes are drawn` : null,
     ]),
     panels: shown.map(({ axis, index }): Panel => {
       const at = (levels: readonly number[]) => levelPosition(axis, levels[index] ?? 0);
-      const dots = (some: typeof points, look: Curve["look"]): Curve => ({
-        label: "",
-        points: some.map((point) => ({ x: at(point.levels), y: meanAt(point, name) ?? Number.NaN })),
-        kind: "dots",
-        look,
-        radius: 5,
-      });
+      const dots = points.map((point) => ({
+        x: at(point.levels),
+        y: meanAt(point, name) ?? Number.NaN,
+        ...caveatOf(point, [name]),
+      }));
       return {
         x: xAxis(axis, columns),
         y,
         curves: [
-          dots(
-            points.filter((point) => !doubtful.includes(point)),
-            { colour: "rgba(23, 63, 95, 0.5)" },
-          ),
-          ...(doubtful.length === 0
-            ? []
-            : [dots(doubtful, { colour: colours.limit, shape: { style: "triangle", turn: 0 } })]),
+          { label: "", name, points: dots, kind: "dots", look: { colour: "rgba(23, 63, 95, 0.6)" }, radius: 3.5 },
         ],
         marks: marksAt(absent.map(({ levels }) => at(levels))),
       };

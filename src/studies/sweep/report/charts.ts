@@ -1,7 +1,7 @@
 import type { Picture } from "../../../report/charts/picture.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
-import { pointsPicture } from "./chart-convergence.ts";
+import { pointsPictures } from "./chart-convergence.ts";
 import { linesPicture } from "./chart-lines.ts";
 import { planePicture } from "./chart-plane.ts";
 import { scatterPicture } from "./chart-scatter.ts";
@@ -10,16 +10,21 @@ import { sizeAxisOf } from "./size-axis.ts";
 import { shownMetrics } from "./sweep.ts";
 
 /**
- * The pictures of a sweep: the convergence curves of its points, each of its metrics against the parameters, then its
- * time against its bytes. Those for which no run has a value are left out. Over sizes, growth comes first.
+ * The figures of a sweep: each of its metrics against the parameters, the convergence curves of its points, then its
+ * time against its bytes. Those for which no run has a value are left out. The other key metrics are optional.
  */
 export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   const draw = isGrid(analysis.sweep) ? linesPicture : scatterPicture;
-  const ofMetrics = shownMetrics(analysis.sweep).map((name) => draw(analysis, name));
-  const curves = pointsPicture(analysis);
-  const first = sizeAxisOf(analysis.sweep.axes) === null ? [curves, ...ofMetrics] : [...ofMetrics, curves];
+  const shown = shownMetrics(analysis.sweep);
+  const others = analysis.metrics.filter(({ name }) => !shown.includes(name)).map(({ name }) => draw(analysis, name));
   const axes = analysis.sweep.axes.map((axis) => ({ ...axis, name: axisTitle(axis) }));
-  return [...first, planePicture({ ...analysis, sweep: { ...analysis.sweep, axes } })].filter(
-    (picture) => picture !== null,
-  );
+  const ofMetrics = shown.map((name) => draw(analysis, name));
+  const [overview = null, ...curves] = pointsPictures(analysis);
+  return [
+    // The first file gets `charts.title`. The overview is not on the page, which always opens on a metric.
+    ...(sizeAxisOf(analysis.sweep.axes) === null ? [overview, ...ofMetrics] : [...ofMetrics, overview]),
+    ...curves,
+    planePicture({ ...analysis, sweep: { ...analysis.sweep, axes } }),
+    ...others.map((picture) => picture && { ...picture, isOptional: true, isOffPage: true }),
+  ].filter((picture) => picture !== null);
 }

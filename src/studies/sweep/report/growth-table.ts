@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
+import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
@@ -8,7 +9,6 @@ import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
-import { caveatsNote } from "./chart-marks.ts";
 import { levelAt, linesAlong, variedAxes } from "./grid.ts";
 import type { Growth } from "./growth.ts";
 import { formatLevel } from "./level-words.ts";
@@ -112,4 +112,11 @@ export function growthLines({ head, rows }: GrowthTable, width: number): string[
   const cells = [head, ...rows];
   const [upright, byLines] = [foldedTable(cells, width, "r"), foldedTable(transposed(cells), width, "r")];
   return upright.length > Math.max(cells.length, byLines.length) ? byLines : upright;
+}
+
+function caveatsNote(points: SweepAnalysis["points"]): string | null {
+  const losses = points.flatMap(({ loss }) => (loss === null ? [] : gapLabel(loss)));
+  return losses.length === 0
+    ? null
+    : `${losses.length} of ${points.length} points ${[...new Set(losses)].join(" or ")}`;
 }

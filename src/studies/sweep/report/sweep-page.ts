@@ -1,11 +1,9 @@
 import { formatDeliveryGap } from "../../../report/compare/delivery-gap.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { commandBlock } from "../../../report/html/command-block.ts";
-import { convergenceBlock } from "../../../report/html/convergence-block.ts";
+import { figuresBlock, type PageFigures } from "../../../report/html/figures-block.ts";
 import { html, type Markup } from "../../../report/html/markup.ts";
 import { type Page, packData } from "../../../report/html/page.ts";
-import type { RenderedPicture } from "../../../report/html/run-page.ts";
-import { picturesOf } from "../../../report/html/run-page.ts";
 import { scorecardBlock } from "../../../report/html/scorecard-table.ts";
 import type { SweepData } from "../../../report/html/sweep-data.ts";
 import { dataTable } from "../../../report/html/tables.ts";
@@ -14,8 +12,6 @@ import { withUnitsTied } from "../../../report/text-layout.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { formatViolations, recommendations, type SetLine } from "./best.ts";
-import { pointsPicture } from "./chart-convergence.ts";
-import { linesPicture } from "./chart-lines.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
 import { maxPoints } from "./contests.ts";
 import { findings } from "./findings.ts";
@@ -30,28 +26,27 @@ import { formatIncomplete, formatLevels, formatSize } from "./words.ts";
 export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): Page {
   const { sweep } = analysis;
   const incomplete = formatIncomplete(analysis);
-  const curves = convergenceBlock(pointsPicture(analysis));
-  const growth = growthBlock(analysis);
+  const plane = sweepData(analysis, options);
   const card = sweepScorecard(analysis);
   const found = findings(analysis).map((finding) => html`<li>${withUnitsTied(finding)}</li>`);
   return {
     title: `${sweep.name}: sweep`,
     kind: "sweep",
-    data: new Map([["sweep", packData(sweepData(analysis, options), {})], ...curves.data, ...growth.data]),
+    data: new Map([["sweep", packData(plane, {})]]),
     body: html`
 <header class="intro">
 <h1>${sweep.name}: sweep</h1>
 <p class="question">${sweep.description.trim()}</p>
 <p class="answer">${formatSize(analysis)}.</p>
 ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</strong> ${incomplete}</p>`}
+</header>
+<div class="opening figure-first">${figuresBlock(options)}<div class="intro">
 ${scorecardBlock(card.sides.length > maxColumns ? narrowScorecard(card, analysis) : card)}
 ${recommendations(analysis, options.setLine).map(({ label, line }) => html`<p>${label}:</p>${commandBlock(line)}`)}
-</header>
-${growth.markup}
-${curves.markup}
+</div></div>
+${growthBlock(analysis)}
 <h2>Trade-offs</h2>
 <div id="plane"></div>
-${picturesOf(options.pictures, true)}
 ${found.length === 0 ? null : html`<section><h2>Findings</h2><ul class="findings">${found}</ul></section>`}
 ${analysis.points.length > maxPoints ? html`<section><h2>Points</h2>${scorecardBlock({ ...sweepScorecard(analysis, maxRows), sentences: [] }, "all points")}</section>` : null}
 <section><h2>Axes</h2>
@@ -60,27 +55,21 @@ ${analysis.points.length > maxPoints ? html`<section><h2>Points</h2>${scorecardB
   };
 }
 
-/** Each table of growth and, over sizes, the place and the data of its chart. */
-function growthBlock(analysis: SweepAnalysis): { markup: Markup | null; data: [string, Uint8Array][] } {
-  const data: [string, Uint8Array][] = [];
+function growthBlock(analysis: SweepAnalysis): Markup | null {
   const tables = growthTables(analysis);
-  const parts = tables.map(({ metric, isOverSizes, title, head, rows }, index) => {
-    const id = `growth-${index}`;
-    const picture = isOverSizes ? linesPicture(analysis, metric) : null;
-    if (picture !== null) data.push([id, packData(picture, {})]);
-    const table = dataTable({ titleId: `${id}-title`, columns: head.map((name) => ({ name, isNumber: true })), rows });
-    return html`<div><h3 id="${id}-title">${title}</h3>${table}
-<div data-chart="${id}"></div><p class="note">${picture?.notes.join(" · ") ?? ""}</p></div>`;
+  const parts = tables.map(({ title, head, rows }, index) => {
+    const titleId = `growth-${index}-title`;
+    const table = dataTable({ titleId, columns: head.map((name) => ({ name, isNumber: true })), rows });
+    return html`<div><h3 id="${titleId}">${title}</h3>${table}</div>`;
   });
-  const markup = html`<section><h2>Growth</h2><p class="note">${growthKey(analysis, tables)}</p><div class="growth">${parts}</div></section>`;
-  return { markup: parts.length === 0 ? null : markup, data };
+  if (parts.length === 0) return null;
+  return html`<section><h2>Growth</h2><p class="note">${growthKey(analysis, tables)}</p><div class="growth">${parts}</div></section>`;
 }
 
 /** Rows of a page that people read; all points are in sweep.csv. */
 const maxRows = 500;
 
-interface SweepPageOptions {
-  readonly pictures: readonly RenderedPicture[];
+interface SweepPageOptions extends PageFigures {
   /** Repeats the sweep. */
   readonly command: string;
   /** Repeats one of its runs. */
@@ -91,9 +80,10 @@ interface SweepPageOptions {
 }
 
 function sweepData(
-  { sweep, metrics, points }: SweepAnalysis,
+  { sweep, metrics: listed, points }: SweepAnalysis,
   { commandOf, pageOf }: Pick<SweepPageOptions, "commandOf" | "pageOf">,
 ): SweepData {
+  const metrics = listed.filter(({ name }) => points.some((point) => meanOfAll(metricAt(point, name)) !== null));
   const plane = planeOf(sweep.metrics);
   const candidates = new Set(choicesIn(sweep.axes, points).flatMap(({ points }) => withoutLosers(points)));
   const place = (name: string | undefined, otherwise: number) => {
@@ -113,7 +103,7 @@ function sweepData(
       unit,
       isBetterLow: worse === "higher",
     })),
-    x: place(plane?.time, 0),
+    x: place(plane?.time ?? sweep.metrics[0], 0),
     y: place(
       plane?.bytes ?? sweep.metrics[1] ?? (sweep.metrics[0] === "bytes.wire" ? "dissemination.t99.p50" : "bytes.wire"),
       1,

@@ -1,7 +1,7 @@
 import { categoryLooks } from "../../../../report/charts/style.ts";
-import { convergencePicture } from "../../../../report/compare/chart-convergence.ts";
-import { startConvergence } from "../../../../report/web/convergence.ts";
+import { curvePictures } from "../../../../report/compare/chart-convergence.ts";
 import { button, make } from "../../../../report/web/dom.ts";
+import { showFigures } from "../../../../report/web/figures.ts";
 import type { PlayOutline, PlayResult } from "../messages.ts";
 import { playSettings } from "./settings.ts";
 
@@ -77,15 +77,18 @@ export class PinBoard {
       ),
     );
     const series = runs.map(({ result }, index) => ({ ...result.series, label: labels[index] ?? "" }));
-    const picture = convergencePicture(series, {
+    const pictures = curvePictures(series, {
       heading: "",
       notes: [],
-      bytes: "wire bytes",
-      faults: this.#latest?.result.faults ?? [],
+      faults: (this.#latest?.result.faults ?? []).map((fault) => ({ ...fault, label: "" })),
     });
     this.#drawing.abort();
     this.#drawing = new AbortController();
-    if (picture !== null) startConvergence(this.#curves, picture, this.#drawing.signal);
+    showFigures(
+      this.#curves,
+      pictures.filter(({ isOffPage }) => !isOffPage).map((picture) => ({ ...picture, title: picture.file })),
+      this.#drawing.signal,
+    );
   }
 
   #row(run: PlayedRun, columns: readonly string[], label: string, colour: string): HTMLElement {

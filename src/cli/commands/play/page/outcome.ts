@@ -4,6 +4,7 @@ import type { RecordingHeader } from "../../../../measure/recording/recording.ts
 import type { RunData } from "../../../../report/html/run-data.ts";
 import { copyableCommand } from "../../../../report/web/command-block.ts";
 import { button, make } from "../../../../report/web/dom.ts";
+import { save } from "../../../../report/web/downloads.ts";
 import { spreadingUpdate } from "../../../../report/web/opening.ts";
 import { RunModel } from "../../../../report/web/run-model.ts";
 import { startViewer } from "../../../../report/web/viewer.ts";
@@ -30,10 +31,9 @@ export function showPlayed(root: HTMLElement, result: PlayResult, signal: AbortS
 export function takeAway({ text, outline, result }: PlayedRun, files: PlayScenario["files"]): HTMLElement[] {
   const name = `${outline.name}.yaml`;
   const downloads = [[name, text] as const, ...files].map(([path, content]) =>
-    button(`Download ${path}`, `save as ${path}`, () => {
-      const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
-      make("a", { href, download: path.split("/").at(-1) ?? path }).click();
-    }),
+    button(`Download ${path}`, `save as ${path}`, () =>
+      save(path.split("/").at(-1) ?? path, new Blob([content], { type: "application/octet-stream" })),
+    ),
   );
   return [
     make("h2", {}, "Reproduce"),

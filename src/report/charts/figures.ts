@@ -1,0 +1,44 @@
+import type { Curve, Panel, Picture } from "./picture.ts";
+
+/** The pictures, and each of their panels as an optional figure, unless there is one of its name already. */
+export function withSinglePanels(pictures: readonly Picture[]): Picture[] {
+  const taken = new Set(pictures.map(({ file }) => file));
+  return pictures.flatMap((picture) => {
+    const panels = namedPanels(picture);
+    const singles = panels.flatMap(({ title = "", ...panel }): Picture[] => {
+      if (panel.name === undefined || taken.has(panel.name)) return [];
+      const heading = title === "" ? picture.heading : `${picture.heading}, ${title}`;
+      return [
+        { ...picture, file: panel.name, heading, panels: [panel], columns: 1, isOptional: true, isOffPage: true },
+      ];
+    });
+    return [{ ...picture, panels }, ...singles];
+  });
+}
+
+/** `gauge.estimate.ring`. Users' words are in the titles, so two may give the same name, or none. */
+function namedPanels({ file, panels }: Picture): readonly Panel[] {
+  if (panels.length === 1) return panels;
+  const words = panels.map(({ title, x }) =>
+    (title || x.title)
+      .toLowerCase()
+      .match(/[a-z\d]+/g)
+      ?.join("-")
+      .slice(0, 60),
+  );
+  const isDistinct = new Set(words.filter(Boolean)).size === panels.length;
+  return panels.map((panel, index) => ({ name: `${file}.${isDistinct ? words[index] : index + 1}`, ...panel }));
+}
+
+export function hasData({ curves }: Panel): boolean {
+  return curves.some(({ points, isGuide }) => !isGuide && points.some(({ y }) => !Number.isNaN(y)));
+}
+
+/** For a picture that was read from JSON, which writes the NaN of a gap as null. */
+export function withGaps(picture: Picture): Picture {
+  const restored = (curve: Curve) => ({
+    ...curve,
+    points: curve.points.map((point) => ({ ...point, y: point.y ?? Number.NaN })),
+  });
+  return { ...picture, panels: picture.panels.map((panel) => ({ ...panel, curves: panel.curves.map(restored) })) };
+}

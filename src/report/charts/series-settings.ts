@@ -1,0 +1,168 @@
+import type { FigureSettings } from "../../scenario/charts.ts";
+import { visibleLine } from "../safe-text.ts";
+import { hollowEntry } from "./legend.ts";
+import type { Curve, Panel, Picture, Point } from "./picture.ts";
+
+type Names = readonly (string | undefined)[];
+
+/** `5%` on a command line and `5 %` in a legend are the same series. */
+function keyOf(name: unknown): string {
+  return String(name).replace(/\s/g, "").toLowerCase();
+}
+
+/** Looks a series up in the settings by any of its names, or by its new label. */
+class SeriesStyle {
+  readonly #settings: FigureSettings;
+
+  constructor(settings: FigureSettings) {
+    this.#settings = settings;
+  }
+
+  label(...names: Names): string | undefined {
+    const found = Object.entries(this.#settings.labels ?? {}).findLast(([name]) => isAmong(name, names));
+    return found && visibleLine(String(found[1]));
+  }
+
+  colour(...names: Names): string | undefined {
+    return Object.entries(this.#settings.colours ?? {}).findLast(([name]) => this.#means(name, names))?.[1];
+  }
+
+  isHidden(...names: Names): boolean {
+    return this.#settings.hide?.some((name) => this.#means(name, names)) ?? false;
+  }
+
+  /** Those that are not hidden, in the user's order. */
+  arranged<Item>(items: readonly Item[], namesOf: (item: Item) => Names): Item[] {
+    const { order = [] } = this.#settings;
+    const rankOf = (item: Item) => order.findIndex((name) => this.#means(name, namesOf(item))) + 1 || order.length + 1;
+    return items.filter((item) => !this.isHidden(...namesOf(item))).sort((a, b) => rankOf(a) - rankOf(b));
+  }
+
+  #means(name: unknown, names: Names): boolean {
+    return isAmong(name, [...names, this.label(...names)]);
+  }
+}
+
+function isAmong(name: unknown, names: Names): boolean {
+  return names.some((other) => other && keyOf(other) === keyOf(name));
+}
+
+/** The picture with the user's labels, colours and order, for its curves and for the categories on its axis. */
+export function withSeriesSettings(picture: Picture, settings: FigureSettings): Picture {
+  if (seriesFields.every((field) => settings[field] === undefined)) return picture;
+  const style = new SeriesStyle(settings);
+  const hollow = hollowEntry(picture.panels.flatMap(({ curves }) => curves))[0]?.label;
+  const restyled = <Item extends Point | Curve>({ caveat, ...item }: Item) =>
+    ({ ...item, ...(caveat && !style.isHidden(hollow) && { caveat: style.label(hollow) ?? caveat }) }) as Item;
+  const pointOf = (point: Point): Point => {
+    const [name, colour] = [style.label(point.name), style.colour(point.name)];
+    return {
+      ...restyled(point),
+      ...(name && { name }),
+      ...(colour && { colour }),
+      ...(style.isHidden(point.name) && { y: Number.NaN }),
+    };
+  };
+  const curveOf = (curve: Curve): Curve => {
+    const [label, colour] = [
+      style.label(curve.label, curve.isGuide ? undefined : curve.name),
+      style.colour(curve.label, curve.name),
+    ];
+    return {
+      ...restyled(curve),
+      points: curve.points.map(pointOf),
+      ...(style.isHidden("bands") && { intervals: [] }),
+      ...(label !== undefined && { label, name: label || (curve.name ?? curve.label) }),
+      ...(colour && (curve.area ? { area: colour } : { look: { ...curve.look, colour } })),
+    };
+  };
+  const panels = picture.panels.map((panel) => {
+    const curves = style.arranged(panel.curves, ({ label, name }) => [label, name]).map(curveOf);
+    const labels = (panel.labels ?? []).filter(({ text }) => !style.isHidden(text));
+    const bands = (panel.bands ?? []).filter(({ label }) => !style.isHidden("faults", label));
+    return withCategories(
+      {
+        ...panel,
+        curves,
+        title: style.label(panel.title) ?? panel.title ?? "",
+        labels: labels.map((label) => ({ ...label, text: style.label(label.text) ?? label.text })),
+        ...(style.isHidden("marks") && { marks: [] }),
+        bands: bands.map((band) => ({ ...band, label: style.label(band.label) ?? band.label })),
+      },
+      style,
+    );
+  });
+  const { legendTitle } = picture;
+  return {
+    ...picture,
+    panels,
+    legendTitle: style.isHidden(legendTitle) ? "" : (style.label(legendTitle) ?? legendTitle ?? ""),
+  };
+}
+
+function withCategories(panel: Panel, style: SeriesStyle): Panel {
+  const { ticks = [] } = panel.x;
+  if (ticks[0]?.name === undefined) return panel;
+  const first = ticks[0].value;
+  const shown = style.arranged(ticks, ({ name }) => [name]);
+  const moved = ({ x }: { readonly x: number }) => {
+    const place = shown.findIndex(({ value }) => value === Math.round(x));
+    const colour = style.colour(shown[place]?.name);
+    return place < 0 ? [] : [{ x: x - Math.round(x) + first + place, ...(colour && { colour }) }];
+  };
+  const curves = panel.curves.map((curve) => {
+    const kept = curve.points
+      .flatMap((point, index) =>
+        moved(point).map((to) => ({ point: { ...point, ...to }, interval: curve.intervals?.[index] ?? {} })),
+      )
+      .sort((a, b) => a.point.x - b.point.x);
+    const isAcross = curve.kind === "line" && !curve.isGuide;
+    if (isAcross)
+      return { ...curve, points: curve.points.map(({ x, y }) => ({ x: Math.min(x, first + shown.length - 0.5), y })) };
+    return { ...curve, points: kept.map(({ point }) => point), intervals: kept.map(({ interval }) => interval) };
+  });
+  const renamed = shown.map((tick, place) => {
+    const name = style.label(tick.name);
+    return { ...tick, value: first + place, ...(name !== undefined && { name, label: name }) };
+  });
+  const marks = (panel.marks ?? []).flatMap((mark) => moved(mark).map(({ x }) => ({ ...mark, x })));
+  return { ...panel, x: { ...panel.x, ticks: renamed, to: first + shown.length - 0.5 }, curves, marks };
+}
+
+const seriesFields = ["labels", "colours", "order", "hide"] as const;
+
+/** A problem for each name in `settings` that none of the pictures has. `labels`: all that apply to them. */
+export function unknownSeries(
+  pictures: readonly Picture[],
+  settings: FigureSettings,
+  labels = settings.labels,
+): string[] {
+  if (seriesFields.every((field) => settings[field] === undefined)) return [];
+  const panels = pictures.flatMap(({ panels }) => panels);
+  const curves = panels.flatMap(({ curves }) => curves);
+  const listed = [
+    ...curves.map(({ label, name }) => label || name),
+    ...panels.flatMap(({ x, labels = [] }) => [
+      ...(x.ticks ?? []).map(({ name }) => name),
+      ...labels.map(({ text }) => text),
+    ]),
+    ...pictures.flatMap(({ panels }) => hollowEntry(panels.flatMap(({ curves }) => curves)).map(({ label }) => label)),
+  ];
+  const known = [
+    ...listed,
+    ...curves.map(({ name }) => name),
+    ...panels.flatMap(({ title, bands = [] }) => [title, ...bands.map(({ label }) => label)]),
+    ...pictures.map(({ legendTitle }) => legendTitle),
+  ];
+  const shown = [...new Set(listed)]
+    .filter(Boolean)
+    .slice(0, 30)
+    .map((name) => JSON.stringify(name));
+  return seriesFields.flatMap((field) => {
+    const given = settings[field] ?? [];
+    const more = field === "labels" ? [] : [...Object.values(labels ?? {}).map(String), "bands", "marks", "faults"];
+    return (Array.isArray(given) ? given : Object.keys(given))
+      .filter((name) => !isAmong(name, [...known, ...more]))
+      .map((name) => `${field}: no series is named "${name}"; the series are ${shown.join(", ")}`);
+  });
+}

@@ -1,0 +1,155 @@
+import { meanBy } from "../../kernel/sum.ts";
+import { type ConvergenceCurves, type CurvePoint, fineCurvePoints } from "../../measure/convergence-curves.ts";
+import { median } from "../../measure/statistics.ts";
+import type { Band, ChartAxis, Curve, Look, Panel } from "../charts/picture.ts";
+
+/** One scenario, or one point of a sweep. */
+export interface ConvergenceSeries extends Pick<Curve, "label" | "name"> {
+  /** One for each seed. */
+  readonly runs: readonly ConvergenceCurves[];
+  /** Its own lower bound of the time to reach every node; null for none. */
+  readonly bound: number | null;
+  /** What it did less of than the others, which flatters its curves; null for nothing. */
+  readonly loss: string | null;
+  /** Its run was interrupted, so its curves end with their last point. */
+  readonly isCutShort?: boolean;
+}
+
+export type DrawnSeries = ConvergenceSeries & { readonly look: Look };
+type Steps = readonly CurvePoint[];
+
+const titles = {
+  membership: { x: "virtual time", y: "membership known" },
+  dissemination: { x: "time since publication", y: "deliveries made" },
+  detection: { x: "time since the outage", y: "nodes that noticed" },
+};
+
+/** The median of each series, in a band from its lowest to its highest seed. */
+export function sharePanel(
+  series: readonly DrawnSeries[],
+  name: keyof typeof titles,
+  faults: readonly Band[] = [],
+): Panel {
+  const x = shareTimeAxis(series, name, faults);
+  return {
+    x,
+    y: { title: titles[name].y, quantity: "share", to: 1 },
+    curves: curvesOf(series, name, (runs, one) => ({
+      ...overSeeds(runs, "steps", (values) => median(values) ?? 0),
+      until: one.isCutShort ? 0 : name === "membership" ? endOf([one]) : Number.MAX_SAFE_INTEGER,
+    })),
+    bands: faults.filter(({ from }) => from < x.to),
+  };
+}
+
+/** The complementary CDF of the delivery times. A median of the seeds would hide a tail that only some of them have. */
+export function tailPanel(series: readonly DrawnSeries[]): Panel {
+  const curves = curvesOf(series, "tail", (runs, { isCutShort }) => {
+    const { points, kind } = overSeeds(
+      runs.map((run) => [[0, 1], ...run]),
+      "steps",
+      mean,
+    );
+    return { points, kind, until: isCutShort || points.at(-1)?.y === 0 ? 0 : Number.MAX_SAFE_INTEGER };
+  });
+  const least = Math.min(0.02, ...curves.map(({ points }) => points.findLast(({ y }) => y > 0)?.y ?? 1));
+  return {
+    x: shareTimeAxis(series, "dissemination"),
+    y: { title: "deliveries missing", quantity: "share", logarithmic: true, from: least / 2, to: 1 },
+    curves,
+  };
+}
+
+/** Whether the last 5 % of some series, which a linear scale hides, take twice as long as the rest, or never arrive. */
+export function hasSlowTail({ curves }: Panel): boolean {
+  return curves.some(({ points }) => {
+    const [most, last] = [points.find(({ y }) => y <= 0.05), points.at(-1)];
+    return most !== undefined && last !== undefined && (last.y > 0 || last.x > 2 * most.x);
+  });
+}
+
+/** Means, so that each line ends at the scorecard's total. Older journals hold only the payload. */
+export function bytesPanel(series: readonly DrawnSeries[], faults: readonly Band[]): Panel {
+  const isWire = series.every(({ runs }) => runs.every(({ wire }) => wire !== undefined));
+  return {
+    x: { title: "virtual time", quantity: "ns" },
+    y: { title: isWire ? "wire bytes" : "payload", quantity: "B" },
+    curves: curvesOf(series, isWire ? "wire" : "bytes", (runs) => overSeeds(runs, "line", mean)),
+    bands: faults,
+  };
+}
+
+function mean(values: number[]): number {
+  return meanBy(values, (value) => value);
+}
+
+function endOf(series: readonly DrawnSeries[]): number {
+  return Math.max(1, ...series.flatMap(({ runs }) => runs.map(({ bytes }) => bytes.at(-1)?.[0] ?? 0)));
+}
+
+function curvesOf(
+  series: readonly DrawnSeries[],
+  curve: keyof ConvergenceCurves,
+  draw: (runs: readonly Steps[], one: DrawnSeries) => Omit<Curve, "label" | "look">,
+): Curve[] {
+  return series.flatMap((one) => {
+    const { label, name, loss } = one;
+    const runs = one.runs.map((run) => run[curve] ?? []).filter(({ length }) => length > 0);
+    const look = series.length > 1 || loss ? one.look : { colour: one.look.colour };
+    return runs.length === 0
+      ? []
+      : { label, look, ...(name && { name }), ...(loss && { caveat: loss }), ...draw(runs, one) };
+  });
+}
+
+/**
+ * Up to the last change of any curve. Logarithmic where the fastest curve would otherwise be a wall at the left edge,
+ * unless that would squeeze a fault.
+ */
+function shareTimeAxis(
+  series: readonly DrawnSeries[],
+  name: keyof typeof titles,
+  faults: readonly Band[] = [],
+): ChartAxis & { readonly to: number } {
+  const curves = series.flatMap(({ runs }) => runs.map((run) => run[name] ?? []));
+  const timeAt = (curve: Steps, part: number) => {
+    const highest = Math.max(...curve.map(([, share]) => share));
+    return curve.find(([time, share]) => time > 0 && share >= part * highest)?.[0] ?? [];
+  };
+  const least = (part: number) => Math.min(...curves.flatMap((curve) => timeAt(curve, part)));
+  // A curve that never moves stays where it is for the whole run.
+  const end = Math.max(0, ...curves.map((curve) => curve.at(-1)?.[0] ?? 0)) || endOf(series);
+  const axis = { title: titles[name].x, quantity: "ns" } as const;
+  return end > 30 * least(0.5) && faults.every(({ from }) => from > end)
+    ? { ...axis, logarithmic: true, min: least(0.05) / 2, to: 1.5 * end }
+    : { ...axis, from: 0, to: 1.08 * end };
+}
+
+/** When any run changes, thinned to what a panel can show. */
+function timesOf(runs: readonly Steps[]): number[] {
+  const times = [...new Set([0, ...runs.flatMap((run) => run.map(([time]) => time))])].sort((a, b) => a - b);
+  const every = Math.ceil((times.length - 1) / fineCurvePoints);
+  // The last changes are far apart, and decide when a curve is complete.
+  const ends = new Set(runs.map((run) => run.at(-1)?.[0]));
+  return times.filter((time, index) => index % every === 0 || ends.has(time));
+}
+
+function overSeeds(runs: readonly Steps[], kind: "steps" | "line", middle: (values: number[]) => number) {
+  const times = timesOf(runs);
+  const byRun = runs.map((run) => valuesAt(run, times, kind));
+  const values = times.map((_, index) => byRun.map((run) => run[index] ?? 0));
+  const intervals = values.map((all) => ({ y: [Math.min(...all), Math.max(...all)] as const }));
+  const points = times.map((x, index) => ({ x, y: middle(values[index] ?? []) }));
+  return { points, kind, ...(runs.length > 1 && { intervals, shaded: true }) };
+}
+
+function valuesAt(run: Steps, times: readonly number[], kind: "steps" | "line"): number[] {
+  let passed = 0;
+  return times.map((time) => {
+    while ((run[passed]?.[0] ?? Infinity) <= time) passed++;
+    const [[from, value] = [0, 0], next] = [run[passed - 1], run[passed]];
+    return kind === "steps" || next === undefined
+      ? value
+      : value + ((next[1] - value) * (time - from)) / (next[0] - from);
+  });
+}

@@ -1,0 +1,35 @@
+import { BarController, BarElement, Chart, Legend, SubTitle, Title } from "chart.js";
+import { figureCsv } from "../charts/csv.ts";
+import { pageConfig } from "../charts/page.ts";
+import type { Picture } from "../charts/picture.ts";
+import { sizeOf } from "../charts/style.ts";
+import { button, make } from "./dom.ts";
+
+Chart.register(BarController, BarElement, Legend, SubTitle, Title);
+
+/** Buttons that save a chart as the command line would. `describe` gives it as it is shown at the moment. */
+export function downloadButtons(title: string, describe: () => Picture): HTMLElement {
+  const csv = () => {
+    const picture = describe();
+    save(`${picture.file}.csv`, new Blob([figureCsv(picture)], { type: "text/csv" }));
+  };
+  return make(
+    "span",
+    { class: "downloads" },
+    button("PNG", `save the picture of ${title}`, () => savePng(describe())),
+    button("CSV", `save the points of ${title}`, csv),
+  );
+}
+
+function savePng(picture: Picture): void {
+  const canvas = make("canvas", sizeOf(picture));
+  const chart = new Chart(canvas, pageConfig(picture));
+  canvas.toBlob((png) => {
+    chart.destroy();
+    if (png !== null) save(`${picture.file}.png`, png);
+  });
+}
+
+export function save(name: string, content: Blob): void {
+  make("a", { href: URL.createObjectURL(content), download: name }).click();
+}

@@ -1,0 +1,102 @@
+import { Chart, type TooltipItem } from "chart.js";
+import { formatTick } from "../charts/axis.ts";
+import { legendOf } from "../charts/legend.ts";
+import { drawKey, keyWidth } from "../charts/markers.ts";
+import { layOut, panelConfig } from "../charts/panel.ts";
+import type { Curve, Panel, Picture } from "../charts/picture.ts";
+import { make } from "./dom.ts";
+import { downloadButtons } from "./downloads.ts";
+
+/** Text on a page is smaller than in a picture. */
+const scale = 0.82;
+
+/** Draws figures with the code that draws their files, each panel in the size that the page gives it. */
+export function showFigures(root: HTMLElement, pictures: readonly Picture[], signal?: AbortSignal): void {
+  root.classList.add("charts");
+  root.replaceChildren(...pictures.map((picture) => figureOf(picture, signal)));
+}
+
+function figureOf(picture: Picture, signal: AbortSignal | undefined): HTMLElement {
+  const { file, title, notes, legendTitle } = picture;
+  const hidden = new Set<string>();
+  const shown = () =>
+    picture.panels.map((panel) => ({ ...panel, curves: panel.curves.filter(({ label }) => !hidden.has(label)) }));
+  const plots = picture.panels.map(() => make("div", { class: "plot" }));
+  let charts: Chart[] = [];
+  const clear = () => {
+    for (const chart of charts) chart.destroy();
+  };
+  const draw = () => {
+    clear();
+    charts = shown().flatMap((panel, index) => (plots[index]?.clientWidth ? drawPanel(plots[index], panel) : []));
+  };
+  const entries = legendOf(picture).map((curve) =>
+    legendEntry(curve, () => {
+      if (!hidden.delete(curve.label)) hidden.add(curve.label);
+      draw();
+    }),
+  );
+  const observer = new ResizeObserver(draw);
+  for (const plot of plots) observer.observe(plot);
+  signal?.addEventListener("abort", () => {
+    observer.disconnect();
+    clear();
+  });
+  return make(
+    "figure",
+    { class: plots.length > 1 ? "chart wide" : "chart", "data-figure": file },
+    make(
+      "figcaption",
+      {},
+      title,
+      " ",
+      make("code", {}, file),
+      downloadButtons(title, () => ({ ...picture, panels: shown() })),
+    ),
+    make("div", { class: "curves" }, ...plots),
+    make("ul", { class: "legend curve-legend" }, legendTitle ? make("li", {}, `${legendTitle}:`) : null, ...entries),
+    notes.length === 0 ? null : make("p", { class: "note" }, notes.join(" · ")),
+  );
+}
+
+function legendEntry(curve: Curve, toggle: () => void): HTMLElement {
+  const key = make("canvas", { class: "key", width: 2 * keyWidth, height: 28, "aria-hidden": "true" });
+  const context = key.getContext("2d") as CanvasRenderingContext2D;
+  context.scale(2, 2);
+  drawKey(context, curve, { x: 0, y: 7 });
+  if (curve.points.length === 0) return make("li", {}, key, curve.label);
+  const entry = make("button", { type: "button", "aria-pressed": "true" }, key, curve.label);
+  entry.addEventListener("click", () => {
+    entry.setAttribute("aria-pressed", String(entry.getAttribute("aria-pressed") === "false"));
+    toggle();
+  });
+  return make("li", {}, entry);
+}
+
+function drawPanel(plot: HTMLElement, panel: Panel): Chart {
+  const [width, height] = [Math.floor(plot.clientWidth / scale), Math.floor(plot.clientHeight / scale)];
+  const label = `${panel.y.title} against ${panel.x.title}`;
+  const canvas = make("canvas", { width, height, role: "img", "aria-label": label, style: `scale: ${scale}` });
+  plot.replaceChildren(canvas);
+  const laidOut = layOut(canvas.getContext("2d") as CanvasRenderingContext2D, panel, width);
+  const { options, ...config } = panelConfig(laidOut, laidOut.above);
+  const valueOn = (on: "x" | "y", { parsed }: TooltipItem<"line">) => {
+    const value = parsed[on] ?? 0;
+    const tick = panel[on].ticks?.find((tick) => tick.value === (tick.name === undefined ? value : Math.round(value)));
+    return [tick?.label ?? [formatTick(value), laidOut[on].unit.name]].flat().join(" ");
+  };
+  const callbacks = {
+    title: ([item]: TooltipItem<"line">[]) => (item ? valueOn("x", item) : ""),
+    label: (item: TooltipItem<"line">) =>
+      `${panel.curves[item.datasetIndex]?.label || panel.y.title}: ${valueOn("y", item)}`,
+  };
+  return new Chart(canvas, {
+    ...config,
+    options: {
+      ...options,
+      devicePixelRatio: 2 * scale * devicePixelRatio,
+      interaction: { mode: "nearest", intersect: false },
+      plugins: { ...options?.plugins, tooltip: { callbacks: callbacks as object } },
+    },
+  });
+}
