@@ -1,15 +1,16 @@
 import * as z from "zod";
 import { readAxisUnit, readAxisValue } from "./axis-value.ts";
-import { anyKeys, enumOf, listOf, mapping, oneOf, text, whole } from "./fields.ts";
+import { anyKeys, anyNumber, boolean, enumOf, listOf, mapping, oneOf, text, whole } from "./fields.ts";
 
 /** Levels of a sweep are often numbers or switches. */
-const label = z.union([z.string(), z.number(), z.boolean()], { error: "expected a label" }).meta({ title: "text" });
+const label = oneOf({ text: text("a label"), number: anyNumber(), switch: boolean() }, (written) =>
+  typeof written === "number" ? "number" : typeof written === "boolean" ? "switch" : "text",
+);
 
-const valueError = { error: 'expected a number, or a value with its unit such as "200 ms", "99 %" or "1 MiB"' };
-const value = z
-  .union([z.string(), z.number()], valueError)
-  .meta({ title: "value with its unit" })
-  .refine((written) => readAxisValue(written).size > 0, valueError);
+const aValue = 'a number, or a value with its unit such as "200 ms", "99 %" or "1 MiB"';
+const value = oneOf({ text: text(aValue), number: anyNumber() }, (written) =>
+  typeof written === "number" ? "number" : readAxisValue(String(written)).size > 0 ? "text" : { expected: aValue },
+);
 
 const colourNames = "black grey gray red orange gold green teal cyan blue navy purple magenta pink brown".split(" ");
 const colourError = { error: `expected a colour such as "#0072b2", in quotes, or one of ${colourNames.join(", ")}` };
@@ -67,7 +68,7 @@ export const chartsSchema = mapping(
   {
     figures: figures
       .exactOptional()
-      .describe("The [figures](charts.md#figures) to write: their names, or each name with its settings."),
+      .describe("The figures to write: their names, or each name with the settings below, as in `{ tail: { x: { max: 1 s } } }`."),
     title: text("text")
       .exactOptional()
       .describe(

@@ -134,7 +134,7 @@ export const scenarioSchema = mapping({
     .describe("Metrics to add to the scorecard as rows, such as `[hops.max]` (guide.md#the-scorecard)."),
   charts: chartsSchema
     .exactOptional()
-    .describe("Which [charts](charts.md) `run`, `compare` and `sweep` draw, and how."),
+    .describe("What `run`, `compare` and `sweep` draw, and how; see charts.md."),
   sweep: sweepSchema
     .exactOptional()
     .describe("What `gossipsim sweep` varies: it runs every point of this grid with every seed."),

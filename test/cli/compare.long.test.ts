@@ -22,10 +22,13 @@ describe("compare", () => {
     expect(out).toMatch(/\n {2}report {2}reports\/tiny-vs-three\/report\.html\n$/);
     const written = join(folder, "reports", "tiny-vs-three");
     expect(readdirSync(written)).toEqual([
+      "comparison.csv",
       "comparison.json",
       "comparison.png",
+      "convergence.csv",
       "convergence.png",
       "convergence.svg",
+      "figures.json",
       "report.html",
       "summary.md",
     ]);
@@ -58,7 +61,12 @@ describe("compare", () => {
     expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
     const [written = ""] = readdirSync(join(folder, "reports"));
     expect(written).toMatch(/^tiny-vs-\w/);
-    expect(readdirSync(join(folder, "reports", written))).toEqual(["comparison.json", "report.html", "summary.md"]);
+    expect(readdirSync(join(folder, "reports", written))).toEqual([
+      "comparison.json",
+      "figures.json",
+      "report.html",
+      "summary.md",
+    ]);
   });
 
   test("compares two existing reports, given as folders or files", async () => {
@@ -172,8 +180,10 @@ network: { sites: { latency: 5 ms } }
     const written = join(folder, "reports/tiny-vs-three-vs-four");
     expect(readdirSync(written)).toEqual([
       "comparison.json",
+      "convergence.csv",
       "convergence.png",
       "convergence.svg",
+      "figures.json",
       "report.html",
       "summary.md",
     ]);

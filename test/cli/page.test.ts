@@ -52,7 +52,7 @@ test("view says how to write the page of a comparison again", async () => {
   const { code, err } = await gossipsim(folder, ["view", "."]);
   expect({ code, err }).toEqual({
     code: 2,
-    err: "gossipsim: .: a comparison; its command in summary.md writes the page again\n",
+    err: "gossipsim: .: a comparison without stored figures; its command in summary.md writes them\n",
   });
 });
 

@@ -87,7 +87,8 @@ function curvesOf(shares: number[], { undelivered = 0, bins = 1 } = {}) {
     endTime: 5 * bins,
     membership: { series },
     dissemination: { cdf: series, undelivered },
-    bytes: { perSecond: { bin: 5, infos, stamps, identity, envelope } },
+    bytes: { perSecond: { bin: 5, infos, stamps, identity, envelope, wire: infos } },
+    detection: {},
   });
 }
 
@@ -125,4 +126,12 @@ test("what a node knows counts again when it returns with its memory", () => {
   expect(probe.measurement()).toMatchObject({ complete: true, down: 1 });
   probe.resumed(30, 3);
   expect(probe.membership.share).toBe(8 / 9);
+});
+
+test("the tail keeps the last millionth, within 80 points", () => {
+  const shares = ids(600).map((at) => 1 - 10 ** (-at / 100));
+  const { tail } = curvesOf(shares);
+  expect(tail.length).toBeLessThanOrEqual(80);
+  expect(tail.at(-1)).toEqual([599, 1e-6]);
+  expect(tail.filter(([, missing]) => missing < 1e-4).length).toBeGreaterThan(15);
 });

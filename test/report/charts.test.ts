@@ -31,7 +31,7 @@ describe("the charts of a run", () => {
   });
 
   it("are left out if there is nothing to show", { tags: "slow" }, () => {
-    expect(files(madeReport("never-complete"))).toEqual(["convergence"]);
+    expect(files(madeReport("never-complete"))).toEqual(["convergence", "membership"]);
     expect(files(madeReport("no-descriptors"))).not.toContain("convergence");
     expect(files(madeReport("regions"))).toContain("bandwidth-steady");
   });
@@ -41,7 +41,7 @@ describe("the charts of a run", () => {
     const measure = { ...whole.scenario.measure, from: 20 * second, to: 40 * second };
     const windowed = { ...whole, scenario: { ...whole.scenario, measure } };
     expect(pictureOf(windowed, "bytes-per-node").panels[0]!.y.title).toBe("payload, from 20 s to 40 s");
-    const { panels } = comparisonPicture(whole, windowed, { a: "a", b: "b" });
+    const { panels } = comparisonPicture({ report: whole, label: "a" }, { report: windowed, label: "b" });
     expect(panels.at(-1)!.y.title).toBe("whole run / from 20 s to 40 s");
   });
 
@@ -80,7 +80,10 @@ describe("the charts of a run", () => {
     ];
     for (const file of ["convergence", "bandwidth"])
       expect(pictureOf(reportOf(made), file).panels[0]!.bands).toEqual(expected);
-    expect(comparisonPicture(reportOf(made), reportOf(made), { a: "a", b: "b" }).panels[0]!.bands).toEqual(expected);
+    expect(
+      comparisonPicture({ report: reportOf(made), label: "a" }, { report: reportOf(made), label: "b" }).panels[0]!
+        .bands,
+    ).toEqual(expected);
     // One that only some seeds have is no mark for all of them.
     expect(pictureOf(reportOf(made, { ...made, faults: [fault] }), "bandwidth").panels[0]!.bands).toHaveLength(1);
   });
@@ -140,15 +143,17 @@ describe("the chart of a comparison", () => {
         { seed: 1, fingerprint: "", course: noCourse, measurements: makeMeasurements() },
       ]);
     });
-    const picture = comparisonPicture(a!, b!, { a: "a.yaml", b: "b.yaml" });
+    const picture = comparisonPicture({ report: a!, label: "a.yaml" }, { report: b!, label: "b.yaml" });
     expect(picture.heading).toBe("made-up\nprotocol.highWaterStamps: full against delta");
-    expect(picture.panels[1]!.curves.map(({ label }) => label)).toEqual(["full", "delta"]);
-    expect(comparisonPicture(a!, a!, { a: "a.yaml", b: "b.yaml" }).heading).toBe("a.yaml against b.yaml");
+    expect(picture.panels[1]!.curves.map(({ label }) => label)).toEqual(["a.yaml", "b.yaml"]);
+    expect(comparisonPicture({ report: a!, label: "a.yaml" }, { report: a!, label: "b.yaml" }).heading).toBe(
+      "a.yaml against b.yaml",
+    );
   });
 
   it("has membership, dissemination, bytes over time and by component", async () => {
     const [a, b] = [madeReport("partition"), madeReport("several-seeds")];
-    const outline = outlineOf(comparisonPicture(a, b, { a: "before", b: "after" }));
+    const outline = outlineOf(comparisonPicture({ report: a, label: "before" }, { report: b, label: "after" }));
     await expect(`${outline}\n`).toMatchFileSnapshot("snapshots/chart-comparison.txt");
   });
 });

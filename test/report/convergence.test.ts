@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { defineScenario, simulate } from "../../src/index.ts";
 import { type ConvergenceCurves, convergenceCurves, maxCurvePoints } from "../../src/measure/convergence-curves.ts";
 import { formatChange } from "../../src/report/check/headline.ts";
-import { convergencePicture } from "../../src/report/compare/chart-convergence.ts";
+import { convergencePictures } from "../../src/report/compare/chart-convergence.ts";
 import { compareRecords } from "../../src/report/compare/comparison.ts";
 import { changeCells } from "../../src/report/compare/comparison-text.ts";
 import { deliveryGapOf } from "../../src/report/compare/delivery-gap.ts";
@@ -26,7 +26,7 @@ describe("the convergence chart", () => {
     bound,
     deliveredLess: false,
   });
-  const { panels } = convergencePicture([series("a", [10, 20, 30], 5), series("b", [40], 25)], {
+  const [{ panels }] = convergencePictures([series("a", [10, 20, 30], 5), series("b", [40], 25)], {
     heading: "",
     notes: [],
   })!;
@@ -43,7 +43,7 @@ describe("the convergence chart", () => {
   });
 
   test("gives each series its own bound, in its colour", () => {
-    const [a, b, ...bounds] = panels[1]!.curves;
+    const [a, b, ...bounds] = panels[0]!.curves;
     expect(bounds.map(({ points, look }) => [points[0]!.x, look.colour])).toEqual([
       [5, a!.look.colour],
       [25, b!.look.colour],

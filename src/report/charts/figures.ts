@@ -30,7 +30,7 @@ function namedPanels({ file, panels }: Picture): readonly Panel[] {
   return panels.map((panel, index) => ({ name: `${file}.${isDistinct ? words[index] : index + 1}`, ...panel }));
 }
 
-export function hasData({ curves }: Panel): boolean {
+export function hasPoints({ curves }: Panel): boolean {
   return curves.some(({ points, isGuide }) => !isGuide && points.some(({ y }) => !Number.isNaN(y)));
 }
 

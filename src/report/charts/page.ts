@@ -139,10 +139,15 @@ function arrangePanels({ ctx, chartArea }: Chart, { panels, columns: wanted = 1 
   const isNarrow = chartArea.width / wanted < Math.min(minPanel.width, (1.4 * chartArea.height) / panels.length);
   const columns = isNarrow ? 1 : wanted;
   const width = Math.floor(chartArea.width / columns);
-  const laidOut = panels.map((panel) => layOut(ctx, panel, width));
+  // Panels of one kind keep one size, to be compared. Of different kinds, the first fills a row that would have a gap.
+  const isMixed = new Set(panels.map(({ y }) => y.title)).size > 1;
+  const gap = isMixed && panels.length % columns === 1 ? columns - 1 : 0;
   const rows = Array.from({ length: Math.ceil(panels.length / columns) }, (_, row) => {
-    const inRow = laidOut.slice(row * columns, (row + 1) * columns);
-    return { inRow, above: Math.max(...inRow.map(({ above }) => above)) };
+    const each = row === 0 ? (1 + gap) * width : width;
+    const inRow = panels
+      .slice(Math.max(0, row * columns - gap), (row + 1) * columns - gap)
+      .map((panel) => layOut(ctx, panel, each));
+    return { inRow, width: each, above: Math.max(...inRow.map(({ above }) => above)) };
   });
   return { rows, width, free: chartArea.height - sumBy(rows, ({ above }) => above) };
 }
@@ -150,9 +155,9 @@ function arrangePanels({ ctx, chartArea }: Chart, { panels, columns: wanted = 1 
 function drawPanels(chart: Chart, picture: Picture): void {
   const { ctx, chartArea } = chart;
   const Panels = chart.constructor as typeof Chart;
-  const { rows, width, free } = arrangePanels(chart, picture);
+  const { rows, free } = arrangePanels(chart, picture);
   let { top } = chartArea;
-  for (const { inRow, above } of rows) {
+  for (const { inRow, width, above } of rows) {
     const height = Math.floor(above + free / rows.length);
     for (const [column, panel] of inRow.entries()) {
       ctx.save();

@@ -19,7 +19,7 @@ export interface Picture {
   readonly heading: string;
   /** Lines below the heading. */
   readonly notes: readonly string[];
-  /** In pixels; see `sizeOf` for the defaults. */
+  /** In pixels; see `pixelSize` for the defaults. */
   readonly size?: { readonly width?: number; readonly height?: number };
   readonly panels: readonly Panel[];
   /** How many panels stand side by side; 1 unless given. */

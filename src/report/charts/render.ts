@@ -4,7 +4,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { packageFolder } from "../package-folder.ts";
 import { canvasPart, pageConfig } from "./page.ts";
 import type { ChartAxis, Picture } from "./picture.ts";
-import { fontFamily, pictureSize, sizeOf } from "./style.ts";
+import { fontFamily, pictureSize, pixelSize } from "./style.ts";
 
 /**
  * Charts cannot be drawn here: @napi-rs/canvas is not installed or does not load, or the fonts are missing. It is
@@ -26,19 +26,19 @@ export class ChartsUnavailable extends Error {
  */
 export async function renderPng(picture: Picture): Promise<Uint8Array> {
   const { png } = await load();
-  return png(pageConfig(picture), sizeOf(picture));
+  return png(pageConfig(picture), pixelSize(picture));
 }
 
 /** Renders a picture as SVG, with selectable text. */
 export async function renderSvg(picture: Picture): Promise<Uint8Array> {
   const { svg } = await load();
-  return svg(pageConfig(picture), sizeOf(picture));
+  return svg(pageConfig(picture), pixelSize(picture));
 }
 
 /** Draws a picture as a PDF of one page, in vectors and with its fonts embedded. */
 export async function renderPdf(picture: Picture): Promise<Uint8Array> {
   const { pdf } = await load();
-  return pdf(pageConfig(picture), sizeOf(picture));
+  return pdf(pageConfig(picture), pixelSize(picture));
 }
 
 type Size = Required<NonNullable<Picture["size"]>>;

@@ -1,6 +1,6 @@
 import { type ChartSettings, chosenFigures, type FigureSettings } from "../../scenario/charts.ts";
 import { withAxisSettings } from "./axis-settings.ts";
-import { hasData, withSinglePanels } from "./figures.ts";
+import { hasPoints, withSinglePanels } from "./figures.ts";
 import type { Picture } from "./picture.ts";
 import { unknownSeries, withSeriesSettings } from "./series-settings.ts";
 
@@ -25,9 +25,12 @@ export function withSettings(
   const all = withSinglePanels(pictures);
   const own = chosenFigures(settings);
   const names = all.map(({ file }) => file);
+  // The panels of a sweep's optional figures would be hundreds.
+  const minor = all.filter(({ isOptional, panels }) => isOptional && panels.length > 1).flatMap(({ panels }) => panels);
+  const listed = names.filter((name) => !minor.some((panel) => panel.name === name));
   for (const [field, given] of Object.entries({ figures: [...own.keys()], titles: Object.keys(settings.titles ?? {}) }))
     for (const name of given.filter((name) => !names.includes(name)))
-      warn(`charts.${field}: no figure here is named ${JSON.stringify(name)}; the figures are ${names.join(", ")}`);
+      warn(`charts.${field}: no figure here is named ${JSON.stringify(name)}; the figures are ${listed.join(", ")}`);
   for (const problem of unknownSeries(all, settings)) warn(`charts.${problem}`);
   const chosen = [...own.keys()].flatMap((name) => all.filter(({ file }) => file === name));
   const files = chosen.length > 0 ? chosen : defaultFigures(all, settings);
@@ -67,7 +70,7 @@ function styledFigure(picture: Picture, common: ChartSettings, own: FigureSettin
   };
   for (const problem of unknownSeries([picture], own, merged.labels)) warn(`${path}.${problem}`);
   let restyled = withSeriesSettings(picture, merged);
-  if (merged.hide && !restyled.panels.some(hasData)) {
+  if (merged.hide && !restyled.panels.some(hasPoints)) {
     warn(`${path}: "hide" leaves no data, and is ignored`);
     restyled = withSeriesSettings(picture, { ...merged, hide: [] });
   }

@@ -10,7 +10,7 @@ export const fontStack = `"${fontFamily}", Verdana, sans-serif`;
 export const pictureSize = { width: 1200, height: 700 } as const;
 
 /** A picture is taller by default if it is narrow, or has several rows of panels. */
-export function sizeOf({ size, panels, columns = 1 }: Picture): { width: number; height: number } {
+export function pixelSize({ size, panels, columns = 1 }: Picture): { width: number; height: number } {
   const width = size?.width ?? pictureSize.width;
   const rows = width < 560 ? panels.length : Math.ceil(panels.length / columns);
   const [first, further] = [Math.max(400, (width * pictureSize.height) / pictureSize.width), Math.max(240, width / 3)];

@@ -14,7 +14,7 @@ import { type ComparedReport, levelName } from "./sides.ts";
 
 /** All figures of a comparison. */
 export function comparisonPictures(compared: ComparedReports): Picture[] {
-  const sides = compared.table.sides.map((side) => ({ ...side, ...namesOf(side) }));
+  const sides = compared.table.sides.map((side) => ({ ...side, ...seriesNames(side) }));
   const words = { heading: visibleLine(comparisonName(compared), 80), notes: [formatConditions(compared.table)] };
   const [a, b] = sides;
   return [
@@ -26,7 +26,7 @@ export function comparisonPictures(compared: ComparedReports): Picture[] {
 }
 
 /** `ring, loss 5 %` for `overlay=ring, loss=5 %`. */
-export function namesOf({ side }: Pick<ComparedReport, "side">): { label: string; name: string } {
+export function seriesNames({ side }: Pick<ComparedReport, "side">): { label: string; name: string } {
   const parts = side.name.split(", ").map((part) => {
     const [, field, value = ""] = /^([\w.]+)=(.+)$/.exec(part) ?? [];
     return field === undefined ? part : levelName(field, value).name;
@@ -37,7 +37,7 @@ export function namesOf({ side }: Pick<ComparedReport, "side">): { label: string
 function curvesOfSides(compared: ComparedReports, words: Pick<Picture, "heading" | "notes">): Picture[] {
   const { sides, standing } = compared.table;
   const series = sides.map(({ side, runs, report }) => ({
-    ...namesOf({ side }),
+    ...seriesNames({ side }),
     runs: runs.map(({ measurements }) => convergenceCurves(measurements, fineCurvePoints)),
     bound: meanValueOf(runs, metricNamed("bound.time")).value,
     isCutShort: report.interrupted?.isCutShort === true,

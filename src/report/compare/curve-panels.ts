@@ -71,10 +71,11 @@ export function hasSlowTail({ curves }: Panel): boolean {
 /** Means, so that each line ends at the scorecard's total. Older journals hold only the payload. */
 export function bytesPanel(series: readonly DrawnSeries[], faults: readonly Band[]): Panel {
   const isWire = series.every(({ runs }) => runs.every(({ wire }) => wire !== undefined));
+  const curves = curvesOf(series, isWire ? "wire" : "bytes", (runs) => overSeeds(runs, "line", mean));
   return {
     x: { title: "virtual time", quantity: "ns" },
     y: { title: isWire ? "wire bytes" : "payload", quantity: "B" },
-    curves: curvesOf(series, isWire ? "wire" : "bytes", (runs) => overSeeds(runs, "line", mean)),
+    curves: curves.some(({ points }) => points.at(-1)?.y) ? curves : [],
     bands: faults,
   };
 }
@@ -120,7 +121,7 @@ function shareTimeAxis(
   // A curve that never moves stays where it is for the whole run.
   const end = Math.max(0, ...curves.map((curve) => curve.at(-1)?.[0] ?? 0)) || endOf(series);
   const axis = { title: titles[name].x, quantity: "ns" } as const;
-  return end > 30 * least(0.5) && faults.every(({ from }) => from > end)
+  return end > 20 * least(0.5) && faults.every(({ from }) => from > end)
     ? { ...axis, logarithmic: true, min: least(0.05) / 2, to: 1.5 * end }
     : { ...axis, from: 0, to: 1.08 * end };
 }

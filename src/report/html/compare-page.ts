@@ -1,5 +1,5 @@
 import { formatDuration } from "../../kernel/units.ts";
-import { namesOf } from "../compare/charts.ts";
+import { seriesNames } from "../compare/charts.ts";
 import {
   type ComparedPair,
   type ComparedReports,
@@ -34,7 +34,7 @@ export function comparePage(
 ): Page {
   const { table, pairs } = compared;
   const pair = onlyPair(compared);
-  const names = table.sides.map((side) => namesOf(side).label);
+  const names = table.sides.map((side) => seriesNames(side).label);
   const runs = pair === null ? [] : runBlocks(pair, names, options.recordings);
   return {
     title: comparisonName(compared),

@@ -1,4 +1,4 @@
-import { hasData } from "../charts/figures.ts";
+import { hasPoints } from "../charts/figures.ts";
 import type { Picture } from "../charts/picture.ts";
 import { html, Markup } from "./markup.ts";
 import { base64, packData, pngAddress } from "./page.ts";
@@ -20,7 +20,7 @@ const [start, end] = ["<!--figures-->", "<!--/figures-->"];
 /** A page's figures with their data, in one piece that `view` can replace. */
 export function figuresBlock({ figures = [], pictures }: PageFigures): Markup {
   const shown = figures
-    .map((figure) => ({ ...figure, panels: figure.panels.filter(hasData) }))
+    .map((figure) => ({ ...figure, panels: figure.panels.filter(hasPoints) }))
     .filter(({ panels }) => panels.length > 0);
   const stills = pictures.map(
     ({ title, png }) =>

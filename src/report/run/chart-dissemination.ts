@@ -30,7 +30,7 @@ export function disseminationPicture(report: Report): Picture | null {
     ],
     panels: [
       {
-        x,
+        x: { ...x, to: 1.08 * x.to },
         y: shareAxis("deliveries made"),
         curves: seedCurves(
           runs.map((run) => arrivalCurve(run, x)),

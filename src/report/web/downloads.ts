@@ -2,7 +2,7 @@ import { BarController, BarElement, Chart, Legend, SubTitle, Title } from "chart
 import { figureCsv } from "../charts/csv.ts";
 import { pageConfig } from "../charts/page.ts";
 import type { Picture } from "../charts/picture.ts";
-import { sizeOf } from "../charts/style.ts";
+import { pixelSize } from "../charts/style.ts";
 import { button, make } from "./dom.ts";
 
 Chart.register(BarController, BarElement, Legend, SubTitle, Title);
@@ -22,7 +22,7 @@ export function downloadButtons(title: string, describe: () => Picture): HTMLEle
 }
 
 function savePng(picture: Picture): void {
-  const canvas = make("canvas", sizeOf(picture));
+  const canvas = make("canvas", pixelSize(picture));
   const chart = new Chart(canvas, pageConfig(picture));
   canvas.toBlob((png) => {
     chart.destroy();

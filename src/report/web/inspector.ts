@@ -278,6 +278,7 @@ export class Inspector {
         ["update", `${place + 1} of ${versions.length}`],
         ["published", `${clockText(version.time, to - from)} by node ${version.origin}`],
         ["received by", `${reached} of ${owed.length} nodes so far, ${times.length} in total`],
+        ["delivered", formatPercent(owed.length > 1 ? Math.max(0, times.length - 1) / (owed.length - 1) : 1)],
         ["to 50 / 99 / 100 %", `${delayOf(0.5)} / ${delayOf(0.99)} / ${delayOf(1)}`],
       ]),
       ...convergenceCurve(times, owed.length, time),

@@ -1,7 +1,7 @@
 import { unzlibSync } from "fflate";
 import { unpackColumns } from "../../measure/recording/columns.ts";
 import type { RecordingHeader } from "../../measure/recording/recording.ts";
-import { hasData } from "../charts/figures.ts";
+import { hasPoints } from "../charts/figures.ts";
 import type { Picture } from "../charts/picture.ts";
 import { packRunData, type RunData } from "../html/run-data.ts";
 import type { Report } from "../run/report.ts";
@@ -34,5 +34,5 @@ export function replayPictures(sides: readonly RecordedReport[]): Picture[] {
   const span = { from: 0, to: Math.max(...models.map(({ run }) => run.header.endTime)) };
   return panelsOf(models)
     .map((panel) => replayPicture(panel, [...faults.values()], span))
-    .filter(({ panels }) => panels.some(hasData));
+    .filter(({ panels }) => panels.some(hasPoints));
 }

@@ -59,6 +59,7 @@ to do                     12 runs, about 17 s on 1 thread
     expect(out).toMatch(/^tiny: 6 points × 2 seeds \(1–2\): 12 runs; cockroach-2\.1, /);
     expect(out).toMatch(/\n {2}report: reports\/tiny-sweep\n$/);
     expect(readdirSync(join(folder, "reports/tiny-sweep")).sort()).toEqual([
+      "figures.json",
       ...[1, 2, 3, 4, 5, 6].map((point) => `point-${point}.html`),
       ...files,
     ]);
@@ -287,7 +288,7 @@ describe("mistakes", () => {
     ["sweep merge", "sweep merge: expected a scenario file with a sweep, found none"],
     ["sweep merge tiny.yaml", "sweep merge: expected journals after the scenario file"],
     ["sweep merge tiny.yaml none.journal", "cannot read none.journal: no such file or folder"],
-    ["sweep merge tiny.yaml tiny.yaml", "tiny.yaml: not a journal of this command (gossipsim-journal/2)"],
+    ["sweep merge tiny.yaml tiny.yaml", "tiny.yaml: not a journal of this command (gossipsim-journal/3)"],
     [
       "sweep merge tiny.yaml x.journal --shard 1/2",
       "sweep merge: --shard has no effect, as the runs are in the journals",

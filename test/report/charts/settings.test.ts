@@ -1,5 +1,9 @@
 import { expect, test, vi } from "vitest";
+import { extentOf, namesAxis } from "../../../src/report/charts/axis.ts";
+import { figureCsv } from "../../../src/report/charts/csv.ts";
+import { legendOf } from "../../../src/report/charts/legend.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
+import { overridePath } from "../../../src/scenario/override-path.ts";
 
 const pictures = ["time", "bytes"].map((file) => ({ file, title: file, heading: file, notes: [], panels: [] }));
 
@@ -8,11 +12,96 @@ test.each([
   [{ title: "" }, ["", ""]],
   [{ title: "", titles: { bytes: "Cost" } }, ["", "Cost"]],
 ])("charts: %j gives the headings %j", (settings, headings) => {
-  expect(withSettings(pictures, settings, expect.unreachable).map(({ heading }) => heading)).toEqual(headings);
+  expect(withSettings(pictures, settings, expect.unreachable).files.map(({ heading }) => heading)).toEqual(headings);
 });
 
 test("a title for an unknown chart gets a warning with the names", () => {
   const warn = vi.fn();
   withSettings(pictures, { titles: { byte: "Cost" } }, warn);
   expect(warn).toHaveBeenCalledWith(expect.stringMatching(/"byte".*time, bytes/));
+});
+
+const line = (label: string, ...values: number[]) => ({
+  label,
+  kind: "line",
+  look: { colour: "grey" },
+  points: values.map((y, at) => ({ x: at * 1e9, y })),
+});
+const panel = {
+  x: { title: "time", quantity: "ns" },
+  y: { title: "reached", quantity: "share" },
+  curves: [line("ring", 0, 0.5), { ...line("5 %", 0, 0.25), caveat: "delivered less" }],
+};
+
+function styled(own: object, shown: object = panel) {
+  const warnings: string[] = [];
+  const { files } = withSettings([{ ...pictures[0], panels: [shown] }], { figures: { time: own } }, (text) =>
+    warnings.push(text),
+  );
+  return { picture: files[0]!, ...files[0]!.panels[0]!, warnings };
+}
+
+test("labels, order and colours reach the legend and the CSV, where a formula stays text", () => {
+  const { picture, warnings } = styled({ labels: { "5%": "=a,b" }, order: ["=a,b"], colours: { Ring: "red" } });
+  expect(warnings).toEqual([]);
+  expect(legendOf(picture).map(({ label }) => label)).toEqual(["=a,b", "ring", "delivered less"]);
+  expect(legendOf(picture)[1]!.look.colour).toBe("red");
+  expect(figureCsv(picture)).toBe(`figure,series,time_ns,reached_share,caveat
+time,"'=a,b",0,0,delivered less
+time,"'=a,b",1000000000,0.25,delivered less
+time,ring,0,0,
+time,ring,1000000000,0.5,
+`);
+});
+
+test("categories take their values and error bars with them", () => {
+  const points = [0.1, 0.2, 0.3].map((y, x) => ({ x, y }));
+  const curves = [{ ...line("s"), kind: "dots", points, intervals: points.map(({ y }) => ({ y: [0, 2 * y] })) }];
+  const { picture } = styled(
+    { order: ["c"], hide: ["b"], labels: { a: "A" } },
+    { ...panel, x: namesAxis("shape", ["a", "b", "c"]), curves },
+  );
+  expect(figureCsv(picture).split("\n").slice(1, -1)).toEqual(["time,s,c,0.3,0,0.6", "time,s,A,0.1,0,0.2"]);
+});
+
+test.each([
+  [
+    { min: "200 ms", max: "0.5 s" },
+    { min: 2e8, max: 5e8 },
+  ],
+  [
+    { title: "delay [s]", max: 3 },
+    { max: 3e9, unit: { name: "s", size: 1e9 } },
+  ],
+  [{ unit: "200 ms" }, { unit: { name: "", size: 2e8 } }],
+])("the axis %j", (settings, extent) => {
+  expect(extentOf(styled({ x: settings }).x, [0, 1e9])).toMatchObject(extent);
+});
+
+test.each([
+  [{ x: { min: "2 s" } }, /x: the range from 2 s holds no data.* to 1 s$/],
+  [{ y: { min: "60 %" } }, /y: the range from 60 % holds no data.* to 50 %$/],
+  [{ x: { min: "1 s", max: "1 ms" } }, /holds no data/],
+  [{ x: { max: "1 MiB" } }, /such as 200 ms/],
+  [{ y: { scale: "log", min: 0 } }, /no place for 0/],
+  [{ order: ["rign"] }, /"rign"; the series are "ring", "5 %"/],
+  [{ hide: ["ring", "5 %"] }, /leaves no data/],
+])("%j gets a warning, and is ignored", (own, warning) => {
+  const { warnings, x, y, curves } = styled(own);
+  expect(warnings).toEqual([expect.stringMatching(warning)]);
+  expect([x.min, x.max, y.min, curves.length]).toEqual([undefined, undefined, undefined, 2]);
+});
+
+test("each panel is a figure, with a name that is safe for a file", () => {
+  const panels = ["../A b", "c"].map((title) => ({ ...panel, title }));
+  const { files } = withSettings([{ ...pictures[0], panels }], { figures: ["time.a-b"] }, expect.unreachable);
+  expect(files.map(({ file, panels }) => [file, panels.length])).toEqual([["time.a-b", 1]]);
+});
+
+test.each([
+  "charts|figures|detection.dead.max|y|max",
+  "charts|figures|gauge.x|x|min",
+  "charts|figures|tail|labels|0.5 %",
+])("--set finds the steps %s", (steps) => {
+  expect(overridePath(steps.replaceAll("|", "."))).toEqual(steps.split("|"));
 });

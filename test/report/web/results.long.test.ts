@@ -66,14 +66,61 @@ describe.skipIf(isMissing)("at 390 px", () => {
     await gossipsim(folder, [command, "s.yaml", "--no-charts", ...more]);
     const page = await onPhone(join(folder, "reports", written, "report.html"));
     expect(await page.locator(".verdict").textContent()).toMatch(verdict);
-    expect(await page.locator("#convergence button").allTextContents()).toEqual(["line", "ring", "star"]);
-    expect(await page.locator("#convergence canvas").count()).toBe(3);
+    expect(await page.locator("[data-figure=bytes] .legend button").allTextContents()).toEqual([
+      "line",
+      "ring",
+      "star",
+    ]);
+    for (const name of ["membership", "dissemination", "bytes"])
+      await page.locator(`[data-figure=${name}] .plot canvas`).waitFor();
 
     const errors: Error[] = [];
     page.on("pageerror", (error) => errors.push(error));
-    const entry = page.locator("#convergence button").first();
+    const entry = page.locator("[data-figure=bytes] .legend button").first();
     await entry.click();
     expect(await entry.getAttribute("aria-pressed")).toBe("false");
     expect(errors).toEqual([]);
+  });
+});
+
+describe.skipIf(isMissing)("every chart of a page", () => {
+  const outage = `name: outage
+duration: 20 s
+protocol: { preset: consul-lan }
+cluster: { nodes: 5 }
+network: { sites: { latency: 1 ms } }
+faults: [{ at: 5 s, powerOff: 5 }]
+sweep: { protocol.suspicionMult: [2, 4], metrics: [detection.dead.max] }
+charts: { labels: { 2: "<img src=x>" } }
+`;
+
+  test.each([
+    ["run", "outage", "convergence"],
+    ["compare", "outage-compared", "detection"],
+    ["sweep", "outage-sweep", "detection.dead.max"],
+  ])("of %s has points, and offers them and its picture", { timeout: 300_000 }, async (command, written, first) => {
+    const folder = folderWith({ "s.yaml": outage });
+    await gossipsim(folder, [command, "s.yaml"]);
+    const page = await browser.newPage({ viewport: { width: 1280, height: 4000 } });
+    await page.goto(`file://${join(folder, "reports", written, "report.html")}`);
+    await page.locator(".chart .plot canvas").last().waitFor();
+    expect(await page.locator(".chart").first().getAttribute("data-figure")).toBe(first);
+    expect(await page.locator("img:not(.pictures img)").count()).toBe(0);
+    const offers = await page.locator(".downloads").all();
+    expect(offers).toHaveLength(await page.locator(".plot canvas, .plane canvas").count());
+    for (const offer of offers) {
+      const saved = async (name: string) => {
+        // Chromium drops downloads beyond ten a second.
+        const [file] = await Promise.all([page.waitForEvent("download"), offer.getByText(name).click({ delay: 120 })]);
+        return {
+          path: join(folder, "reports", written, file.suggestedFilename()),
+          bytes: readFileSync(await file.path()),
+        };
+      };
+      const [csv, png] = [await saved("CSV"), await saved("PNG")];
+      expect(`${csv.bytes}`).toMatch(/^figure,series,.*,(?:0\.0*)?[1-9][\d.]*\n/s);
+      if (existsSync(csv.path)) expect(`${csv.bytes}`).toBe(readFileSync(csv.path, "utf8"));
+      expect([png.bytes.toString("latin1", 1, 4), png.bytes.readUInt32BE(16)]).toEqual(["PNG", 1200]);
+    }
   });
 });

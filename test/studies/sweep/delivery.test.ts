@@ -59,7 +59,9 @@ describe("a point that delivered less", () => {
     expect(sweepMarkdown(analysis, options)).toMatch(/\\> 55 s \|\n[\s\S]*split delivered less/);
     expect(sweepPage(analysis, options).body.text).toMatch(/&#62; 55.s.*split delivered less/s);
     for (const { panels } of sweepPictures(analysis)) {
-      expect(panels[0]!.labels!.filter(({ text }) => text.includes("delivered less"))).toHaveLength(1);
+      const points = panels[0]!.curves.flatMap(({ points }) => points);
+      expect(points.flatMap(({ caveat }) => caveat ?? [])).toEqual(["delivered less"]);
+      expect(JSON.stringify(panels[0]!.labels ?? [])).not.toContain("delivered less");
     }
   });
 });

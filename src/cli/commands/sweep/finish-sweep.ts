@@ -53,7 +53,8 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
   for (const [name, content] of await tableFiles("sweep", () => runsTable(result), output)) files.set(name, content);
   files.set("sweep.json", json);
   const makePictures = async () => {
-    const pictures = (await import("../../../studies/sweep/report/charts.ts")).sweepPictures(analysis);
+    const { sweepPictures, keyMetricPictures } = await import("../../../studies/sweep/report/charts.ts");
+    const pictures = [...sweepPictures(analysis), ...keyMetricPictures(analysis)];
     files.set(figuresFile, figuresJson({ settings: plan.study.charts, pictures }));
     return pictures;
   };

@@ -46,7 +46,7 @@ export async function makeRunPages(
   if (runs.length === 0 || io.interrupted.aborted) return pages;
   const cache = pageRuns ?? new RunCache(io, { quiet });
   const missing = runs.filter((run) => !cache.has(jobOf(run)));
-  if (missing.length < runs.length && !quiet && !plan.hasCode && !io.noCache)
+  if (missing.length < runs.length && !quiet && !plan.hasCode)
     io.err(formatReuse(runs.length - missing.length, runs.length, " for the pages"));
   const jobs = Math.max(1, Math.min(io.cores, missing.length));
   const progress = createProgress(io, { runs: missing.map(({ scenario }) => scenario), jobs, quiet });

@@ -11,12 +11,11 @@ import { shownMetrics } from "./sweep.ts";
 
 /**
  * The figures of a sweep: each of its metrics against the parameters, the convergence curves of its points, then its
- * time against its bytes. Those for which no run has a value are left out. The other key metrics are optional.
+ * time against its bytes. Those for which no run has a value are left out.
  */
 export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   const draw = isGrid(analysis.sweep) ? linesPicture : scatterPicture;
   const shown = shownMetrics(analysis.sweep);
-  const others = analysis.metrics.filter(({ name }) => !shown.includes(name)).map(({ name }) => draw(analysis, name));
   const axes = analysis.sweep.axes.map((axis) => ({ ...axis, name: axisTitle(axis) }));
   const ofMetrics = shown.map((name) => draw(analysis, name));
   const [overview = null, ...curves] = pointsPictures(analysis);
@@ -25,6 +24,17 @@ export function sweepPictures(analysis: SweepAnalysis): Picture[] {
     ...(sizeAxisOf(analysis.sweep.axes) === null ? [overview, ...ofMetrics] : [...ofMetrics, overview]),
     ...curves,
     planePicture({ ...analysis, sweep: { ...analysis.sweep, axes } }),
-    ...others.map((picture) => picture && { ...picture, isOptional: true, isOffPage: true }),
   ].filter((picture) => picture !== null);
+}
+
+/** With more points, storing a figure of every key metric would take many megabytes. */
+const maxPoints = 200;
+
+/** The other key metrics, as optional figures. */
+export function keyMetricPictures(analysis: SweepAnalysis): Picture[] {
+  const { sweep, metrics, points } = analysis;
+  const others = points.length > maxPoints ? [] : metrics.filter(({ name }) => !shownMetrics(sweep).includes(name));
+  return others
+    .flatMap(({ name }) => (isGrid(sweep) ? linesPicture : scatterPicture)(analysis, name) ?? [])
+    .map((picture) => ({ ...picture, isOptional: true, isOffPage: true }));
 }

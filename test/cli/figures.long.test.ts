@@ -1,0 +1,102 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import Papa from "papaparse";
+import { expect, test } from "vitest";
+import { folderWith, gossipsim } from "./support.ts";
+
+const read = (...path: string[]) => readFileSync(join(...path), "utf8");
+const rowsOf = (...path: string[]) => Papa.parse(read(...path).trim(), { header: true, dynamicTyping: true }).data;
+
+const outage = `name: o
+duration: 30 s
+protocol: { preset: consul-lan }
+cluster: { nodes: 8 }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: k, from: 1, at: 5 s, size: 10 B }]
+faults: [{ at: 10 s, powerOff: 8 }]
+sweep: { together: [{ labels: [Usual, "<b>&quick"], protocol.suspicionMult: [4, 2] }] }
+charts: { figures: [dissemination, tail, detection, membership, bytes] }
+`;
+
+test.each([
+  ["run", "o", "o"],
+  ["compare", "o-compared", "Usual"],
+  ["sweep", "o-sweep", "Usual"],
+])("the scorecard can be read back from the figures of %s", async (command, written, series) => {
+  const folder = folderWith({ "o.yaml": outage });
+  const { metrics } = JSON.parse((await gossipsim(folder, ["run", "o.yaml", "--json", "--no-charts"])).out).runs[0];
+  expect(await gossipsim(folder, [command, "o.yaml", "-q", "--format", "svg,pdf"])).toMatchObject({ code: 0, err: "" });
+  const out = join(folder, "reports", written);
+  const rows = (figure: string) => rowsOf(out, `${figure}.csv`).filter((row) => row.series === series);
+  expect(rows("bytes").at(-1).wire_bytes).toBe(metrics["bytes.wire"]);
+  expect(rows("membership").find((row) => row.membership_known_share === 1).virtual_time_ns).toBe(
+    metrics["membership.time"],
+  );
+  expect(rows("detection").at(-1)).toMatchObject({
+    nodes_that_noticed_share: 1,
+    time_since_the_outage_ns: metrics["detection.dead.max"],
+  });
+  expect(rows("dissemination").at(-1).deliveries_made_share).toBe(metrics["dissemination.delivered"]);
+  const rounding = rows("tail").at(-1).time_since_publication_ns / metrics["dissemination.t99.p50"];
+  expect(rounding).toBeGreaterThanOrEqual(1);
+  expect(rounding).toBeLessThanOrEqual(1 + 1 / 32);
+  expect(readdirSync(out).filter((name) => /^(?:tail|convergence)/.test(name))).toEqual([
+    "tail.csv",
+    "tail.pdf",
+    "tail.png",
+    "tail.svg",
+  ]);
+  if (command !== "run") expect(read(out, "tail.svg")).toContain("&lt;b&gt;&amp;quick");
+  if (command !== "sweep") return;
+  await gossipsim(folder, ["view", out, "--set", "charts.figures.bytes.wire.y.scale=log"]);
+  expect(Object.values(rowsOf(out, "bytes.wire.csv")[0]).slice(2)).toEqual(["Usual", metrics["bytes.wire"]]);
+});
+
+test("a report with figures is replaced, but not with the user's own CSV in it", async () => {
+  const folder = folderWith({ "o.yaml": outage });
+  const run = () => gossipsim(folder, ["run", "o.yaml", "--set", "charts.figures=replay.updates"]);
+  expect([(await run()).code, (await run()).code]).toEqual([0, 0]);
+  expect(rowsOf(folder, "reports/o/replay.updates.csv")).toMatchObject([{ time_of_publication_ns: 5e9 }]);
+  writeFileSync(join(folder, "reports/o/mine.csv"), "a,b\n");
+  expect((await run()).err).toContain('"mine.csv" is not part of it');
+});
+
+test("a sweep of the user's code runs each point once, and view redraws it without any run", async () => {
+  const folder = folderWith({
+    "s.yaml": `name: s
+duration: 2 s
+cluster: { nodes: 2 }
+network: { sites: { latency: 1 ms } }
+workload: [{ module: app.mjs }]
+sweep: { cluster.nodes: [2, 3] }
+`,
+    "style.yaml": "extends: s.yaml\ncharts: { figures: [bytes], labels: { 3: three } }\n",
+  });
+  writeFileSync(
+    join(folder, "app.mjs"),
+    `import { appendFileSync } from "node:fs";
+export default (node) => { if (node.id === 1) appendFileSync(${JSON.stringify(join(folder, "runs"))}, "x"); };`,
+  );
+  expect(await gossipsim(folder, ["sweep", "s.yaml", "--allow-code", "--no-charts", "-q"])).toMatchObject({
+    code: 0,
+    err: "",
+  });
+  const out = join(folder, "reports/s-sweep");
+  const [page, point] = [read(out, "report.html"), read(out, "point-2.html")];
+  const view = (...options: string[]) => gossipsim(folder, ["view", out, ...options]);
+  expect(await view("--charts", "style.yaml")).toMatchObject({ code: 0, err: "" });
+  expect(read(folder, "runs")).toBe("xx");
+  expect(rowsOf(out, "bytes.csv").at(-1).series).toBe("three");
+  expect([read(out, "report.html") === page, read(out, "point-2.html") === point]).toEqual([false, true]);
+  expect((await view("--set", "duration=1s")).code).toBe(2);
+
+  const stored = read(out, "figures.json");
+  for (const [text, problem] of [
+    [stored.replace('"file":"', '"file":"../'), "damaged"],
+    [stored.slice(0, 100), "damaged"],
+    [stored.replace("figures/1", "figures/99"), "newer"],
+  ]) {
+    writeFileSync(join(out, "figures.json"), text);
+    expect(await view("--format", "svg")).toMatchObject({ code: 2, err: expect.stringContaining(problem) });
+  }
+});
