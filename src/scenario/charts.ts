@@ -68,7 +68,9 @@ export const chartsSchema = mapping(
   {
     figures: figures
       .exactOptional()
-      .describe("The figures to write: their names, or each name with the settings below, as in `{ tail: { x: { max: 1 s } } }`."),
+      .describe(
+        "The figures to write: their names, or each name with the settings below, as in `{ tail: { x: { max: 1 s } } }`.",
+      ),
     title: text("text")
       .exactOptional()
       .describe(
