@@ -22,7 +22,7 @@ import { StoreMap } from "./store/store-map.ts";
 import { encodeValue, valueData } from "./wire/checksum.ts";
 import { encodeNodeDescriptor, type NodeDescriptor } from "./wire/descriptors.ts";
 
-// K6. The same objects for all nodes of a process.
+// The keys that every node watches from its start. All nodes of a process share these objects.
 const patterns = {
   systemConfig: new RegExp(systemConfigKey),
   nodes: { prefix: "node" },
@@ -56,7 +56,7 @@ export class Gossip {
   constructor(settings: GossipSettings) {
     const node = new NodeServices(settings);
     this.#node = node;
-    // In this order (K6).
+    // Callbacks run in the order of registration, so a node handles an info before its server passes it on (K6).
     node.store.register(patterns.systemConfig, mustBeSystemConfig);
     node.store.register(patterns.nodes, (key, rawBytes) => node.addressBook.update(key, rawBytes));
     node.store.register(patterns.stores, (_, rawBytes) => this.#storeMap.update(rawBytes));
@@ -82,9 +82,7 @@ export class Gossip {
     this.#node.assignId(nodeId);
   }
 
-  /**
-   * H1: gives the node a memory for bootstrap addresses that outlives its process. The addresses in it are dialled too.
-   */
+  /** Makes bootstrap addresses survive a restart. Those already in the storage are dialled too (H1). */
   setStorage(storage: BootstrapStorage): void {
     const { bootstrap, bootstrapAddresses } = this.#node;
     bootstrapAddresses.setStorage(storage);
@@ -102,9 +100,7 @@ export class Gossip {
     this.#node.stop();
   }
 
-  /**
-   * Frees what the node holds in records that it shares with others. Nothing of the node may run or be read afterwards.
-   */
+  /** Releases the node's share of the records that all nodes use. The node must not be used afterwards. */
   dispose(): void {
     this.#node.dispose();
   }
@@ -116,7 +112,7 @@ export class Gossip {
     return this.#node.publish([{ key, data, ttl }]);
   }
 
-  /** Publishes several values in one go: they leave together. */
+  /** Publishes several values at once, so that they travel in one message. */
   addInfos(infos: readonly NewInfo[]): boolean {
     return this.#node.publish(infos);
   }
@@ -197,12 +193,12 @@ export class Gossip {
     return this.#node.clients.map(({ peerId }) => peerId);
   }
 
-  /** D6. Throws when the node is not known or has been removed. */
+  /** The latest descriptor of a node. Throws if the node is unknown or has been removed (D6). */
   nodeDescriptor(nodeId: number): NodeDescriptor {
     return this.#node.addressBook.descriptorOf(nodeId);
   }
 
-  /** D6: the address at which this node would dial another one; null when it does not know it. */
+  /** The address at which this node would dial another one; null if it is unknown (D6). */
   addressOf(nodeId: number): string | null {
     return this.#node.addressOf(nodeId);
   }
@@ -212,7 +208,7 @@ export class Gossip {
     return this.#storeMap.nodeOf(storeId);
   }
 
-  /** Whether the node considers its gossip stalled (Q2). */
+  /** Whether the node has no connection or no sentinel, and so considers itself cut off (Q2). */
   get isStalled(): boolean {
     return this.#node.isStalled;
   }
@@ -262,7 +258,7 @@ export class Gossip {
     return metrics;
   }
 
-  /** B.13: what the original writes to its log once a minute. Unlike there, asking changes nothing. */
+  /** What CockroachDB logs once a minute (B.13). Here, reading it has no side effects. */
   status(): GossipStatus {
     const { clients, environment } = this.#node;
     const now = environment.elapsed();
@@ -296,7 +292,7 @@ export class Gossip {
   }
 }
 
-/** K6: a key that merely contains the name of the system configuration makes the original crash. */
+/** CockroachDB's pattern is not anchored, so any key that contains this name crashes it (K6). */
 function mustBeSystemConfig(key: string): void {
   if (key !== systemConfigKey) throw new Error(`the key ${key} contains ${systemConfigKey} (K6)`);
 }

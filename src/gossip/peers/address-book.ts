@@ -13,7 +13,7 @@ export interface AddressBookNode {
   readonly addressReuse: "erase" | "keep";
   /** The stored value of a key, header included; undefined when there is none or it has expired. */
   stored(key: string): Uint8Array | undefined;
-  /** The number of known nodes may have changed (N4). */
+  /** The limit on connections grows with the number of known nodes, which may have changed (N4). */
   recomputeMaxPeers(nodes: number): void;
   addResolver(address: string): void;
   publishTombstone(nodeId: number): void;
@@ -50,7 +50,7 @@ export class AddressBook {
     return this.#descriptors.get(nodeId);
   }
 
-  /** D6. Throws when the node is unknown or removed, or its value is damaged. */
+  /** A node's latest descriptor. Throws if the node is unknown or removed, or the value is corrupt (D6). */
   descriptorOf(nodeId: number): NodeDescriptor {
     const cached = this.#descriptors.get(nodeId);
     if (cached !== undefined) return cached;
@@ -63,10 +63,10 @@ export class AddressBook {
     return descriptor;
   }
 
-  /** D6: where to dial the node; null when that is not known. */
+  /** Where to dial the node; null if that is unknown (D6). */
   addressOf(nodeId: number): string | null {
     const cached = this.#descriptors.get(nodeId);
-    // Asked for with nearly every message that changes a distance: without the detour over an error.
+    // Nearly every message that changes a distance leads here, so avoid the cost of throwing.
     if (cached === undefined && this.#node.stored(nodeKey(nodeId)) === undefined) return null;
     try {
       return this.#preferredAddress(cached ?? this.descriptorOf(nodeId));
@@ -75,7 +75,7 @@ export class AddressBook {
     }
   }
 
-  /** The first of its addresses that is meant for a tier of ours; else the one for everybody. */
+  /** The node's first address for a locality tier that this node shares, or else its general address. */
   #preferredAddress({ address, localityAddresses }: NodeDescriptor): string {
     const shared = localityAddresses.find(({ tier }) =>
       this.#node.locality.some(({ key, value }) => key === tier.key && value === tier.value),
@@ -83,7 +83,10 @@ export class AddressBook {
     return shared?.address ?? address;
   }
 
-  /** The callback on `node:` keys: D1 to D5. */
+  /**
+   * Handles a `node:` info. A tombstone removes the node; a new address updates the connection limits and becomes a
+   * bootstrap address (D1 to D5).
+   */
   update(key: string, rawBytes: Uint8Array): void {
     const descriptor = parseNode(rawBytes);
     if (descriptor === null) return;
@@ -97,7 +100,7 @@ export class AddressBook {
     this.#descriptors.set(nodeId, descriptor);
     if (known?.address === address) return;
     this.#node.recomputeMaxPeers(this.#descriptors.size);
-    // An empty address is no resolver either: the original's parser refuses it.
+    // CockroachDB cannot parse an empty address, and so never dials one.
     if (address === this.#node.address || address === "") return;
     this.#node.addResolver(address);
     if (this.#node.addressReuse === "erase") this.#erasePreviousOwner(address, nodeId);
@@ -117,7 +120,7 @@ export class AddressBook {
   }
 }
 
-/** The descriptor in the value of a `node:` key; null for what is none. */
+/** The descriptor in the value of a `node:` key; null if it cannot be decoded. */
 export const parseNode = parseOnce(decodeNodeDescriptor);
 
 /** Whether a descriptor marks a removed node (D1). */

@@ -5,7 +5,7 @@ import type { AddressIndex } from "./address-index.ts";
 /** Stores bootstrap addresses across restarts (H1). May throw: the addresses are then lost, with no other effect. */
 export interface BootstrapStorage {
   read(): readonly string[];
-  /** All of them, in the order in which they came. What is given may be kept: it does not change. */
+  /** Gets all addresses, in the order in which they were learned. The argument never changes, so it may be kept. */
   write(addresses: Iterable<string>): void;
 }
 
@@ -43,12 +43,12 @@ export class BootstrapAddresses {
     return this.#owners.get(this.#index.of(address)) ?? 0;
   }
 
-  /** H2, D5: stored when it is new. */
+  /** Records which node has an address, and writes to the storage if the address is new (H2, D5). */
   add(address: string, nodeId: number): void {
     if (this.#put(address, nodeId)) this.#write();
   }
 
-  /** H1: takes in what is stored, and stores what that does not have. */
+  /** Merges the stored addresses with the known ones, and writes them back if the storage lacked any (H1). */
   setStorage(storage: BootstrapStorage): void {
     this.#storage = storage;
     const stored = this.#read();
@@ -58,12 +58,12 @@ export class BootstrapAddresses {
     if (this.size > stored.length) this.#write();
   }
 
-  /** H3: once in a process, and only where there is a storage. */
+  /** Stale addresses are removed once in a process's life, and only if it has a storage (H3). */
   get needsCleanUp(): boolean {
     return this.#storage !== null && !this.#cleaned;
   }
 
-  /** H3: keeps the addresses of nodes that are known now and no others. */
+  /** Keeps only the addresses of the nodes that are known now (H3). */
   cleanUp(known: readonly { readonly address: string; readonly nodeId: number }[]): void {
     this.#cleaned = true;
     this.#addresses = [];
@@ -91,18 +91,15 @@ export class BootstrapAddresses {
 
   #write(): void {
     try {
-      this.#storage?.write(new Beginning(this.#addresses));
+      this.#storage?.write(new Snapshot(this.#addresses));
     } catch {
       // The next change writes everything again.
     }
   }
 }
 
-/**
- * The part of a growing list that is there now, without a copy: one for each new address would cost a large cluster
- * gigabytes.
- */
-class Beginning implements Iterable<string> {
+/** A snapshot of an append-only list. A copy for each new address would cost a large cluster gigabytes. */
+class Snapshot implements Iterable<string> {
   readonly #list: readonly string[];
   readonly #length: number;
 

@@ -4,9 +4,9 @@ import type { AddressIndex } from "./address-index.ts";
 
 /** What the bootstrap loop needs of its node. */
 export interface BootstrapNode {
-  /** As the node's policy says (T1). */
+  /** Whether the policy wants a dial; by default, while the node lacks an outgoing connection or the sentinel (T1). */
   needsConnection(): boolean;
-  /** False for an address that the policy skips, or whose name does not resolve; later releases do not look (T2). */
+  /** False for an address that the policy skips or, in older releases, whose name does not resolve (T2). */
   mayBootstrapAt(address: string): boolean;
   startClient(address: string): void;
   checkStatus(): void;
@@ -26,9 +26,9 @@ export class Bootstrap implements Loops {
   /** The addresses that the node learned rather than was given, by address index. */
   #learned = new IdMap<true>();
   #index = 0;
-  /** Addresses that a bootstrap attempt is under way to (T3). */
+  /** The addresses with a bootstrap connection or dial, which are skipped until it ends (T3). */
   #attempted: readonly string[] = [];
-  /** Before the start as in a pause: a signal is kept, and taken when the first pause is over. */
+  /** The loop pauses after each attempt, and then waits for a stall. Before its start, it counts as pausing. */
   #phase: "pausing" | "waiting" = "pausing";
   #stalled = false;
 
@@ -47,15 +47,15 @@ export class Bootstrap implements Loops {
     return this.#resolvers.length > 0;
   }
 
-  /** The first address given out is the first of the list (T2). */
+  /** Replaces the addresses to dial, and starts over at the first (T2). */
   setResolvers(addresses: readonly string[]): void {
     this.#resolvers = [...addresses];
     this.turnToLast();
   }
 
   /**
-   * D3: for an address that the node has learned of; false if it has learned of it before. What it was given at its
-   * start may come twice so.
+   * Adds an address learned through gossip, and returns false if it was learned before. Seed addresses do not count as
+   * learned, so one may appear twice (D3).
    */
   addResolver(address: string): boolean {
     const index = this.#addresses.of(address);
@@ -65,12 +65,12 @@ export class Bootstrap implements Loops {
     return true;
   }
 
-  /** The last of the list counts as given out: next comes the one that is added after it, or the first. */
+  /** Moves the cursor to the last address, so that the next dial goes to one added later, or else to the first. */
   turnToLast(): void {
     this.#index = this.#resolvers.length - 1;
   }
 
-  /** H3: the next address given out is the second of the list, if it has one. */
+  /** Replaces the addresses with learned ones. As in CockroachDB, the next dial goes to the second (H3). */
   relearnResolvers(addresses: readonly string[]): void {
     this.#resolvers = [];
     this.#learned = new IdMap();
@@ -86,7 +86,7 @@ export class Bootstrap implements Loops {
     this.#loop.stop();
   }
 
-  /** One slot: a signal during the pause is kept (T1). */
+  /** Asks for another attempt. Any number of signals during a pause lead to one attempt after it (T1). */
   signalStalled(): void {
     this.#stalled = true;
     if (this.#phase === "waiting") this.#loop.signal();
@@ -94,11 +94,11 @@ export class Bootstrap implements Loops {
 
   /** The attempt to that address has ended (M2). */
   ended(address: string): void {
-    const place = this.#attempted.indexOf(address);
-    if (place >= 0) this.#attempted = this.#attempted.toSpliced(place, 1);
+    const index = this.#attempted.indexOf(address);
+    if (index >= 0) this.#attempted = this.#attempted.toSpliced(index, 1);
   }
 
-  /** T2: the next address in turn that can be resolved and to which no attempt is under way. */
+  /** The next address in round-robin order that may be dialled and is not in use; null for none (T2). */
   nextAddress(): string | null {
     for (let tries = 0; tries < this.#resolvers.length; tries++) {
       this.#index = (this.#index + 1) % this.#resolvers.length;
@@ -118,7 +118,7 @@ export class Bootstrap implements Loops {
     this.#attempt();
   }
 
-  /** T1, up to the pause. */
+  /** Dials the next address if the node needs a connection, then waits one interval (T1). */
   #attempt(): void {
     this.#phase = "pausing";
     this.#loop.setTimer(this.#interval);

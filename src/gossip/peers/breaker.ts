@@ -1,6 +1,6 @@
-const backOffFirst = 500_000_000;
+const firstBackOff = 500_000_000;
 const backOffFactor = 1.5;
-const backOffMost = 1_000_000_000;
+const maxBackOff = 1_000_000_000;
 
 /**
  * The circuit breakers of a node, one for each address (L1). A closed breaker is like a new one, so only tripped ones
@@ -40,7 +40,7 @@ export class Breakers {
  * to 1 s, each ±50 %.
  */
 class Breaker {
-  #backOff = backOffFirst;
+  #backOff = firstBackOff;
   #retryAt = Number.NEGATIVE_INFINITY;
 
   isReady(now: number): boolean {
@@ -49,6 +49,6 @@ class Breaker {
 
   failed(now: number, uniform: number): void {
     this.#retryAt = now + Math.round(this.#backOff * (0.5 + uniform));
-    this.#backOff = Math.min(this.#backOff * backOffFactor, backOffMost);
+    this.#backOff = Math.min(this.#backOff * backOffFactor, maxBackOff);
   }
 }

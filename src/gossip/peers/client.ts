@@ -17,7 +17,7 @@ export interface ClientNode extends NodeView {
   readonly probingBreakers: ProbingBreakers | null;
   /** The client has learned the id of its peer. */
   peerKnown(client: Client): void;
-  /** A Response was handled that was no forward (Q3). */
+  /** The server has answered without forwarding the client, so the node may now count as connected (Q3). */
   responded(): void;
   /** Whether there is a connection with that node, in either direction. */
   isPeer(nodeId: number): boolean;
@@ -25,15 +25,15 @@ export interface ClientNode extends NodeView {
   disconnected(client: Client, reason: string): void;
 }
 
-/** The client sends after this long even without a Response (L3: servers before v2.1 may stay silent). */
+/** Servers before v2.1 may stay silent, so after this long the client sends without a Response (L3). */
 const firstSendAtLatest = 1_000_000_000;
 
 /**
  * A stream that this node opens to another one.
  *
- * The original's loop follows the first signal that wakes it, and one at random of those that came while it was busy
- * (B.15). Here a close comes before a send that was still to come. Only whether a client sends before it learns that it
- * is refused is up to the environment; one that is already waiting for its batch always does (L6).
+ * When several signals are pending, CockroachDB's loop picks one at random (B.15). Here a close always wins over a
+ * pending send, with one exception: the environment decides whether a client sends before it learns that it is refused,
+ * and a client that is already waiting for its batch always does (L6).
  *
  * Rules: L1 to L7.
  */
@@ -54,9 +54,12 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
   #cameUp = false;
   #ended = false;
   #isSignalledAgain = false;
-  /** What the environment decided at the first Response with infos; undefined until then. */
+  /**
+   * Whether the client sends before it learns if it is refused. The environment decides that race at the first Response
+   * with infos.
+   */
   #sendsAhead: boolean | null | undefined;
-  /** It has sent what it knew. */
+  /** Whether it has sent its first delta. */
   #hasSent = false;
   /** It is sleeping through `batchDelay`, and notices nothing until it has sent. */
   #awaitsBatch = false;
@@ -155,7 +158,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     else if (this.#unregister === null && this.#maySend(hasInfos)) this.#sender?.signal();
   }
 
-  /** L2, L6: the server is full and has named another node. */
+  /** The server is full and has named another node. A send that is already due still goes out (L2, L6). */
   #refused(alternate: Alternate): void {
     const { batchDelay } = this.#node.options;
     if (this.#sendsAhead === true && !this.#hasSent) {
@@ -187,7 +190,10 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     return this.#sendsAhead !== false;
   }
 
-  /** L4. What signals first is a Response or the timer of L3; without a stream, the breaker. */
+  /**
+   * One turn of the sending loop (L4). The first turn follows a Response or `firstSendAtLatest`, or ends a client whose
+   * breaker is open.
+   */
   pass(): void {
     if (this.#stream === null) this.#end("breaker open");
     else if (this.#unregister === null && this.#refusal === null) this.#startSending();
@@ -203,7 +209,7 @@ export class Client implements ClientStreamHandler, Sleeper, Loops, InboundHandl
     this.#end(reason);
   }
 
-  /** L3: from now on each change of the store leads to a send. The infos already there lead to the first one (K2). */
+  /** From now on each change of the store triggers a send, and the infos already there trigger the first (L3, K2). */
   #startSending(): void {
     if (this.#unregister !== null) return;
     const { store } = this.#node;

@@ -15,7 +15,7 @@ export interface ReviewedNode {
 }
 
 const defaultInterval = 1_000_000_000;
-const leastInterval = 10_000_000;
+const minInterval = 10_000_000;
 
 /**
  * The links of a node whose policy has a name, and the loop that asks that policy whom to dial and whom to hang up on:
@@ -39,7 +39,7 @@ export class LinkReview implements LinkList, Loops {
   }
 
   start(): void {
-    this.#timer.setTimer(Math.max(leastInterval, Math.round(this.#node.policy.reviewInterval ?? defaultInterval)));
+    this.#timer.setTimer(Math.max(minInterval, Math.round(this.#node.policy.reviewInterval ?? defaultInterval)));
   }
 
   stop(): void {

@@ -43,9 +43,9 @@ export class ManageLoop implements Loops {
   #disconnected: readonly Client[] = none;
   /** In the order in which they were signalled, each once. */
   #ready: readonly Signal[] = none;
-  /** After a cull nothing else happens before some client has ended (M4). */
+  /** After a cull, the loop handles nothing else until a client has ended (M4). */
   #awaitsDisconnect = false;
-  /** Intervals that are drawn once per process (M1). */
+  /** The jittered intervals, in releases that draw them once for a process's whole life (M1). */
   #drawnIntervals: Map<Timer, number> | null = null;
 
   constructor(node: ManagedNode) {
@@ -144,7 +144,7 @@ export class ManageLoop implements Loops {
     return event;
   }
 
-  /** Handles the end of a client's connection (M2). */
+  /** Frees an ended client's slot, follows its forward if it got one, and checks for a stall (M2). */
   #handleDisconnected(client: Client): void {
     this.#awaitsDisconnect = false;
     this.#node.ended(client);

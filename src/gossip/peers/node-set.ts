@@ -37,7 +37,7 @@ export class NodeSet {
     return [...this.#ids];
   }
 
-  /** N2: a node that is in already takes one more place. */
+  /** Adds a node. One that is already a member takes another slot, as a placeholder (N2). */
   add(nodeId: number): void {
     if (this.has(nodeId)) this.#placeholders++;
     else this.#ids = appended(this.#ids, nodeId);
@@ -46,7 +46,8 @@ export class NodeSet {
   }
 
   /**
-   * N2, with its known defect: after add, add, remove of one node the set has a place taken and does not know the node.
+   * Removes a node, or else a placeholder. As in CockroachDB, adding a node twice and removing it once leaves a slot
+   * taken, although the node is no longer a member (N2).
    */
   remove(nodeId: number): void {
     const index = this.#ids.indexOf(nodeId);
@@ -59,7 +60,7 @@ export class NodeSet {
     this.#placeholders++;
   }
 
-  /** N3: the node behind a placeholder is known now. */
+  /** Replaces a placeholder with the node that has answered (N3). */
   resolvePlaceholder(nodeId: number): void {
     this.#releasePlaceholder();
     this.add(nodeId);

@@ -13,7 +13,7 @@ export interface RedialNode {
   dial(address: string, cause: DialCause): void;
 }
 
-const leastPause = 100_000_000;
+const minPause = 100_000_000;
 
 /**
  * Keeps a node connected to the peers that its policy names. It is paced like the bootstrap loop: a lost connection is
@@ -71,7 +71,7 @@ export class RedialLoop implements Loops {
   /** A policy that changes its mind with every failure would otherwise dial without end. */
   #isTooSoon(address: string): boolean {
     const dialledAt = this.#dialledAt?.get(address);
-    return this.#isPausing && dialledAt !== undefined && this.#node.environment.elapsed() - dialledAt < leastPause;
+    return this.#isPausing && dialledAt !== undefined && this.#node.environment.elapsed() - dialledAt < minPause;
   }
 
   pass(): void {

@@ -42,13 +42,13 @@ export interface InfoStoreOptions {
   readonly ownMayBeDistant: boolean;
   /** v2.1: own infos that a peer sends back advance the clock (S5). */
   readonly ratchetsClock: boolean;
-  /** Decides what the original leaves to the iteration order of a Go map (B.15): ties (S9, S10) and orders (S5, K2). */
+  /** Replaces the random iteration order of Go's maps, which breaks ties and orders merges and callbacks (B.15). */
   readonly rng: Rng;
   readonly observer: Observer | null;
   readonly extension?: ExtensionSettings | undefined;
 }
 
-// All stores fill the same lists, which so stay in the cache.
+// Scratch lists. All stores share them, which keeps them in the processor's cache.
 const order = new IntList();
 const found = new IntList();
 const lacked = new InfoTable();
@@ -87,10 +87,10 @@ export class InfoStore {
   #sorted: SortedKeys | null = null;
   readonly #nodes = new NodeDistances();
   readonly #expiry: ExpiryQueue;
-  /** The last answer of `#newsOf`, and for how many arrivals it was; 0 once the store has changed. */
+  /** The cached result of `#newsOf`, and the number of arrivals that it covers; 0 once the store has changed. */
   readonly #news = new InfoTable();
   #newsArrivals = 0;
-  /** Infos that have expired. They are released at the next visit, since the last delta may have some. */
+  /** Expired infos. The latest delta may still refer to them, so only the next `#visit` releases them. */
   #dropped: InfoId[] | null = null;
 
   constructor(options: InfoStoreOptions) {
@@ -111,7 +111,7 @@ export class InfoStore {
   /** Frees its records. It must not be used afterwards. */
   dispose(): void {
     this.#sorted = null;
-    for (let place = 0; place < this.#size; place++) this.#drop(this.#keys[place]!);
+    for (let index = 0; index < this.#size; index++) this.#drop(this.#keys[index]!);
     this.#size = 0;
     this.#releaseDropped();
     this.highWater.dispose();
@@ -122,8 +122,8 @@ export class InfoStore {
   }
 
   /**
-   * S1: makes an info of this node, which is not stamped or stored yet. `ttl` in nanoseconds; 0: it never expires.
-   * `time`: that of its value, if not now. `expiry` takes the place of `ttl`.
+   * Creates an info of this node, not yet stamped or stored (S1). `ttl` is in nanoseconds, and 0 means no expiry.
+   * `time` overrides the value's timestamp, and `expiry` overrides `ttl`.
    */
   newInfo(key: string, data: Uint8Array, ttl: number, time?: Stamp, expiry?: Stamp): Info {
     const { nodeId } = this;
@@ -139,7 +139,7 @@ export class InfoStore {
     );
   }
 
-  /** S4. False when the store has something at least as fresh. */
+  /** Stores an info, and stamps it if it is new. Returns false if the store has one at least as fresh (S4). */
   add(info: Info): boolean {
     if (info.nodeId === 0) throw new Error(`info ${info.key} has no origin (S4)`);
     const key = this.keyTable.find(info.key);
@@ -153,7 +153,7 @@ export class InfoStore {
     return true;
   }
 
-  /** S5. How many of the infos in a message were accepted. */
+  /** Merges the infos of a peer's message in random order, and returns how many were accepted (S5). */
   combine(message: MessageId): number {
     const count = this.#records.messages.infoCountOf(message);
     let fresh = 0;
@@ -175,12 +175,12 @@ export class InfoStore {
     }
   }
 
-  /** The part of S5 that applies to duplicates, too. Returns whether the store accepts any of the infos. */
+  /** Validates all infos, and lets the node's own advance its clock. Returns whether any of them is fresh (S5). */
   #screen(message: MessageId, count: number): boolean {
     const { messages, infos } = this.#records;
     let isAnyFresh = false;
-    for (let place = 0; place < count; place++) {
-      const info = messages.infoAt(message, place);
+    for (let index = 0; index < count; index++) {
+      const info = messages.infoAt(message, index);
       const origin = infos.originOf(info);
       if (origin === 0 || infos.originStampOf(info) === unset) throw incomplete(infos.recordOf(info));
       if (origin === this.nodeId && this.#options.ratchetsClock) this.#clock.ratchet(infos.originStampOf(info));
@@ -193,8 +193,8 @@ export class InfoStore {
     const { messages, infos } = this.#records;
     let fresh = 0;
     drawOrder(count, this.#rng, order);
-    for (let place = 0; place < count; place++) {
-      const info = messages.infoAt(message, order.at(place));
+    for (let index = 0; index < count; index++) {
+      const info = messages.infoAt(message, order.at(index));
       if (!this.#accepts(info)) continue;
       this.#store(infos.relayed(info, this.#options.dialect), messages.nodeIdOf(message));
       fresh++;
@@ -222,7 +222,7 @@ export class InfoStore {
     return one.time === other.time && one.nodeId !== other.nodeId && hasData(one.value.bytes);
   }
 
-  /** S4.2, for a value of that time that has come over `hops` hops. */
+  /** A newer value wins. Of two equally new ones, the one that took fewer hops wins (S4.2). */
   #replaces(time: Stamp, hops: number, old: InfoId): boolean {
     if (old === noInfo) return true;
     const oldTime = this.#infos.timeOf(old);
@@ -240,16 +240,13 @@ export class InfoStore {
     return undefined;
   }
 
-  /**
-   * The unexpired info of a key, for those who watch a node: unlike `get`, this drops nothing and does not tick the
-   * clock (C3).
-   */
+  /** Like `get`, but for observers. It drops nothing and does not read the clock, which every reading advances (C3). */
   peek(key: string, now: Stamp): Info | undefined {
     const info = this.#find(key);
     return info?.isExpired(now) ? undefined : info;
   }
 
-  /** K2; see Callbacks.register. */
+  /** Calls back for each matching info in the store, in random order, and then for each change (K2). */
   register(pattern: KeyPattern, callback: InfoCallback, options: ListenerOptions = {}): () => void {
     const unregister = this.#callbacks.register(pattern, callback, options, shuffled(this.infos(), this.#rng));
     this.#callbacks.wake();
@@ -265,13 +262,10 @@ export class InfoStore {
     return unregister;
   }
 
-  /**
-   * All infos in the store, expired ones included. Unlike a visit, this drops nothing and does not tick the clock (C3,
-   * S11).
-   */
+  /** All infos in the store, expired ones included. Unlike `infos`, this has no side effects. */
   held(): Info[] {
     const held = new Array<Info>(this.#size);
-    for (let place = 0; place < held.length; place++) held[place] = this.#read(this.#keys[place]!);
+    for (let index = 0; index < held.length; index++) held[index] = this.#read(this.#keys[index]!);
     return held;
   }
 
@@ -287,20 +281,23 @@ export class InfoStore {
     return this.held();
   }
 
-  /** S6 over the whole store; `withMarkers`: also all unexpired `node:` infos (S7). */
+  /**
+   * The infos that a peer with the high-water stamps `remote` lacks (S6). `withMarkers` adds all unexpired `node:`
+   * infos, from whose hop counts a new peer learns its distances (S7).
+   */
   delta(remote: StampMapId, withMarkers = false): Delta {
     this.#visit();
     found.length = 0;
-    for (let place = 0; place < this.#size; place++) {
-      const key = this.#keys[place]!;
+    for (let index = 0; index < this.#size; index++) {
+      const key = this.#keys[index]!;
       if (this.#isNews(this.#held.infoAt(key), remote)) found.push(key);
     }
     return withMarkers ? this.#withMarkers() : this.#collect(found, lacked);
   }
 
   /**
-   * The original collects the markers by a second look at the store, which is another tick (C3). What it has `found`
-   * before is sent even if it expires with that tick.
+   * CockroachDB collects the markers in a second pass, which advances its clock again (C3). An info that the first pass
+   * has `found` is sent even if it expires in between.
    */
   #withMarkers(): Delta {
     const infos = this.#infos;
@@ -314,8 +311,8 @@ export class InfoStore {
   }
 
   /**
-   * S6 for a peer that can lack only the infos from `position` on in `arrivals`, and those of the keys that were sent
-   * but are `unconfirmed`.
+   * Like `delta`, without scanning the store. The peer can lack only the arrivals from `position` on, and the keys that
+   * were sent to it but are `unconfirmed`.
    */
   deltaSince(position: number, remote: StampMapId, unconfirmed: IntList | undefined): Delta {
     if (!this.arrivals.reaches(position, this.#size)) return this.delta(remote);
@@ -366,7 +363,7 @@ export class InfoStore {
     return this.#collect(found, lacked);
   }
 
-  /** `delta` may be the table that this returns. */
+  /** Filters out what the peer already has. This is safe even if `delta` is the scratch table that is returned. */
   #lackedBy(remote: StampMapId, delta: Delta): Delta {
     let count = 0;
     for (let row = 0; row < delta.length; row++) {
@@ -384,14 +381,14 @@ export class InfoStore {
 
   #joined(news: Delta, keys: IntList): Delta {
     found.length = 0;
-    for (let place = 0; place < keys.length; place++) found.push(keys.at(place));
+    for (let index = 0; index < keys.length; index++) found.push(keys.at(index));
     for (let row = 0; row < news.length; row++) found.push(this.#infos.keyOf(news.infoAt(row)));
     return this.#collect(found, lacked);
   }
 
   /**
-   * The infos among the last `arrivals` that are still in the store. An arrival wakes all streams, and they ask for the
-   * same one after the other: so the last answer is kept until the store changes.
+   * The infos among the last `arrivals` that are still in the store. An arrival wakes all streams, which then ask the
+   * same question, so the answer is cached until the store changes.
    */
   #newsOf(arrivals: number): Delta {
     if (arrivals === 0) return emptyDelta;
@@ -408,8 +405,8 @@ export class InfoStore {
     this.keyTable.sort(keys);
     delta.length = 0;
     let previous = noInfo;
-    for (let place = 0; place < keys.length; place++) {
-      const key = keys.at(place);
+    for (let index = 0; index < keys.length; index++) {
+      const key = keys.at(index);
       const info = this.#held.infoAt(key);
       if (info === noInfo || info === previous) continue;
       delta.push(info, this.#held.peerAt(key));
@@ -423,7 +420,7 @@ export class InfoStore {
     return this.#nodes.most;
   }
 
-  /** S9: the node farthest away, by its `node:` info, and its hops; {0, 0} when there is none. */
+  /** The node whose descriptor took the most hops to get here, and that number; both 0 if there is none (S9). */
   mostDistant(skip: (nodeId: number) => boolean): { nodeId: number; hops: number } {
     this.#visit();
     const { nodeId: own } = this;
@@ -438,7 +435,7 @@ export class InfoStore {
     return { nodeId, hops };
   }
 
-  /** S10: the member of `peers` that sent infos of the fewest origins; 0 when no id is known. */
+  /** The peer that supplied infos from the fewest origins, with ties broken at random; 0 if there is none (S10). */
   leastUseful(peers: NodeSet): number {
     const origins = new Map<number, Set<number>>(peers.ids().map((peerId) => [peerId, new Set()]));
     for (const { peerId, nodeId } of this.infos()) origins.get(peerId)?.add(nodeId);
@@ -452,7 +449,7 @@ export class InfoStore {
     return least.peerId;
   }
 
-  /** S4.3: the copy of an own new info with the stamp by which peers tell whether they have it. */
+  /** Gives a new info of this node its origin stamp, by which peers tell whether they have it (S4.3). */
   #stamped(info: Info): InfoRecord {
     const { nodeId } = this;
     const { dialect } = this.#options;
@@ -477,7 +474,10 @@ export class InfoStore {
     return this.#infos.read(this.#held.infoAt(keyIndex), this.#held.peerAt(keyIndex));
   }
 
-  /** S4.4 to S4.6. Takes over a reference to the info. */
+  /**
+   * Stores an accepted info, raises its origin's high-water stamp and queues its callbacks (S4.4 to S4.6). Takes over
+   * the caller's reference to the info.
+   */
   #store(id: InfoId, peerId: number): void {
     const infos = this.#infos;
     const info = infos.read(id, peerId);
@@ -505,7 +505,7 @@ export class InfoStore {
     this.#sorted?.add(key.text);
   }
 
-  /** Drops expired infos (S11) and ticks the clock (C3). */
+  /** The side effects of a scan in CockroachDB: it drops expired infos (S11), and advances the clock (C3). */
   #visit(): void {
     if (this.#dropped !== null) this.#releaseDropped();
     this.#dropEnded(this.#expiryTime());
@@ -543,7 +543,7 @@ export class InfoStore {
   }
 
   #forgetDropped(): void {
-    this.#keys = this.#keys.filter((index, place) => place < this.#size && this.#held.infoAt(index) !== noInfo);
+    this.#keys = this.#keys.filter((key, index) => index < this.#size && this.#held.infoAt(key) !== noInfo);
     this.#size = this.#keys.length;
   }
 }
