@@ -1,6 +1,8 @@
 # An image with a study and gossipsim, for the Kubernetes and Compose files beside this one.
 FROM node:22-slim
 WORKDIR /study
-COPY package.json package-lock.json ./
+# Keep the tarball in the project's folder, and install it from there. Only queues need the other two packages:
+#   npm install --save-dev ./gossipsim-*.tgz bullmq ioredis
+COPY package.json package-lock.json gossipsim-*.tgz ./
 RUN npm ci
 COPY . .

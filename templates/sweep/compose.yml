@@ -7,10 +7,11 @@ services:
     volumes: ["queue:/data"]
   worker:
     build: .
-    command: npx gossipsim worker
+    # Not through npx, which would keep SIGTERM from the worker.
+    command: node_modules/.bin/gossipsim worker
     environment: { GOSSIPSIM_QUEUE: "redis://:${QUEUE_PASSWORD}@queue:6379" }
     depends_on: [queue]
     restart: on-failure
-    # Longer than it takes to give back what is under way.
+    # Long enough for the worker to return its unfinished runs to the queue.
     stop_grace_period: 15s
 volumes: { queue: {} }

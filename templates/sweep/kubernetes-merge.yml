@@ -9,6 +9,6 @@ spec:
       containers:
         - name: merge
           image: registry.example/study:1
-          command: [sh, -c, "npx gossipsim sweep merge study.yaml reports/*.journal"]
+          command: [sh, -c, "exec node_modules/.bin/gossipsim sweep merge study.yaml reports/*.journal"]
           volumeMounts: [{ name: reports, mountPath: /study/reports }]
       volumes: [{ name: reports, persistentVolumeClaim: { claimName: reports } }]

@@ -16,7 +16,7 @@ spec:
       containers:
         - name: sweep
           image: registry.example/study:1
-          command: [sh, -c, "npx gossipsim sweep study.yaml --shard $((JOB_COMPLETION_INDEX + 1))/4 --jobs 4"]
+          command: [sh, -c, "exec node_modules/.bin/gossipsim sweep study.yaml --shard $((JOB_COMPLETION_INDEX + 1))/4 --jobs 4"]
           resources: { requests: { cpu: 4, memory: 4Gi } }
           volumeMounts: [{ name: reports, mountPath: /study/reports }]
       volumes: [{ name: reports, persistentVolumeClaim: { claimName: reports } }]

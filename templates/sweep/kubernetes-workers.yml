@@ -12,6 +12,7 @@ spec:
       containers:
         - name: worker
           image: registry.example/study:1
-          command: [npx, gossipsim, worker, --jobs, "4"]
+          # Not through npx, which would keep SIGTERM from the worker.
+          command: [node_modules/.bin/gossipsim, worker, --jobs, "4"]
           env: [{ name: GOSSIPSIM_QUEUE, valueFrom: { secretKeyRef: { name: queue, key: url } } }]
           resources: { requests: { cpu: 4, memory: 4Gi } }

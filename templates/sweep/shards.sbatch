@@ -5,4 +5,4 @@
 #SBATCH --array=1-4
 #SBATCH --cpus-per-task=8
 #SBATCH --requeue
-npx gossipsim sweep study.yaml --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT" --jobs "$SLURM_CPUS_PER_TASK"
+exec node_modules/.bin/gossipsim sweep study.yaml --shard "$SLURM_ARRAY_TASK_ID/$SLURM_ARRAY_TASK_COUNT" --jobs "$SLURM_CPUS_PER_TASK"

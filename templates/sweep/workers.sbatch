@@ -2,4 +2,4 @@
 # Queue workers in Slurm. Set GOSSIPSIM_QUEUE in the environment of sbatch, which passes it on.
 #SBATCH --array=1-4
 #SBATCH --cpus-per-task=8
-npx gossipsim worker --jobs "$SLURM_CPUS_PER_TASK" --idle 1min
+exec node_modules/.bin/gossipsim worker --jobs "$SLURM_CPUS_PER_TASK" --idle 1min

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { repository, tiny } from "../cli/support.ts";
 import { isRelease } from "../tier.ts";
 import { applicationBlocks, describeApplications } from "./applications.ts";
+import { describeImage } from "./image.ts";
 import { describeInstallations } from "./installations.ts";
 import { describeLibraryAlone } from "./library-alone.ts";
 import { describePrograms } from "./programs.ts";
@@ -207,3 +208,5 @@ describe("the types", () => {
     expect({ code: compiled.code, out: compiled.out }).toEqual({ code: 0, out: "" });
   });
 });
+
+describeImage(folder, () => tarball);
