@@ -3,9 +3,6 @@ import { UserError } from "../kernel/user-error.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { RunOptions } from "../simulation/run.ts";
 
-/** A scenario that may have `maxEvents`. */
-export type LimitedScenario = Scenario;
-
 const abandoned = "abandoned after";
 
 export function withinEventLimit(

@@ -250,6 +250,9 @@ describe("tune", () => {
       "--set 'protocol.options.delay=100 ms' --set protocol.options.copies=1",
       "--set 'protocol.options.delay=200 ms' --set protocol.options.copies=1",
     ]);
+    expect(readFileSync(join(folder, "reports/star-tune/report.html"), "utf8")).toMatch(
+      /class="scorecard".*option 1.*busiest node.*--set/s,
+    );
     expect(readFileSync(join(folder, "reports/star-tune/pareto.png")).length).toBeGreaterThan(10_000);
   });
 

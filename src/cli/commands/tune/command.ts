@@ -3,6 +3,7 @@ import { chartOptions, readCharts } from "../../charts.ts";
 import type { Command } from "../../command.ts";
 import { readCount } from "../../count.ts";
 import { executorOptions, readExecutor } from "../../executor.ts";
+import { pageOptions, readPageChoice } from "../../page-options.ts";
 import { announceDefaults, setOption, yesOption } from "../../scenario-arguments.ts";
 import { readSeeds } from "../../seeds.ts";
 
@@ -35,6 +36,7 @@ export const tune: Command = {
     out: { type: "string", describe: 'Write the report and the journal to this folder (default "reports")' },
     json: { type: "boolean", describe: "Print tuning.json instead of the summary" },
     ...chartOptions,
+    ...pageOptions,
     yes: yesOption,
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
@@ -62,6 +64,7 @@ export const tune: Command = {
     const options = {
       out: (given.text("out") ?? "reports").replace(/(?<=.)[/\\]+$/, ""),
       charts: readCharts(given),
+      ...readPageChoice(given, "tune", given.flag("dry-run") && "--dry-run writes none"),
       dryRun: given.flag("dry-run"),
       yes: given.flag("yes"),
       json: given.flag("json"),

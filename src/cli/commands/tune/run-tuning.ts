@@ -2,12 +2,14 @@ import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { countOf } from "../../../report/format.ts";
+import { renderPage } from "../../../report/html/page.ts";
 import { writeJson } from "../../../report/json.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { hanging } from "../../../report/text-layout.ts";
 import { hasModule } from "../../../runner/code/permission.ts";
 import type { TimeLeft } from "../../../runner/cost/time-left.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
+import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { checkReportFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
 import type { Io } from "../../../runner/io.ts";
 import { resumeAdvice } from "../../../runner/jobs/fresh-start.ts";
@@ -23,15 +25,18 @@ import type { TuningMeans } from "../../../studies/tune/plan/candidate-runs.ts";
 import { tuningJournal } from "../../../studies/tune/plan/journal.ts";
 import type { TuningPlan } from "../../../studies/tune/plan/plan.ts";
 import { tuneScenario } from "../../../studies/tune/plan/tune.ts";
+import { tuningPage } from "../../../studies/tune/report/page.ts";
 import type { TuningResult } from "../../../studies/tune/report/result.ts";
 import { tuningMarkdown, tuningTerminal } from "../../../studies/tune/report/terminal.ts";
 import { formatAim } from "../../../studies/tune/report/words.ts";
 import type { SearchStage } from "../../../studies/tune/search/problem.ts";
+import type { PageChoice } from "../../page-options.ts";
 import { Remarks } from "../../remarks.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
+import { openFile } from "../open-file.ts";
 import { formatRuns } from "../sweep/announce.ts";
 
-export interface TuningOptions {
+export interface TuningOptions extends PageChoice {
   readonly executor: ExecutorChoice;
   /** The folder of the report's folder, as the user would name it. */
   readonly out: string;
@@ -113,7 +118,7 @@ async function writeTuning(
   result: TuningResult,
   scenario: Scenario,
   folder: string,
-  { charts, json, quiet }: TuningOptions,
+  { charts, html, open, json, quiet }: TuningOptions,
   io: Io,
 ): Promise<void> {
   const { interrupted } = io;
@@ -127,10 +132,13 @@ async function writeTuning(
   };
   const makePictures = async () =>
     (await import("../../../studies/tune/report/chart.ts")).tuningPictures(result, scenario.assumed);
-  await drawCharts(makePictures, files, { charts, interrupted, warn });
+  const figures = await drawCharts(makePictures, files, { charts, html, interrupted, warn });
+  if (html) files.set("report.html", renderPage(pageTemplate(), tuningPage(result, figures)));
+  const report = html ? `${folder}/report.html` : folder;
   await writeReportFolder(resolve(io.cwd, folder), folder, files, interrupted);
   if (json) io.out(text);
-  else if (!quiet) io.out(visibleText(`${tuningTerminal(result, io.textWidth())}  report          ${folder}\n`));
+  else if (!quiet) io.out(visibleText(`${tuningTerminal(result, io.textWidth())}  report          ${report}\n`));
+  if (open) await openFile(resolve(io.cwd, report), io);
 }
 
 /** A sweep of one point, by which the time of all candidates is estimated. */

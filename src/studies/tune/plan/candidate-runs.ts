@@ -1,9 +1,10 @@
 import { setImmediate } from "node:timers/promises";
-import { isAbandoned, type LimitedScenario } from "../../../runner/event-limit.ts";
+import { isAbandoned } from "../../../runner/event-limit.ts";
 import type { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
 import { runKeys } from "../../../runner/jobs/run-key.ts";
 import type { SweepJob, SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
 import { firstLine } from "../../../runner/report-failure.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import type { Levels, SearchStage, SeedRequest } from "../search/problem.ts";
 import type { TuningEntry } from "./journal.ts";
@@ -99,7 +100,7 @@ export class CandidateRuns {
     }));
   }
 
-  #limited(levels: Levels): LimitedScenario {
+  #limited(levels: Levels): Scenario {
     const { space } = this.#plan;
     const scenario = space.scenarioAt(levels);
     if (space.settingsAt(levels).length === 0) return scenario;

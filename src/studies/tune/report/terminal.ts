@@ -10,21 +10,21 @@ import { formatAim, formatChanges, formatComparedMean, formatInterval, notSteady
 /** Plain text of `width` columns, but for tables and the lines to copy. Ends with a newline. */
 export function tuningTerminal(result: TuningResult, width: number): string {
   const table = result.scorecard ? scorecardLines(result.scorecard, width) : [];
-  return `${[...wrap(headingOf(result), width), "", ...table, "", ...outcomeLines(result, width)].join("\n")}\n`;
+  return `${[...wrap(`${result.name}: ${tuningSubject(result)}`, width), "", ...table, "", ...outcomeLines(result, width)].join("\n")}\n`;
 }
 
 /** `summary.md`, which also has the course of the search. Ends with a newline. */
 export function tuningMarkdown(result: TuningResult): string {
   const table = result.scorecard ? scorecardMarkdown(result.scorecard) : [];
   const rejected = result.rejected.map((one) => `- ${plain(formatRejected(one))}`).join("\n");
-  return `${[`# ${plain(headingOf(result))}`, ...table, codeBlock(outcomeLines(result, 100)), rejected].join("\n\n").trimEnd()}\n`;
+  return `${[`# ${plain(`${result.name}: ${tuningSubject(result)}`)}`, ...table, codeBlock(outcomeLines(result, 100)), rejected].join("\n\n").trimEnd()}\n`;
 }
 
-function headingOf(result: TuningResult): string {
-  return `${result.name}: ${formatAim(result.objectives)}; ${result.subject}; ${formatSearch(result)}`;
+export function tuningSubject(result: TuningResult): string {
+  return `${formatAim(result.objectives)}; ${result.subject}; ${formatSearch(result)}`;
 }
 
-function outcomeLines(result: TuningResult, width: number): string[] {
+export function outcomeLines(result: TuningResult, width: number): string[] {
   const { outcome, objectives, recommended, nearest, present: usual, rejected } = result;
   const isFront = objectives.length > 1;
   const [first = nearest ?? usual] = recommended;
