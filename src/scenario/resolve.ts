@@ -1,6 +1,6 @@
 import { type Duration, millisecond, second } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
-import type { ChartSettings } from "./charts.ts";
+import { type ChartSettings, chosenFigures } from "./charts.ts";
 import { resolveCluster, resolveNodes } from "./cluster/cluster.ts";
 import { resolveJoin } from "./cluster/join.ts";
 import { resolveLocalities } from "./cluster/locality.ts";
@@ -162,7 +162,8 @@ export function resolve(
     ...scorecard,
   };
   return {
-    scenario: declared.cluster.descriptors === "auto" ? withAutoDescriptors(whole, sweep?.metrics ?? []) : whole,
+    scenario:
+      declared.cluster.descriptors === "auto" ? withAutoDescriptors(whole, askedMetrics(declared, sweep)) : whole,
     sweep,
     exploration,
     tuning,
@@ -170,6 +171,16 @@ export function resolve(
     charts: declared.charts ?? {},
     readings: [...(sites.reading === undefined ? [] : [sites.reading]), ...readings, ...names.regions()],
   };
+}
+
+/** The metrics that the sweep, the exploration and the figures need. */
+function askedMetrics({ explore, charts = {} }: Declared, sweep: Sweep | null): string[] {
+  const drawn = [...chosenFigures(charts).keys()].filter((name) => /membership|coldStart/.test(name));
+  return [
+    ...(sweep?.metrics ?? []),
+    ...(explore?.metric ? [explore.metric] : []),
+    ...drawn.map(() => "membership.share"),
+  ];
 }
 
 /** Stands for sites that mistakes leave unknown, while the rest of the scenario is searched for more. */

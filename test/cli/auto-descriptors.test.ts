@@ -2,7 +2,9 @@ import { expect, test } from "vitest";
 import { parseScenario, simulate } from "../../src/index.ts";
 import { shortcutsFor } from "../../src/runner/cost/shortcuts.ts";
 import { refuseIfTooLarge } from "../../src/runner/memory-shortfall.ts";
+import { readLayers } from "../../src/scenario/layers.ts";
 import { readStudy } from "../../src/scenario/sweep/study.ts";
+import { Space } from "../../src/studies/explore/space.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 const text = `name: a
@@ -33,6 +35,8 @@ test.each([
   ["faults=[{ at: 4 s, crash: 2, restart: 1 s }]", true],
   ["expect={ membership.time: { max: 1 s } }", true],
   ["scorecard=[coldStart.bytes]", true],
+  ["charts.figures=membership", true],
+  ["explore.metric=membership.time", true],
   ["measure.keys=node:*", true],
   ["baseline.threshold=5 %", true],
 ])("with %s, auto means %s", (setting, descriptors) => {
@@ -98,4 +102,14 @@ test("the hub of a large star takes a node back each time that it restarts", () 
   const faults = "faults=[{ at: 1 s, crash: 7, restart: 1 s }, { at: 5 s, crash: 7, restart: 1 s }]";
   const { connections } = simulate(scenarioWith("cluster.overlay=star", "cluster.nodes=50", faults)).measurements;
   expect([connections.duplicate, connections.overlay.edges.length]).toEqual([0, 49]);
+});
+
+test("an invented fault does not bring descriptors back, which would break a limit on bytes", () => {
+  const read = () => "";
+  const space = new Space(readLayers({ file: "a.yaml", text, read }), { read, inventsFaults: true });
+  expect([0.1, 0.5, 0.9].map((share) => space.variantAt([share]).scenario.cluster.descriptors)).toEqual([
+    false,
+    false,
+    false,
+  ]);
 });

@@ -3,6 +3,7 @@ import { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { GivenCode } from "../../runner/code/user-code.ts";
+import { hasAutoDescriptors } from "../../scenario/cockroach/auto-descriptors.ts";
 import type { ExploredField } from "../../scenario/explore/exploration.ts";
 import { inventedKinds } from "../../scenario/explore/schema.ts";
 import { assign } from "../../scenario/layers.ts";
@@ -61,7 +62,11 @@ export class Space {
   constructor(written: WrittenMapping, options: SpaceOptions) {
     this.#options = options;
     const { exploration, scenario: whole } = completeStudy(written, options.read);
-    const tree = ["sweep", "explore", "baseline", "seed", "seeds"].reduce((rest, key) => without(rest, [key]), written);
+    // What `auto` has decided holds for all variants, or their bytes could not be compared with any limit.
+    const pinned = hasAutoDescriptors(whole)
+      ? withField(written, ["cluster", "descriptors"], (options.withGiven?.(whole) ?? whole).cluster.descriptors)
+      : written;
+    const tree = ["sweep", "explore", "baseline", "seed", "seeds"].reduce((rest, key) => without(rest, [key]), pinned);
     const scenario = this.#complete(tree);
     const kinds = exploration.faults ?? (options.inventsFaults ? inventedKinds : null);
     this.asWritten = this.base = { tree, scenario, settings: [] };
