@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { parseScenario, simulate } from "../../src/index.ts";
 import type { Protocol } from "../../src/protocols/protocol.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
-import { example, scenarioOf } from "./support.ts";
+import { example } from "./support.ts";
 
 const text = (protocol: string, more = "") => `name: five
 duration: 30 s

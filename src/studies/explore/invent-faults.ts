@@ -4,6 +4,7 @@ import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { InventedKind } from "../../scenario/explore/schema.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { WorkloadItem } from "../../scenario/workload/settings.ts";
 import type { FaultPlan } from "./fault-plan.ts";
 
 /** A node, and a time at which something happens to it. */
@@ -57,27 +58,30 @@ class Inventor {
 
   faults(kinds: readonly InventedKind[]): object[] {
     return kinds
-      .map((kind) => ({ kind, ...this.#span() }))
+      .map((kind) => ({ kind, ...this.#span(isOutage(kind)) }))
       .sort((a, b) => a.at - b.at)
       .map(({ kind, node, at, length }) => ({
         ...this.#effect(kind, node),
         at: exactDuration(at),
         ...(kind === "stop" && { drain: exactDuration(this.#drain()) }),
-        [kind === "crash" || kind === "stop" ? "restart" : "for"]: exactDuration(length),
+        [isOutage(kind) ? "restart" : "for"]: exactDuration(length),
       }));
   }
 
-  #span(): { readonly node: number; readonly at: Time; readonly length: Duration } {
+  #span(restarts: boolean): { readonly node: number; readonly at: Time; readonly length: Duration } {
     const last = this.#plan.calm - this.#drain();
     const first = Math.min(this.#scenario.cluster.start.within + last / 100, last / 2);
     const wanted = this.#chance(0.5) ? this.#random.uniform() * last : this.#anyScale(last / 500, last);
     const near = this.#edges.length > 0 && this.#chance(0.4) ? this.#pick(this.#edges) : this.#write();
-    const time = near.time + this.#pick([-1, 1]) * this.#anyScale(this.#latency / 2, last / 20);
+    const endsThere = this.#chance(restarts ? 0.55 : 0.3);
+    // A node is most fragile if it dies just after a write, or has to write just after its restart.
+    const isAfter = this.#chance(restarts ? (endsThere ? 0.1 : 0.8) : 0.5);
+    const time = near.time + (isAfter ? 1 : -1) * this.#anyScale(this.#latency / 2, last / 20);
     const clamped = (value: Time, from: Time, to: Time) => inMilliseconds(Math.max(from, Math.min(to, value)));
-    const start = this.#chance(0.3) ? time - wanted : time;
+    const start = endsThere ? time - wanted : time;
     const at = clamped(start, first, 0.99 * last);
     const length = clamped(start + wanted - at, last / 500, last - at);
-    const node = this.#chance(0.6) ? near.node : this.#pick(this.#nodes);
+    const node = this.#chance(0.75) ? near.node : this.#pick(this.#nodes);
     this.#edges.push({ node, time: at }, { node, time: at + length });
     return { node, at, length };
   }
@@ -89,7 +93,8 @@ class Inventor {
     const random = this.#random;
     const any = { node: this.#pick(this.#nodes), time: random.uniform() * calm };
     if (workload.length === 0 || this.#chance(0.3)) return any;
-    const item = this.#pick(workload);
+    const writersOf = (one: WorkloadItem) => ("infos" in one ? Math.min(4, one.from.length) : 1);
+    const item = this.#pick(workload.flatMap((one) => new Array<WorkloadItem>(writersOf(one)).fill(one)));
     if ("replay" in item) {
       const { node, at } = this.#pick(item.replay);
       return { node, time: at };
@@ -173,6 +178,10 @@ class Inventor {
   #pick<Value>(values: readonly Value[]): Value {
     return assertDefined(values[this.#random.below(values.length)]);
   }
+}
+
+function isOutage(kind: InventedKind): boolean {
+  return kind === "crash" || kind === "stop";
 }
 
 function inMilliseconds(time: number): Duration {

@@ -66,6 +66,7 @@ function findingRows(
   const settings = shown
     ? itemsAt(shown.tree, ["faults"]).map(inFlowStyle)
     : [[`seed ${worst.seed}`, ...worst.settings].join(", ")];
+  if (settings.length === 0) settings.push(`seed ${worst.seed}, and no fault`);
   for (const [index, setting] of settings.entries()) rows.push([index === 0 ? "with" : "", setting]);
   const failures = shown ? [shown.failure] : worst.failures.slice(0, 3).map(({ text }) => text);
   for (const text of goal.kind === "violation" ? failures : []) rows.push(["violated", text.split("\n")[0] ?? ""]);
