@@ -54,11 +54,15 @@ const figure = mapping({
   ...style,
 });
 
+const figureOrName = oneOf({ figure }, (written) =>
+  written === null ? { expected: "its settings, or {} for none" } : "figure",
+);
+
 const figures = oneOf(
   {
     name: text("the name of a figure"),
     names: listOf(text("the name of a figure"), "a list of figures", 1),
-    styled: anyKeys(figure, "a list of figures, or a mapping from figures to their settings"),
+    styled: anyKeys(figureOrName, "a list of figures, or a mapping from figures to their settings"),
   },
   (written) => (Array.isArray(written) ? "names" : typeof written === "string" ? "name" : "styled"),
 );

@@ -153,8 +153,9 @@ function override(tree: WrittenMapping, assignment: string): WrittenMapping {
   if (path[0] === "extends") throw new ScenarioError(place, "a file can extend another, an assignment cannot");
   const nothing: Written = { kind: "scalar", place, value: null };
   const text = assignment.slice(equals + 1);
-  // A shell removes the quotes of the pattern "*", and an alias has nothing to refer to here.
-  const value = readDocument(text.startsWith("*") ? JSON.stringify(text) : text, () => place) ?? nothing;
+  // A shell removes the quotes of the pattern "*" and of a colour, and neither an alias nor a comment makes sense here.
+  const isText = text.startsWith("*") || (path[0] === "charts" && text.startsWith("#"));
+  const value = readDocument(isText ? JSON.stringify(text) : text, () => place) ?? nothing;
   return withNestedMetrics(assign(tree, path, value));
 }
 

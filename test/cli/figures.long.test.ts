@@ -14,7 +14,7 @@ cluster: { nodes: 8 }
 network: { sites: { latency: 5 ms } }
 workload: [{ key: k, from: 1, at: 5 s, size: 10 B }]
 faults: [{ at: 10 s, powerOff: 8 }]
-sweep: { together: [{ labels: [Usual, "<b>&quick"], protocol.suspicionMult: [4, 2] }] }
+sweep: { together: [{ labels: [Usual, "<b>&flood 环"], protocol.suspicionMult: [4, 2] }] }
 charts: { figures: [dissemination, tail, detection, membership, bytes] }
 `;
 
@@ -46,7 +46,7 @@ test.each([
     "tail.png",
     "tail.svg",
   ]);
-  if (command !== "run") expect(read(out, "tail.svg")).toContain("&lt;b&gt;&amp;quick");
+  if (command !== "run") expect(read(out, "tail.svg")).toContain("&lt;b&gt;&amp;flood 环</text>");
   if (command !== "sweep") return;
   await gossipsim(folder, ["view", out, "--set", "charts.figures.bytes.wire.y.scale=log"]);
   expect(Object.values(rowsOf(out, "bytes.wire.csv")[0]).slice(2)).toEqual(["Usual", metrics["bytes.wire"]]);

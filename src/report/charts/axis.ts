@@ -96,6 +96,7 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
     },
     ticks: {
       includeBounds: false,
+      autoSkip: !hasWords,
       autoSkipPadding: 6,
       maxRotation: hasWords ? 60 : 0,
       ...(ticks === undefined && !logarithmic && { maxTicksLimit: 8 }),
@@ -113,6 +114,13 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
           max,
           isUpright ? (scale.chart.height - 70) / 26 : (scale.chart.width - 100) / 48,
         ).map((value) => ({ value }));
+    },
+    // Chart.js overestimates the room of each name, as if the outer ones stood at the ends of the axis.
+    afterCalculateLabelRotation(scale: { labelRotation: number; chart: { width: number } }) {
+      if (!hasWords || isUpright || ticks === undefined) return;
+      const letters = Math.max(...ticks.flatMap(({ label }) => label).map(({ length }) => length));
+      if (7.5 * letters * ticks.length > scale.chart.width - 100)
+        scale.labelRotation = Math.max(30, scale.labelRotation);
     },
     // Bars would move the ends of the axis.
     offset: false,

@@ -26,8 +26,11 @@ function drawScaled(chart: Chart, picture: Picture): void {
       plugins: [{ id: "layout-only", beforeRender: () => false }],
     });
     const { rows, width, free } = arrangePanels(page, picture);
+    const hasLegendRoom = legendBoxes(page).every((box) => box.width < page.width - 20);
     page.destroy();
-    return width >= minPanel.width && free >= Math.max(minPanel.height * rows.length, 0.55 * height * zoom);
+    return (
+      hasLegendRoom && width >= minPanel.width && free >= Math.max(minPanel.height * rows.length, 0.55 * height * zoom)
+    );
   };
   // At the default size, every picture fits as well as it can.
   const max = Math.max(pictureSize.width / width, pictureSize.height / height);
@@ -121,12 +124,15 @@ function legendItem(text: string): LegendItem {
   return { text, fontColor: colours.ink, pointStyle: false, lineWidth: 0 };
 }
 
+function legendBoxes({ legend }: Chart) {
+  return (legend as { legendHitBoxes?: Record<"left" | "top" | "width" | "height", number>[] }).legendHitBoxes ?? [];
+}
+
 /** Chart.js lays the legend out, but cannot draw a line and its marker together. */
-function drawKeys({ ctx, legend }: Chart, entries: readonly Curve[]): void {
-  const { legendHitBoxes = [] } = legend as { legendHitBoxes?: { left: number; top: number; height: number }[] };
+function drawKeys(chart: Chart, entries: readonly Curve[]): void {
   for (const [index, curve] of entries.entries()) {
-    const box = legendHitBoxes.at(index - entries.length);
-    if (box !== undefined) drawKey(ctx, curve, { x: box.left, y: box.top + box.height / 2 });
+    const box = legendBoxes(chart).at(index - entries.length);
+    if (box !== undefined) drawKey(chart.ctx, curve, { x: box.left, y: box.top + box.height / 2 });
   }
 }
 

@@ -2,7 +2,7 @@ import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
 import { type Extent, extentOf, scaleOf } from "./axis.ts";
 import { alignedLabel, drawMarkLabels, drawPointLabels, markLabels, type PanelScales, rowHeight } from "./labels.ts";
 import { drawLineMarkers } from "./markers.ts";
-import type { Curve, Panel } from "./picture.ts";
+import type { Curve, Panel, Point } from "./picture.ts";
 import { colours, fontStack } from "./style.ts";
 
 /** All vertical axes are at least as wide, so that panels below each other are aligned. */
@@ -30,20 +30,26 @@ function heldUntil({ points, until = 0 }: Curve, end: number): Curve["points"] {
   return last === undefined || x <= last.x ? points : [...points, { ...last, x }];
 }
 
+/**
+ * Chart.js skips 0 on a logarithmic axis, and with it the step that leads there. That suits a stack, which would grow,
+ * and a plain line, which would get a false slope.
+ */
+function withZerosAtEdge(curve: Curve, panel: Panel, extents: Record<"x" | "y", Extent>): Curve {
+  if (curve.stacked || (curve.kind !== "steps" && !curve.radius)) return curve;
+  const placed = (on: "x" | "y", value: number) => (panel[on].logarithmic && value === 0 ? extents[on].min : value);
+  return {
+    ...curve,
+    points: curve.points.map((point) => ({ ...point, x: placed("x", point.x), y: placed("y", point.y) })),
+  };
+}
+
 /** The panel for Chart.js, with `above` pixels for labels between title and chart. */
 export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, above: number) {
   const { title = "" } = panel;
-  // Chart.js would skip 0 on a logarithmic axis, and with it the line that leads there.
-  const placed = (on: "x" | "y", { min }: Extent, value: number) =>
-    panel[on].logarithmic && value === 0 ? min : value;
-  const curves = panel.curves.map((curve) => ({
-    ...curve,
-    points: heldUntil(curve, x.max).map((point) => ({
-      ...point,
-      x: placed("x", x, point.x),
-      y: placed("y", y, point.y),
-    })),
-  }));
+  const curves = panel.curves.map((curve) =>
+    withZerosAtEdge({ ...curve, points: heldUntil(curve, x.max) }, panel, { x, y }),
+  );
+  const hasPlace = (point: Point) => !(panel.x.logarithmic && point.x <= 0) && !(panel.y.logarithmic && point.y <= 0);
   const draw = (task: (ctx: Chart["ctx"], places: PanelScales) => void) => (chart: Chart) => {
     const place =
       (axis: "x" | "y", { unit }: Extent) =>
@@ -97,7 +103,11 @@ export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, 
           for (const curve of curves) drawIntervals(ctx, places, curve);
         }),
         afterDatasetsDraw: draw((ctx, places) => {
-          drawLineMarkers(ctx, places, curves);
+          drawLineMarkers(
+            ctx,
+            places,
+            curves.map((curve) => ({ ...curve, points: curve.points.filter(hasPlace) })),
+          );
           drawMarkLabels(
             ctx,
             places.area,

@@ -5,6 +5,7 @@ import { packageFolder } from "../package-folder.ts";
 import { canvasPart, pageConfig } from "./page.ts";
 import type { ChartAxis, Picture } from "./picture.ts";
 import { fontFamily, pictureSize, pixelSize } from "./style.ts";
+import { keepingText } from "./svg-text.ts";
 
 /**
  * Charts cannot be drawn here: @napi-rs/canvas is not installed or does not load, or the fonts are missing. It is
@@ -133,9 +134,11 @@ async function loadRenderer(): Promise<Renderer> {
       },
       svg: (config, { width, height }) => {
         const canvas = createCanvas(width, height, SvgExportFlag.NoPrettyXML);
+        const withText = keepingText(canvas.getContext("2d"));
         // Its content is complete once the chart is gone.
         draw(canvas, config).destroy();
-        return new TextEncoder().encode(numberClips(canvas.getContent().toString()));
+        const svg = withText(numberClips(canvas.getContent().toString()));
+        return new TextEncoder().encode(svg.replace(/<svg [^>]*/, `$& viewBox="0 0 ${width} ${height}"`));
       },
     };
   } catch (cause) {
