@@ -26,16 +26,14 @@ export function convergencePictures(all: readonly ConvergenceSeries[], options: 
     .flatMap(({ file, panels }) => panels.map((panel) => ({ ...panel, name: file, title: file })))
     .map((panel) => (panel.name === "dissemination" ? withBounds(panel, drawn(all)) : panel));
   if (panels.length === 0) return [];
+  const means = panels.some(({ name }) => name === "tail") ? "tail and bytes" : "bytes";
   const overview = {
     file: "convergence",
     hasSvg: true,
     isOffPage: true,
     title: `${panels.map(({ name }) => name).join(", ")} over time`,
     ...words,
-    notes: [
-      ...notes,
-      ...(hasSeeds(all) ? ["lines: median of the seeds (tail and bytes: mean), bands: their range"] : []),
-    ],
+    notes: [...notes, ...(hasSeeds(all) ? [`lines: median of the seeds (${means}: mean), bands: their range`] : [])],
     panels,
     columns: Math.min(2, panels.length),
   };
