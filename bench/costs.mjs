@@ -30,7 +30,7 @@ const cases = [
     name: "overlays-10000",
     what: "4 overlays of 10,000 nodes, with charts and page",
     command: "compare",
-    args: "bench/waiting/overlays.yaml --vary cluster.overlay=ring,star,tree,random --set cluster.nodes=10000",
+    args: "bench/waiting/overlays.yaml --vary cluster.overlay=ring,star,tree,random --set cluster.nodes=10000 --set cluster.descriptors=false",
     isDrawn: true,
   },
   {

@@ -14,13 +14,13 @@ protocol: { preset: cockroach-25.4 }
 cluster:
   nodes: 200
   overlay: tree
-  descriptors: auto # far quicker: nodes learn each other's addresses only where that changes the answer
+  descriptors: auto # far quicker: nodes learn each other's addresses only where that would affect your keys
 
 network:
   sites: { latency: 5 ms }
 
 workload:
-  - { key: config, from: 1, at: 5 s, size: 1 KiB }
+  - { key: config, from: 1, at: 10 s, size: 1 KiB }
 
 sweep:
   cluster.overlay: [ring, star, tree]

@@ -2,10 +2,10 @@
 # Recorded by: npx gossipsim check scenarios/overlays.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: overlays
-settings: "9760fbbf"
+settings: "70707a71"
 inputs:
   gossipsim: "0.5.0"
-  settings: { duration: "1c5def55", stop: "0e7c22ea", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "548f9440", protocol: "d7b4caf7", workload: "6e6d6090" }
+  settings: { duration: "1c5def55", stop: "0e7c22ea", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "548f9440", protocol: "d7b4caf7", workload: "e6c422e0" }
 seeds: [1, 2, 3, 4]
 metrics:
   membership.time: [null, null, null, null]
@@ -55,11 +55,11 @@ metrics:
   catchUp.p90: [null, null, null, null]
   catchUp.p99: [null, null, null, null]
   catchUp.max: [null, null, null, null]
-  age.mean: [8000000000, 8000000000, 8000000000, 8000000000]
-  age.p50: [8053063679, 8053063679, 8053063679, 8053063679]
-  age.p90: [14227079167, 14227079167, 14227079167, 14227079167]
-  age.p99: [15000000000, 15000000000, 15000000000, 15000000000]
-  age.max: [15000000000, 15000000000, 15000000000, 15000000000]
+  age.mean: [5500000000, 5500000000, 5500000000, 5500000000]
+  age.p50: [5100273663, 5100273663, 5100273663, 5100273663]
+  age.p90: [9126805503, 9126805503, 9126805503, 9126805503]
+  age.p99: [10000000000, 10000000000, 10000000000, 10000000000]
+  age.max: [10000000000, 10000000000, 10000000000, 10000000000]
   bytes.total: [232696, 232696, 232696, 232696]
   bytes.wire: [1664700, 1664700, 1664700, 1664700]
   bytes.crossSite: [0, 0, 0, 0]
@@ -199,13 +199,14 @@ metrics:
   workload.overtaken: [0, 0, 0, 0]
   workload.share: [0.9295604565613504, 0.9295604565613504, 0.9295604565613504, 0.9295604565613504]
   workload.kinds: [1, 1, 1, 1]
-  readable.keys: [0.745630778, 0.745630634, 0.745630522, 0.745629642]
-  readable.pending: [0.254369222, 0.254369366, 0.254369478, 0.254370358]
+  readable.keys: [0.495630778, 0.495630634, 0.495630522, 0.495629642]
+  readable.pending: [0.504369222, 0.504369366, 0.504369478, 0.504370358]
   readable.growth: [0, 0, 0, 0]
   recovery.membership: [null, null, null, null]
   recovery.connections: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  connected: [1, 1, 1, 1]
   overlay.edges: [199, 199, 199, 199]
   overlay.diameter: [14, 14, 14, 14]
   overlay.degree.max: [3, 3, 3, 3]
@@ -220,8 +221,8 @@ metrics:
   infos.bytes.config: [216305, 216305, 216305, 216305]
   infos.sent.config: [199, 199, 199, 199]
 runs:
-  - { seed: 1, fingerprint: "ddd364f30926aac5", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzV7zPmcpJMNEjAmYHR-_-UyBiMeGppb2R7l7Jo__g-JCEvzUNk-phw5NtM28v-95BD4yjrZok7emXQLBmNLsytqmQ7cTHcFS0RLq2JAPEeHWRedHp9LMdMKGK5eVhjw4CPKJgWK8dLNXlgGT9jnTtfFR_zZH2DKq7hMBlrC8HWqK1EfWUuWYB0TQ93PJGLCgd_EWHWzt5-8SN5vtFwW28_pp4Uzb9ybMbb1HwmlCjEVGGriH4mzT2" }
-  - { seed: 2, fingerprint: "75d390f41ff8d719", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVYdmInNBNlmID5lS_6EU1Dj-2upBTIInmI540BtjZejcGTt1yx9b0h588YwzocwgHvUPxGOioRfOrf19Ytd4URydnlfPMiD8EMyaoGolmVRtmx15SyXSola4AZ12x9kj-WT7GYduwBMB6OUEJ1AzFHxRJ9mGyXVJQj3v2DOHLYjv01Z0-ABdcSi5QZUcvQRVABv-LUpOLR1xXaLddYPF9BBPMAC1fpHeh6CsacgG_s-HFK7SR0D5" }
-  - { seed: 3, fingerprint: "1725f35736961c76", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVjy7duZecPVLfFgSV_T1KXQvsX9N2fGYDoaU8-cXk3aE5YT8kS89Gmzx7OU7QdYc4b-HoXHyR7EHqX0dyzxVlM3QriYFRmYEM2sCK07JaIhEDpkxq0E-DCIt1vvOZcy2gNAi-4AXAHsMA2-PncacfD1Ti5wddQvKuBu9_6WX-tnjbI8HYUTePkf9wQqco1R1u-t-0BRPUYcau5EuqFQbs6UcltbA3AazmvuI29dMZLjJ2MEM4XNf" }
-  - { seed: 4, fingerprint: "478014e7257aadec", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVxxPIKWoqnwk5cMfB-PBEpcDMVkgQigMUctQGIQ3eT7AuxGeq8aU37dYUPOSI5oRoz8M5qyjpwYeRicvQDzEgcDPU8En-EYLIfJdSaaqQt_vaTkadtB-nE9R0cKs-1MX_fk1D-JkMPsgHKGuUsUope4w3Gi2WbxU56iEnVJJNzpxO6x67BReG1DKudU00oQkre50S7AqJf-amgoDk7SzR7Yj7jmtyB9y5zyKKvEDmy336brQrnTB" }
-digest: "98badf60"
+  - { seed: 1, fingerprint: "d45538d79761bd9b", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzV7zPmcpJMNEjAmYHR-_-UyBiMeGppb2R7l7Jo__g-JCEvzUNk-phw5NtM28v-95BD4yjrZok7emXQLBmNLsytqmQ7cTHcFS0RLq2JAPEeHWRedHp9LMdMKGK5eVhjw4CPKJgWK8dLNXlgGT9jnTtfFR_zZH2DKq7hMBlrC8HWqK1EfWUuWYB0TQ93PJGLCBA4IeV5-igoWAEa2HyWez8PcwkwLa9rkcO6kyfwiCSw8kJV-CHrXjT" }
+  - { seed: 2, fingerprint: "c4cc54001ea3965c", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVYdmInNBNlmID5lS_6EU1Dj-2upBTIInmI540BtjZejcGTt1yx9b0h588YwzocwgHvUPxGOioRfOrf19Ytd4URydnlfPMiD8EMyaoGolmVRtmx15SyXSola4AZ12x9kj-WT7GYduwBMB6OUEJ1AzFHxRJ9mGyXVJQj3v2DOHLYjv01Z0-ABdcSi5QZUcvQiHpG_uUaW0WKIyv6lYKW38apwN-dIEPdXA7u6gI-xdjPRKUxkfVAQF" }
+  - { seed: 3, fingerprint: "c99fec5ad6dcb270", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVjy7duZecPVLfFgSV_T1KXQvsX9N2fGYDoaU8-cXk3aE5YT8kS89Gmzx7OU7QdYc4b-HoXHyR7EHqX0dyzxVlM3QriYFRmYEM2sCK07JaIhEDpkxq0E-DCIt1vvOZcy2gNAi-4AXAHsMA2-PncacfD1Ti5wddQvKuBu9_6WX-tnjbI8HYUTePkf9wQqco11nNRQlyDO3o3ryqnPvHfADMAv-CqmjTnJXHPWI68tN7SpUpWm91ax-" }
+  - { seed: 4, fingerprint: "d386aab83c3e366c", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVxxPIKWoqnwk5cMfB-PBEpcDMVkgQigMUctQGIQ3eT7AuxGeq8aU37dYUPOSI5oRoz8M5qyjpwYeRicvQDzEgcDPU8En-EYLIfJdSaaqQt_vaTkadtB-nE9R0cKs-1MX_fk1D-JkMPsgHKGuUsUope4w3Gi2WbxU56iEnVJJNzpxO6x67BReG1DKudU00oAuKer7qLZMvpXoUqCscvvY4Vi-qd4eTTOS4zFWIXZsIDTNfc5ZG4qq" }
+digest: "ff019647"

@@ -160,6 +160,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "recovery.bytes": m.bytes.recovery,
     ...hopsValues(m.hops),
     ...connectionsValues(m.connections),
+    connected: Number(!m.isSplit),
     "overlay.edges": overlay.edges.length,
     "overlay.diameter": overlay.diameter,
     "overlay.degree.max": overlay.degrees.length === 0 ? null : most(overlay.degrees),

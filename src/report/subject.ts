@@ -20,10 +20,19 @@ export function formatSubject(scenarios: readonly Simulated[], except = ""): str
     [...values.slice(0, maxValues), ...(values.length > maxValues ? ["…"] : [])].join(" / "),
   );
   return visibleLine(
-    [releases, policies && `${policies} policy`, overlays?.replace(/(?<!no) overlay(?= \/ )/g, "")]
+    [
+      releases,
+      policies && `${policies} policy`,
+      overlays?.replace(/(?<!no) overlay(?= \/ )/g, ""),
+      scenarios.length > 0 && scenarios.every(lacksDescriptors) && "no descriptors",
+    ]
       .filter(Boolean)
       .join(", "),
   );
+}
+
+export function lacksDescriptors({ protocol, cluster }: Simulated): boolean {
+  return isCockroach(protocol) && !cluster.descriptors;
 }
 
 /** The same, with the measured keys as far as the scenarios name them. */

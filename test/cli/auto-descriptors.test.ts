@@ -84,6 +84,7 @@ test("the estimate suggests auto first, with a time that makes it apply, and onl
   expect(advice()[0]).toMatch(/^`cluster.descriptors: auto`, .*membership is then not measured/);
   const [, at] = /`at: (.*?)`/.exec(advice("workload.0.at=0 s")[0]);
   expect(scenarioWith("cluster.nodes=300", `workload.0.at=${at}`).cluster.descriptors).toBe(false);
+  expect(advice("cluster.overlay=star", "cluster.nodes=5000")[0]).toMatch(/descriptors: false.*after a start-up/);
   expect(advice("cluster.overlay=self-organizing").join()).not.toContain("descriptors");
   expect(() => refuseIfTooLarge([scenarioWith("cluster.nodes=5000", "cluster.descriptors=true")], 1e9)).toThrow(
     /descriptors: auto/,
@@ -112,4 +113,24 @@ test("an invented fault does not bring descriptors back, which would break a lim
     false,
     false,
   ]);
+});
+
+test("the heading says that descriptors are left out, and on which sides", async () => {
+  expect((await run("run")).out).toContain("ring overlay, no descriptors");
+  expect((await run("compare", "--set", "cluster.descriptors=true")).out).toMatch(
+    /Only descriptors=true has descriptors/,
+  );
+});
+
+test("a star whose hub dies after the last update is not the cheaper one", async () => {
+  const { out } = await run(
+    "compare",
+    "--seeds",
+    "3",
+    "--set-both",
+    "cluster.overlay=star",
+    "--set",
+    "faults=[{ at: 5 s, crash: 1 }]",
+  );
+  expect(out).toMatch(/ends connected +100 % +0 %.*a is best.*ended split/s);
 });

@@ -292,6 +292,8 @@ const worlds: [string, object, Known][] = [
     },
     { "connections.duplicate": 1, "detection.undetected": 1, "detection.excused": 1 },
   ],
+  ["a partition that never heals", { faults: [{ partition: [[1], [2]], at: "10 s" }] }, { connected: 0 }],
+  ["a partition that heals", { faults: [{ partition: [[1], [2]], at: "10 s", for: "100 ms" }] }, { connected: 1 }],
   [
     "the first dial to a server that is down",
     { ...near, faults: [{ crash: [1], at: "0 s" }], measure: { to: "0.5 s" } },

@@ -94,3 +94,29 @@ test.each([
   expect([auto["membership.time"], full["membership.time"] > 1e9]).toEqual([null, true]);
   for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
 });
+
+test.each([
+  ["star", 500, "5 ms"],
+  ["star", 300, "100 ms"],
+  ["scale-free", 300, "0.2 ms"],
+  ["{ kind: tree, children: 100 }", 300, "0.2 ms"],
+  ["full-mesh", 50, "0.2 ms"],
+])(
+  "`auto` waits until the busiest node of a %s of %i nodes at %s has worked off its descriptors",
+  (overlay, nodes, latency) => {
+    const workload = "key: a, from: 7, size: 1 KiB";
+    const world = {
+      cluster: [overlay, nodes],
+      preset: "cockroach-25.4",
+      latency,
+      network: "",
+      workload,
+      fault: "",
+      seed: sampleSeed,
+    };
+    const at = Math.ceil(descriptorsMatterUntil(scenarioOf(world, 0, true)) / 1e6);
+    const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, at, descriptors)).metrics);
+    expect([auto["membership.time"], full["membership.time"] < at * 1e6]).toEqual([null, true]);
+    for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
+  },
+);

@@ -47,8 +47,9 @@ export function deliveryGapOf(
       excused >= (meanOfMetric(runs, "detection.undetected") ?? 0)
     )
       return { ...gapOf(lapse), isLoss: false, words: "it rode out a short outage" };
-    // No task excuses errors, or bytes that fall after the end.
-    if (isSameTask || ["app.errors", "dissemination.beforeEnd"].includes(lapse.metric)) return gapOf(lapse);
+    // No task excuses errors, a split, or bytes that fall after the end.
+    if (isSameTask || ["app.errors", "connected", "dissemination.beforeEnd"].includes(lapse.metric))
+      return gapOf(lapse);
     if (lapse.duty === "published") return { ...gapOf(lapse), isLoss: false, isLighter: true };
     // The scenario may have asked for it, with a shorter ttl or a longer fault.
     return /^readable\.|falseDeaths/.test(lapse.metric) ? { ...gapOf(lapse), isLoss: false } : [];
@@ -105,6 +106,7 @@ export function formatDeliveryGap(gap: DeliveryGap): string {
 export function gapLabel({ isLighter, metric = "", duty = "delivered" }: DeliveryGap): string {
   if (metric.startsWith("readable.")) return duty === "knew" ? "held fewer keys" : "leaked keys";
   if (metric === "membership.falseDeaths") return "had false deaths";
+  if (metric === "connected") return "ended split";
   if (metric === "app.errors") return "threw errors";
   if (metric === "workload.overtaken") return "skipped updates";
   return isLighter ? "had less to deliver" : duty === "knew" ? "knew fewer members" : `${duty} less`;

@@ -113,6 +113,8 @@ const duties: readonly Duty[] = [
     slack: usualSlack,
     format: () => "a dead node is no longer dropped by all members",
   },
+  // A cluster that splits after its last update misses nothing, and sends less.
+  { metric: "connected", duty: "converged", slack: 0.5, format: () => "live nodes cannot reach each other" },
   {
     metric: "dissemination.beforeEnd",
     duty: "delivered",

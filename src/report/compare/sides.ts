@@ -15,6 +15,7 @@ import { pairsAmong, usualThreshold } from "../scorecard/rule.ts";
 import { type Scorecard, scorecardOf } from "../scorecard/scorecard.ts";
 import { lossOf, type ScoredSide, type Standing, standingOf } from "../scorecard/standing.ts";
 import { formatLosses, formatStartUp, formatVerdict } from "../scorecard/verdict.ts";
+import { lacksDescriptors } from "../subject.ts";
 import { type Comparison, compareRecords } from "./comparison.ts";
 import { taskOf } from "./task.ts";
 
@@ -109,10 +110,18 @@ function sentencesOn(sides: readonly ComparedReport[], standing: Standing): (str
       : formatVerdict(standing),
     formatLosses(standing.sides, (side) => lossOf(standing, side)) ?? (undecided && `In all, ${undecided}.`),
     keys.length > 1 ? `The sides measure different keys: ${keys.join(" / ")} (\`measure.keys\`).` : null,
+    formatDescriptors(sides),
     formatViolation(sides),
     formatOverload(sides),
     formatStartUp(standing.sides),
   ];
+}
+
+/** `auto` cannot treat stored reports alike. */
+function formatDescriptors(sides: readonly ComparedReport[]): string | null {
+  const full = sides.filter(({ report }) => report.scenario.cluster.descriptors).map(({ side }) => side.name);
+  if (full.length === 0 || !sides.some(({ report }) => lacksDescriptors(report.scenario))) return null;
+  return `Only ${andList(full)} ${full.length === 1 ? "has" : "have"} descriptors, which add to the bytes (\`cluster.descriptors\`).`;
 }
 
 function formatViolation(sides: readonly ComparedReport[]): string | null {

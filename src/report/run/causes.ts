@@ -37,7 +37,9 @@ function unconverged({ runs, scenario, interrupted }: Report): string[] {
     explain(({ membership }) => descriptors && membership.time === null, "Membership was never complete") ??
     explain(({ membership }) => descriptors && !membership.complete, "Membership was not complete at the end");
   const hasMisses = (run: Measurements) =>
-    run.dissemination.incomplete > 0 && (ofMembership === undefined || directCauseOf(run, scenario) !== null);
+    !run.neverDelivers &&
+    run.dissemination.incomplete > 0 &&
+    (ofMembership === undefined || directCauseOf(run, scenario) !== null);
   const ofDelivery = explain(hasMisses, formatShortfall(runs, scenario.measure.deadline) ?? "", causeOfMisses);
   const main =
     ofMembership ??

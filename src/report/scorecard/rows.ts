@@ -51,6 +51,7 @@ const definitions: readonly RowDefinition[] = [
   job("readable.keys", "readable keys", { isByKind: true }),
   job("readable.growth", "new keys a minute", { complete: 0, isByKind: true }),
   job("membership.share", "membership known", { complete: 1 }),
+  job("connected", "ends connected", { complete: 1 }),
   job("membership.falseDeaths", "false deaths", { complete: 0 }),
   job("detection.undetected", "outages unnoticed", { complete: 0 }),
   job("gauges.converged", "gauges converged", { complete: 1 }),

@@ -13,12 +13,17 @@ export const longCommand = 30_000;
 /** What would shorten the runs of these scenarios, each with `seeds` seeds. */
 export function shortcutsFor(scenarios: readonly Scenario[], seeds: number): string[] {
   const nodes = scenarios.reduce((most, { cluster }) => Math.max(most, cluster.nodes.length), 0);
-  const isQuadratic = scenarios.some(({ cluster }) => cluster.descriptors);
+  const isQuadratic = scenarios.some(
+    ({ cluster, workload }) =>
+      cluster.descriptors || volumesOf(workload).some(({ count }) => count >= cluster.nodes.length),
+  );
+  const descriptors = fewerDescriptors(scenarios);
   const hasThreshold = scenarios.some(({ gate }) => gate !== undefined);
   return [
-    fewerDescriptors(scenarios),
+    descriptors,
     newerPreset(scenarios),
-    shorterDuration(scenarios),
+    // Publishing later and ending sooner may not go together.
+    descriptors === null ? shorterDuration(scenarios) : null,
     seeds > 1 && !hasThreshold ? `one seed instead of ${seeds}, for a first look` : null,
     nodes >= 50 ? `fewer nodes: half as many take about ${isQuadratic ? "a quarter of" : "half"} the time` : null,
   ].filter((shortcut) => shortcut !== null);
@@ -31,8 +36,11 @@ export function fewerDescriptors(scenarios: readonly Scenario[]): string | null 
   const seconds = Math.ceil(ends.reduce((a, b) => Math.max(a, b), 0) / second);
   const isEarly = full.some((scenario, index) => firstAction(scenario) < (ends[index] ?? 0));
   if (full.length === 0 || !Number.isFinite(seconds) || (!isEarly && full.every(hasAutoDescriptors))) return null;
+  const effect = "so that nodes do not learn each other's addresses; membership is then not measured";
+  if (isEarly && full.some(({ duration }) => seconds * second >= duration))
+    return `\`cluster.descriptors: false\`, ${effect}, and times are those after a start-up of up to ${seconds} s`;
   const later = isEarly ? ` with no update or fault before \`at: ${seconds} s\`` : "";
-  return `\`cluster.descriptors: auto\`${later}, so that nodes do not learn each other's addresses; membership is then not measured`;
+  return `\`cluster.descriptors: auto\`${later}, ${effect}`;
 }
 
 /** Null if the command compares presets. */

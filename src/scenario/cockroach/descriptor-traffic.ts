@@ -33,11 +33,11 @@ export function endOfDescriptors(scenario: Scenario): Time {
   if (degree <= 2 && depth >= longChain && isSpaced && isOnce && faults.length === 0) return connected;
 
   const isRing = degree === 2 && overlay.connections.length === nodes.length;
-  // A node may get each descriptor from each neighbour.
-  const reading = 2 * overlay.connections.length * largest(processing.map(({ info }) => info));
+  // A node may send and receive each descriptor on each of its links, which keeps a large star's hub busy for long.
+  const handling = 2 * nodes.length * degree * largest(processing.map(({ info }) => info));
   // Recurring updates can keep TCP's delayed acknowledgements as descriptors left them, until a heartbeat resets them.
   const reset = isOnce || !Number.isFinite(network.keepalive.heartbeat) ? 0 : network.keepalive.heartbeat;
-  return connected + (isRing ? 1 : 2) * depth * hop + reading + reset;
+  return connected + (isRing ? 1 : 2) * depth * hop + handling + reset;
 }
 
 /** Whether queues, retransmissions or redials leave open how long descriptors are under way. */

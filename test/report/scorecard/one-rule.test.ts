@@ -62,6 +62,7 @@ test.each([
   ],
   [{ "dissemination.beforeEnd": 0.5 }, "delivered less", { savings: false, tune: false }],
   [{ "membership.share": 0.5 }, "knew fewer members", { savings: false, tune: false }],
+  [{ connected: 0 }, "ended split", { savings: false, tune: false }],
   [{ "membership.falseDeaths": 9 }, "had false deaths", { savings: false, tune: false }],
   [{ "gauges.converged": 0 }, "converged less", { savings: false, tune: false }],
   [{ "app.errors": 3 }, "threw errors", { savings: false, tune: false }],

@@ -57,6 +57,9 @@ export async function compareFiles(request: CompareRequest, simulator: Simulator
     else remarks.add(side.name, side.loaded.scenario);
   }
   const shown = remarks.show(request, io);
+  const hasSweep = request.files.length === 1 && sides[0]?.kind === "scenario" && sides[0].loaded.study !== null;
+  if (hasSweep && request.overrides.length > 0 && !quiet)
+    io.err("gossipsim: --set makes a second side; to change every point of the sweep instead, use --set-both\n");
 
   const cache = new RunCache(io, request);
   const results = storedResults(sides, request);

@@ -113,14 +113,14 @@ export function judgeSafeguards(scenario: Scenario, runs: readonly SweepRun[], u
 }
 
 /**
- * Rules out settings that silence publishers or kinds of key, or lose or leak keys, unless `expect` has a limit for
- * that. A lower rate of updates only gets a warning.
+ * Rules out settings that split the cluster, silence publishers or kinds of key, or lose or leak keys, unless `expect`
+ * has a limit for that. A lower rate of updates only gets a warning.
  */
 export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual: readonly SweepRun[]): Judged[] {
   // Where each update has its own key, the number of keys is only the rate again.
   const guarded = meanIn(usual, "readable.growth")
-    ? /^workload\.(?:sources|kinds)/
-    : /^(?:workload\.(?:sources|kinds)|readable\.)/;
+    ? /^(?:connected|workload\.(?:sources|kinds))/
+    : /^(?:connected|workload\.(?:sources|kinds)|readable\.)/;
   const before = usual.slice(0, runs.length);
   const kept = (metric: string) => (meanIn(runs, metric) ?? 0) / (meanIn(before, metric) || 1);
   const delivered = meanIn(runs, "dissemination.delivered") === null ? 1 : kept("dissemination.delivered");

@@ -1,9 +1,9 @@
 import { isTaskField } from "../../../report/compare/task.ts";
-import { rowsFor } from "../../../report/scorecard/rows.ts";
+import { rowLabel, rowsFor } from "../../../report/scorecard/rows.ts";
 import { clearDirection, pairsAmong, usualThreshold } from "../../../report/scorecard/rule.ts";
 import { type Scorecard, scorecardOf, textRow } from "../../../report/scorecard/scorecard.ts";
 import { lossOf, standingOf } from "../../../report/scorecard/standing.ts";
-import { formatLosses, formatVerdict } from "../../../report/scorecard/verdict.ts";
+import { formatDefeat, formatLosses, formatVerdict } from "../../../report/scorecard/verdict.ts";
 import type { Objective } from "../../../scenario/tune/tuning.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import type { TunedSettings } from "../report/result.ts";
@@ -46,8 +46,11 @@ export function tuningScorecard(
   );
   const ranked = sides.filter((_, index) => tuned[index]?.meets);
   const standing = standingOf(ranked, rows, { threshold: usualThreshold, tests: pairsAmong(ranked.length), level });
+  // The search takes gains below the scorecard's threshold too, so it may recommend a side that wins no row.
+  const price = standing.best.length > 0 && standing.defeats.find(({ loser }) => loser.name === "tuned");
+  const verdict = ranked.length > 1 ? formatVerdict(standing, "--confirm") : null;
   const sentences = [
-    ranked.length > 1 ? formatVerdict(standing, "--confirm") : null,
+    price ? `tuned wins on ${rowLabel(objectives[0]?.metric.name ?? "")}, but ${formatDefeat(price, false)}.` : verdict,
     formatLosses(ranked, (side) => lossOf(standing, side)),
   ];
   const card = scorecardOf(sides, rows, { standings: [standing], sentences, assumed: scenario.assumed });
