@@ -103,7 +103,7 @@ export interface Host<Message = unknown> extends Gauging, StateReporting {
   connect(to: number, listener: StreamListener<Message>): Stream<Message>;
   /**
    * Reports an item that has arrived from a peer, which listed it in `Size.items`. One that is not newer than what the
-   * node holds counts as a duplicate.
+   * node holds counts as a duplicate. After a restart, pass the node's own id for an item that it has recovered.
    */
   deliver(item: Item, from: number): void;
   /** Reports a change in this node's view of a peer. */

@@ -125,7 +125,8 @@ export class ConvergenceCheck implements Probe {
       if (!this.#hasDeliveries && isUsersProtocol(protocol) && !mayCall(protocol, "deliver"))
         return "the code calls neither host.state nor host.deliver, so there is nothing to compare";
       const late = since > lacked.time ? `, before node ${id} started at ${formatDuration(since)}` : "";
-      return `node ${id} lacks ${lacked.key} as node ${lacked.origin.id} published it at ${formatDuration(lacked.time)}${late}`;
+      const disk = late && isUsersProtocol(protocol) ? "; what it recovers from a disk needs host.deliver too" : "";
+      return `node ${id} lacks ${lacked.key} as node ${lacked.origin.id} published it at ${formatDuration(lacked.time)}${late}${disk}`;
     }
     return null;
   }

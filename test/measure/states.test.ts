@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { defineScenario, simulate } from "../../src/index.ts";
+import { assertScenario, defineScenario, simulate } from "../../src/index.ts";
 import { snapshotOf } from "../../src/kernel/state.ts";
 import { formatDisagreement } from "../../src/measure/states/difference.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
@@ -62,6 +62,46 @@ describe("invariants: converge", { tags: "slow" }, () => {
     expect(verdict({ app: (node, host) => host.state(() => node.id) })).toContain("1 on node 1; 2 on node 2");
   });
 
+  /** Sends each write once, to the nodes `to`, and keeps it on a disk. */
+  const withDisk = (to, more = (_host, _disk) => {}) => {
+    const disks = [[], [], [], []];
+    return {
+      name: "p",
+      start(host) {
+        more(host, disks[host.id]);
+        return {
+          publish(item) {
+            for (const peer of to) host.send(peer, item, { bytes: 99, items: [item] });
+          },
+          receive(from, item) {
+            disks[host.id].push(item);
+            host.deliver(item, from);
+          },
+        };
+      },
+    };
+  };
+
+  test("counts what a node recovers from its disk, and says how to report that", () => {
+    const restart = [{ crash: 3, at: "5 s", restart: "1 s" }];
+    const recover = (host, disk) => disk.map((item) => host.deliver(item, host.id));
+    expect(verdict({ protocol: withDisk([2, 3]) }, restart)).toMatch(/node 3 lacks k.*disk needs host.deliver/);
+    expect(verdict({ protocol: withDisk([2, 3], recover) }, restart)).toBeUndefined();
+  });
+
+  test("does not excuse a lost update without faults", async () => {
+    const agree = (host) => host.state(() => null);
+    await expect(assertScenario(fields, { protocol: withDisk([2], agree) })).rejects.toThrow(/1 delivery was missed/);
+    await assertScenario(fields, { protocol: withDisk([2, 3], agree) });
+  });
+
+  test.each([
+    [{ period: "60 s" }, /period: expected a function/],
+    [{ options: { mode: { type: "choice", choices: ["a"], default: "a" } } }, /mode: .*list its choices/],
+  ])("says how to declare %j", (declared, message) => {
+    expect(() => verdict({ protocol: { name: "p", start, ...declared } })).toThrow(message);
+  });
+
   test("tells code that reports nothing what to call", async () => {
     const folder = folderWith({
       "s.yaml": JSON.stringify({ ...fields, protocol: { module: "p.mjs" } }),
@@ -69,6 +109,6 @@ describe("invariants: converge", { tags: "slow" }, () => {
     });
     const { out } = await gossipsim(folder, ["run", "s.yaml", "--allow-code", "--no-charts"]);
     expect(out).toMatch(/never calls host\.deliver.*neither host\.state nor/s);
-    expect(out).not.toContain("did not reach");
+    expect(out).not.toMatch(/did not reach|never got/);
   });
 });

@@ -72,7 +72,8 @@ function limitsLosses({ metric, min, max, share, scope }: Scenario["expect"][num
 
 /** The missed deliveries of those keys whose losses `expect` does not limit itself. */
 function unexpectedMisses(scenario: Scenario, { dissemination, comparesStates, neverDelivers }: Measurements): number {
-  if (comparesStates || neverDelivers) return 0;
+  // Under faults, correct code misses deliveries too, and it is the states that show a lasting loss.
+  if (neverDelivers || (comparesStates && scenario.faults.length > 0)) return 0;
   const limited = scenario.expect
     .filter((expectation) => limitsLosses(expectation, scenario))
     .map(({ scope }) => scope.keys ?? "*");

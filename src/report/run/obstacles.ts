@@ -7,6 +7,7 @@ import { isCockroachRun } from "../../measure/measurements.ts";
 import { strandedMembers } from "../../scenario/cluster/founder.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
+import { isProgram } from "../../scenario/protocol/settings.ts";
 import { countOf } from "../format.ts";
 import { policyAtWork, policyStoppedDialling } from "./policy-causes.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -94,7 +95,9 @@ function failedJoins(run: Measurements, { protocol }: ReportedScenario) {
 }
 
 /** A seed that returns while no other is up has nobody to rejoin, and founds a second cluster. */
-function lostSeeds(run: Measurements, { cluster: { join, overlay }, faults }: ReportedScenario) {
+function lostSeeds(run: Measurements, { cluster: { join, overlay, descriptors }, faults, protocol }: ReportedScenario) {
+  // A module that reports no membership need not join anybody.
+  if (!descriptors && "options" in protocol && !isProgram(protocol)) return null;
   if (overlay !== undefined || "dns" in join || run.membership.complete || isStillSpreading(run)) return null;
   const outages = run.faults.flatMap(({ from, to, impact }) => {
     const fault = faults[impact?.source ?? -1];

@@ -109,6 +109,8 @@ export function loadProtocol(
     const protocol = load();
     checkFit(protocol, scenario);
     const options = readOptions(protocol.options, settings.options);
+    if (protocol.period != null && typeof protocol.period !== "function")
+      throw new Error("period: expected a function that returns nanoseconds, as in period: () => 60e9");
     protocol.period?.(options);
     // Evaluated once for each run, not for each node: there may be a hundred thousand.
     return { protocol, options, load: () => load(), failure };

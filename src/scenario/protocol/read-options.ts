@@ -50,6 +50,7 @@ function readOption(spec: OptionSpec, value: OptionValue | undefined): OptionVal
     case "boolean":
       return typeof value === "boolean" ? value : refuse("true or false");
     case "choice":
+      if (!Array.isArray(spec.of)) throw new Error('the protocol must list its choices, as in of: ["a", "b"]');
       return spec.of.includes(String(value)) ? String(value) : refuse(spec.of.join(" or "));
     default:
       throw new Error("the protocol must give it a type: duration, size, share, integer, number, boolean or choice");

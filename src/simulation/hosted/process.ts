@@ -297,12 +297,13 @@ export class HostedProcess extends Process implements SystemHost, ClusterHost, S
     const record = PublishedItem.recordOf(item);
     if (item.version <= (record.held[this.id] ?? 0)) return;
     this.#checkNode("deliver", from);
-    if (record.wasSent[from] === 0)
+    const isFromDisk = from === this.id && this.life > 1;
+    if (record.wasSent[from] === 0 && !isFromDisk)
       throw new RangeError(`deliver: node ${from} has sent no message with this item; list it in the size's \`items\``);
     const run = this.#run;
     run.isObserved = true;
     this.trace.combined(this.scheduler.now, this.id, 0, 1);
-    this.#hold(record, (record.hops[from] ?? 0) + 1, from);
+    this.#hold(record, (record.hops[from] ?? 0) + 1, isFromDisk ? item.origin : from);
     run.isObserved = false;
   }
 
