@@ -1,4 +1,4 @@
-import type { Measurements } from "./measurements.ts";
+import { isCockroachRun, type Measurements } from "./measurements.ts";
 
 /** A time in nanoseconds, and the value from then on. */
 export type CurvePoint = readonly [time: number, value: number];
@@ -19,6 +19,10 @@ export interface ConvergenceCurves {
   readonly tail?: readonly CurvePoint[];
   /** Share of the observers that have noticed an outage, by the time since it began; empty without outages. */
   readonly detection?: readonly CurvePoint[];
+  /** Set where nodes declare nobody dead, so that `detection` counts the peers that have disconnected. */
+  readonly countsDisconnections?: true;
+  /** The longest time for which an update, and an outage, was followed. */
+  readonly observed?: { readonly dissemination: number; readonly detection: number };
 }
 
 /** The most points that one curve keeps in a journal. */
@@ -32,13 +36,16 @@ export function convergenceCurves(measurements: Measurements, maxPoints = maxCur
   const pointsOf = (series: typeof dissemination.cdf) => series.map(({ time, share }): CurvePoint => [time, share]);
   const isLost = dissemination.cdf.length === 0 && dissemination.undelivered > 0;
   const arrivals: CurvePoint[] = isLost ? [[0, 0]] : pointsOf(dissemination.cdf);
+  const noticed = pointsOf(detection.noticed ?? []);
   return {
     membership: thinned(pointsOf(membership.series), maxPoints),
     dissemination: thinned(arrivals, maxPoints),
     bytes: bytesSoFar(measurements, false),
     wire: bytesSoFar(measurements, true),
     tail: tailOf(arrivals, maxPoints),
-    detection: thinned(pointsOf(detection.noticed ?? []), maxPoints),
+    detection: noticed.at(-1)?.[1] === 0 ? [[0, 0]] : thinned(noticed, maxPoints),
+    ...(noticed.length > 0 && isCockroachRun(measurements) && !detection.dead && { countsDisconnections: true }),
+    observed: { dissemination: dissemination.t100.max ?? 0, detection: noticed.at(-1)?.[0] ?? 0 },
   };
 }
 

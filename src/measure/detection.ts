@@ -105,7 +105,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     if (lapse !== null) byLiveness.push(lapse <= unnoticed.time ? { time: lapse, end: "noticed" } : unnoticed);
     if (outage.connected.size > 0) byConnections.push(unnoticed);
     if (outage.connected.size > 0 || (lapse !== null && outage.since + lapse > time)) undetected++;
-    notices.miss(outage.connected.size);
+    notices.miss(outage.connected.size, unnoticed.time);
     outages.delete(node);
   };
 

@@ -173,7 +173,8 @@ export interface DetectionMeasurement {
   readonly alarms?: AlarmsMeasurement;
   /**
    * The share of observers that had noticed an outage within `time`, over all outages: by `dead` where nodes have views
-   * or member lists, else by `connections`. Absent without outages, and from reports before 0.5.0.
+   * or member lists, else by `connections`. If some never noticed, the last point is where observation ended.
+   * Absent without outages, and from reports before 0.5.0.
    */
   readonly noticed?: readonly { readonly time: Duration; readonly share: number }[];
   /** Times that a node was back, or the run over, before all had noticed. */

@@ -151,8 +151,9 @@ export class ViewsProbe extends LivenessProbe {
 
   ended(time: Time): void {
     for (const change of this.#openChanges()) change.lasted = time - change.since;
-    for (const node of this.#pending.keys()) if (!this.isLive(node)) this.notices.miss(this.#believers[node] ?? 0);
-    for (const { believers } of this.#former.values()) this.notices.miss(believers.size);
+    for (const { node, since } of this.#pending.values())
+      if (!this.isLive(node)) this.notices.miss(this.#believers[node] ?? 0, time - since);
+    for (const { believers, death } of this.#former.values()) this.notices.miss(believers.size, time - death.since);
     this.alarms.endAll(time);
   }
 
@@ -213,7 +214,8 @@ export class ViewsProbe extends LivenessProbe {
   #begin(time: Time, node: number, changes: Change[]): void {
     const before = this.#pending.get(node);
     if (before !== undefined) before.lasted = time - before.since;
-    if (before !== undefined && changes === this.#returns) this.notices.miss(this.#believers[node] ?? 0);
+    if (before !== undefined && changes === this.#returns)
+      this.notices.miss(this.#believers[node] ?? 0, time - before.since);
     const change = { node, since: time, took: null, lasted: null };
     changes.push(change);
     if (changes === this.#deaths) this.alarms.begin(time, node, "down");

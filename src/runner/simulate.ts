@@ -46,7 +46,7 @@ export function observed(
   const startedAt = performance.now();
   const measured = measure(driver);
   const recording = isRecorded && scenario.cluster.nodes.length <= maxRecordedNodes ? recorder(driver, seed) : null;
-  const probes = recording === null ? measured.probes : [...measured.probes, recording];
+  const probes = recording === null ? measured.probes : [...measured.probes, recording, recording.afterEnd];
   const onGrowth = withinHeapLimit(scenario);
   const inspection = statuses === null ? {} : { inspection: statuses };
   let isCutShort = false;

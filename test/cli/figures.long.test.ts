@@ -100,3 +100,52 @@ export default (node) => { if (node.id === 1) appendFileSync(${JSON.stringify(jo
     expect(await view("--format", "svg")).toMatchObject({ code: 2, err: expect.stringContaining(problem) });
   }
 });
+
+/** The hub of the star fails 2 s before the end. */
+async function compared(...options: string[]) {
+  const folder = folderWith({
+    "b.yaml": `name: b
+duration: 7 s
+cluster: { nodes: 6 }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: k, from: 2, at: 6 s, size: 1 KiB }]
+faults: [{ at: 5 s, powerOff: 1 }]
+charts: { width: 400, figures: { components: { y: { title: mine } }, detection: {} } }
+`,
+  });
+  expect(await gossipsim(folder, ["compare", "b.yaml", "-q", "--no-html", ...options])).toMatchObject({ code: 0 });
+  const out = join(
+    folder,
+    "reports",
+    readdirSync(join(folder, "reports")).find((name) => name.startsWith("b-")),
+  );
+  const curvesOf = (name: string) =>
+    JSON.parse(read(out, "figures.json")).pictures.find(({ file }) => file === name).panels[0].curves;
+  return { folder, out, curvesOf };
+}
+
+test("detection says what it counts and ends with the run, and components add up to the wire bytes", async () => {
+  const { out, curvesOf } = await compared(
+    "--vary",
+    "protocol.preset=cockroach-25.4,memberlist-lan",
+    "--set",
+    "charts.labels.memberlist-lan=SWIM",
+  );
+  expect(rowsOf(out, "detection.csv").map(({ series }) => series)).toEqual([
+    "cockroach-25.4 (disconnected)",
+    "SWIM (declared dead)",
+  ]);
+  expect(curvesOf("detection").map(({ until }) => until)).toEqual([2e9, 2e9]);
+  expect(curvesOf("components").map(({ points }) => points.reduce((sum, { y }) => sum + y, 0))).toEqual(
+    curvesOf("bytes").map(({ points }) => points.at(-1).y),
+  );
+});
+
+test("a side that delivered less is marked in every figure, and view keeps settings and formats", async () => {
+  const { folder, out, curvesOf } = await compared("--vary", "cluster.overlay=ring,star", "--format", "svg");
+  for (const name of ["components", "bandwidth", "comparison"])
+    expect(curvesOf(name).map(({ caveat }) => caveat)).toEqual([undefined, "delivered less"]);
+  for (const name of ["dissemination", "tail"]) expect(curvesOf(name)[1].until).toBeLessThan(121e9);
+  await gossipsim(folder, ["view", out, "--set", "charts.figures=components", "--set", "charts.labels.ring=loop"]);
+  for (const text of ["mine", "loop"]) expect(read(out, "components.svg")).toContain(`>${text}`);
+});

@@ -36,5 +36,6 @@ test.each([
   expect(probe.notices.measurement().noticed).toEqual([
     { time: 10, share: 0.25 },
     { time: 30, share: 0.75 },
+    { time: returns ? 50 : 100, share: 0.75 },
   ]);
 });

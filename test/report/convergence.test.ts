@@ -81,7 +81,8 @@ test("a split that never heals is not better than one that does", { tags: "slow"
   expect(whole!.dissemination.at(-1)![1]).toBe(1);
   expect(cut!.dissemination.at(-1)![1]).toBeCloseTo(split.runs[0]!.metrics["dissemination.delivered"]!, 3);
   expect(cut!.bytes.at(-1)).toEqual([30e9, split.runs[0]!.metrics["bytes.total"]]);
-  for (const curve of Object.values(whole!)) expect(curve.length).toBeLessThanOrEqual(maxCurvePoints);
+  for (const curve of Object.values(whole!).filter(Array.isArray))
+    expect(curve.length).toBeLessThanOrEqual(maxCurvePoints);
 });
 
 describe("a comparison", () => {

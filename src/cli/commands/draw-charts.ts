@@ -13,6 +13,8 @@ export type ChartFormat = readonly ("png" | "svg" | "pdf")[];
 export interface DrawingOptions {
   readonly charts: ChartFormat;
   readonly chartSettings?: ChartSettings;
+  /** Whether an earlier drawing left this file, which is then redrawn whatever its format. */
+  readonly exists?: (file: string) => boolean;
   readonly interrupted: AbortSignal;
   readonly warn: (warning: string) => void;
 }
@@ -62,7 +64,11 @@ export async function allRunPictures({ report, recording }: Omit<RecordedReport,
 }
 
 /** Warns once where charts cannot be drawn. */
-async function render(pictures: readonly Picture[], files: Files, { charts, interrupted, warn }: DrawingOptions) {
+async function render(
+  pictures: readonly Picture[],
+  files: Files,
+  { charts, exists, interrupted, warn }: DrawingOptions,
+) {
   const { ChartsUnavailable, renderPdf, renderPng, renderSvg } = await import("../../report/charts/render.ts");
   let turn = Promise.resolve();
   const draw = async (picture: Picture) => {
@@ -70,11 +76,12 @@ async function render(pictures: readonly Picture[], files: Files, { charts, inte
     turn = turn.then(() => setImmediate());
     await turn;
     interrupted.throwIfAborted();
-    const hasSvg = charts.includes("svg") || picture.hasSvg;
+    const wants = (format: "svg" | "pdf") => charts.includes(format) || exists?.(`${picture.file}.${format}`);
+    const hasSvg = wants("svg") || picture.hasSvg;
     const [png, svg, pdf] = await Promise.all([
       renderPng(picture),
       hasSvg ? renderSvg(picture) : null,
-      charts.includes("pdf") ? renderPdf(picture) : null,
+      wants("pdf") ? renderPdf(picture) : null,
     ]);
     return { ...picture, png, svg, pdf };
   };

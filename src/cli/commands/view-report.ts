@@ -45,6 +45,7 @@ export async function viewReport(request: ViewRequest, io: Io): Promise<number> 
       charts,
       chartSettings,
       html: true,
+      exists: (file) => existsSync(join(folder, file)),
       interrupted: io.interrupted,
       warn,
     });

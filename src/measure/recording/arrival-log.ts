@@ -14,6 +14,8 @@ interface RecordedKey {
   newest: number;
   /** The versions before it, the newest last: still older ones are hardly under way any more. */
   older: readonly { readonly valueTime: ClockTime | null; readonly version: number }[];
+  /** The nodes that got the newest version, or a later one, after the end of the run. */
+  lateHolders?: Set<number>;
 }
 
 /** Stands for a version that is not recorded. */
@@ -83,6 +85,21 @@ export class ArrivalLog {
     let version = key.newest;
     if (peerId === 0 && record.nodeId === node) version = this.#publish(time, node, info, key);
     else if (valueTime !== key.newestTime) version = olderVersion(key, valueTime);
+    this.#add(version, time, node, peerId);
+  }
+
+  /** Adds no version. One that was published after the end counts as the last before it, which it replaces. */
+  storedAfterEnd(time: Time, node: number, { keyIndex, record, peerId }: TracedInfo): void {
+    const key = this.#keys[keyIndex];
+    if (key === undefined || key.newestTime === null || this.#arrivals > this.#maxArrivals) return;
+    const isNewest = record.time >= key.newestTime;
+    const version = isNewest ? key.newest : olderVersion(key, record.time);
+    if (version === notRecorded || key.lateHolders?.has(node) || !this.#featured.isMeasured(key.text)) return;
+    if (isNewest) key.lateHolders = (key.lateHolders ?? new Set<number>()).add(node);
+    this.#add(version, time, node, peerId);
+  }
+
+  #add(version: number, time: Time, node: number, peerId: number): void {
     if (version === notRecorded) return;
     const row = this.#arrivals++;
     this.#version[row] = version;

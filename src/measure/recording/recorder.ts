@@ -35,12 +35,12 @@ const maxKnowledgeChanges = 250_000;
  * path of each info. Observes the run and never changes it.
  *
  * `recording` packs it, with the mean ages that `measure` found (see `recording.ts`); the same run gives the same bytes
- * on every machine.
+ * on every machine. `afterEnd` is a second probe, for the deliveries that the metrics wait for after the end.
  */
 export function recorder(
   { scenario, kinds, hasOverlay }: Driver,
   seed: number,
-): Probe & { recording(ages: readonly MeanAge[]): Uint8Array } {
+): Probe & { readonly afterEnd: Probe; recording(ages: readonly MeanAge[]): Uint8Array } {
   const nodes = scenario.cluster.nodes.length;
   const hasMembership = scenario.cluster.descriptors && nodes <= maxKnowledgeNodes;
   const links = new LinkLog(nodes, maxLinks);
@@ -65,6 +65,7 @@ export function recorder(
   const faults = new Map<FaultEffect, { readonly from: Time; to: Time | null }>();
   const formatFault = faultWords(scenario);
   let endTime: Time = 0;
+  let hasEnded = false;
 
   const life = (time: Time, node: number, state: (typeof nodeStates)[number]) => {
     lives.time.push(time);
@@ -117,9 +118,16 @@ export function recorder(
     },
     ended(time) {
       endTime = time;
+      hasEnded = true;
       arriving.ended(time);
       traffic.advance(time);
       knowledge?.advance(time);
+    },
+    afterEnd: {
+      isWaiting: () => false,
+      stored(time, node, info) {
+        if (hasEnded) arrivals.storedAfterEnd(time, node, info);
+      },
     },
     recording(ages) {
       const { keys, ...arrivalColumns } = arrivals.columns();

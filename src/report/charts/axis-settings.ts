@@ -71,12 +71,14 @@ function withRange(panel: Panel, on: "x" | "y", settings: AxisSettings, warn: Wa
   }
   if (Object.keys(ends).length === 0) return panel;
   const { min = -Infinity, max = Infinity } = ends;
-  if (min >= max || !hasDataIn(panel, on, min, max)) {
+  const values = valuesOn(panel, on).filter((value) => Number.isFinite(value) && (value > 0 || !axis.logarithmic));
+  const isBeforeData = axis.logarithmic && max < rangeOf(values)[0];
+  if (min >= max || isBeforeData || !hasDataIn(panel, on, min, max)) {
     const asked = [
       settings.min !== undefined && `from ${settings.min}`,
       settings.max !== undefined && `up to ${settings.max}`,
     ];
-    const data = rangeOf(valuesOn(panel, on).filter(Number.isFinite)).map((value) => formatOn(axis.quantity, value));
+    const data = rangeOf(values).map((value) => formatOn(axis.quantity, value));
     warn(
       `the range ${asked.filter(Boolean).join(" ")} holds no data, and is ignored; the data go from ${data.join(" to ")}`,
     );

@@ -104,10 +104,15 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
       font: { family: fontStack, size: 14 },
       padding: 5,
       ...(logarithmic ? { callback: formatTick } : {}),
-      ...(ticks === undefined ? {} : { callback: (_: unknown, index: number) => ticks[index]?.label }),
+      ...(ticks === undefined ? {} : { callback: (at: number) => ticks.find(({ value }) => value === at)?.label }),
     },
     afterBuildTicks(scale: { ticks: { value: number }[]; chart: { width: number; height: number } }) {
-      if (ticks !== undefined) scale.ticks = ticks.map(({ value }) => ({ value }));
+      const at = logarithmic ? Math.log : (value: number) => value;
+      const pixelOf = (value: number) => ((scale.chart.width - 100) * at(value)) / (at(max) - at(min));
+      if (ticks !== undefined)
+        scale.ticks = (isUpright || ticks[0]?.name !== undefined ? ticks : spacedTicks(ticks, pixelOf)).map(
+          ({ value }) => ({ value }),
+        );
       else if (logarithmic)
         scale.ticks = fittingLogTicks(
           min,
@@ -127,6 +132,21 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
     grid: { color: colours.grid, offset: false },
     border: { color: colours.guide },
   };
+}
+
+type Tick = NonNullable<ChartAxis["ticks"]>[number];
+
+/** Leaves out a label that would overprint the one before it. Chart.js does so only for evenly spaced ticks. */
+function spacedTicks(ticks: readonly Tick[], pixelOf: (value: number) => number): Tick[] {
+  let taken = -Infinity;
+  return ticks
+    .toSorted((a, b) => a.value - b.value)
+    .filter(({ value, label }) => {
+      const half = 4.5 * Math.max(...[label].flat().map(({ length }) => length));
+      if (pixelOf(value) - half < taken) return false;
+      taken = pixelOf(value) + half;
+      return true;
+    });
 }
 
 /** What spans more than a decade and a half needs a logarithmic axis. */

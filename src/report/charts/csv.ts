@@ -15,9 +15,9 @@ export function figureCsv({ file, panels }: Pick<Picture, "file" | "panels">): s
   return [...csvLines({ columns, rows })].join("");
 }
 
-function recordsOf({ x, y, curves }: Panel, figure: string): Map<string, Cell>[] {
+function recordsOf({ x, y, curves, undrawn = [] }: Panel, figure: string): Map<string, Cell>[] {
   const [across, up] = [cellsOn(x, "category"), cellsOn(y.title === x.title ? { ...y, title: "" } : y, "value")];
-  return curves.flatMap((curve) =>
+  return [...curves, ...undrawn].flatMap((curve) =>
     curve.points.flatMap((point, index) => {
       if (Number.isNaN(point.y)) return [];
       const record = new Map<string, Cell>([

@@ -30,6 +30,16 @@ function namedPanels({ file, panels }: Picture): readonly Panel[] {
   return panels.map((panel, index) => ({ name: `${file}.${isDistinct ? words[index] : index + 1}`, ...panel }));
 }
 
+/** Leaves the spare curves to the CSV. */
+export function withoutSpares(picture: Picture): Picture {
+  const panels = picture.panels.map((panel) => ({
+    ...panel,
+    curves: panel.curves.filter(({ isSpare }) => !isSpare),
+    undrawn: panel.curves.filter(({ isSpare }) => isSpare),
+  }));
+  return { ...picture, panels };
+}
+
 export function hasPoints({ curves }: Panel): boolean {
   return curves.some(({ points, isGuide }) => !isGuide && points.some(({ y }) => !Number.isNaN(y)));
 }

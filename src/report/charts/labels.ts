@@ -51,7 +51,7 @@ export function markLabels(
 ): MarkLabel[] {
   ctx.font = font(14);
   const named = [
-    ...bands.map(({ from, label }) => ({ x: from, label, kind: "band" as const, colour: colours.faint })),
+    ...bands.map(({ from, label, colour = colours.faint }) => ({ x: from, label, kind: "band" as const, colour })),
     ...marks.map((mark) => ({ colour: colours.guide, ...mark })),
   ].filter(({ label }) => label !== "");
   const boxes = named.map(({ x: value, label, kind, colour }) => {
@@ -102,7 +102,7 @@ export function drawMarkLabels(ctx: Context, { top, bottom, right: end }: Box, l
     const { kind, colour, text, left, right } = label;
     if (kind !== "cross") {
       const box = [left + 0.5, topOf(label) + 0.5, right - left - 1, boxHeight] as const;
-      ctx.fillStyle = kind === "band" ? colours.bandLabel : "#ffffff";
+      ctx.fillStyle = kind === "band" && colour === colours.faint ? colours.bandLabel : "#ffffff";
       ctx.strokeStyle = colour;
       ctx.fillRect(...box);
       ctx.strokeRect(...box);

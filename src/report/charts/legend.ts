@@ -1,7 +1,7 @@
-import type { Curve, Picture } from "./picture.ts";
+import type { Curve, Mark, Picture } from "./picture.ts";
 import { colours } from "./style.ts";
 
-/** The first curve of each label, and one entry for all hollow markers. */
+/** The first curve of each label, and one entry each for all hollow markers and all crosses. */
 export function legendOf({ panels }: Pick<Picture, "panels">): Curve[] {
   const named = panels.flatMap(({ curves }) => curves).filter(({ label }) => label !== "");
   const firsts = named.filter(({ label }, index) => named.findIndex((other) => other.label === label) === index);
@@ -10,11 +10,22 @@ export function legendOf({ panels }: Pick<Picture, "panels">): Curve[] {
     ...firsts.filter(({ isGuide }) => !isGuide),
     ...guides.map((curve) => ({ ...curve, look: { ...curve.look, colour: colours.guide } })),
     ...hollowEntry(panels.flatMap(({ curves }) => curves)),
+    ...crossEntry(panels.flatMap(({ marks = [] }) => marks)),
   ];
 }
 
+function crossEntry(marks: readonly Mark[]): Curve[] {
+  const cross = marks.find(({ kind }) => kind === "cross");
+  const look = { colour: cross?.colour ?? colours.guide, shape: { style: "crossRot", turn: 0 } } as const;
+  return cross ? [{ label: "runs without a value", points: [], kind: "dots", look }] : [];
+}
+
 export function hollowEntry(curves: readonly Curve[]): Curve[] {
-  const caveats = new Set(curves.flatMap((curve) => [curve, ...curve.points].flatMap(({ caveat }) => caveat ?? [])));
+  const caveats = new Set(
+    curves.flatMap((curve) =>
+      [curve, ...curve.points.filter(({ y }) => !Number.isNaN(y))].flatMap(({ caveat }) => caveat ?? []),
+    ),
+  );
   const label = caveats.size > 2 ? "incomplete" : [...caveats].join(" or ");
   return label === "" ? [] : [{ label, caveat: label, points: [], kind: "dots", look: { colour: colours.guide } }];
 }

@@ -14,8 +14,10 @@ export function drawKey(ctx: Context, curve: Curve, { x, y }: Point): void {
   ctx.fillStyle = area ?? look.colour;
   if (kind === "bars" || area !== undefined) {
     ctx.lineWidth = 0.5;
-    ctx.fillRect(x + 8, y - 6, keyWidth - 9, 12);
-    ctx.strokeRect(x + 8, y - 6, keyWidth - 9, 12);
+    const left = look.shape ? 16 : 8;
+    ctx.fillRect(x + left, y - 6, keyWidth - left - 1, 12);
+    ctx.strokeRect(x + left, y - 6, keyWidth - left - 1, 12);
+    if (look.shape) drawMarker(ctx, curve, { x: x + 7, y });
   } else if (kind === "dots") drawMarker(ctx, curve, { x: x + keyWidth - 8, y });
   else {
     ctx.lineWidth = width;
@@ -27,6 +29,18 @@ export function drawKey(ctx: Context, curve: Curve, { x, y }: Point): void {
     if (radius > 0 || look.shape) drawMarker(ctx, curve, { x: x + keyWidth / 2, y });
   }
   ctx.restore();
+}
+
+/** Above each bar, the marker that its series has in the other figures. */
+export function drawBarMarkers(chart: Chart, curves: readonly Curve[]): void {
+  const { ctx, chartArea } = chart;
+  for (const [index, curve] of curves.entries()) {
+    if (curve.kind !== "bars" || !curve.look.shape) continue;
+    for (const [at, { x, y }] of chart.getDatasetMeta(index).data.entries()) {
+      const sign = Math.sign(curve.points[at]?.y ?? 0);
+      if (sign && y <= chartArea.bottom) drawMarker(ctx, curve, { x, y: Math.max(chartArea.top, y - 8 * sign) });
+    }
+  }
 }
 
 const markersPerLine = 3;

@@ -1,7 +1,7 @@
 import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
 import { type Extent, extentOf, scaleOf } from "./axis.ts";
 import { alignedLabel, drawMarkLabels, drawPointLabels, markLabels, type PanelScales, rowHeight } from "./labels.ts";
-import { drawLineMarkers } from "./markers.ts";
+import { drawBarMarkers, drawLineMarkers } from "./markers.ts";
 import type { Curve, Panel, Point } from "./picture.ts";
 import { colours, fontStack } from "./style.ts";
 
@@ -25,17 +25,26 @@ export function valuesOn({ curves }: Pick<Panel, "curves">, axis: "x" | "y"): nu
   return curves.flatMap(({ points }) => points.map((point) => point[axis]));
 }
 
+function hasPlace({ x, y }: Panel, point: Point): boolean {
+  return !(x.logarithmic && point.x <= 0) && !(y.logarithmic && point.y <= 0);
+}
+
 function heldUntil({ points, until = 0 }: Curve, end: number): Curve["points"] {
   const [last, x] = [points.at(-1), Math.min(until, end)];
   return last === undefined || x <= last.x ? points : [...points, { ...last, x }];
 }
 
 /**
- * Chart.js skips 0 on a logarithmic axis, and with it the step that leads there. That suits a stack, which would grow,
- * and a plain line, which would get a false slope.
+ * A logarithmic axis has no place for 0. Steps and markers go to its edge. A plain line has a gap instead, since it
+ * would get a false slope, and a stack is left alone, since it would grow.
  */
 function withZerosAtEdge(curve: Curve, panel: Panel, extents: Record<"x" | "y", Extent>): Curve {
-  if (curve.stacked || (curve.kind !== "steps" && !curve.radius)) return curve;
+  if (curve.stacked || curve.kind === "bars") return curve;
+  if (curve.kind !== "steps" && !curve.radius)
+    return {
+      ...curve,
+      points: curve.points.map((point) => (hasPlace(panel, point) ? point : { ...point, y: Number.NaN })),
+    };
   const placed = (on: "x" | "y", value: number) => (panel[on].logarithmic && value === 0 ? extents[on].min : value);
   return {
     ...curve,
@@ -49,14 +58,13 @@ export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, 
   const curves = panel.curves.map((curve) =>
     withZerosAtEdge({ ...curve, points: heldUntil(curve, x.max) }, panel, { x, y }),
   );
-  const hasPlace = (point: Point) => !(panel.x.logarithmic && point.x <= 0) && !(panel.y.logarithmic && point.y <= 0);
-  const draw = (task: (ctx: Chart["ctx"], places: PanelScales) => void) => (chart: Chart) => {
+  const draw = (task: (ctx: Chart["ctx"], places: PanelScales, chart: Chart) => void) => (chart: Chart) => {
     const place =
       (axis: "x" | "y", { unit }: Extent) =>
       (value: number) =>
         chart.scales[axis]?.getPixelForValue((panel[axis].logarithmic ? Math.max(0, value) : value) / unit.size) ?? 0;
     chart.ctx.save();
-    task(chart.ctx, { area: chart.chartArea, x: place("x", x), y: place("y", y) });
+    task(chart.ctx, { area: chart.chartArea, x: place("x", x), y: place("y", y) }, chart);
     chart.ctx.restore();
   };
   return {
@@ -102,11 +110,12 @@ export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, 
           drawBands(ctx, places, panel);
           for (const curve of curves) drawIntervals(ctx, places, curve);
         }),
-        afterDatasetsDraw: draw((ctx, places) => {
+        afterDatasetsDraw: draw((ctx, places, chart) => {
+          drawBarMarkers(chart, curves);
           drawLineMarkers(
             ctx,
             places,
-            curves.map((curve) => ({ ...curve, points: curve.points.filter(hasPlace) })),
+            curves.map((curve) => ({ ...curve, points: curve.points.filter((point) => hasPlace(panel, point)) })),
           );
           drawMarkLabels(
             ctx,
@@ -151,10 +160,13 @@ function datasetOf(curves: readonly Curve[], index: number, [xUnit, yUnit]: read
 }
 
 function drawBands(ctx: Chart["ctx"], { x, area }: PanelScales, { bands = [] }: Panel): void {
-  ctx.fillStyle = colours.band;
-  // A moment is a thin line.
-  for (const { from, to } of bands)
+  for (const { from, to, colour } of bands) {
+    ctx.fillStyle = colour ?? colours.band;
+    ctx.globalAlpha = colour ? 0.2 : 1;
+    // A moment is a thin line.
     ctx.fillRect(x(from), area.top, Math.max(1.5, x(to) - x(from)), area.bottom - area.top);
+  }
+  ctx.globalAlpha = 1;
 }
 
 /** A line over each interval, with an arrow where it leaves the panel, or one shaded area. */
@@ -164,7 +176,9 @@ function drawIntervals(
   { points, intervals = [], look, shaded, kind }: Curve,
 ): void {
   ctx.beginPath();
-  const known = points.flatMap((point, index) => ({ ...point, across: intervals[index]?.x, up: intervals[index]?.y }));
+  const known = points.flatMap((point, index) =>
+    Number.isNaN(point.y) ? [] : { ...point, across: intervals[index]?.x, up: intervals[index]?.y },
+  );
   if (shaded) {
     const upright = known.flatMap(({ x: at, up }, index) => {
       const until = kind === "steps" ? known[index + 1]?.x : undefined;

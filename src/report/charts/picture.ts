@@ -36,6 +36,8 @@ export interface Panel {
   readonly y: ChartAxis;
   /** Later ones lie on top of earlier ones. */
   readonly curves: readonly Curve[];
+  /** Only in the CSV. */
+  readonly undrawn?: readonly Curve[];
   readonly bands?: readonly Band[];
   readonly marks?: readonly Mark[];
   readonly labels?: readonly PointLabel[];
@@ -60,7 +62,7 @@ export interface ChartAxis {
   readonly max?: number;
   /** What its numbers count; by default a unit that suits the values. */
   readonly unit?: { readonly name: string; readonly size: number };
-  /** The user's words. `title` still names the column of the CSV. */
+  /** Shown instead of `title`, which still names the column of the CSV. */
   readonly ownTitle?: string;
   /** Instead of round numbers. A label of several lines is a list. Categories have a `name`. */
   readonly ticks?: readonly {
@@ -99,6 +101,10 @@ export interface Curve {
   readonly label: string;
   /** In the CSV and in `charts`, where that is not the label. */
   readonly name?: string;
+  /** How its label and name end in this figure only. `charts` also finds it without that. */
+  readonly suffix?: string;
+  /** One of too many: it is drawn only if `order` names it. */
+  readonly isSpare?: boolean;
   readonly points: readonly Point[];
   /** Applies to all its points. */
   readonly caveat?: string;
@@ -131,6 +137,7 @@ export interface Band {
   readonly to: number;
   /** "" for none. */
   readonly label: string;
+  readonly colour?: string;
 }
 
 /** A place on the x axis with a text above it: a line across the panel, or a cross where something is missing. */

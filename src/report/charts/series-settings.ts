@@ -1,7 +1,8 @@
 import type { FigureSettings } from "../../scenario/charts.ts";
 import { visibleLine } from "../safe-text.ts";
 import { hollowEntry } from "./legend.ts";
-import type { Curve, Panel, Picture, Point } from "./picture.ts";
+import type { Band, Curve, Panel, Picture, Point } from "./picture.ts";
+import { categoryLooks } from "./style.ts";
 
 type Names = readonly (string | undefined)[];
 
@@ -31,6 +32,10 @@ class SeriesStyle {
     return this.#settings.hide?.some((name) => this.#means(name, names)) ?? false;
   }
 
+  isOrdered(...names: Names): boolean {
+    return this.#settings.order?.some((name) => this.#means(name, names)) ?? false;
+  }
+
   /** Those that are not hidden, in the user's order. */
   arranged<Item>(items: readonly Item[], namesOf: (item: Item) => Names): Item[] {
     const { order = [] } = this.#settings;
@@ -46,6 +51,32 @@ class SeriesStyle {
 function isAmong(name: unknown, names: Names): boolean {
   return names.some((other) => other && keyOf(other) === keyOf(name));
 }
+
+function namesOf(curve: Curve): Names {
+  return [curve.label, curve.name, ...namesWithoutSuffix(curve)];
+}
+
+function namesWithoutSuffix({ label, name, suffix }: Curve): Names {
+  return suffix ? [label, name].map((text) => text?.slice(0, -suffix.length)) : [];
+}
+
+/** Where there are too many curves to draw, `order` chooses among them. */
+function chosenCurves({ curves }: Panel, style: SeriesStyle): Curve[] {
+  const all = style.arranged(curves, namesOf);
+  const count = all.filter((curve) => style.isOrdered(...namesOf(curve))).length;
+  if (count === 0 || !curves.some(({ isSpare }) => isSpare)) return all;
+  const looks = categoryLooks(count);
+  return all.map((curve, index) => ({ ...curve, look: looks[index] ?? curve.look, isSpare: index >= count }));
+}
+
+/** Any fault also goes by the name `fault`. */
+function styledBand(band: Band, style: SeriesStyle): Band {
+  const colour = style.colour(band.label) ?? style.colour(...anyFault);
+  const label = band.label && (style.label(band.label) ?? style.label(...anyFault) ?? band.label);
+  return { ...band, label, ...(colour && { colour }) };
+}
+
+const anyFault = ["fault", "faults"];
 
 /** The picture with the user's labels, colours and order, for its curves and for the categories on its axis. */
 export function withSeriesSettings(picture: Picture, settings: FigureSettings): Picture {
@@ -64,22 +95,21 @@ export function withSeriesSettings(picture: Picture, settings: FigureSettings): 
     };
   };
   const curveOf = (curve: Curve): Curve => {
-    const [label, colour] = [
-      style.label(curve.label, curve.isGuide ? undefined : curve.name),
-      style.colour(curve.label, curve.name),
-    ];
+    const stem = style.label(...namesWithoutSuffix(curve));
+    const label = style.label(curve.label, curve.isGuide ? undefined : curve.name) ?? (stem && stem + curve.suffix);
+    const colour = style.colour(...namesOf(curve));
     return {
       ...restyled(curve),
       points: curve.points.map(pointOf),
       ...(style.isHidden("bands") && { intervals: [] }),
       ...(label !== undefined && { label, name: label || (curve.name ?? curve.label) }),
-      ...(colour && (curve.area ? { area: colour } : { look: { ...curve.look, colour } })),
+      ...(colour && { look: { ...curve.look, colour }, ...(curve.area && { area: colour }) }),
     };
   };
   const panels = picture.panels.map((panel) => {
-    const curves = style.arranged(panel.curves, ({ label, name }) => [label, name]).map(curveOf);
+    const curves = chosenCurves(panel, style).map(curveOf);
     const labels = (panel.labels ?? []).filter(({ text }) => !style.isHidden(text));
-    const bands = (panel.bands ?? []).filter(({ label }) => !style.isHidden("faults", label));
+    const bands = (panel.bands ?? []).filter(({ label }) => !style.isHidden(...anyFault, label));
     return withCategories(
       {
         ...panel,
@@ -87,7 +117,7 @@ export function withSeriesSettings(picture: Picture, settings: FigureSettings): 
         title: style.label(panel.title) ?? panel.title ?? "",
         labels: labels.map((label) => ({ ...label, text: style.label(label.text) ?? label.text })),
         ...(style.isHidden("marks") && { marks: [] }),
-        bands: bands.map((band) => ({ ...band, label: style.label(band.label) ?? band.label })),
+        bands: bands.map((band) => styledBand(band, style)),
       },
       style,
     );
@@ -150,7 +180,8 @@ export function unknownSeries(
   ];
   const known = [
     ...listed,
-    ...curves.map(({ name }) => name),
+    ...curves.flatMap(namesOf),
+    ...(panels.some(({ bands }) => bands?.length) ? anyFault : []),
     ...panels.flatMap(({ title, bands = [] }) => [title, ...bands.map(({ label }) => label)]),
     ...pictures.map(({ legendTitle }) => legendTitle),
   ];

@@ -1,6 +1,6 @@
 import { type ChartSettings, chosenFigures, type FigureSettings } from "../../scenario/charts.ts";
 import { withAxisSettings } from "./axis-settings.ts";
-import { hasPoints, withSinglePanels } from "./figures.ts";
+import { hasPoints, withoutSpares, withSinglePanels } from "./figures.ts";
 import type { Picture } from "./picture.ts";
 import { unknownSeries, withSeriesSettings } from "./series-settings.ts";
 
@@ -28,9 +28,11 @@ export function withSettings(
   // The panels of a sweep's optional figures would be hundreds.
   const minor = all.filter(({ isOptional, panels }) => isOptional && panels.length > 1).flatMap(({ panels }) => panels);
   const listed = names.filter((name) => !minor.some((panel) => panel.name === name));
+  const hintFor = (name: string) =>
+    name.includes(",") ? `a list needs brackets, as in "[${name}]"` : `the figures are ${listed.join(", ")}`;
   for (const [field, given] of Object.entries({ figures: [...own.keys()], titles: Object.keys(settings.titles ?? {}) }))
     for (const name of given.filter((name) => !names.includes(name)))
-      warn(`charts.${field}: no figure here is named ${JSON.stringify(name)}; the figures are ${listed.join(", ")}`);
+      warn(`charts.${field}: no figure here is named ${JSON.stringify(name)}; ${hintFor(name)}`);
   for (const problem of unknownSeries(all, settings)) warn(`charts.${problem}`);
   const chosen = [...own.keys()].flatMap((name) => all.filter(({ file }) => file === name));
   const files = chosen.length > 0 ? chosen : defaultFigures(all, settings);
@@ -69,10 +71,10 @@ function styledFigure(picture: Picture, common: ChartSettings, own: FigureSettin
     ...(own.hide && { hide: [...(common.hide ?? []), ...own.hide] }),
   };
   for (const problem of unknownSeries([picture], own, merged.labels)) warn(`${path}.${problem}`);
-  let restyled = withSeriesSettings(picture, merged);
+  let restyled = withoutSpares(withSeriesSettings(picture, merged));
   if (merged.hide && !restyled.panels.some(hasPoints)) {
     warn(`${path}: "hide" leaves no data, and is ignored`);
-    restyled = withSeriesSettings(picture, { ...merged, hide: [] });
+    restyled = withoutSpares(withSeriesSettings(picture, { ...merged, hide: [] }));
   }
   const panels = restyled.panels.map((panel) =>
     (["x", "y"] as const).reduce(

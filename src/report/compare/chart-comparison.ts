@@ -60,19 +60,20 @@ export function trafficPictures(
   );
 }
 
-interface LabelledReport extends Pick<Curve, "label" | "name"> {
+interface LabelledReport extends Pick<Curve, "label" | "name" | "caveat"> {
   readonly report: Report;
 }
 
-interface Side extends Pick<Curve, "label" | "name" | "look"> {
+interface Side extends Pick<Curve, "label" | "name" | "look" | "caveat"> {
   readonly runs: readonly Measurements[];
 }
 
 function sidesOf(reports: readonly LabelledReport[]): Side[] {
   const looks = categoryLooks(reports.length);
-  return reports.map(({ label, name = label, report }, index) => ({
+  return reports.map(({ label, name = label, caveat, report }, index) => ({
     label,
     name,
+    ...(caveat && { caveat }),
     runs: measurementsOf(report),
     look: looks[index] as Look,
   }));
@@ -143,24 +144,33 @@ const allParts: readonly { readonly name: string; readonly of: (bytes: Measureme
   { name: "stamps", of: ({ byComponent }) => byComponent.stamps },
   { name: "identity", of: ({ byComponent }) => byComponent.identity },
   { name: "envelope", of: ({ byComponent }) => byComponent.envelope },
-  { name: "transport", of: ({ wire }) => wire.total - wire.protobuf },
+  { name: "transport", of: ({ wire }) => wire.total - wire.protobuf - wire.compression },
 ];
+
+/** Payload that never reached the wire. With these, which are negative, the bars add up to the wire bytes. */
+const deductions: typeof allParts = [
+  { name: "compression", of: ({ wire }) => wire.compression },
+  { name: "unsent", of: ({ wire, total }) => wire.protobuf - total },
+];
+
+/** Opacities that tell neighbouring bars apart in a print without colour. */
+const barShades = ["ff", "50", "a0", "18"];
 
 function componentPanel(sides: readonly Side[], span: string): Panel {
   // Protocols with parts of their own have neither stamps nor identity.
   const hasOwnParts = sides.every(({ runs }) => !runs.some(isCockroachRun));
   const isOpaque = sides.some(({ runs }) => runs.some(({ protocol }) => protocol?.isOpaque));
-  const parts: typeof allParts = isOpaque
+  const sent: typeof allParts = isOpaque
     ? [{ name: "payload", of: ({ total }) => total }, ...allParts.slice(-1)]
     : allParts.filter(({ name }) => !hasOwnParts || (name !== "stamps" && name !== "identity"));
+  const all = sides.flatMap(({ runs }) => runs);
+  const parts = [...sent, ...deductions.filter(({ of }) => all.some(({ bytes }) => of(bytes) !== 0))];
   const bars = sides.map(({ runs, ...side }, index): Curve => {
     const mean = (of: (typeof parts)[number]["of"]) => meanBy(runs, ({ bytes }) => of(bytes));
-    // Every other bar is pale, for a print without colour.
-    const fill = index % 2 === 1 && { area: `${side.look.colour}55` };
     return {
       ...side,
-      ...fill,
-      points: parts.map(({ of }, x) => ({ x, y: Math.max(0, mean(of)) })),
+      area: side.look.colour + barShades[index % barShades.length],
+      points: parts.map(({ of }, x) => ({ x, y: mean(of) })),
       kind: "bars",
       width: 1,
     };

@@ -4,6 +4,7 @@ import {
   bytesPanel,
   type ConvergenceSeries,
   type DrawnSeries,
+  detectionPanel,
   hasSlowTail,
   sharePanel,
   tailPanel,
@@ -21,10 +22,11 @@ export interface ConvergenceOptions {
 export function convergencePictures(all: readonly ConvergenceSeries[], options: ConvergenceOptions): Picture[] {
   const { faults: _, notes, ...words } = options;
   const singles = curvePictures(all, options);
-  const panels = singles
+  const shown = all.filter(({ isSpare }) => !isSpare);
+  const panels = (shown.length < all.length ? curvePictures(shown, options) : singles)
     .filter(({ isOffPage }) => !isOffPage)
     .flatMap(({ file, panels }) => panels.map((panel) => ({ ...panel, name: file, title: file })))
-    .map((panel) => (panel.name === "dissemination" ? withBounds(panel, drawn(all)) : panel));
+    .map((panel) => (panel.name === "dissemination" ? withBounds(panel, drawn(shown)) : panel));
   if (panels.length === 0) return [];
   const means = panels.some(({ name }) => name === "tail") ? "tail and bytes" : "bytes";
   const overview = {
@@ -53,7 +55,7 @@ export function curvePictures(all: readonly ConvergenceSeries[], options: Conver
       key: median,
     },
     { file: "tail", title: "the slowest deliveries", panel: tailPanel(series), key: "mean of the seeds" },
-    { file: "detection", title: "failure detection", panel: sharePanel(series, "detection"), key: median },
+    { file: "detection", title: "failure detection", panel: detectionPanel(series), key: median },
     {
       file: "membership",
       title: "membership known over time",

@@ -14,7 +14,10 @@ import { type ComparedReport, levelName } from "./sides.ts";
 
 /** All figures of a comparison. */
 export function comparisonPictures(compared: ComparedReports): Picture[] {
-  const sides = compared.table.sides.map((side) => ({ ...side, ...seriesNames(side) }));
+  const sides = compared.table.sides.map((side) => {
+    const caveat = lossLabel(lossOf(compared.table.standing, side.side));
+    return { ...side, ...seriesNames(side), ...(caveat && { caveat }) };
+  });
   const words = { heading: visibleLine(comparisonName(compared), 80), notes: [formatConditions(compared.table)] };
   const [a, b] = sides;
   return [

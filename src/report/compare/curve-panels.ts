@@ -4,7 +4,7 @@ import { median } from "../../measure/statistics.ts";
 import type { Band, ChartAxis, Curve, Look, Panel } from "../charts/picture.ts";
 
 /** One scenario, or one point of a sweep. */
-export interface ConvergenceSeries extends Pick<Curve, "label" | "name"> {
+export interface ConvergenceSeries extends Pick<Curve, "label" | "name" | "suffix" | "isSpare"> {
   /** One for each seed. */
   readonly runs: readonly ConvergenceCurves[];
   /** Its own lower bound of the time to reach every node; null for none. */
@@ -36,21 +36,40 @@ export function sharePanel(
     y: { title: titles[name].y, quantity: "share", to: 1 },
     curves: curvesOf(series, name, (runs, one) => ({
       ...overSeeds(runs, "steps", (values) => median(values) ?? 0),
-      until: one.isCutShort ? 0 : name === "membership" ? endOf([one]) : Number.MAX_SAFE_INTEGER,
+      until: one.isCutShort ? 0 : name === "membership" ? endOf([one]) : knownUntil(one, name),
     })),
     bands: faults.filter(({ from }) => from < x.to),
   };
 }
 
+/** A complete curve stays so. Of any other, nothing is known beyond the end of its observation. */
+function knownUntil({ runs }: DrawnSeries, name: "dissemination" | "detection"): number {
+  const open = runs.filter((run) => (run[name]?.at(-1)?.[1] ?? 1) < 1);
+  return open.length === 0 ? Number.MAX_SAFE_INTEGER : Math.max(...open.map(({ observed }) => observed?.[name] ?? 0));
+}
+
+/** Says what noticing means: on the axis or, where the series differ in it, in the legend. */
+export function detectionPanel(all: readonly DrawnSeries[]): Panel {
+  const series = all.filter(({ runs }) => runs.some(({ detection }) => detection?.length));
+  const disconnects = ({ runs }: DrawnSeries) => runs.some(({ countsDisconnections }) => countsDisconnections);
+  if (new Set(series.map(disconnects)).size > 1) {
+    const named = all.map((one) => ({ ...one, suffix: disconnects(one) ? " (disconnected)" : " (declared dead)" }));
+    return sharePanel(named, "detection");
+  }
+  const panel = sharePanel(all, "detection");
+  const ownTitle = series.some(disconnects) ? "peers that disconnected" : "nodes that declared it dead";
+  return { ...panel, y: { ...panel.y, ownTitle } };
+}
+
 /** The complementary CDF of the delivery times. A median of the seeds would hide a tail that only some of them have. */
 export function tailPanel(series: readonly DrawnSeries[]): Panel {
-  const curves = curvesOf(series, "tail", (runs, { isCutShort }) => {
+  const curves = curvesOf(series, "tail", (runs, one) => {
     const { points, kind } = overSeeds(
       runs.map((run) => [[0, 1], ...run]),
       "steps",
       mean,
     );
-    return { points, kind, until: isCutShort || points.at(-1)?.y === 0 ? 0 : Number.MAX_SAFE_INTEGER };
+    return { points, kind, until: one.isCutShort || points.at(-1)?.y === 0 ? 0 : knownUntil(one, "dissemination") };
   });
   const least = Math.min(0.02, ...curves.map(({ points }) => points.findLast(({ y }) => y > 0)?.y ?? 1));
   return {
@@ -90,16 +109,24 @@ function endOf(series: readonly DrawnSeries[]): number {
 
 function curvesOf(
   series: readonly DrawnSeries[],
-  curve: keyof ConvergenceCurves,
+  curve: keyof typeof titles | "tail" | "wire" | "bytes",
   draw: (runs: readonly Steps[], one: DrawnSeries) => Omit<Curve, "label" | "look">,
 ): Curve[] {
   return series.flatMap((one) => {
-    const { label, name, loss } = one;
+    const { label, name, loss, suffix = "", isSpare } = one;
     const runs = one.runs.map((run) => run[curve] ?? []).filter(({ length }) => length > 0);
     const look = series.length > 1 || loss ? one.look : { colour: one.look.colour };
     return runs.length === 0
       ? []
-      : { label, look, ...(name && { name }), ...(loss && { caveat: loss }), ...draw(runs, one) };
+      : {
+          label: label + suffix,
+          look,
+          ...(name && { name: name + suffix }),
+          ...(suffix && { suffix }),
+          ...(isSpare && { isSpare }),
+          ...(loss && { caveat: loss }),
+          ...draw(runs, one),
+        };
   });
 }
 
@@ -118,8 +145,12 @@ function shareTimeAxis(
     return curve.find(([time, share]) => time > 0 && share >= part * highest)?.[0] ?? [];
   };
   const least = (part: number) => Math.min(...curves.flatMap((curve) => timeAt(curve, part)));
-  // A curve that never moves stays where it is for the whole run.
-  const end = Math.max(0, ...curves.map((curve) => curve.at(-1)?.[0] ?? 0)) || endOf(series);
+  const observed = series.flatMap(({ runs }) =>
+    runs.map((run) => (name === "membership" ? 0 : (run.observed?.[name] ?? 0))),
+  );
+  // A curve that never moves stays where it is for as long as it was observed.
+  const end =
+    Math.max(0, ...curves.map((curve) => curve.at(-1)?.[0] ?? 0)) || Math.max(0, ...observed) || endOf(series);
   const axis = { title: titles[name].x, quantity: "ns" } as const;
   return end > 20 * least(0.5) && faults.every(({ from }) => from > end)
     ? { ...axis, logarithmic: true, min: least(0.05) / 2, to: 1.5 * end }

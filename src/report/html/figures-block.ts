@@ -20,7 +20,7 @@ const [start, end] = ["<!--figures-->", "<!--/figures-->"];
 /** A page's figures with their data, in one piece that `view` can replace. */
 export function figuresBlock({ figures = [], pictures }: PageFigures): Markup {
   const shown = figures
-    .map((figure) => ({ ...figure, panels: figure.panels.filter(hasPoints) }))
+    .map((figure) => ({ ...figure, panels: figure.panels.filter(hasPoints).map(({ undrawn: _, ...panel }) => panel) }))
     .filter(({ panels }) => panels.length > 0);
   const stills = pictures.map(
     ({ title, png }) =>

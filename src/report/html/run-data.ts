@@ -9,6 +9,8 @@ export interface RunData {
   readonly name: string;
   readonly seed: number;
   readonly endTime: Time;
+  /** Until when deliveries were followed, which may be after the end. */
+  readonly closedAt: Time;
   readonly membershipTime: Time | null;
   readonly membershipChanges: readonly { readonly time: Time; readonly complete: boolean }[];
   /** The report's own series, so that the page shows the numbers of series.csv. */
@@ -34,6 +36,7 @@ export function packRunData(name: string, { seed, measurements }: ReportedRun, r
     name,
     seed,
     endTime,
+    closedAt: measurements.dissemination.account?.closedAt ?? endTime,
     membershipTime: membership.time,
     membershipChanges: membership.changes,
     membership: membership.series,

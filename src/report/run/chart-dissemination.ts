@@ -36,7 +36,7 @@ export function disseminationPicture(report: Report): Picture | null {
           runs.map((run) => arrivalCurve(run, x)),
           "deliveries",
           arrived,
-        ).map((curve) => ({ ...curve, until: Number.MAX_SAFE_INTEGER })),
+        ).map((curve, index) => ({ ...curve, until: knownUntil(runs[index] ? [runs[index]] : runs) })),
         marks: [0.5, 0.99].flatMap((share) =>
           markAt(
             runs.map((run) => arrivalTime(run, share)),
@@ -66,10 +66,16 @@ function arrivalTime({ dissemination: { cdf } }: Measurements, share: number): n
 /**
  * From one end of the axis to the other: a logarithmic one has no place for 0, where arrivals are drawn at its edge.
  */
-export function arrivalCurve(
-  { dissemination: { cdf } }: Measurements,
-  { from, to }: ReturnType<typeof delayAxis>,
-): Point[] {
-  const points = cdf.map(({ time, share }) => ({ x: Math.max(from, time), y: share }));
-  return [{ x: from, y: 0 }, ...points, { x: to, y: points.at(-1)?.y ?? 0 }];
+export function arrivalCurve(run: Measurements, { from, to }: ReturnType<typeof delayAxis>): Point[] {
+  const points = run.dissemination.cdf.map(({ time, share }) => ({ x: Math.max(from, time), y: share }));
+  return [{ x: from, y: 0 }, ...points, { x: Math.min(to, knownUntil([run])), y: points.at(-1)?.y ?? 0 }];
+}
+
+/** A complete curve stays so. Any other ends at the age up to which a missing update was followed. */
+function knownUntil(runs: readonly Measurements[]): number {
+  const ends = runs.flatMap(({ dissemination: { cdf, t100 } }) => {
+    const { time = 0, share = 1 } = cdf.at(-1) ?? {};
+    return share < 1 ? Math.max(time, t100.max ?? 0) : [];
+  });
+  return ends.length === 0 ? Number.MAX_SAFE_INTEGER : Math.max(...ends);
 }

@@ -16,18 +16,24 @@ export function hopsPicture(report: Report): Picture | null {
   const points = hops.map((count, x) => ({ x, y: count / arrivals }));
   const title = "hops per delivery";
   const together = lists.length > 1 ? ` in ${lists.length} seeds together` : "";
+  const later = sumBy(measurementsOf(report), ({ dissemination }) => dissemination.account?.afterEnd ?? 0);
+  const omitted = later > 0 ? `, without ${formatCount(later)} after the end of the run` : "";
   return {
     file: "hops",
     title,
     heading: headingOf(report, title),
-    notes: [runConditions(report), `${formatCount(arrivals)} deliveries${together}`],
+    notes: [runConditions(report), `${formatCount(arrivals)} deliveries${together}${omitted}`],
     panels: [
       {
         x: namesAxis(
           "hops",
           points.map(({ x, y }) => (length > 10 ? `${x}` : [`${x}`, formatPercent(y)])),
         ),
-        y: { title: "share of deliveries", quantity: "share" },
+        y: {
+          title: "share of deliveries",
+          quantity: "share",
+          ...(later > 0 && { ownTitle: "deliveries within the run" }),
+        },
         curves: [
           { label: "", name: report.scenario.name, points, kind: "bars", look: { colour: colours.first }, width: 0 },
         ],

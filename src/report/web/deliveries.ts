@@ -20,7 +20,7 @@ export function deliveryTimes(
   const found = new Map<Version, Time[]>();
   for (const version of run.versionsOf(key).toReversed()) {
     if (run.header.thinned.versions > 1) heldFrom.clear();
-    for (const { node, time } of run.arrivalsOf(version))
+    for (const { node, time } of run.arrivalsOf(version, data.header.closedAt))
       heldFrom.set(node, Math.min(time, heldFrom.get(node) ?? time));
     if (!wanted.has(version)) continue;
     const times: Time[] = [];

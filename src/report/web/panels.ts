@@ -178,6 +178,7 @@ function connectionSeries({ run }: ReportedModel) {
 
 function disseminationSeries(model: ReportedModel, index: number, runs: number): Series[] {
   const { name } = model;
+  const caveat = "never reached 99 % (time observed)";
   let found: ReturnType<typeof spreadPoints> | undefined;
   const points = () => {
     found ??= spreadPoints(model);
@@ -186,8 +187,9 @@ function disseminationSeries(model: ReportedModel, index: number, runs: number):
   return [
     { label: runs === 1 ? "time to 99 %" : name, colour: index, points: () => points().reached },
     {
-      label: runs === 1 ? "never reached 99 % (age at end of run)" : `${name}, never`,
+      label: runs === 1 ? caveat : `${name}, never`,
       colour: index + runs,
+      caveat,
       points: () => points().missing,
     },
   ];
@@ -237,11 +239,12 @@ const maxPoints = 4000;
 
 /**
  * By time of publication: how long versions took until 99 % of the nodes had them or a newer one, as in
- * `dissemination.t99`; and the age at the end of the run of those that never got so far.
+ * `dissemination.t99`; and for how long those that never got so far were followed.
  */
 function spreadPoints(model: ReportedModel): { readonly reached: Points; readonly missing: Points } {
   const [{ run }, keys] = [model, measuredKeysOf(model)];
-  const { endTime, thinned } = run.header;
+  const { thinned } = run.header;
+  const { closedAt } = model.data.header;
   const versions = keys.flatMap((key) => run.versionsOf(key)).sort((a, b) => a.time - b.time);
   const every = Math.ceil(versions.length / maxPoints);
   const shown = new Set(versions.filter((_, index) => index % every === 0));
@@ -252,8 +255,8 @@ function spreadPoints(model: ReportedModel): { readonly reached: Points; readonl
   const reached = spreads.flatMap(({ time, took }) => (took === null || took === 0 ? [] : { time, value: took }));
   const slowest = reached.reduce((most, { value }) => Math.max(most, value), 0);
   // Younger ones may be under way, and in a thinned recording the version that overtook one may be left out.
-  const lost = spreads.filter(({ time, took }) => took === null && endTime - time > slowest && thinned.versions === 1);
-  return { reached: pointsOf(reached), missing: pointsOf(lost.map(({ time }) => ({ time, value: endTime - time }))) };
+  const lost = spreads.filter(({ time, took }) => took === null && closedAt - time > slowest && thinned.versions === 1);
+  return { reached: pointsOf(reached), missing: pointsOf(lost.map(({ time }) => ({ time, value: closedAt - time }))) };
 }
 
 function pointsOf(points: readonly { readonly time: Time; readonly value: number }[]): Points {

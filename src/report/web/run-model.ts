@@ -257,10 +257,10 @@ export class RunModel {
   }
 
   /** Without the copies that had expired when they came, which no node could read. */
-  arrivalsOf({ firstArrival, endArrival, time, expires }: Version): RecordedArrival[] {
+  arrivalsOf({ firstArrival, endArrival, time, expires }: Version, until = this.header.endTime): RecordedArrival[] {
     const arrivals: RecordedArrival[] = [];
     for (let i = firstArrival; i < endArrival; i++) arrivals.push(this.#arrival(i, time));
-    return arrivals.filter((arrival) => arrival.from === 0 || arrival.time < expires);
+    return arrivals.filter((arrival) => arrival.time <= until && (arrival.from === 0 || arrival.time < expires));
   }
 
   /** Whether a node still has at `time` what it took in at `arrival`: a restart empties its memory. */

@@ -11,6 +11,8 @@ export interface Series {
   /** Index into the theme's colours. */
   readonly colour: number;
   readonly isDashed?: boolean;
+  /** In a figure, its points are hollow ones of the series before it, for this reason. */
+  readonly caveat?: string;
 }
 
 export interface TimePanel {
@@ -39,11 +41,13 @@ export function replayPicture(
   span: { readonly from: Time; readonly to: Time },
 ): Picture {
   const looks = (look === "stacked" ? looksOf : categoryLooks)(series.length);
-  const curves = series.map(({ label, points: read }, index): Curve => {
+  const curves = series.map(({ points: read, caveat }, index): Curve => {
+    const { label, colour } = series[caveat ? index - 1 : index] as Series;
     const { times, values } = read();
     const points = Array.from(times, (x, at) => ({ x, y: values[at] ?? 0 }));
-    const own = looks[index] as Look;
-    if (look === "points") return { label, points, look: own, kind: "dots", radius: 2 };
+    const own = looks[colour] as Look;
+    if (look === "points")
+      return { label, points, look: own, kind: "dots", radius: 2, ...(caveat && { caveat, radius: 3.5 }) };
     const steps = { label, points, kind: "steps", look: { colour: own.colour, dash: own.dash ?? [] } } as const;
     return look === "stacked" ? { ...steps, stacked: true, area: own.colour, width: 0 } : steps;
   });

@@ -24,6 +24,8 @@ export const runDetails = {
       wire: curve.exactOptional(),
       tail: curve.exactOptional(),
       detection: curve.exactOptional(),
+      countsDisconnections: z.literal(true).exactOptional(),
+      observed: z.object({ dissemination: z.number(), detection: z.number() }).exactOptional(),
     })
     .exactOptional(),
   expected: z.record(z.string().max(64), expectedValue).exactOptional(),

@@ -1,8 +1,10 @@
 import { expect, test, vi } from "vitest";
-import { extentOf, namesAxis } from "../../../src/report/charts/axis.ts";
+import { extentOf, namesAxis, scaleOf } from "../../../src/report/charts/axis.ts";
 import { figureCsv } from "../../../src/report/charts/csv.ts";
 import { legendOf } from "../../../src/report/charts/legend.ts";
+import { layOut, panelConfig } from "../../../src/report/charts/panel.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
+import { replayPicture } from "../../../src/report/web/time-panel.ts";
 import { overridePath } from "../../../src/scenario/override-path.ts";
 
 const pictures = ["time", "bytes"].map((file) => ({ file, title: file, heading: file, notes: [], panels: [] }));
@@ -84,6 +86,7 @@ test.each([
   [{ x: { min: "1 s", max: "1 ms" } }, /holds no data/],
   [{ x: { max: "1 MiB" } }, /such as 200 ms/],
   [{ y: { scale: "log", min: 0 } }, /no place for 0/],
+  [{ x: { scale: "log", max: "500 ms" } }, /holds no data/],
   [{ order: ["rign"] }, /"rign"; the series are "ring", "5 %"/],
   [{ hide: ["ring", "5 %"] }, /leaves no data/],
 ])("%j gets a warning, and is ignored", (own, warning) => {
@@ -104,4 +107,63 @@ test.each([
   "charts|figures|tail|labels|0.5 %",
 ])("--set finds the steps %s", (steps) => {
   expect(overridePath(steps.replaceAll("|", "."))).toEqual(steps.split("|"));
+});
+
+test("a line leaves out time 0 on a log scale", () => {
+  const { data } = panelConfig(layOut({}, styled({ x: { scale: "log" } }), 480), 0);
+  expect(data.datasets[0].data.map(({ y }) => y)).toEqual([Number.NaN, 50]);
+});
+
+test("of too many curves, order chooses those to draw, and the CSV has all", () => {
+  const many = { ...panel, curves: [line("a", 1), { ...line("b", 1), isSpare: true }] };
+  for (const [own, label] of [
+    [{}, "a"],
+    [{ order: ["b"] }, "b"],
+  ]) {
+    const { curves, picture } = styled(own, many);
+    expect(curves).toMatchObject([{ label }]);
+    expect(figureCsv(picture).match(/^time,[ab],/gm)).toHaveLength(2);
+  }
+});
+
+test("a colour reaches a bar's outline and a fault, and any fault is named fault", () => {
+  const bars = { ...panel, curves: [{ ...line("a", 1), kind: "bars", area: "blue" }], bands: [{ label: "crash" }] };
+  expect(styled({ colours: { a: "red", crash: "teal" }, labels: { fault: "outage" } }, bars)).toMatchObject({
+    warnings: [],
+    curves: [{ area: "red", look: { colour: "red" } }],
+    bands: [{ label: "outage", colour: "teal" }],
+  });
+});
+
+test("a side's updates that never arrived are hollow, and follow its settings", () => {
+  const points = () => ({ times: [1], values: [1] });
+  const series = ["a", "b"].flatMap((label, colour) => [
+    { label, colour, points },
+    { label: "lost", colour: 2 + colour, points, caveat: "never" },
+  ]);
+  const [shown] = replayPicture({ series, look: "points", y: panel.y }, [], { from: 0, to: 2 }).panels;
+  const second = { label: "B", look: { colour: "#d55e00" } };
+  expect(styled({ hide: ["a"], labels: { b: "B" } }, shown).curves).toMatchObject([
+    second,
+    { ...second, caveat: "never" },
+  ]);
+});
+
+test("the legend explains crosses, and no hollow marker that is absent", () => {
+  const curves = [{ ...line("a"), points: [{ x: 1, y: Number.NaN, caveat: "less" }] }];
+  const entries = legendOf({ panels: [{ curves, marks: [{ kind: "cross" }] }] });
+  expect(entries.map(({ label }) => label)).toEqual(["a", "runs without a value"]);
+});
+
+test("a tick that would overprint its neighbour is left out", () => {
+  const axis = { ...panel.y, ticks: [0, 0.1, 1, 10].map((value) => ({ value, label: `${value} %` })) };
+  const [scale, built] = [scaleOf(axis, extentOf(axis, [0, 10]), false), { chart: { width: 480 } }];
+  scale.afterBuildTicks(built);
+  expect(built.ticks.map(({ value }) => scale.ticks.callback(value))).toEqual(["0 %", "1 %", "10 %"]);
+});
+
+test("names with commas between them get a hint", () => {
+  const warn = vi.fn();
+  withSettings(pictures, { figures: "time,bytes" }, warn);
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('"[time,bytes]"'));
 });

@@ -18,3 +18,16 @@ faults: [${fault}]`);
   expect(times.filter(Number.isFinite)).toHaveLength(1 + deliveries);
   expect(timeToReach(version, times, 1)).toBe(t100.censored ? null : 1000 * Math.round(t100.max / 1000));
 });
+
+test.for(["", ", every: 20 ms"])("the page counts deliveries after the end, but replays none%s", (every) => {
+  const { model: run, measurements } = recordedRun(`name: late
+duration: 4 s
+cluster: { nodes: 6, overlay: ring }
+network: { sites: { latency: 60 ms } }
+workload: [{ key: k, from: 1, at: 3990 ms, size: 64 B${every} }]`);
+  const { account, t100, keys } = measurements.dissemination;
+  const data = { header: { keys, closedAt: account.closedAt } };
+  const [[version, times]] = deliveryTimes({ run, data }, "k", new Set(run.versionsOf("k")));
+  expect([account.afterEnd, run.arrivalsOf(version).length]).toEqual([5, 1]);
+  expect(timeToReach(version, times, 1)).toBe(1000 * Math.round(t100.max / 1000));
+});

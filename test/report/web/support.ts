@@ -23,7 +23,7 @@ export function recordedRun(text = smallScenario, seed = 1) {
   const scenario = parseScenario({ file: "small.yaml", text, overrides: [], read: () => "" });
   const measured = measure(scenario);
   const recording = recorder(scenario, seed);
-  run(scenario, { seed, probes: [...measured.probes, recording] });
+  run(scenario, { seed, probes: [...measured.probes, recording, recording.afterEnd] });
   const bytes = recording.recording(measured.ages());
   const model = new RunModel(unpackColumns<RecordingHeader>(bytes));
   return { scenario, bytes, model, fingerprint: measured.fingerprint(), measurements: measured.measurements() };

@@ -52,7 +52,7 @@ describe("a metric against the parameters", () => {
   it("has a line for each level of the second axis, with means and intervals", { tags: "slow" }, () => {
     const statistics = sweepStatistics(byNodesAndVersion);
     const lines = linesOf(pictureOf(byNodesAndVersion, "membership.time"));
-    expect(lines.map(({ label }) => label)).toEqual(["v2.0 (linear)", "v2.1 (linear)", "v2.1, delta (linear)"]);
+    expect(lines.map(({ label }) => label)).toEqual(["v2.0", "v2.1", "v2.1, delta"]);
     for (const [step, { points, intervals }] of lines.entries()) {
       const over = statistics.points
         .filter(({ levels }) => levels[0] === step)

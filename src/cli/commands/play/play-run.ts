@@ -79,7 +79,7 @@ function runSeeds(scenario: Scenario, isLimited: boolean, onShare: (share: numbe
     const recorded = index === 0 ? [recorder(driver, seed)] : [];
     const { events } = run(driver, {
       seed,
-      probes: [...measured.probes, ...recorded],
+      probes: [...measured.probes, ...recorded.flatMap((probe) => [probe, probe.afterEnd])],
       onProgress(time, _, events) {
         if (isLimited && earlierEvents + events > unasked.events)
           throw new TooLarge(`over ${formatCount(unasked.events)} events`);

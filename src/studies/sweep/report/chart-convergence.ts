@@ -28,7 +28,8 @@ export function pointsPictures(analysis: SweepAnalysis): Picture[] {
     Math.max(2, count - leading.size),
   );
   const shown = [...leading, ...others].slice(0, count).sort((a, b) => a - b);
-  const series = shown.map((point) => {
+  const spare = finished.length > maxKept ? [] : finished.filter((point) => !shown.includes(point));
+  const series = [...shown, ...spare].map((point) => {
     const { levels, loss } = assertDefined(points[point]);
     const runs = sweep.runsOf(point);
     return {
@@ -37,10 +38,11 @@ export function pointsPictures(analysis: SweepAnalysis): Picture[] {
       runs: runs.flatMap(({ curves }) => curves ?? []),
       bound: meanValueOf(runs, metricNamed("bound.time")).value,
       loss: lossLabel(loss),
+      isSpare: spare.includes(point),
     };
   });
   const drawn = series.filter(({ runs }) => runs.length > 0);
-  const some = drawn.length < points.length ? `${drawn.length} points are drawn` : null;
+  const some = spare.length > 0 || drawn.length < points.length ? "selected points" : null;
   return convergencePictures(drawn, {
     heading: shortened(sweep.name, 60),
     notes: [[formatSize(analysis), some, formatIncomplete(analysis)].filter((note) => note !== null).join(" · ")],
@@ -55,3 +57,6 @@ export function pointsPictures(analysis: SweepAnalysis): Picture[] {
 
 /** Where points have to be left out anyway, fewer curves are easier to read. */
 const manyPoints = 8;
+
+/** With more points, storing the curves of all would take many megabytes. */
+const maxKept = 50;

@@ -22,11 +22,8 @@ import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf, limitCurves, limitsOn, reachingLimits } from "./chart-marks.ts";
 import { formatAbsent, shortened, sweepHeading, sweepNotes } from "./chart-words.ts";
 import { evenlyPicked } from "./grid.ts";
-import type { Growth } from "./growth.ts";
 import { formatLevel } from "./level-words.ts";
-import { sizeAxisOf } from "./size-axis.ts";
 import type { MetricStatistics, PointStatistics } from "./statistics.ts";
-import { formatTrend } from "./trend.ts";
 
 /**
  * A metric against the parameters of a grid: means with their confidence intervals along one axis, a line for each
@@ -58,10 +55,8 @@ export function linesPicture(statistics: SweepAnalysis, name: MetricName): Pictu
   );
   const lines = layout.lines === null ? 1 : layout.lines.axis.levels.length;
   const x = levelAxis(layout.along.axis, columns);
-  // Panels share one legend, so it can name the growth of only one.
-  const growths = allPanels.length === 1 && sizeAxisOf([layout.along.axis]) !== null ? fits : [];
   const drawn = panels.map((points): Panel => {
-    const { curves, bounds } = seriesOf(points, name, layout, isNear ? bound : null, growths);
+    const { curves, bounds } = seriesOf(points, name, layout, isNear ? bound : null);
     return {
       title: titleOf(points, layout.panels),
       x,
@@ -142,13 +137,7 @@ function shiftOf(along: Axis, index: number, count: number): number {
 }
 
 /** A curve for each level of the lines of a panel, and their bounds. */
-function seriesOf(
-  points: readonly PointStatistics[],
-  name: MetricName,
-  layout: ChartLayout,
-  bound: Metric | null,
-  growths: readonly Growth[],
-) {
+function seriesOf(points: readonly PointStatistics[], name: MetricName, layout: ChartLayout, bound: Metric | null) {
   const { along, lines } = layout;
   const groups = evenlyPicked(groupsBy(points, lines === null ? [] : [lines]), maxLines);
   const looks = (lines !== null && isNamed(lines.axis) ? categoryLooks : looksOf)(groups.length);
@@ -161,7 +150,7 @@ function seriesOf(
     }));
     return { places, look: looks[index] ?? { colour: colours.first } };
   });
-  const curves = placed.map((series) => curveOf(series, name, layout, growths));
+  const curves = placed.map((series) => curveOf(series, name, layout));
   const bounds = bound === null ? [] : boundCurves(placed, bound, along.axis);
   if (bounds.length <= 1) return { curves, bounds };
   // A bound of one series takes its colour, and is hidden with it.
@@ -182,19 +171,12 @@ interface Placed {
   readonly look: Curve["look"];
 }
 
-function curveOf(
-  { places, look }: Placed,
-  name: MetricName,
-  { along, lines, panels }: ChartLayout,
-  growths: readonly Growth[],
-): Curve {
-  const fit = growths.find(({ points }) => points[0] === places[0]?.point.point);
-  const growth = fit?.trend ? formatTrend(fit.trend, fit.law) : "";
+function curveOf({ places, look }: Placed, name: MetricName, { along, lines, panels }: ChartLayout): Curve {
   const isSmall = panels.length > 0;
   const label =
     lines === null ? "" : formatLevel(lines.axis.levels[places[0]?.point.levels[lines.index] ?? 0]?.label ?? "");
   return {
-    label: label && growth ? `${shortened(label, 40)} (${growth})` : shortened(label, 40) || growth,
+    label: shortened(label, 40),
     points: places.map(({ point, x }) => ({ x, y: meanAt(point, name) ?? Number.NaN, ...caveatOf(point, [name]) })),
     name: label || name,
     look,
