@@ -43,7 +43,7 @@ test("its commands for getting started, reading and accepting changes work", { t
   const answer = bash(folder, ask!);
   expect(answer.code).toBe(Number(/# exit code (\d)/.exec(ask!)![1]));
   expect(answer.out).toMatch(/^CHANGED +cold-start/m);
-  expect(answer.out).toContain("payload bytes: identity");
+  expect(answer.out).toContain("most in identity");
 
   writeFileSync(join(folder, "scenarios/cold-start.yaml"), tiny.replace("tiny", "cold-start"));
   expect(bash(folder, check!).code).toBe(1);

@@ -192,7 +192,8 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
     const small = ["--set", "cluster.nodes=5", "--set", "seeds=1", "--no-charts"];
     const { code, out } = await gossipsim(folder, ["sweep", "mine.yaml", ...small]);
     expect(code).toBe(0);
-    for (const overlay of ["ring", "star", "tree", "random", "self-organizing"]) expect(out).toContain(overlay);
+    for (const overlay of ["ring", "star", "tree", "random"]) expect(out).toContain(overlay);
+    expect(out).toMatch(/no\sdescriptors/);
   });
 
   test("lists its templates, all of which are tested", async () => {

@@ -58,7 +58,7 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
     expect(out).toMatch(/^tiny: 2 nodes, 5 seeds; .*\n\n +tiny +latency=2ms\n/);
-    expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
+    expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n(?:.*\n)* {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
     const [written = ""] = readdirSync(join(folder, "reports"));
     expect(written).toMatch(/^tiny-vs-\w/);
     expect(readdirSync(join(folder, "reports", written))).toEqual([

@@ -126,7 +126,7 @@ describe("check", { tags: "slow" }, () => {
     const folder = folderOf(text(memberlist));
     await gossipsim(folder, ["check", "five.yaml", "--update"]);
     const { out } = await gossipsim(folder, ["check", "five.yaml", "--set", "protocol.metaSize=200 B"]);
-    expect(out).toMatch(/payload bytes: envelope \+\S+ \w+ \(\w+ \+/);
+    expect(out).toMatch(/\+[\d.]+ %.*; most in envelope \(\w+\)/);
   });
 });
 

@@ -3,11 +3,11 @@ import { exactPercent } from "../../kernel/units.ts";
 import { type Attribution, attribute } from "../compare/attribution.ts";
 import { changeSize, comesOrGoes } from "../compare/change-words.ts";
 import type { Change } from "../compare/comparison.ts";
-import { mostSignificant, uncomparedFingerprints } from "../compare/comparison-text.ts";
+import { detailName, detailsOfPart, mostSignificant, uncomparedFingerprints } from "../compare/comparison-text.ts";
 import { formatDeliveryGap } from "../compare/delivery-gap.ts";
 import { meanValueOf } from "../compare/mean-value.ts";
 import { countOf, shortList } from "../format.ts";
-import { keysOf, type RecordedMetric } from "../run/record.ts";
+import type { RecordedMetric } from "../run/record.ts";
 import { rowLabel, withoutDetails } from "../scorecard/rows.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
@@ -90,8 +90,9 @@ function mainSource(sources: readonly Attribution[]): string[] {
   const overhead = sources.find(({ area }) => area === "wire")?.parts[0];
   if (Math.abs(overhead?.difference ?? 0) > Math.abs(payload?.total?.difference ?? 0))
     return ["most in transport overhead"];
-  const key = part === "bytes.infos" ? keysOf(payload?.keys[0]?.metric.name ?? "") : null;
-  return part === undefined ? [] : [`most in ${part.split(".").at(-1)}${key === null ? "" : ` (${key})`}`];
+  if (payload === undefined || part === undefined) return [];
+  const [detail] = detailsOfPart(payload, part);
+  return [`most in ${part.split(".").at(-1)}${detail === undefined ? "" : ` (${detailName(detail)})`}`];
 }
 
 function isCost({ unit }: RecordedMetric): boolean {

@@ -62,10 +62,11 @@ export function changeLines(changes: readonly Change[]): string[] {
 }
 
 /** `stamps -543 MiB, infos +1.2 KiB (node +1 KiB)`: in which parts, the one that moved most first. */
-export function formatAttribution({ area, parts, keys, ownParts = [] }: Attribution): string {
+export function formatAttribution(attribution: Attribution): string {
+  const { area, parts } = attribution;
   const most = parts.slice(0, maxParts).map((part) => {
     const name = area === "bytes" || area === "wire" ? part.metric.name.replace(/^\w+\./, "") : part.metric.name;
-    const of = formatDetails({ "bytes.infos": keys, "bytes.envelope": ownParts }[part.metric.name] ?? []);
+    const of = formatDetails(detailsOfPart(attribution, part.metric.name));
     return `${name} ${formatDifference(part)}${area === "bytes" || area === "wire" ? "" : relativeIn(part)}${of}`;
   });
   return `${areaNames[area]}: ${[...most, ...andMore(parts, maxParts)].join(", ")}`;
@@ -85,10 +86,17 @@ function relativeIn(change: Change): string {
   return relative === "" ? "" : ` (${relative})`;
 }
 
+export function detailsOfPart({ keys, ownParts }: Attribution, part: string): readonly Change[] {
+  return { "bytes.infos": keys, "bytes.envelope": ownParts }[part] ?? [];
+}
+
+export function detailName({ metric: { name } }: Change): string {
+  return keysOf(name) ?? name.replace("protocol.parts.", "");
+}
+
 function formatDetails(details: readonly Change[]): string {
   if (details.length === 0) return "";
-  const nameOf = ({ metric: { name } }: Change) => keysOf(name) ?? name.replace("protocol.parts.", "");
-  const most = details.slice(0, 3).map((change) => `${nameOf(change)} ${formatDifference(change)}`);
+  const most = details.slice(0, 3).map((change) => `${detailName(change)} ${formatDifference(change)}`);
   return ` (${most.join(", ")}${details.length > 3 ? ", …" : ""})`;
 }
 
