@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null]
+  connected: [1, 1, 1, 1, 1, 1, 1, 1]
   overlay.edges: [35, 37, 38, 31, 31, 32, 31, 42]
   overlay.diameter: [11, 13, 14, 13, 14, 19, 15, 10]
   overlay.degree.max: [5, 4, 4, 4, 3, 4, 4, 5]
@@ -244,4 +245,4 @@ runs:
   - { seed: 6, fingerprint: "725a5a04be28988a", events: 777780, marks: "HnlpLk1qZ-lUFKlHlxcBmtJyaJfCAHwFK199up1RgFkLgs7u0vo9GSK1UUvDXliiQDMnaolI1RmGeVG0SIPm_vZ69TCJj8QiqO6ZuRfACt1qM99mI8xlJXJKvvm2YSei2mqNkp96NPhWA7hbMKsJVCZLnPtOVB7O3zwzK1tLtzz6MO5s4qTW7QOY2UyJn-34vL2AZUEKhAb5upPVoKZ44OkSLF5HCFpj84Y4SwyQ7ZQhVVP8wVwU5z1phieiRV3Z9snlLKmO2lPYUBcAMPvyRxmvyTq7gsi_eU-x5bwZYVwSHymcJ16FnbThoLRP9vnmILx1BOartK3T50GXtS5EBYoltRIBTAzDzG2nn9e3vBnm2EDqazrszWnBboO8FwpGF1flqxCIMl279bS8fqd1GHUa_m7cIZk96nFFxQ6kRnOHCmcTsoskhq0J094_ZHSOlHvncAyegCHgexXe_QBMbGZUhzxeeilw3FS0ZUhVlmKCMpzVwT0V5KwiG9hpCWkvb3x2Vrd5qOzJGyhfIP-HAyi-xmwuR4zpu0GwEV75pualSMb-VbUajbhsnPOD24mO78JAg7s16aVwPEoQbrn81jTrXbFVjqEol" }
   - { seed: 7, fingerprint: "28854e1a89f9e34e", events: 866871, marks: "EqTPOA_CWDGgNF_a4ojO9-JVUs8leXHcHfB2G8hQuCzfRe9zgifn1ZReA7F_TFgzWO0cb-pnJ2X8KsQ5-eT-eRGccksYJvs5ILs0PWn7Kdu41zdx90vmtDiGDVaAq01-gGfUS5pw4JW7Rrny3_WzlWbSTvEKNcUzRsnueOi1qnD-b902lpEjhuq7LnDSM3swJevunbr1bFk_CVFSfpIwvIvlUMH2lIHyE4wkUZ5VobdsYgzF98-mgmAJ4fdNfp8Zll4ivlWvvY-yEfDzdQINaUYZU7zfJnTEaqJdws-ZEA1R1_Se0ESvXzjnHx-UHuqG9mlAko7i6pOy6LKCAJIiyItdUHqWd3kyBaqxcz0bXyn3IgxJ47KfRhUr3DA3wk14ImNlsNMfalsmvDIW8PXPF0gbgCaODuCTO7qNa_zcMIs3GvZweXkTTGTpvLqq4tF1Qi20t8vrXyREwRUjKuQbgnlnkraxbqaX1Acs5aJL5I6-6wkERf6QshyIHX7Fx9yNbHtCz6A68dCQ6irha1rp5JFBNRz9_lVriQ8j2lbQwRHRcuU7XVu6FzAAElzqcPL2Q5FBJJrxd1ZKKsdCchzZG-NmZ2YM9yoxG3fea4U" }
   - { seed: 8, fingerprint: "3ca53b3b9190f828", events: 1716243, marks: "PkL_PJ4amVHcZDljXK-Ov3Q87Ju6Z3_5y6kTM2igiX1FDoSct-pkBkovIS6pFv1N2-xyKj_l4IJXIQ_XnYy6Of66cufAYMHK95ucRh4HPf-15f5gIcdCcYYVzw3RoGZZF4oeWjHjBiZwLqJJV0_OHbuFnq0kvC_PzEaporQfh88XYKO2cDCm_utvTq0GT5N45RGORjzofTEXLaI6JH3Omkhs8RxIu3NreaDDTtncptoL-plagrFX-Yb8Wq2zzjeN1Zf-5gHpg9n2NDJpDMV02_mC9LNnDJbfaIf3FPQQ0Etu8rKGBAg3JP6LC-VYTIBpnOHlomAGXsShR5qiq_EBw2jN37Ek_wQjb_pjyKjZKHzmnnt2gX_5KlrpG0yhcbX_js-7YUyz4lV6502nfb0DMh6TYShoRzs0xn44bX_V_rzCthKeiUezX0eInlEvOXQW1L578B7-pELvrNvpppglcvL2Glsco2E1YiC1ILNxOiJCjkpNVqF2ZySAH2oxD5efH3_9G2pYn76x_SS6V9-bND7-QwXAGrtw1r4CzRxkzeiotSB7E8bCzI6AVIb34nVLTsQhLnW3ArcAqSmkdkebib03mrGQAORR0t-MA4jerB_lRWlVNBqA011a1RntSH0Mcb-II7sT" }
-digest: "d1299cd9"
+digest: "7ba7861e"

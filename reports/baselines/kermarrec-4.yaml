@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  connected: [1, 1, 1, 1]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">4460.114864864865", ">4561.3378378378375", ">4696.324324324324", ">4730.0675675675675"]
   bound.stretch.p50: [">5000", ">5000", ">5000", ">5000"]
@@ -162,4 +163,4 @@ runs:
   - { seed: 2, fingerprint: "e58f43c2b3a73608", events: 279818, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZBVGapgxi8hJTtPl7RHFVH38LvljCafkIyJZ7pvxCbHSttbQ_Qh-GzuK_hTj7ptrFm9mDHAqpYdVPjUeIsCFUA8oJxqlUydA7LprD-qudveR2v_oeEMHxZdZ4b8ZNWu9EObawOlgNkrDxiD65wW0qdVzaTEpCFjbfiTTt-0805ajBzAAyoaq24YFfZ8Yss3jXb1v4hadIMdWoud5cl0XHogt-4Pq0aKgzkM0BpyGIH-g6USe7SSU-eiCiNMC117_XSYCP0" }
   - { seed: 3, fingerprint: "22c2b4a5cb14fc89", events: 279935, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZAozVDfPPEumxVLVe-f0RpDoSdBImNIKfmarLLZLQORYk5H81ciBnPTuj7BcoZgD-AsfMYaEDQbcolapC_s5Is3bJZQFkAaxHHIeaoqU0XA1rx0r7aWUByn2dzxYyfFadC-1RK3mPErTje-9FOX9oBeG0ZkmEHvtKVZfQ1-RCm91tqFZDPbs92Rsh1NegOb-8WLMOYuvbniOXRjhmgTSCAuLvpG6GwTseTJlfNE2L0OyzampWDMDc3fXfF1FDgVLCVRlSr" }
   - { seed: 4, fingerprint: "3a085c6437c2a694", events: 279792, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZX5lxTIEEYeMsIY6lBMZOQnu2BELPLUZWATajufE07x_mKMnBZ7MzsfPaXliGiMV6bI3jkym1a1Vp3PnXQuPYeDOkhab6q1BJStGik_Dy0nesj2M1Ukz8oGH42cvBTi8fokVEye8SVpmHZBlqn6qUpmnm7Z9KSjYQ-U5VHPtaufAWJQ6bVtIR_nxO2oudsI6mwW_Ya1IR7QmZypfbWTBdmuHJ9lk1quYnnXxlH8wePwSMJAkYXKASZ2K_doERS4bu06kxF" }
-digest: "59f0acfa"
+digest: "29109f9d"

@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  connected: [1, 1, 1, 1]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">3177.587837837838", ">3211.2702702702704", ">3312.5472972972975", ">3346.3513513513512"]
   bound.stretch.p50: [">5000", ">5000", ">5000", ">5000"]
@@ -162,4 +163,4 @@ runs:
   - { seed: 2, fingerprint: "609b2f0703d99aeb", events: 348213, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1fJLRDLT4wATJmeknZX6vglP6sqLnGle6EMox4ggy4E7PS-OEV78ecwK99SeNy1fBmR5-q3pufWa7ut611Y7IdnvFbJ5E7AJp2L30hOw-uFenZNzmOzQMOoQny_WSawyGLGOVQfpkKZ3MaQBNRXcQ0BJJVlyUth2xYyP7vK9Pqj9nYrnwletTCwK187iqN9xn24m41lonRIa3V0iVIFkXAIYmQbfiFLCp8hgHEtyEsNCoiGYgyHcvpdYneTCtnjDbGL-JYH8y" }
   - { seed: 3, fingerprint: "0ed8848b637beec5", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1dlgwW6bZf0Yy7JqHe5upCYS1o8cy6UcWFtMlBXfP94UUFRZ3VjS1wrO8xgHamX6zCClXfFRPqovSaeM7E7heMvsaCqJLOgGogpTh2oHA6FFhYMpqshxGJKBQZZCXRlEhai5H_epQTQnOF3WCiYeD88zitFv706er1Gt8Yo-lclxdlTNcoKrOt40Z7FEd6WTyW5k-cPELLZ_70RXQEy7c4NEQiQ-i4KuAiEdGuXvrhKnkXlWh7p7Qae_mDb5cOzMnyZ5yTLSI" }
   - { seed: 4, fingerprint: "f6d693302801d415", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1hKY5V8CZ2rmPuMliJcnCaOXpm7fY6KqpDrYBq5hyOp9oR14rUTwygVT8rU3i5ytxbJPkswh3NeDTP1I37MMpEkNpbDVwroN0cdAs9Dp_cVBwu14YIpzj8qG83R5BTe0DMAoVAYhDslw8MXgrRPFtW3JpP-G-6HSH4EjzweNDY1fmhdAaPcnujFpcztw9jFAYVW3GLvBiOOXJHglShNSV5HPt3vVDv6u2cBJtsUb9LyzddHee6l8HGTXE1-H1xshawFvc8wMp" }
-digest: "56c60d01"
+digest: "aaed0fac"

@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  connected: [1, 1, 1, 1]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">1253.4256756756756", ">1658.4256756756756", ">1287.162162162162", ">1084.6013513513512"]
   bound.stretch.p50: [5, 5, 5, 5]
@@ -162,4 +163,4 @@ runs:
   - { seed: 2, fingerprint: "11b03a73447ed490", events: 415299, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbGvSaZV_BZ2dVuPzs74fEbYBnptNPsse83jSsCHZ1swONLsnYvj4IuoM5EITZEzkh_dDki5-NPv-XJcjDnOfKfzfMI4NI2SacqwDbMwI9ULgGjUKFRjk7TQWc58VWJlcrmQbIs4SoNapxFn6ZCmp8g3rlHlm0f6B4d1_zwZb9Unap2SzKOJflfMen10Y4G59Gxxq4i9SLvq9FfnaOuL45D-wTeJoI84GjUqVaqHRFUepckUxek4X87zg0iHOsB2DNvahCo5HXzpD" }
   - { seed: 3, fingerprint: "b8e5ec0cd17dbf30", events: 415584, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbcDV0z-Bk_BRvzLMGUyqmugxy87P5MqJTc2VNVQr4Rdz_3d4BeyoUs5HmZn994T9ZnndMDTP8Q3co9qzjGef_Vo1IDrW6DzZ_Xhfl5-439Eft7tpqu7_vvJtOdQV1wVMVTig2V8IOH9pioMjmJFVARwaBN0kc5aoWYP_dHOuuovBq-TPLebqUcBeV_iEnkDZekh3kFMHr9ny9rGHEv89mb14AutduRL6mNV506Fa-aLWCOXBqGQ2kUOUj2d-A0sBgQ6rsqhFnMwe" }
   - { seed: 4, fingerprint: "1b570429d72c81b9", events: 415622, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbJoM4uKM6d40t2qU2D5cYxWnfCc3nTrgkX1T6mI_NapHpK82vj7D4nFKIBIdFrDEL8jD9e5zk1HscpQt6Z3iB0W0nXXeP8yJTvOpLG-lV2x9NBSu2euhUZVMN86FcRzYsOrwP3yIgiItLwq696Eaj6_8S2WYHQXaQCn8OIEeTzTTUPOAK8GYJIBqhyUZAbssghJyqhdtWUQmdtIAuazXMN39KQsd8pn2EnCM4kt5jHp3lldXHmIZiR77I_oCAjobQNHpbxkTVpQw" }
-digest: "9e1466e5"
+digest: "baca7648"

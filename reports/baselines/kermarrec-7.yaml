@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  connected: [1, 1, 1, 1]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">645.472972972973", ">307.9189189189189", ">577.9256756756756", ">442.9121621621622"]
   bound.stretch.p50: [4, 4, 4, 4]
@@ -162,4 +163,4 @@ runs:
   - { seed: 2, fingerprint: "ca716c637c1ff27f", events: 481839, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtufVXxj0h3l8du7_g9UreufAyoHeOy6E0UiJlcHqicCPvpnOzdCHTeBXlRe_hkYHFLl8nLM_X0jd9lBJmFULqkGZdZ4voGXYFMMU2PbhMHlv5i8N5CGqyKMk04rDeNV59nmMzFDp09SZ0awjBHddN8CMzYSHde2JlUhI2B3niODGz1CrIB1Af9ZeCQF50S5t66ID_Vm6m6dsjvrpfq096IFUpTKO2xLCVc7crbtuUPvF_xGDydjcUxpULaNGnlwT40rCLS7qGjxW" }
   - { seed: 3, fingerprint: "1fea7301a2444ec2", events: 481663, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtNw8bxifWhGVYIsE0MpMiueEP0rJ_8cKaAl-1Wp5sxCQH8LThapRhImHGT1JotuZCGL23WFikftA-8_gy8fKjLbDgsZuW7LFXqNk_uX1S6sJ92KKDsKz3u1O4J_xN5gzH9SWO_-gGSMSqLH1Ktx4xNv83pgveZUTveuJy-gwzPKQMbl8jzAtqQh3uWyhr-VvUFTIdDtpkpuly6bI79R3y5dPK8H3-sJBTLsJsVdLM67L1Yt9jNv7vxHA_Duur8PlSuAxMu73GBMn" }
   - { seed: 4, fingerprint: "d9ca640a118d1e0d", events: 481751, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLthH8KUFOY7oYc-5Pm_VR_5hOuboEvaWl2b4uDmJHwaLgyi9EZS8id4a55IRS66sA25czaOxockPYjthQoyY2OBQVpNINeQec2-YlYdydQ-vB2HP-HAlmzKrtUNZNqcJOvjd2QmSgIfF71i1nx2SmnV8QFmhyoz9RZd_CVvB1eDiTLJKl8ofsNPL4s865Sy4GTZeWR1uoCLg121sgcBBdg9btna4GtvzrBmUaqm0U3CbzO9BRemwGgZwnGTcu7oGSAMlvpXgL3KQm" }
-digest: "0e2743ed"
+digest: "1c0c1784"

@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   overlay.edges: [29]
   overlay.diameter: [4]
   overlay.degree.max: [19]
@@ -247,4 +248,4 @@ metrics:
   infos.sent.sentinel: [1160]
 runs:
   - { seed: 1, fingerprint: "13ace94d022f5c4f", events: 13528, marks: "BxpsG7LdH8U3HUCdZa-qmJtzuOb7v9Tb7B-3R-1hm1dD3TrRfxAccJlP0WkMwWKekaDQ62LsKPVeK1WyCkrLHwdxGkTy7z0OEd7FmczcIL4QDAkYulEtSzFPLasz4zLE8COcgqkRyPZmm-g4bdqL1qC6QxVE82EFlwM1CAWLnJVu0ABhh6ho4Ngbq3YHnt3uzX5iUS0wwIxJhEpUvcxbrnX888YLYwTislX2jXJ927QksQty2zRkt8wuvNvC1XhOspDHp7JhBKJO5MHptp4rPYXvXhoKvYjYAabotIyNevKo5e5yVYb8mQHKuCJyipeVRN4XSj-JxeWSig4f3W7QX74tquPs-WcWFWFUtyQzSa_WiJsxJ7cc3QMGh3gToYC4v1stTCojNox7uu6S6A1edNlO" }
-digest: "3e0ee644"
+digest: "f4334726"

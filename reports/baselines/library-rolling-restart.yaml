@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [69012340000]
   recovery.dissemination: [null]
   recovery.bytes: [0.9108027039051624]
+  connected: [1]
   overlay.edges: [23]
   overlay.diameter: [4]
   overlay.degree.max: [19]
@@ -257,4 +258,4 @@ metrics:
   infos.sent.sentinel: [2351]
 runs:
   - { seed: 1, fingerprint: "8d13a946ab2b6bf7", events: 42429, marks: "BxpsG7LdH8U3HUCo2v-SXnOrXJ8S2IqWKtAkHJQAzXX1iS3fB542XGccBpr2hNHTHONhBBQIlotHalIdld7QUk7bUXGpbsBPB98ecJW5zD7A84dYG44nsL332pS-WoQ8iFsuy8DRqY_-maymXdgOnP2P62pCm9NFnY3VTxdJAsNGznjtXPhO-8bDQggYgOWaXCRq_QIAWtMtYq0_7w-HLTpYJz4Dqk3Xb3M9t2yTUVnk_f6kMoACmJ2eW1lvJkhldk8i_2LSjocwB6ZuViUxSWDPSE8u5mQrDrWAAFAGHAWiPaG2N6Wkq9TgEiilsXrkAZRYjn02YMALVl_I6S34Id0ud9vu2BtFQBmDk6agd6zI2j2HbpK8fhohmw1TlYAzwFK_KkfkKol5kaYMlvdN55RGM5jUmwvl8YHWiMF_UxdgFXmkI6IlVHnTOxDk6HAdTXQa5xr1ZsfLt-Gl6" }
-digest: "851aeeda"
+digest: "4fba953e"

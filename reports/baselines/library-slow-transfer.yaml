@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   overlay.edges: [4]
   overlay.diameter: [3]
   overlay.degree.max: [3]
@@ -257,4 +258,4 @@ metrics:
   infos.sent.sentinel: [170]
 runs:
   - { seed: 1, fingerprint: "37cc445ca0e646ce", events: 5755, marks: "BxpsG7LdH3Wdr9A1aeMTTlq0S7U2GWxoNH7K6q5A-FhhZ1RMR2IGs3f-tXUsNwKfJ6prJmuDF8rHstLRh_MSXA6sMk-ChBfGlkHolzUTNRQBUf7VnNKs4WOwNhB9gZAOOuP34iz0ofiL2vpFNs_cusgVuSV9QYEPeqjni6-ixjB94lRJHY6j82nNU0PwboWuvASTMgWFkbGm0IbsvRwrVEOa0Ie-7sgwYOBcZyOxjs_KzuhzN5fB2E47SF_nuqXDrJgkne_PvT--p7ftD5U_vxSHT6ccY_0oYePz1cIWoEtvvP7Msee9Gi-NJPqFgGceALQPaPoNaPNF_3LnYaeWgUu7hpw9Afoy1w1EQyheI1ecRE" }
-digest: "e56f7957"
+digest: "b9d5941b"

@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   bound.time: [600000000]
   bound.stretch.mean: [1]
   bound.stretch.p50: [1]
@@ -159,4 +160,4 @@ metrics:
   infos.sent.m: [1400]
 runs:
   - { seed: 1, fingerprint: "0e9c3dac13863803", events: 4851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrKZlDj3dmr4Rc2hXseb-F2H_BTgMAPpiyqbbbf7PAIxqVcd5chMbUsISRFgH1my0uqGhDEnYOF2lXzWfk08Vgr0WlBs6VErY3Yn3yukVQ_5WlJZtYzl1oyU7ujPXyavsLbLi1MIoWCqRC2da5wiRmdi1OarGuHEw0k307zay5brAO3hLFcSIHmKpwLokem6r5alBAwmIT8Qw75V9z1WGWdPBID6ot-XHqXogZVmQ1Pg9ceN7LwgvJF1BTI9kVqDdo_UroK4TXm_XE8gs2D" }
-digest: "a7af35c5"
+digest: "c025a791"

@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   bound.time: [1800000000]
   bound.stretch.mean: [1]
   bound.stretch.p50: [1]
@@ -159,4 +160,4 @@ metrics:
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "27f20d3b8c402aa6", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LkqEQyGfz0Sfx1lKVPLsuPRh04-tfwLlxPy4dgyq3oMwbq-0mEfImtL7o8ADHbMYOZdwWR61dBQifjG7pl_CE5hFIYyx497B-e_OXMnTDA1BMghAO5cUO8T7QiWJhiDw4vK-BzLFS6c0_xroF4l0kB5NMoPQOM-OrY7XYoZ6UhzIydIHR5IH4vpNLZ07Dlhz3Qw66rLz9wO5IlCXhpndWRJPF-Xq8f8YPv-K9kIEI6Z6q0Zxk70g" }
-digest: "21142c4d"
+digest: "79894dd5"

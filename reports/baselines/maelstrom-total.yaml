@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   bound.time: [100000000]
   bound.stretch.mean: [1]
   bound.stretch.p50: [1]
@@ -159,4 +160,4 @@ metrics:
   infos.sent.m: [14400]
 runs:
   - { seed: 1, fingerprint: "4a015e6f22b3c37d", events: 43851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0OMywn4E4_04NvzZmpVA9mVAdvTWZA8JqDhpXo4o4-Lm7aeTHamNVo-V1WUT0GP19WpqAihx9nC8PuXip6juzCsHYBfBFC4jHAOOZaQDm48PMssg-lSnAxI5i0ms0uTgKOtTsvxqQaLZqU4YHHQYmmuNgErceFAJ1mHjoGXO-UYpaUQC1FWWOTaPL9pplQnw5Xguk29POLRT1mduE6jyUodpK_fOT69RmUvEL76C25vkkVIvox7bFJprHmogABjxMFM4pMcpnee7iXwBJbJafzHFdBNAuxQU2i0ZnxycUb7Kng4pzH32A1KHk5xF2ePccLOjevxTPlWodT1X-4TN0MUDXhhykbIRhJ0nnD37f0i4Kz-Zc9YLeDZLv5V" }
-digest: "c5cd758e"
+digest: "9761ab4e"

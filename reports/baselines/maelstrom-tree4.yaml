@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   bound.time: [500000000]
   bound.stretch.mean: [1]
   bound.stretch.p50: [1]
@@ -159,4 +160,4 @@ metrics:
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "fe17e712fb720af5", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0_RKyJbNGuovGDnY6J4PZJA3hKWaDhAl-8-uTTHTKTprABpkoXzgbC48PwBgy2sZbQqnH6Jpj--W0t3-hWSXNjU1z0qYN0FVetYff5MuykMOIc96_FrYLYa2YbHLVGm51WzNoyQlSAVcjo_y1PKWgdhdy3JMjjkXUG6ZyaYna6BpPOsVu9-hcynz1tQQKv8mJdzjM-rBopOzby17CTuUQb3SR9S8bQ-rVxx1Z_D0Sc-" }
-digest: "a2d50bee"
+digest: "ca2d7452"

@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   overlay.edges: [39]
   overlay.diameter: [6]
   overlay.degree.max: [5]
@@ -241,4 +242,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "d4ee6f4e02b9a8d7", events: 400344, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvxu_ykO9o9MdZkVTyAtkIoezPekCFo7MHmk7s7XeDIwyHdsfOITCotMyNcIm561KwfH59dXlPx-e_QY23c1cVdvmJJLO8jyuVrF3N9kPv0Hbg3E7Z49IutrVGX5wN__Ufom2nzfnF1d451sR4ZkyuiGfmxexAX920SL4d7VpU2q4LzmctHx92n9X8sY9A850oXpLLmKY2fva7oxvM7SDsfpD6SUByzheDSJAoptw1y9yncbQEO9m" }
-digest: "a9ee61d5"
+digest: "87a4f221"

@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [1194742854]
   recovery.dissemination: [null]
   recovery.bytes: [7.872238638224681]
+  connected: [1]
   overlay.edges: [127]
   overlay.diameter: [5]
   overlay.degree.max: [11]
@@ -241,4 +242,4 @@ metrics:
   infos.sent.system-db: [41]
 runs:
   - { seed: 1, fingerprint: "502d9d1aac698576", events: 1425056, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3naBFzwotvvIg9Mg0AL1yWSPqdE0BtkFXhceTqf3k-TZ_0I_XWAvRtKWGODIxnERIWxQyeznaWhg1OznHLC5sSlT-RpOn11-CeheUHVgVACJfPSGmsqofGb2I2AG34mwp3zDl77k0nf0OGG5V80lLGdqHpYoKvt9IaUg6YyoclXFkpD92g1iWHkwcSU6I5uVjQ7jf6whkjKZHxe0gDu3xrbrpdkPgvbvTiqMtcBp0_OgQ9lkB8UXPCo6NZJLSLvaLtnDhCpKE-cadWZa0a0Z" }
-digest: "60b1e624"
+digest: "b9aa14a4"

@@ -2,12 +2,12 @@
 # Recorded by: npx gossipsim check scenarios/papers/pittel/n016.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: pittel-16
-settings: "acb88caf"
+settings: "62599d00"
 inputs:
   gossipsim: "0.5.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "03b2c3ff", protocol: "9aad346f", workload: "b484d435" }
   modules:
-    push.mjs: "26afdb49"
+    push.mjs: "53ba7e9b"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
 metrics:
   dissemination.published: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   bound.time: [1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000]
   bound.stretch.mean: [6205.787234042553, 7978.836879432624, 8865.36170212766, 6205.787234042553, 6205.787234042553, 8865.36170212766, 7092.312056737589, 5319.262411347518, 6205.787234042553, 7092.312056737589, 7092.312056737589, 4432.737588652482, 8865.36170212766, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 7092.312056737589, 5319.262411347518]
   bound.stretch.p50: [6205.787234042553, 7978.836879432624, 8865.36170212766, 6205.787234042553, 6205.787234042553, 8865.36170212766, 7092.312056737589, 5319.262411347518, 6205.787234042553, 7092.312056737589, 7092.312056737589, 4432.737588652482, 8865.36170212766, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 7092.312056737589, 5319.262411347518]
@@ -178,4 +179,4 @@ runs:
   - { seed: 18, fingerprint: "5a47a78bb54bd0a3", events: 973, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIuS7DEW7T_KnK0TilKl7Gi4XGLw4c5xSCbrL3n6qj_LlYJ1ATlkTjxIfTt5d5SgSnEcNSCtDtsNyE2hsYrI6vEAXpghq-Qz-FSbmczGyCRMFu4TopSwYxnQ4NJ1vJepOZNRG9Yclo1EcxkCAHBL0tY1Tg1OxK38KpGh111dgMeF_4ZgfwUjIym_coPvV6tTcoD9eDP6jR5qCOPua542z0yxYMwAvLe6" }
   - { seed: 19, fingerprint: "b7ee00236e97285b", events: 967, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIdq_W6Rtc5Dcuzc8nyfsRRUIpRbx33EsNqr7LKO14gb9Uit2Myud_1mloXsWBwOLJVxg06FVheCKghfCiNipS0s8whlvOhRbAME7vBnKC8-3UaaNvSBhLjK_7k5UgVJsTvE_Kfw8TnewZiZv5a12ORdJRDzNO4NZKnZoyqTCYwFaahJx2dknVGbgpIY8fCSP8iqltkLV3Dxi_0o42z4dTgJe1jAg" }
   - { seed: 20, fingerprint: "da826da020f8cbf1", events: 985, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIuS7DEW7T_KnK0TilKlDTcD73omUriHp6L0owwuU6OrxnBeCuhClA0DYKCNUZgHulBApxniIvuhy1BrCCNXT2aa6yoaQOEPTc6hGTgD_XH2rIvx67Kw_H6daFjp4lbeN53bzAip-KC1DEzQYk4mmGPNh9IlNbghNtxadSS_btM_0EP-MUYT-sYYPxeoJ3SLAmbHohpyhrP2-l4XQntOd3l7jDczjg2m" }
-digest: "f810af5b"
+digest: "f9008b9b"

@@ -2,12 +2,12 @@
 # Recorded by: npx gossipsim check scenarios/papers/pittel/n256.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: pittel-256
-settings: "62824c81"
+settings: "b9441f52"
 inputs:
   gossipsim: "0.5.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "15e13575", protocol: "9aad346f", workload: "b484d435" }
   modules:
-    push.mjs: "26afdb49"
+    push.mjs: "53ba7e9b"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
 metrics:
   dissemination.published: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   bound.time: [1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000]
   bound.stretch.mean: [12411.460992907801, 13297.985815602837, 13297.985815602837, 13297.985815602837, 14184.510638297872, 14184.510638297872, 12411.460992907801, 11524.936170212766, 12411.460992907801, 13297.985815602837, 13297.985815602837, 13297.985815602837, 13297.985815602837, 11524.936170212766, 11524.936170212766, 12411.460992907801, 13297.985815602837, 11524.936170212766, 13297.985815602837, 11524.936170212766]
   bound.stretch.p50: [12411.460992907801, 13297.985815602837, 13297.985815602837, 13297.985815602837, 14184.510638297872, 14184.510638297872, 12411.460992907801, 11524.936170212766, 12411.460992907801, 13297.985815602837, 13297.985815602837, 13297.985815602837, 13297.985815602837, 11524.936170212766, 11524.936170212766, 12411.460992907801, 13297.985815602837, 11524.936170212766, 13297.985815602837, 11524.936170212766]
@@ -178,4 +179,4 @@ runs:
   - { seed: 18, fingerprint: "1a7bb5892ab2d5b5", events: 12178, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPpaH5aQ78IaIouvGY0bhLkq4qkskn_DNPUMXFukREifqg_QBnJ2g88LRZaQPdHIJ6KLGLO-GroYjEnUCwTrbOlvC-WXvNFXNZzkEsU9hs21GC0AkjNwKQIrRTTsKF0P-EH-6M0gtu2zpLetMZrX7tH5OzoDoTOYQck2kgsKvwd67X546frpvtwkCrpcnkw_7MJW7" }
   - { seed: 19, fingerprint: "16a5a292a9ba3176", events: 12265, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPN7yIb5pIX3ymChaa4rVJ8iohxSgGuRqHs930aA3z4kjqjuaGXDTNh-izAafnnJHPu-fQa8D0sTuitb3iH0BhN9AjHd1sgj1mtzgqVHOo_QnkAyv-zS4bj9VlWBXfJclzqFebfaxkcRropVK9s2l1Q16xo-I4_SqjS6tncgNiCBm-frNLZbTGegYGV5akWCTqhKESKa" }
   - { seed: 20, fingerprint: "cf8d2e6f193f5e77", events: 12322, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPMVGTebMEYrtlt3pvBeVNKE3ttFcYO4MiT0saQ9hoUpJ-erMYks6j07PrJGtUrdQBDWMeQgyLrFIy9uWEzlIwGYK9oT-UIHRAGe6UO4u43TF4mdII7dzhq_2bjUM820ArWiTMSE8XQ3Ydp6u8s4M9LODJJgwUvI_ceIFIIOegs-4OKims7uuD9vLOaFSYayMVaZNv5S" }
-digest: "669dea0c"
+digest: "8761a14c"

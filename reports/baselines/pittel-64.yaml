@@ -2,12 +2,12 @@
 # Recorded by: npx gossipsim check scenarios/papers/pittel/n064.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: pittel-64
-settings: "3f537135"
+settings: "277bced6"
 inputs:
   gossipsim: "0.5.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3b75e969", protocol: "9aad346f", workload: "b484d435" }
   modules:
-    push.mjs: "26afdb49"
+    push.mjs: "53ba7e9b"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
 metrics:
   dissemination.published: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -145,6 +145,7 @@ metrics:
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   bound.time: [1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000]
   bound.stretch.mean: [10638.411347517731, 11524.936170212766, 8865.36170212766, 10638.411347517731, 9751.886524822696, 8865.36170212766, 9751.886524822696, 9751.886524822696, 8865.36170212766, 9751.886524822696, 10638.411347517731, 9751.886524822696, 7978.836879432624, 9751.886524822696, 9751.886524822696, 9751.886524822696, 10638.411347517731, 8865.36170212766, 8865.36170212766, 8865.36170212766]
   bound.stretch.p50: [10638.411347517731, 11524.936170212766, 8865.36170212766, 10638.411347517731, 9751.886524822696, 8865.36170212766, 9751.886524822696, 9751.886524822696, 8865.36170212766, 9751.886524822696, 10638.411347517731, 9751.886524822696, 7978.836879432624, 9751.886524822696, 9751.886524822696, 9751.886524822696, 10638.411347517731, 8865.36170212766, 8865.36170212766, 8865.36170212766]
@@ -178,4 +179,4 @@ runs:
   - { seed: 18, fingerprint: "ce24eb62ec3e01f9", events: 3502, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMGpL3qtn2HyHIRQ0d4hmDE6Sgj81ltt5AimidH35g8yok5UP6IslpiQTbUKkh8hBmBv2s_gNI9CdDAV00zAdTsZb8BbKRwM8ETdfWiMZAc2TVCXD9uFlbrFJGew3Yws3zZMvqF512v3vSk4P8ap6LkkXYbcA3Xqo3fCzpsg0i7YfOykHoK8xc_q8dgxRbcfF2HQ5QbIZmeitO" }
   - { seed: 19, fingerprint: "0dd27346df9e72a7", events: 3379, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMi4AmnlBLiU6K3kOwPAYbjPny6-0hqWIKooJc93QbC2ZX1YWanuKUDBl0hKx7eNAYXFE3BbdF_9vEFoA3KDzlpzGsjMlWz8ida-LkS_K_8BlsO6PDtSC5o0ebVVSOYfcIsOygZF15l_0lFaqCF1SQ1M3VGVWusuqATvuwy9mb6r9E2MZhIdw2f2rslcuD8tfdikr1CMGNn" }
   - { seed: 20, fingerprint: "7f771fffe705da52", events: 3517, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMGpL16Guc6CFH0TR1zbXV-Bu6gKpfJwH2g0e3ciOeDX9IYQMkA8z8auV4ZfMr2b2xj96zjmO11JJiAI5vlfMxRZMsd9BV9GlbgSBSTCl1ea2Yy9NhvmX1heV-DYbkajCtWSTJt_zelGSPlfY7srLNKFuppYzhKFd23ZQOBJHF1lkbuD4BhjEpwavJWWxObgTk58SUFw1JK__x" }
-digest: "41b9ff10"
+digest: "2b811638"

@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [3851673194, 3144966869, 3105474224]
   recovery.dissemination: [1578339728, 5672486057, 3241339717]
   recovery.bytes: [0.931993496340296, 0.5698157545180323, 2.2566984851606815]
+  connected: [1, 1, 1]
   overlay.edges: [57, 47, 44]
   overlay.diameter: [5, 6, 7]
   overlay.degree.max: [7, 6, 6]
@@ -231,4 +232,4 @@ runs:
   - { seed: 1, fingerprint: "d44aeed44ac971a5", events: 875812, marks: "BxpsG7LdHSZLaRexu6mHN_sLc_TSOa2ZzDton_wAxvXXmJxdr35pwgF0_okR57YScjBOt9JS_TsLuuBHA_ZPVn5nV-DfRp5-vwsmVbhzVUOOtxwzK2E5cHcJPLmUZ_vZkR9DzjKD_Myx6DeUNK94JAVKympcmnxu0USFiHA7EZvx9m9GlgCjT5J-X9xm44vt07Szr2gfL5cyYWagpr1MPZEHTVXqxscw0Ya4yRSzrH_rQgq-bWKXvlT_seXTh6hqYnjNkWJSOcfSucfu8_pCnWwmGwmnEhkPwEeEQTa6clxEeBWZlXLCaDK_Y2X7CyIhWYVeo00Uau4ymPv4ZaNN9A5oIT4BZuY6g5CJz7fNtXenm5IeiUc1tWVgz7stqJyVPvXBFseN6WQY5RlrzBxYkEnIjZmsWVRykC0_mkH4UxC7doHUUu1EJnlg1PQ0JNNU7IFDzJw80eEz1hQ1dbZ8ec2Bwi5hilQRawyJaSFV0DaqWHqMoCxxEzGEDDvUcdYw2zM3zueOhlrn1vGAxOhvu8toNS6Ln3duhISP3f1s0-Ecq1C9tDJPcFolzgvORXTvHBPNQepaNj3z0Xrh1YMcWDb8QKDS5jwTkGBQU7u" }
   - { seed: 2, fingerprint: "8f32b888dd1e104f", events: 861386, marks: "EGPyipBIngt2uENfswfYeCgWt9r-edFZX7aZy11SXHE-hqoD75QUZmk9BjgkZKfcsCADg-BQlAoGqphDPxBhVjaaVpfVSTnjhxpBX9ZG7oMuHcqi7O_XwfXsh-8wyGRlafQEOh02C3BGD10VPzgJv25Bhc5K9PrYiAh4nyo7oTLx0gkWKYAUU2fSXiEgaj8SGYErMjnn9Cg-aDE4nMmh5CJEVfVpivtn4FolWsatkWjl94-Y-X-0izHChRdUjMGw1nlyWtZpCfJS1ESdkLBkKUhDgqkgjPYRK1SQuZkv-sK3B0t9fVZ2wIYZTe4xUqts4_dKv5l1FJix6bHnc2RVsLITFkx_NGXG0qNzQ5JyHOmvs_av4VMdjd19Fl9Ls94OOLrp-_cL_W0V4RpLr3OQ5aqb1kXbKgXWRfrx89ljtWQhZO6hTJ7EWw1FmMvdPou92JROmr4lFhhTDf6oL1c9LceWjVgF_7PyE9cl0F-aYR7HGtJ0vAYnK9Dxzu-Po9goldS4htDFTEHUgmpr2L1z3vRXt9idNU77rzdxqEsOC-yVQ5VinIIt2LWKywYRLe3naGhY-jb5f9LowbpWzNbdVX_ex7eS-mhlT11wIir" }
   - { seed: 3, fingerprint: "fb59ce473fad5c4c", events: 488182, marks: "ACxqP4DCAE2noPw6TvO0RK6GkcZS8JjOSqoK7-KND75JcnuYR2WnS2ZXY3izovUfmG9_5LNOpfaY3EQ5Iq04XHO7ColtWmYeVqKJRHrAZfRMf-B7Q6D25cyTZM-hkGY-2nH75rtNCdEDa_-f-wDAmrrOIeXzV4XSBJeSI-djvAw82GmPDOLuvyn_tGkt9f8MkA6mtVHH062fDW50JkJayeHWympqZdw53WcKFzdlSSertL5Znu4_i7tTQSyOOYP7Ju7gGkPRO903Moy8lfdsvsN_-j5HT7CDxCoXOQAu4moNT390EUDhYocOZwcNTgAbIHYDoNNFT-tkcJLpCCZ78_o6B2FDDQ5ikjMw9m9WgnGmxTd41QUyKhZ7uV9v0tdkNH0NmaEli5yxKonlXtL_C7yzRsvnSPrUL96xKbg0Jv_5h6WJocRxx7NBSvEn6K_PElpxy4BRA_Zx_8YOAqku8tEkVsTBklMD3hNZfFehQQ0nFSFQ_XWHCfo22Lt4GgZSFTJSRjECr1-nusgQowZAcG8ttRD5Gur93cMGx0Eg1qdhdzmZKMx2SSs8E2kbaP_KeGHKIyH5c" }
-digest: "dbe21a4b"
+digest: "68159d3f"

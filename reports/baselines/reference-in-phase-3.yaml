@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
@@ -233,4 +234,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "c1952fb386fd6b46", events: 3280, marks: "7RnJzt1gmUdNMXTToLOke4sFYyqe3M6MosRQmCmrbJplK3vr8jp03JcP709YkfVI0Z6J4je-U7-C-dAbsRl1Z3Sq5_j2-lPMU_y-PCPjTjDlQrMuqEgCs7BwBHcTG0zwv7kuB6whfcoEZB1VC9NFe1teY-_3kjcaElCgqshxzq7KN4Jqhwdpqta36ma8lvP6JBL0OWQMMm7ftQD248qj6kV8TCLN670wgU1cTM2sYBtAQuiMd-bpA_0FDoRwPUvhJyK7Z9WDF3fZWSYrtNey69tODyr6LgcR7QytSujx_rBSYX0OzqPCWhTS3ETyi6lD4dx4fwLP1ShNvgcrz-S" }
-digest: "cfc28097"
+digest: "4d91cb17"

@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [3141970211]
   recovery.dissemination: [515687763]
   recovery.bytes: [0.9747190059353736]
+  connected: [1]
   overlay.edges: [46]
   overlay.diameter: [5]
   overlay.degree.max: [6]
@@ -241,4 +242,4 @@ metrics:
   infos.sent.system-db: [36]
 runs:
   - { seed: 1, fingerprint: "30d1bec2bcf22530", events: 503330, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy0mZ9dcgx6ngtVR6yOuWWe8T-fYMP8qeMU01-OxT-wSrGfwykHBl1buCIMPYnlCQiDvAieNVgn7qjLAfU7uUSMMgVwrFwSqLxbbZBsZrwBQMstBMKZebfpkmcSyfKR_vT3dSS5S9S6l2qvJgdgD_aIrMeZ5mGFlGXDa8YSUcJeI8CuMcwXq693FAKkcailzG36Auw0SdZ8Xnic1-nscKTFrdPc7fypzriiFqMWHarhDq312qG9kjPGGBiszjA3X2dEW7t_Q4cxjqFGHbNIRe82IS4v6XmrNSGgTSccnGXfrY8JZHAU1J8PUlzpE0AVWK0QjJGjYJhgmd463h5TQZ_Ke-kO2pIH0bYRsWQ1HK00fj3Il_0t7N7iAlsZ6zoJ4yi3JK6t4-rdddfojb_jiUJqhoC0fZEh7GU01jQt08c_eVoOurWHryq7m7d1E_WqhGRLYeAlMIePLle0ICC6-TPV93tbkefN_4fXOobKqv1j_29Uw3tfb68LvW78BUahZ9XJlVeT9ETntI2Wdvm1J-BuTXpzgzXgP5HDVC7b" }
-digest: "ff474a9b"
+digest: "d7e6acdf"

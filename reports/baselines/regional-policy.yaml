@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   overlay.edges: [29]
   overlay.diameter: [5]
   overlay.degree.max: [7]
@@ -229,4 +230,4 @@ metrics:
   infos.sent.store: [1189]
 runs:
   - { seed: 1, fingerprint: "b937b7487471476a", events: 105187, marks: "BxpsG7LdHfzW61RJ1KTyYB8NsdN7tV3PmskD8TS66N1GY9xW9iEL-TdesU5z1bdX-1BcYtX62isMzxV-OcdIXjwmCrqjQ-LuNwPHUXRLWZRpda8hn5hGpREZIGHzn5So9PcEX4Uem0fq6_9Cza-ovzJPDOip0B61D3sRhy1Q_tbaEJAaZIzqdvUclDkVO356SwfF3sLSfCzaa7X_aaz2wDlLOLYhZe5T-4DwfwtGAUfqQolJqzhHAya4Idw4LhRgkZUs2aoK_IPd9rUVqZj1M7gcD-5CHCCPu3DR6UODTr-GiUusarR6pM7lMlmr3yjhFHbg5tyxKIYj8nDeFg572qCbHIXNz3Eogkm7y28xsOPiiZZHoMiI_D1HSIqEwQ0DY6gMtcUrq7rZzYzRSeNsbuNYpRbe83ltfpO52f1_NILtRjId2qiSfNRWfLfSzGWxWTP0e7ZMqGT7YHtkVOazLS_RDJdRmUFmQkie40oLpJWL4QyOdMkbd-PiYX2Id7" }
-digest: "8884312f"
+digest: "339d08cb"

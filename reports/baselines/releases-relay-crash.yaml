@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [0.8703175941297137]
+  connected: [1]
   overlay.edges: [10]
   overlay.diameter: [6]
   overlay.degree.max: [4]
@@ -235,4 +236,4 @@ metrics:
   infos.sent.store: [509]
 runs:
   - { seed: 1, fingerprint: "c235dc57bc886466", events: 33287, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2ccZETkJMh3uwpN8JqAFRvDSw0QsPX6Y3yepOSWmdzY43xBtZGie9VG8NIZdlzaBeZTwSxReFi1akuJp85G5wq8ziX1gc28nw1lbPb1uAMOA5MrWT82cv76bamTYAMytCMGHes8KB55fbOgt2Naxc0Rbho1dM8_AUHOQw6fMx7_CX380ILeDpjpnynxSyaU__NHmUsuVshLejfFBKDZSbKAcL1vFE3LBryhhc5DLXEGJDvf8UoE-zzCJUgKmqHnBiC4aakDyYL5eiimq0fY9Tn0Jbs0BXpKPRMQQo2fpQg2eVNjQN5UhvRGN5D2A38JCxGakLhh7ElwJtnw1JAF7oxIG0ylpeFWeWwccfrIJ0pL_ZwxCnIuv6aCe8lyVD98oiJjCHIkVa359YbqbqhWxIsxl0kzoIrATuXxd" }
-digest: "bc91f483"
+digest: "d02e2fb5"

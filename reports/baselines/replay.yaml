@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   overlay.edges: [11]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -243,4 +244,4 @@ metrics:
   infos.sent.table-stat-added: [220]
 runs:
   - { seed: 1, fingerprint: "07f3a41cca768dd3", events: 82429, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TR54uHUc-S_vg6CxCy4u0TLK2_s5MNDPvoxZPlDp6Ael9KVXV0s9pda4OO1Djx0-mD6UrVz4SuEAF36fyYgtuugM2bLl4s0_PBg3kTt7-bM0zFPOSSkRl524GB6mEXKFkWjaKKQerDH-0NMpN6ON468roqyVcI8OPVuvo5Rt9yrZeI6hSvWEi3hN-cq3fg6yY9M5N_829hf_JhXK0Ohkn9ss_A2V6FKtKTVdj0soQUfALKWEfWiIciRA7BCRaXZkJJNgNBDDM_uL5dwLzRuzzVfEN8AnFHxTt_oJeGoWtTs2NL-zDYsF1fcQ6" }
-digest: "46b3ff00"
+digest: "e05a2414"

@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   overlay.edges: [9, 8, 8, 9, 8, 9, 8, 9, 9, 9, 9, 9, 9, 9, 8, 9, 9, 9, 9, 8]
   overlay.diameter: [4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4]
   overlay.degree.max: [4, 3, 4, 4, 3, 4, 3, 4, 3, 4, 4, 4, 4, 4, 4, 3, 3, 4, 4, 4]
@@ -258,4 +259,4 @@ runs:
   - { seed: 18, fingerprint: "150fa09803535dd2", events: 11436, marks: "uVc_bdaaxzHFZptII9kuVYQR34FWTsLmOyxUATrE9AhCLQHPTTUz70ra1-aFkp9kBu-FJIM7GEPd8nVXbAq0wf0ssx5U9hSxL0oNEyxamloqwQyBm7YJesRmRJGnW_Ze9EJ9z-K8GkNzMWEPbzWgr16yqU0DMdUt2Gwq2tG_fsmUNuBdUH_JrDGkhKIVr7kvPyT1T9jykWH_AUAVQKz2JHxBrvyLPzP8z-9kjdxZQE3GqphAq6FZAl_UWUuFT0F28FapLOBuhavCS6v0R5wAKHceJDpatGiaXadieRQmeM_Ose1BorSbn-8kBf_KtK0vHKnSIvvg-5phUcSVZy5fXG_IEYLZxRlcujT5Xh4sfMEthLM_-UJGE-Lmjx43uqx9bWstk6Ane7q3YC6" }
   - { seed: 19, fingerprint: "4a9f98816b1a4fa4", events: 11677, marks: "YzllL4srW1EaY7IyhLx4SRdu2a9MH0uteCnz0kXYDjuB2tg7td0BVw9F0ln7bUmW0zK9hWuM7kfJD_XD0fNYOvy4cGSrEs-M8Q-RgU6B4eYEA7B9AD6tJAtHE5wSjD7EogEfKbsDk8agF1A4GfNMDjvftB1h3Blz_D-fur7MOFNthvGjUxuB7OKSDZILn4FymjxTR4JYX4pIyo4SjXshbDjuMASyoPQ2m5B4pzEhQwXEBXtilhJvle71WWE-K7InHj9-DqaDng4FoZ3JsJqL6UMPd6wJIZ3KmY9k9w7ycE3hEVxvaLSk8Ly1k3Dbxmb_pLA4Y9BQpn4spxd6e6-BOLakrB33mh_hdS1kToNGNI3x3rgyR8RWiJfu4VrFIrzaNTTLEKJafG2ac5wBi5" }
   - { seed: 20, fingerprint: "0491a7eb8dcf7d65", events: 9814, marks: "4t8RV0lYr5rzxfNKuNzvHZQInx_8W8zW1ay-UB4XNXVQW_jKsHPZ3Jp6ioOXhqAvG31ofZJ5HUeiMGOWCn5AT0uWmFx0C97zQfTwxpRnLlM8_9jTBKXVHHzDdYOhWXM9J4gnm9N6sPns0u2xZgmY8WJ1AgHphQchrJfqULKfGhUj6ZeCXn02wJlBMs_0Jf26Qdid7_BXP39HM3-adytc-K9MHGrURFFMAsRNk0LlpTzraOzvPqrfinreKQ1S9qHxYiSZiSsrvGg3XLK_xlf4pNrllXAY2NbLX8vVxOh60zdJb3tqOpjgLUxFW5Pqj4r-4eZyxyUMpxu8p1NSJQ7yzlYh_iC5j2zSyRrzHyXr67vPWtE_eq4oTVmuI_15vyzClZ0q0Xrfa" }
-digest: "305399ed"
+digest: "fb16b0a8"

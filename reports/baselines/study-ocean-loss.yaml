@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   overlay.edges: [29, 28, 29, 35, 32, 39, 26, 25, 26, 25, 28, 25, 29, 26, 32]
   overlay.diameter: [5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 4]
   overlay.degree.max: [5, 5, 4, 6, 5, 6, 4, 4, 4, 4, 5, 4, 5, 4, 6]
@@ -253,4 +254,4 @@ runs:
   - { seed: 13, fingerprint: "79f2da066c807198", events: 142014, marks: "65KbFPfuEewnvVijUWUYbYdc4IuRTkdu91aNVthK2WuQ8sWc5RrlfYa64hRVws1A9IUUdARpgph2cJxFVS2KLBq7n164Ly_pNBfKeFCkw9aZMtu4sqDM6e_vbc5W_E_1UinjYdg7mrSu6rPqRic85l-7t7Ti4lPZ0cA08DgyS1NyEN-y5Qt5XQOpmCrzHZ7H_i5vWbUiQVbHu1tCC7YvAB-FN6KSHWN4z9_3rqsRLAipqfqTrCCuQgk4IngKjipeuKuQmfcsBCG228nfDNo9sBSsYWer2-5ZILX_bF3i-izppD7A5Wl1RzP5IkS0-WdOhCuoXaeE2njMqNtFyLTiRf3uUcs6VXAF14DMHO-yvhvBT918Pb6PkJjgPkR8CXduRSyq-Y6vzyO5x1F17yh4YMZiwERmoIZKNz7m_ude-CV60zjkexsn8057oqR6pp9QdhWPfXno92MwuADb1UNxYjliE0mZoBlnXpPSZaHlZaGCuEuEsRU2lFzZ-Id3GrWt4Rn1B3U91BGot" }
   - { seed: 14, fingerprint: "1528c51e898805b6", events: 113497, marks: "p89Ik6SNWWnHFqRYErNQ4Fb4e9zlF1qL-7X8lJp2tGO1BJKHrL5IbJMEsolM3faPZLcDmsgaGxno8rec_-nKgQzZVeSXHlT_s9erGsxSQkMPtXQdGGiaTMxWbJJ8h5YBPXwvhKerNpFi3Mz5Ck-zO7xrfRQZCr9N1_UJEHYHjPEWCZcqSSLpnyhNVdb2L2lOtKOtfAEB3EVibjYXRiP-uxYGrh_0YkGHsmzF_zE5dKlnqTPWLAtpPCGcjo6WwATtrwXXRsix1GlKAts2aLaGX7KVRSkLAXGqpLYcey7DnxO1Qx4_8lST574cIEOLhJ_DFhONXYRI83ZA61BWZk0SD9AqEXIM0rGWrxlkhCvptXkoHMDDPlF2FgcDw1vkDROmUboOjD54zOUp0_2gA3JbCjfiZnOSYxQo9ioJQIUC-i9ufzpbdPiwg6S0SVUjO7aK76jcZx_ztw8FHqpJ2HTpCVWQKaHBL0dOaSlFrL2TcJJ5EOpeEyXzGLpw63kzvUeUM" }
   - { seed: 15, fingerprint: "fd919cb46d9b3fe4", events: 161010, marks: "qF6I85ZW0VNU9erSRVDefo1Ygtd87U4KPUm98LNe5CQdwAVJj9o5J_vOlbD0gBLCQ-_lsw9UqewnFLCV3iZRjlGptkwq1wAV-SXMprzjygkGasAQV2S3sVm5clND9qjhCCqSokG1-Kyu019rnfsDzFzJP_zs3P47Zt7dqUoRPKUPQcXF0yWmMTlvML5KckT_sz9LTObfhWP1fqQqrRX5OLT6MGmgCTtsCPmHXo6TTFCoduzspwpMQJ2VSG3EK5RPqpkH147myHfFKFZNEYilWZY5KDIyESZY1vtP34pOlVWS9-XBGeGVOpGdnrmGm49sArid-BJFojBx-C1eB-ml5s73adZYFEfQeGu4OFohM60amIAF1q6NnN2o7oWmckEGthP1_UlX8yvt5iGL0niPBpmJibWHjvlqIrg76eB1kcLGWjp7yUpN07sp_YgCbGpcTaVF78kqXxsvilFbSlG8e-B5-R4ifNSJFTxvbVRbzu_5jqXZrmx7uGnzS4pfrbPpabD76pTND536Opn_0yZ" }
-digest: "35be4bc2"
+digest: "d090432c"

@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   overlay.edges: [59]
   overlay.diameter: [8]
   overlay.degree.max: [5]
@@ -239,4 +240,4 @@ metrics:
   infos.sent.system-db: [70]
 runs:
   - { seed: 1, fingerprint: "671e678418cb8765", events: 211027, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIDe1lUtkFW3K6R06iHaX9elg199C893MFjnvB42ozR123xj0baLgusxt2jifpMS4Gm6mzi_xNSgacTtMbx9wUcE0Cmm0BQhtATiEEG2su6CQHuePI7uHZcfchHouZRJApW6Cin5rS2nYXzHzWg0rQXkMvW3FeTdZj-JxS3wSuwU03roXEvVoSZQIyNy1Q9hJYpnPC7ouwVEIkkO-kx3js6sNvHi_YT7ZlNhOV8TsoItrlgd1HaV-3fEfG7RvfEem" }
-digest: "fe0f5958"
+digest: "0dd6b20a"

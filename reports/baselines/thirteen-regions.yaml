@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  connected: [1]
   overlay.edges: [196]
   overlay.diameter: [8]
   overlay.degree.max: [7]
@@ -233,4 +234,4 @@ metrics:
   infos.sent.store: [94422]
 runs:
   - { seed: 1, fingerprint: "737d2690591e3b20", events: 790174, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDGzT4BbShrmspaYr8I2EkGKR2I1cSqF929VdyuULlKpjUd3YzEye9kbyQBsgNQz6b-HygDeJ9RCuV7K2kYg4uWw-1km5B_Fpd9GZBmLcGdX6k6W_y4l45r2E1LJFtz_B8NX-9XdW4QRPH0L0oh-ARZIY72U__FLImpcnDzEQv15A5o49EaIzwMRWo0RI9tI79DO3h5UDsMm_JfiNGpuOeU8xrinCZU_Y4fHLQe2vTM5854hWxVg2-6Cl8r0Sr9GrsHIRddZ-bUCWmrNcoeVqOFR57SXOoB7qfqhUKipiO7RUVLcgby81HFY2oZEBbfa-Y6duDqIpZdf-tnmvIb0cTjbPsh9-4pDmQ_Gy0GDQaS" }
-digest: "cfcb861e"
+digest: "65ea5862"

@@ -206,6 +206,7 @@ metrics:
   recovery.connections: [null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null]
+  connected: [1, 1, 1, 1, 1, 1]
   overlay.edges: [30, 30, 30, 30, 30, 30]
   overlay.diameter: [15, 15, 15, 15, 15, 15]
   overlay.degree.max: [2, 2, 2, 2, 2, 2]
@@ -244,4 +245,4 @@ runs:
   - { seed: 4, fingerprint: "2d36121807c7709a", events: 54160, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wly-WZ1cYKpRBwmvQ2nIQE9ApprTMToYf5W5pLgz1ACEa64SMP-g85G0ICgXEBbmKArkQNs_MjJzmrxKtLyj4hfJ81wzP-sR4Xfwu1xndQ2DmLlDo7aOOVGXd4XJf3hNYlw_W0iDX1vpd7iIp7RYHojXMT9GjveuV8OPr6DFgE4Yf7GTRCNR6V5tO5xa9xLmRSizAHryWhdSFo4wBYzMZTZfGY0t-iVZt17KvuL1YMynA_rYDWXSuZgEK4DHUB9F6Rk9hCDuAg8LBNpPcA7vZBVMjXD48kg2yU_1gH_ci9WM3J8qIsXCIE5SI45qGut8CeKoy9oUwlN8b24Oc9rbeKeB2-QpjRZPRV8tuZUGGKEY_aPbPQh1Y42QbOEQimBFHdQYIh" }
   - { seed: 5, fingerprint: "2f36918554dec605", events: 52113, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyelFZinXDK9h5IAZIfjq6bZ9TX7n3Q3lQU6M7KxKygZyAbBXBkCZPi83zK-UH_iqKl8wjZuKE5u7QMiZjMeiPPtK5fkm7JlzscpQo3fRmN7NkJHFO6qT7ZfuyTUpP-Z8hl6wKAtpWfbFTu9QgE2TY6HNB9Wd_9IoEnz5826fd0XsCI19GXDN368_YMp4UaTXaXpfIpBZIQt-knt1g-7PNexl0-ynXwdOGr8f33vqSommC67pA9Zvdcv_xiRk0B2tRQOYQQNGNrB0imzjaZUvG5gHT2_YGQC4ZLkPcRee5iGLmYIfkhr4B-N5qXJ5_3p6z2Aqnmnivw1Yw6Uq41PP41KXKqpVka_Tlfpl2um7cuuTKNnCcuacGBQRPaJGAMFGp" }
   - { seed: 6, fingerprint: "7ce9a081bcefa4e0", events: 52364, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyu8jBtMAIq7r234rFczMaOXN0piIPO2hqLtj7DOu4amqrmRbnl_5FjtoLLSASKa-YwnCsipKk6PffjNTqIIE3MCwAneqokr8q18GjavvbmtCA0dvINUzC1ND9YjBwdgSGnT048P7-kX5dCIaqhuLGPN_mmF4sbKttJTnycIJWDEMYUmpCueIDW_BKCV_cQereBHVDdogzMX0RXpcAhexairvD5pjPsTzOSE7O6XasPTTYS7QPq6UUQDpJKP5zQF-HskUneKvGryw3PMjnUYawmh6IqbSXXrlK8D79wkELALSX1Z2HwZxMc33o2fRTa6yqTAPTGFDOcupSTu0Ru6O4SPV2W_j-NzayK1QCQq_WiHnSXOZ6w-NwDi8cOpwmTBCa" }
-digest: "6b4014f1"
+digest: "4e721362"
