@@ -108,7 +108,7 @@ function report(model) {
   const rows = results.map((result) => rowOf(result, model));
   const runs = rounds === 1 ? "One run each" : `Medians of ${rounds} runs in turn`;
   const method = `${runs}, on ${machine}, at a load of ${loadavg()[2]?.toFixed(1)}. The C++ model (see below) took ${model.toFixed(2)} µs for a message.`;
-  const text = `${table("llrrrrrr", head, rows)}\n\n${method}`;
+  const text = `${table("llrrrrr", head, rows)}\n\n${method}`;
   console.log(text);
   if (options.write) publish({ block: "costs", text }, { check: false });
   const compared = results.filter(({ others }) => others.length > 0).map(comparisonOf);

@@ -7,7 +7,7 @@
 name: overlays
 description: Which topology spreads one key to 200 nodes fastest, and what does it cost?
 seeds: 4
-duration: 20 s
+duration: 14 s
 
 protocol: { preset: cockroach-25.4 }
 
@@ -20,7 +20,7 @@ network:
   sites: { latency: 5 ms }
 
 workload:
-  - { key: config, from: 1, at: 10 s, size: 1 KiB }
+  - { key: config, from: 1, at: 6 s, size: 1 KiB }
 
 sweep:
   cluster.overlay: [ring, star, tree]

@@ -2,10 +2,10 @@
 # Recorded by: npx gossipsim check scenarios/overlays.yaml --update --allow-code
 format: gossipsim-baseline/4
 scenario: overlays
-settings: "70707a71"
+settings: "161f3679"
 inputs:
   gossipsim: "0.5.0"
-  settings: { duration: "1c5def55", stop: "0e7c22ea", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "548f9440", protocol: "d7b4caf7", workload: "e6c422e0" }
+  settings: { duration: "a17b0096", stop: "0e7c22ea", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "548f9440", protocol: "d7b4caf7", workload: "7c8390e3" }
 seeds: [1, 2, 3, 4]
 metrics:
   membership.time: [null, null, null, null]
@@ -55,13 +55,13 @@ metrics:
   catchUp.p90: [null, null, null, null]
   catchUp.p99: [null, null, null, null]
   catchUp.max: [null, null, null, null]
-  age.mean: [5500000000, 5500000000, 5500000000, 5500000000]
-  age.p50: [5100273663, 5100273663, 5100273663, 5100273663]
-  age.p90: [9126805503, 9126805503, 9126805503, 9126805503]
-  age.p99: [10000000000, 10000000000, 10000000000, 10000000000]
-  age.max: [10000000000, 10000000000, 10000000000, 10000000000]
+  age.mean: [4500000000, 4500000000, 4500000000, 4500000000]
+  age.p50: [4026531839, 4026531839, 4026531839, 4026531839]
+  age.p90: [8000000000, 8000000000, 8000000000, 8000000000]
+  age.p99: [8000000000, 8000000000, 8000000000, 8000000000]
+  age.max: [8000000000, 8000000000, 8000000000, 8000000000]
   bytes.total: [232696, 232696, 232696, 232696]
-  bytes.wire: [1664700, 1664700, 1664700, 1664700]
+  bytes.wire: [1287396, 1287396, 1287396, 1287396]
   bytes.crossSite: [0, 0, 0, 0]
   bytes.messages: [796, 796, 796, 796]
   bytes.infos: [216305, 216305, 216305, 216305]
@@ -88,21 +88,21 @@ metrics:
   bytes.perSitePair.p90: [232696, 232696, 232696, 232696]
   bytes.perSitePair.p99: [232696, 232696, 232696, 232696]
   bytes.perSitePair.max: [232696, 232696, 232696, 232696]
-  bytes.perSecond.mean: [11634.8, 11634.8, 11634.8, 11634.8]
+  bytes.perSecond.mean: [16621.14285714286, 16621.14285714286, 16621.14285714286, 16621.14285714286]
   bytes.perSecond.p50: [0, 0, 0, 0]
-  bytes.perSecond.p90: [0, 0, 0, 0]
+  bytes.perSecond.p90: [12013, 12013, 12013, 12013]
   bytes.perSecond.p99: [220683, 220683, 220683, 220683]
   bytes.perSecond.max: [220683, 220683, 220683, 220683]
-  bytes.wirePerSecond.mean: [83235, 83235, 83235, 83235]
+  bytes.wirePerSecond.mean: [91956.85714285714, 91956.85714285714, 91956.85714285714, 91956.85714285714]
   bytes.wirePerSecond.p50: [62884, 62884, 62884, 62884]
-  bytes.wirePerSecond.p90: [62884, 62884, 62884, 62884]
+  bytes.wirePerSecond.p90: [225739, 225739, 225739, 225739]
   bytes.wirePerSecond.p99: [307049, 307049, 307049, 307049]
   bytes.wirePerSecond.max: [307049, 307049, 307049, 307049]
-  bytes.wirePerSecondPerNode.mean: [416.1749999999998, 416.1749999999998, 416.1749999999998, 416.1749999999998]
-  bytes.wirePerSecondPerNode.p50: [212.9, 212.9, 212.9, 212.9]
-  bytes.wirePerSecondPerNode.p90: [623.65, 623.65, 623.65, 623.65]
-  bytes.wirePerSecondPerNode.p99: [623.65, 623.65, 623.65, 623.65]
-  bytes.wirePerSecondPerNode.max: [623.65, 623.65, 623.65, 623.65]
+  bytes.wirePerSecondPerNode.mean: [459.7842857142847, 459.7842857142847, 459.7842857142847, 459.7842857142847]
+  bytes.wirePerSecondPerNode.p50: [225.28571428571428, 225.28571428571428, 225.28571428571428, 225.28571428571428]
+  bytes.wirePerSecondPerNode.p90: [698.9285714285714, 698.9285714285714, 698.9285714285714, 698.9285714285714]
+  bytes.wirePerSecondPerNode.p99: [698.9285714285714, 698.9285714285714, 698.9285714285714, 698.9285714285714]
+  bytes.wirePerSecondPerNode.max: [698.9285714285714, 698.9285714285714, 698.9285714285714, 698.9285714285714]
   bytes.busiestNode: [2, 2, 2, 2]
   bytes.request-first: [8829, 8829, 8829, 8829]
   messages.request-first: [199, 199, 199, 199]
@@ -120,10 +120,10 @@ metrics:
   wire.compression: [0, 0, 0, 0]
   wire.framing: [11144, 11144, 11144, 11144]
   wire.tls: [0, 0, 0, 0]
-  wire.headers: [455312, 455312, 455312, 455312]
-  wire.acknowledgements: [248352, 248352, 248352, 248352]
+  wire.headers: [331136, 331136, 331136, 331136]
+  wire.acknowledgements: [186264, 186264, 186264, 186264]
   wire.handshake: [112236, 112236, 112236, 112236]
-  wire.heartbeat: [604960, 604960, 604960, 604960]
+  wire.heartbeat: [413920, 413920, 413920, 413920]
   wire.retransmitted: [0, 0, 0, 0]
   coldStart.bytes: [null, null, null, null]
   coldStart.wire: [null, null, null, null]
@@ -164,11 +164,11 @@ metrics:
   connections.tightened: [0, 0, 0, 0]
   connections.closed: [0, 0, 0, 0]
   connections.failed: [0, 0, 0, 0]
-  processor.busy.mean: [0.000024278000000000007, 0.000024278000000000007, 0.000024278000000000007, 0.000024278000000000007]
-  processor.busy.p50: [0.0000122, 0.0000122, 0.0000122, 0.0000122]
-  processor.busy.p90: [0.0000366, 0.0000366, 0.0000366, 0.0000366]
-  processor.busy.p99: [0.0000366, 0.0000366, 0.0000366, 0.0000366]
-  processor.busy.max: [0.0000366, 0.0000366, 0.0000366, 0.0000366]
+  processor.busy.mean: [0.00003468285714285706, 0.00003468285714285706, 0.00003468285714285706, 0.00003468285714285706]
+  processor.busy.p50: [0.00001742857142857143, 0.00001742857142857143, 0.00001742857142857143, 0.00001742857142857143]
+  processor.busy.p90: [0.00005228571428571429, 0.00005228571428571429, 0.00005228571428571429, 0.00005228571428571429]
+  processor.busy.p99: [0.00005228571428571429, 0.00005228571428571429, 0.00005228571428571429, 0.00005228571428571429]
+  processor.busy.max: [0.00005228571428571429, 0.00005228571428571429, 0.00005228571428571429, 0.00005228571428571429]
   processor.backlog.mean: [150900, 150000, 152400, 150600]
   processor.backlog.p50: [120000, 120000, 120000, 120000]
   processor.backlog.p90: [180000, 180000, 180000, 180000]
@@ -199,8 +199,8 @@ metrics:
   workload.overtaken: [0, 0, 0, 0]
   workload.share: [0.9295604565613504, 0.9295604565613504, 0.9295604565613504, 0.9295604565613504]
   workload.kinds: [1, 1, 1, 1]
-  readable.keys: [0.495630778, 0.495630634, 0.495630522, 0.495629642]
-  readable.pending: [0.504369222, 0.504369366, 0.504369478, 0.504370358]
+  readable.keys: [0.5651868257142857, 0.56518662, 0.56518646, 0.5651852028571429]
+  readable.pending: [0.4348131742857143, 0.43481338, 0.43481354, 0.43481479714285715]
   readable.growth: [0, 0, 0, 0]
   recovery.membership: [null, null, null, null]
   recovery.connections: [null, null, null, null]
@@ -221,8 +221,8 @@ metrics:
   infos.bytes.config: [216305, 216305, 216305, 216305]
   infos.sent.config: [199, 199, 199, 199]
 runs:
-  - { seed: 1, fingerprint: "d45538d79761bd9b", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzV7zPmcpJMNEjAmYHR-_-UyBiMeGppb2R7l7Jo__g-JCEvzUNk-phw5NtM28v-95BD4yjrZok7emXQLBmNLsytqmQ7cTHcFS0RLq2JAPEeHWRedHp9LMdMKGK5eVhjw4CPKJgWK8dLNXlgGT9jnTtfFR_zZH2DKq7hMBlrC8HWqK1EfWUuWYB0TQ93PJGLCBA4IeV5-igoWAEa2HyWez8PcwkwLa9rkcO6kyfwiCSw8kJV-CHrXjT" }
-  - { seed: 2, fingerprint: "c4cc54001ea3965c", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVYdmInNBNlmID5lS_6EU1Dj-2upBTIInmI540BtjZejcGTt1yx9b0h588YwzocwgHvUPxGOioRfOrf19Ytd4URydnlfPMiD8EMyaoGolmVRtmx15SyXSola4AZ12x9kj-WT7GYduwBMB6OUEJ1AzFHxRJ9mGyXVJQj3v2DOHLYjv01Z0-ABdcSi5QZUcvQiHpG_uUaW0WKIyv6lYKW38apwN-dIEPdXA7u6gI-xdjPRKUxkfVAQF" }
-  - { seed: 3, fingerprint: "c99fec5ad6dcb270", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVjy7duZecPVLfFgSV_T1KXQvsX9N2fGYDoaU8-cXk3aE5YT8kS89Gmzx7OU7QdYc4b-HoXHyR7EHqX0dyzxVlM3QriYFRmYEM2sCK07JaIhEDpkxq0E-DCIt1vvOZcy2gNAi-4AXAHsMA2-PncacfD1Ti5wddQvKuBu9_6WX-tnjbI8HYUTePkf9wQqco11nNRQlyDO3o3ryqnPvHfADMAv-CqmjTnJXHPWI68tN7SpUpWm91ax-" }
-  - { seed: 4, fingerprint: "d386aab83c3e366c", events: 24480, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVxxPIKWoqnwk5cMfB-PBEpcDMVkgQigMUctQGIQ3eT7AuxGeq8aU37dYUPOSI5oRoz8M5qyjpwYeRicvQDzEgcDPU8En-EYLIfJdSaaqQt_vaTkadtB-nE9R0cKs-1MX_fk1D-JkMPsgHKGuUsUope4w3Gi2WbxU56iEnVJJNzpxO6x67BReG1DKudU00oAuKer7qLZMvpXoUqCscvvY4Vi-qd4eTTOS4zFWIXZsIDTNfc5ZG4qq" }
-digest: "ff019647"
+  - { seed: 1, fingerprint: "d129c0c725e29514", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzV7zPmcpJMNEjAmYHR-_-UyBiMeGppb2R7l7Jo__g-JCEvzUNk-phw5NtM28v-95BD4yjrZok7emXQLBmNLsytqmQ7cTHcFS0RLq2JAPEeHWRedHp9LMdMKGK5eVhjw4CPKJgWK8dLNXlgGT9jnTtfFR_zZH2DKq7hMBlrC8HWqK1EfWUuWYB0TQ93PJGLCBA4VvK8j495nXeef-tOS9GOZDz2vmAiJ-eCBHDc" }
+  - { seed: 2, fingerprint: "12a06a8da079c7dd", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVYdmInNBNlmID5lS_6EU1Dj-2upBTIInmI540BtjZejcGTt1yx9b0h588YwzocwgHvUPxGOioRfOrf19Ytd4URydnlfPMiD8EMyaoGolmVRtmx15SyXSola4AZ12x9kj-WT7GYduwBMB6OUEJ1AzFHxRJ9mGyXVJQj3v2DOHLYjv01Z0-ABdcSi5QZUcvQiHpPZl5cqP1ktc_UFtM0LrQz5zdbzSo4-Cr6NqG" }
+  - { seed: 3, fingerprint: "073045693532c3c2", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVjy7duZecPVLfFgSV_T1KXQvsX9N2fGYDoaU8-cXk3aE5YT8kS89Gmzx7OU7QdYc4b-HoXHyR7EHqX0dyzxVlM3QriYFRmYEM2sCK07JaIhEDpkxq0E-DCIt1vvOZcy2gNAi-4AXAHsMA2-PncacfD1Ti5wddQvKuBu9_6WX-tnjbI8HYUTePkf9wQqco11nN2tB9hGM2PLDFY7f02qbSEEL-sne2RdmhNpVE" }
+  - { seed: 4, fingerprint: "6cf9b7a0023ca3af", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVxxPIKWoqnwk5cMfB-PBEpcDMVkgQigMUctQGIQ3eT7AuxGeq8aU37dYUPOSI5oRoz8M5qyjpwYeRicvQDzEgcDPU8En-EYLIfJdSaaqQt_vaTkadtB-nE9R0cKs-1MX_fk1D-JkMPsgHKGuUsUope4w3Gi2WbxU56iEnVJJNzpxO6x67BReG1DKudU00oAuKUUlIHL77SI2NAvyQ9pkTUEaVWofDLl5Ongeb" }
+digest: "b50fd26f"
