@@ -86,7 +86,7 @@ function curvesOf(shares: number[], { undelivered = 0, bins = 1 } = {}) {
   return convergenceCurves({
     endTime: 5 * bins,
     membership: { series },
-    dissemination: { cdf: series, undelivered },
+    dissemination: { cdf: series, undelivered, t100: { max: null } },
     bytes: { perSecond: { bin: 5, infos, stamps, identity, envelope, wire: infos } },
     detection: {},
   });

@@ -73,7 +73,9 @@ function limitsLosses({ metric, min, max, share, scope }: Scenario["expect"][num
 /** The missed deliveries of those keys whose losses `expect` does not limit itself. */
 function unexpectedMisses(scenario: Scenario, { dissemination, comparesStates, neverDelivers }: Measurements): number {
   // Under faults, correct code misses deliveries too, and it is the states that show a lasting loss.
-  if (neverDelivers || (comparesStates && scenario.faults.length > 0)) return 0;
+  if (comparesStates && scenario.faults.length > 0) return 0;
+  // A protocol that is given as an object has no source text to show that it reports only its state.
+  if (neverDelivers || (comparesStates && dissemination.deliveries === 0 && isGivenProtocol(scenario))) return 0;
   const limited = scenario.expect
     .filter((expectation) => limitsLosses(expectation, scenario))
     .map(({ scope }) => scope.keys ?? "*");
@@ -82,4 +84,8 @@ function unexpectedMisses(scenario: Scenario, { dissemination, comparesStates, n
     limited.some((keys) => wildcard(keys)(pattern) || wildcard(pattern)(keys)),
   );
   return dissemination.undelivered - sumBy(allowed, ({ deliveries }) => deliveries?.missed ?? 0);
+}
+
+function isGivenProtocol({ protocol }: Scenario): boolean {
+  return "module" in protocol && protocol.module === null;
 }
