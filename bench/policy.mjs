@@ -1,9 +1,9 @@
 // @ts-check
 // npm run bench -- policy [CASE … --seeds N --set PATH=VALUE --keep FILE --only POLICY]
-// The regional policy against the shipped one: the tables of docs/policies.md. All cases take about 15 minutes.
+// The regional policy against the shipped one: the figures of docs/policies.md. All cases take about 15 minutes.
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { cases } from "./policy/cases.mjs";
+import { cases, settingsOf } from "./policy/cases.mjs";
 
 /** @typedef {Readonly<Record<string, number | null>>} Metrics */
 
@@ -56,14 +56,8 @@ for (const name of positionals.length > 0 ? positionals : Object.keys(cases)) {
 function printRow(name, policy) {
   const wanted = cases[name];
   if (wanted === undefined) throw new Error(`unknown case ${name}; expected ${Object.keys(cases).join(", ")}`);
-  const { window, until, regional = ["protocol.policy=regional"] } = wanted;
-  const [from, to] = window;
-  const set = [
-    ...wanted.set,
-    `duration=${until}s`,
-    `measure={ from: ${from}s, to: ${to}s }`,
-    ...(policy === "shipped" ? [] : [...regional, ...flags.set]),
-  ];
+  const [from, to] = wanted.window;
+  const set = [...settingsOf(wanted, policy), ...(policy === "shipped" ? [] : flags.set)];
   const runs = Array.from({ length: Number(flags.seeds ?? wanted.seeds) }, (_, index) => run(set, index + 1));
   const cells = Object.values(columns).map((of) => Number(of(runs, to - from).toPrecision(4)));
   console.log(`| ${name} | ${policy} | ${runs.length} | ${cells.join(" | ")} |`);

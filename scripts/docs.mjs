@@ -11,6 +11,7 @@ import { memberlist } from "./docs/memberlist.mjs";
 import { publish } from "./docs/outputs.mjs";
 import { papers } from "./docs/papers.mjs";
 import { pictures, screenshot } from "./docs/pictures.mjs";
+import { policies } from "./docs/policies.mjs";
 import { reference } from "./docs/reference.mjs";
 import { releases } from "./docs/releases.mjs";
 import { samples } from "./docs/samples.mjs";
@@ -37,6 +38,7 @@ const parts = {
   deployments: { make: deployments },
   linux: { make: linux },
   papers: { make: papers },
+  policies: { make: policies },
   releases: { make: releases },
 };
 

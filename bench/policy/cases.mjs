@@ -63,3 +63,17 @@ export const cases = {
   "uplink-cut": variant([...oneSite, "faults=[{ at: 20 s, partition: [[1], [2]] }]"], { until: 43 }),
   "three-nodes": variant(["cluster.nodes=3"]),
 };
+
+/**
+ * The overrides that run a case with the `shipped` or the `regional` policy.
+ *
+ * @type {(wanted: Case, policy: string) => string[]}
+ */
+export function settingsOf({ set, window: [from, to], until, regional = ["protocol.policy=regional"] }, policy) {
+  return [
+    ...set,
+    `duration=${until}s`,
+    `measure={ from: ${from}s, to: ${to}s }`,
+    ...(policy === "shipped" ? [] : regional),
+  ];
+}
