@@ -1,6 +1,6 @@
 /**
  * gossipsim as a library: load or define a scenario, run it, and inspect or compare the reports. Times are in
- * nanoseconds, sizes in bytes, shares are fractions of one. Only what is exported here is public. docs/library.md has
+ * nanoseconds, sizes in bytes, shares are fractions of one. Only what is exported here is public. docs/api.md has
  * examples.
  */
 

@@ -8,8 +8,8 @@ import { recordings } from "../scripts/fidelity/deployments/programme.mjs";
 import { setUps } from "../scripts/fidelity/latency/cases.mjs";
 import { recordedSetUps } from "../scripts/fidelity/memberlist/compare.mjs";
 
-const lines = ["fidelity", "protocols"].flatMap((page) =>
-  readFileSync(new URL(`../docs/${page}.md`, import.meta.url), "utf8").split("\n"),
+const lines = ["docs/fidelity.md", "scripts/fidelity/README.md"].flatMap((page) =>
+  readFileSync(new URL(`../${page}`, import.meta.url), "utf8").split("\n"),
 );
 const lineOf = (cells: string[]) => `| ${cells.join(" | ")} |`;
 

@@ -11,6 +11,10 @@ const pages = [
   "CHANGELOG.md",
   "SECURITY.md",
   ...markdownIn("docs"),
+  "bench/README.md",
+  "scripts/README.md",
+  ...markdownIn("scripts/fidelity"),
+  ...markdownIn("scenarios"),
   ...markdownIn("src"),
   ...markdownIn("test").filter((file) => file.endsWith("/README.md")),
 ].filter((page) => existsSync(join(root, page)));
@@ -41,7 +45,7 @@ describe("links", () => {
 
 describe("commands work in an installed project", () => {
   const examples = ["scenarios", "templates", "src/cli"].flatMap((folder) => filesIn(folder, /\.(?:yaml|ts)$/));
-  const manual = ["README.md", ...markdownIn("docs"), ...markdownIn("examples")];
+  const manual = ["README.md", ...markdownIn("docs"), ...markdownIn("examples"), ...markdownIn("scenarios")];
 
   test("in the manual, the help and the built-in scenarios", () => {
     const found = [...manual, ...examples].flatMap((file) =>

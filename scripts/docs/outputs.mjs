@@ -6,6 +6,8 @@ import { withBlock } from "./blocks.mjs";
 
 export const repository = fileURLToPath(new URL("../../", import.meta.url));
 
+const readmesWithBlocks = ["README.md", "scenarios/releases/README.md", "scripts/fidelity/README.md"];
+
 /** @typedef {{ block: string, text: string } | { image: string, bytes: Buffer }} Output */
 
 /**
@@ -33,7 +35,8 @@ export function publish(output, { check, root = repository }) {
  */
 function pagesWith({ block, text }, root) {
   const manual = readdirSync(join(root, "docs")).filter((name) => name.endsWith(".md"));
-  const pages = ["README.md", ...manual.map((name) => `docs/${name}`)].flatMap((file) => {
+  const readmes = readmesWithBlocks.filter((file) => existsSync(join(root, file)));
+  const pages = [...readmes, ...manual.map((name) => `docs/${name}`)].flatMap((file) => {
     const page = withBlock(readFileSync(join(root, file), "utf8"), block, text);
     return page === null ? [] : [{ file, bytes: Buffer.from(page) }];
   });

@@ -132,7 +132,7 @@ export const scenarioSchema = mapping({
   )
     .exactOptional()
     .describe("Metrics to add to the scorecard as rows, such as `[hops.max]` (guide.md#the-scorecard)."),
-  charts: chartsSchema.exactOptional().describe("What `run`, `compare` and `sweep` draw, and how; see charts.md."),
+  charts: chartsSchema.exactOptional().describe("What `run`, `compare` and `sweep` draw, and how."),
   sweep: sweepSchema
     .exactOptional()
     .describe("What `gossipsim sweep` varies: it runs every point of this grid with every seed."),

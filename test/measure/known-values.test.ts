@@ -3,7 +3,7 @@ import { type MetricName, metrics } from "../../src/scenario/metrics/catalog.ts"
 import { reportOf } from "./support.ts";
 
 // Each metric takes a value that is not zero in a whole run, so none can be dead. The values follow from the scenario, the sizes in
-// docs/protocol.md (A.4) and the transport's in src/network/tcp/overhead.ts.
+// src/gossip/wire/README.md (A.4) and the transport's in src/network/tcp/overhead.ts.
 
 const [ms, second] = [1e6, 1e9];
 const latency = 100 * ms;

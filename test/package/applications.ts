@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { install, namedBlocks, run } from "./support.ts";
 
-/** The blocks of the library's page that are run here. */
+/** The blocks of the library's pages that are run here. */
 export const applicationBlocks = ["load.mjs", "load.yaml", "prometheus.mjs", "two-nodes.mjs"];
 
 const consumer = `
@@ -39,7 +39,7 @@ export function describeApplications(project: string): void {
 
   describe("applications", () => {
     test("the manual's run on real and on simulated nodes", async () => {
-      const page = namedBlocks("docs/library.md");
+      const page = new Map([...namedBlocks("docs/library.md"), ...namedBlocks("docs/api.md")]);
       for (const name of applicationBlocks) writeFileSync(join(project, name), page.get(name)!);
       expect(await run(project, "node", ["two-nodes.mjs"])).toEqual({ code: 0, out: "{ max: 10 }\n", err: "" });
       const args = ["run", "load.yaml", "--allow-code", "--no-charts", "--no-html"];

@@ -19,7 +19,7 @@ import { commandIn, filesUnder, install, namedBlocks, pack, run } from "./suppor
 const folder = mkdtempSync(join(tmpdir(), "gossipsim-package-"));
 const project = join(folder, "project");
 let tarball: string;
-const page = namedBlocks("docs/library.md");
+const page = new Map([...namedBlocks("docs/library.md"), ...namedBlocks("docs/api.md")]);
 /** The lock file after gossipsim alone was installed. */
 let installed: { readonly packages: Readonly<Record<string, { readonly hasInstallScript?: boolean }>> };
 
@@ -123,7 +123,13 @@ describe("examples in the documentation", () => {
   });
 
   test("there are no others", () => {
-    expect([...page.keys()].sort()).toEqual(["gossip.test.ts", "jest.config.json", ...applicationBlocks]);
+    expect([...page.keys()].sort()).toEqual([
+      "budget.test.mjs",
+      "crash.test.mjs",
+      "gossip.test.ts",
+      "jest.config.json",
+      ...applicationBlocks,
+    ]);
   });
 });
 

@@ -8,14 +8,14 @@ import { namedBlocks, run } from "./support.ts";
 export function describePrograms(project: string): void {
   describe("tests and programs", () => {
     test("the manual's test passes", async () => {
-      writeFileSync(join(project, "crash.test.mjs"), namedBlocks("docs/programs.md").get("crash.test.mjs")!);
+      writeFileSync(join(project, "crash.test.mjs"), namedBlocks("docs/api.md").get("crash.test.mjs")!);
       expect(await run(project, "node", ["crash.test.mjs"])).toMatchObject({ code: 0, err: "" });
     });
 
     test("the manual's assertion passes once its baseline is recorded", async () => {
       const folder = join(project, "budget");
       cpSync(join(project, "tiny.yaml"), join(folder, "scenario.yaml"));
-      writeFileSync(join(folder, "budget.test.mjs"), namedBlocks("docs/programs.md").get("budget.test.mjs")!);
+      writeFileSync(join(folder, "budget.test.mjs"), namedBlocks("docs/api.md").get("budget.test.mjs")!);
       const codeWith = async (env = {}) => (await run(folder, "node", ["budget.test.mjs"], env)).code;
       expect([await codeWith(), await codeWith({ GOSSIPSIM_UPDATE: "1" }), await codeWith()]).toEqual([1, 0, 0]);
     });

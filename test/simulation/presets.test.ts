@@ -19,7 +19,7 @@ import {
 import { addressOf, descriptor, info, TestNode } from "../gossip/support.ts";
 import { record, scenario, second } from "./support.ts";
 
-/** The options of section F of docs/protocol.md, each with a value that is no preset's, as a scenario file writes it and as it is meant. */
+/** The options that src/gossip/README.md lists, each with a value that is no preset's, as a scenario file writes it and as it is meant. */
 const options: { readonly [Name in keyof ProtocolOptions]: readonly [written: string, meant: ProtocolOptions[Name]] } =
   {
     maxHops: ["7", 7],
@@ -45,7 +45,7 @@ const options: { readonly [Name in keyof ProtocolOptions]: readonly [written: st
     dialBreaker: ["false", false],
   };
 
-describe("options have the same names in docs/protocol.md, in scenario files and in the core", () => {
+describe("options have the same names in scenario files and in the core", () => {
   test.each(Object.entries(options))("%s", (name, [written, meant]) => {
     const { protocol } = scenario({ protocol: `${name}: ${written}` });
     const byDefault = { preset: "cockroach-2.1", ...releases["cockroach-2.1"] };

@@ -11,7 +11,7 @@ export type GossipOptions = ProtocolOptions & ReleaseRules;
  * The protocol options that a scenario may set. Durations in nanoseconds; Infinity switches an interval off.
  * versions.ts has the values of each release, and the scenario schema a field for each option.
  *
- * Rules: F; docs/protocol.md lists the rules that each option governs.
+ * Rules: F; ../README.md lists the rules that each option governs.
  */
 export interface ProtocolOptions {
   /** A node farther away than this is connected to directly (M3). */

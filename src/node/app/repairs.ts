@@ -1,4 +1,4 @@
-/** The ways in which a node mends the cluster. docs/protocol.md describes each. */
+/** The ways in which a node mends the cluster. README.md describes each. */
 export const repairs = [
   "suspicion",
   "refutation",

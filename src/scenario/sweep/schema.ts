@@ -80,7 +80,9 @@ export const sweepSchema = mappingAndMore(
     sample: sample.exactOptional().describe("Random points instead of the full grid; ranges are sampled continuously."),
     metrics: listOf(text("the name of a metric"), "a list of metrics", 1)
       .exactOptional()
-      .describe("Metrics to chart (default: membership or dissemination time, and total bytes)."),
+      .describe(
+        "Metrics to rank and chart (default: the median time of your keys and wire bytes; without keys, start-up and payload).",
+      ),
   },
   levels.describe("Levels for any path that `--set` takes: a list or a range."),
 );

@@ -93,7 +93,7 @@ export const workloadSchema = oneKind({
   replay: replaySchema,
   module: mapping({
     module: filePath("a JavaScript or TypeScript file").describe(
-      "File, relative to this one, whose default export is an application that runs on every node (library.md). It runs only with `--allow-code`.",
+      "File, relative to this one, whose default export is an application that runs on every node (api.md#an-application-in-a-simulation). It runs only with `--allow-code`.",
     ),
     ...application,
   }),

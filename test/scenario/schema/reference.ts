@@ -3,7 +3,6 @@ import { listedMetrics as metrics } from "../../../src/scenario/metrics/catalog.
 import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
 import { examples } from "./examples.ts";
 import { defaultOf } from "./explained.ts";
-import { reasonFor } from "./reasons.ts";
 import { typeOf } from "./type-words.ts";
 
 /** `docs/scenario-reference.md`: every field of a scenario, as the schema has it. A field that occurs in several places is explained once. */
@@ -20,7 +19,7 @@ const head = `# Scenario reference
 
 <!-- \`npm run schema\` writes this page from the schema. -->
 
-Use this page to look up a field of a scenario file. A scenario needs only four:
+A scenario needs only four fields:
 
 \`\`\`yaml
 name: smallest
@@ -29,7 +28,7 @@ cluster: { nodes: 5 }
 network: { sites: { latency: 1 ms } }
 \`\`\`
 
-\`npx gossipsim validate FILE --print\` shows a scenario with every default filled in. For completion in an editor, install a YAML language server and begin the file with \`# yaml-language-server: $schema=…\`, as \`init\` does; \`npx gossipsim schema\` prints that schema.
+\`npx gossipsim validate FILE --print\` shows a scenario with every default filled in. For completion in an editor, install a YAML language server and begin the file with \`# yaml-language-server: $schema=…\`, as \`init\` does; \`npx gossipsim schema\` prints that schema, which also gives the reason for each default.
 
 | type | written as |
 | --- | --- |
@@ -41,7 +40,7 @@ network: { sites: { latency: 1 ms } }
 | release | a [preset](releases.md#the-presets), such as \`cockroach-25.4\` |
 | path | relative to the file in which it is written |
 
-\`[]\` stands for an item of a list. The reason for a default is in italics. Where a field has several forms, *required* applies within a form, and parentheses name the forms that a row applies to. Each item of \`workload\` and \`faults\` has one of the bold keys, which names its form.`;
+\`[]\` stands for an item of a list. Where a field has several forms, *required* applies within a form, and parentheses name the forms that a row applies to. Each item of \`workload\` and \`faults\` has one of the bold keys, which names its form.`;
 
 interface Field {
   readonly key: string;
@@ -68,19 +67,20 @@ function fieldAt(key: string, path: string, outline: Outline, form = ""): Field 
 }
 
 const isMetric = ({ key }: Field) =>
-  key === "protocol" || metrics.some(({ name }) => name === key || name.startsWith(`${key}.`));
+  key === "protocol" || key === "gauge" || metrics.some(({ name }) => name === key || name.startsWith(`${key}.`));
 
 const anyMetric: Row = [
   "`expect.METRIC`",
   "mapping or list of mapping",
   "",
-  "Limits on any [metric](metrics.md#all-metrics). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`.",
+  "Limits on any [metric](metrics.md#all-metrics). A [protocol's own](protocols.md#metrics) are nested under `expect.protocol`, and [gauges](metrics.md#gauges) under `expect.gauge`.",
 ];
 
 const guides: Readonly<Record<string, string>> = {
   protocol: "protocols.md",
   expect: "metrics.md#expectations",
   baseline: "ci.md#the-threshold",
+  charts: "charts.md",
   sweep: "sweeps.md#defining-a-sweep",
   tune: "sweeps.md#tuning",
 };
@@ -96,30 +96,35 @@ function section({ key, outline, within }: Field, rowsOf: RowsOf): string[] {
   return [`## ${key}`, outline.description + more, ...shown, ...tables];
 }
 
-/** Explains each field where it is nested least, and only names it elsewhere. Gives each reason once. */
+/** Fields whose parts get no rows, since those would only repeat their names. */
+const selfExplanatory = new Set([
+  "network.sites.latency",
+  "network.sites.generate.regions.latency",
+  "workload[].every",
+  "workload[].burst",
+  "faults[].churn.down",
+  "sweep.sample",
+]);
+
+/** Explains each field where it is nested least, and only names it elsewhere. */
 function rowWriter(top: readonly Field[]): RowsOf {
   const all = top.flatMap(withDescendants).toSorted((a, b) => depthOf(a) - depthOf(b));
   const homeOf = (field: Field) => all.find((other) => isSame(other, field))!;
-  const reasons = new Set<string>();
   const row = ({ key, path, outline }: Field): Row => {
-    const reason = reasonFor(meaningOf(outline));
-    const why = reason === undefined || reasons.has(reason) ? "" : ` _${reason}_`;
-    if (reason !== undefined) reasons.add(reason);
     const byDefault = defaultOf(outline, path) || (outline.required ? "required" : "");
     // Editors show a description alone, but here the page's head says what paths are relative to.
     const says = outline.description.replace(/, relative to this (?:one|file),?/, "");
     const section = top.find((one) => path === `${one.key}[].${key}`);
     const isForm = section !== undefined && itemForms(section.outline).has(key);
-    return [
-      isForm ? `**\`${path}\`**` : `\`${path}\``,
-      typeOf(outline),
-      isForm ? "" : byDefault,
-      withLinks(says + why),
-    ];
+    return [isForm ? `**\`${path}\`**` : `\`${path}\``, typeOf(outline), isForm ? "" : byDefault, withLinks(says)];
   };
   const rowsOf: RowsOf = (fields) =>
     fields.flatMap((field): Row[] => {
       const [path, type, byDefault, says] = row(field);
+      if (selfExplanatory.has(field.path) && field.within.length > 0)
+        return [
+          [path, type, byDefault, `${says} Its fields are ${field.within.map(({ key }) => `\`${key}\``).join(", ")}.`],
+        ];
       const own = field.within.filter((one) => homeOf(one) === one);
       const repeated = field.within.filter((one) => homeOf(one) !== one);
       const takes = repeated.length === 0 ? "" : ` Takes ${references(repeated.map(homeOf))}.`;
