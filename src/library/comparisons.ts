@@ -9,10 +9,8 @@ import {
   seedsToCheck,
 } from "../report/check/baseline-comparison.ts";
 import { checkScorecard } from "../report/check/check-scorecard.ts";
-import { comparisonDetails } from "../report/check/details.ts";
-import { formatChange } from "../report/check/headline.ts";
 import { sectionDigests } from "../report/check/inputs.ts";
-import { comparedLines } from "../report/check/text.ts";
+import { detailLines } from "../report/check/text.ts";
 import { comparisonLines } from "../report/compare/comparison-text.ts";
 import { compareRuns, sideBySide } from "../report/compare/sides.ts";
 import { migratedReport } from "../report/migrations/old-reports.ts";
@@ -110,9 +108,11 @@ export function comparisonInWords(
     ...(appError === undefined ? [] : [`app.errors: ${appError}`]),
     ...(changedInputs === undefined
       ? [...(scorecard ? scorecardLines(scorecard, width) : []), ...comparisonLines(comparison, null)]
-      : comparedLines(comparisonDetails(comparison), [formatChange(comparison)], true)),
+      : detailLines({ ...unnamed, seeds: comparison.seeds, comparison }, "none", true)),
   ].join("\n");
 }
+
+const unnamed = { name: "", file: "", expectations: [], current: null, divergence: null, failed: [] };
 
 function textOf(file: string | URL): string {
   try {

@@ -15,11 +15,9 @@ export async function failurePage(
     const { run, recording } = await simulator.simulate({ ...job, isRecorded: true, endsAtError: true }, () => {});
     const duration = run.measurements.endTime;
     if (run.measurements.bytes.messages === 0 && duration <= job.scenario.cluster.start.within) return null;
-    // The advice on measuring a steady rate would move the fault, and so hide the failure.
-    const { unsteadyBeforeFaults: _, ...bytes } = run.measurements.bytes;
     const report = buildReport(
       { ...job.scenario, seeds: [job.seed], duration, description: `The run failed: ${failure}` },
-      [{ ...run, measurements: { ...run.measurements, bytes } }],
+      [run],
     );
     // Expectations are about a whole run.
     const verdicts = duration < job.scenario.duration && job.scenario.stop === null ? [] : report.verdicts;

@@ -17,7 +17,7 @@ test("a run that is cut short reports what a run of that length measures, withou
   expect(out).toMatch(/INTERRUPTED +stopped at .* of 4 s/);
   expect(out).not.toMatch(/[✓✗]|cause/);
   for (const file of ["summary.md", "report.html"])
-    expect(read(folder, "reports/a.interrupted", file)).toContain("Interrupted:");
+    expect(read(folder, "reports/a.interrupted", file)).toContain("INTERRUPTED:");
   const { runs, verdicts } = JSON.parse(read(folder, "reports/a.interrupted/report.json"));
   expect(verdicts).toEqual([]);
   const bytesUntil = async (time: number) =>

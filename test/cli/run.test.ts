@@ -290,9 +290,7 @@ describe("a failed run", () => {
     expect(out).toMatch(/\nb: 2 nodes, 3 seeds, /);
     expect(out.match(/INCOMPLETE/g)).toHaveLength(1);
     const written = (name: string) => readFileSync(join(folder, "reports", name), "utf8");
-    expect(written("a/summary.md")).toContain(
-      "**Incomplete: 1 run failed.** All metrics are over the other seeds (1, 3).",
-    );
+    expect(written("a/summary.md")).toContain("**INCOMPLETE:** seed 2 failed: ");
     const report = JSON.parse(written("a/report.json")) as Report;
     expect(report.runs.map(({ seed }) => seed)).toEqual([1, 3]);
     expect(report.failed).toEqual([{ seed: 2, reason: "an invariant is broken" }]);

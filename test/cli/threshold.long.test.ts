@@ -57,7 +57,7 @@ test("a threshold passes refactorings and improvements, and fails regressions, a
   for (const [line, code, verdict, words] of [
     ["host.random();", 0, "tolerated", /^ok .*changed since the baseline: module app\.mjs\n/ms],
     ["size = 700;", 0, "tolerated", /^improved .*record it: npx gossipsim check scenario\.yaml --update/ms],
-    ["if (node.id === 3) return;", 1, "changed", /published less.*if this is intended, record it/s],
+    ["if (node.id === 3) return;", 1, "changed", /published less.*accept: /s],
     ["size = 1200;", 1, "changed", /^FAILED .*worse by more than 5 %.*most in infos \(load\)/ms],
   ] as const) {
     write("app.mjs", appWith(line));
@@ -87,7 +87,7 @@ test("a cluster that is down fails, and so do runs that end early", async () => 
     out: expect.stringContaining("membership.share"),
   });
   write("app.mjs", appWith("host.after(0, () => null.field);"));
-  expect((await cli("check")).out).toMatch(/FAILED: seed 3: app\.mjs:3: .*\n {2}and \d+ more seeds\n/);
+  expect((await cli("check")).out).toMatch(/\d+ of \d+ runs failed\n.*\n {2}seed 2: app\.mjs:3: /);
 });
 
 test("a rare regression fails in every report, and its command replays it", async () => {

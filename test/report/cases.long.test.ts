@@ -186,7 +186,7 @@ describe("compare", () => {
 test("tune warns of settings that no fault has tested, and not once one does", async () => {
   const command = "tune tune-probes.yaml --minimize bytes.wire --runs 60";
   expect((await said(command)).text).toMatch(
-    /\n +WARNING +protocol.probeInterval=1 h may break failure detection, which no fault tests/,
+    /\n +WARNING: protocol.probeInterval=1 h may break failure detection, which no fault tests/,
   );
   const { text } = await said(
     command,

@@ -83,7 +83,7 @@ describe("the overview", () => {
     expect(lines.filter((line) => line.includes("(scenarios/"))).toEqual(["grown-3 (scenarios/grown-3.yaml)"]);
     expect(lines.slice(-2)).toEqual([
       "5 scenarios: 3 failed, 1 changed, 1 ok (--verbose: details of 3 more)",
-      "bandwidth: 4.77 MiB → 4.63 MiB of payload (-2.80 %, on the wire -1.66 %); up in 3 and down in 1 of 5 scenarios",
+      "bandwidth: 6.68 MiB → 6.57 MiB on the wire (-1.66 %); up in 3 and down in 1 of 5 scenarios",
     ]);
   });
 
@@ -95,15 +95,15 @@ describe("the overview", () => {
 
   test("gives the reason of every violation without being asked", () => {
     const text = checkedText(made, "none");
-    expect(text).toContain("VIOLATED: bytes.total at most 500 KB: 1,000,000 B, 100 % over");
-    expect(text).toContain("FAILED: seed 2: not enough memory");
+    expect(text).toContain("violates bytes.total at most 500 KB: 1,000,000 B, 100 % over");
+    expect(text).toContain("seed 2: not enough memory");
   });
 
   test("of 60 changed scenarios is a comment of one screen before its folded parts", () => {
     const text = checkedMarkdown(grownChecks(60), "none");
     const open = text.slice(0, text.indexOf("<details>")).trimEnd().split("\n");
     expect(open.length).toBeLessThanOrEqual(18);
-    expect(open.join("\n")).toMatch(/\*\*Bandwidth:\*\* .*\+30\.5 %[\s\S]*`grown-60` .*\+60 %\) 🔴/);
+    expect(open.join("\n")).toMatch(/`grown-60` .*\+60 %\) 🔴[\s\S]*\*\*Bandwidth:\*\* .*\+30\.5 %/);
     expect(text).toContain("`grown-1` ");
     expect(text.match(/<details>/g)).toHaveLength(text.match(/<\/details>/g)!.length);
   });

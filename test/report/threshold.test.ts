@@ -2,7 +2,7 @@ import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { type Baseline, parseBaseline, serializeBaseline } from "../../src/report/check/baseline.ts";
 import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts";
-import { comparisonDetails } from "../../src/report/check/details.ts";
+import { detailsOf } from "../../src/report/check/details.ts";
 import { formatChange } from "../../src/report/check/headline.ts";
 import { gateRecord } from "../../src/report/check/threshold/gate.ts";
 import { judgeMetric } from "../../src/report/check/threshold/judge.ts";
@@ -182,7 +182,8 @@ describe.each([{ tolerances: [] }, { tolerances: [], gate: gateOn(...headlineMet
       for (const baseline of [old, { ...old, settings: "other" }, record(1, "a", "0.2.9")]) {
         const comparison = compareToBaseline(baseline, record(0.5, "a"), rules);
         expect(comparison).toMatchObject({ verdict: "same", shortfall: null });
-        expect(comparisonDetails(comparison).notes.filter((note) => !note.startsWith("since "))).toEqual([
+        const { verdict, more } = detailsOf({ comparison, failed: [], expectations: [] }, "none");
+        expect([...verdict.slice(1), ...more].filter((note) => !note.startsWith("since "))).toEqual([
           `definition changed since the baseline (not compared): ${delivered}`,
         ]);
       }

@@ -5,7 +5,7 @@ import { isJudged, rowsFor } from "../scorecard/rows.ts";
 import { type Scorecard, type ScorecardRow, scorecardOf } from "../scorecard/scorecard.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 import { largestChanges } from "./overall.ts";
-import { gateRow } from "./threshold/text.ts";
+import { formatNoise, formatResult } from "./threshold/text.ts";
 
 /** The baseline beside the present runs, with each row's change and result. */
 export function checkScorecard(comparison: BaselineComparison): Scorecard {
@@ -39,16 +39,15 @@ export function recordScorecard({ runs }: Recorded, addedRows?: readonly string[
 function withResult(row: ScorecardRow, { changes, gate }: BaselineComparison, decides: boolean): ScorecardRow {
   const change = changes.find(({ metric }) => metric.name === row.metric);
   const judged = gate?.metrics.find(({ metric }) => metric.name === row.metric);
-  const [, , , , noise = "", words = ""] = judged === undefined ? [] : gateRow(judged);
   const direction = decides && change && !change.isTolerated && change.direction !== "neither" ? change.direction : "";
-  const result = judged === undefined || judged.result === "ok" ? direction : `${words} (${row.metric})`;
+  const result = judged === undefined || judged.result === "ok" ? direction : `${formatResult(judged)} (${row.metric})`;
   const isBad = ["worse", "undecided"].includes(judged?.result ?? direction);
   return {
     ...row,
     cells: row.cells.map((cell, side) => (side === 1 && isBad ? { ...cell, isBad } : cell)),
     notes: [
       change && !comesOrGoes(change) ? changeSize({ ...change, interval: null }) : "",
-      judged?.margin && judged.before ? noise : "",
+      judged ? formatNoise(judged) : "",
       result,
     ],
   };

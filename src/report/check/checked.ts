@@ -1,4 +1,6 @@
 import type { ShownDivergence } from "../compare/comparison-text.ts";
+import { formatLoss } from "../compare/delivery-gap.ts";
+import { noDeliverCall } from "../delivery.ts";
 import type { Recorded } from "../run/record.ts";
 import type { FailedRun } from "../run/report.ts";
 import { busiestMetric } from "../scorecard/rows.ts";
@@ -21,6 +23,8 @@ export interface CheckedScenario {
   readonly expectations: readonly CheckedExpectation[];
   /** All metrics of the runs, also those that a short baseline omits; null when every run failed. */
   readonly current: Recorded | null;
+  /** The code reports no deliveries, so none is known to be lost. */
+  readonly neverDelivers?: boolean;
   /** The metrics that the scenario adds to the scorecard. */
   readonly addedRows?: readonly string[];
   /** Null: there is no baseline to compare with. */
@@ -92,6 +96,11 @@ export function stateOf(checked: CheckedScenario, recording: Recording): State {
   if (recording === "none" && verdict === "changed" && isPartlyWorse(comparison)) return "failed";
   if (gate !== undefined) return gate.result === "better" ? "improved" : outcome;
   return verdict === "tolerated" ? verdict : outcome;
+}
+
+/** What the present runs left live nodes without, whatever the baseline did; null for nothing. */
+export function lossIn({ neverDelivers, current }: CheckedScenario): string | null {
+  return neverDelivers ? noDeliverCall : formatLoss(current?.runs ?? []);
 }
 
 export function isTooNoisy({ sensitivity = [] }: CheckedScenario): boolean {

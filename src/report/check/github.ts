@@ -2,7 +2,6 @@ import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
 import { type CheckedScenario, failsCheck, isTooNoisy, outcomeOf, type Recording, stateOf } from "./checked.ts";
 import { detailsOf } from "./details.ts";
-import { headline } from "./headline.ts";
 import { worstFirst } from "./overview.ts";
 
 /**
@@ -43,9 +42,12 @@ function isBroken(checked: CheckedScenario): boolean {
 function annotation(checked: CheckedScenario, recording: Recording, fileOf: (file: string) => string): string {
   const file = fileOf(checked.file);
   const title = `gossipsim: ${checked.name} ${titleWord(checked, recording)}`;
-  const { problems, notes, sources, advice } = detailsOf(checked, recording);
-  const head = stateOf(checked, recording) === "new" ? "recorded for the first time" : headline(checked);
-  const lines = [head, ...problems.map(({ subject, text }) => `${subject}: ${text}`), ...notes, ...sources, ...advice];
+  const { verdict, commands } = detailsOf(checked, recording);
+  const lines = [
+    ...(stateOf(checked, recording) === "new" ? ["recorded for the first time"] : []),
+    ...verdict,
+    ...commands,
+  ];
   return command(levelOf(checked, recording), { file, title }, lines.join("\n"));
 }
 

@@ -1,15 +1,16 @@
 import XMLBuilder from "fast-xml-builder";
 import { assertDefined } from "../../kernel/assert.ts";
+import { formatRelative } from "../compare/change-words.ts";
 import type { Change } from "../compare/comparison.ts";
 import { comparisonRows } from "../compare/comparison-text.ts";
-import { countOf } from "../format.ts";
+import { countOf, describeMetric } from "../format.ts";
 import { visibleLine, visibleText } from "../safe-text.ts";
 import { type CheckedScenario, failingMetrics, failsCheck, outcomeOf, type Recording } from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { formatChange, headline } from "./headline.ts";
-import { comparedLines } from "./text.ts";
+import { detailLines } from "./text.ts";
 import type { GateResult } from "./threshold/gate.ts";
-import { gateRow } from "./threshold/text.ts";
+import { formatNoise, formatResult } from "./threshold/text.ts";
 
 /**
  * Checked scenarios as JUnit XML, as Jenkins and GitLab read it: a suite for each scenario, a case for each expectation
@@ -136,27 +137,31 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
 /** Where the runs diverge, and a summary: many readers open only the first case. */
 function courseCase(
   { comparison }: CheckedScenario,
-  { notes, sources, events, advice }: Details,
+  { verdict, more, commands }: Details,
   isHeld: boolean,
 ): CaseOfSuite {
   const name = { "@name": courseName };
-  if (comparison === null || comparison.divergences.length + notes.length === 0) return name;
+  if (comparison === null || (comparison.divergences.length === 0 && verdict.length === 1)) return name;
   const words = formatChange(comparison);
-  const lines = [words, ...notes, ...sources, ...events, ...advice];
-  const text = `${lines.join("\n")}\n`;
+  const text = `${[...verdict, ...more, ...commands].join("\n")}\n`;
   if (!isHeld || comparison.divergences.length === 0) return { ...name, "system-out": text };
   return { ...name, failure: { "@type": "baseline", "@message": words, "#text": text } };
 }
 
 /** A case for each metric under a threshold. An undecided one never counts as passed: it fails or is skipped. */
 function gateCases({ metrics }: GateResult, checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
-  const details = detailsOf(checked, recording);
   const failing = failingMetrics(checked, recording);
-  const text = `${[...comparedLines(details, [headline(checked)], true), ...details.advice].join("\n")}\n`;
+  const text = `${detailLines(checked, recording, true).join("\n")}\n`;
   return metrics.map((judged) => {
-    const [metric, before, after, change, noise, result] = gateRow(judged);
-    const name = { "@name": `threshold: ${metric}` };
-    const message = `${result}: ${before} → ${after} (${change} ${noise})`;
+    const { metric, before, after } = judged;
+    const name = { "@name": `threshold: ${metric.name}` };
+    const change = [
+      before && after !== null ? formatRelative({ relative: (after - before) / Math.abs(before) }) : "",
+      formatNoise(judged),
+    ]
+      .join(" ")
+      .trim();
+    const message = `${formatResult(judged)}: ${describeMetric(metric, before)} → ${describeMetric(metric, after)}${change && ` (${change})`}`;
     if (failing.includes(judged))
       return { ...name, failure: { "@type": "baseline", "@message": message, "#text": text } };
     if (judged.result === "undecided" || judged.result === "unmeasured")

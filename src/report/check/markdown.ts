@@ -12,12 +12,11 @@ import {
   type Recording,
   subjectLines,
 } from "./checked.ts";
-import { type Details, detailsOf } from "./details.ts";
-import { headline } from "./headline.ts";
+import { detailsOf } from "./details.ts";
 import {
   formatBandwidth,
   formatStates,
-  leadingFailures,
+  leadingRows,
   type OverviewCell,
   type OverviewRow,
   overviewColumns,
@@ -71,35 +70,50 @@ const maxRows = 10;
 /** Each block is whole in itself, so that the comment can end after any. */
 function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Detail): string[] {
   const detailed = rows.filter(({ checked }) => hasDetails(checked));
-  const failures = leadingFailures(rows);
-  const shown = detailed.slice(0, maxRows - 2 * failures.length - Number(detail.note !== null));
+  const leading = leadingRows(rows);
+  const shown =
+    rows.length === 1 ? rows : detailed.slice(0, maxRows - 2 * leading.length - Number(detail.note !== null));
   const others = rows.filter((row) => !shown.includes(row));
   const bandwidth = formatBandwidth(rows.map(({ checked }) => checked));
   const withheld = recording === "withheld" ? "; nothing was recorded" : "";
-  const sections = detailed.map((row) => section(row, recording, detail)).join("\n\n");
+  // One change to the protocol fails every exact baseline, and the overview shows that best.
+  const isUnfolded = (row: OverviewRow) => rows.length === 1 || failingMetrics(row.checked, recording).length > 0;
+  const sections = detailed
+    .flatMap((row) => [
+      ...(rows.length === 1 ? [] : resultBlocks(row, recording, detail)),
+      ...moreBlocks(row, recording, detail),
+    ])
+    .join("\n\n");
   const subjects = subjectLines(rows.map(({ checked }) => checked));
   const more = countOf(others.length, shown.length === 0 ? "scenario" : "more scenario");
-  const title = failures.length === 0 ? "gossipsim check" : "❌ gossipsim check failed";
+  const title = rows.some(({ fails }) => fails) ? "❌ gossipsim check failed" : "gossipsim check";
   return [
     `${markdownMarker}\n### ${title}: ${formatStates(rows)}${withheld}`,
-    ...failures.flatMap(({ checked }) => failureBlocks(checked, recording)),
+    ...(shown.length === 0 || rows.length === 1 ? [] : [overviewTable(shown)]),
     ...(bandwidth === null ? [] : [`**Bandwidth:** ${bandwidth}`]),
-    ...(shown.length === 0 ? [] : [overviewTable(shown)]),
+    ...leading.flatMap((row) => (isUnfolded(row) ? resultBlocks(row, recording, detail) : failureLine(row, recording))),
     ...(subjects.length > 1
       ? [folded("What was simulated", codeBlock(subjects))]
       : subjects.map((line) => plain(line))),
     ...(detail.note === null ? [] : [`_Omitted for length: ${detail.note}._`]),
     ...(others.length === 0 ? [] : [folded(`${more}: ${formatStates(others)}`, overviewTable(others))]),
-    ...(detailed.length === 0 ? [] : [folded(`Details of ${countOf(detailed.length, "scenario")}`, sections)]),
+    ...(sections === "" ? [] : [folded(`Details of ${countOf(detailed.length, "scenario")}`, sections)]),
   ];
 }
 
-function failureBlocks(checked: CheckedScenario, recording: Recording): string[] {
-  const { problems, scorecard, advice } = detailsOf(checked, recording);
-  const found = problems[0] === undefined ? "" : `\n- ${plain(`${problems[0].subject}: ${problems[0].text}`)}`;
-  const head = `❌ **${plain(checked.name)}**: ${plain(headline(checked))}${found}`;
-  if (scorecard === null || failingMetrics(checked, recording).length === 0) return [head];
-  return [head, ...scorecardMarkdown(scorecard), ...(advice.length === 0 ? [] : [codeBlock(advice)])];
+function resultBlocks({ checked, state, fails }: OverviewRow, recording: Recording, detail: Detail): string[] {
+  const { scorecard, verdict, commands } = detailsOf(checked, recording);
+  return [
+    `${fails ? "❌ " : ""}**${plain(checked.name)}** ${state} (${code(checked.file)})`,
+    ...(detail.scorecards && scorecard !== null ? scorecardMarkdown(scorecard) : []),
+    verdict.map((sentence) => `- ${plain(sentence)}`).join("\n"),
+    ...(commands.length === 0 ? [] : [codeBlock(commands)]),
+  ];
+}
+
+function failureLine({ checked }: OverviewRow, recording: Recording): string {
+  const { verdict } = detailsOf(checked, recording);
+  return `❌ **${plain(checked.name)}**: ${plain(verdict.slice(0, checked.failed.length > 0 ? 2 : 1).join("; "))}`;
 }
 
 function folded(summary: string, content: string): string {
@@ -138,28 +152,18 @@ function cut(blocks: readonly string[], limit: number): string {
   return "";
 }
 
-function section({ checked, state }: OverviewRow, recording: Recording, detail: Detail): string {
-  const { problems, notes, scorecard, changes, sources, events, advice } = detailsOf(checked, recording);
-  const head = `**${plain(checked.name)}** ${state}: ${plain(headline(checked))} (${code(checked.file)})`;
-  const blocks = [head, ...problemBlocks(problems), ...notes.map((note) => `- ${plain(note)}`)];
-  if (detail.scorecards && scorecard !== null) blocks.push(...scorecardMarkdown(scorecard));
-  const lines = [...(detail.origin ? [...sources, ...events.map((line) => `  ${line}`)] : []), ...advice];
-  if (lines.length > 0) blocks.push(codeBlock(lines));
-  return [...blocks, ...foldedChanges(changes, detail.otherMetrics)].join("\n\n");
+function moreBlocks(row: OverviewRow, recording: Recording, detail: Detail): string[] {
+  const { more, changes } = detailsOf(row.checked, recording);
+  return [
+    ...(detail.origin && more.length > 0
+      ? [codeBlock([...more.slice(0, maxListed), ...andMore(more, maxListed)])]
+      : []),
+    ...foldedChanges(changes, detail.otherMetrics),
+  ];
 }
 
-function problemBlocks(problems: Details["problems"]): string[] {
-  if (problems.length === 0) return [];
-  const listed = problems.slice(0, maxListed);
-  const rest = andMore(problems, maxListed);
-  if (problems[0]?.state === "failed")
-    return [codeBlock([...listed.map(({ subject, text }) => `${subject}: ${text}`), ...rest])];
-  const rows = listed.map(({ subject, text }) => [code(subject), plain(text)]);
-  return [markdownTable("ll", ["violated expectation", "result"], rows), ...rest];
-}
-
-/** The most failed runs, and the most violated expectations, to list. */
-const maxListed = 20;
+/** Broken code fails in each of up to 200 seeds. */
+const maxListed = 30;
 
 function bytesOf(text: string): number {
   return new TextEncoder().encode(text).length;

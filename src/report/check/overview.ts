@@ -2,7 +2,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes } from "../../kernel/units.ts";
 import { changeSize, formatRelative } from "../compare/change-words.ts";
 import type { Change, Comparison } from "../compare/comparison.ts";
-import { formatLoss, gapLabel } from "../compare/delivery-gap.ts";
+import { gapLabel } from "../compare/delivery-gap.ts";
 import { type MeanValue, meanValueOf } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { metricNamed, type Recorded } from "../run/record.ts";
@@ -12,6 +12,7 @@ import {
   failsCheck,
   isRedefined,
   isTooNoisy,
+  lossIn,
   outcomeOf,
   type Recording,
   type State,
@@ -110,7 +111,7 @@ function noteOf(checked: CheckedScenario, cells: readonly OverviewCell[]): strin
   const { isLighter, duty = "delivered" } = comparison?.shortfall ?? {};
   const isLossNamed = caveat !== null && !isLighter && duty === "delivered";
   // A cluster that was as broken when it was recorded is still broken.
-  const lost = isLossNamed ? null : formatLoss(checked.current?.runs ?? []);
+  const lost = isLossNamed ? null : lossIn(checked);
   const notes = [...violation, caveat, lost].filter((note) => note !== null);
   // An old loss must not pass for the reason why the check failed.
   if (caveat === null && lost !== null && comparison?.gate?.result === "worse") notes.unshift(formatChange(comparison));
@@ -134,9 +135,9 @@ export function formatStates(rows: readonly OverviewRow[]): string {
   return [...new Set(states)].map((state) => `${states.filter((other) => other === state).length} ${state}`).join(", ");
 }
 
-/** The failures that a page or a comment unfolds at its top. A change to the protocol may fail every scenario. */
-export function leadingFailures(rows: readonly OverviewRow[]): OverviewRow[] {
-  return rows.filter(({ fails }) => fails).slice(0, 3);
+/** What a page or a comment unfolds: its only scenario, or the worst failures. One change may fail every scenario. */
+export function leadingRows(rows: readonly OverviewRow[]): readonly OverviewRow[] {
+  return rows.length === 1 ? rows : rows.filter(({ fails }) => fails).slice(0, 3);
 }
 
 /** Bytes of one run of each scenario that has them on both sides. */
@@ -165,17 +166,15 @@ export function bandwidthOf(all: readonly CheckedScenario[], name: "bytes.total"
   };
 }
 
-/** `12 MiB → 13 MiB of payload (+8.3 %, on the wire +6.1 %); up in 2 of 3 scenarios`; null without a baseline. */
+/** `12 MiB → 13 MiB on the wire (+8.3 %); up in 2 of 3 scenarios`; null for one scenario, and without a baseline. */
 export function formatBandwidth(all: readonly CheckedScenario[]): string | null {
-  const [payload, wire] = [bandwidthOf(all, "bytes.total"), bandwidthOf(all, "bytes.wire")];
-  if (payload === null) return null;
-  const { scenarios, before, after, more, less } = payload;
-  const relative = ({ before, after }: Bandwidth) => formatRelative({ relative: before ? after / before - 1 : null });
-  const onWire = wire === null || relative(wire) === "" ? [] : [`on the wire ${relative(wire)}`];
+  const wire = bandwidthOf(all, "bytes.wire");
+  if (wire === null || all.length === 1) return null;
+  const { scenarios, before, after, more, less } = wire;
   const total =
     more + less === 0
-      ? [`unchanged at ${formatBytes(after)} of payload`, ...onWire].join(", ")
-      : `${formatBytes(before)} → ${formatBytes(after)} of payload (${[relative(payload) || "±0 %", ...onWire].join(", ")})`;
+      ? `unchanged at ${formatBytes(after)} on the wire`
+      : `${formatBytes(before)} → ${formatBytes(after)} on the wire (${formatRelative({ relative: before ? after / before - 1 : null }) || "±0 %"})`;
   const moved = [...(more > 0 ? [`up in ${more}`] : []), ...(less > 0 ? [`down in ${less}`] : [])];
   const caveats = all.flatMap((checked) => deliveryCaveat(checked) ?? []);
   return [

@@ -1,14 +1,19 @@
 import { changeLines } from "../compare/comparison-text.ts";
-import { formatLoss } from "../compare/delivery-gap.ts";
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
 import { scorecardLines } from "../scorecard/layout.ts";
-import { maxSentences } from "../scorecard/verdict.ts";
 import { hanging, width, wrap } from "../text-layout.ts";
 import { alignedTable, padCells, transposed } from "../text-table.ts";
-import { type CheckedScenario, hasDetails, type Recording, type State, stateOf, subjectLines } from "./checked.ts";
-import { type ComparisonDetails, type Details, detailsOf } from "./details.ts";
-import { headline } from "./headline.ts";
+import {
+  type CheckedScenario,
+  hasDetails,
+  lacksRows,
+  outcomeOf,
+  type Recording,
+  type State,
+  subjectLines,
+} from "./checked.ts";
+import { detailsOf } from "./details.ts";
 import { formatBandwidth, formatStates, type OverviewRow, overviewColumns, overviewOf } from "./overview.ts";
 
 /**
@@ -87,47 +92,21 @@ function section({ name, file }: CheckedScenario, lines: readonly string[]): str
 
 /** Why a scenario fails, and what to do about it, is never left for a second run. */
 function briefLines(checked: CheckedScenario, recording: Recording): string[] {
-  const details = detailsOf(checked, recording);
-  const result = checked.comparison?.gate?.result;
-  const advice =
-    result === undefined && checked.sensitivity === undefined && !checked.comparison?.empty ? [] : details.advice;
-  return [...(result === undefined || result === "ok" ? [] : [headline(checked)]), ...problemLines(details), ...advice];
+  const { comparison, sensitivity } = checked;
+  const { verdict, commands } = detailsOf(checked, recording);
+  const isNews = (comparison?.gate?.result ?? "ok") !== "ok" || lacksRows(checked);
+  if (isNews || comparison?.empty || sensitivity || checked.failed.length > 0) return [...verdict, ...commands];
+  return outcomeOf(checked) === "violated" ? verdict.slice(0, 1) : [];
 }
 
-function problemLines({ problems }: Details): string[] {
-  const lines = problems.map(({ state, subject, text }) => `${state.toUpperCase()}: ${subject}: ${text}`);
-  if (problems[0]?.state !== "failed" || lines.length <= maxFailedRuns) return lines;
-  return [...lines.slice(0, maxFailedRuns), `and ${countOf(lines.length - maxFailedRuns, "more seed")}`];
-}
-
-/** Broken code fails in each of up to 200 seeds, and standard error has listed them all. */
-const maxFailedRuns = 3;
-
-function detailLines(checked: CheckedScenario, recording: Recording, isVerbose: boolean): string[] {
-  const details = detailsOf(checked, recording);
-  const lost = checked.comparison?.shortfall?.isLoss ? null : formatLoss(checked.current?.runs ?? []);
-  const verdict = [
-    ...(stateOf(checked, recording) === "new" ? [] : [headline(checked)]),
-    ...(lost === null ? [] : [lost]),
-    ...problemLines(details),
-  ];
+/** The scorecard of one scenario, its verdict and the commands to go on with. */
+export function detailLines(checked: CheckedScenario, recording: Recording, isVerbose: boolean): string[] {
+  const { scorecard, verdict, more, changes, commands } = detailsOf(checked, recording);
   return [
-    ...comparedLines(details, verdict, isVerbose),
-    ...(isVerbose ? indented(details.events) : []),
-    ...details.advice,
+    ...(scorecard === null ? [] : [...scorecardLines(scorecard, width, isVerbose).map((line) => line.slice(2)), ""]),
+    ...verdict,
+    ...(isVerbose ? [...more, ...changeLines(changes)] : []),
+    ...commands,
+    ...(!isVerbose && more.length > 0 && checked.comparison?.corrections?.length ? ["all corrections: --verbose"] : []),
   ];
-}
-
-/** The scorecard, the `verdict`, and where the change comes from. */
-export function comparedLines(
-  { scorecard, notes, changes, sources }: ComparisonDetails,
-  verdict: readonly string[] = [],
-  isVerbose = false,
-): string[] {
-  const table =
-    scorecard === null ? [] : [...scorecardLines(scorecard, width, isVerbose).map((line) => line.slice(2)), ""];
-  if (isVerbose) return [...table, ...verdict, ...notes, ...changeLines(changes), ...sources];
-  // Without a threshold, the last source is the first event that differs.
-  const source = changes.length === 0 ? sources.slice(0, 1) : sources.slice(-1);
-  return [...table, ...verdict, ...notes, ...(verdict.length + notes.length < maxSentences ? source : [])];
 }

@@ -1,4 +1,4 @@
-import { meanBy } from "../../kernel/sum.ts";
+import { mean } from "../../kernel/sum.ts";
 import { type ConvergenceCurves, type CurvePoint, fineCurvePoints } from "../../measure/convergence-curves.ts";
 import { median } from "../../measure/statistics.ts";
 import type { Band, ChartAxis, Curve, Look, Panel } from "../charts/picture.ts";
@@ -97,10 +97,6 @@ export function bytesPanel(series: readonly DrawnSeries[], faults: readonly Band
     curves: curves.some(({ points }) => points.at(-1)?.y) ? curves : [],
     bands: faults,
   };
-}
-
-function mean(values: number[]): number {
-  return meanBy(values, (value) => value);
 }
 
 function endOf(series: readonly DrawnSeries[]): number {

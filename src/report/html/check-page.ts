@@ -1,12 +1,11 @@
-import type { CheckedScenario, Recording } from "../check/checked.ts";
+import { type CheckedScenario, failsCheck, type Recording } from "../check/checked.ts";
 import { detailsOf, suspectSeed } from "../check/details.ts";
-import { headline } from "../check/headline.ts";
 import { overallOf } from "../check/overall.ts";
 import {
   deliveryCaveat,
   formatBandwidth,
   formatStates,
-  leadingFailures,
+  leadingRows,
   type OverviewCell,
   type OverviewRow,
   overviewColumns,
@@ -33,25 +32,19 @@ export function checkPage(
   { recording, commandOf }: { readonly recording: Recording; readonly commandOf: CommandOf },
 ): Page {
   const rows = overviewOf(all, recording);
-  const failures = leadingFailures(rows);
-  const title = `${failures.length === 0 ? "" : "Check failed. "}${countOf(all.length, "scenario")}: ${formatStates(rows)}`;
+  const leading = leadingRows(rows);
+  const title = `${rows.some(({ fails }) => fails) ? "Check failed. " : ""}${countOf(all.length, "scenario")}: ${formatStates(rows)}`;
   const bandwidth = formatBandwidth(all);
   return {
     title,
     kind: "check",
     data: new Map(),
     body: html`
-<header class="intro"><h1>${title}</h1>
-${failures.length === 0 ? null : html`<div class="verdict is-worse">${failures.map(failureLine)}</div>`}
-${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}
-</header>
+<header class="intro"><h1>${title}</h1></header>
 <p class="note">Upper bar: the baseline; lower bar: now.</p>
-<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, rows.length === 1 || failures.includes(row), recording, commandOf))}</div>`,
+<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, leading.includes(row), recording, commandOf))}</div>
+${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}`,
   };
-}
-
-function failureLine({ checked }: OverviewRow): Markup {
-  return html`<p class="worse"><strong>${checked.name}</strong>: ${withUnitsTied(headline(checked))}</p>`;
 }
 
 function entry(row: OverviewRow, id: string, isOpen: boolean, recording: Recording, commandOf: CommandOf): Markup {
@@ -84,25 +77,14 @@ function bars(title: string, { before, after, change, direction }: OverviewCell)
 
 function details(checked: CheckedScenario, id: string, recording: Recording, commandOf: CommandOf): Markup {
   const { file, seeds, expectations, comparison, divergence, failed } = checked;
-  const { problems, notes, scorecard, changes, sources, events, advice } = detailsOf(checked, recording);
+  const { scorecard, verdict, commands, more, changes } = detailsOf(checked, recording);
   const seed = failed[0]?.seed ?? divergence?.seed ?? (comparison && suspectSeed(comparison)) ?? seeds[0] ?? 1;
-  const finding = (look: string, state: string, text: string) =>
-    html`<li class="${look}"><strong>${state}</strong> ${withUnitsTied(text)}</li>`;
-  const findings = [
-    ...problems.map(({ state, subject, text }) => finding("violated", state, `${subject}: ${text}`)),
-    ...expectations.filter(({ met }) => met).map(({ label, words }) => finding("met", "met", `${label}: ${words}`)),
-    ...[...notes, ...advice].map(item),
-  ];
+  const met = expectations.flatMap(({ met, label, words }) => (met ? `meets ${label}: ${words}` : []));
+  const lines = [...met, ...more, ...commands];
   return html`${scorecard && scorecardBlock(scorecard, `scorecard of ${checked.name}`)}
-<p>${withUnitsTied(headline(checked))} <code>${file}</code></p>
-${findings.length === 0 ? null : html`<ul>${findings}</ul>`}
+<div class="verdict${failsCheck(checked, recording) ? " is-worse" : ""}">${verdict.map((sentence) => html`<p>${withUnitsTied(sentence)}</p>`)}</div>
 ${changeTable(id, changes)}
-${sources.length === 0 ? null : html`<h2>Where it comes from</h2><ul>${sources.map(item)}</ul>`}
-${events.length === 0 ? null : html`<pre tabindex="0">${events.join("\n")}</pre>`}
-<h2>Look into the run</h2>
+<h2>Look into <code>${file}</code></h2>
+${lines.length === 0 ? null : html`<pre tabindex="0">${lines.join("\n")}</pre>`}
 ${commandBlock(commandOf(checked, seed))}`;
-}
-
-function item(text: string): Markup {
-  return html`<li>${text}</li>`;
 }

@@ -5,9 +5,9 @@ import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { withSettings } from "../charts/settings.ts";
 import { countOf, labelOf } from "../format.ts";
 import { formatAge } from "../migrations/formats.ts";
-import { causesOf } from "../run/causes.ts";
 import { runPictures } from "../run/charts.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/fault-lines.ts";
+import { noticeRows } from "../run/incidents.ts";
 import { formatKeys } from "../run/key-kinds.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
 import { metricCells, metricHeadings } from "../run/metric-table.ts";
@@ -15,8 +15,6 @@ import { formatClock, formatLag } from "../run/real-time.ts";
 import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
 import { accountRows, formatWindow } from "../run/rows.ts";
 import { runScorecard } from "../run/run-scorecard.ts";
-import { savingsOf } from "../run/savings.ts";
-import { type ReportWarning, warningsOf } from "../run/sections.ts";
 import { formatSettings } from "../run/settings.ts";
 import { codeSpans } from "../safe-text.ts";
 import { formatSubject, keysClause } from "../subject.ts";
@@ -50,7 +48,6 @@ export function runPage(report: Report, options: RunPageOptions): Page {
   const [first] = runs;
   if (first === undefined) throw new RangeError("a report without runs");
   const lag = formatLag(first);
-  const cause = causesOf(report).at(-1) ?? null;
   const data = new Map<string, Uint8Array>(
     recording === null
       ? []
@@ -68,11 +65,8 @@ ${scenario.description === "" ? null : html`<p class="question">${scenario.descr
 </header>
 <div class="opening"><div class="intro">
 ${scorecardBlock(runScorecard(report))}
-${cause === null ? null : html`<p class="warning" role="note">${codeInText(cause)}</p>`}
-${savingsOf(report).map((saving) => html`<p class="answer">${codeInText(saving)}</p>`)}
-${warningsOf(report).map(warning)}
+${noticeRows(report).map(([label, text]) => html`<p class="warning" role="note"><strong>${label}:</strong> ${codeInText(text)}.</p>`)}
 ${olderNote(report)}
-${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}
 ${faultList(report)}
 ${expectationList(report)}
 </div>${figuresBlock({ figures, pictures })}</div>
@@ -123,11 +117,6 @@ function olderNote({ format, scenario }: Report): Markup | null {
   return html`<p class="note">An older gossipsim wrote this report, and newer metrics are not recorded in it.${faults}</p>`;
 }
 
-function warning({ title, text, items }: ReportWarning): Markup {
-  const list = items === undefined ? null : html`<ul>${items.map((item) => html`<li>${item}</li>`)}</ul>`;
-  return html`<div class="warning" role="note"><strong>${title}</strong> ${codeInText(text)}${list}</div>`;
-}
-
 function noRecording({ scenario }: Report): Markup {
   const why =
     scenario.cluster.nodes > 20_000
@@ -174,5 +163,6 @@ function metricTable(report: Report): Markup {
 <tbody>${rows.map(
     ({ name, unit, label }) =>
       html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${labelOf({ name, unit, label })}</th>${metricCells(report, { name, unit }).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
-  )}</tbody></table></div></section>`;
+  )}</tbody></table></div>
+${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}</section>`;
 }

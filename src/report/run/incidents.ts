@@ -1,10 +1,11 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { whyUntimed } from "../../measure/expectation-notes.ts";
+import { gravestCauses } from "./causes.ts";
 import { formatUnpublished } from "./key-kinds.ts";
 import { formatMembership } from "./membership-words.ts";
 import { formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
-import { faultRows, presentRows, type Row, refusalRows, suspicionRows } from "./rows.ts";
+import { faultRows, presentRows, type Row, refusalRows, remarkRows, suspicionRows, warningRows } from "./rows.ts";
 import { formatConflicts, formatDeliveries, rateWarnings, undecidedIn } from "./unfinished.ts";
 
 /** The faults, and whatever else went wrong that the scorecard has no row for. None for a healthy run. */
@@ -34,5 +35,15 @@ export function incidentsOf(report: Report): Row[] {
     ...faultRows(report),
     ...refusalRows(report),
     ...presentRows({ conflicts: formatConflicts(report), "real time": formatLag(first) }),
+  ];
+}
+
+/** What a page lists below the scorecard, in the terminal's words. Faults have a list of their own. */
+export function noticeRows(report: Report): Row[] {
+  return [
+    ...warningRows(report),
+    ...remarkRows(report),
+    ...incidentsOf(report).filter(([label]) => label !== "fault" && label !== "real time"),
+    ...gravestCauses(report).map((cause): Row => ["cause", cause.replace(/\.$/, "")]),
   ];
 }

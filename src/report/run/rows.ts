@@ -1,7 +1,7 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
-import { countOf, shortList } from "../format.ts";
+import { andMore, countOf, shortList } from "../format.ts";
 import { formatSubject, keysClause } from "../subject.ts";
 import { hanging } from "../text-layout.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
@@ -118,15 +118,11 @@ export function faultRows(report: Report): Row[] {
   return faultLines(report).map((line): Row => ["fault", sentenceOf(line)]);
 }
 
-export function refusalRows(report: Report): Row[] {
-  return refusalsOf(report).map((refusal): Row => ["refused", refusal]);
-}
-
 /** Keys with a line of their own. */
 const maxRefusals = 3;
 
 /** Values that a node's own store refused, in the first run that has any. */
-export function refusalsOf({ runs }: Report): string[] {
+export function refusalRows({ runs }: Report): Row[] {
   const run = runs.find(({ measurements }) => measurements.infos.refused.length > 0);
   const refused = run?.measurements.infos.refused ?? [];
   const seed = runs.length > 1 ? ` (seed ${run?.seed})` : "";
@@ -136,5 +132,5 @@ export function refusalsOf({ runs }: Report): string[] {
     const more = count > 1 ? `; ${countOf(count, "refusal")} of such keys in all` : "";
     return `${who} could not publish "${first?.key ?? key}"${when}${seed}: it held a value with a later time stamp${more}`;
   });
-  return refused.length > maxRefusals ? [...lines, `and ${countOf(refused.length - maxRefusals, "other key")}`] : lines;
+  return [...lines, ...andMore(refused, maxRefusals)].map((line) => ["refused", line]);
 }

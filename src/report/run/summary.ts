@@ -11,16 +11,14 @@ import { markdownTable } from "../markdown-table.ts";
 import { code, codeBlock, plain, prose } from "../safe-text.ts";
 import { scorecardMarkdown } from "../scorecard/layout.ts";
 import { formatSubject } from "../subject.ts";
-import { causesOf } from "./causes.ts";
 import { byteComponents } from "./components.ts";
 import { type FaultLine, faultLines, occurrenceLines, sentenceOf } from "./fault-lines.ts";
+import { noticeRows } from "./incidents.ts";
 import { keyMetricTable } from "./metric-table.ts";
 import { formatClock, formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
 import { accountRows, formatWindow, type Row } from "./rows.ts";
 import { runScorecard } from "./run-scorecard.ts";
-import { savingsOf } from "./savings.ts";
-import { type ReportWarning, warningsOf } from "./sections.ts";
 import { formatSettings } from "./settings.ts";
 import { detailRows } from "./terminal.ts";
 import type { Verdict } from "./verdicts.ts";
@@ -43,15 +41,13 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     `# ${scenario.name}: ${plain(formatSubject([scenario]))}`,
     scenario.description === "" ? "" : `> ${plain(scenario.description.trim())}`,
     ...scorecardMarkdown(runScorecard(report)),
-    ...warningsOf(report).flatMap(warning),
-    formatSettings(scenario)
-      .map(({ topic, text }) => `- **${topic}:** ${prose(text)}.`)
-      .join("\n"),
+    rowList(noticeRows(report)),
     ...expectations(report.verdicts),
     ...faults(report),
+    "## Scenario",
+    rowList(formatSettings(scenario).map(({ topic, text }) => [topic, text])),
     "## Result",
     window === null ? "" : `Measured ${window}; charts over time show the whole run.`,
-    prose([...savingsOf(report), ...causesOf(report)].join(" ")),
     rowList(accountRows(report)),
     markdownTable("l".padEnd(head.length, "r"), head, metrics),
     many ? seedTable(report) : "",
@@ -64,10 +60,6 @@ export function summaryMarkdown(report: Report, { charts, command }: SummaryOpti
     reproduce(report, command),
   ];
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
-}
-
-function warning({ title, text, items = [] }: ReportWarning): string[] {
-  return [`**${title}** ${prose(text)}`, items.map((item) => `- ${plain(item)}`).join("\n")];
 }
 
 function rowList(rows: readonly Row[]): string {

@@ -27,7 +27,6 @@ import {
   warningRows,
 } from "./rows.ts";
 import { runScorecard } from "./run-scorecard.ts";
-import { savingsOf } from "./savings.ts";
 import { rateWarnings } from "./unfinished.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
@@ -45,7 +44,7 @@ export function terminalSummary(report: Report, width: number, shownRemarks?: re
     ...(report.runs.length > 1 ? [] : aligned(detailRows(report), width)),
     ...aligned([...eventRows(report), ...fingerprintRows(report)], width),
     "",
-    ...hanging("  ", [...savingsOf(report), ...causesOf(report)].join(" "), width),
+    ...hanging("  ", causesOf(report).join(" "), width),
   ];
   return `${lines.join("\n").trimEnd()}\n`;
 }

@@ -12,6 +12,7 @@ import {
 import { meanValueOf } from "../compare/mean-value.ts";
 import { andList, countOf } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
+import type { Verdict } from "../run/verdicts.ts";
 import { type Defeat, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
 
 export const maxSentences = 3;
@@ -93,4 +94,9 @@ export function formatStartUp(sides: readonly ScoredSide[]): string | null {
 
 export function formatNames(sides: readonly Pick<ScoredSide, "name">[]): string {
   return andList(sides.map(({ name }) => name));
+}
+
+/** `bytes.total: 2 MiB, at most 1 MiB expected (2 × the limit)`; empty if all are met. */
+export function formatViolations(verdicts: readonly Pick<Verdict, "subject" | "met" | "finding">[]): string {
+  return verdicts.flatMap(({ subject, met, finding }) => (met ? [] : `${subject}: ${finding}`)).join("; ");
 }

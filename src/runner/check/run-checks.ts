@@ -145,6 +145,7 @@ async function judged(
     subject: formatSubjectAndKeys([scenario]),
     failed: report.failed ?? [],
     isStrict: request.strict,
+    neverDelivers: report.runs.every(({ measurements }) => measurements.neverDelivers),
     addedRows: scenario.scorecard ?? [],
     expectations: report.verdicts.map(({ subject, met, finding }) => ({ label: subject, met, words: finding })),
     ...(update && gate !== undefined ? { sensitivity: sensitivityOf(current.runs, gate) } : {}),

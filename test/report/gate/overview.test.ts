@@ -75,11 +75,10 @@ test("a baseline is called older only until it is recorded again", () => {
     ]);
 });
 
-test("the bandwidth has the wire's change beside the payload's, and needs a baseline", () => {
+test("the bandwidth is that on the wire, and needs a baseline", () => {
   const both = [140, 160].map((size) => changed({ "bytes.total": size, [bytes]: 125 }));
-  expect(formatBandwidth(both)).toBe("200 B → 300 B of payload (+50 %, on the wire +25 %); up in 2 of 2 scenarios");
-  expect(formatBandwidth(seeds(2, checkedWith(payload(100))))).toBe("unchanged at 200 B of payload");
-  expect(formatBandwidth([checks.unrecorded])).toBeNull();
+  expect(formatBandwidth(both)).toBe("200 B → 250 B on the wire (+25 %); up in 2 of 2 scenarios");
+  expect(formatBandwidth(seeds(2, checks.unrecorded))).toBeNull();
 });
 
 describe("a comment", () => {
@@ -95,14 +94,14 @@ describe("a comment", () => {
     expect(rest).toContain(`${12 - rows} more scenarios`);
   });
 
-  test("on a pass has nothing but its title above one folded table", () => {
-    const [top, ...folded] = checkedMarkdown([checks.same], "none").split("<details>");
-    expect(top).toMatch(/gossipsim check: 1 ok\n\n$/);
-    expect(folded).toEqual([expect.stringContaining("<summary>1 scenario: 1 ok")]);
+  test("on passes has only its title and the total above one folded table", () => {
+    const [top, ...folded] = checkedMarkdown(seeds(2, checks.same), "none").split("<details>");
+    expect(top).toMatch(/gossipsim check: 2 ok\n\n(?:..Bandwidth.*\n\n)?$/);
+    expect(folded).toEqual([expect.stringContaining("<summary>2 scenarios: 2 ok")]);
   });
 
   test("has the judged metrics and the advice of a gate that passes, in its details", () => {
-    const [, ...folded] = checkedMarkdown([checks.better], "none").split("<details>");
+    const [, ...folded] = checkedMarkdown(seeds(2, checks.better), "none").split("<details>");
     expect(folded).toEqual([expect.stringMatching(/wire bytes.*100.B.*80.B[\s\S]*RECORD/)]);
   });
 

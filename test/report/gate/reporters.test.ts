@@ -74,21 +74,21 @@ test("JSON has each judged metric by name", () =>
 
 test("the terminal gives the verdict and advice of every gate, but the table of only the worst", () => {
   const text = checkedText([checks.worse, checks.better, checks.within, checks.redefined], "none");
-  expect(text).toMatch(/better by more.*\n.*keep the improvement/);
-  expect(text).not.toMatch(/no regression|today's definitions|--strict/);
+  expect(text).toMatch(/better by more.*\n(?:.*\n)? +accept: RECORD/);
+  expect(text).not.toMatch(/no regression|definition changed since|--strict/);
   expect(text.match(/baseline +now/g)).toHaveLength(1);
   expect(checkedText([checks.worse, tooNoisy], "done")).toContain("set seeds: 900");
   expect(checkedText([checks.worse, checks.undecided], "none")).toContain("undecided fails with --strict");
-  expect(checkedText([checks.strict], "none")).toMatch(/fails with --strict\n$/);
+  expect(checkedText([checks.strict], "none")).toMatch(/fails with --strict\n/);
 });
 
 test("failed seeds are listed up to a limit, and violations in full", () => {
   const failing = (count) => [{ ...checks.failed, failed: seeds(count, { seed: 1, reason: "boom" }) }];
-  expect(checkedText(failing(3), "none")).not.toContain("more seed");
-  expect(checkedText(failing(5), "none")).toMatch(/runs? failed\n(?:.*boom\n){3} +and 2 more seeds/);
-  expect(checkedMarkdown(failing(22), "none")).toMatch(/```\w*\n(?:.*boom\n){20}.*2 more/);
+  expect(checkedText(failing(5), "none")).toMatch(/5 of .* failed\n(?:.*boom\n){2}$/);
+  expect(checkedText(failing(5), "none", true).match(/boom/g)).toHaveLength(5);
+  expect(checkedMarkdown(failing(34), "none")).toMatch(/```\w*\n(?:.*boom\n){30}.*2 more/);
   const violated = { ...checks.violated, expectations: seeds(5, checks.violated.expectations[0]) };
-  expect(checkedText([violated], "none").match(/VIOLATED: x/g)).toHaveLength(5);
+  expect(checkedText([violated], "none").match(/ x: /g)).toHaveLength(5);
 });
 
 test("a comment shows one subject, and folds several", () => {
@@ -97,12 +97,13 @@ test("a comment shows one subject, and folds several", () => {
       subjects.map((subject) => ({ ...checks.same, subject })),
       "none",
     );
-  expect(comment("x")).toContain("\n\nsimulated: x\n\n");
+  expect(comment("x")).toContain("\n\nsimulated: x\n");
   expect(comment("x", "y")).toMatch(/<summary>What was simulated[^>]*>[^<]*simulated: y/);
 });
 
 test("a comment that is one byte too long drops the next least important part", () => {
-  const comment = (limit) => checkedMarkdown([hugeCheck("a", 90)], "none", limit);
+  const divergence = { seed: 1, words: "event 3", lines: seeds(9, "an event") };
+  const comment = (limit) => checkedMarkdown([{ ...hugeCheck("a", 90), divergence }], "none", limit);
   let text = comment(Infinity);
   expect(comment(Buffer.byteLength(text))).toBe(text);
   for (const omitted of [
@@ -115,7 +116,7 @@ test("a comment that is one byte too long drops the next least important part", 
     text = comment(Buffer.byteLength(text) - 1);
     expect(text).toContain(omitted);
     const hasSources = /other metrics|scorecards/.test(omitted);
-    expect(text.includes("first difference")).toBe(hasSources);
+    expect(text.includes("an event")).toBe(hasSources);
     expect(/^\| wire bytes/m.test(text)).toBe(hasSources || omitted === "come from._");
   }
 });

@@ -8,7 +8,7 @@ import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
 import { overallOf } from "../../../src/report/check/overall.ts";
 import { deliveryCaveat, formatBandwidth, overviewOf, worstFirst } from "../../../src/report/check/overview.ts";
 import { checkedText } from "../../../src/report/check/text.ts";
-import { formatMoreSeeds, gateRow, outlierLines, sensitivityLines } from "../../../src/report/check/threshold/text.ts";
+import { formatMoreSeeds, outlierLines, sensitivityLines } from "../../../src/report/check/threshold/text.ts";
 import {
   bytes,
   checkedWith,
@@ -49,6 +49,26 @@ test.each([
   }
 });
 
+function adviceOf(checked, recording) {
+  const { commands, verdict } = detailsOf(checked, recording);
+  return [...commands, ...verdict.filter((line) => /^(?:to decide|this |recorded|too noisy)/.test(line))];
+}
+
+test.each(Object.keys(checks))("%s has its table first, and at most three sentences after it", (name) => {
+  const { comparison } = checks[name];
+  const older = comparison && { ...comparison, corrections: ["a", "b", "c", "the last"], unpaired: ["hops.max"] };
+  for (const mode of ["none", "done"])
+    for (const checked of [checks[name], { ...checks[name], comparison: older }]) {
+      const below = checkedText([checked], mode).split("\n\n").at(-1).trim().split("\n");
+      expect(below.filter((line) => !/^ +(?:replay|accept|all corrections): /.test(line)).length).toBeLessThan(4);
+      const [comment] = checkedMarkdown([checked], mode).split("<details>");
+      expect((comment.match(/^- /gm) ?? []).length).toBeLessThan(4);
+      expect(comment).not.toMatch(/^- .*^\|/ms);
+      if (checked.comparison?.corrections?.length && name !== "failed")
+        expect(checkedText([checked], mode, true)).toContain(checked.comparison.corrections.at(-1));
+    }
+});
+
 describe("advice", () => {
   const withInputs = (value, network) => recordOf({ [bytes]: [value] }, { inputs: { settings: { network } } });
   const afterEdit = (network) =>
@@ -61,22 +81,22 @@ describe("advice", () => {
 
   test.each([
     ["a pass", checks.within, []],
-    ["a regression", checks.worse, ["REPLAY 2", "intended.*RECORD"]],
-    ["an outlier", checkedWith(withOutlier), ["REPLAY 3", "intended"]],
+    ["a regression", checks.worse, ["REPLAY 2", "accept: RECORD"]],
+    ["an outlier", checkedWith(withOutlier), ["REPLAY 3", "accept"]],
     ["--set", { ...checks.worse, commands: { ...checks.worse.commands, record: null } }, ["REPLAY 2"]],
     ["a violation", checks.violated, ["REPLAY 1"]],
-    ["an improvement", checks.better, ["keep the improvement.*RECORD"]],
+    ["an improvement", checks.better, ["accept: RECORD"]],
     ["few noisy seeds", checks.undecided, ["REPLAY 2", "remove `seeds`"]],
     ["twenty noisy seeds", checkedWith(fromHundred(100, 140, 140, 140)), ["REPLAY 1", "record more seeds"]],
     ["unfinished seeds", checkedWith(gated({ [time]: [">5"] }, { [time]: [">4"] })), ["final value"]],
-    ["a redefinition", checks.redefined, ["today's definitions.*RECORD"]],
+    ["a redefinition", checks.redefined, ["accept: RECORD"]],
     ["an old baseline", checkedWith(outdated), ["lacks rows.*--update"]],
     ["a small change", afterEdit("a"), ["only noise"]],
     ["a small change that the settings explain", afterEdit("b"), []],
     ["a large change", checkedWith(payload(130)), []],
   ])("on %s", (_, checked, patterns) => {
-    expect(detailsOf(checked, "none").advice).toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
-    expect(detailsOf(checked, "done").advice).toEqual([]);
+    expect(adviceOf(checked, "none")).toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
+    expect(adviceOf(checked, "done")).toEqual([]);
   });
 });
 
@@ -122,20 +142,23 @@ describe("the headline", () => {
   );
 
   test("has the sources of bytes below it only if they moved beyond the threshold", () => {
-    const sources = (size) => detailsOf(checkedWith(gated(infos(100), infos(size))), "none").sources.join();
+    const sources = (size) =>
+      detailsOf(checkedWith(gated(infos(100), infos(size))), "none")
+        .verdict.filter((line) => line.startsWith("payload bytes"))
+        .join();
     expect([sources(101), sources(120)]).toEqual(["", expect.stringContaining("load")]);
   });
 });
 
 test.each([
   // The differences have a standard error of 1, and t is 127.3.
-  [[200, 200], [219, 221], "200 B|220 B|+10 %|± 63.7 %|undecided"],
-  [[0, 0], [5, 5], "0 B|5 B|+5 B|± 0 B|worse: 2 outliers"],
-  [[7, null], [7, null], "7 B|7 B|0 %|–|ok (unfinished seeds: 1 → 1)"],
-  [[7], [null], "7 B|–|(no value)|–|worse: 1 outlier (unfinished seeds: 0 → 1)"],
-  [[null], [null], "–|–|–|–|no value"],
-])("the row of %j against %j", (before, after, cells) =>
-  expect(gateRow(gated({ [bytes]: before }, { [bytes]: after }).gate.metrics[0]).join("|")).toBe(`${bytes}|${cells}`),
+  [[200, 200], [219, 221], "undecided: 200 B → 220 B (+10 % ± 63.7 %)"],
+  [[0, 0], [5, 5], "worse: 2 outliers: 0 B → 5 B"],
+  [[7, null], [7, null], "ok (unfinished seeds: 1 → 1): 7 B → 7 B"],
+  [[7], [null], "worse: 1 outlier (unfinished seeds: 0 → 1): 7 B → –"],
+  [[null], [null], "no value: – → –"],
+])("the JUnit case of %j against %j", (before, after, message) =>
+  expect(checkedJunit([checkedWith(gated({ [bytes]: before }, { [bytes]: after }))], "none")).toContain(message),
 );
 
 test("outliers are listed beside the worst recorded seed", () =>
@@ -151,8 +174,8 @@ describe("a recording", () => {
     [20, [quiet], ["^recorded 20 seeds; reliably detects a regression of 6 % in bytes.wire$"]],
     [19, [quiet], ["19 seeds", "so few seeds"]],
     [20, [{ ...quiet, detectable: null, unfinished: 3 }], ["20 seeds$", "no final value in 3 of 20"]],
-    [20, [quiet, loud("a", 30), loud("b", 1000)], ["recorded", "threshold: a, b;", "^set seeds: 1000"]],
-    [20, [loud("a", 30), loud(time, 1010)], ["recorded", "too noisy", "hardly help", "measure: "]],
+    [20, [quiet, loud("a", 30), loud("b", 1000)], ["recorded", "threshold: a, b; set seeds: 1000"]],
+    [20, [loud("a", 30), loud(time, 1010)], ["recorded", "too noisy.*hardly help.*measure.from"]],
   ])("of %i seeds says what it can detect (%#)", (count, all, patterns) =>
     expect(sensitivityLines(all, count)).toEqual(patterns.map((pattern) => expect.stringMatching(pattern))),
   );
@@ -163,7 +186,7 @@ describe("a recording", () => {
     expect(formatMoreSeeds(sensitivity, 90)).toContain("noise in b;");
     expect(overviewOf([checked], "done")[0].note).toBe("too noisy for its threshold");
     expect(checkedText([checked], "done")).toContain("set seeds: 90");
-    expect(detailsOf(checked, "withheld").advice).toEqual([]);
+    expect(adviceOf(checked, "withheld")).toEqual([]);
   });
 });
 
@@ -184,12 +207,17 @@ describe("the overview", () => {
   );
 
   test.each([
-    [[100], "unchanged at 100 B of payload"],
-    [[150], "100 B → 150 B of payload (+50 %)"],
-    [[150, 50, 100], "300 B → 300 B of payload (±0 %); up in 1 and down in 1 of 3 scenarios"],
-    [[50, 100], "200 B → 150 B of payload (-25 %); down in 1 of 2 scenarios"],
-  ])("sums the payloads %j", (sizes, text) =>
-    expect(formatBandwidth([checks.failed, ...sizes.map((size) => checkedWith(payload(size)))])).toBe(text),
+    [[100], "unchanged at 100 B on the wire"],
+    [[150], "100 B → 150 B on the wire (+50 %)"],
+    [[150, 50, 100], "300 B → 300 B on the wire (±0 %); up in 1 and down in 1 of 3 scenarios"],
+    [[50, 100], "200 B → 150 B on the wire (-25 %); down in 1 of 2 scenarios"],
+  ])("sums the bytes %j", (sizes, text) =>
+    expect(
+      formatBandwidth([
+        checks.failed,
+        ...sizes.map((size) => checkedWith(exact({ [bytes]: [100] }, { [bytes]: [size] }))),
+      ]),
+    ).toBe(text),
   );
 
   test("names the scenarios of each subject only if there are several", () => {
@@ -275,7 +303,7 @@ test("the headline and the seed to replay come from the metric that failed, not 
   const before = { [time]: seeds(20, 100), [bytes]: seeds(20, 100) };
   const checked = checkedWith(gated(before, { [time]: seeds(20, 100, 101), [bytes]: seeds(20, 120, 119, 121) }));
   expect(headline(checked)).toBe("worse by more than 5 %: wire bytes +20 %");
-  expect(detailsOf(checked, "none").advice[0]).toBe("replay: REPLAY 2");
+  expect(detailsOf(checked, "none").commands[0]).toBe("replay: REPLAY 2");
 });
 
 test.each([[[time, bytes]], [["steady.wirePerSecond"]]])("a gate on %j is not said to gate no bytes", (names) => {

@@ -20,8 +20,8 @@ bytes.infos    600,000 B  →    601,000 B  +1,000 B  +0.167 %  tolerated
     <testcase classname="tolerated" name="baseline: other metrics"/>
     <testcase classname="tolerated" name="baseline: course">
       <system-out>within tolerance: worse: payload +0.1 %
-payload bytes: infos +1,000 B
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
+payload bytes: infos +1,000 B
 </system-out>
     </testcase>
   </testsuite>
@@ -39,8 +39,8 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
     <testcase classname="beyond-tolerance" name="baseline: other metrics"/>
     <testcase classname="beyond-tolerance" name="baseline: course">
       <failure type="baseline" message="different: hops.max +25 %">different: hops.max +25 %
-overlay: hops.max +1 (+25 %)
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
+overlay: hops.max +1 (+25 %)
 </failure>
     </testcase>
   </testsuite>
@@ -59,8 +59,8 @@ bytes.stamps    300,000 B  →  100,000 B  -195 KiB  -66.7 %  better
     <testcase classname="better" name="baseline: other metrics"/>
     <testcase classname="better" name="baseline: course">
       <failure type="baseline" message="better: wire bytes -14.3 %; most in stamps">better: wire bytes -14.3 %; most in stamps
-payload bytes: stamps -195 KiB
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
+payload bytes: stamps -195 KiB
 </failure>
     </testcase>
   </testsuite>
@@ -79,9 +79,9 @@ bytes.infos    600,000 B  →    600,001 B  +1 B  +0.000167 %  worse
     <testcase classname="worse" name="baseline: other metrics"/>
     <testcase classname="worse" name="baseline: course">
       <failure type="baseline" message="worse: start-up 1.32 s → never">worse: start-up 1.32 s → never
+first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 payload bytes: infos +1 B
 time: membership.time gone
-first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
   </testsuite>
@@ -101,7 +101,8 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
 </failure>
     </testcase>
     <testcase classname="violated-expectation" name="baseline: course">
-      <failure type="baseline" message="different: redundancy +24 %">different: redundancy +24 %
+      <failure type="baseline" message="different: redundancy +24 %">violates bytes.total at most 500 KB: 1,000,000 B, 100 % over
+different: redundancy +24 %
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
@@ -144,8 +145,8 @@ settled.time      4.1 s  →   4.1 s   new for 1 seed  better
     <testcase classname="several-seeds" name="baseline: other metrics"/>
     <testcase classname="several-seeds" name="baseline: course">
       <failure type="baseline" message="worse: start-up 1.32 s → never (1 of 3 seeds)">worse: start-up 1.32 s → never (1 of 3 seeds)
-time: membership.time gone for 1 seed, settled.time new for 1 seed
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs (3 of 3 seeds differ in their events)
+time: membership.time gone for 1 seed, settled.time new for 1 seed
 </failure>
     </testcase>
   </testsuite>
@@ -175,10 +176,11 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
     <testcase classname="odd-characters" name="baseline: overlay"/>
     <testcase classname="odd-characters" name="baseline: other metrics"/>
     <testcase classname="odd-characters" name="baseline: course">
-      <failure type="baseline" message="different: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %">different: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %
+      <failure type="baseline" message="different: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %">violates dissemination.t99 of &lt;@all&gt;|* at most 1 s: 2 s | *over*
+different: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %
 first difference: seed 1: ```
 ::error::no
-\u0007 ``` @all
+  \u0007 ``` @all
 </failure>
     </testcase>
   </testsuite>
@@ -202,9 +204,9 @@ dissemination.t99.max     400 ms  →  &gt; 55 s   &gt; +54.6 s  &gt; +13650 %  
     <testcase classname="split" name="baseline: other metrics"/>
     <testcase classname="split" name="baseline: course">
       <failure type="baseline" message="delivered less: 787 of 902 updates did not reach every node">delivered less: 787 of 902 updates did not reach every node
+first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 payload bytes: infos -439 KiB
 time: dissemination.t99.max &gt; +54.6 s (&gt; +13650 %), dissemination.t99.p50 &gt; +24.7 s (&gt; +7965 %), dissemination.t50.p50 -1 ms (-50 %)
-first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 </failure>
     </testcase>
   </testsuite>

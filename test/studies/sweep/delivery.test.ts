@@ -1,13 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
-import { findings } from "../../../src/studies/sweep/report/findings.ts";
 import { sweepMarkdown } from "../../../src/studies/sweep/report/summary.ts";
 import type { SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
-import { makeSweep, names } from "./support.ts";
+import { effectsOf, makeSweep, names } from "./support.ts";
 
 const second = 1e9;
 const options = { charts: [], pictures: [], command: "", commandOf: () => "", pageOf: () => null, setLine: String };
@@ -44,7 +43,7 @@ describe("a point that delivered less", () => {
   });
 
   test("never has a saving named without that being said", () => {
-    const naming = findings(analyseSweep({ ...sweep, asked: ["bytes.total"] })).filter((finding) =>
+    const naming = effectsOf(analyseSweep({ ...sweep, asked: ["bytes.total"] })).filter((finding) =>
       finding.includes("split"),
     );
     expect(sweepScorecard(analysis).sentences).toContain(
@@ -101,7 +100,7 @@ test("a point that is cheaper because it published less has not delivered less",
       "dissemination.delivered": 1,
     }),
   );
-  const text = findings(analyseSweep(lighter)).join("\n");
+  const text = effectsOf(analyseSweep(lighter)).join("\n");
   expect(text).toContain("but quiet had less to deliver");
   expect(text).not.toContain("delivered less");
 });

@@ -2,17 +2,16 @@ import { describe, expect, it } from "vitest";
 import type { PointLevels } from "../../../src/scenario/sweep/sweep.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
-import { findings } from "../../../src/studies/sweep/report/findings.ts";
 import { growthTables } from "../../../src/studies/sweep/report/growth-table.ts";
 import { narrowScorecard, sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
-import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
+import { effectsOf, type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20, 40]);
 const stamps = names("stamps", ["full", "delta"]);
 const metrics = ["bytes.total"] as const;
 
 function found(axes: Parameters<typeof makeSweep>[0]["axes"], run: (levels: PointLevels, seed: number) => MadeRun) {
-  return findings(analyseSweep(makeSweep({ axes, metrics, seeds: [1, 2, 3] }, run)));
+  return effectsOf(analyseSweep(makeSweep({ axes, metrics, seeds: [1, 2, 3] }, run)));
 }
 
 describe("growth", () => {
@@ -70,7 +69,7 @@ describe("effects", () => {
 
   it("exclude a small change in a single seed", () => {
     const sweep = makeSweep({ axes: [stamps], metrics, seeds: [1] }, ([level]) => ({ "bytes.total": 100 + level! }));
-    expect(findings(analyseSweep(sweep))).toEqual(["No time or cost clearly changes with stamps."]);
+    expect(effectsOf(analyseSweep(sweep))).toEqual(["No time or cost clearly changes with stamps."]);
   });
 });
 
@@ -140,7 +139,7 @@ it("findings and charts repeat an import's guesses wherever they show traffic be
     ),
   );
   const isMarked = (text: string) => text.includes("(assumed: size)");
-  const all = [...findings(analysis), ...growthTables(analysis).map(({ title }) => title)];
+  const all = [...effectsOf(analysis), ...growthTables(analysis).map(({ title }) => title)];
   // The effect of each axis, and growth.
   expect(all.filter(isMarked)).toEqual(all.filter((text) => text.includes(billed) || text.includes("across sites")));
   expect(all.filter(isMarked)).toHaveLength(3);

@@ -107,9 +107,7 @@ describe("tune", () => {
       ...tuneStar,
       ...least,
     ]);
-    expect(out).toMatch(
-      /tuned delivered less: 3 of 3 updates did not reach every node[\s\S]*WARNING[\s\S]* --set protocol.options.reach=1\n/,
-    );
+    expect(out).toMatch(/WARNING: .* delivered less: [\s\S]* --set protocol.options.reach=1\n/);
   });
 
   test.each([
@@ -120,7 +118,7 @@ describe("tune", () => {
     const folder = starFolder(`tune: { protocol.options.reach: [1, 2] }\nexpect: { ${limit} }`);
     const { out } = await gossipsim(folder, [...tuneStar, ...least]);
     expect(out.replace(/\s+/g, " ")).toMatch(
-      /ruled out 1 candidate that looked better: dissemination\.delivered result keep the present/,
+      /ruled out 1 candidate that looked better: dissemination\.delivered Keep the present/,
     );
   });
 
@@ -147,7 +145,7 @@ describe("tune", () => {
     const workload = "workload=[{ key: k, size: 8 B, from: 1, at: 200 ms, every: 200 ms }]";
     const args = [...tuneStar, "--minimize", "steady.wirePerSecond", "--set", workload];
     const { out } = await gossipsim(folder, args);
-    expect(out.replace(/\s+/g, " ")).toMatch(/copies=1 .* not steady.* longer `duration` result keep the present/);
+    expect(out.replace(/\s+/g, " ")).toMatch(/Keep the present.* copies=1 .* not steady.* longer `duration`/);
     expect((await gossipsim(folder, [...args, "--set", "duration=20s"])).out).toMatch(/to use it .*copies=1/);
   });
 
@@ -180,7 +178,7 @@ describe("tune", () => {
     const { code, out } = await gossipsim(folder, [...tuneStar, ...least, "--set", "protocol.options.delay=400 ms"]);
     expect(code).toBe(1);
     expect(out).toMatch(
-      /NO SETTINGS tried meet expect\. The nearest, on 2 seeds: delay=10 ms.*\n +✗ dissemination\.t100\.max: 11\.\d ms, at most 5 ms/,
+      /✗ nearest fails dissemination\.t100\.max: 11\.\d ms, at most 5 ms.*NO SETTINGS tried meet expect\..*nearest .*delay=10 ms/s,
     );
   });
 

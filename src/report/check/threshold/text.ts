@@ -1,6 +1,5 @@
 import { formatPercent } from "../../../kernel/units.ts";
 import type { RunMetrics } from "../../../measure/metric-values.ts";
-import { formatRelative, signed } from "../../compare/change-words.ts";
 import { countOf, formatMetric, shortList } from "../../format.ts";
 import { isUnsteady } from "../../scorecard/rule.ts";
 import { type GateResult, openMetrics } from "./gate.ts";
@@ -9,30 +8,16 @@ import { maxSeeds, minSeeds, type Sensitivity } from "./sensitivity.ts";
 
 const maxOutliers = 4;
 
-function formatShift({ metric, before, after }: JudgedMetric): string {
-  if (before === null || after === null) return "(no value)";
-  if (before === after) return "0 %";
-  return before === 0 ? signed(after, metric.unit) : formatRelative({ relative: (after - before) / Math.abs(before) });
+/** `± 2 %`; empty without noise. */
+export function formatNoise({ before, margin }: JudgedMetric): string {
+  return margin && before ? `± ${formatPercent(margin / Math.abs(before))}` : "";
 }
 
-/** A metric's name, both means, their change, its noise and the result. */
-export function gateRow(judged: JudgedMetric): string[] {
-  const { metric, before, after, margin, result, unfinished } = judged;
-  const value = (mean: number | null) => (mean === null ? "–" : formatMetric(mean, metric.unit));
-  const noise = margin === null ? "–" : `± ${before ? formatPercent(margin / Math.abs(before)) : value(margin)}`;
-  const stuck =
-    unfinished.before + unfinished.after === 0 ? "" : ` (unfinished seeds: ${unfinished.before} → ${unfinished.after})`;
-  const shift = before === null ? "–" : formatShift(judged);
-  return [
-    metric.name,
-    value(before),
-    value(after),
-    shift,
-    noise,
-    result === "unmeasured"
-      ? "no value"
-      : result + (judged.outliers.length > 0 ? `: ${countOf(judged.outliers.length, "outlier")}` : "") + stuck,
-  ];
+/** `worse: 2 outliers`. */
+export function formatResult({ result, outliers, unfinished: { before, after } }: JudgedMetric): string {
+  if (result === "unmeasured") return "no value";
+  const stuck = before + after === 0 ? "" : ` (unfinished seeds: ${before} → ${after})`;
+  return result + (outliers.length > 0 ? `: ${countOf(outliers.length, "outlier")}` : "") + stuck;
 }
 
 /** A line that names the metric's outliers; none if it has none. */
@@ -59,26 +44,25 @@ export function sensitivityLines(all: readonly Sensitivity[], seeds: number): st
   const sizes = all.flatMap(({ metric, detectable }) =>
     detectable === null ? [] : `${formatPercent(detectable)} in ${metric}`,
   );
-  const lines = [
-    `recorded ${countOf(seeds, "seed")}${sizes.length === 0 ? "" : `; reliably detects a regression of ${sizes.join(", ")}`}`,
-  ];
-  for (const { metric, unfinished } of all.filter((one) => one.unfinished > 0))
-    lines.push(
-      `${metric} has no final value in ${unfinished} of ${countOf(seeds, "seed")}, and cannot be judged there`,
-    );
   const noisy = all.filter(({ isTooNoisy }) => isTooNoisy);
-  if (noisy.length > 0)
-    lines.push(`too noisy for the threshold: ${noisy.map(({ metric }) => metric).join(", ")}; checks may be undecided`);
-  if (seeds < minSeeds) lines.push(`so few seeds can miss rare regressions; ${removeSeeds}`);
-  else if (noisy.length > 0) lines.push(...noiseAdvice(noisy));
-  return lines;
+  const advice = seeds < minSeeds ? `so few seeds can miss rare regressions; ${removeSeeds}` : noiseAdvice(noisy);
+  const unfinished = all.flatMap(({ metric, unfinished }) =>
+    unfinished > 0 ? `${metric} has no final value in ${unfinished} of ${countOf(seeds, "seed")}` : [],
+  );
+  return [
+    `recorded ${countOf(seeds, "seed")}${sizes.length === 0 ? "" : `; reliably detects a regression of ${sizes.join(", ")}`}`,
+    noisy.length > 0
+      ? `too noisy for the threshold: ${noisy.map(({ metric }) => metric).join(", ")}; ${advice}`
+      : seeds < minSeeds && advice,
+    unfinished.length > 0 && `${unfinished.join(", ")}, and cannot be judged there`,
+  ].filter((line) => line !== false);
 }
 
-function noiseAdvice(noisy: readonly Sensitivity[]): string[] {
+function noiseAdvice(noisy: readonly Sensitivity[]): string {
   const needed = Math.max(...noisy.map(({ seedsNeeded }) => seedsNeeded));
   const seeds = needed <= 5 * maxSeeds ? `set seeds: ${needed}, ` : "more seeds hardly help; ";
-  const startUp = "if most updates are published while nodes join, leave that phase out, as in measure: { from: 3 s }";
-  return [seeds + lessNoise, ...(noisy.some(({ metric }) => metric.startsWith("dissemination.t")) ? [startUp] : [])];
+  const isTime = noisy.some(({ metric }) => metric.startsWith("dissemination.t"));
+  return `${seeds}${isTime ? "leave start-up out with measure.from, " : ""}${lessNoise}`;
 }
 
 /** What to do about an undecided check. */

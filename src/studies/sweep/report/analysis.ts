@@ -2,7 +2,6 @@ import { sumBy } from "../../../kernel/sum.ts";
 import { type Best, bestOf } from "./best.ts";
 import { type Contest, contestsIn } from "./contests.ts";
 import { type LevelDifference, levelDifferences } from "./differences.ts";
-import { largestEffect } from "./effects.ts";
 import { type Growth, growths } from "./growth.ts";
 import { type Front, sweepFront } from "./pareto.ts";
 import { type SweepStatistics, sweepStatistics } from "./statistics.ts";
@@ -12,8 +11,6 @@ import type { RunCounts, SweepResult } from "./sweep.ts";
 export interface SweepAnalysis extends SweepStatistics {
   readonly differences: readonly LevelDifference[];
   readonly contests: readonly Contest[];
-  /** By axis, its largest effect as a sentence. */
-  readonly effects: readonly (string | null)[];
   readonly growths: readonly Growth[];
   /** Null where the sweep draws no time, or neither a size nor a rate. */
   readonly front: Front | null;
@@ -28,14 +25,12 @@ export interface SweepAnalysis extends SweepStatistics {
 export function analyseSweep(sweep: SweepResult): SweepAnalysis {
   const statistics = sweepStatistics(sweep);
   const counted = { ...statistics, runs: runCounts(statistics), missing: missingRuns(statistics) };
-  if (sweep.isInterrupted)
-    return { ...counted, differences: [], contests: [], effects: [], growths: [], front: null, best: null };
+  if (sweep.isInterrupted) return { ...counted, differences: [], contests: [], growths: [], front: null, best: null };
   const contests = contestsIn(statistics);
   return {
     ...counted,
     contests,
     differences: levelDifferences(statistics),
-    effects: sweep.axes.map((_, axis) => largestEffect(statistics, axis)),
     growths: growths(statistics),
     front: sweepFront(statistics),
     best: bestOf(statistics, contests),

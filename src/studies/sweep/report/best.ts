@@ -134,9 +134,3 @@ export function recommendations(
     .slice(0, maxGroups)
     .map(({ isBest, settings }) => ({ label: isBest ? "best" : lead, line: setLine(settings) }));
 }
-
-/** `bytes.total: 2 MiB, at most 1 MiB expected (2 × the limit)`; empty for a point that meets `expect`. */
-export function formatViolations({ verdicts }: PointStatistics): string {
-  const violated = verdicts.filter(({ met }) => !met);
-  return violated.map(({ subject, finding }) => `${subject}: ${finding}`).join("; ");
-}

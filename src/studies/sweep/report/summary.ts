@@ -8,7 +8,6 @@ import { type MetricName, metricByName } from "../../../scenario/metrics/catalog
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { recommendations, type SetLine } from "./best.ts";
-import { findings } from "./findings.ts";
 import { growthKey, growthTables } from "./growth-table.ts";
 import { sweepScorecard } from "./sweep-scorecard.ts";
 import { formatIncomplete, formatLevels, formatPoint, formatSize } from "./words.ts";
@@ -26,19 +25,18 @@ export interface SweepSummaryOptions {
 /** `summary.md`: the sweep as a page. Ends with a newline. */
 export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOptions): string {
   const { sweep } = analysis;
-  const found = list(findings(analysis).map(plain));
   const parts = [
     `# ${plain(sweep.name)}: sweep`,
     sweep.description.trim() === "" ? "" : `> ${plain(sweep.description.trim())}`,
     incomplete(analysis),
     ...scorecardMarkdown(sweepScorecard(analysis, maxPoints)),
+    ...(sweep.remarks ?? []).map((remark) => `**Remark:** ${plain(remark)}.`),
     ...recommendations(analysis, options.setLine).flatMap(({ label, line }) => [
       `**${plain(label)}:**`,
       codeBlock([line], "sh"),
     ]),
     `${plain(formatSize(analysis))}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
     sweep.axes.map(axisLine).join("\n"),
-    found && `## Findings\n\n${found}`,
     `${code("sweep.csv")} has every run, ${code("sweep.json")} the statistics of every point.`,
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),
     ...growthBlocks(analysis),

@@ -8,13 +8,13 @@ import { scorecardBlock } from "../../../report/html/scorecard-table.ts";
 import type { SweepData } from "../../../report/html/sweep-data.ts";
 import { dataTable } from "../../../report/html/tables.ts";
 import { maxColumns } from "../../../report/scorecard/layout.ts";
+import { formatViolations } from "../../../report/scorecard/verdict.ts";
 import { withUnitsTied } from "../../../report/text-layout.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { formatViolations, recommendations, type SetLine } from "./best.ts";
+import { recommendations, type SetLine } from "./best.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
 import { maxPoints } from "./contests.ts";
-import { findings } from "./findings.ts";
 import { isEnvironment } from "./grid.ts";
 import { growthKey, growthTables } from "./growth-table.ts";
 import { planeOf } from "./pareto.ts";
@@ -22,13 +22,12 @@ import { isCensoredAt, meanOfAll, meetsExpect, metricAt } from "./statistics.ts"
 import { narrowScorecard, sweepScorecard } from "./sweep-scorecard.ts";
 import { formatIncomplete, formatLevels, formatSize } from "./words.ts";
 
-/** A sweep as a page: its findings, and the points in a plane of any two metrics. */
+/** A sweep as a page: its scorecard, and the points in a plane of any two metrics. */
 export function sweepPage(analysis: SweepAnalysis, options: SweepPageOptions): Page {
   const { sweep } = analysis;
   const incomplete = formatIncomplete(analysis);
   const plane = sweepData(analysis, options);
   const card = sweepScorecard(analysis);
-  const found = findings(analysis).map((finding) => html`<li>${withUnitsTied(finding)}</li>`);
   return {
     title: `${sweep.name}: sweep`,
     kind: "sweep",
@@ -42,12 +41,12 @@ ${incomplete === null ? null : html`<p class="warning"><strong>Incomplete:</stro
 </header>
 <div class="opening figure-first">${figuresBlock(options)}<div class="intro">
 ${scorecardBlock(card.sides.length > maxColumns ? narrowScorecard(card, analysis) : card)}
+${(sweep.remarks ?? []).map((remark) => html`<p class="warning">${withUnitsTied(remark)}</p>`)}
 ${recommendations(analysis, options.setLine).map(({ label, line }) => html`<p>${label}:</p>${commandBlock(line)}`)}
 </div></div>
 ${growthBlock(analysis)}
 <h2>Trade-offs</h2>
 <div id="plane"></div>
-${found.length === 0 ? null : html`<section><h2>Findings</h2><ul class="findings">${found}</ul></section>`}
 ${analysis.points.length > maxPoints ? html`<section><h2>Points</h2>${scorecardBlock({ ...sweepScorecard(analysis, maxRows), sentences: [] }, "all points")}</section>` : null}
 <section><h2>Axes</h2>
 <dl class="settings">${sweep.axes.map((axis) => html`<dt>${axis.name}</dt><dd>${formatLevels(axis)}</dd>`)}</dl></section>
@@ -119,7 +118,7 @@ function sweepData(
         censored: all.flatMap((found, index) => (isCensoredAt(found) ? index : [])),
         meets,
         warnings: [
-          ...(meets === false ? [`violates ${formatViolations(statistics)}`] : []),
+          ...(meets === false ? [`violates ${formatViolations(statistics.verdicts)}`] : []),
           ...(loss === null ? [] : [formatDeliveryGap(loss)]),
         ],
         mayBeOptimal: candidates.has(statistics),

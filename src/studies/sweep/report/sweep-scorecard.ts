@@ -9,12 +9,13 @@ import {
   formatNames,
   formatStartUp,
   formatVerdict,
+  formatViolations,
 } from "../../../report/scorecard/verdict.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { axisTitle } from "./axis-words.ts";
-import { formatViolations } from "./best.ts";
 import { levelOrder } from "./choices.ts";
 import { type Contest, maxPoints } from "./contests.ts";
+import { largestEffect } from "./effects.ts";
 import { isEnvironment, variedAxes } from "./grid.ts";
 import { listLevels, nameOf } from "./point-names.ts";
 import { sizeAxisOf } from "./size-axis.ts";
@@ -74,7 +75,7 @@ function byImportance({ points, best, contests }: SweepAnalysis, most: number): 
 }
 
 function sentencesOn(analysis: SweepAnalysis): (string | null)[] {
-  const { sweep, points, effects } = analysis;
+  const { sweep, points } = analysis;
   const contests = analysis.contests.filter(({ standing }) => standing.sides.length > 1);
   const winners = contests.length > 1 ? formatWinners(analysis, contests) : null;
   const last = contests.findLast(({ standing }) => winners === null || standing.best.length === 0);
@@ -88,7 +89,7 @@ function sentencesOn(analysis: SweepAnalysis): (string | null)[] {
       points.map((point) => ({ ...point, name: point.fullName })),
       ({ loss }) => loss,
     ),
-    ...sweep.axes.map((axis, index) => (isEnvironment(axis) && index !== size ? (effects[index] ?? null) : null)),
+    ...sweep.axes.map((axis, index) => (isEnvironment(axis) && index !== size ? largestEffect(analysis, index) : null)),
     winners && verdict,
     formatStartUp(points),
   ];
@@ -102,7 +103,7 @@ function formatExpect({ sweep, points, best }: SweepAnalysis): string | null {
   const count = `${passing.length} of ${countOf(points.length, "point")} ${passing.length === 1 ? "meets" : "meet"} expect`;
   const closest = points[best.groups[0]?.point ?? 0];
   if (closest !== undefined && passing.length === 0)
-    return `${count}; the closest, ${closest.fullName}, has ${formatViolations(closest)}.`;
+    return `${count}; the closest, ${closest.fullName}, has ${formatViolations(closest.verdicts)}.`;
   const violated = new Set(
     failing.flatMap(({ verdicts }) =>
       verdicts

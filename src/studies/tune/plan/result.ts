@@ -5,6 +5,7 @@ import { formatSubjectAndKeys } from "../../../report/subject.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { comparedMetrics } from "../report/compared.ts";
 import type { SkippedCandidate, TunedSettings, TuningResult } from "../report/result.ts";
+import { withOutcome } from "../report/verdict.ts";
 import type { Levels, SearchStage } from "../search/problem.ts";
 import type { Candidate } from "../search/race.ts";
 import type { Searched } from "../search/search.ts";
@@ -54,7 +55,7 @@ export function tuningResult(
     ),
     ...(closest?.settings.length ? [sideOf(closest, "nearest")] : []),
   ];
-  return {
+  const result: TuningResult = {
     format: "gossipsim-tuning/1",
     name: scenario.name,
     subject: formatSubjectAndKeys([scenario]),
@@ -82,8 +83,8 @@ export function tuningResult(
       ...unrun.map(({ levels, kind, reason }) => ({ settings: space.settingsAt(levels), kind, reason })),
       ...race.candidates.flatMap(({ levels }) => failureOf(levels, plan, runsOf)),
     ],
-    scorecard: tuningScorecard(plan, sides),
   };
+  return { ...result, scorecard: withOutcome(tuningScorecard(plan, sides), result) };
 }
 
 function described(plan: TuningPlan, runsOf: RunsOf, candidate: Candidate, stage: SearchStage): TunedSettings {
