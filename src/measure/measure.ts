@@ -2,8 +2,9 @@ import { assertDefined } from "../kernel/assert.ts";
 import { sumBy } from "../kernel/sum.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
-import { isProgram, isUsersProtocol, mayCall } from "../scenario/protocol/settings.ts";
+import { isProgram } from "../scenario/protocol/settings.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
+import { omitsDeliveries } from "../simulation/convergence.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { MeanAge } from "./age.ts";
@@ -222,7 +223,9 @@ export function measure(driver: Driver): {
         ...own.measurement(),
         ...(gauged.length > 0 && { gauges: gauged }),
         ...(states?.isUsed && { comparesStates: true }),
-        ...(neverDelivers(scenario, disseminated) && { neverDelivers: true }),
+        ...(disseminated.published > 0 &&
+          disseminated.deliveries === 0 &&
+          omitsDeliveries(scenario) && { neverDelivers: true }),
       };
       readings = expectations.readings({
         detection: detectionMetrics(own.times("judged")),
@@ -236,13 +239,6 @@ export function measure(driver: Driver): {
         : { ...measured, ...expected, invariants: invariants.broken() ?? states?.broken ?? null };
     },
   };
-}
-
-function neverDelivers(
-  { protocol }: Driver["scenario"],
-  { published, deliveries }: Measurements["dissemination"],
-): boolean {
-  return published > 0 && deliveries === 0 && isUsersProtocol(protocol) && !mayCall(protocol, "deliver");
 }
 
 /** Without node descriptors there is no membership. */

@@ -2,7 +2,7 @@ import { assertDefined } from "../kernel/assert.ts";
 import type { Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
 import type { PeerState } from "../protocols/protocol.ts";
-import { isUsersProtocol, mayCall } from "../scenario/protocol/settings.ts";
+import { isUsersProtocol, mentions } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { isMemberState } from "./membership.ts";
 import type { Probe } from "./trace.ts";
@@ -10,6 +10,12 @@ import type { BrokenInvariant, TracedInfo } from "./traced.ts";
 
 /** Marks a run that neither shows convergence nor refutes it. */
 export const unproven = "nothing shows it";
+
+/** Whether a run without any delivery is down to code that reports none, and not to its network. */
+export function omitsDeliveries({ protocol, faults, network, cluster }: Scenario): boolean {
+  const isHealthy = faults.length === 0 && network.loss === 0 && cluster.overlay === undefined;
+  return isUsersProtocol(protocol) && (isHealthy || !mentions(protocol, "deliver"));
+}
 
 /** What one process holds. */
 interface Holdings {
@@ -38,12 +44,15 @@ export class ConvergenceCheck implements Probe {
   readonly #processes = new Map<number, Holdings>();
   /** By key, oldest first. */
   readonly #published = new Map<string, Published[]>();
+  /** What each node held in its earlier lives, for a program that may have kept it on its disk. */
+  readonly #heldBefore: Map<number, Map<string, number>> | null;
   #hasStates = false;
   #hasDeliveries = false;
 
   constructor(scenario: Scenario, broke: (broken: BrokenInvariant) => void) {
     this.#scenario = scenario;
     this.#broke = broke;
+    this.#heldBefore = mentions(scenario.protocol, "dataDir") ? new Map() : null;
   }
 
   nodeUp(since: Time, id: number): void {
@@ -51,6 +60,10 @@ export class ConvergenceCheck implements Probe {
   }
 
   nodeDown(_: Time, id: number): void {
+    this.#heldBefore?.set(
+      id,
+      new Map([...(this.#heldBefore.get(id) ?? []), ...(this.#processes.get(id)?.versions ?? [])]),
+    );
     this.#processes.delete(id);
   }
 
@@ -115,20 +128,24 @@ export class ConvergenceCheck implements Probe {
     if (running.length === 0) return "no node runs at the end";
     if (due.length === 0 && !cluster.descriptors && !this.#hasStates)
       return `${unproven}: no running node published a lasting value ${formatDuration(measure.settle)} or more before the end`;
+    let doubt: string | null = null;
     for (const { id, since, members, versions } of running) {
       const stranger = cluster.descriptors
         ? running.find((other) => other.id !== id && !members?.has(other.id))
         : undefined;
       if (stranger !== undefined) return `node ${id} does not know node ${stranger.id} at the end`;
-      const lacked = due.find(({ key, time }) => (versions?.get(key) ?? -1) < time);
+      const unreported = due.filter(({ key, time }) => (versions?.get(key) ?? -1) < time);
+      const lacked = unreported.find(({ key, time }) => (this.#heldBefore?.get(id)?.get(key) ?? -1) < time);
+      if (unreported.length > 0)
+        doubt ??= `${unproven}: node ${id} may have recovered values from its disk; report them with host.deliver, or use host.state`;
       if (lacked === undefined) continue;
-      if (!this.#hasDeliveries && isUsersProtocol(protocol) && !mayCall(protocol, "deliver"))
+      if (!this.#hasDeliveries && omitsDeliveries(this.#scenario))
         return "the code calls neither host.state nor host.deliver, so there is nothing to compare";
       const late = since > lacked.time ? `, before node ${id} started at ${formatDuration(since)}` : "";
       const disk = late && isUsersProtocol(protocol) ? "; what it recovers from a disk needs host.deliver too" : "";
       return `node ${id} lacks ${lacked.key} as node ${lacked.origin.id} published it at ${formatDuration(lacked.time)}${late}${disk}`;
     }
-    return null;
+    return doubt;
   }
 }
 

@@ -111,4 +111,36 @@ describe("invariants: converge", { tags: "slow" }, () => {
     expect(out).toMatch(/never calls host\.deliver.*neither host\.state nor/s);
     expect(out).not.toMatch(/did not reach|never got/);
   });
+
+  test.each([["check"], ["compare", "--vary", "cluster.nodes=3,4"], ["sweep"]])(
+    "%s tells it too",
+    { tags: "slow" },
+    async (name, ...flags) => {
+      const folder = folderWith({
+        "s.yaml": JSON.stringify({
+          ...fields,
+          protocol: { module: "p.mjs" },
+          sweep: { axes: { "cluster.nodes": [3, 4] } },
+        }),
+        "p.mjs": 'export default { name: "p", start: () => ({ publish: (mail) => mail.deliver?.() }) };',
+      });
+      const { out } = await gossipsim(folder, [
+        name,
+        "s.yaml",
+        "--allow-code",
+        "--no-html",
+        ...flags,
+        name === "check" ? "--update" : "--no-charts",
+      ]);
+      expect(out).toContain("never calls host.deliver");
+      expect(out).not.toContain("did not reach");
+    },
+  );
+
+  test("tells a protocol that is given as an object", () => {
+    const protocol = { name: "p", start: () => ({ publish() {} }) };
+    return expect(assertScenario(fields, { protocol })).rejects.toThrow(
+      /^(?!.*did not reach).*never calls host.deliver/s,
+    );
+  });
 });

@@ -225,7 +225,7 @@ describe("Markdown", () => {
 
   test("mentions no user and breaks no table", () => {
     const text = checkedMarkdown([madeChecks["odd-characters"]!()], "none");
-    const outsideOfCode = text.replace(/(`+)[\s\S]*?[^`]\1(?!`)/g, "");
+    const outsideOfCode = text.replace(/(?<!\\)(`+)[\s\S]*?[^`]\1(?!`)/g, "");
     expect(outsideOfCode).not.toMatch(/@(?!\u200B)/);
     for (const table of text.split("\n\n").filter((block) => block.startsWith("|"))) {
       const cells = table.split("\n").map((row) => row.match(/(?<!\\)\|/g)!.length);

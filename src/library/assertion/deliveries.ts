@@ -5,6 +5,7 @@ import type { Measurements } from "../../measure/measurements.ts";
 import { noDeliverCall } from "../../report/delivery.ts";
 import type { Run } from "../../report/run/report.ts";
 import { measureWindow } from "../../scenario/measure-window.ts";
+import { isProgram, mentions } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
@@ -46,7 +47,9 @@ function whyEmpty(
     return expectsNo("dissemination.published", "workload.updates") ? null : "none of your keys was published";
   const isJudgedByValues =
     comparesStates || (neverDelivers && scenario.expect.some(({ metric }) => metric.startsWith("gauge.")));
-  if (neverDelivers && !isJudgedByValues && nodes > 1) return noDeliverCall;
+  // Nodes that never hear of an update agree too, so a call that is never reached is no excuse.
+  const isExcused = isJudgedByValues && (isProgram(scenario.protocol) || !mentions(scenario.protocol, "deliver"));
+  if (neverDelivers && !isExcused && nodes > 1) return noDeliverCall;
   const isIdle =
     dissemination.published > 0 && !isJudgedByValues ? dissemination.deliveries === 0 : bytes.messages === 0;
   return nodes > 1 && isIdle ? "nothing reached another node" : null;
@@ -73,9 +76,7 @@ function limitsLosses({ metric, min, max, share, scope }: Scenario["expect"][num
 /** The missed deliveries of those keys whose losses `expect` does not limit itself. */
 function unexpectedMisses(scenario: Scenario, { dissemination, comparesStates, neverDelivers }: Measurements): number {
   // Under faults, correct code misses deliveries too, and it is the states that show a lasting loss.
-  if (comparesStates && scenario.faults.length > 0) return 0;
-  // A protocol that is given as an object has no source text to show that it reports only its state.
-  if (neverDelivers || (comparesStates && dissemination.deliveries === 0 && isGivenProtocol(scenario))) return 0;
+  if (neverDelivers || (comparesStates && scenario.faults.length > 0)) return 0;
   const limited = scenario.expect
     .filter((expectation) => limitsLosses(expectation, scenario))
     .map(({ scope }) => scope.keys ?? "*");
@@ -84,8 +85,4 @@ function unexpectedMisses(scenario: Scenario, { dissemination, comparesStates, n
     limited.some((keys) => wildcard(keys)(pattern) || wildcard(pattern)(keys)),
   );
   return dissemination.undelivered - sumBy(allowed, ({ deliveries }) => deliveries?.missed ?? 0);
-}
-
-function isGivenProtocol({ protocol }: Scenario): boolean {
-  return "module" in protocol && protocol.module === null;
 }

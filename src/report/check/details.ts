@@ -7,7 +7,7 @@ import type { Scorecard } from "../scorecard/scorecard.ts";
 import { maxSentences } from "../scorecard/verdict.ts";
 import { type BaselineComparison, hasSameEvents } from "./baseline-comparison.ts";
 import { checkScorecard, recordScorecard } from "./check-scorecard.ts";
-import { type CheckedScenario, isRedefined, lacksRows, lossIn, outcomeOf, type Recording } from "./checked.ts";
+import { type CheckedScenario, lacksRows, lossIn, outcomeOf, type Recording } from "./checked.ts";
 import { emptyAdvice } from "./empty-baseline.ts";
 import { formatChange, headline } from "./headline.ts";
 import { hasOtherTotal } from "./overall.ts";

@@ -19,11 +19,19 @@ import { formatDeliveries, formatDetections, rateWarnings } from "./unfinished.t
 /** A report as a nameless side, without the metrics that an interrupt has left open. */
 export function sideOf(report: Report): ScoredSide {
   const task = taskOf(report.scenario);
-  const runs = report.runs.map(withKindMetrics).map(({ seed, metrics, censored = [] }) => {
-    const decided = Object.entries(metrics).filter(([name]) => !isPending(name, report));
-    const open = report.interrupted?.isCutShort && { "steady.needs": null };
-    return { seed, task, censored, metrics: { ...Object.fromEntries(decided), ...open } };
-  });
+  const runs = report.runs
+    .map(withKindMetrics)
+    .map(({ seed, metrics, censored = [], measurements: { neverDelivers } }) => {
+      const decided = Object.entries(metrics).filter(([name]) => !isPending(name, report));
+      const open = report.interrupted?.isCutShort && { "steady.needs": null };
+      return {
+        seed,
+        task,
+        censored,
+        measurements: { neverDelivers },
+        metrics: { ...Object.fromEntries(decided), ...open },
+      };
+    });
   return { name: "", runs, pricePerGB: report.scenario.network.pricePerGB };
 }
 

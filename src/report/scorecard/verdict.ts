@@ -10,6 +10,7 @@ import {
   meanOfMetric,
 } from "../compare/delivery-gap.ts";
 import { meanValueOf } from "../compare/mean-value.ts";
+import { noDeliverCall } from "../delivery.ts";
 import { andList, countOf } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Verdict } from "../run/verdicts.ts";
@@ -79,7 +80,7 @@ export function formatLosses<Of extends ScoredSide>(
     others.length > 0 ? `; ${others.length > 2 ? `${others.length} others` : formatNames(others)} also fell short` : "";
   if (loss) return `${first.name} ${formatDeliveryGap(loss)}${also}.`;
   const lost = formatLoss(sides.flatMap(({ runs }) => runs));
-  return lost && `In all, ${lost}.`;
+  return lost && `${lost === noDeliverCall ? "On every side" : "In all"}, ${lost}.`;
 }
 
 /** Null unless start-up outweighs the user's keys so far that the totals say little about them. */

@@ -76,12 +76,15 @@ export function isUsersProtocol(protocol: ProtocolSettings | HostedSettings): bo
   return !isCockroach(protocol) && protocol.module !== undefined;
 }
 
-/** Whether a user's protocol may use this method of its host, judging by its source, if that is known. */
+/** Whether the source of a user's protocol names this member of its host. One that is given as an object has none. */
+export function mentions(protocol: ProtocolSettings | HostedSettings, member: string): boolean {
+  const use = new RegExp(`\\.${member}\\b|[{,]\\s*${member}\\s*[,}]`);
+  return protocolModuleOf({ protocol })?.files.some(({ text }) => use.test(text)) ?? false;
+}
+
+/** Whether a user's protocol may use this method of its host. */
 export function mayCall(protocol: ProtocolSettings | HostedSettings, method: string): boolean {
-  const use = new RegExp(`\\.${method}\\b|[{,]\\s*${method}\\s*[,}]`);
-  return (
-    isUsersProtocol(protocol) && (protocolModuleOf({ protocol })?.files.some(({ text }) => use.test(text)) ?? true)
-  );
+  return isUsersProtocol(protocol) && (protocolModuleOf({ protocol }) === null || mentions(protocol, method));
 }
 
 /** Whether a `clock` fault can affect the protocol. */

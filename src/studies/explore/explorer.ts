@@ -6,6 +6,7 @@ import { withField, without } from "./edits.ts";
 import { caveatsOf, type ExploredRun, type TriedFaults } from "./found.ts";
 import { badnessOf, type Goal, goalOf } from "./goal.ts";
 import { isOfLosses } from "./limits.ts";
+import { patienceFor } from "./recovery.ts";
 import { Search, type Variation } from "./search.ts";
 import type { Space, Variant } from "./space.ts";
 import { kindsOfFault } from "./tried-faults.ts";
@@ -32,6 +33,9 @@ export class Explorer {
   readonly #tried: Record<string, number> = {};
   #slowRuns = 0;
   #unprovenRuns = 0;
+  #whyUnproven: string | null = null;
+  /** Some run converged only after the time that a test usually gets. */
+  #isVerySlow = false;
   #hasFailure = false;
   /** Events per nanosecond of the scenario as it is written. */
   #eventRate: number | null = null;
@@ -66,6 +70,7 @@ export class Explorer {
       recovery,
       checked,
       skipped,
+      whyUnproven: this.#whyUnproven,
       slowRuns: this.#slowRuns,
       unprovenRuns: this.#unprovenRuns,
     };
@@ -80,7 +85,10 @@ export class Explorer {
     });
     for (const [index, trial] of (await this.#tryAll(jobs)).entries()) {
       const { variation, variant, seed } = assertDefined(jobs[index]);
-      if (this.#huntsBugs) this.#eventRate ??= (trial.events ?? 0) / variant.scenario.duration;
+      if (this.#huntsBugs && this.runs.length === 0) {
+        this.#eventRate = (trial.events ?? 0) / variant.scenario.duration;
+        space.chooseLimits(trial.metrics ?? {});
+      }
       const isJudged = this.goal.kind === "violation" && variant !== space.asWritten;
       this.#record(variation, isJudged ? await this.#confirmed(variant, trial, seed) : { variant, trial });
       if (this.#huntsBugs && this.#hasFailure) return;
@@ -98,18 +106,27 @@ export class Explorer {
   /** Drops the failures that the search itself may have caused. Those that stay keep the longer run, for a slow fix. */
   async #confirmed(variant: Variant, found: Trial, seed: number): Promise<Outcome> {
     const trial = withFailures(found, (failure) => !isUnproven(failure));
-    if (trial !== found) this.#unprovenRuns++;
+    if (trial !== found) {
+      this.#unprovenRuns++;
+      this.#whyUnproven = found.failures.find(isUnproven)?.text.split(": ").at(-1) ?? null;
+    }
     const mayNeedTime = this.#huntsBugs ? trial.failures.length > 0 : trial.failures.some(isJudgedAtEnd);
-    const patient = mayNeedTime ? this.#space.withPatience(variant) : null;
+    const rate = this.#eventRate ?? (trial.events ?? 0) / variant.scenario.duration;
+    const longer = (purpose: "test" | "proof") =>
+      this.#space.withPatience(variant, patienceFor(purpose, variant.scenario, rate * this.#space.recovery));
+    const patient = mayNeedTime ? longer(this.#isVerySlow ? "proof" : "test") : null;
     if (patient === null) return { variant, trial };
     const tryOne = async (scenario: Scenario) => assertDefined((await this.#tryAll([{ scenario, seed }]))[0]);
     // An error would only come again at the same moment.
     const later = trial.metrics === null ? trial : await tryOne(this.#limited(patient).scenario);
     if (later !== trial && later.metrics === null) return { variant: patient, trial: later };
-    const lasting = withFailures(
-      trial,
-      (one) => !isJudgedAtEnd(one) || later.failures.some(({ name }) => name === one.name),
-    );
+    const lasting = outlasting(trial, later);
+    const longest = lasting.failures.some(isJudgedAtEnd) ? longer("proof") : null;
+    if (longest !== null && longest.scenario.duration > patient.scenario.duration) {
+      const proven = outlasting(lasting, await tryOne(this.#limited(longest).scenario));
+      this.#isVerySlow = proven !== lasting;
+      if (this.#isVerySlow) return this.#confirmed(variant, trial, seed);
+    }
     if (lasting.failures.length === 0) this.#slowRuns++;
     if (lasting.failures.length === 0 || later.failures.length === 0) return { variant, trial: lasting };
     // Some expectations hold only for the duration that they were written for.
@@ -144,6 +161,12 @@ type Failure = Trial["failures"][number];
 /** Whether a longer run might not have this failure, and a shorter one have it for no good reason. */
 export function isJudgedAtEnd(failure: Failure): boolean {
   return /^(?:convergence|gauge\.)/.test(failure.name) || isOfLosses(failure.name) || isMissingEvent(failure);
+}
+
+/** Without the failures that the `longer` run got over. */
+function outlasting(trial: Trial, longer: Trial): Trial {
+  const lasts = (one: Failure) => longer.failures.some(({ name }) => name === one.name);
+  return longer.metrics === null ? trial : withFailures(trial, (one) => !isJudgedAtEnd(one) || lasts(one));
 }
 
 function withFailures(trial: Trial, keeps: (failure: Failure) => boolean): Trial {

@@ -36,6 +36,8 @@ export interface TriedFaults {
   readonly slowRuns: number;
   /** Runs whose faults left nothing to judge. */
   readonly unprovenRuns: number;
+  /** Why, in the last of them. */
+  readonly whyUnproven: string | null;
 }
 
 /** The result of an exploration. */

@@ -2,6 +2,7 @@
 
 import type { Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
+import type { MetricValues } from "../../measure/metric-values.ts";
 import { expectedMetric } from "../../scenario/expect/schema.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type FieldPath, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
@@ -39,22 +40,35 @@ function isBudget({ metric, has }: Limit): boolean {
   return /^(?:bytes|wire|messages|protocol)\b/.test(metric) && !has("min") && !has("from") && !has("to");
 }
 
+/** Repair takes traffic. A budget below this many times the healthy run's value was not written for faults. */
+const roomForRepair = 3;
+
 /**
- * Keeps what correct code can meet under any fault: final values, budgets, and whatever is measured
- * from `recovered` on. No protocol meets a limit on latency, missed deliveries or false deaths during a partition.
+ * Keeps what correct code can meet under any fault: final values, budgets with room for repair, and whatever is
+ * measured from `recovered` on. No protocol meets a limit on latency, missed deliveries or false deaths during a
+ * partition.
  */
 export function withLastingLimits(
-  tree: WrittenMapping,
+  { tree, scenario }: { readonly tree: WrittenMapping; readonly scenario: Scenario },
   recovered: Time,
+  healthy: MetricValues,
 ): { readonly tree: WrittenMapping; readonly skipped: readonly string[] } {
+  const limits = limitsIn(tree);
+  const isTight = (limit: Limit) => {
+    const isSame = ({ metric }: Pick<Limit, "metric">) => metric === limit.metric;
+    const max = scenario.expect.filter(isSame).reverse()[limits.filter(isSame).indexOf(limit)]?.max ?? 0;
+    return max < roomForRepair * (healthy[limit.metric] ?? 0);
+  };
   const lasts = (limit: Limit) =>
     /^(?:gauge|app)\./.test(limit.metric) ||
-    isBudget(limit) ||
+    (isBudget(limit) && !isTight(limit)) ||
     (timeAt(tree, [...limit.path, "from"]) ?? 0) >= recovered;
-  const skipped = limitsIn(tree).filter((limit) => !lasts(limit));
+  const skipped = limits.filter((limit) => !lasts(limit));
+  const nameOf = (limit: Limit) =>
+    limit.metric + (isBudget(limit) ? ` (repair needs a limit of ${roomForRepair} × its usual value)` : "");
   return {
     tree: skipped.reduce((rest, { path }) => pruned(rest, path), tree),
-    skipped: [...new Set(skipped.map(({ metric }) => metric))].reverse(),
+    skipped: [...new Set(skipped.map(nameOf))].reverse(),
   };
 }
 

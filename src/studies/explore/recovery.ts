@@ -4,14 +4,31 @@ import { type GivenCode, loadProtocol } from "../../runner/code/user-code.ts";
 import { recoveryOf, spread } from "../../scenario/cockroach/recovery.ts";
 import { lastEffectOf } from "../../scenario/faults/fault-end.ts";
 import type { Fault } from "../../scenario/faults/settings.ts";
-import { isCockroach } from "../../scenario/protocol/settings.ts";
+import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { WorkloadItem } from "../../scenario/workload/settings.ts";
 import { isTimeOfGauge } from "./limits.ts";
 
-/** A derived time to recover is only an estimate, so a run fails only if this many times as much does not help. */
-export const patience = 5;
+/**
+ * A derived time to recover is only an estimate: code may repair once a minute without saying so. A failure has to
+ * outlast a multiple of it, as large as fits in so many events. The `test` is shrunk and handed over, so it must be
+ * cheap; the `proof` runs once.
+ */
+const patience = {
+  least: 5,
+  test: { most: 25, events: 50_000 },
+  proof: { most: 200, events: 2_000_000 },
+};
+
+/** How many times the time to recover a run gets, if that time takes so many `events`. */
+export function patienceFor(purpose: "test" | "proof", { protocol, workload }: Scenario, events: number): number {
+  const { most, events: affordable } = patience[purpose];
+  // A program's events cost far more, and so do those of a store that keeps growing.
+  const cost = events * (isProgram(protocol) ? 10 : 1);
+  const longest = workload.some((item) => lastWriteOf(item) === Number.POSITIVE_INFINITY) ? most / 5 : most;
+  return Math.max(patience.least, Math.floor(Math.min(longest, affordable / cost)));
+}
 
 /** What the protocol's periods suggest, and at least a third of the run. */
 export function derivedRecovery(scenario: Scenario, given?: GivenCode): Duration {

@@ -2,6 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
+import type { MetricValues } from "../../measure/metric-values.ts";
 import type { GivenCode } from "../../runner/code/user-code.ts";
 import { hasAutoDescriptors } from "../../scenario/cockroach/auto-descriptors.ts";
 import type { ExploredField } from "../../scenario/explore/exploration.ts";
@@ -17,7 +18,7 @@ import { inFlowStyle, itemsAt, withField, without } from "./edits.ts";
 import { type FaultPlan, planFaults } from "./fault-plan.ts";
 import { inventFaults } from "./invent-faults.ts";
 import { withLastingLimits, withoutRateLimits, withTimeUntil } from "./limits.ts";
-import { derivedRecovery, horizonOf, lastChangeOf, patience, wholeSeconds } from "./recovery.ts";
+import { derivedRecovery, horizonOf, lastChangeOf, wholeSeconds } from "./recovery.ts";
 import { fieldsOfFaults, usualFields } from "./usual-fields.ts";
 
 /** One scenario of a search. */
@@ -50,9 +51,9 @@ export class Space {
   /** Null: no fault is invented. */
   readonly plan: FaultPlan | null;
   /** The metrics whose limits do not apply under invented faults. */
-  readonly skipped: readonly string[] = [];
+  skipped: readonly string[] = [];
   /** What every variant starts from. */
-  readonly base: Variant;
+  base: Variant;
   readonly recovery: Duration;
   readonly #isRecoveryGiven: boolean;
   readonly #fields: readonly ExploredField[];
@@ -78,9 +79,15 @@ export class Space {
     this.plan = kinds && planFaults(scenario, kinds, this.recovery);
     const calm = this.plan?.calm ?? horizonOf(scenario) - this.recovery;
     this.#fields = exploration.fields ?? (this.plan ? fieldsOfFaults : usualFields)(tree, scenario, calm);
+    this.chooseLimits({});
+  }
+
+  /** Chooses the limits that apply under invented faults, given what is known of a `healthy` run. */
+  chooseLimits(healthy: MetricValues): void {
     if (this.plan === null) return;
-    const lasting = withLastingLimits(without(tree, ["stop"]), calm + this.recovery);
-    const longer = withTimeUntil(lasting.tree, scenario, calm + this.recovery);
+    const { calm, recovery } = this.plan;
+    const lasting = withLastingLimits(this.asWritten, calm + recovery, healthy);
+    const longer = withTimeUntil(without(lasting.tree, ["stop"]), this.asWritten.scenario, calm + recovery);
     this.skipped = lasting.skipped;
     this.base = { tree: longer, scenario: this.#complete(longer), settings: [], calm };
   }
@@ -107,8 +114,8 @@ export class Space {
     return variant === null || calm === undefined ? variant : this.#until({ ...variant, calm }, calm + this.recovery);
   }
 
-  /** The same run with much more time to recover; null where the user has chosen that time. */
-  withPatience(variant: Variant): Variant | null {
+  /** The same run with `patience` times as long to recover; null where the user has chosen that time. */
+  withPatience(variant: Variant, patience: number): Variant | null {
     if (variant.calm === undefined || this.#isRecoveryGiven) return null;
     return this.#until(variant, wholeSeconds(variant.calm + patience * this.recovery));
   }

@@ -52,7 +52,6 @@ export function triedFaultRows({
       "slow",
       `${countOf(slowRuns, "run")} needed more than ${recovery} to recover; \`explore.recovery\` sets a limit`,
     ]);
-  if (unprovenRuns > 0)
-    rows.push(["unjudged", `in ${countOf(unprovenRuns, "run")}, the faults left no update that was due anywhere`]);
+  if (unprovenRuns > 0) rows.push(["unjudged", `in ${countOf(unprovenRuns, "run")}, ${faults.whyUnproven}`]);
   return rows;
 }

@@ -180,6 +180,7 @@ first difference: seed 1: the first 2 events of 3 are the same; event 3 is the f
 different: infos.bytes.`a|b`&lt;i&gt;@all]]&gt;%\u0001\u001b[31m\ud800\u202e, : +199900 %
 first difference: seed 1: ```
 ::error::no
+around the first difference:
   \u0007 ``` @all
 </failure>
     </testcase>

@@ -93,6 +93,32 @@ describe("the manual's map", () => {
     expect((await hunt(project(slow, "explore: { recovery: 20 s }"), "map.yaml")).code).toBe(1);
   });
 
+  test("is not accused of a repair that comes every half hour, and its bug's test waits for a slow fix", async () => {
+    expect((await hunt(project(fixed.replace("1e9", "1800e9")), "map.yaml", "--runs", "16")).code).toBe(0);
+    const folder = project(buggy);
+    expect((await hunt(folder, "map.yaml")).code).toBe(1);
+    fix(folder, fixed.replace("1e9", "300e9"));
+    await regression(folder);
+  });
+
+  test("is held to a budget only if that leaves room for repair", async () => {
+    // A healthy run sends 30 writes of 32 bytes to at most five nodes: 4,800 bytes.
+    const greeting = buggy.replace("// The fix:", "if (host.life > 1) host.send(1 + (host.id % 2), [], 20_000); //");
+    const within = (max) =>
+      hunt(
+        project(greeting),
+        "map.yaml",
+        "--set",
+        `expect={ bytes.total: { max: ${max} } }`,
+        "--set",
+        "expect.invariants=",
+        "--runs",
+        "16",
+      );
+    expect(await within("5 kB")).toMatchObject({ code: 0, out: expect.stringContaining("faults: bytes.total") });
+    expect((await within("15 kB")).code).toBe(1);
+  });
+
   test("is not accused of writes that are under way at the end", async () => {
     const busy = "workload=[{ key: k, from: all, size: 8 B, at: 999 ms, every: 1 s }]";
     expect((await hunt(project(fixed), "map.yaml", "--set", busy, "--runs", "8")).code).toBe(0);
@@ -132,4 +158,32 @@ test("the template passes, and a bug in it that only deliveries show becomes a t
   expect((await hunt(folder, "scenario.yaml", ...small, "--set", "duration=20 s")).code).toBe(1);
   writeFileSync(file, correct);
   await regression(folder);
+});
+
+test("a program is not accused of what it may have on its disk, but of what it never had", async () => {
+  const program = `import { createSocket } from "node:dgram";
+    export default (host) => {
+      const socket = createSocket("udp4").bind(9).on("message", (value) => host.deliver(value));
+      return { disk: host.dataDir, publish: (key, value) => socket.send(value, 9, host.addressOf(2)) };
+    };`;
+  const crashAt = (at) => {
+    const fields = {
+      ...{ name: "p", duration: "40 s", protocol: { program: "p.mjs" }, cluster: { nodes: 2 } },
+      network: { sites: { latency: "1 ms" } },
+      workload: [{ key: "k", from: 1, at: "2 s", size: "32 B" }],
+      expect: { invariants: "converge" },
+      explore: { vary: { faults: [[{ crash: 2, at, restart: "2 s" }]] } },
+    };
+    return command(
+      folderWith({ "p.mjs": program, "p.yaml": JSON.stringify(fields) }),
+      "explore",
+      "p.yaml",
+      "--runs",
+      "2",
+      "--shrink",
+      "0",
+    );
+  };
+  expect(await crashAt("5 s")).toMatchObject({ code: 0, out: expect.stringMatching(/unjudged .* its disk/) });
+  expect(await crashAt("1 s")).toMatchObject({ code: 1, out: expect.stringContaining("node 2 lacks k") });
 });

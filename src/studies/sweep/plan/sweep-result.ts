@@ -8,6 +8,7 @@ import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isGaugeTime } from "../../../scenario/metrics/gauge-settings.ts";
 import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { omitsDeliveries } from "../../../simulation/convergence.ts";
 import { sizeAxisOf } from "../report/size-axis.ts";
 import type { FailedSweepRun, SweepResult, SweepRun } from "../report/sweep.ts";
 import { judgePoint } from "./judge-point.ts";
@@ -51,6 +52,7 @@ export function sweepResult(
   return {
     name: scenario.name,
     subject: formatSubjectAndKeys(kinds),
+    omitsDeliveries: kinds.every(omitsDeliveries),
     remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep, isOfStartUp)))].slice(0, 2),
     assumed: scenario.assumed,
     description: scenario.description,

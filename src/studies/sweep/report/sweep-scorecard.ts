@@ -1,5 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { deliveredNothing } from "../../../report/compare/delivery-gap.ts";
 import { crossSiteMetric } from "../../../report/cross-site.ts";
+import { noDeliverCall } from "../../../report/delivery.ts";
 import { andList, countOf } from "../../../report/format.ts";
 import { type Scorecard, type ScorecardCell, scorecardOf } from "../../../report/scorecard/scorecard.ts";
 import { standingOf, tradeOffIn } from "../../../report/scorecard/standing.ts";
@@ -85,10 +87,12 @@ function sentencesOn(analysis: SweepAnalysis): (string | null)[] {
   return [
     formatExpect(analysis),
     winners ?? verdict,
-    formatLosses(
-      points.map((point) => ({ ...point, name: point.fullName })),
-      ({ loss }) => loss,
-    ),
+    sweep.omitsDeliveries && points.every(({ runs }) => deliveredNothing(runs))
+      ? `On every side, ${noDeliverCall}.`
+      : formatLosses(
+          points.map((point) => ({ ...point, name: point.fullName })),
+          ({ loss }) => loss,
+        ),
     ...sweep.axes.map((axis, index) => (isEnvironment(axis) && index !== size ? largestEffect(analysis, index) : null)),
     winners && verdict,
     formatStartUp(points),

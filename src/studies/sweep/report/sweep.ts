@@ -14,6 +14,8 @@ export interface SweepResult {
   readonly subject?: string;
   /** Warnings about settings that do not do what they seem to. */
   readonly remarks?: readonly string[];
+  /** Where nothing was delivered, it is the code that reports no delivery. */
+  readonly omitsDeliveries?: boolean;
   /** What the scenario guesses. */
   readonly assumed?: readonly string[] | undefined;
   readonly axes: readonly Axis[];
