@@ -1,11 +1,10 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageVersion } from "../../src/report/package-folder.ts";
 import { metricByName } from "../../src/scenario/metrics/catalog.ts";
 import { folderWith, repository } from "../cli/support.ts";
-import { addedMethods, nodeEvents, releasedDoubles } from "./node-programs.ts";
 import { releases, samples } from "./samples.ts";
 import { type TypeGraph, typeBreaks, typeGraph } from "./type-graph.ts";
 
@@ -18,9 +17,9 @@ function projectOf(files: string[], sources: Record<string, string> = {}): strin
 const tsc = join(repository, "node_modules/typescript/bin/tsc");
 
 /** Adds fresh declarations to a project, since those leave out what is private or `@internal`. */
-function withDeclarations(folder: string): string {
+function withDeclarations(folder: string, to = "."): string {
   symlinkSync(join(repository, "node_modules"), join(folder, "node_modules"), "junction");
-  const command = [tsc, "-p", "tsconfig.types.json", "--noCheck", "--outDir", folder];
+  const command = [tsc, "-p", "tsconfig.types.json", "--noCheck", "--outDir", join(folder, to)];
   execFileSync(process.execPath, command, { cwd: repository });
   return folder;
 }
@@ -65,10 +64,12 @@ test("released types keep their fields, and the unions that programs receive sta
   }
 });
 
-test("test doubles written for 0.3.0 compile, and the library's own nodes have all methods", { tags: "slow" }, () => {
-  const sources = { "doubles.ts": releasedDoubles, "methods.ts": addedMethods, "events.ts": nodeEvents };
-  const folder = withDeclarations(projectOf(Object.keys(sources), sources));
-  const { status, stdout } = spawnSync(process.execPath, [tsc, "-p", folder, "--noEmit"], { encoding: "utf8" });
+// Each program compiles with the release that names its folder. A change that needs an edit there breaks users.
+test("the programs of all releases compile", { tags: "slow" }, () => {
+  const folder = withDeclarations(folderWith(), "dist/types");
+  cpSync(join(repository, "package.json"), join(folder, "package.json"));
+  cpSync(join(repository, "test/compat/programs"), join(folder, "programs"), { recursive: true });
+  const { status, stdout } = spawnSync(process.execPath, [tsc, "-p", join(folder, "programs")], { encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });
 
