@@ -120,7 +120,7 @@ describe("invariants: converge", { tags: "slow" }, () => {
         "s.yaml": JSON.stringify({
           ...fields,
           protocol: { module: "p.mjs" },
-          sweep: { axes: { "cluster.nodes": [3, 4] } },
+          sweep: { "cluster.nodes": [3, 4] },
         }),
         "p.mjs": 'export default { name: "p", start: () => ({ publish: (mail) => mail.deliver?.() }) };',
       });

@@ -4,6 +4,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { assertScenario, loadScenario } from "../../../src/index.ts";
 import { tryScenario } from "../../../src/runner/trial.ts";
 import { folderWith, gossipsim, repository } from "../../cli/support.ts";
+import { run } from "../../package/support.ts";
 import { isRelease } from "../../tier.ts";
 
 const store = join(repository, "test/studies/explore/store/store.yaml");
@@ -174,15 +175,9 @@ test("a program is not accused of what it may have on its disk, but of what it n
       expect: { invariants: "converge" },
       explore: { vary: { faults: [[{ crash: 2, at, restart: "2 s" }]] } },
     };
-    return command(
-      folderWith({ "p.mjs": program, "p.yaml": JSON.stringify(fields) }),
-      "explore",
-      "p.yaml",
-      "--runs",
-      "2",
-      "--shrink",
-      "0",
-    );
+    const folder = folderWith({ "p.mjs": program, "p.yaml": JSON.stringify(fields) });
+    const line = "explore p.yaml --runs 2 --shrink 0 --allow-code --no-charts";
+    return run(folder, "node", [join(repository, "dist/bundle/gossipsim.js"), ...line.split(" ")]);
   };
   expect(await crashAt("5 s")).toMatchObject({ code: 0, out: expect.stringMatching(/unjudged .* its disk/) });
   expect(await crashAt("1 s")).toMatchObject({ code: 1, out: expect.stringContaining("node 2 lacks k") });
