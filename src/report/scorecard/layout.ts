@@ -16,9 +16,11 @@ export function shownRows({ rows }: Scorecard, isVerbose = false): ScorecardRow[
 /** The table, its footnotes and the verdict, indented, within `width` columns where possible. */
 export function scorecardLines(card: Scorecard, width: number, isVerbose = false): string[] {
   const { footnotes, sentences } = card;
+  // An expectation has semicolons of its own.
+  const canJoin = !footnotes.some((note) => /^[✓✗]/.test(note));
   return [
     ...tableLines(card, shownRows(card, isVerbose), width - 2).map((line) => `  ${line}`.trimEnd()),
-    ...(footnotes.length === 0 ? [] : hanging("  ", footnotes.join("; "), width)),
+    ...(canJoin ? [footnotes.join("; ")] : footnotes).flatMap((note) => (note ? hanging("  ", note, width) : [])),
     ...(sentences.length === 0 ? [] : ["", ...sentences.flatMap((sentence) => hanging("  ", sentence, width))]),
   ];
 }

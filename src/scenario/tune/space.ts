@@ -127,7 +127,7 @@ function fieldsOf(tuned: TunedScenario, options: TunableOptions): Field[] {
     const problem = `nothing to vary: ${howToVary(tuned.scenario, options)}`;
     throw new ScenarioError({ file: tuned.file, line: 0, column: 0 }, problem);
   }
-  if (fields.length === 0) return declared;
+  if (fields.length === 0) return declared.filter(({ path }) => !isInert(path, tuned.scenario));
   return fields.map(({ path, place, levels }) => {
     if (levels !== null) return { path, place, levels, isDeclared: false };
     const own = declared.find((field) => field.path === path);
@@ -135,6 +135,11 @@ function fieldsOf(tuned: TunedScenario, options: TunableOptions): Field[] {
     const known = declared.map((field) => field.path).join(", ") || "none";
     throw new ScenarioError(place, `tune.${path}: the protocol declares no values for it here; it does for ${known}`);
   });
+}
+
+/** A fixed overlay leaves CockroachDB's nodes no choice of peers. */
+function isInert(path: string, { cluster }: Scenario): boolean {
+  return cluster.overlay !== undefined && /^protocol\.(?:minPeers|peersRoot|maxHops|incomingSlack)$/.test(path);
 }
 
 /** Read as if they stood in the scenario's `tune`. */

@@ -33,7 +33,7 @@ describe("tune", () => {
     ]);
     expect(out.replace(/\s+/g, " ")).toMatch(/confirmed on 3 seeds that the search never saw/);
     expect(out).toMatch(/payload +3\.5\d KiB +30\d B\*\n/);
-    expect(out).toMatch(/bytes\.total −91\.\d % \(−91\.\d % to −91\.\d %\)/);
+    expect(out).toMatch(/payload −91\.\d % \(−91\.\d % to −91\.\d %\)/);
     const line = /^ +to use it +(--set .*)$/m.exec(out)![1]!;
     expect(shellWords(line)).toEqual(["cluster.start.within=1 ms", ...best].flatMap((one) => ["--set", one]));
     const result = JSON.parse(readFileSync(join(folder, "reports/star-tune/tuning.json"), "utf8"));
@@ -192,7 +192,7 @@ describe("tune", () => {
     };
     const { code, out } = await gossipsim(starFolder(), [...tuneStar, ...least], { createSimulator });
     expect(code).toBe(1);
-    expect(out).toMatch(/rejected on new seeds: delay=200 ms, copies=1 \(.*(\n.*)*NOT CONFIRMED/);
+    expect(out).toMatch(/NOT CONFIRMED.*rejected on new seeds: delay=200 ms, copies=1 \(/s);
     expect(out).not.toContain("--set ");
   });
 
@@ -288,6 +288,12 @@ describe("tune", () => {
   ])("--dry-run lists what %s varies for %s", async (protocol, metric, listed) => {
     const folder = folderWith({ "s.yaml": `${tiny}protocol: ${protocol}` });
     expect((await gossipsim(folder, ["tune", "s.yaml", "--minimize", metric, "--dry-run"])).out).toMatch(listed);
+  });
+
+  test("a fixed overlay leaves only the batches to vary", async () => {
+    const line = "tune s.yaml --minimize bytes.wire --set cluster.overlay=ring --dry-run";
+    const { out } = await gossipsim(folderWith({ "s.yaml": tiny }), line.split(" "));
+    expect(out.match(/batchDelay|minPeers|peersRoot|maxHops|incomingSlack/g)).toEqual(["batchDelay"]);
   });
 
   test("the block changes no run, and no digest", async () => {

@@ -22,7 +22,11 @@ export function withOutcome(card: Scorecard, result: TuningResult): Scorecard {
     ...(outcome !== "tuned" && finalist ? [`A finalist was ${formatRejected(finalist)}.`] : []),
   ];
   const unmet = formatViolations((nearest ?? usual).requirements);
-  const marks = unmet ? [`✗ ${nearest?.settings.length ? "nearest" : "present"} fails ${unmet}`] : [];
+  const chosen = recommended.length === 1 ? assertDefined(recommended[0]).requirements.filter(isExpected) : [];
+  const marks = [
+    ...chosen.map(({ subject, finding }) => `✓ tuned has ${subject}: ${finding}`),
+    ...(unmet ? [`✗ ${nearest?.settings.length ? "nearest" : "present"} fails ${unmet}`] : []),
+  ];
   return {
     ...card,
     footnotes: [...card.footnotes, ...marks, ...skipped(result), ...guarded(result)],
