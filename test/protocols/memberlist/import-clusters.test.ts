@@ -127,7 +127,7 @@ test.each([
   [samples[4].text.replace("replicas: 3", `replicas: "\${N:-3}"`), null, ["size", "zones"]],
   [samples[1].text, 4, []],
   [samples[1].text, null, ["size"]],
-  [samples[2].text, 4, ["rings"]],
+  [samples[2].text, 4, ["rings", "version"]],
   ["schema_config: {}", null, ["size", "rings", "gossip"]],
   [release("a", "loki", {}, "5.0.0"), null, ["chart defaults", "version"]],
 ])("records the guesses in %j with --nodes %s", (text, nodes, guessed) =>

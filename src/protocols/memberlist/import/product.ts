@@ -7,7 +7,10 @@ import { expanded } from "./values.ts";
 
 /** Keys that give a product away; the first line whose patterns all occur decides. */
 const marks: readonly (readonly [ProductName, ...RegExp[]])[] = [
-  ["tempo", /\b(?:storage\.trace|distributor\.receivers|metrics_generator|metricsGenerator|traces\.otlp|live_store)\b/],
+  [
+    "tempo",
+    /\b(?:storage\.trace|distributor\.receivers|metrics_generator|metricsGenerator|traces\.otlp|live_store|liveStore|backendWorker)\b/,
+  ],
   [
     "loki",
     /\b(?:schema_config|limits_config|storage_config|common\.(?:ring|path_prefix)|deploymentMode|singleBinary|indexGateway|write\.replicas)\b/,

@@ -9,6 +9,7 @@ import { readConsul } from "./consul.ts";
 import { documentsOf } from "./documents.ts";
 import { dskitProducts } from "./dskit/products.ts";
 import { readDskit } from "./dskit/read.ts";
+import { readTempo } from "./dskit/tempo.ts";
 import type { ConfigEntry } from "./entry.ts";
 import { Findings } from "./findings.ts";
 import { chooseProduct } from "./product.ts";
@@ -33,8 +34,13 @@ export function readMemberlistConfiguration(
   const reading = { documents, workloads: cluster.workloads, nodes: options.nodes, findings };
   noteUnread(reading);
   const program = product === "consul" ? consulProgram : dskitProgram;
-  const { related, ...read } = product === "consul" ? readConsul(reading) : readDskit(dskitProducts[product], reading);
-  listVersions(reading);
+  const { related, ...read } =
+    product === "consul"
+      ? readConsul(reading)
+      : product === "tempo"
+        ? readTempo(reading)
+        : readDskit(dskitProducts[product], reading);
+  listVersions(product, reading);
   if (cluster.workloads.some(({ isCompose }) => isCompose))
     findings.guess("zones", "the services run in several zones, although Compose puts them on one host");
   listUnused(

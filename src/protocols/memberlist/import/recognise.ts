@@ -5,6 +5,7 @@ export type ProductName = (typeof productNames)[number];
 const keys = [
   ...productNames.map((name) => `${name}(?:[-_]distributed|\\.ya?ml)?`),
   "memberlist|memberlistConfig|extraMemberlistConfig|structuredConfig|deploymentMode|singleBinary|metricsGenerator",
+  "liveStore|live_store|backendWorker",
   "ingester|distributor|store_gateway|blocks_storage|schema_config|metrics_generator|limits_config|auth_enabled|multitenancy_enabled",
   "gossip_[lw]an|gossipEncryption|retry_join|retry_interval|reconnect_timeout|bootstrap_expect|bootstrapExpect|encrypt|data_dir",
 ].join("|");

@@ -21,6 +21,8 @@ export function podsOfChart(
   const components = componentsOf(chart, values, product);
   const enabled = lookUp(values, "enabled") ?? lookUp(components.get("all") ?? [], "enabled");
   if (enabled?.value === "false") refuse(enabled, "false, so this deployment does not gossip");
+  if (values[0] && components.has("all") && ringsOf(product, "all") === undefined)
+    refuse(values[0], "the single binary keeps its rings in memory, so this deployment does not gossip");
   // Without any replicas, `--nodes` is the size of the whole cluster.
   const isOneRing = asked !== null && ![...components.values()].some(replicasOf);
   const pods = [...components].flatMap(([name, own]): Pods | [] => {
@@ -61,7 +63,7 @@ function componentsOf(chart: HelmChart, values: readonly ConfigEntry[], product:
     values.map((entry) => ({ ...entry, path: entry.path.map((step, at) => (at === 0 ? snakeCase(step) : step)) })),
     [],
   );
-  const names = [...written.keys(), ...Object.keys(chart.replicas)].filter((name) => ringsOf(product, name));
+  const names = [...[...written.keys()].filter((name) => ringsOf(product, name)), ...Object.keys(chart.replicas)];
   return new Map(names.map((name) => [name, written.get(name) ?? []]));
 }
 
@@ -110,6 +112,7 @@ function isDeployed(
   values: readonly ConfigEntry[],
 ): boolean {
   if (name === "ruler_querier") return isOn(values, "ruler.remoteEvaluationDedicatedQueryPath", false);
+  if (name === "backend_worker" && !isOn(values, "backendScheduler.enabled", true)) return false;
   if (chart.name === "loki" && !isInLokiMode(name, values)) return false;
   return isOn(own, "enabled", !chart.optional?.includes(name)) && isOn(own, "joinMemberlist", true);
 }

@@ -1,7 +1,7 @@
 import type { ConfigurationDocument } from "../documents.ts";
 import { type ConfigEntry, snakeCase } from "../entry.ts";
 import { chartNameOf } from "../product.ts";
-import { type DskitProduct, ringsOf } from "./products.ts";
+import { type DskitProduct, ringsOf, tempo3 } from "./products.ts";
 
 /** The defaults of an official Helm chart, as of 2026. */
 export interface HelmChart {
@@ -19,6 +19,7 @@ export interface HelmChart {
 }
 
 const metricsBackend = { querier: 2, store_gateway: 1, compactor: 1, ruler: 1, alertmanager: 1 };
+const tempoChartOptions = { tcpTimeout: "10 s", packetDialTimeout: "5 s" };
 
 /** The known Helm charts. A product's first chart is its default. */
 const charts: readonly HelmChart[] = [
@@ -50,7 +51,7 @@ const charts: readonly HelmChart[] = [
     autoscaled: { ingester: 2 },
     optional: ["metrics_generator"],
     base: {
-      options: { tcpTimeout: "10 s", packetDialTimeout: "5 s" },
+      options: tempoChartOptions,
       rings: { compactor: { tokens: 512, seconds: 5 } },
     },
   },
@@ -61,6 +62,13 @@ const charts: readonly HelmChart[] = [
     autoscaled: { ingester: 3, distributor: 2, querier: 2, ruler: 2, store_gateway: 3 },
   },
 ];
+
+const tempo3Chart: HelmChart = {
+  name: "tempo-distributed",
+  replicas: { live_store: 3, block_builder: 3, distributor: 1, querier: 1, backend_worker: 1, backend_scheduler: 1 },
+  optional: ["metrics_generator"],
+  base: { options: tempoChartOptions, rings: { backend_worker: { tokens: 512, seconds: 5 } } },
+};
 
 export const isKnownChart = (chart: string): boolean => charts.some(({ name }) => name === chart);
 
@@ -78,7 +86,9 @@ export function chartOf(
   documents: readonly ConfigurationDocument[],
 ): HelmChart | null {
   const own = product.name.toLowerCase();
-  const candidates = charts.filter(({ name }) => name.startsWith(own));
+  const candidates = [...(product === tempo3 ? [tempo3Chart] : []), ...charts].filter(({ name }) =>
+    name.startsWith(own),
+  );
   const names = new Set(documents.flat().map(chartNameOf));
   const named = candidates.find(({ name }) => names.has(name));
   if (named !== undefined) return named;

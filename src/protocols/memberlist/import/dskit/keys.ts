@@ -15,6 +15,7 @@ const spellings: readonly (readonly [RegExp, string])[] = [
   [/\bmemberlist\.nodename$/, "memberlist.node_name"],
   [/\bmemberlist\.(?:join|host_port)$/, "memberlist.join_members"],
   [/\b(?:extra_)?memberlist(?:_config)?\.(?!ya?ml\.)(.+)$/, "memberlist.$1"],
+  [/\blive_store\.config\.ring\.(?:kvstore\.)?(.+)$/, "live_store.ring.$1"],
   [/^ring\.(\w+)$/, "ingester.ring.$1"],
   [/^ingester\.(num_tokens|heartbeat_period|availability_zone)$/, "ingester.ring.$1"],
   [/\bcommon(?:_config|\.storage)?\.ring\.(?:kvstore\.)?(.+)$/, "common.ring.$1"],

@@ -95,6 +95,17 @@ const tempo: DskitProduct = {
   },
 };
 
+/**
+ * Live stores replace the ingesters, and backend workers the compactors. Generators only watch the partition ring, and
+ * the single binary keeps its rings in memory.
+ */
+export const tempo3: DskitProduct = {
+  name: "Tempo",
+  options: tempo.options,
+  rings: { live_store: ring(0, 5), distributor: ring(1, 5, "enabled"), backend_worker: ring(512, 5, "store") },
+  targets: { querier: [], block_builder: [], metrics_generator: [], metrics_generator_no_local_blocks: [] },
+};
+
 const cortex: DskitProduct = {
   name: "Cortex",
   options: { tcpTimeout: "10 s", packetDialTimeout: "5 s", maxConcurrentWrites: "0", disableTcpPings: "false" },

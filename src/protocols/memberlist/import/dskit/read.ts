@@ -98,7 +98,7 @@ function processesOf(bare: DskitProduct, reading: Reading) {
       "read pods join no ring, although without a backend they may run the compactor and the ruler",
     );
   const layersOf = ({ configured = shared, flags }: Pods) => [...configured, ...flags.flatMap(settingOf)];
-  const processes = sized(pods, reading).map((one): Process => {
+  const processes = sized(pods, "ingester" in bare.rings ? "ingester" : "live_store", reading).map((one): Process => {
     const environment = new Map([...environmentIn(values, ["global", "extraEnv"]), ...one.environment]);
     return { ...one, environment, settings: new Settings(layersOf(one), environment, findings) };
   });
@@ -134,6 +134,7 @@ function isSet(settings: readonly ReadSetting[], name: string, off: string): boo
 /** Gives every component a size, and puts the ingesters first. `--nodes` is shared among their groups in proportion. */
 function sized(
   pods: readonly Pods[],
+  ingestingTarget: string,
   { nodes: asked, workloads, findings }: Reading,
 ): (Pods & { readonly nodes: number })[] {
   const running = pods.filter(({ nodes }) => nodes !== 0);
@@ -143,8 +144,8 @@ function sized(
     findings.guess("size", "no ingesters, since their replicas are 0; if something else scales them, use --nodes N");
   if (ingesters.length === 0)
     ingesters.push({
-      name: "ingester",
-      rings: ["ingester"],
+      name: ingestingTarget,
+      rings: [ingestingTarget],
       nodes: null,
       source: "",
       zones: [],
