@@ -12,6 +12,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 export function remarksBeforeRun(scenario: Scenario | ReportedScenario): string[] {
   return [
     ...new Set([
+      ...scenario.network.remarks,
       ...scenario.remarks,
       ...settingRemarks(scenario),
       ...guessRemarks(scenario),

@@ -1,3 +1,4 @@
+import { type Remark, remark } from "./coded-remark.ts";
 import { resolvePath } from "./file-path.ts";
 import { readNamed } from "./layers.ts";
 import { type FieldPath, placeOf, type WrittenMapping, writtenAt } from "./written.ts";
@@ -10,8 +11,8 @@ export interface NamedFile {
 
 /** A file that a scenario names. */
 export interface ScenarioFile extends NamedFile {
-  /** Records how it was read, for `validate`. */
-  readonly note: (reading: string) => void;
+  /** Records how it was read, for `validate`, and what had to be guessed, for every command. */
+  readonly note: (reading: string, doubts?: readonly Remark[]) => void;
 }
 
 /**
@@ -20,8 +21,13 @@ export interface ScenarioFile extends NamedFile {
  */
 export type ReadFileAt = (path: FieldPath, beside?: string) => ScenarioFile;
 
-/** Adds what is noted of the files to `readings`. */
-export function namedFiles(tree: WrittenMapping, read: (path: string) => string, readings: string[]): ReadFileAt {
+/** Adds what is noted of the files to `readings` and `remarks`. */
+export function namedFiles(
+  tree: WrittenMapping,
+  read: (path: string) => string,
+  readings: string[],
+  remarks: Remark[],
+): ReadFileAt {
   return (path, beside) => {
     const place = placeOf(tree, path);
     const written = writtenAt(tree, path);
@@ -29,6 +35,10 @@ export function namedFiles(tree: WrittenMapping, read: (path: string) => string,
     // An assignment on the command line means the folder in which it was typed.
     const named = resolvePath(place.line === 0 ? "" : place.file, name);
     const file = beside === undefined ? named : resolvePath(named, beside);
-    return { file, text: readNamed(read, file, place), note: (reading) => readings.push(`${file}: ${reading}`) };
+    const note: ScenarioFile["note"] = (reading, doubts = []) => {
+      readings.push(`${file}: ${reading}`);
+      remarks.push(...doubts.map(({ text }) => remark("namedFile")`${beside ?? name}: ${text}`));
+    };
+    return { file, text: readNamed(read, file, place), note };
   };
 }

@@ -86,7 +86,7 @@ export function resolve(
     checkBeforeEnd(startDelay, ["cluster", "groups", index, "startDelay"], context);
   }
   const readings: string[] = [];
-  const readFileAt = namedFiles(tree, read, readings);
+  const readFileAt = namedFiles(tree, read, readings, context.remarks);
   const known = hasKnownSites
     ? problems.attempt(() => resolveSites(written.network.sites, readFileAt, problems), null)
     : null;

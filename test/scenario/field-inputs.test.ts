@@ -30,9 +30,9 @@ describe("common forms of latency tables", () => {
     expect(latencies(text)).toEqual(known);
   });
 
-  test("JSON is recognized and named in the message", () => {
+  test("JSON is recognized, whatever the file is called", () => {
     const given = { files: { "scenarios/m": '{ "a": { "b": 12 } }' } };
-    expect(refusal(scenario("rtt: m"), given)).toBe("scenarios/m:1:1: this is JSON, expected a table such as CSV");
+    expect(parse(scenario("rtt: m"), given).network.latency).toEqual([1e5, 6e6, 6e6, 1e5]);
   });
 });
 

@@ -48,7 +48,7 @@ describe("extends", () => {
       'scenarios/base.yaml:5:5: cluster.groups: "nodes" can only grow the groups\' 9 nodes, so shrink a group\'s own "nodes" instead; "groups" comes from scenarios/base.yaml:4, "groups: null" removes it',
     );
     expect(refusal("extends: base.yaml\nnetwork: { sites: { rtt: m.csv } }\n", { files })).toBe(
-      'scenarios/base.yaml:9:40: network.sites: unknown key "latency"; known: rtt, values, unit, decimal, layout, within, names, column; "latency" comes from scenarios/base.yaml:9, "latency: null" removes it',
+      'scenarios/base.yaml:9:40: network.sites: unknown key "latency"; known: rtt, values, unit, decimal, layout, within, names, column, propagation; "latency" comes from scenarios/base.yaml:9, "latency: null" removes it',
     );
   });
 

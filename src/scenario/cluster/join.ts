@@ -113,13 +113,7 @@ function listsInFile(readFileAt: ReadFileAt, names: NodeNames): List[] {
     list.knows = [...new Set([...list.knows, ...several.flatMap((text) => idsOf(row, "knows", text))])];
     found.set(name, list);
   }
-  source.note(
-    [
-      table.describe(),
-      `${found.size} ${found.size === 1 ? "list" : "lists"}`,
-      ...table.remarks().map(({ text }) => text),
-    ].join("; "),
-  );
+  source.note(`${table.describe()}; ${found.size} ${found.size === 1 ? "list" : "lists"}`, table.remarks());
   return [...found.values()];
 }
 

@@ -48,13 +48,7 @@ export function parseLatencies(source: ScenarioFile): Quantile[] {
   const count = isTable
     ? `${formatCount(rows.length)} quantiles`
     : `values in ${formatCount(values.length)} of ${formatCount(rows.length)} rows`;
-  source.note(
-    [
-      table.describe(),
-      `${count}, from ${least} to ${most} times their mean`,
-      ...table.remarks().map(({ text }) => text),
-    ].join("; "),
-  );
+  source.note(`${table.describe()}; ${count}, from ${least} to ${most} times their mean`, table.remarks());
   return factors;
 }
 

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { type Coordinates, distance, middle, positionOf } from "../../kernel/sphere.ts";
-import { type Duration, microsecond, second } from "../../kernel/time.ts";
+import type { Duration } from "../../kernel/time.ts";
 import { formatDuration, formatPercent, formatRate } from "../../kernel/units.ts";
 import { type Remark, remark } from "../coded-remark.ts";
 import { type Mistake, ScenarioError, type SourcePosition, throwMistakes } from "../scenario-error.ts";
@@ -14,7 +14,7 @@ import {
 } from "./graph-attributes.ts";
 import { parseGraphFile } from "./graph-file.ts";
 import { latencyAlong, maxLinks, maxSites, partsOf } from "./graph-sites.ts";
-import { formatLatencies, implausibleLatencies } from "./latency-value.ts";
+import { formatLatencies, implausibleLatencies, propagationDelay } from "./latency-value.ts";
 import type { Link, Sites } from "./settings.ts";
 import { reservedNames } from "./site-names.ts";
 
@@ -260,8 +260,7 @@ function linkLatency(
   const known = from === undefined || to === undefined ? undefined : distance(from, to);
   const metres = length === undefined ? known : length * 1000;
   if (metres === undefined) return Number(missing);
-  const microseconds = Math.round((metres / propagation) * (second / microsecond));
-  return Math.max(within, microsecond, microseconds * microsecond);
+  return propagationDelay(metres, propagation, within);
 }
 
 /** The labels, made different from each other. */

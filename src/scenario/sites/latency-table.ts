@@ -4,10 +4,12 @@ import { failAt } from "../table/rows.ts";
 import { separatorNames } from "../table/split-line.ts";
 import { isNumberCell, isValueCell, LatencyCells, type LatencyTableOptions } from "./latencies/cells.ts";
 import { withoutGaps } from "./latencies/gaps.ts";
-import { namesEnds, readGrid } from "./latencies/grid.ts";
+import { type Grid, namesEnds, readGrid } from "./latencies/grid.ts";
+import { isJson, readJsonGrid } from "./latencies/json.ts";
 import { layoutOf } from "./latencies/layout.ts";
 import { readMatrix } from "./latencies/matrix.ts";
 import { readPairs } from "./latencies/pairs.ts";
+import { namesCoordinates, placeRows, readPlaces } from "./latencies/places.ts";
 import { formatLatencies, implausibleLatencies } from "./latency-value.ts";
 import type { Sites } from "./settings.ts";
 
@@ -15,21 +17,52 @@ import type { Sites } from "./settings.ts";
  * Reads latencies between sites from a table, which is either
  *
  * - a matrix, the row being where a packet comes from and the column where it goes, with the names of the sites above,
- *   at the side, or both, or with none; or
- * - a list of pairs: a source, a destination, and one or several values.
+ *   at the side, or both, or with none;
+ * - a list of pairs: a source, a destination, and one or several values; or
+ * - a list of places with their coordinates.
  *
- * Values are round trips in milliseconds unless the table or `options` say otherwise. There and back may differ. What
+ * JSON may hold any of them. Values are round trips in milliseconds unless the table or `options` say otherwise. There and back may differ. What
  * is missing one way is taken from the other; what is missing both ways, from the shortest path over other sites.
  * `remarks` say so. `file` is for messages. Throws `ScenarioError` with all mistakes.
  */
 export function parseLatencyTable(file: string, text: string, options: LatencyTableOptions): Omit<Sites, "links"> {
-  const start = { file, line: 1, column: 1 };
   if (text.length > maxLength) {
     throw new ScenarioError({ file, line: 0, column: 0 }, "it is larger than 32 MiB, which no table of 1,000 sites is");
   }
-  if (/^\s*(?:\{|\[\s*[[{"\d])/.test(text))
-    throw new ScenarioError(start, "this is JSON, expected a table such as CSV");
-  const { separator, titles, rows, units } = readGrid({ file, text });
+  if (isJson(text)) return readJson(file, text, options);
+  const places = placeRows({ file, text });
+  if (places !== null) return readPlaces(places, options);
+  const grid = readGrid({ file, text });
+  const decimal = options.decimal ?? statedMark(text);
+  return readLatencies(file, grid, `separated by ${separatorNames[grid.separator]}`, {
+    ...options,
+    ...(decimal && { decimal }),
+  });
+}
+
+function readJson(file: string, text: string, options: LatencyTableOptions): Omit<Sites, "links"> {
+  const { column, ...others } = options;
+  const { path, ...grid } = readJsonGrid({ file, text }, column);
+  const unused = column !== undefined && path.includes(column) ? others : options;
+  const [header, ...body] = grid.rows;
+  if (header !== undefined && namesCoordinates(header.fields.map((field) => field.text)))
+    return readPlaces([header, ...body], unused);
+  return readLatencies(file, grid, path.length === 0 ? "in JSON" : `in JSON at ${path.join(".")}`, {
+    decimal: "point",
+    ...unused,
+  });
+}
+
+/** `format` says how the file is written. */
+function readLatencies(
+  file: string,
+  { separator, titles, rows, units }: Grid,
+  format: string,
+  options: LatencyTableOptions,
+): Omit<Sites, "links"> {
+  const start = { file, line: 1, column: 1 };
+  if (options.propagation !== undefined)
+    throw new ScenarioError(start, 'there are no columns "lat" and "lon": leave "propagation" out');
   const [first, ...body] = rows;
   if (first === undefined) throw new ScenarioError(start, "expected latencies between sites, found an empty file");
   if (body.length === 0 && !first.fields.some((field) => isValueCell(field.text) && field.text !== "")) {
@@ -40,19 +73,18 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
   if (!isList && !rows.some(({ fields }) => fields.some((field) => isNumberCell(field.text)))) {
     failAt(first, 0, "expected latencies between sites, found none");
   }
-  const decimal = options.decimal ?? statedMark(text);
-  const cells = new LatencyCells({ ...options, ...(decimal === undefined ? {} : { decimal }) }, separator, titles);
+  const cells = new LatencyCells(options, separator, titles);
   const layout = layoutOf([first, ...body], cells);
   const written =
     layout.kind === "pairs" ? readPairs(layout, first, units, cells) : readMatrix(layout, first, units, cells);
   throwMistakes(cells.mistakes);
-  const sites = withoutGaps(written, options.within);
+  const sites = withoutGaps(cells.withZeros(written), options.within);
   const warnings = implausibleLatencies(sites, "table");
   return {
     ...sites,
     remarks: [...cells.remarks(), ...sites.remarks, ...warnings],
     warnings,
-    reading: `${file}: ${written.layout} separated by ${separatorNames[separator]}, ${cells.describe()}; ${formatLatencies(sites)}`,
+    reading: `${file}: ${written.layout} ${format}, ${cells.describe()}; ${formatLatencies(sites)}`,
   };
 }
 

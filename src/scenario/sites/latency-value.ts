@@ -22,6 +22,11 @@ const noValue =
 /** A day. */
 export const maxLatency: Duration = 86_400 * second;
 
+/** The one-way latency over a distance at `speed` metres per second, in whole microseconds and at least `min`. */
+export function propagationDelay(metres: number, speed: number, min: Duration): Duration {
+  return Math.max(min, microsecond, Math.round((metres / speed) * (second / microsecond)) * microsecond);
+}
+
 /** Sites with one-way latencies, row-major. */
 interface Latencies {
   readonly names: readonly string[];

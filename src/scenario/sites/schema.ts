@@ -111,6 +111,9 @@ const tableFields = () => ({
   column: text("the name of a column")
     .exactOptional()
     .describe("In a list of pairs, the column that holds the latency."),
+  propagation: speed()
+    .exactOptional()
+    .describe(`Signal speed for a list of coordinates (default ${defaults.propagation}).`),
 });
 
 const generatedSchema = mapping({
@@ -163,7 +166,7 @@ export const sitesSchema = oneOf(
 function kindOfFile(text: unknown): "graphml" | "rtt" | null {
   const [, ending] = (typeof text === "string" && /^[\w./-]{1,80}\.(\w+)$/.exec(text)) || [];
   if (/^(graphml|gml|xml)$/i.test(ending ?? "")) return "graphml";
-  return /^(csv|tsv|txt)$/i.test(ending ?? "") ? "rtt" : null;
+  return /^(csv|tsv|txt|json|jsonl|geojson)$/i.test(ending ?? "") ? "rtt" : null;
 }
 
 export type DeclaredSites = z.output<typeof sitesSchema>;

@@ -59,7 +59,7 @@ export function parseReplay(source: ScenarioFile, options: ReplayOptions): Extra
       `all rows are past the end of the run: expected a time before ${end}, found ${show(text)}`,
     );
   }
-  source.note([table.describe(), ...table.remarks().map(({ text }) => text)].join("; "));
+  source.note(table.describe(), table.remarks());
   return { replay: replay.sort((a, b) => a.at - b.at), leftOut: count - replay.length };
 }
 

@@ -1,4 +1,5 @@
 import { type Duration, millisecond } from "../../../kernel/time.ts";
+import { formatDuration } from "../../../kernel/units.ts";
 import { type Remark, remark } from "../../coded-remark.ts";
 import { type Mistake, ScenarioError } from "../../scenario-error.ts";
 import { tidyName } from "../../spelling.ts";
@@ -8,6 +9,7 @@ import { cellText, placeOfField, type TableRow } from "../../table/rows.ts";
 import type { Separator } from "../../table/split-line.ts";
 import { show } from "../../written.ts";
 import { maxLatency, readLatency } from "../latency-value.ts";
+import { colocatedPairs, type SitePair } from "./colocated.ts";
 
 /** What a scenario may say of a table, where the table itself does not. */
 export interface LatencyTableOptions {
@@ -24,6 +26,8 @@ export interface LatencyTableOptions {
   readonly decimal?: DecimalMark;
   /** The layout of a table that has nothing but numbers. */
   readonly layout?: "matrix" | "pairs";
+  /** Metres per second, for a list of coordinates. */
+  readonly propagation?: number;
 }
 
 /** What a table says. */
@@ -63,7 +67,9 @@ export class LatencyCells {
   #isOneWay = false;
   #origin = "assumed";
   #isAmbiguous = false;
-  readonly #seen = { bare: 0, zeros: 0 };
+  #hasBareNumbers = false;
+  #missingZeros = 0;
+  readonly #zeros: SitePair[] = [];
 
   /** `titles`: the text above the table. */
   constructor(options: LatencyTableOptions, separator: Separator, titles: readonly string[]) {
@@ -110,11 +116,11 @@ export class LatencyCells {
     }
   }
 
-  /** One way; undefined for no value. No packet gets from one site to another in no time, so 0 is none. */
+  /** One way; undefined for no value, and for 0, which `withZeros` settles. */
   latency(
     row: TableRow,
     index: number,
-    { isWithin, unit }: { isWithin: boolean; unit?: Duration },
+    { from, to, unit }: { from: number; to: number; unit?: Duration },
   ): Duration | undefined {
     const text = this.#number(row, index, unit ?? this.#unit);
     const value = text === undefined ? null : readLatency(text, unit ?? this.#unit);
@@ -124,9 +130,9 @@ export class LatencyCells {
       this.add(row, index, `expected a latency in ${name}, or with its unit, found ${show(cellText(row, index))}`);
       return undefined;
     }
-    if (value === 0 && !isWithin) this.#seen.zeros++;
+    if (value === 0 && from !== to) this.#zeros.push([from, to]);
     if (value === 0) return undefined;
-    if (unit === undefined && /[\d.]$/.test(text ?? "")) this.#seen.bare++;
+    if (unit === undefined && /[\d.]$/.test(text ?? "")) this.#hasBareNumbers = true;
     return Math.round(this.#isOneWay ? value : value / 2);
   }
 
@@ -138,8 +144,27 @@ export class LatencyCells {
     this.#remarks.push(assumption);
   }
 
+  /** A 0 between two sites puts them in one place, or else is no value. Remarks on either. */
+  withZeros(written: WrittenLatencies): WrittenLatencies {
+    const { names } = written;
+    const { within } = this.options;
+    const pairs = colocatedPairs(written, this.#zeros);
+    const latency = [...written.latency];
+    for (const [a, b] of pairs) latency[a * names.length + b] = latency[b * names.length + a] = within;
+    const sites = [...new Set(pairs.flat())].map((site) => show(names[site]));
+    const some = `${sites.slice(0, 4).join(", ")}${sites.length > 4 ? ", …" : ""}`;
+    if (pairs.length > 0)
+      this.note(
+        remark(
+          "colocatedSites",
+        )`sites listed at 0 (${some}) are ${formatDuration(within)} apart, as within a site; -1 would mean no value`,
+      );
+    this.#missingZeros = this.#zeros.length - pairs.length;
+    return { ...written, latency };
+  }
+
   remarks(): Remark[] {
-    const { zeros } = this.#seen;
+    const zeros = this.#missingZeros;
     const none =
       zeros === 0
         ? []
@@ -150,7 +175,7 @@ export class LatencyCells {
   /** "round trips in ms (assumed)" */
   describe(): string {
     const what = this.#isOneWay ? "one-way latencies" : "round trips";
-    return this.#seen.bare === 0 ? `${what} with their units` : `${what} in ${unitName(this.#unit)} (${this.#origin})`;
+    return !this.#hasBareNumbers ? `${what} with their units` : `${what} in ${unitName(this.#unit)} (${this.#origin})`;
   }
 
   /** Undefined for an ambiguous one, of which the first is reported: one setting decides them all. */

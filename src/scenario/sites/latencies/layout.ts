@@ -92,7 +92,10 @@ function isNumbered(header: TableRow, body: readonly TableRow[], cells: LatencyC
   if (hasDiagonal || !isValueCell(corner)) return true;
   // A symmetric matrix of whole numbers with an empty diagonal looks just the same.
   if (above.length === 1 || cells.options.names !== undefined) return false;
-  if (!above.every((name, index) => Number(name) === Number(above[0]) + index)) {
+  const areInSequence = above.every((name, index) => Number(name) === Number(above[0]) + index);
+  // A mark such as -1 or NaN in the corner is part of the diagonal.
+  if (/\d/.test(corner) || (corner !== "" && !areInSequence)) return false;
+  if (!areInSequence) {
     cells.note(
       remark(
         "numberedMatrix",

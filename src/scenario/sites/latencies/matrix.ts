@@ -48,7 +48,8 @@ export function readMatrix(
       const own = timeUnitOf(headings[to]?.unit ?? "");
       const isOwn = own !== undefined && headings[to]?.unit !== unit;
       latency[from * size + to] = cells.latency(row, column, {
-        isWithin: from === to,
+        from,
+        to,
         ...(isOwn ? { unit: own } : {}),
       });
     }

@@ -34,7 +34,7 @@ export function readPairs(
     checkLength(row, header, cells);
     const [from, to] = [sites.indexOf(row, layout.from), sites.indexOf(row, layout.to)];
     const unit = timeUnitOf(cellText(row, unitColumn));
-    const value = cells.latency(row, column, { isWithin: from === to, ...(unit === undefined ? {} : { unit }) });
+    const value = cells.latency(row, column, { from, to, ...(unit === undefined ? {} : { unit }) });
     if (value === undefined) continue;
     const { sum, count } = sums.get(from * maxSites + to) ?? { sum: 0, count: 0 };
     sums.set(from * maxSites + to, { sum: sum + value, count: count + 1 });

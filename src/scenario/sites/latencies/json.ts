@@ -1,0 +1,76 @@
+import type { NamedFile } from "../../named-file.ts";
+import { ScenarioError } from "../../scenario-error.ts";
+import { isOtherMeasure, latencyRank, timeUnitOf } from "../../table/headings.ts";
+import type { TableRow } from "../../table/rows.ts";
+import { show } from "../../written.ts";
+import { type Grid, namesEnds } from "./grid.ts";
+import { type NestedTable, tablesIn } from "./nested.ts";
+import { namesCoordinates } from "./places.ts";
+
+export function isJson(text: string): boolean {
+  return /^\s*(?:\{|\[\s*[[{"\d])/.test(text);
+}
+
+/** The table in a JSON file, and the keys that lead to it. `column` chooses among several. Throws `ScenarioError`. */
+export function readJsonGrid({ file, text }: NamedFile, column: string | undefined): Grid & Pick<NestedTable, "path"> {
+  const json = parsed(file, text.replace(/^\uFEFF/, ""));
+  const { path, cells } = chosen(file, tablesIn(json), column);
+  const rowOf = (texts: readonly string[]): TableRow => ({
+    file,
+    line: 0,
+    fields: texts.map((text) => ({ text, column: 0 })),
+  });
+  // A key such as "rtt_us" says what the values are, as a row of units would. "us" alone is a country.
+  const heading = [...path.filter((key) => key !== "us"), statedUnit(json, path)].join(" ");
+  return {
+    path,
+    separator: ",",
+    titles: [],
+    rows: cells.map(rowOf),
+    units: rowOf((cells[0] ?? []).map(() => heading)),
+  };
+}
+
+function chosen(file: string, tables: readonly NestedTable[], column: string | undefined): NestedTable {
+  const rankOf = ({ path, cells: [header = []] }: NestedTable) => {
+    if (column !== undefined && path.includes(column)) return -1;
+    if (isOtherMeasure(path.join(" "))) return 30;
+    return namesCoordinates(header) ? 20 : Math.min(latencyRank(path.join(" ")), namesEnds(header) ? 10 : 11);
+  };
+  const [best, next] = tables.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const whole = { file, line: 0, column: 0 };
+  if (best === undefined)
+    throw new ScenarioError(
+      whole,
+      'expected latencies such as {"a": {"b": 20}} or [{"from": "a", "to": "b", "rtt": 20}], found none',
+    );
+  if (next === undefined || rankOf(next) > rankOf(best)) return best;
+  const key = best.path.find((step, index) => step !== next.path[index]);
+  const both = [best, next].map(({ path }) => show(path.join("."))).join(" or ");
+  throw new ScenarioError(whole, `which table has the latencies, ${both}? Say "column: ${key}"`);
+}
+
+/** A field `unit` on the way to the table, or in the metadata. */
+function statedUnit(json: unknown, path: readonly string[]): string {
+  const root = Object(json);
+  const parents = path.map((_, depth) => path.slice(0, depth).reduce((inner, key) => inner[key], root));
+  const units = [root, root.meta, root.metadata, ...parents].map((each): unknown => each?.unit ?? each?.units);
+  return units.filter((unit) => typeof unit === "string").findLast(timeUnitOf) ?? "";
+}
+
+/** Also JSON Lines, and the `NaN` that Python writes. The parser's message is left out, since it quotes the file. */
+function parsed(file: string, written: string): unknown {
+  const text = written.replace(/([:,[]\s*)(?:NaN|Infinity)(?=\s*[,\]}])/g, "$1null");
+  const lines = text
+    .split(/[\r\n]/)
+    .map((line) => line.trim())
+    .filter(Boolean);
+  const hasLines = lines.length > 1 && lines.every((line) => line.startsWith("{") && line.endsWith("}"));
+  try {
+    return JSON.parse(hasLines ? `[${lines.join()}]` : text);
+  } catch (error) {
+    const at = hasLines ? undefined : /position (\d+)/.exec(String(error))?.[1];
+    const above = at === undefined ? [] : text.slice(0, Number(at)).split("\n");
+    throw new ScenarioError({ file, line: above.length, column: (above.at(-1)?.length ?? -1) + 1 }, "not valid JSON");
+  }
+}

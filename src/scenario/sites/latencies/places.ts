@@ -1,0 +1,110 @@
+import { type Coordinates, distance, positionOf } from "../../../kernel/sphere.ts";
+import { parseSpeed } from "../../../kernel/units.ts";
+import { remark } from "../../coded-remark.ts";
+import { defaults } from "../../defaults.ts";
+import type { NamedFile } from "../../named-file.ts";
+import { readAll } from "../../scenario-error.ts";
+import { isFooter, repeats } from "../../table/extra-rows.ts";
+import { headingWords } from "../../table/headings.ts";
+import { plainNumber } from "../../table/numbers.ts";
+import { cellText, failAt, readRows, sampleSize, separatorOf, type TableRow } from "../../table/rows.ts";
+import { show } from "../../written.ts";
+import { maxSites } from "../graph-sites.ts";
+import { formatLatencies, propagationDelay } from "../latency-value.ts";
+import type { Sites } from "../settings.ts";
+import { type LatencyTableOptions, siteNameOf } from "./cells.ts";
+import { namesEnds } from "./grid.ts";
+import type { Rows } from "./layout.ts";
+
+const latitude = { name: "latitude", heading: /\blat(?:itude)?(?: deg(?:rees)?| n)?$/, max: 90, signs: "NS" };
+const longitude = {
+  name: "longitude",
+  heading: /\b(?:long?|lng|longitude)(?: deg(?:rees)?| e)?$/,
+  max: 180,
+  signs: "EW",
+};
+type Axis = typeof latitude;
+
+/** The headings of a column that names sites, the most likely first. */
+export const nameHeadings = [
+  /^(?:name|site)$/,
+  /\b(?:name|label|site)$/,
+  /\b(?:region|city|location|place|zone|datacenter|dc|host|node|code|iata)$/,
+  /\bid$/,
+];
+
+function columnsOf(headings: readonly string[], pattern: RegExp): number[] {
+  return headings.flatMap((heading, index) => (pattern.test(headingWords(heading)) ? index : []));
+}
+
+/** Whether these are the headings of a list of places. A list of pairs may have coordinates too. */
+export function namesCoordinates(headings: readonly string[]): boolean {
+  return (
+    [latitude, longitude].every(({ heading }) => columnsOf(headings, heading).length === 1) && !namesEnds(headings)
+  );
+}
+
+/** The rows of a list of places, from its header on; null for another table. */
+export function placeRows(source: NamedFile): Rows | null {
+  let isFound = false;
+  const separator = separatorOf(source.text, (rows) => {
+    const header = rows.find(namesCoordinates);
+    const fitting = rows.filter(({ length }) => length === header?.length).length;
+    isFound ||= fitting > 1;
+    return fitting;
+  });
+  const rows = isFound ? [...readRows(source, separator)] : [];
+  const start = rows.slice(0, sampleSize).findIndex(({ fields }) => namesCoordinates(fields.map(({ text }) => text)));
+  const header = rows[start];
+  if (header === undefined) return null;
+  const body = rows.slice(start + 1).filter((row) => !repeats(header, row) && !isFooter(row));
+  // In a matrix, "LAT" and "LON" are sites.
+  return namesCoordinates(body.map((row) => cellText(row, 0))) ? null : [header, ...body];
+}
+
+/** Sites whose latencies follow from the great circles between them. Throws `ScenarioError`. */
+export function readPlaces([header, ...body]: Rows, options: LatencyTableOptions): Omit<Sites, "links"> {
+  const { within, propagation = parseSpeed(defaults.propagation) } = options;
+  const idle = (["values", "unit", "layout", "column", "names"] as const).find((key) => options[key] !== undefined);
+  if (idle !== undefined) failAt(header, 0, `this is a list of coordinates: leave ${show(idle)} out`);
+  if (body.length === 0 || body.length > maxSites)
+    failAt(header, 0, `expected from 1 to ${maxSites} sites, found ${body.length}`);
+  const headings = header.fields.map(({ text }) => text);
+  const [north = 0, east = 0] = [latitude, longitude].flatMap(({ heading }) => columnsOf(headings, heading));
+  const positions = readAll(body, (row) =>
+    positionOf(degreesAt(row, north, latitude), degreesAt(row, east, longitude)),
+  );
+  const others = [...headings.keys()].filter((index) => index !== north && index !== east);
+  const names = namesIn(body, [...nameHeadings.flatMap((pattern) => columnsOf(headings, pattern)), ...others]);
+  const between = (from: Coordinates, to: Coordinates) => propagationDelay(distance(from, to), propagation, within);
+  const latency = positions.flatMap((from) => positions.map((to) => (from === to ? within : between(from, to))));
+  const assumption = remark(
+    "greatCircles",
+  )`latencies are great circles at ${defaults.propagation}, a lower bound; a slower "propagation" allows for detours`;
+  return {
+    names,
+    latency,
+    positions,
+    remarks: options.propagation === undefined ? [assumption] : [],
+    reading: `${header.file}: a list of coordinates; ${formatLatencies({ names, latency })}`,
+  };
+}
+
+/** From the first of these columns that tells all rows apart; otherwise the sites are numbered. */
+function namesIn(body: readonly TableRow[], columns: readonly number[]): string[] {
+  const candidates = columns.map((column) => body.map((row) => siteNameOf(cellText(row, column))));
+  const distinct = candidates.find(
+    (names) => new Set(names.filter((name) => /\p{L}/u.test(name))).size === body.length,
+  );
+  return distinct ?? body.map((_, index) => `site-${index + 1}`);
+}
+
+/** `-87.6`, `-87,6` or `87.6° W`. Degrees have no thousands, so a comma is always the decimal mark. */
+function degreesAt(row: TableRow, column: number, { name, max, signs }: Axis): number {
+  const text = cellText(row, column);
+  const written = new RegExp(`^([+-]?[\\d.]+(?:e[+-]?\\d+)?) ?°? ?([${signs}]?)$`, "i");
+  const [, digits, sign] = written.exec(plainNumber(text.replace(",", "."))) ?? [];
+  const degrees = Number(digits) * (sign?.toUpperCase() === signs[1] ? -1 : 1);
+  if (Math.abs(degrees) <= max) return degrees;
+  return failAt(row, column, `expected a ${name} from -${max} to ${max} degrees, found ${show(text)}`);
+}
