@@ -407,13 +407,18 @@ function unknownKey(key: string, known: readonly string[]): string {
   const isAboutTopology = ["cluster", "overlay", "sites"].some((name) => known.includes(name));
   if (isAboutTopology && /^(topology|topologies|overlay)$/i.test(key) && !known.includes(key.toLowerCase()))
     return `unknown key ${show(key)}; ${topologies}`;
-  const meant = otherWords.get(key.toLowerCase())?.find((name) => known.includes(name));
+  const meant = synonymsOf(key).find((name) => known.includes(name));
   if (meant !== undefined) return `unknown key ${show(key)}; ${messageMarks.suggestion} ${show(meant)}?`;
   return `unknown key ${show(key)}${suggestion(key, known)}`;
 }
 
 const topologies =
   'a topology is one of three things: the gossip connections, as in "cluster: { overlay: ring }"; the join lists from which nodes find their own peers, as in "cluster: { join: ring }"; or the network between sites, as in "network: { sites: { generate: ring, count: 9, latency: 5 ms } }"';
+
+/** The fields that this key may stand for. */
+export function synonymsOf(key: string): readonly string[] {
+  return otherWords.get(key.toLowerCase()) ?? [];
+}
 
 /** What people write for keys that are called something else; the first that a mapping has is meant. */
 const otherWords: ReadonlyMap<string, readonly string[]> = new Map([
@@ -453,6 +458,17 @@ const otherWords: ReadonlyMap<string, readonly string[]> = new Map([
   ["bytes", ["bytes.total"]],
   ["interval", ["every"]],
   ["period", ["every"]],
+  ["vary", ["sweep"]],
+  ["matrix", ["sweep"]],
+  ["grid", ["sweep"]],
+  ["parameters", ["sweep"]],
+  ["name", ["preset"]],
+  ["type", ["preset", "kind"]],
+  ["runs", ["seeds"]],
+  ["repeat", ["seeds"]],
+  ["packetloss", ["loss"]],
+  ["packet_loss", ["loss"]],
+  ["fanout", ["gossipNodes"]],
 ]);
 
 /** `kind` is what a number without a unit may have been meant to be. */

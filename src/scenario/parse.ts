@@ -1,13 +1,14 @@
 import type * as z from "zod";
 import { withPresentFields } from "./compat/old-scenario-fields.ts";
 import { uncompiled } from "./fields.ts";
+import { meantLines } from "./guesses/meant-lines.ts";
 import { readLayers, type ScenarioSource } from "./layers.ts";
 import { messageMarks } from "./message-marks.ts";
 import { sectionsWith } from "./outline.ts";
 import { Problems } from "./problems.ts";
 import { type Resolved, resolve } from "./resolve.ts";
 import type { Scenario } from "./scenario.ts";
-import { maxMistakes, ScenarioError, throwMistakes } from "./scenario-error.ts";
+import { maxMistakes, ScenarioError, throwMistakes, withSuggestion } from "./scenario-error.ts";
 import { type Declared, scenarioSchema } from "./schema.ts";
 import { misplacedLevels } from "./sweep/varied-field.ts";
 import { type FieldPath, plainValue, show, type WrittenMapping, writtenAt } from "./written.ts";
@@ -31,7 +32,14 @@ export function completeScenario(tree: WrittenMapping, read: (path: string) => s
 /** Like `completeScenario`, but also resolves the sweep (null if there is none) and the exploration. */
 export function completeStudy(tree: WrittenMapping, read: (path: string) => string): Resolved {
   const upgraded = withPresentFields(tree);
-  return resolve(checkFields(upgraded, read), upgraded, read);
+  try {
+    return resolve(checkFields(upgraded, read), upgraded, read);
+  } catch (error) {
+    // Lines for this file would not mend a `--set`, or a file that it extends.
+    const isHere =
+      error instanceof ScenarioError && error.mistakes.every(({ place }) => place.file === tree.place.file);
+    throw isHere ? withSuggestion(error, () => meantLines(upgraded, read)) : error;
+  }
 }
 
 function checkFields(tree: WrittenMapping, read: (path: string) => string): Declared {

@@ -1,6 +1,6 @@
 import type { Resolved } from "../../scenario/resolve.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { ScenarioError } from "../../scenario/scenario-error.ts";
+import { ScenarioError, suggestedLines } from "../../scenario/scenario-error.ts";
 import { readWithSweep, type Study } from "../../scenario/sweep/study.ts";
 import type { Tuning } from "../../scenario/tune/tuning.ts";
 import { readSource } from "./load-scenario.ts";
@@ -17,7 +17,7 @@ export interface LoadedScenario extends Pick<Resolved, "overlayReading" | "chart
   readonly readings: readonly string[];
 }
 
-/** Reads and checks every file, and collects the problems of all: one line each. */
+/** Reads and checks every file, and collects the problems of all: one line each, and what was probably meant. */
 export function loadScenarios(
   files: readonly string[],
   overrides: readonly string[],
@@ -30,9 +30,9 @@ export function loadScenarios(
       loaded.push({ file, ...readWithSweep(readSource(file, overrides, source)) });
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
-      problems.push(...error.lines);
+      // A mistake in `--set` shows up in every file.
+      problems.push(...error.lines.filter((line) => !problems.includes(line)), ...suggestedLines(error));
     }
   }
-  // A mistake in `--set` shows up in every file.
-  return { loaded, problems: [...new Set(problems)] };
+  return { loaded, problems };
 }

@@ -7,7 +7,7 @@ import type { Io } from "../../../runner/io.ts";
 import { warnIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import { readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
-import { ScenarioError } from "../../../scenario/scenario-error.ts";
+import { ScenarioError, suggestedLines } from "../../../scenario/scenario-error.ts";
 import { Explorer, type TryAll } from "../../../studies/explore/explorer.ts";
 import { type ExploredRun, isAsWritten, worstOf } from "../../../studies/explore/found.ts";
 import type { Goal } from "../../../studies/explore/goal.ts";
@@ -74,7 +74,7 @@ function readFile(
     const source = readSource(file, overrides, io);
     return { source, space: new Space(readLayers(source), { read: source.read, inventsFaults }) };
   } catch (error) {
-    throw error instanceof ScenarioError ? new UserError(...error.lines) : error;
+    throw error instanceof ScenarioError ? new UserError(...error.lines, ...suggestedLines(error)) : error;
   }
 }
 

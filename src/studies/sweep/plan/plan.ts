@@ -9,7 +9,7 @@ import { runKeys } from "../../../runner/jobs/run-key.ts";
 import { memoryShortfall } from "../../../runner/memory-shortfall.ts";
 import { readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { ScenarioError } from "../../../scenario/scenario-error.ts";
+import { ScenarioError, suggestedLines } from "../../../scenario/scenario-error.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
 import { readStudy } from "../../../scenario/sweep/study.ts";
 import { studyFields } from "../../../scenario/sweep/varied-field.ts";
@@ -122,7 +122,7 @@ export function expectingScenarioOf(study: Study, point: number): Scenario {
 }
 
 function asUserError(error: unknown): unknown {
-  return error instanceof ScenarioError ? new UserError(...error.lines) : error;
+  return error instanceof ScenarioError ? new UserError(...error.lines, ...suggestedLines(error)) : error;
 }
 
 /**

@@ -1,0 +1,118 @@
+// The ways in which a guessed field may have been meant, the most likely first. Each yields a whole scenario.
+
+import { isMapping, synonymsOf } from "../fields.ts";
+import { nearestName } from "../nearest-name.ts";
+import { type Outline, outlinesAt, sectionsWith } from "../outline.ts";
+import { tablesIn } from "../sites/latencies/nested.ts";
+import { plainName } from "../spelling.ts";
+import type { FieldPath } from "../written.ts";
+import { moved, valueAt, withValue } from "./edit.ts";
+
+/** For a key that its mapping does not have. */
+export function* rewritesOfKey(whole: unknown, path: FieldPath): Generator<unknown> {
+  const [parent, key] = [path.slice(0, -1), String(path.at(-1))];
+  const known = fieldsAt(parent);
+  const synonyms = synonymsOf(key);
+  const renamed = [...synonyms.filter((name) => known.includes(name)), nearestName(key, known) ?? key];
+  yield* asLatencyTable(whole, path);
+  for (const name of renamed.filter((name) => name !== key)) yield* moved(whole, path, [...parent, name]);
+  if (key.includes(".")) yield* moved(whole, path, [...parent, ...key.split(".")]);
+  // In an item of a list, a key such as `loss` means something else than in a section.
+  if (parent.every((step) => typeof step === "string"))
+    for (const to of homesOf(key, parent)) yield* moved(whole, path, to);
+  yield* unnested(whole, path);
+}
+
+/** For a value that its field does not take. */
+export function* rewritesOfValue(whole: unknown, path: FieldPath): Generator<unknown> {
+  const value = valueAt(whole, path);
+  const forms = formsAt(path);
+  yield* asLatencyTable(whole, path);
+  for (const item of withKindAsKey(value, fieldsAt(path))) yield withValue(whole, path, item);
+  if (Array.isArray(value) && value.length === 1) yield withValue(whole, path, value[0]);
+  // A level too few.
+  const key = mainKeys.find((name) => fieldsAt(path).includes(name));
+  if (!isMapping(value) && key !== undefined) yield withValue(whole, path, { [key]: value });
+  if (path[0] === "expect" && typeof value === "string") yield withValue(whole, path, limitOf(value));
+  if (path[0] === "sweep" && path.length === 2) yield* unnested(whole, path);
+  if (!Array.isArray(value) && forms.some(({ type }) => type === "list")) yield withValue(whole, path, [value]);
+  if (!Array.isArray(value)) return;
+  for (const name of ["names", "groups"].filter((each) => fieldsAt(path).includes(each)))
+    yield withValue(whole, path, { [name]: value });
+  if (value.length > 1 && forms.every(({ type }) => type === "value"))
+    for (const swept of moved(whole, path, ["sweep", path.join(".")])) yield withValue(swept, path, value[0]);
+}
+
+/** What a bare value in place of a mapping stands for. */
+const mainKeys = ["preset", "nodes", "latency", "when"];
+
+/** A level too many, or a name with dots that was written as nested mappings. */
+function unnested(whole: unknown, path: FieldPath): unknown[] {
+  const value = valueAt(whole, path);
+  if (!isMapping(value)) return [];
+  const dotted = Object.fromEntries(Object.entries(value).map(([key, inner]) => [`${path.at(-1)}.${key}`, inner]));
+  const forms = path[0] === "sweep" || path[0] === "expect" ? [dotted, value] : [value];
+  return forms.flatMap((form) => moved(withValue(whole, path, form), path, path.slice(0, -1)));
+}
+
+/** `< 5 s` or `>= 99 %`. Without a sign, only a share is likely to be a minimum. */
+function limitOf(text: string): unknown {
+  const bound = text.replace(/^[<>]=? */, "");
+  const isMinimum = text.startsWith(">") || (text === bound && text.endsWith("%"));
+  return { [isMinimum ? "min" : "max"]: /^[\d.]+$/.test(bound) ? Number(bound) : bound };
+}
+
+/** The nearest field of this name, in the same section if possible, and those of its synonyms below `here`. */
+function homesOf(key: string, here: FieldPath): FieldPath[] {
+  const rank = (path: FieldPath) => path.length - (path[0] === here[0] ? 10 : 0);
+  // In these sections, a setting would silently do nothing to a run.
+  const isAside = ([section]: FieldPath) =>
+    section !== here[0] && /^(?:explore|tune|charts|baseline)$/.test(`${section}`);
+  return [key, ...synonymsOf(key)].flatMap((name) =>
+    sectionsWith(name)
+      .map((section) => [...section.split(".").filter(Boolean), name])
+      .filter((path) => !isAside(path) && (name === key || here.every((step, depth) => path[depth] === step)))
+      .sort((a, b) => rank(a) - rank(b))
+      .slice(0, 1),
+  );
+}
+
+/** Latencies by pair, in any shape that a JSON file of them may have. */
+function asLatencyTable(whole: unknown, path: FieldPath): unknown[] {
+  const key = String(path.at(-1));
+  const isOfSites = ["", "network", "network,sites"].includes(path.slice(0, -1).join());
+  if (!isOfSites || !/^(?:latenc|delay|rtt|ping|matrix|table|pairs)/i.test(key)) return [];
+  const rest = withValue(whole, path, undefined);
+  const sites = valueAt(rest, ["network", "sites"]);
+  const { names = [], ...others } = Array.isArray(sites) ? { names: sites } : Object(sites);
+  const listed = [names].flat().filter((name) => typeof name === "string");
+  const [found, another] = tablesIn(valueAt(whole, path), listed);
+  if (found === undefined || another !== undefined || !listed.every((name) => found.cells.flat().includes(name)))
+    return [];
+  const table = found.cells.map((row) => `${row.join(", ")}\n`).join("");
+  const values = /^(?:latenc|delay)/i.test(key) ? "one-way" : "round-trip";
+  return [withValue(rest, ["network", "sites"], { values, ...others, table })];
+}
+
+/** `{ type: crash, node: 3 }` is `{ crash: 3 }`, and `{ type: slow, node: 3, factor: x2 }` is `{ slow: { … } }`. */
+function withKindAsKey(item: unknown, known: readonly string[]): unknown[] {
+  const entries = isMapping(item) ? Object.entries(item) : [];
+  const [tag, word] = entries.find(([key]) => /^(?:type|kind|action|fault)$/.test(key)) ?? [];
+  const kind = known.find((name) => typeof word === "string" && plainName(name) === plainName(word));
+  if (kind === undefined) return [];
+  const isOuter = (key: string) => [key, ...synonymsOf(key)].some((name) => known.includes(name));
+  const outer = Object.fromEntries(entries.filter(([key]) => key !== tag && isOuter(key)));
+  const inner = entries.filter(([key]) => key !== tag && !isOuter(key));
+  const values = [...(inner.length === 1 ? inner.map(([, value]) => value) : []), Object.fromEntries(inner)];
+  return values.map((value) => ({ [kind]: value, ...outer }));
+}
+
+function formsAt(path: FieldPath): Outline["kind"][] {
+  const formsOf = ({ kind }: Outline): Outline["kind"][] =>
+    kind.type === "forms" ? [...kind.forms.values()].flatMap(formsOf) : [kind];
+  return outlinesAt(path.map(String)).flatMap(formsOf);
+}
+
+function fieldsAt(path: FieldPath): string[] {
+  return formsAt(path).flatMap((form) => (form.type === "mapping" ? [...form.fields.keys()] : []));
+}

@@ -1,0 +1,76 @@
+import { expect, test } from "vitest";
+import { parse as parseYaml, stringify } from "yaml";
+import { reportFailure } from "../../src/runner/report-failure.ts";
+import { scenarioSchema } from "../../src/scenario/schema.ts";
+import { type Given, parse } from "./support.ts";
+
+const base = { name: "x", duration: "20 s", cluster: { nodes: 9 }, network: { sites: { latency: "1 ms" } } };
+const withBase = (text: string) => ({ ...base, ...parseYaml(text) });
+
+/** The YAML that the command line prints below the error; null for none. */
+function suggested(scenario: object, given?: Given) {
+  let printed = "";
+  try {
+    parse(stringify(scenario), given);
+  } catch (error) {
+    reportFailure(error, { what: null, command: "" }, { err: (text) => (printed += text) });
+  }
+  expect(printed).toMatch(/^gossipsim: /);
+  return parseYaml(printed.split("you probably meant:\n")[1] ?? "");
+}
+
+/** Replaces the guessed sections with the suggested ones, and validates the result. */
+function pasted(guess: string) {
+  const kept = Object.entries(withBase(guess)).filter(([key]) => key in scenarioSchema.shape);
+  return parse(stringify({ ...Object.fromEntries(kept), ...suggested(withBase(guess)) }));
+}
+
+test.each([
+  ["vary: { cluster.nodes: [8, 16] }", "sweep: { cluster.nodes: [8, 16] }"],
+  ["sweep: { vary: { cluster.nodes: [8, 16] } }", "sweep: { cluster.nodes: [8, 16] }"],
+  ["sweep: { cluster: { nodes: [8, 16] } }", "sweep: { cluster.nodes: [8, 16] }"],
+  ["cluster: { nodes: [8, 16] }", "cluster: { nodes: 8 }\nsweep: { cluster.nodes: [8, 16] }"],
+  ["cluster: 5\nruns: 3", "cluster: { nodes: 5 }\nseeds: 3"],
+  ["cluster: {}\nnodes: 5", "cluster: { nodes: 5 }"],
+  ["network.loss: 1 %", "network: { sites: { latency: 1 ms }, loss: 1 % }"],
+  ["network: { delay: 5 ms, packetLoss: 1 % }", "network: { sites: { latency: 5 ms }, loss: 1 % }"],
+  ["network: { sites: [a, b], latency: 5 ms }", "network: { sites: { names: [a, b], latency: 5 ms } }"],
+  ["network: { regions: [a, b], latency: 5 ms }", "network: { sites: { names: [a, b], latency: 5 ms } }"],
+  ["network: { latency: 5 ms, bandwidth: 1 Mbit/s }", "network: { sites: { latency: 5 ms }, host: { up: 1 Mbit/s } }"],
+  ["protocol: { preset: dskit, config: { gossipNodes: 2 } }", "protocol: { preset: dskit, gossipNodes: 2 }"],
+  ["protocol: { name: dskit, fanout: 2 }", "protocol: { preset: dskit, gossipNodes: 2 }"],
+  ["faults: { at: 2 s, crash: 1 }", "faults: [{ at: 2 s, crash: 1 }]"],
+  ["events: [{ type: crash, node: 3, time: 2 s, duration: 5 s }]", "faults: [{ crash: 3, at: 2 s, restart: 5 s }]"],
+  ["faults: [{ kind: slow, node: 3, factor: x2, at: 2 s }]", "faults: [{ slow: { node: 3, factor: x2 }, at: 2 s }]"],
+  ["workload: { key: k, from: 1, interval: 1 s, size: 9 B }", "workload: [{ key: k, from: 1, every: 1 s, size: 9 B }]"],
+  ["expect: { membership: { time: '< 5 s' } }", "expect: { membership.time: { max: 5 s } }"],
+  ["expect: { convergence: 5 s }", "expect: { membership.time: { max: 5 s } }"],
+])("%j gets lines that validate", (guess, meant) => {
+  expect(suggested(withBase(guess))).toEqual(parseYaml(meant));
+  expect(() => pasted(guess)).not.toThrow();
+});
+
+test.each([
+  "sites: { names: [eu, us-1], latency: { eu-us-1: 40 ms } }",
+  "sites: { latency: { eu: { us-1: 40 ms } } }",
+  "sites: { names: [eu, us-1], rtt: [[0, 80], [80, 0]] }",
+  "sites: [eu, us-1], latencies: [{ from: eu, to: us-1, latency: 40 ms }]",
+])("%j gets a table with the same latencies", (guess) =>
+  expect(pasted(`network: { ${guess} }`).network).toMatchObject({
+    sites: ["eu", "us-1"],
+    latency: [1e5, 4e7, 4e7, 1e5],
+  }),
+);
+
+test.each([
+  ["a typo", "cluster: { nodse: 3 }"],
+  ["an unknown word", "colour: blue"],
+  ["a value that would overwrite another", "nodes: 5"],
+  ["levels that would not validate", "vary: { cluster.nodes: [8, many] }"],
+  ["lines that would not validate", "faults: { at: 2 s, crash: 99 }"],
+])("there are no lines for %s", (_, guess) => expect(suggested(withBase(guess))).toBeNull());
+
+test("inherited fields are not repeated", () => {
+  const files = { "scenarios/base.yaml": stringify(base) };
+  expect(suggested({ name: "y", extends: "base.yaml", loss: "1 %" }, { files })).toEqual({ network: { loss: "1 %" } });
+});
