@@ -14,7 +14,10 @@ export function protocolCountsProbe({ parts, metrics }: Driver): Probe & { measu
   return {
     borrowsMessages: true,
     ...(parts.length > 0 ? ofParts : {}),
-    counted: (_, __, name, amount) => void counts.set(name, (counts.get(name) ?? 0) + amount),
+    counted(_, __, name, amount) {
+      const before = counts.get(name) ?? 0;
+      counts.set(name, metrics[name]?.peak ? Math.max(before, amount) : before + amount);
+    },
     measurement: () => ({
       counters: Object.entries(metrics).map(([name, { label }]) => ({ name, label, value: counts.get(name) ?? 0 })),
       parts: { ...bytes },

@@ -54,6 +54,8 @@ export type ProtocolDeclarations = Omit<Protocol, "start">;
 
 export interface CounterSpec {
   readonly label: string;
+  /** The metric is the largest amount that was counted, such as a queue's length, instead of the sum. */
+  readonly peak?: boolean;
 }
 
 /**

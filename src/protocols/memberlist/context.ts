@@ -21,6 +21,8 @@ export const memberlistCounters = {
   droppedPackets: { label: "packets dropped while waiting for a TCP writer" },
   misdirectedPings: { label: "pings for a former name of the receiver" },
   addressConflicts: { label: "announcements rejected for a conflicting address" },
+  queueLength: { label: "most broadcasts queued at one node", peak: true },
+  queueOverload: { label: "highest ratio of load to capacity at an overloaded queue", peak: true },
 } as const satisfies Record<string, CounterSpec>;
 
 /** What all parts of one node share. */
@@ -65,7 +67,7 @@ export class MemberContext {
     this.score = Math.max(0, Math.min(this.options.awarenessMaxMultiplier - 1, this.score + change));
   }
 
-  count(counter: keyof typeof memberlistCounters): void {
-    this.host.count(counter);
+  count(counter: keyof typeof memberlistCounters, amount = 1): void {
+    this.host.count(counter, amount);
   }
 }

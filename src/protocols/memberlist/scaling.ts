@@ -46,3 +46,8 @@ export function suspicionTimeout({ min, max, expected }: SuspicionBounds, confir
 export function tickAfter(now: number, start: number, period: Duration): number {
   return now + period - ((now - start) % period);
 }
+
+/** How often a node passes on what it has queued. Without gossip rounds, that rides on probes. */
+export function roundOf({ gossipInterval, gossipNodes, probeInterval }: MemberlistOptions): Duration {
+  return gossipInterval > 0 && gossipNodes > 0 ? gossipInterval : probeInterval;
+}

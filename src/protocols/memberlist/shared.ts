@@ -1,6 +1,8 @@
 import type { Host } from "../protocol.ts";
 import { Identities } from "./identities.ts";
+import { OfferedLoad } from "./offered-load.ts";
 import { type MemberlistOptions, routingDefaults } from "./options.ts";
+import { roundOf } from "./scaling.ts";
 import { SerfSnapshots } from "./serf-snapshots.ts";
 import { MemberlistCodec } from "./wire/codec.ts";
 import { Envelopes } from "./wire/envelopes.ts";
@@ -12,6 +14,7 @@ const byOptions = new WeakMap<MemberlistOptions, SharedByNodes>();
 export class SharedByNodes {
   readonly identities: Identities;
   readonly codec: MemberlistCodec;
+  readonly offered: OfferedLoad;
   readonly envelopes: Envelopes;
   readonly zones: ZoneRouting | null;
   readonly snapshots = new SerfSnapshots();
@@ -22,6 +25,7 @@ export class SharedByNodes {
     this.identities = new Identities(host.nodes, options);
     this.codec = new MemberlistCodec(options, this.identities);
     this.codec.prepare(host.nodes);
+    this.offered = new OfferedLoad(roundOf(options));
     this.envelopes = new Envelopes(this.codec, options);
     this.zones = zoneAwareRouting ? new ZoneRouting(host, bridgesPerZone, this.identities) : null;
   }

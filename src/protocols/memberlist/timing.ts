@@ -2,15 +2,14 @@ import { sumBy } from "../../kernel/sum.ts";
 import { second } from "../../kernel/time.ts";
 import { type ClusterLoad, doublings, type Timing } from "../timing.ts";
 import { isDskit, isSerf, type MemberlistOptions } from "./options.ts";
-import { pushPullPeriod, retransmitLimit, suspicionBounds } from "./scaling.ts";
+import { pushPullPeriod, retransmitLimit, roundOf, suspicionBounds } from "./scaling.ts";
 
 /** Serf's push/pull carries the events of this many recent Lamport times, so it grows until there have been as many. */
 const serfEvents = 512;
 
 export function memberlistTiming(options: MemberlistOptions, { nodes, updates }: ClusterLoad): Timing {
-  const { gossipInterval, gossipNodes, probeInterval, pushPullInterval, rejoinInterval } = options;
-  // Without gossip rounds, updates ride on probes.
-  const round = gossipInterval > 0 && gossipNodes > 0 ? gossipInterval : probeInterval;
+  const { gossipNodes, probeInterval, pushPullInterval, rejoinInterval } = options;
+  const round = roundOf(options);
   const fanout = Math.max(1, gossipNodes);
   const transmissions = retransmitLimit(options.retransmitMult, nodes);
   const joined = options.joinAt + options.joinWithin;

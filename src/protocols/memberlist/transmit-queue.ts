@@ -64,6 +64,11 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     this.#entries = slots === 0 ? noNumbers : new Int32Array(slots);
   }
 
+  /** Whether all its messages fit into `room`. */
+  fitsInto(room: number): boolean {
+    return this.#bytes <= room;
+  }
+
   has(slot: number): boolean {
     return slot < this.#entries.length && this.#entries[slot] !== none;
   }
@@ -94,7 +99,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
    */
   fill(packet: { push(message: Message): unknown }, room: number, limit: number): number {
     if (this.size === 0) return room;
-    return this.#bytes <= room ? this.#fillWithAll(packet, room, limit) : this.#fillWithSome(packet, room, limit);
+    return this.fitsInto(room) ? this.#fillWithAll(packet, room, limit) : this.#fillWithSome(packet, room, limit);
   }
 
   #fillWithSome(packet: { push(message: Message): unknown }, room: number, limit: number): number {

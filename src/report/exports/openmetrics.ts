@@ -31,7 +31,7 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
   const { hasOverlay, metrics } = driver;
   const { descriptors } = scenario.cluster;
   const views = new Map(["alive", "suspect", "dead", "left"].map((state) => [state, 0]));
-  const counters = new Map(Object.keys(metrics).map((name) => [name, 0]));
+  const counters = new Map(Object.entries(metrics).flatMap(([name, { peak }]) => (peak ? [] : [[name, 0]])));
   const infos = { received: 0, fresh: 0 };
   const connections = openConnections();
   let faults = 0;
@@ -167,7 +167,7 @@ export function openMetricsExporter({ scenario, driver, from, to, write }: Conte
     },
     counted(time, _, name, amount) {
       catchUp(time);
-      add(counters, name, amount);
+      if (counters.has(name)) add(counters, name, amount);
     },
     combined(time, _, received, fresh) {
       catchUp(time);

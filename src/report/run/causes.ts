@@ -4,6 +4,7 @@ import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { formatShortfall } from "../delivery.ts";
 import { countOf } from "../format.ts";
+import { formatQueueOverload } from "./broadcast-queue.ts";
 import { evidentObstacle, lacksSentinel, livePartsOf, longerRun, obstacleOf, overload } from "./obstacles.ts";
 import { policyAtWork, searchesForSentinel } from "./policy-causes.ts";
 import { formatOversized } from "./remarks.ts";
@@ -140,6 +141,10 @@ function causeOfMisses(run: Measurements, scenario: ReportedScenario): string {
 function directCauseOf(run: Measurements, scenario: ReportedScenario): string | null {
   const miss = run.dissemination.account?.misses[0];
   if (miss === undefined || miss.reason === "cutOff") return null;
+  const isUndisturbed =
+    !["saturated", "startedLater"].includes(miss.reason) && !run.isSplit && faultDuring(miss, run) === undefined;
+  const backlog = isUndisturbed ? formatQueueOverload(run, scenario) : null;
+  if (backlog !== null) return backlog;
   if (miss.reason === "late") return `${formatUpdate(miss)} reached node ${miss.node} after \`measure.deadline\``;
   const found = formatOversized(run, scenario) ?? (miss.reason === "saturated" ? overload(run, scenario) : null);
   if (found !== null || run.isSplit) return found;

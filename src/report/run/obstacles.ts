@@ -11,6 +11,7 @@ import { ownPreset } from "../../scenario/cockroach/settings.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import { countOf } from "../format.ts";
+import { counterOf } from "./counter.ts";
 import { policyAtWork, policyStoppedDialling } from "./policy-causes.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 import { formatQueueing, nameOfSaturated } from "./unfinished.ts";
@@ -99,7 +100,7 @@ function isStillSpreading({ membership: { series }, dissemination, endTime }: Me
 
 /** memberlist's nodes whose seeds were not up, and whose next attempt comes after the end. */
 function failedJoins(run: Measurements, { protocol }: ReportedScenario) {
-  const count = run.protocol?.counters.find(({ name }) => name === "failedJoins")?.value ?? 0;
+  const count = counterOf(run, "failedJoins");
   const retry = "options" in protocol ? Number(protocol.options.joinRetryInterval) : Number.NaN;
   if (count === 0 || run.membership.time !== null || !(retry === 0 || retry >= run.endTime)) return null;
   return `${countOf(count, "join")} reached no seed, with no retry before the end (\`protocol.joinRetryInterval\`)`;
@@ -146,7 +147,7 @@ function purgedPeers(run: Measurements, { protocol }: ReportedScenario) {
 }
 
 function addressConflicts(run: Measurements) {
-  const count = run.protocol?.counters.find(({ name }) => name === "addressConflicts")?.value ?? 0;
+  const count = counterOf(run, "addressConflicts");
   return count === 0 || run.membership.complete
     ? null
     : `peers rejected a restarted node's new address ${countOf(count, "time")}, since they still listed its name at the old one (\`protocol.deadNodeReclaimTime\`, \`randomizeNodeName\`)`;

@@ -4,6 +4,8 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { formatAssumed } from "../cross-site.ts";
 import { countOf } from "../format.ts";
 import { joinsOnly } from "../subject.ts";
+import { formatQueueOverload } from "./broadcast-queue.ts";
+import { counterOf } from "./counter.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
@@ -19,6 +21,7 @@ export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">
     ...settingRemarks(scenario),
     ...(isIgnored ? [ignored] : []),
     ...all.flatMap((run) => formatOversized(run, scenario) ?? []).slice(0, 1),
+    ...all.flatMap((run) => formatQueueOverload(run, scenario) ?? []).slice(0, 1),
   ];
 }
 
@@ -58,7 +61,7 @@ function missingDescriptors({ cluster, protocol }: Scenario | ReportedScenario):
 
 /** Null unless memberlist refused to broadcast a value. */
 export function formatOversized(run: Measurements, { protocol }: ReportedScenario): string | null {
-  const count = run.protocol?.counters.find(({ name }) => name === "oversized")?.value ?? 0;
+  const count = counterOf(run, "oversized");
   if (count === 0 || isCockroach(protocol) || protocol.module !== undefined) return null;
   const room = Number(protocol.options.udpBufferSize);
   const ofPackets =

@@ -4,6 +4,7 @@ import type { ViewCounts } from "../../measure/measurements.ts";
 import { andMore, countOf, shortList } from "../format.ts";
 import { formatSubject, keysClause } from "../subject.ts";
 import { hanging } from "../text-layout.ts";
+import { whyUnconverged } from "./causes.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
 import { formatInterruption } from "./interrupted.ts";
 import { formatKeys } from "./key-kinds.ts";
@@ -55,8 +56,9 @@ export function warningRows(report: Report): Row[] {
 }
 
 export function remarkRows(report: Report, shown: readonly string[] = []): Row[] {
+  const cause = whyUnconverged(report) ?? "";
   return [...report.scenario.remarks, ...runRemarks(report)]
-    .filter((remark) => !shown.includes(remark))
+    .filter((remark) => !shown.includes(remark) && !cause.includes(remark))
     .map((remark) => ["remark", remark]);
 }
 

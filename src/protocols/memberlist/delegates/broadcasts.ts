@@ -29,7 +29,8 @@ export class BroadcastDelegate implements Delegate {
     const bytes = fillerBytes(`value ${item.version}`, 1 + item.bytes);
     bytes[0] = typeByte.user;
     const message = { type: "user", item, origin: item.origin, clock: 0, bytes } as const;
-    if (!this.#fits(message)) this.#context.count("oversized");
+    if (this.#fits(message)) this.#queues.offer(message);
+    else this.#context.count("oversized");
     this.#keep(item, message);
   }
 

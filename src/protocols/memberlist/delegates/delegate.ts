@@ -3,6 +3,7 @@ import type { MemberContext } from "../context.ts";
 import { isSerf } from "../options.ts";
 import { retransmitLimit } from "../scaling.ts";
 import type { TransmitQueue } from "../transmit-queue.ts";
+import { compound } from "../wire/envelopes.ts";
 import type { PacketPart, UserMessage, UserState } from "../wire/messages.ts";
 
 /** The application on top of the library, which neither forwards nor deduplicates its messages. */
@@ -47,11 +48,29 @@ export class DelegateQueues {
     this.#wake();
   }
 
+  /** Notes a broadcast that this node publishes, and that all nodes will therefore queue. */
+  offer({ bytes }: UserMessage): void {
+    const { shared, host, envelopes } = this.#context;
+    shared.offered.add(host.now(), Math.max(1, Math.floor(envelopes.room / (bytes.length + compound.perMessage))));
+  }
+
   /** The limit can differ from the library's: Serf counts failed and left members too, others only the living. */
   fill(parts: PacketPart[], room: number): void {
     if (this.isIdle) return;
     const { options, members } = this.#context;
     const limit = retransmitLimit(options.retransmitMult, isSerf(options) ? members.everListed : members.living);
+    this.#measure(limit);
     this.second.fill(parts, this.first.fill(parts, room, limit), limit);
+  }
+
+  /** A high load alone is no overload: updates of a few keys replace each other, and the queue stays short. */
+  #measure(limit: number): void {
+    const context = this.#context;
+    context.count("queueLength", this.first.size + this.second.size);
+    const peers = Math.max(1, Math.min(context.options.gossipNodes, context.members.living - 1));
+    const load = Math.round((10 * limit * context.shared.offered.packetsPerRound) / peers) / 10;
+    const twoRounds = 2 * peers * context.envelopes.room;
+    if (load > 1 && !(this.first.fitsInto(twoRounds) && this.second.fitsInto(twoRounds)))
+      context.count("queueOverload", load);
   }
 }

@@ -48,8 +48,10 @@ export class RingStore implements Delegate {
       seenBy: new Uint32Array(this.#context.host.nodes + 1),
     } as const;
     this.#hold(entry);
-    if (this.#context.envelopes.hasRoomFor(entry)) this.#queues.put("first", 2 * slot, entry);
-    else this.#context.count("oversized");
+    if (this.#context.envelopes.hasRoomFor(entry)) {
+      this.#queues.offer(entry);
+      this.#queues.put("first", 2 * slot, entry);
+    } else this.#context.count("oversized");
   }
 
   receive(message: UserMessage, from: number): void {

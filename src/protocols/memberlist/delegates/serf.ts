@@ -55,7 +55,10 @@ export class SerfDelegate implements Delegate {
     const bytes = writer.text("Payload").raw(payload).take();
     const event = { type: "user", item, origin: item.origin, clock, bytes } as const;
     if (bytes.length - 1 > maxEventBytes) this.#context.count("oversized");
-    else if (this.#witness(event)) this.#queueEvent(event);
+    else if (this.#witness(event)) {
+      this.#queues.offer(event);
+      this.#queueEvent(event);
+    }
   }
 
   /** Consul wraps the payload in an envelope of its own, and prefixes the name. */

@@ -1,0 +1,55 @@
+import { describe, expect, test } from "vitest";
+import { whyUnconverged } from "../../../src/report/run/causes.ts";
+import { runRemarks } from "../../../src/report/run/remarks.ts";
+import { remarkRows } from "../../../src/report/run/rows.ts";
+import { reportOf } from "../../report/simulated-report.ts";
+
+const busy = 'key: "note:{seq}", from: 1, every: 25 ms';
+const lan = "preset: memberlist-lan";
+
+const cluster = (protocol: string, load: string, more = "") =>
+  reportOf(`duration: 22 s
+protocol: { retransmitMult: 3, ${protocol} }
+cluster: { nodes: 3, start: { within: 100 ms, order: ids } }
+network: { sites: { latency: 0.5 ms } }
+workload: [{ at: 2 s, size: 380 B, ${load} }]
+${more}`);
+
+describe("memberlist's broadcast queue", { tags: "slow" }, () => {
+  test("has the length and the load that follow from the rates, in every seed", () => {
+    for (const { metrics } of cluster(lan, busy, "seeds: 3").runs) {
+      // 40 updates a second are sent 3 times, 3 to a packet, but 5 rounds a second have only 2 peers each.
+      expect(Math.abs(metrics["protocol.queueOverload"]! - 4)).toBeLessThan(0.21);
+      // The least transmitted go first, so hardly any of the 801 is ever done.
+      expect(Math.abs(metrics["protocol.queueLength"]! - 790)).toBeLessThan(12);
+    }
+  });
+
+  test.each([
+    [lan, busy],
+    [lan, 'key: "note:{node}:{seq}", from: all, every: 50 ms'],
+    ["preset: memberlist-wan", busy],
+    ["preset: memberlist-local", 'key: "note:{seq}", from: 1, every: 15 ms'],
+    ["preset: consul-lan", busy],
+    ["preset: consul-wan", busy],
+    ["preset: dskit, udpBufferSize: 1400 B, pushPullInterval: 0 s", busy],
+  ])("is the cause with { %s } and { %s }, and the advice cures it", (protocol, load) => {
+    const report = cluster(protocol, load);
+    const [, advice] = /broadcast queue grew.*`protocol\.(.*)` keeps up/.exec(whyUnconverged(report)!)!;
+    expect(remarkRows(report).join()).not.toContain("queue");
+    const { metrics } = cluster(`${protocol}, ${advice}`, load).runs[0]!;
+    expect(metrics["protocol.queueOverload"]).toBe(0);
+    expect(metrics["protocol.queueLength"]).toBeLessThan(20);
+    expect(metrics["dissemination.delivered"]).toBeGreaterThan(0.99);
+  });
+
+  test.each([
+    ["a load of 80 %", lan, 'key: "note:{seq}", from: 1, every: 125 ms', ""],
+    ["updates that replace each other", lan, "key: note, from: 1, every: 10 ms", ""],
+    ["dskit's large packets", "preset: dskit", busy, ""],
+    ["a partition", lan, 'key: "note:{seq}", from: 1, every: 1 s', "faults: [{ at: 5 s, partition: [[1], [2, 3]] }]"],
+  ])("is not blamed for %s", (_, protocol, load, more) => {
+    const report = cluster(protocol, load, more);
+    expect([whyUnconverged(report), ...runRemarks(report)].join()).not.toContain("queue");
+  });
+});
