@@ -1,8 +1,6 @@
 import { millisecond } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import type { MemberlistOptions } from "../../protocols/memberlist/options.ts";
-import { roundOf } from "../../protocols/memberlist/scaling.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import { countOf } from "../format.ts";
 import { counterOf } from "./counter.ts";
@@ -19,9 +17,10 @@ export function formatQueueOverload(run: Measurements, { protocol }: ReportedSce
   if (isCockroach(protocol) || protocol.module !== undefined) return null;
   const [length, overload] = [counterOf(run, "queueLength"), counterOf(run, "queueOverload")];
   if (overload === 0 || (length < longQueue && run.dissemination.incomplete === 0)) return null;
-  const options = protocol.options as MemberlistOptions;
-  const interval = intervals.find((each) => each * overload * headroom <= roundOf(options));
-  const peers = options.gossipNodes === 0 ? " with `protocol.gossipNodes: 3`" : "";
+  const { gossipInterval, gossipNodes, probeInterval } = protocol.options;
+  const round = Number(gossipInterval && gossipNodes ? gossipInterval : probeInterval);
+  const interval = intervals.find((each) => each * overload * headroom <= round);
+  const peers = gossipNodes === 0 ? " with `protocol.gossipNodes: 3`" : "";
   const remedy =
     interval === undefined
       ? "publish less, or raise `protocol.udpBufferSize`"

@@ -1,14 +1,14 @@
 import { isMapping } from "../fields.ts";
 import type { FieldPath } from "../written.ts";
 
-export function valueAt(whole: unknown, path: FieldPath): unknown {
+export function plainAt(whole: unknown, path: FieldPath): unknown {
   return path.reduce((inner, step) => (Object.hasOwn(Object(inner), step) ? Object(inner)[step] : undefined), whole);
 }
 
 /** A copy with `value` at the path, or without that key if it is undefined. */
-export function withValue(whole: unknown, [step, ...rest]: FieldPath, value: unknown): unknown {
+export function replacedAt(whole: unknown, [step, ...rest]: FieldPath, value: unknown): unknown {
   if (step === undefined) return value;
-  const inner = withValue(valueAt(whole, [step]), rest, value);
+  const inner = replacedAt(plainAt(whole, [step]), rest, value);
   if (Array.isArray(whole)) return whole.map((item, index) => (index === Number(step) ? inner : item));
   const entries = Object.entries({ ...(isMapping(whole) ? whole : {}), [step]: inner });
   return Object.fromEntries(entries.filter(([, each]) => each !== undefined));
@@ -16,14 +16,14 @@ export function withValue(whole: unknown, [step, ...rest]: FieldPath, value: unk
 
 /** A copy with the value moved, and merged into a mapping that is there. None if that would overwrite anything. */
 export function moved(whole: unknown, from: FieldPath, to: FieldPath): unknown[] {
-  const value = valueAt(whole, from);
-  const rest = withValue(whole, from, undefined);
-  const parents = to.map((_, length) => valueAt(rest, to.slice(0, length)));
+  const value = plainAt(whole, from);
+  const rest = replacedAt(whole, from, undefined);
+  const parents = to.map((_, length) => plainAt(rest, to.slice(0, length)));
   const canHold = (parent: unknown, depth: number) =>
     parent === undefined || isMapping(parent) || (Array.isArray(parent) && Number(to[depth]) < parent.length);
   if (!parents.every(canHold)) return [];
-  const there = valueAt(rest, to);
-  if (there === undefined) return [withValue(rest, to, value)];
+  const there = plainAt(rest, to);
+  if (there === undefined) return [replacedAt(rest, to, value)];
   const canMerge = isMapping(there) && isMapping(value) && !Object.keys(value).some((key) => Object.hasOwn(there, key));
-  return canMerge ? [withValue(rest, to, { ...there, ...value })] : [];
+  return canMerge ? [replacedAt(rest, to, { ...there, ...value })] : [];
 }

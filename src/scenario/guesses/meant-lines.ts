@@ -5,7 +5,7 @@ import { resolve } from "../resolve.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { type Declared, scenarioSchema } from "../schema.ts";
 import { type FieldPath, placeOf, plainValue, type Written, type WrittenMapping, writtenAt } from "../written.ts";
-import { valueAt, withValue } from "./edit.ts";
+import { plainAt, replacedAt } from "./edit.ts";
 import { rewritesOfKey, rewritesOfValue } from "./rewrites.ts";
 
 const maxAttempts = 200;
@@ -31,7 +31,7 @@ export function meantLines(tree: WrittenMapping, read: (path: string) => string)
     }
   });
   if (meant === undefined || differsByTypos(written, meant)) return [];
-  const changed = Object.entries(Object(meant)).filter(([key, value]) => !isSame(value, valueAt(written, [key])));
+  const changed = Object.entries(Object(meant)).filter(([key, value]) => !isSame(value, plainAt(written, [key])));
   const lines = yamlLines(withoutInherited(Object.fromEntries(changed), tree, tree.place.file));
   return changed.length === 0 || lines.length > maxLines ? [] : lines;
 }
@@ -51,7 +51,7 @@ function repaired(written: unknown, isValid: (declared: Declared, value: unknown
     const wrong = error.issues
       .filter(({ code }) => code !== "unrecognized_keys")
       .map(({ path }) => path as FieldPath)
-      .find((path) => valueAt(value, path) !== undefined);
+      .find((path) => plainAt(value, path) !== undefined);
     for (const next of [
       ...(wrong ? rewritesOfValue(value, wrong) : []),
       ...(unknown ? rewritesOfKey(value, unknown) : []),
@@ -66,9 +66,9 @@ function repaired(written: unknown, isValid: (declared: Declared, value: unknown
 
 /** Resolving a sweep does not check its levels. */
 function hasValidLevels(whole: unknown): boolean {
-  const { together, metrics, ...axes } = Object(valueAt(whole, ["sweep"]));
+  const { together, metrics, ...axes } = Object(plainAt(whole, ["sweep"]));
   const fits = (field: string, level: unknown) =>
-    scenarioSchema.safeParse(withValue(whole, field.split("."), level), uncompiled).success;
+    scenarioSchema.safeParse(replacedAt(whole, field.split("."), level), uncompiled).success;
   return Object.entries(axes).every(
     ([field, levels]) => !Array.isArray(levels) || levels.every((level) => fits(field, level)),
   );
@@ -90,7 +90,7 @@ function differsByTypos(written: unknown, meant: unknown): boolean {
   if (typeof written !== "object" || typeof meant !== "object") return written === meant;
   return Object.entries(written ?? {}).every(([key, value]) => {
     const name = nearestName(key, Object.keys(meant ?? {}));
-    return name !== undefined && differsByTypos(value, valueAt(meant, [name]));
+    return name !== undefined && differsByTypos(value, plainAt(meant, [name]));
   });
 }
 

@@ -6,7 +6,7 @@ import { type Outline, outlinesAt, sectionsWith } from "../outline.ts";
 import { tablesIn } from "../sites/latencies/nested.ts";
 import { plainName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
-import { moved, valueAt, withValue } from "./edit.ts";
+import { moved, plainAt, replacedAt } from "./edit.ts";
 
 /** For a key that its mapping does not have. */
 export function* rewritesOfKey(whole: unknown, path: FieldPath): Generator<unknown> {
@@ -25,22 +25,22 @@ export function* rewritesOfKey(whole: unknown, path: FieldPath): Generator<unkno
 
 /** For a value that its field does not take. */
 export function* rewritesOfValue(whole: unknown, path: FieldPath): Generator<unknown> {
-  const value = valueAt(whole, path);
+  const value = plainAt(whole, path);
   const forms = formsAt(path);
   yield* asLatencyTable(whole, path);
-  for (const item of withKindAsKey(value, fieldsAt(path))) yield withValue(whole, path, item);
-  if (Array.isArray(value) && value.length === 1) yield withValue(whole, path, value[0]);
+  for (const item of withKindAsKey(value, fieldsAt(path))) yield replacedAt(whole, path, item);
+  if (Array.isArray(value) && value.length === 1) yield replacedAt(whole, path, value[0]);
   // A level too few.
   const key = mainKeys.find((name) => fieldsAt(path).includes(name));
-  if (!isMapping(value) && key !== undefined) yield withValue(whole, path, { [key]: value });
-  if (path[0] === "expect" && typeof value === "string") yield withValue(whole, path, limitOf(value));
+  if (!isMapping(value) && key !== undefined) yield replacedAt(whole, path, { [key]: value });
+  if (path[0] === "expect" && typeof value === "string") yield replacedAt(whole, path, limitOf(value));
   if (path[0] === "sweep" && path.length === 2) yield* unnested(whole, path);
-  if (!Array.isArray(value) && forms.some(({ type }) => type === "list")) yield withValue(whole, path, [value]);
+  if (!Array.isArray(value) && forms.some(({ type }) => type === "list")) yield replacedAt(whole, path, [value]);
   if (!Array.isArray(value)) return;
   for (const name of ["names", "groups"].filter((each) => fieldsAt(path).includes(each)))
-    yield withValue(whole, path, { [name]: value });
+    yield replacedAt(whole, path, { [name]: value });
   if (value.length > 1 && forms.every(({ type }) => type === "value"))
-    for (const swept of moved(whole, path, ["sweep", path.join(".")])) yield withValue(swept, path, value[0]);
+    for (const swept of moved(whole, path, ["sweep", path.join(".")])) yield replacedAt(swept, path, value[0]);
 }
 
 /** What a bare value in place of a mapping stands for. */
@@ -48,11 +48,11 @@ const mainKeys = ["preset", "nodes", "latency", "when"];
 
 /** A level too many, or a name with dots that was written as nested mappings. */
 function unnested(whole: unknown, path: FieldPath): unknown[] {
-  const value = valueAt(whole, path);
+  const value = plainAt(whole, path);
   if (!isMapping(value)) return [];
   const dotted = Object.fromEntries(Object.entries(value).map(([key, inner]) => [`${path.at(-1)}.${key}`, inner]));
   const forms = path[0] === "sweep" || path[0] === "expect" ? [dotted, value] : [value];
-  return forms.flatMap((form) => moved(withValue(whole, path, form), path, path.slice(0, -1)));
+  return forms.flatMap((form) => moved(replacedAt(whole, path, form), path, path.slice(0, -1)));
 }
 
 /** `< 5 s` or `>= 99 %`. Without a sign, only a share is likely to be a minimum. */
@@ -82,16 +82,16 @@ function asLatencyTable(whole: unknown, path: FieldPath): unknown[] {
   const key = String(path.at(-1));
   const isOfSites = ["", "network", "network,sites"].includes(path.slice(0, -1).join());
   if (!isOfSites || !/^(?:latenc|delay|rtt|ping|matrix|table|pairs)/i.test(key)) return [];
-  const rest = withValue(whole, path, undefined);
-  const sites = valueAt(rest, ["network", "sites"]);
+  const rest = replacedAt(whole, path, undefined);
+  const sites = plainAt(rest, ["network", "sites"]);
   const { names = [], ...others } = Array.isArray(sites) ? { names: sites } : Object(sites);
   const listed = [names].flat().filter((name) => typeof name === "string");
-  const [found, another] = tablesIn(valueAt(whole, path), listed);
+  const [found, another] = tablesIn(plainAt(whole, path), listed);
   if (found === undefined || another !== undefined || !listed.every((name) => found.cells.flat().includes(name)))
     return [];
   const table = found.cells.map((row) => `${row.join(", ")}\n`).join("");
   const values = /^(?:latenc|delay)/i.test(key) ? "one-way" : "round-trip";
-  return [withValue(rest, ["network", "sites"], { values, ...others, table })];
+  return [replacedAt(rest, ["network", "sites"], { values, ...others, table })];
 }
 
 /** `{ type: crash, node: 3 }` is `{ crash: 3 }`, and `{ type: slow, node: 3, factor: x2 }` is `{ slow: { … } }`. */

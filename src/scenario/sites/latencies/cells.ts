@@ -148,7 +148,7 @@ export class LatencyCells {
   withZeros(written: WrittenLatencies): WrittenLatencies {
     const { names } = written;
     const { within } = this.options;
-    const pairs = colocatedPairs(written, this.#zeros);
+    const pairs = colocatedPairs(names, written.latency, this.#zeros);
     const latency = [...written.latency];
     for (const [a, b] of pairs) latency[a * names.length + b] = latency[b * names.length + a] = within;
     const sites = [...new Set(pairs.flat())].map((site) => show(names[site]));

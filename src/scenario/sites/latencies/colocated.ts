@@ -1,5 +1,4 @@
 import { type Duration, millisecond } from "../../../kernel/time.ts";
-import type { WrittenLatencies } from "./cells.ts";
 
 export type SitePair = readonly [from: number, to: number];
 
@@ -7,7 +6,11 @@ export type SitePair = readonly [from: number, to: number];
  * The pairs whose 0 means "in one place". Measured matrices also write 0 for a lost probe, so a table's zeros count only
  * if the sites of each such pair are equally far from all others.
  */
-export function colocatedPairs({ names, latency }: WrittenLatencies, zeros: readonly SitePair[]): SitePair[] {
+export function colocatedPairs(
+  names: readonly string[],
+  latency: readonly (Duration | undefined)[],
+  zeros: readonly SitePair[],
+): SitePair[] {
   const size = names.length;
   const measured = (a: number, b: number) => latency[a * size + b] ?? latency[b * size + a];
   const pairs = zeros.filter(([a, b]) => measured(a, b) === undefined);
