@@ -11,8 +11,9 @@ function read(data: unknown, options = {}) {
   return { names, trips: latency.flatMap((value, at) => (at % size > Math.floor(at / size) ? value / 5e5 : [])) };
 }
 
-test.each(["-1", "−1", "-1.0", "NaN", "-"])("%s on the diagonal makes no names of the first row", (mark) =>
-  expect(read("D\t30\t50\n30\tD\t12\n50\t12\tD".replaceAll("D", mark)).trips).toEqual([30, 50, 12]),
+test.each(["-1", "−1", "-1.0", "-1.000e+00", "NaN", "-"])(
+  "%s on the diagonal makes no names of the first row",
+  (mark) => expect(read("D\t30\t50\n30\tD\t12\n50\t12\tD".replaceAll("D", mark)).trips).toEqual([30, 50, 12]),
 );
 
 test.each([
@@ -59,6 +60,7 @@ describe("JSON", () => {
         averages: names.map((regionTo, to) => ({ regionTo, average: matrix[from][to] })),
       })),
       records,
+      "a comment": `// in May\n${JSON.stringify(records)}`,
       triples: pairs,
       "nodes and links": { nodes: names.map((id) => ({ id })), links: records },
       columns: { src: ["us", "us", "eu"], dst: ["eu", "ap", "ap"], ms: [80, 150, 220] },
@@ -108,6 +110,8 @@ describe("coordinates", () => {
     ["lat,lon,name\n0,0,a\n0,-90,b\n-45,0,c"],
     ["Our sites\nid;City;Longitude (°);Latitude (°)\n1;a;0,000;0\n2;b;−90,000;0\n3;c;0;-45,0"],
     ["site\tlat\tlong\na\t0 N\t0 E\nb\t0° N\t90° W\nc\t45S\t0"],
+    ["sep=;\nname;lat;lon\n;deg;deg\na;0;0\nb;0;-90\nc;-45;0"],
+    ["a 0.0 0.0\nb 0.0 -90.0\nc -45.0 0.0"],
     [{ servers: places }],
     [Object.fromEntries(places.map(({ name, ...location }) => [name, { location }]))],
     [

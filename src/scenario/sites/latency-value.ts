@@ -17,7 +17,7 @@ export function readLatency(text: string, unit: Duration): Duration | null | und
 
 /** Probes write -1 where no answer came. */
 const noValue =
-  /^(?:|[-‐–—]+|[.*x?/\\]|-1(?:\.0*)?(?: ?[a-z]s)?|#?n[/.]?a\.?|nan|none|null|nil|\\N|inf(?:inity)?|∞|timeout)$/i;
+  /^(?:|[-‐–—]+|[.*x?/\\]|-1(?:\.0*)?(?:e[+-]?0+)?(?: ?[a-z]s)?|#?n[/.]?a\.?|nan|none|null|nil|\\N|inf(?:inity)?|∞|timeout)$/i;
 
 /** A day. */
 export const maxLatency: Duration = 86_400 * second;

@@ -8,12 +8,17 @@ import { type NestedTable, tablesIn } from "./nested.ts";
 import { namesCoordinates } from "./places.ts";
 
 export function isJson(text: string): boolean {
-  return /^\s*(?:\{|\[\s*[[{"\d])/.test(text);
+  return /^\s*(?:\{|\[\s*[[{"\d])/.test(withoutComments(text));
+}
+
+/** Empties the lines of comments and code fences, so that the others keep their numbers. */
+function withoutComments(text: string): string {
+  return text.replace(/^\uFEFF/, "").replace(/^[ \t]*(?:\/\/|#|```).*/gm, "");
 }
 
 /** The table in a JSON file, and the keys that lead to it. `column` chooses among several. Throws `ScenarioError`. */
 export function readJsonGrid({ file, text }: NamedFile, column: string | undefined): Grid & Pick<NestedTable, "path"> {
-  const json = parsed(file, text.replace(/^\uFEFF/, ""));
+  const json = parsed(file, withoutComments(text));
   const { path, cells } = chosen(file, tablesIn(json), column);
   const rowOf = (texts: readonly string[]): TableRow => ({
     file,

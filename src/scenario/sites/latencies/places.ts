@@ -7,12 +7,22 @@ import { readAll } from "../../scenario-error.ts";
 import { isFooter, repeats } from "../../table/extra-rows.ts";
 import { headingWords } from "../../table/headings.ts";
 import { plainNumber } from "../../table/numbers.ts";
-import { cellText, failAt, readRows, sampleSize, separatorOf, type TableRow } from "../../table/rows.ts";
+import {
+  cellText,
+  failAt,
+  isComment,
+  isDecoration,
+  readRows,
+  sampleSize,
+  separatorOf,
+  type TableRow,
+} from "../../table/rows.ts";
+import { cellsOf } from "../../table/split-line.ts";
 import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
 import { formatLatencies, propagationDelay } from "../latency-value.ts";
 import type { Sites } from "../settings.ts";
-import { type LatencyTableOptions, siteNameOf } from "./cells.ts";
+import { isValueCell, type LatencyTableOptions, siteNameOf } from "./cells.ts";
 import { namesEnds } from "./grid.ts";
 import type { Rows } from "./layout.ts";
 
@@ -46,20 +56,34 @@ export function namesCoordinates(headings: readonly string[]): boolean {
 
 /** The rows of a list of places, from its header on; null for another table. */
 export function placeRows(source: NamedFile): Rows | null {
-  let isFound = false;
   const separator = separatorOf(source.text, (rows) => {
-    const header = rows.find(namesCoordinates);
-    const fitting = rows.filter(({ length }) => length === header?.length).length;
-    isFound ||= fitting > 1;
-    return fitting;
+    const header = rows.find(namesCoordinates) ?? impliedHeader(rows);
+    return rows.filter(({ length }) => length === header?.length).length;
   });
-  const rows = isFound ? [...readRows(source, separator)] : [];
-  const start = rows.slice(0, sampleSize).findIndex(({ fields }) => namesCoordinates(fields.map(({ text }) => text)));
+  const lines = source.text
+    .slice(0, 65_536)
+    .split(/[\r\n]+/)
+    .filter((line) => !isComment(line) && !isDecoration(line));
+  const top = lines.slice(0, sampleSize).map((line) => cellsOf(line, separator));
+  const implied = impliedHeader(top)?.map((text) => ({ text, column: 1 }));
+  if (implied !== undefined) return [{ file: source.file, line: 1, fields: implied }, ...readRows(source, separator)];
+  const isHeader = (cells: string[], index: number) =>
+    namesCoordinates(cells) && cells.length === top[index + 1]?.length;
+  const rows = top.some(isHeader) ? [...readRows(source, separator)] : [];
+  const start = rows.findIndex(({ fields }) => namesCoordinates(fields.map(({ text }) => text)));
   const header = rows[start];
   if (header === undefined) return null;
-  const body = rows.slice(start + 1).filter((row) => !repeats(header, row) && !isFooter(row));
+  const isUnits = ({ fields }: TableRow) => fields.every(({ text }) => /^\W*(?:deg(?:rees)?)?\W*$/.test(text));
+  const body = rows.slice(start + 1).filter((row) => !repeats(header, row) && !isFooter(row) && !isUnits(row));
   // In a matrix, "LAT" and "LON" are sites.
   return namesCoordinates(body.map((row) => cellText(row, 0))) ? null : [header, ...body];
+}
+
+/** Three or more rows of a name and two fractions are neither a matrix nor a list of pairs. */
+function impliedHeader(rows: readonly string[][]): string[] | undefined {
+  const isPlace = ([name = "", ...numbers]: string[]) =>
+    !isValueCell(name) && numbers.length === 2 && numbers.every((cell) => /^-?\d+\.\d+$/.test(cell));
+  return rows.length > 2 && rows.every(isPlace) ? ["name", "lat", "lon"] : undefined;
 }
 
 /** Sites whose latencies follow from the great circles between them. Throws `ScenarioError`. */
