@@ -5,6 +5,7 @@ import { withBlock } from "../scripts/docs/blocks.mjs";
 import { follow } from "../scripts/docs/transcripts.mjs";
 import { steps } from "../src/gossip/releases/versions.ts";
 import { folderWith, gossipsim, repository } from "./cli/support.ts";
+import { isRelease } from "./tier.ts";
 
 const read = (page: string) => readFileSync(join(repository, page), "utf8");
 const readme = read("README.md");
@@ -23,6 +24,14 @@ test("its scenario meets its expectation, and shows what the text describes", as
   const { code, out } = await gossipsim(folder, ["run", "two-regions.yaml"]);
   expect(code).toBe(0);
   expect(out.replace(/\s+/g, " ")).toMatch(/after the deadline.* cut off .*traffic stayed higher.*✓ dissemination/);
+});
+
+test.runIf(isRelease)("its scenario passes with each of twenty seeds, with and without its fault", async () => {
+  const folder = folderWith({ "s.yaml": /^```yaml\n([\s\S]*?)^```$/m.exec(readme)![1]! });
+  for (const more of [[], ["--set", "faults="]])
+    expect(
+      (await gossipsim(folder, ["run", "s.yaml", "--seeds", "20", "--no-html", "--no-charts", ...more])).code,
+    ).toBe(0);
 });
 
 test("the figures on fidelity are those of docs/fidelity.md", () => {
