@@ -2,7 +2,7 @@ import { lives } from "../gossip/extension/life.ts";
 import type { Gossip } from "../gossip/gossip.ts";
 import type { Dialect } from "../gossip/info.ts";
 import { clusterIdKey } from "../gossip/keys.ts";
-import type { Release } from "../gossip/releases/versions.ts";
+import { backgrounds, type Release } from "../gossip/releases/versions.ts";
 import { KeyTable } from "../gossip/store/key-table.ts";
 import { Records } from "../gossip/store/records/records.ts";
 import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../gossip/wire/descriptors.ts";
@@ -10,7 +10,7 @@ import { Codec } from "../gossip/wire/wire.ts";
 import { assertDefined, notNull } from "../kernel/assert.ts";
 import type { Random } from "../kernel/random.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
-import { second, type Time } from "../kernel/time.ts";
+import { type Duration, second, type Time } from "../kernel/time.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import type { NetworkOptions } from "../network/network.ts";
 import { isRetained } from "../node/app/store/retention.ts";
@@ -24,6 +24,7 @@ import {
   isLibraryCluster,
   libraryNodesOf,
 } from "../scenario/cockroach/library-nodes.ts";
+import { isCut } from "../scenario/cockroach/range-layout.ts";
 import type { BackgroundSettings } from "../scenario/cockroach/settings.ts";
 import { baseRelease, cockroachSettings, type NodeRelease, type PolicyName } from "../scenario/cockroach/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -32,6 +33,7 @@ import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import { addressOf } from "../simulation/address.ts";
 import type { SystemRun } from "../simulation/code.ts";
+import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Machine } from "../simulation/machine.ts";
 import type { SystemHost } from "../simulation/system.ts";
 import type { Publication, Workload } from "../simulation/workload/publishers.ts";
@@ -39,9 +41,11 @@ import { snappyLengths } from "./compression.ts";
 import { JoinRound } from "./join-round.ts";
 import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
 import { type PolicyCode, policyChooser } from "./policies.ts";
+import type { FirstRange, RangeNodes } from "./range/first-range.ts";
+import { firstRanges } from "./range/ranges.ts";
 import { AddressStorage, type BootstrapRecord } from "./storage.ts";
 import { type AppCode, Applications, type AppWorld, noAppCode } from "./workload/applications.ts";
-import { AutoSentinel } from "./workload/auto-sentinel.ts";
+import { startAutoSentinel } from "./workload/auto-sentinel.ts";
 import { Background } from "./workload/background.ts";
 
 export interface InspectedNode {
@@ -49,6 +53,8 @@ export interface InspectedNode {
   readonly gossip: Gossip;
   /** Its current release. */
   readonly release: NodeRelease;
+  /** The nodes that hold range 1 of its cluster. */
+  readonly rangeReplicas: readonly number[];
 }
 
 /** Nodes and a transport from outside the simulation, for a run on real sockets. */
@@ -69,7 +75,7 @@ export interface CockroachPlugins {
  * What the nodes of a run share outside gossip: they get ids from their cluster, describe themselves, and have a
  * release and a disk.
  */
-export class CockroachCluster implements AppWorld {
+export class CockroachCluster implements AppWorld, RangeNodes {
   readonly scheduler: Scheduler;
   readonly random: Random;
   readonly #run: SystemRun;
@@ -88,7 +94,8 @@ export class CockroachCluster implements AppWorld {
   readonly #bootstrapRecords = new Map<number, BootstrapRecord>();
   /** Nobody else publishes the key by which a joining node sees that it has found a cluster. */
   readonly #publishesClusterId: boolean;
-  readonly #sentinel: AutoSentinel | null;
+  /** By cluster. */
+  readonly #ranges: ReadonlyMap<number, FirstRange>;
   /** By node id - 1: the release and options of its next process. */
   readonly #software: NodeRelease[];
   /** By node id - 1; null where nothing outlives a process. */
@@ -145,7 +152,7 @@ export class CockroachCluster implements AppWorld {
     this.#policyOf = policyChooser(scenario, policy);
     this.#founders = this.#foundersOf(cluster);
     this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
-    this.#sentinel = cluster.autoSentinel ? new AutoSentinel(this) : null;
+    this.#ranges = firstRanges(scenario, this.#founders, this);
     this.#idByAddress = new Map(cluster.nodes.map((_, index) => [addressOf(index + 1), index + 1]));
   }
 
@@ -157,7 +164,7 @@ export class CockroachCluster implements AppWorld {
   }
 
   workload(item: OwnWorkloadItem, random: Random): Workload {
-    if ("use" in item) return new Background(item, random, this);
+    if ("use" in item) return new Background(random, this);
     const { scenario } = this.#run;
     this.#applications = new Applications(
       assertDefined(libraryNodesOf(scenario)),
@@ -173,12 +180,20 @@ export class CockroachCluster implements AppWorld {
     this.#software[id - 1] = upgraded(this.#softwareOf(id), to, policy);
   }
 
+  faultChanged(effect: FaultEffect, isActive: boolean): void {
+    for (const range of this.#ranges.values()) {
+      if (isCut(effect)) range.cutChanged(isActive);
+      range.update();
+    }
+  }
+
   #softwareOf(id: number): NodeRelease {
     return assertDefined(this.#software[id - 1]);
   }
 
   inspect(id: number): InspectedNode {
-    return { id, gossip: notNull(this.node(id)).gossip, release: this.#softwareOf(id) };
+    const rangeReplicas = this.#ranges.get(this.clusterOf(id))?.replicas ?? [];
+    return { id, gossip: notNull(this.node(id)).gossip, release: this.#softwareOf(id), rangeReplicas };
   }
 
   boot(host: SystemHost): CockroachNode {
@@ -291,15 +306,22 @@ export class CockroachCluster implements AppWorld {
   }
 
   reaches(from: number, to: number): boolean {
-    const [a, b] = [this.machine(from), this.machine(to)];
-    const bothRun = a.silentSince === null && b.silentSince === null;
-    return (
-      bothRun && this.#run.network.passes(a.endpoint, b.endpoint) && this.#run.network.passes(b.endpoint, a.endpoint)
-    );
+    const { rules } = this.#run.network;
+    const bothRun = this.silentSince(from) === null && this.silentSince(to) === null;
+    return bothRun && rules.delivers(from, to) && rules.delivers(to, from);
   }
 
   silentSince(node: number): Time | null {
     return this.machine(node).silentSince;
+  }
+
+  firstRange(node: number): FirstRange {
+    return assertDefined(this.#ranges.get(this.clusterOf(node)));
+  }
+
+  leaseDuration(node: number): Duration {
+    const { background, protocol } = this.#softwareOf(node);
+    return (background ?? backgrounds[baseRelease(protocol.preset)]).leaseDuration;
   }
 
   // Joining
@@ -311,7 +333,8 @@ export class CockroachCluster implements AppWorld {
     if (this.#publishesClusterId && this.#founders.get(place.cluster) === id) {
       machine.publish([{ key: clusterIdKey, data: clusterIdValue(place.cluster), ttl: 0 }]);
     }
-    this.#sentinel?.nodeStarted(id, baseRelease(this.#softwareOf(id).protocol.preset));
+    if (this.#run.scenario.cluster.autoSentinel)
+      startAutoSentinel(this, id, baseRelease(this.#softwareOf(id).protocol.preset));
   }
 
   #joinAddresses({ id }: Machine): string[] {
@@ -331,17 +354,20 @@ export class CockroachCluster implements AppWorld {
     return new Map([...members].map(([cluster, ids]) => [cluster, founder(ids)]));
   }
 
-  /**
-   * A node that has found a cluster asks for an id, which is a write to the first range: that range is with the first
-   * member that runs. Asks again while it cannot be reached.
-   */
+  /** An id is a write to a system range. Where no majority is modelled, the first member that runs takes it. */
+  #idAllocator(cluster: number): Machine | undefined {
+    const range = this.#ranges.get(cluster);
+    if (!range?.followsMajority)
+      return this.#run.machines.find(({ place, silentSince }) => place.cluster === cluster && silentSince === null);
+    const writer = range.writer();
+    return writer === undefined ? undefined : this.machine(writer);
+  }
+
+  /** A node that has found a cluster asks for an id, and asks again while nobody in its reach can give one. */
   #requestId(machine: Machine, node: CockroachNode): void {
     if (this.node(machine.id) !== node) return;
     const { scheduler, network } = this.#run;
-    const holder = this.#run.machines.find(
-      (other) => other.place.cluster === machine.place.cluster && other.silentSince === null,
-    );
-    const [here, there] = [machine.endpoint, holder?.endpoint];
+    const [here, there] = [machine.endpoint, this.#idAllocator(machine.place.cluster)?.endpoint];
     if (there === undefined || !network.passes(here, there) || !network.passes(there, here)) {
       scheduler.schedule(second, () => this.#requestId(machine, node), machine.id);
       return;

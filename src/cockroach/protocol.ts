@@ -34,6 +34,7 @@ function protocolOf(cluster: CockroachCluster): SystemProtocol {
     workload: (item, random) => cluster.workload(item, random),
     impliedWorkload: cluster.impliedWorkload,
     upgrade: (node, to, policy) => cluster.upgrade(node, to, policy),
+    faultChanged: (effect, isActive) => cluster.faultChanged(effect, isActive),
     inspect: (node) => cluster.inspect(node),
     finish: dropFreeJobs,
   };

@@ -15,6 +15,6 @@ export function simulateWriting(job: SimulationJob, onProgress: OnProgress): Res
 }
 
 /** Collects what nodes know, if the job asks for it. */
-export function statusesOf({ scenario, statusInterval }: SimulationJob): StatusArchive | null {
-  return statusInterval === undefined ? null : new StatusArchive(scenario, statusInterval);
+export function statusesOf({ statusInterval }: SimulationJob): StatusArchive | null {
+  return statusInterval === undefined ? null : new StatusArchive(statusInterval);
 }

@@ -1,3 +1,4 @@
+import type { FaultEffect } from "./faults/fault-effect.ts";
 // What a shipped protocol may use and declare beyond the public interface. Every node gets the same host; users'
 // modules only see less of it.
 
@@ -64,6 +65,8 @@ export interface SystemProtocol
   readonly impliedWorkload?: readonly OwnWorkloadItem[];
   /** Gives a machine another release, for its next process. */
   upgrade?(node: number, to: Release, policy?: PolicyName): void;
+  /** A fault has just begun or ended. */
+  faultChanged?(effect: FaultEffect, isActive: boolean): void;
   /** What an inspection sees of a running node. */
   inspect?(node: number): { readonly id: number };
   /** Calls a method of a running node for a test. Without it, nodes offer `publish`. */

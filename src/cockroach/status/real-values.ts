@@ -6,7 +6,7 @@ import { decodeNodeDescriptor, encodeNodeDescriptor, type ServerVersion } from "
 import { readableValue } from "../../gossip/wire/readable-values.ts";
 import type { NodeRelease } from "../../scenario/cockroach/settings.ts";
 import { baseRelease } from "../../scenario/cockroach/settings.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import type { InspectedNode } from "../cluster.ts";
 
 /** These values are already valid, or are never read. */
 const settled = new Set([clusterIdKey, sentinelKey, systemConfigKey]);
@@ -17,40 +17,27 @@ const settled = new Set([clusterIdKey, sentinelKey, systemConfigKey]);
  * same, except for liveness records of nodes above 127, whose ids take one more byte.
  */
 export class RealValues {
-  readonly #scenario: Scenario;
-  readonly #releases = new Map<number, NodeRelease>();
+  readonly #nodes = new Map<number, Pick<InspectedNode, "release" | "rangeReplicas">>();
 
-  constructor(scenario: Scenario) {
-    this.#scenario = scenario;
-  }
-
-  /** What the node runs from now on. */
-  setRelease(node: number, release: NodeRelease): void {
-    this.#releases.set(node, release);
+  /** Notes what the node runs from now on, and where its cluster's range 1 is. */
+  note({ id, release, rangeReplicas }: InspectedNode): void {
+    this.#nodes.set(id, { release, rangeReplicas });
   }
 
   /** The value with its header. */
   of({ key, value, nodeId }: Info): Uint8Array {
-    const release = this.#releases.get(nodeId);
+    const { release, rangeReplicas = [] } = this.#nodes.get(nodeId) ?? {};
     if (value.bytes.length <= headerLength || release === undefined || settled.has(key)) return value.bytes;
     const data = valueData(value.bytes);
     if (nodeIdOfKey(key) !== null) return encodeValue(key, withVersion(data, release));
     if (release.background === null) return value.bytes;
     const real = readableValue(key, data, {
       clusterId: data,
-      rangeReplicas: this.#replicasOf(nodeId, data.length),
+      rangeReplicas,
       time: nanosecondsSince1970(value.time),
       leaseDuration: release.background.leaseDuration,
     });
     return real === data ? value.bytes : encodeValue(key, real);
-  }
-
-  /** The first nodes of the publisher's cluster hold range 1; its descriptor has 19 bytes, and 8 for each of them. */
-  #replicasOf(node: number, length: number): number[] {
-    const { nodes } = this.#scenario.cluster;
-    const cluster = nodes[node - 1]?.cluster;
-    const members = nodes.flatMap((place, index) => (place.cluster === cluster ? [index + 1] : []));
-    return members.slice(0, Math.max(0, Math.round((length - 19) / 8)));
   }
 }
 

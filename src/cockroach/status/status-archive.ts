@@ -2,7 +2,6 @@ import { strToU8, Zip, ZipDeflate } from "fflate";
 import { infoStatus } from "../../gossip/info-status.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, second, type Time } from "../../kernel/time.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
 import type { Inspection } from "../../simulation/inspection.ts";
 import type { InspectedNode } from "../cluster.ts";
 import { RealValues } from "./real-values.ts";
@@ -20,13 +19,12 @@ const fileTime = "2018-07-01T00:00:00";
  */
 export class StatusArchive implements Inspection<InspectedNode> {
   readonly interval: Duration;
-  readonly #values: RealValues;
+  readonly #values = new RealValues();
   readonly #chunks: Uint8Array[] = [];
   readonly #zip: Zip;
 
-  constructor(scenario: Scenario, interval: Duration) {
+  constructor(interval: Duration) {
     this.interval = interval;
-    this.#values = new RealValues(scenario);
     this.#zip = new Zip((error, chunk) => {
       if (error !== null) throw error;
       this.#chunks.push(chunk);
@@ -34,7 +32,7 @@ export class StatusArchive implements Inspection<InspectedNode> {
   }
 
   visit(time: Time, nodes: readonly InspectedNode[]): void {
-    for (const { id, release } of nodes) this.#values.setRelease(id, release);
+    for (const node of nodes) this.#values.note(node);
     for (const { id, gossip } of nodes) {
       const file = new ZipDeflate(`${momentOf(time)}/nodes/${id}/gossip.json`, { level: 6 });
       file.mtime = fileTime;

@@ -2,12 +2,9 @@ import { clusterIdKey, sentinelKey, systemConfigKey } from "../../gossip/keys.ts
 import { exponential } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
 import { hour } from "../../kernel/time.ts";
-import type { BackgroundSettings } from "../../scenario/cockroach/settings.ts";
 import { filledValue } from "../../simulation/workload/filled-value.ts";
 import type { Publication, Workload } from "../../simulation/workload/publishers.ts";
-import { clusterIdOf, holdsLease, nodesByCluster } from "./first-range.ts";
-import type { CockroachPublishers } from "./publishers.ts";
-import { repeat } from "./publishers.ts";
+import { type CockroachPublishers, clusterIdOf, repeat } from "./publishers.ts";
 import { Stores } from "./stores.ts";
 
 /** Sizes of values in bytes. That of range 1's descriptor grows with its replicas. */
@@ -20,9 +17,7 @@ const sizes = {
 };
 
 /**
- * What the nodes of a release publish by themselves. The first nodes of each cluster hold range 1 and the range of the
- * liveness records; the first of them that has not been silent for the length of a lease holds both leases. Left out:
- * health alerts.
+ * What the nodes of a release publish by themselves. Left out: health alerts.
  *
  * Rules: B.12.
  */
@@ -30,33 +25,27 @@ export class Background implements Workload {
   readonly #random: Random;
   readonly #publishers: CockroachPublishers;
   /** By cluster. */
-  readonly #ranges = new Map<number, SystemRange>();
+  readonly #liveness = new Map<number, LivenessRange>();
   #counter = 0;
 
-  constructor({ rangeReplicas }: BackgroundSettings, random: Random, publishers: CockroachPublishers) {
+  constructor(random: Random, publishers: CockroachPublishers) {
     this.#random = random;
     this.#publishers = publishers;
-    for (const [cluster, nodes] of nodesByCluster(publishers)) {
-      const count = nodes.length < rangeReplicas ? Math.min(3, rangeReplicas) : rangeReplicas;
-      this.#ranges.set(cluster, { replicas: nodes.slice(0, count), leaseHolder: null, records: new Set() });
-    }
   }
 
   nodeStarted(node: number): void {
     const { systemConfig, distsqlVersion, leaseDuration, sentinelTtl } = this.#publishers.background(node);
-    const { replicas } = this.#rangesOf(node);
     const stream = this.#random.fork(`node ${node} life ${this.#publishers.life(node)}`);
     const draining = this.#info(`distsql-draining:${node}`, sizes.distsqlDraining);
     this.#publish(
       node,
       distsqlVersion ? [this.#info(`distsql-version:${node}`, sizes.distsqlVersion), draining] : [draining],
     );
-    if (node === replicas[0]) {
+    if (this.#publishers.isFounder(node)) {
       if (systemConfig !== null && systemConfig > 0) this.#publish(node, [this.#info(systemConfigKey, systemConfig)]);
       this.#publishLeftovers(node);
     }
-    if (replicas.includes(node))
-      repeat(this.#publishers, node, { first: 0, every: sentinelTtl / 2 }, () => this.#publishRange(node));
+    repeat(this.#publishers, node, { first: 0, every: sentinelTtl / 2 }, () => this.#publishRange(node));
     const heartbeat = leaseDuration / 2;
     const first = Math.floor(stream.uniform() * heartbeat);
     repeat(this.#publishers, node, { first, every: heartbeat }, () => this.#renewLiveness(node));
@@ -79,22 +68,24 @@ export class Background implements Workload {
    * Each replica of range 1 publishes the cluster id, its lease holder also the sentinel and the range's descriptor.
    */
   #publishRange(node: number): void {
+    const range = this.#publishers.firstRange(node);
+    if (!range.replicas.includes(node)) return;
     const { sentinelTtl } = this.#publishers.background(node);
     const data = clusterIdOf(this.#publishers, node);
     const clusterId = { key: clusterIdKey, data, ttl: 0 };
-    if (!this.#holdsLease(node)) {
+    if (!range.holdsLease(node)) {
       this.#publish(node, [clusterId]);
       return;
     }
-    const size = sizes.rangeDescriptor + sizes.replicaDescriptor * this.#rangesOf(node).replicas.length;
+    const size = sizes.rangeDescriptor + sizes.replicaDescriptor * range.replicas.length;
     this.#publish(node, [{ key: sentinelKey, data, ttl: sentinelTtl }, clusterId, this.#info("first-range", size)]);
   }
 
   /** A node renews its record at the holder of the records' lease, which publishes it. */
   #renewLiveness(node: number): void {
-    const range = this.#rangesOf(node);
-    const holder = range.replicas.find((replica) => this.#publishers.silentSince(replica) === null);
-    if (holder === undefined || !this.#holdsLease(holder) || !this.#publishers.reaches(node, holder)) return;
+    const holder = this.#publishers.firstRange(node).writer();
+    if (holder === undefined || !this.#publishers.reaches(node, holder)) return;
+    const range = this.#livenessOf(node);
     const isTakeover = range.leaseHolder !== null && range.leaseHolder !== holder;
     const { livenessTakeover, removedNodes } = this.#publishers.background(holder);
     // The records of removed nodes stay in the range, and its first holder finds none of them in gossip.
@@ -106,11 +97,6 @@ export class Background implements Workload {
       holder,
       renewed.map((id) => this.#info(`liveness:${id}`, sizes.liveness)),
     );
-  }
-
-  #holdsLease(node: number): boolean {
-    const { leaseDuration } = this.#publishers.background(node);
-    return holdsLease(this.#publishers, node, { replicas: this.#rangesOf(node).replicas, leaseDuration });
   }
 
   /** Each node makes its share of the cluster's new table statistics. */
@@ -153,17 +139,16 @@ export class Background implements Workload {
     this.#publishers.publish(node, publications);
   }
 
-  #rangesOf(node: number): SystemRange {
-    const range = this.#ranges.get(this.#publishers.clusterOf(node));
-    if (range === undefined) throw new RangeError(`node ${node} belongs to no cluster`);
+  #livenessOf(node: number): LivenessRange {
+    const cluster = this.#publishers.clusterOf(node);
+    const range = this.#liveness.get(cluster) ?? { leaseHolder: null, records: new Set() };
+    this.#liveness.set(cluster, range);
     return range;
   }
 }
 
-/** The system ranges of one cluster, which lie on the same nodes. */
-interface SystemRange {
-  /** In the order in which they take over the lease. */
-  readonly replicas: readonly number[];
+/** The liveness records of one cluster. They share the replicas and the lease of range 1. */
+interface LivenessRange {
   /** Who last published a liveness record. */
   leaseHolder: number | null;
   /** Nodes that have a liveness record. */

@@ -1,5 +1,6 @@
 import type { Duration } from "../../kernel/time.ts";
 import type { BackgroundSettings } from "../../scenario/cockroach/settings.ts";
+import { filledValue } from "../../simulation/workload/filled-value.ts";
 import type { Publication, Publishers } from "../../simulation/workload/publishers.ts";
 
 /** The nodes, as CockroachDB's background traffic needs them. */
@@ -20,10 +21,23 @@ export interface CockroachPublishers extends Publishers {
   life(node: number): number | null;
   /** Whether one node can currently reach the other. */
   reaches(from: number, to: number): boolean;
-  /** Since when the node has been down or paused; null while it runs. */
-  silentSince(node: number): number | null;
+  /** Range 1 of the node's cluster. */
+  firstRange(node: number): RangeView;
   /** A number that nodes of the same cluster share. */
   clusterOf(node: number): number;
+}
+
+export interface RangeView {
+  /** The nodes that hold the range now. */
+  readonly replicas: readonly number[];
+  holdsLease(node: number): boolean;
+  /** The leaseholder, if it can commit a write now. */
+  writer(): number | undefined;
+}
+
+/** The value of the sentinel and of `cluster-id`: a UUID. */
+export function clusterIdOf(publishers: CockroachPublishers, node: number): Uint8Array {
+  return filledValue(16, 1 + publishers.clusterOf(node));
 }
 
 /** Repeats for as long as this life of the node lasts. */

@@ -81,6 +81,8 @@ export class Rules {
   readonly #all: Rule[] = [];
   /** The rules that limit a rate, whether active or not. */
   readonly limiting: Rule[] = [];
+  /** The rules that lose every segment, whether active or not. */
+  readonly #losingAll: Rule[] = [];
   /** The active ones that drop everything: they are asked for each packet. */
   readonly #dropping = new Set<Rule>();
   readonly #scheduler: Scheduler;
@@ -94,6 +96,7 @@ export class Rules {
     const rule = new Rule(this.#scheduler, link, { ...pass, ...verdict }, this.#dropping);
     this.#all.push(rule);
     if (Number.isFinite(rule.verdict.rate)) this.limiting.push(rule);
+    if (rule.verdict.loss === 1) this.#losingAll.push(rule);
     return rule;
   }
 
@@ -108,6 +111,11 @@ export class Rules {
       if ((verdict.only ?? transport) === transport && link.includes(from, to)) return false;
     }
     return true;
+  }
+
+  /** Can TCP get anything from host to host, however often it has to retransmit? */
+  delivers(from: number, to: number): boolean {
+    return this.passes(from, to) && !this.#losingAll.some(({ isActive, link }) => isActive && link.includes(from, to));
   }
 
   /** May any rule ever change, rather than drop, what is sent from host to host? */

@@ -1,6 +1,7 @@
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import { fastRate } from "../../network/fabric/host-queue.ts";
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
+import { hasFirstRange, isCut, spansSites } from "../../scenario/cockroach/range-layout.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
@@ -205,6 +206,13 @@ const corrections: readonly Correction[] = [
       "library nodes follow `locality`, send at once on quiet links, dial less after a fault, and ping with fewer bytes",
     changes: "events",
     affects: (scenario) => libraryNodesOf(scenario) !== undefined,
+  },
+  {
+    since: "0.5.0",
+    reason: "the first range's replicas are spread over localities and sites, and its lease follows their majority",
+    changes: "events",
+    affects: (scenario) =>
+      hasFirstRange(scenario) && (spansSites(scenario.cluster.nodes) || scenario.faults.some(isCut)),
   },
 ];
 

@@ -2,6 +2,7 @@ import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Miss } from "../../measure/account.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
+import { hasFirstRange, isCut, spansSites } from "../../scenario/cockroach/range-layout.ts";
 import { formatShortfall } from "../delivery.ts";
 import { countOf } from "../format.ts";
 import { formatQueueOverload } from "./broadcast-queue.ts";
@@ -89,11 +90,8 @@ function unrestOf(run: Measurements, scenario: ReportedScenario): string {
   const saturated = overload(run, scenario);
   if (saturated !== null) return saturated;
   const expired = run.nodesAtEnd?.sentinelExpired ?? null;
-  const remedy = scenario.cluster.autoSentinel
-    ? `the run ended before another node took it over; ${longerRun(run, scenario)}`
-    : "too few of its publishers are left (`rangeReplicas` in `workload`)";
   if (expired !== null && scenario.cluster.overlay === undefined)
-    return `the sentinel expired at ${formatDuration(expired)}, so all nodes keep looking for peers; ${remedy}`;
+    return `the sentinel expired at ${formatDuration(expired)}, so all nodes keep looking for peers; ${whyNoSentinel(run, scenario)}`;
   if (hasChurnToEnd(run, scenario)) return "the churn went on until the end";
   if (lacksSentinel(run, scenario) && searchesForSentinel(run, scenario))
     return "no node publishes the sentinel, so all go on looking for peers; `cluster.autoSentinel: true` publishes it";
@@ -181,4 +179,13 @@ function faultDuring({ publishedAt, node, origin }: Miss, { faults, disseminatio
 
 function formatUpdate({ key, publishedAt }: Miss): string {
   return `the update of ${JSON.stringify(key)} at ${formatDuration(publishedAt)}`;
+}
+
+function whyNoSentinel(run: Measurements, scenario: ReportedScenario): string {
+  const { cluster, faults } = scenario;
+  if (hasFirstRange(scenario) && (spansSites(cluster.places) || faults.some(isCut)))
+    return "no node has since taken the first range's lease, which needs a majority of its replicas";
+  return cluster.autoSentinel
+    ? `the run ended before another node took it over; ${longerRun(run, scenario)}`
+    : "too few of its publishers are left (`rangeReplicas` in `workload`)";
 }

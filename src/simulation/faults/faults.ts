@@ -336,7 +336,8 @@ class Schedule {
   }
 
   #report(effect: FaultEffect, active: boolean): void {
-    const { trace, scheduler } = this.#world;
+    const { trace, scheduler, protocol } = this.#world;
+    protocol.faultChanged?.(effect, active);
     trace.fault(scheduler.now, effect, active, this.#index);
   }
 }

@@ -45,7 +45,7 @@ const scenarios = fc
 
 /** Imports what each node knew every 2 s. */
 async function statusesOf(scenario: Scenario): Promise<ObservedCluster> {
-  const archive = new StatusArchive(scenario, 2 * second);
+  const archive = new StatusArchive(2 * second);
   run(scenario, { seed: 1, probes: [], inspection: archive });
   const observer = new ClusterObserver({ isContinuous: false });
   for await (const part of readBundle("status.zip", { cwd: folderWith({ "status.zip": archive.finish() }) })) {

@@ -45,7 +45,7 @@ export function imitate(node: RealNode, { release, random }: { release: Release;
     scheduler: new ProcessTimetable(timers),
     random,
   });
-  const background = new Background(publishers.background(), random.fork("background"), publishers);
+  const background = new Background(random.fork("background"), publishers);
   background.nodeStarted(id);
   background.nodeConnected(id);
   node.beforeLeaving(() => void platform.gossip.addInfo(`distsql-draining:${id}`, draining(true), 0));

@@ -1,4 +1,4 @@
-import type { CockroachPublishers } from "../../../cockroach/workload/publishers.ts";
+import type { CockroachPublishers, RangeView } from "../../../cockroach/workload/publishers.ts";
 import type { Gossip } from "../../../gossip/gossip.ts";
 import { clusterIdKey, sentinelKey, systemConfigKey } from "../../../gossip/keys.ts";
 import type { GossipOptions } from "../../../gossip/releases/options.ts";
@@ -98,8 +98,8 @@ export class OwnPublishers implements CockroachPublishers {
     return true;
   }
 
-  silentSince(): null {
-    return null;
+  firstRange(node: number): RangeView {
+    return { replicas: [node], holdsLease: () => true, writer: () => node };
   }
 }
 
