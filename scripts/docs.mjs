@@ -15,6 +15,7 @@ import { policies } from "./docs/policies.mjs";
 import { reference } from "./docs/reference.mjs";
 import { releases } from "./docs/releases.mjs";
 import { samples } from "./docs/samples.mjs";
+import { servers } from "./docs/servers.mjs";
 import { transcripts } from "./docs/transcripts.mjs";
 
 /**
@@ -34,6 +35,7 @@ const parts = {
   pictures: { make: pictures },
   screenshot: { make: screenshot, dependsOnMachine: true },
   fidelity: { make: fidelity },
+  servers: { make: servers },
   memberlist: { make: memberlist },
   deployments: { make: deployments },
   linux: { make: linux },

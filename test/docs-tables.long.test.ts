@@ -4,9 +4,11 @@ import latencyRecordings from "../scenarios/reference-latency/recordings.json" w
 import { deploymentRow } from "../scripts/docs/deployments.mjs";
 import { errorTable } from "../scripts/docs/fidelity.mjs";
 import { memberlistRow } from "../scripts/docs/memberlist.mjs";
+import { serverRow } from "../scripts/docs/servers.mjs";
 import { recordings } from "../scripts/fidelity/deployments/programme.mjs";
 import { setUps } from "../scripts/fidelity/latency/cases.mjs";
 import { recordedSetUps } from "../scripts/fidelity/memberlist/compare.mjs";
+import { loggedClusters } from "../scripts/fidelity/servers.mjs";
 
 const lines = ["docs/fidelity.md", "scripts/fidelity/README.md"].flatMap((page) =>
   readFileSync(new URL(`../${page}`, import.meta.url), "utf8").split("\n"),
@@ -19,6 +21,7 @@ const rows = {
     const small = setUps.filter(({ nodes }) => nodes === 3);
     return (await errorTable(latencyRecordings, small)).split("\n")[2]!;
   },
+  servers: async () => lineOf(serverRow(loggedClusters[1]!)),
   memberlist: () => memberlistRow(recordedSetUps.find(({ nodes }) => nodes === 8)!).then(lineOf),
   deployments: () => deploymentRow(recordings.find(({ name }) => name === "loki-8")!).then(lineOf),
 };

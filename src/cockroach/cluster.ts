@@ -43,6 +43,7 @@ import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
 import { type PolicyCode, policyChooser } from "./policies.ts";
 import type { FirstRange, RangeNodes } from "./range/first-range.ts";
 import { firstRanges } from "./range/ranges.ts";
+import { Resumptions } from "./resumptions.ts";
 import { AddressStorage, type BootstrapRecord } from "./storage.ts";
 import { type AppCode, Applications, type AppWorld, noAppCode } from "./workload/applications.ts";
 import { startAutoSentinel } from "./workload/auto-sentinel.ts";
@@ -85,6 +86,7 @@ export class CockroachCluster implements AppWorld, RangeNodes {
   readonly #idByAddress: ReadonlyMap<string, number>;
   /** By node id - 1: whose addresses the node is given at its start. */
   readonly #joinLists: readonly (readonly number[])[];
+  readonly #resumptions: Resumptions;
   readonly #policyOf: ReturnType<typeof policyChooser>;
   /** By cluster: the node that makes it, or has made it. */
   readonly #founders: ReadonlyMap<number, number>;
@@ -149,6 +151,7 @@ export class CockroachCluster implements AppWorld, RangeNodes {
       ? (node, infos) => assertDefined(this.#applications).write(node, infos)
       : undefined;
     this.#joinLists = cluster.nodes.map((_, index) => (cluster.overlay === undefined ? run.joinList(index + 1) : []));
+    this.#resumptions = new Resumptions(scenario);
     this.#policyOf = policyChooser(scenario, policy);
     this.#founders = this.#foundersOf(cluster);
     this.#publishesClusterId = cluster.start.ids !== "at-start" && !fitsAny(clusterIdKey, workloadKeys(scenario));
@@ -203,6 +206,7 @@ export class CockroachCluster implements AppWorld, RangeNodes {
     machine.endpoint.reusesConnections = !this.#isLibrary;
     machine.endpoint.watchesProgress = this.#isLibrary;
     const round = new JoinRound(this.#joinAddresses(machine));
+    const resumption = machine.life === 0 ? this.#resumptions.of(id) : undefined;
     const node: CockroachNode = this.#createNode(host, {
       nodeId: isMember ? id : 0,
       address: addressOf(id),
@@ -216,7 +220,9 @@ export class CockroachCluster implements AppWorld, RangeNodes {
       codec: this.#codecs?.[software.protocol.dialect] ?? null,
       compressedLength: this.#compressedLength,
       storage: this.#disks[id - 1] ?? null,
+      resumption,
       onConnected: () => {
+        if (resumption !== undefined) return;
         if (machine.isMember) this.#announceConnected(machine);
         else this.#requestId(machine, node);
       },
@@ -225,6 +231,7 @@ export class CockroachCluster implements AppWorld, RangeNodes {
         if (next !== undefined) node.perform(() => node.gossip.connect(next));
       },
     });
+    if (resumption !== undefined) this.#resumptions.connect(node, software.protocol);
     return node;
   }
 
@@ -232,6 +239,8 @@ export class CockroachCluster implements AppWorld, RangeNodes {
     const [machine, node] = [this.machine(id), notNull(this.node(id))];
     node.join(this.#joinAddresses(machine));
     if (machine.isMember) this.#introduce(machine, node);
+    // It may hear from its cluster before it starts, which is too early for its workloads.
+    if (this.isResumed(id)) this.#announceConnected(machine);
     return node;
   }
 
@@ -298,6 +307,10 @@ export class CockroachCluster implements AppWorld, RangeNodes {
 
   isFounder(node: number): boolean {
     return this.#founders.get(this.clusterOf(node)) === node;
+  }
+
+  isResumed(node: number): boolean {
+    return this.node(node)?.options.resumption !== undefined;
   }
 
   life(node: number): number | null {

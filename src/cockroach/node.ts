@@ -16,6 +16,7 @@ import type { BootstrapStorage } from "../gossip/peers/bootstrap-addresses.ts";
 import { routineReasons } from "../gossip/peers/close-reason.ts";
 import type { PolicyFactory } from "../gossip/policy/policy.ts";
 import type { GossipOptions } from "../gossip/releases/options.ts";
+import type { Resumption } from "../gossip/settings.ts";
 import { later, type Stamp } from "../gossip/stamp.ts";
 import type { Records } from "../gossip/store/records/records.ts";
 import type { Codec } from "../gossip/wire/wire.ts";
@@ -48,6 +49,8 @@ export interface CockroachNodeOptions extends Pick<StreamHost, "codec" | "compre
   readonly write?: ((node: CockroachNode, publications: readonly Publication[]) => void) | undefined;
   /** What outlives the node's process; null: nothing does. */
   readonly storage: BootstrapStorage | null;
+  /** Only in the first life of a node with initial connections. */
+  readonly resumption?: Resumption | undefined;
   readonly onConnected: () => void;
   /** Called when the node, which has no id yet, has hung up on another one that has none either (L2). */
   readonly onOutsider?: (address: string) => void;
@@ -97,6 +100,7 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
       options: options.gossip,
       policy: options.policy,
       extension: options.extension,
+      resumption: options.resumption,
       environment: this,
       records: options.records,
       observer: this,

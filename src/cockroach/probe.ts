@@ -1,5 +1,6 @@
 import type { Info } from "../gossip/info.ts";
 import type { GossipOptions } from "../gossip/releases/options.ts";
+import type { Resumption } from "../gossip/settings.ts";
 import type { Stamp } from "../gossip/stamp.ts";
 import type { Request, Response } from "../gossip/wire/messages.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -19,6 +20,8 @@ export type CockroachProbe = Probe<{
 export interface TracedGossip extends OverlayNode {
   /** The options of the node's release, with the scenario's overrides. */
   readonly options: GossipOptions;
+  /** Set if it began with initial connections. */
+  readonly resumption?: Resumption | undefined;
   /** Null under the shipped policy and in a fixed overlay. */
   readonly policyName: string | null;
   /** How long its policy may hold an info back; 0 if it leaves that to the release. */

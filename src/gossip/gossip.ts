@@ -11,7 +11,7 @@ import type { Server } from "./peers/server.ts";
 import { withPolicyLabel } from "./policy/announcement.ts";
 import { longestWaitOf } from "./policy/policy.ts";
 import type { GossipOptions } from "./releases/options.ts";
-import type { GossipSettings } from "./settings.ts";
+import type { GossipSettings, Resumption } from "./settings.ts";
 import { later, never } from "./stamp.ts";
 import type { Connectivity, GossipStatus } from "./status.ts";
 import type { InfoCallback } from "./store/callback-queue.ts";
@@ -63,12 +63,13 @@ export class Gossip {
     node.store.registerSleeper(node.server);
   }
 
-  /** Starts to look for peers at these addresses. */
+  /** Starts to look for peers at these addresses; a resumed node does so only once it stalls. */
   start(addresses: readonly string[]): void {
     const { bootstrap, manageLoop } = this.#node;
     bootstrap.setResolvers(addresses);
     this.#node.checkStatus();
-    bootstrap.start();
+    if (this.resumption === undefined) bootstrap.start();
+    else bootstrap.awaitStall();
     manageLoop.start();
     this.#node.links?.start();
     this.#node.redial();
@@ -92,7 +93,7 @@ export class Gossip {
       found = true;
       bootstrap.turnToLast();
     }
-    if (found) bootstrap.signalStalled();
+    if (found && this.resumption === undefined) bootstrap.signalStalled();
   }
 
   /** Ends all connections and loops. */
@@ -217,6 +218,10 @@ export class Gossip {
 
   get nodeId(): number {
     return this.#node.nodeId;
+  }
+
+  get resumption(): Resumption | undefined {
+    return this.#node.resumption;
   }
 
   get options(): GossipOptions {

@@ -10,7 +10,16 @@ import type { Tier } from "./wire/descriptors.ts";
  *
  * Rules: D6, Q3 (what they need from outside).
  */
+/** The state of a node that carries on in a running cluster, rather than joining one. */
+export interface Resumption {
+  /** How many nodes it knows of before their descriptors arrive (N4). */
+  readonly knownNodes: number;
+  /** Until this elapsed time, waiting for its first sentinel is no stall. */
+  readonly graceEnd: number;
+}
+
 export interface GossipSettings {
+  readonly resumption?: Resumption | undefined;
   /** 0 while the cluster has not assigned one. */
   readonly nodeId: number;
   readonly address: string;

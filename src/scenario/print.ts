@@ -121,7 +121,7 @@ type LateDefaults = ReadonlyMap<string, { readonly value: unknown; readonly orig
 
 function lateStart(given: Siblings, overlay: Written | undefined): LateDefaults {
   const isFixed = overlay !== undefined && (overlay.kind !== "scalar" || overlay.value !== defaults.overlay);
-  const { ids, listen } = startDefaults(isFixed);
+  const { ids, listen } = startDefaults(isFixed || given("connections") !== undefined);
   const as = given("as");
   const isNew = as?.kind !== "scalar" || as.value === "new";
   return new Map([

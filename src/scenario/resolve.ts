@@ -97,7 +97,12 @@ export function resolve(
   const names = resolveNodeNames(nodes, known?.names ?? null, localities, problems);
   const join = problems.attempt(() => resolveJoin(declared.cluster.join, nodes, names, readFileAt, problems), nobody);
   const fixed = problems.attempt(() => resolveOverlay(declared.cluster.overlay, nodes, readFileAt, context), undefined);
-  const cluster = resolveCluster(declared.cluster, nodes, { join, overlay: fixed?.overlay, localities }, problems);
+  const cluster = resolveCluster(
+    declared.cluster,
+    nodes,
+    { join, overlay: fixed?.overlay, localities, names },
+    problems,
+  );
   const choice = chooseProtocol(declared, tree, { readFileAt, context });
   const { settings: protocol, timers, ownWorkload } = choice;
   const rules = rulesOf({ protocol });

@@ -5,6 +5,7 @@ import { formatCount } from "../../kernel/units.ts";
 import { maxNodes } from "../../scenario/cluster/node-fields.ts";
 import { show } from "../../scenario/written.ts";
 import type { ObservedCluster, ObservedConnection, ObservedInfo, ObservedNode, RoundTrip } from "./cluster.ts";
+import { type ConnectionReport, latestConnections, publishedReports } from "./connection-reports.ts";
 import { formatNodes, liveNodes, type NodeStates } from "./live-nodes.ts";
 import { isRedacted } from "./localities.ts";
 import { decodeLiveness, decodeRange, decodeStore, uuidOf } from "./stored-values.ts";
@@ -19,8 +20,7 @@ export interface Heard extends NodeStates {
   readonly buildTags: ReadonlyMap<number, string>;
   /** How many nodes there are at least. */
   readonly nodeCount: number;
-  /** By "client server". */
-  readonly connections: ReadonlyMap<string, ObservedConnection>;
+  readonly reports: readonly ConnectionReport[];
   readonly roundTrips: readonly RoundTrip[];
   readonly isContinuous: boolean;
   /** Gets a note about each value that cannot be decoded. */
@@ -40,7 +40,7 @@ export function assembledCluster(heard: Heard): ObservedCluster {
         return [];
       }
     });
-  const connections = allConnections(heard);
+  const connections = latestConnections([...heard.reports, ...publishedReports(infos)]);
   const stores = decoded(
     (key) => storeIdOfKey(key) !== null,
     ({ value }) => decodeStore(value),
@@ -96,21 +96,6 @@ function leaseOf({ value, originStamps }: ObservedInfo): Duration | null {
   const { expiration } = decodeLiveness(value);
   const stamp = originStamps.at(-1);
   return stamp === undefined ? null : tidied(Number(expiration - stamp));
-}
-
-/** Connections that were reported, and those that the nodes publish themselves. */
-function allConnections({ connections, infos }: Heard): ObservedConnection[] {
-  const found = new Map(connections);
-  for (const { key, value } of infos) {
-    const client = /^gossip-clients:(\d{1,9})$/.exec(key)?.[1];
-    if (client === undefined) continue;
-    for (const server of new TextDecoder().decode(value).split(",")) {
-      if (/^\d{1,9}$/.test(server)) {
-        found.set(`${client} ${server}`, { client: Number(client), server: Number(server) });
-      }
-    }
-  }
-  return [...found.values()].sort((a, b) => a.client - b.client || a.server - b.server);
 }
 
 interface Known extends Pick<Heard, "told" | "nodeCount" | "buildTags"> {

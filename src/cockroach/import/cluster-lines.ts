@@ -3,6 +3,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import type { ObservedCluster, ObservedNode } from "./cluster.ts";
 import type { Places } from "./places.ts";
 import { type Build, type ClusterSoftware, groupProtocol } from "./software.ts";
+import { startLines } from "./start-lines.ts";
 import { inline, scalar } from "./yaml-text.ts";
 
 /** The lines below `cluster:`. `idOf` has the ids in the scenario by those in the cluster. */
@@ -27,16 +28,14 @@ export function clusterLines(
     return `  - ${inline(fields)}`;
   });
   const isRenumbered = nodes.some(({ id }, index) => id !== index + 1);
-  // With groups, a larger `nodes` multiplies the join lists too.
+  // Groups keep `nodes` from dropping a node that has connections.
   const isPlain = groups.length === 1 && places.names.length === 1 && !isRenumbered && connections.length === 0;
   const shared = isShared ? written(groups[0]?.locality) : undefined;
   return [
     ...(isRenumbered ? ["# Groups are named after the ids in the cluster; here nodes are numbered without gaps."] : []),
     ...(isPlain ? [`nodes: ${nodes.length}`] : ["groups:", ...groupLines]),
     ...(shared === undefined ? [] : [`locality: ${shared}`]),
-    ...joinLines(cluster, idOf),
-    "# The nodes of a running cluster have their ids, and can be reached.",
-    "start: { ids: at-start, listen: early }",
+    ...startLines(cluster, idOf),
   ];
 }
 
@@ -66,54 +65,4 @@ function groupsOf(nodes: readonly ObservedNode[], { siteOf }: Places, builds: re
 function localityText(locality: readonly Tier[]): string {
   const word = (text: string) => text.slice(0, 200).replace(/[={},\s]/g, "-") || "-";
   return [...new Map(locality.map(({ key, value }) => [word(key), word(value)]))].map((tier) => tier.join("=")).join();
-}
-
-function joinLines({ connections }: ObservedCluster, idOf: ReadonlyMap<number, number>): string[] {
-  const servers = new Map<number, number[]>();
-  for (const { client, server } of connections) {
-    const [from, to] = [idOf.get(client), idOf.get(server)];
-    if (from !== undefined && to !== undefined) servers.set(from, [...(servers.get(from) ?? []), to]);
-  }
-  if (servers.size === 0) {
-    return idOf.size === 1
-      ? []
-      : [
-          `# assumed: nodes know ${idOf.size > 3 ? "the first three" : "each other"}; the source has no connections`,
-          `join: { first: ${Math.min(3, idOf.size)} }`,
-        ];
-  }
-  const stray = strayNodes([...idOf.values()], servers);
-  for (const id of stray) servers.set(id, [...(servers.get(id) ?? []), 1]);
-  const lists = [...servers].sort(([a], [b]) => a - b).map(([client, known]) => `    ${client}: [${known.join(", ")}]`);
-  return [
-    "# The connections of the cluster; from there on the nodes look for peers themselves.",
-    ...(stray.length > 0
-      ? [`# assumed: ${stray.join(", ")} also dialled node 1; the source does not say how they are connected`]
-      : []),
-    "join:",
-    "  lists:",
-    ...lists,
-  ];
-}
-
-/** The first node of each part of the cluster that no connection leads to from node 1. */
-function strayNodes(ids: readonly number[], servers: ReadonlyMap<number, readonly number[]>): number[] {
-  const neighbours = new Map(ids.map((id): [number, number[]] => [id, []]));
-  for (const [client, known] of servers) {
-    for (const server of known) {
-      neighbours.get(client)?.push(server);
-      neighbours.get(server)?.push(client);
-    }
-  }
-  const reached = new Set<number>();
-  return ids.filter((id) => {
-    if (reached.has(id)) return false;
-    const open = [id];
-    for (let next = open.pop(); next !== undefined; next = open.pop()) {
-      if (reached.has(next)) continue;
-      reached.add(next);
-      open.push(...(neighbours.get(next) ?? []));
-    }
-    return id !== 1;
-  });
 }

@@ -1,3 +1,4 @@
+import { reportTime } from "./connection-reports.ts";
 import { bytesIn, idIn, isRecord, listIn, numberIn, recordIn, stampIn, textIn } from "./json-values.ts";
 import type { ClusterObserver } from "./observer.ts";
 
@@ -11,6 +12,7 @@ export function observeInfoStatus(status: unknown, observer: ClusterObserver): n
   if (infos === null) return null;
   const entries = Object.entries(infos);
   let own = 0;
+  let latest = 0n;
   for (const [key, info] of entries) {
     const value = recordIn(info, "value");
     const nodeId = idIn(info, "nodeId");
@@ -21,34 +23,36 @@ export function observeInfoStatus(status: unknown, observer: ClusterObserver): n
     }
     const hops = numberIn(info, "hops");
     if (hops === 0 && numberIn(info, "peerId") === 0 && nodeId > 0) own = nodeId;
+    const originStamp = stampIn(info, "origStamp");
+    if (originStamp !== null && originStamp > latest) latest = originStamp;
     observer.info({
       key,
       rawBytes,
       time: stampIn(recordIn(value, "timestamp"), "wallTime"),
-      originStamp: stampIn(info, "origStamp"),
+      originStamp,
       ttlStamp: stampIn(info, "ttlStamp"),
       nodeId,
       hops,
     });
   }
-  observeConnections(status, own, observer);
+  observeConnections(status, own, reportTime(latest), observer);
   return entries.length;
 }
 
 /** `own` is the node that answers, which the status does not name: the one whose infos came from nobody. */
-function observeConnections(status: unknown, own: number, observer: ClusterObserver): void {
-  for (const connection of listIn(recordIn(status, "connectivity"), "clientConns")) {
-    observer.connection({ client: idIn(connection, "sourceId"), server: idIn(connection, "targetId") });
-  }
-  for (const outgoing of listIn(recordIn(status, "client"), "connStatus")) {
-    const { id, address } = nodeIn(recordIn(outgoing, "connStatus"));
-    observer.node({ id, address });
-    observer.connection({ client: own, server: id });
-  }
-  for (const incoming of listIn(recordIn(status, "server"), "connStatus")) {
-    const { id, address } = nodeIn(incoming);
-    observer.node({ id, address });
-    observer.connection({ client: id, server: own });
+function observeConnections(status: unknown, own: number, time: number | null, observer: ClusterObserver): void {
+  const gossiped = listIn(recordIn(status, "connectivity"), "clientConns");
+  observer.connections({
+    connections: gossiped.map((each) => ({ client: idIn(each, "sourceId"), server: idIn(each, "targetId") })),
+    time,
+  });
+  for (const role of ["client", "server"] as const) {
+    const section = recordIn(status, role);
+    if (section === null) continue;
+    const peers = listIn(section, "connStatus").map((each) => nodeIn(recordIn(each, "connStatus") ?? each));
+    for (const peer of peers) observer.node(peer);
+    const connections = peers.map(({ id }) => ({ client: id, server: id, [role]: own }));
+    observer.connections({ connections, time, allOf: { role, node: own } });
   }
 }
 

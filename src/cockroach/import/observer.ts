@@ -4,6 +4,7 @@ import type { Duration } from "../../kernel/time.ts";
 import { show } from "../../scenario/written.ts";
 import { assembledCluster } from "./assembled-cluster.ts";
 import type { Absence, ObservedCluster, ObservedConnection, ObservedInfo, ObservedNode, RoundTrip } from "./cluster.ts";
+import type { ConnectionReport } from "./connection-reports.ts";
 import { LoggedGossip } from "./logged-gossip.ts";
 import { tidied } from "./tidied.ts";
 
@@ -47,8 +48,7 @@ export class ClusterObserver {
   readonly #isContinuous: boolean;
   readonly #entries = new Map<string, Entry>();
   readonly #told = new Map<number, HeardNode>();
-  /** By "client server". */
-  readonly #connections = new Map<string, ObservedConnection>();
+  readonly #reports: ConnectionReport[] = [];
   /** By "from to". */
   readonly #roundTrips = new Map<string, RoundTrip>();
   readonly #skipped = new Set<string>();
@@ -107,8 +107,13 @@ export class ClusterObserver {
       this.#roundTrips.set(`${from} ${to}`, { from, to, duration });
   }
 
+  /** A connection from a source that does not say when it was seen. */
   connection(connection: ObservedConnection): void {
-    addConnection(this.#connections, connection);
+    this.connections({ connections: [connection], time: null });
+  }
+
+  connections(report: ConnectionReport): void {
+    this.#reports.push(report);
   }
 
   /** Records, in one line, data that could not be used, and why. */
@@ -120,8 +125,6 @@ export class ClusterObserver {
   cluster(): ObservedCluster {
     const skipped = new Set(this.#skipped);
     const logged = this.logs.lists();
-    const connections = new Map(this.#connections);
-    for (const connection of logged.flatMap((list) => list.connections)) addConnection(connections, connection);
     const told = new Map<number, HeardNode>();
     for (const node of [...logged.flatMap(({ nodes }) => nodes), ...this.#told.values()]) addNode(told, node);
     const infos = [...this.#entries.entries()]
@@ -131,7 +134,7 @@ export class ClusterObserver {
       infos,
       told,
       nodeCount: logged.reduce((most, { count }) => Math.max(most, count), 0),
-      connections,
+      reports: [...this.#reports, ...logged],
       absent: this.#absent,
       expirations: this.#expirations,
       buildTags: this.#buildTags,
@@ -154,10 +157,6 @@ function addNode(told: Map<number, HeardNode>, node: HeardNode): void {
     locality: node.locality?.length ? node.locality : (known?.locality ?? []),
     stores: [...new Set([...(known?.stores ?? []), ...(node.stores ?? [])])],
   });
-}
-
-function addConnection(connections: Map<string, ObservedConnection>, { client, server }: ObservedConnection): void {
-  if (client > 0 && server > 0 && client !== server) connections.set(`${client} ${server}`, { client, server });
 }
 
 const int64Max = (1n << 63n) - 1n;

@@ -94,7 +94,15 @@ function logLineIn(json: unknown): string {
   if (message === "") return textIn(json, "stream") === "" ? "" : textIn(json, "log");
   const node = textIn(recordIn(json, "tags"), "n") || idIn(json, "nodeId") || idIn(json, "N");
   const version = textIn(json, "version") || textIn(json, "v");
-  return [...(version === "" ? [] : [`CockroachDB ${version}\n`]), ...(node ? [`[n${node}] `] : []), message].join("");
+  return [version && `CockroachDB ${version}\n`, logTimeIn(json), node ? `[n${node}] ` : "", message].join("");
+}
+
+/** An entry's time as a plain log has it, on a line of its own; empty if it has none. */
+function logTimeIn(json: unknown): string {
+  const seconds = textIn(json, "timestamp") || textIn(json, "t");
+  if (!/^\d{10}(?:\.\d+)?$/.test(seconds)) return "";
+  const iso = new Date(1000 * Number(seconds)).toISOString();
+  return `I${iso.slice(2, 10).replaceAll("-", "")} ${iso.slice(11, 23)}\n`;
 }
 
 /** A row of a table as the SQL shell writes it with `--format=json`. */

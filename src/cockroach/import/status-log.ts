@@ -17,7 +17,9 @@ export class StatusLog {
   #current: { readonly section: Section; readonly list: LoggedList } | null = null;
   /** The node that logs; 0 while unknown. */
   #own = 0;
-  #time = "";
+  #time: number | null = null;
+  /** How many connections the heading of the current list has announced. */
+  #announced = 0;
   #hasStatus = false;
   /** A release that was named, until it is known whose it is. */
   #buildTag = "";
@@ -30,7 +32,7 @@ export class StatusLog {
   read(line: string): boolean {
     // Newer releases mark what may be redacted.
     const text = line.replace(/[‹›]/g, "");
-    this.#time = /\b[IWEF](\d{6} \d\d:\d\d:\d\d)/.exec(text)?.[1] ?? this.#time;
+    this.#time = timeIn(text) ?? this.#time;
     this.#readRelease(text);
     const tag = /\[(?:[\w/.=-]+,)*n(\d{1,9})[\],]/.exec(text)?.[1];
     if (tag !== undefined) this.#loggedBy(Number(tag));
@@ -64,9 +66,20 @@ export class StatusLog {
       this.#hasStatus = true;
       return true;
     }
-    const [, section] = /\bgossip (client|server|connectivity)(?: \(\d+\/\d+ cur\/max conns|\s*$)/.exec(text) ?? [];
-    if (section !== undefined) this.#begin(section as Section);
-    return section !== undefined;
+    const [, section, announced] =
+      /\bgossip (client|server|connectivity)(?: \((\d+)\/\d+ cur\/max conns|\s*$)/.exec(text) ?? [];
+    if (section === undefined) return false;
+    this.#begin(section as Section);
+    this.#announced = Number(announced);
+    this.#markIfWhole();
+    return true;
+  }
+
+  /** An excerpt may lack lines, and only a whole list shows that a connection has ended. */
+  #markIfWhole(): void {
+    if (this.#current === null) return;
+    const { section: role, list } = this.#current;
+    if (role !== "connectivity" && list.connections.length === this.#announced) list.allOf = { role, node: this.#own };
   }
 
   #begin(section: Section): LoggedList {
@@ -93,6 +106,7 @@ export class StatusLog {
     list.connections.push(
       section === "client" ? { client: this.#own, server: peer } : { client: peer, server: this.#own },
     );
+    this.#markIfWhole();
     return true;
   }
 
@@ -121,4 +135,10 @@ export class StatusLog {
     nodes.push({ id: Number(other), address: isRedacted(address) ? "" : address });
     return true;
   }
+}
+
+/** `I261219 00:00:01.000001`, in milliseconds since 1970. Logs are in UTC by default. */
+function timeIn(text: string): number | null {
+  const [, year, month, day, time] = /\b[IWEF](\d\d)(\d\d)(\d\d) (\d\d:\d\d:\d\d(?:\.\d{3})?)/.exec(text) ?? [];
+  return time === undefined ? null : Date.parse(`20${year}-${month}-${day}T${time}Z`) || null;
 }

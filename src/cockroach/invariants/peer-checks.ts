@@ -179,7 +179,7 @@ export class PeerChecks {
     const { minPeers, peersRoot, incomingSlack } = state.options;
     const { outgoing } = state;
     const { incoming } = state.server;
-    const limit = Math.max(minPeers, rootUp(described.size, peersRoot));
+    const limit = Math.max(minPeers, rootUp(Math.max(described.size, state.resumption?.knownNodes ?? 0), peersRoot));
     const isKnown = time - Math.max(lastDescribed, resumedAt) >= grace;
     const fits = outgoing.maxSize === limit || (!isKnown && outgoing.maxSize >= minPeers && outgoing.maxSize < limit);
     must(fits, "limit", () => `${outgoing.maxSize}, not ${limit} ${at} (N5)`);

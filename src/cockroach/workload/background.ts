@@ -45,7 +45,10 @@ export class Background implements Workload {
       if (systemConfig !== null && systemConfig > 0) this.#publish(node, [this.#info(systemConfigKey, systemConfig)]);
       this.#publishLeftovers(node);
     }
-    repeat(this.#publishers, node, { first: 0, every: sentinelTtl / 2 }, () => this.#publishRange(node));
+    // In a running cluster the replicas are out of step, so their cluster ids do not replace each other on the way.
+    const isOutOfStep = this.#publishers.isResumed?.(node) && !this.#publishers.isFounder(node);
+    const phase = isOutOfStep ? Math.floor((stream.fork("range").uniform() * sentinelTtl) / 2) : 0;
+    repeat(this.#publishers, node, { first: phase, every: sentinelTtl / 2 }, () => this.#publishRange(node));
     const heartbeat = leaseDuration / 2;
     const first = Math.floor(stream.uniform() * heartbeat);
     repeat(this.#publishers, node, { first, every: heartbeat }, () => this.#renewLiveness(node));

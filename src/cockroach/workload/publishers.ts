@@ -17,6 +17,8 @@ export interface CockroachPublishers extends Publishers {
   restore(node: number, origin: number, publication: Publication): void;
   /** Whether the node has made its cluster, and so holds the first replica of its ranges. */
   isFounder(node: number): boolean;
+  /** Whether the node's process stands for one that was running before the run. */
+  isResumed?(node: number): boolean;
   /** A number that changes with each start of the node; null while it is down. */
   life(node: number): number | null;
   /** Whether one node can currently reach the other. */

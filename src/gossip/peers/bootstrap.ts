@@ -82,6 +82,11 @@ export class Bootstrap implements Loops {
     this.#attempt();
   }
 
+  /** Starts without the first attempt, for a node that has its connections. */
+  awaitStall(): void {
+    this.pass();
+  }
+
   stop(): void {
     this.#loop.stop();
   }

@@ -68,7 +68,7 @@ const dialCauses = {
   bootstrap: "an address it was given or has learnt (T1)",
   forward: "named by a node that had no space (M2)",
   tighten: "the most distant node (M3)",
-  call: "a call of the program",
+  call: "an initial connection, or a call of the program",
   policy: "its neighbour in the fixed overlay, or a peer that its policy chose",
 } as const;
 

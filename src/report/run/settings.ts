@@ -42,6 +42,7 @@ function cluster({ cluster, network, protocol, duration, stop }: ReportedScenari
   return [
     `${countOf(cluster.nodes, "node")} at ${sites}${of}`,
     cluster.overlay === undefined ? formatJoin(cluster.join, !isCockroach(protocol)) : formatOverlay(cluster.overlay),
+    ...(cluster.initialConnections ? [countOf(cluster.initialConnections.length, "initial connection")] : []),
     ...(cluster.descriptors || !isCockroach(protocol) ? [] : ["nodes publish no descriptors"]),
     `started within ${formatDuration(cluster.start.within)}`,
     `run for ${formatDuration(duration)}${until}`,

@@ -7,7 +7,9 @@ import type { Problems } from "../problems.ts";
 import { checkName } from "../sites/site-names.ts";
 import { indexOfName } from "../spelling.ts";
 import { type FieldPath, show } from "../written.ts";
+import { resolveInitialConnections } from "./initial-connections.ts";
 import { maxNodes } from "./node-fields.ts";
+import type { NodeNames } from "./node-names.ts";
 import { zonesOf } from "./regions.ts";
 import type { DeclaredCluster } from "./schema.ts";
 import type { Cluster, Join, Localities, NodePlace } from "./settings.ts";
@@ -20,20 +22,28 @@ export function resolveCluster(
     join,
     overlay,
     localities,
-  }: { readonly join: Join; readonly overlay: FixedOverlay | undefined; readonly localities: Localities },
+    names,
+  }: {
+    readonly names: NodeNames;
+    readonly join: Join;
+    readonly overlay: FixedOverlay | undefined;
+    readonly localities: Localities;
+  },
   problems: Problems,
 ): Cluster {
   const { start } = declared;
   if (start.as === "restart" && start.ids !== undefined) {
     problems.add(["cluster", "start", "ids"], 'goes with "as: new": nodes that restart have their ids');
   }
-  const usual = startDefaults(overlay !== undefined);
+  const usual = startDefaults(overlay !== undefined || start.connections !== undefined);
+  const initialConnections = resolveInitialConnections(start, nodes, names, problems);
   const { as, dialSelf, within, listen = usual.listen, order } = start;
   const ids = as === "restart" ? "at-start" : (start.ids ?? usual.ids);
   return {
     nodes,
     join,
     ...(overlay === undefined ? {} : { overlay }),
+    ...(initialConnections.length > 0 && { initialConnections }),
     // Stored digests of the settings depend on the order of members, in which `ids` comes early only where it is
     // written.
     start:
@@ -45,9 +55,9 @@ export function resolveCluster(
   };
 }
 
-/** The defaults of `cluster.start` that depend on whether the overlay is fixed. */
-export function startDefaults(isFixed: boolean): Pick<Cluster["start"], "ids" | "listen"> {
-  return isFixed ? defaults.overlayStart : { ids: defaults.startIds, listen: defaults.listen };
+/** The defaults of `cluster.start` that depend on whether the scenario gives the connections. */
+export function startDefaults(areGiven: boolean): Pick<Cluster["start"], "ids" | "listen"> {
+  return areGiven ? defaults.overlayStart : { ids: defaults.startIds, listen: defaults.listen };
 }
 
 /** Places every node. */

@@ -118,7 +118,7 @@ function listsInFile(readFileAt: ReadFileAt, names: NodeNames): List[] {
 }
 
 /** Keys are text; what looks like an id is one. */
-function asName(text: string): string | number {
+export function asName(text: string): string | number {
   return /^\d{1,9}$/.test(text) ? Number(text) : text;
 }
 

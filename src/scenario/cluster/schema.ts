@@ -126,6 +126,11 @@ export const clusterSchema = mapping({
       .describe(
         "With `as: new`, when a node gets its id and can publish: after a `round-trip` to the first range (the default), a given time after connecting, or `at-start` (the default with a fixed overlay).",
       ),
+    connections: anyKeys(nodeNameList(), "a mapping such as { 2: [1], 3: [1, 2] }")
+      .exactOptional()
+      .describe(
+        "The connections that CockroachDB's nodes open at time 0 and then manage as usual, from client to servers: `{ 2: [1], 3: [1, 2] }`. Implies `ids: at-start` and `listen: early`. Other nodes, and late groups, use `join`.",
+      ),
     dialSelf: boolean()
       .prefault(defaults.dialSelf)
       .describe("Whether a node in its own join list dials itself, as some test programs do."),

@@ -1,5 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
-import type { FixedOverlay } from "../overlay/settings.ts";
+import type { FixedConnection, FixedOverlay } from "../overlay/settings.ts";
 
 /** From the widest to the narrowest; `{site}`, `{group}` and `{node}` are filled in per node. */
 export type Tiers = readonly { readonly key: string; readonly value: string }[];
@@ -18,6 +18,8 @@ export interface Cluster extends Localities {
   readonly join: Join;
   /** Fixed connections, with which `join` is not used. Absent where the cluster organizes itself. */
   readonly overlay?: FixedOverlay;
+  /** Client and server of each connection that is opened at time 0. Absent without any. */
+  readonly initialConnections?: readonly FixedConnection[];
   readonly start: {
     /**
      * `new`: the first node makes the cluster, and the others join it. `restart`: all have been members before, and

@@ -61,8 +61,8 @@ function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario):
 }
 
 /** Join lists with which the nodes can never form one cluster. */
-function separateParts({ cluster: { join, nodes } }: Scenario): Remark[] {
-  if (join.kind !== "lists") return [];
+function separateParts({ cluster: { join, nodes, initialConnections } }: Scenario): Remark[] {
+  if (join.kind !== "lists" || initialConnections !== undefined) return [];
   // Each node is of the part of the lowest id that it is linked to, over others too.
   const part = nodes.map((_, index) => index);
   const rootOf = (index: number): number => {

@@ -1,6 +1,8 @@
 import { backgrounds, connectionTimers } from "../../gossip/releases/versions.ts";
 import { exactDuration, formatDuration } from "../../kernel/units.ts";
 import { defaultFailureTimeout, leastFailureTimeout } from "../../node/app/platform.ts";
+import { withoutInitialConnections } from "../cluster/initial-connections.ts";
+import { remark } from "../coded-remark.ts";
 import type { Context } from "../context.ts";
 import { moduleAt } from "../module-code.ts";
 import type { ReadFileAt } from "../named-file.ts";
@@ -13,6 +15,7 @@ import { resolveUse } from "./background.ts";
 import { clusterRelease, resolveGroupReleases } from "./group-releases.ts";
 import { cockroachKeys } from "./keys.ts";
 import { withLibraryDefaults } from "./library-defaults.ts";
+import { libraryNodesOf } from "./library-nodes.ts";
 import { completePolicy } from "./policy.ts";
 import { recoveryOf } from "./recovery.ts";
 import { resolveProtocol } from "./release.ts";
@@ -41,7 +44,7 @@ export const cockroachRules: ScenarioRules = {
         "use" in item ? resolveUse(item.use, [...path, "use"], context) : resolveApplication(item, path, reading),
       complete(scenario) {
         const groupReleases = resolveGroupReleases(groups, clusterRelease(settings, scenario.workload), context);
-        const whole = withLibraryDefaults({ ...scenario, groupReleases });
+        const whole = withUsableConnections(withLibraryDefaults({ ...scenario, groupReleases }), context);
         return completePolicy(autoSentinel ? withAutoSentinel(whole) : whole, declared, reading);
       },
     };
@@ -58,6 +61,18 @@ export const cockroachRules: ScenarioRules = {
   remarks: cockroachRemarks,
   convergenceProblems,
 };
+
+/** Initial connections are the shipped policy's work, and would distort a comparison with any other overlay. */
+function withUsableConnections(scenario: Scenario, { remarks }: Context): Scenario {
+  const { cluster } = scenario;
+  const settings = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
+  const isShipped = !cluster.overlay && settings.every(({ policy }) => !policy) && !libraryNodesOf(scenario);
+  if (isShipped || cluster.initialConnections === undefined) return scenario;
+  remarks.push(
+    remark("ignoredConnections")`cluster.start.connections is ignored: only CockroachDB's shipped policy uses it`,
+  );
+  return { ...scenario, cluster: withoutInitialConnections(cluster) };
+}
 
 function convergenceProblems(scenario: Scenario, { written }: Context): string[] {
   const { cluster, duration } = scenario;

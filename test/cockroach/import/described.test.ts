@@ -166,6 +166,24 @@ describe("logs", () => {
     expect({ edges, ids }).toEqual({ edges: ["2>1"], ids: [1, 2] });
   });
 
+  test.each([
+    ["11:00:00", 0, []],
+    ["09:00:00", 0, ["2>1"]],
+    ["11:00:00", 1, ["2>1"]],
+  ])("lose a connection only to a later, whole list of its other end: %s, %i announced", (time, count, edges) => {
+    const message = `gossip server (${count}/3 cur/max conns)`;
+    const timestamp = `${Date.parse(`2025-03-01T${time}Z`) / 1000}.000001`;
+    for (const other of [`I250301 ${time}.000001 [n1] ${message}`, JSON.stringify({ node_id: 1, timestamp, message })])
+      expect(imported(log("10:00:00", "a:1", 1), other).edges).toEqual(edges);
+  });
+
+  test("of a part of the cluster give one cluster, in which no observed client is displaced", () => {
+    const { text } = imported("[n2] gossip status (ok, 8 nodes)\nn3 -> n2; n4 -> n2; n5 -> n2; n6 -> n7;");
+    expect(text.match(/\d: \[.*\]/g)).toEqual(["1: [3]", "3: [2]", "4: [2]", "5: [2]", "6: [7]", "7: [3]"]);
+    expect(text).toContain("# assumed: the last server of nodes 1 and 7");
+    expect(text).toContain("# assumed: a fresh join of node 8");
+  });
+
   test.each(["2025-03-01T10:00:00.000Z ", "[pod/db-0/db] ", "roach1  | ", "2025-03-01T10:00:00Z stdout F "])(
     "in JSON may follow %j",
     (prefix) => {

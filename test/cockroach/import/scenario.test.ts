@@ -34,7 +34,10 @@ describe("a scenario of an observed cluster", () => {
     const { cluster, network, protocol, groupReleases } = parsed(text);
     expect(cluster.nodes.map(({ group }) => group)).toEqual(["n1", "n2", "n5"]);
     expect(network.sites).toEqual(["eu-a", "eu-b", "us-a"]);
-    expect(cluster.join).toEqual({ kind: "lists", lists: [[], [1], [2]] });
+    expect(cluster.initialConnections).toEqual([
+      [2, 1],
+      [3, 2],
+    ]);
     expect(protocol.preset).toBe("cockroach-23.1");
     expect(groupReleases.map(({ group, protocol }) => [group, protocol.preset])).toEqual([["n2", "cockroach-24.3"]]);
     expect(text).toContain("# assumed: round trips of 0.2 ms in one place");

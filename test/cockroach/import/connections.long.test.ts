@@ -1,0 +1,86 @@
+import { expect, test } from "vitest";
+import type { InspectedNode } from "../../../src/cockroach/cluster.ts";
+import { ClusterObserver } from "../../../src/cockroach/import/observer.ts";
+import { scenarioText } from "../../../src/cockroach/import/scenario.ts";
+import { observeText } from "../../../src/cockroach/import/sources.ts";
+import { RealValues } from "../../../src/cockroach/status/real-values.ts";
+import { infoStatus } from "../../../src/gossip/info-status.ts";
+import { defineScenario } from "../../../src/index.ts";
+import { sumBy } from "../../../src/kernel/sum.ts";
+import fc, { cases } from "../../property.ts";
+import { parse } from "../../scenario/support.ts";
+import { type Recorder, record, second } from "../../simulation/support.ts";
+
+const clusters = fc.record({
+  preset: fc.constantFrom("2.1", "19.2", "22.2", "23.1", "24.3", "25.4"),
+  nodes: fc.integer({ min: 3, max: 12 }),
+  regions: fc.constantFrom(1, 3),
+  faults: fc.array(
+    fc.record({ kind: fc.constantFrom("crash", "powerOff", "pause", "partition"), victim: fc.nat(11) }),
+    {
+      minLength: 1,
+      maxLength: 2,
+    },
+  ),
+  seed: fc.integer({ min: 1, max: 1000 }),
+});
+type Cluster = typeof clusters extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** Runs a cluster, and observes each node's status during its faults and after them. */
+function dumped({ preset, nodes, regions, faults, seed }: Cluster) {
+  const ids = Array.from({ length: nodes }, (_, index) => index + 1);
+  const scenario = defineScenario({
+    name: "original",
+    duration: "110 s",
+    cluster: { nodes, join: { first: 3 }, start: { within: "3 s" }, locality: "region={site}" },
+    // Without jitter, copies arrive at the same instant, and the order of dials decides which are passed on.
+    network: {
+      jitter: { kind: "lognormal", sigma: 0.1 },
+      sites: regions === 1 ? { latency: "1 ms" } : { names: ["a", "b", "c"], latency: "20 ms", within: "1 ms" },
+    },
+    // A cull would change the connections between the measurement and the last dump.
+    protocol: { preset, cullInterval: "1 h" },
+    faults: faults.map(({ kind, victim }, index) => {
+      const [at, node] = [`${5 + 12 * index} s`, 1 + (victim % nodes)];
+      if (kind === "partition") return { at, for: "11 s", partition: [[node], ids.filter((id) => id !== node)] };
+      return { at, [kind]: node, [kind === "pause" ? "for" : "restart"]: "11 s" };
+    }),
+  });
+  const observer = new ClusterObserver({ isContinuous: false });
+  const values = new RealValues();
+  let edges: string[] = [];
+  const visit = (_: number, inspected: readonly InspectedNode[]) => {
+    edges = inspected.flatMap(({ id, gossip }) => gossip.clientPeers().map((peer) => `${id}->${peer}`)).sort();
+    for (const node of inspected) values.note(node);
+    for (const { gossip } of inspected)
+      observeText(JSON.stringify(infoStatus(gossip, (info) => values.of(info))), observer);
+  };
+  const original = record(scenario, { seed, inspection: { interval: 10 * second, visit } });
+  return { original, edges, observed: observer.cluster(), scenario, ids };
+}
+
+/** Whole periods of store descriptors. */
+const window = 60 * second;
+const lastPayload = ({ sent, endTime }: Recorder) =>
+  sumBy(sent, ({ time, message }) => (time > endTime - window ? message.length : 0));
+
+test("a cluster that is dumped after faults and imported has the same connections, and traffic within 10 %", () => {
+  fc.assert(
+    fc.property(clusters, (cluster) => {
+      const {
+        original,
+        edges,
+        observed,
+        scenario: { network, protocol },
+        ids,
+      } = dumped(cluster);
+      const scenario = parse(scenarioText(observed, { name: "imported", source: "a test", rtt: null }));
+      // Statuses have neither latencies nor the cull interval.
+      const imported = record({ ...scenario, network, protocol, duration: 65 * second });
+      expect(imported.edges()).toEqual(edges);
+      for (const id of ids) expect(imported.storedAt(id, "sentinel", 60 * second)).toBeLessThan(65 * second);
+      expect(Math.abs(lastPayload(imported) / lastPayload(original) - 1)).toBeLessThan(0.1);
+    }),
+    { numRuns: cases(100) },
+  );
+});
