@@ -17,7 +17,7 @@ export function serverRow(cluster) {
   const { release, connections, minutes, payload } = cluster;
   const simulated = simulatedPayload(cluster);
   const error = simulated / payload - 1;
-  const text = `${error < 0 ? "−" : "+"}${Math.abs(100 * error).toFixed(1)} %`;
+  const text = `${error < -0.0005 ? "−" : "+"}${Math.abs(100 * error).toFixed(1)} %`;
   const numbers = [minutes, payload, simulated].map((value) => Math.round(value).toLocaleString("en-US"));
   return [release, connections, ...numbers, Math.abs(error) <= tolerance ? text : `**${text}**`];
 }

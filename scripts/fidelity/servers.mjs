@@ -37,7 +37,7 @@ export function simulatedPayload({ release, connections }) {
   for (const [, client, server] of connections.matchAll(/(\d+)>(\d+)/g))
     observer.connection({ client: Number(client), server: Number(server) });
   const text = scenarioText(observer.cluster(), { name: "logged", source: "logs", rtt: null });
-  const scenario = library.parseScenario(text, { set: ["duration=190s"] });
+  const scenario = library.parseScenario(text, { set: ["duration=10min"] });
   return median(
     [1, 2, 3, 4, 5].map((seed) => library.simulate(scenario, { seed }).metrics["steady.bytesPerSecond"] ?? Number.NaN),
   );

@@ -1,4 +1,5 @@
 import { formatCount, formatMonthly, secondsPerMonth } from "../kernel/units.ts";
+import { hasSeveralSites } from "../scenario/cluster/settings.ts";
 import { isBilledMetric } from "../scenario/metrics/meaning.ts";
 import { visibleLine } from "./safe-text.ts";
 
@@ -11,7 +12,7 @@ interface BilledScenario {
 }
 
 export function spansSites({ cluster: { places } }: BilledScenario): boolean {
-  return places.some(({ site }) => site !== places[0]?.site);
+  return hasSeveralSites(places);
 }
 
 /** Follows a figure that rests on guesses. */

@@ -99,6 +99,11 @@ describe("the first range", { tags: "slow" }, () => {
     expect([publishers(run, "liveness:2", 18), publishers(run, "liveness:9", 18)]).toEqual([[], [4]]);
   });
 
+  test("starts where the scenario says", () => {
+    const run = runWith({ cluster: { nodes: 9, start: { ids: "at-start", replicas: [8, 3, 5, 6, 9] } } });
+    expect([publishers(run, "sentinel", 0), publishers(run, "cluster-id", 0)]).toEqual([[8], [3, 5, 6, 8, 9]]);
+  });
+
   test("spreads to regions that join later", () => {
     const run = runWith({ cluster: { groups: [group("eu", 5), group("us", 2, "12 s"), group("ap", 2, "12 s")] } });
     expect(publishers(run, "cluster-id", 0, 12)).toEqual([1, 2, 3, 4, 5]);

@@ -81,7 +81,7 @@ function observeJson(json: unknown, reading: Reading, depth = 0): void {
     return;
   }
   const message = logLineIn(json);
-  if (message !== "") lines.read(message);
+  if (message !== "") lines.read(message, logTimeIn(json));
   else if (isRecord(json) && depth < maxDepth) observeJson(Object.values(json), reading, depth + 1);
 }
 
@@ -94,15 +94,12 @@ function logLineIn(json: unknown): string {
   if (message === "") return textIn(json, "stream") === "" ? "" : textIn(json, "log");
   const node = textIn(recordIn(json, "tags"), "n") || idIn(json, "nodeId") || idIn(json, "N");
   const version = textIn(json, "version") || textIn(json, "v");
-  return [version && `CockroachDB ${version}\n`, logTimeIn(json), node ? `[n${node}] ` : "", message].join("");
+  return [...(version === "" ? [] : [`CockroachDB ${version}\n`]), ...(node ? [`[n${node}] `] : []), message].join("");
 }
 
-/** An entry's time as a plain log has it, on a line of its own; empty if it has none. */
-function logTimeIn(json: unknown): string {
-  const seconds = textIn(json, "timestamp") || textIn(json, "t");
-  if (!/^\d{10}(?:\.\d+)?$/.test(seconds)) return "";
-  const iso = new Date(1000 * Number(seconds)).toISOString();
-  return `I${iso.slice(2, 10).replaceAll("-", "")} ${iso.slice(11, 23)}\n`;
+/** In milliseconds since 1970; null if the entry has none. */
+function logTimeIn(json: unknown): number | null {
+  return Math.floor(1000 * Number(textIn(json, "timestamp") || textIn(json, "t"))) || null;
 }
 
 /** A row of a table as the SQL shell writes it with `--format=json`. */
@@ -128,12 +125,12 @@ class LineReader {
     this.#table = new NodeTable(observer);
   }
 
-  read(text: string): void {
+  read(text: string, time: number | null = null): void {
     for (const line of text.replace(/[\u00a0\u202f]/g, " ").split(/\r\n|\n|\r/)) {
       if (line === "" || line.length > maxLine) continue;
       const values = this.#values.read(line);
       if (values > 0) this.#found.add("gossip value", values);
-      else if (this.#log.read(line)) this.#found.add("log line");
+      else if (this.#log.read(line, time)) this.#found.add("log line");
       else this.#addRows(this.#table.read(line));
     }
   }

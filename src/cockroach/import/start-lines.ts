@@ -1,9 +1,11 @@
+import { sentinelKey } from "../../gossip/keys.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import type { ObservedCluster } from "./cluster.ts";
 import { formatNodes } from "./live-nodes.ts";
 
 /** The `join` and `start` of an imported cluster. `idOf` has the ids in the scenario by those in the cluster. */
-export function startLines({ connections }: ObservedCluster, idOf: ReadonlyMap<number, number>): string[] {
+export function startLines(cluster: ObservedCluster, idOf: ReadonlyMap<number, number>): string[] {
+  const { connections } = cluster;
   const seeds = idOf.size > 3 ? "the first three" : "each other";
   const join = [
     `# assumed: nodes know ${seeds}; the source has no ${connections.length === 0 ? "connections" : "join lists"}`,
@@ -15,8 +17,17 @@ export function startLines({ connections }: ObservedCluster, idOf: ReadonlyMap<n
     "start:",
     "  ids: at-start",
     "  listen: early",
+    ...replicaLines(cluster, idOf),
     ...(connections.length === 0 ? [] : connectionLines(connections, idOf)),
   ];
+}
+
+function replicaLines({ infos, rangeReplicas }: ObservedCluster, idOf: ReadonlyMap<number, number>): string[] {
+  const holder = infos.find(({ key }) => key === sentinelKey)?.nodeId ?? 0;
+  const replicas = [...new Set([holder, ...rangeReplicas])].flatMap((id) => idOf.get(id) ?? []);
+  // Those are preferred anyway.
+  if (replicas.every((id, index) => id === index + 1)) return [];
+  return ["  # The first range; the first of its replicas holds the lease.", `  replicas: [${replicas.join(", ")}]`];
 }
 
 interface Peer {

@@ -1,3 +1,4 @@
+import { sum } from "../../kernel/sum.ts";
 import { isRedacted } from "./localities.ts";
 import type { LoggedList } from "./logged-gossip.ts";
 import type { ClusterObserver } from "./observer.ts";
@@ -28,11 +29,11 @@ export class StatusLog {
     this.#observer = observer;
   }
 
-  /** False for a line that is about something else. */
-  read(line: string): boolean {
+  /** False for a line that is about something else. `time` is that of the JSON entry that it comes from. */
+  read(line: string, time: number | null): boolean {
     // Newer releases mark what may be redacted.
     const text = line.replace(/[‹›]/g, "");
-    this.#time = timeIn(text) ?? this.#time;
+    this.#time = time ?? timeIn(text) ?? this.#time;
     this.#readRelease(text);
     const tag = /\[(?:[\w/.=-]+,)*n(\d{1,9})[\],]/.exec(text)?.[1];
     if (tag !== undefined) this.#loggedBy(Number(tag));
@@ -139,6 +140,13 @@ export class StatusLog {
 
 /** `I261219 00:00:01.000001`, in milliseconds since 1970. Logs are in UTC by default. */
 function timeIn(text: string): number | null {
-  const [, year, month, day, time] = /\b[IWEF](\d\d)(\d\d)(\d\d) (\d\d:\d\d:\d\d(?:\.\d{3})?)/.exec(text) ?? [];
-  return time === undefined ? null : Date.parse(`20${year}-${month}-${day}T${time}Z`) || null;
+  const fields = /\b[IWEF](\d\d)(\d\d)(\d\d) (\d\d):(\d\d):(\d\d)(?:\.(\d{3}))?/.exec(text);
+  if (fields === null) return null;
+  const [, year = 0, month = 0, day = 0, hours = 0, minutes = 0, seconds = 0, rest] = fields.map(Number);
+  const leapDays = Math.floor((year + (month > 2 ? 4 : 3)) / 4);
+  const days = daysUntil2000 + 365 * year + leapDays + sum(monthLengths.slice(0, month - 1)) + day - 1;
+  return (((days * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000 + (rest || 0);
 }
+
+const daysUntil2000 = 10_957;
+const monthLengths = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { type Duration, minute, second, type Time } from "../../kernel/time.ts";
 import type { RangeView } from "../workload/publishers.ts";
-import { type Position, replicaCount, spreadReplicas } from "./placement.ts";
+import { neededReplicas, type Position, spreadReplicas } from "./placement.ts";
 
 /** What a range needs to know of the nodes. */
 export interface RangeNodes {
@@ -16,7 +16,7 @@ export interface RangeNodes {
 }
 
 export interface RangeSettings {
-  /** The cluster's nodes, the founder first. */
+  /** The cluster's nodes, in the order in which they are preferred as replicas. */
   readonly members: readonly number[];
   /** Those among which the replicas are placed at first. */
   readonly initial: readonly number[];
@@ -60,7 +60,7 @@ export class FirstRange implements RangeView {
     const { initial, wantedReplicas, positionOf, isOneSite } = settings;
     this.#nodes = nodes;
     this.#settings = settings;
-    this.#replicas = spreadReplicas(initial, replicaCount(wantedReplicas, initial.length), positionOf);
+    this.#replicas = spreadReplicas(initial, neededReplicas(wantedReplicas, initial.length), positionOf);
     this.#holder = assertDefined(this.#replicas[0]);
     this.#followsMajority = !isOneSite;
   }
@@ -162,7 +162,7 @@ export class FirstRange implements RangeView {
       ...replicas.filter((node) => now - (this.#missing.get(node) ?? now) < timeUntilDead),
       ...members.filter((node) => !replicas.includes(node) && isReached(node)),
     ];
-    const count = Math.max(replicas.length, replicaCount(wantedReplicas, candidates.length));
+    const count = Math.max(replicas.length, neededReplicas(wantedReplicas, candidates.length));
     if (candidates.length < count) return;
     const moved = spreadReplicas(candidates, count, positionOf);
     const reached = moved.filter(isReached);

@@ -22,7 +22,7 @@ export function positionsOf({ cluster, network }: Scenario): Position[] {
 }
 
 /** How many replicas a range has among so many nodes. */
-export function replicaCount(wanted: number, nodes: number): number {
+export function neededReplicas(wanted: number, nodes: number): number {
   return nodes < wanted ? Math.min(3, nodes) : wanted;
 }
 

@@ -1,6 +1,7 @@
 import { backgrounds } from "../../gossip/releases/versions.ts";
 import { assertDefined } from "../../kernel/assert.ts";
-import { hasFirstRange, isCut, spansSites } from "../../scenario/cockroach/range-layout.ts";
+import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
+import { hasFirstRange, isCut } from "../../scenario/cockroach/range-layout.ts";
 import { baseRelease, cockroachSettings } from "../../scenario/cockroach/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { FirstRange, type RangeNodes } from "./first-range.ts";
@@ -13,15 +14,15 @@ export function firstRanges(
   nodes: RangeNodes,
 ): ReadonlyMap<number, FirstRange> {
   if (!hasFirstRange(scenario)) return new Map();
-  const places = scenario.cluster.nodes;
+  const { nodes: places, initialReplicas = [] } = scenario.cluster;
   const placeOf = (node: number) => assertDefined(places[node - 1]);
   const positions = positionsOf(scenario);
   const background = scenario.workload.find((item) => "use" in item);
   const { rangeReplicas } = background ?? backgrounds[baseRelease(cockroachSettings(scenario).preset)];
   const rangeOf = (cluster: number, founder: number) => {
-    const ids = places.flatMap((place, index) => (place.cluster === cluster ? index + 1 : []));
-    const members = [founder, ...ids.filter((id) => id !== founder)];
-    const isOneSite = !spansSites(members.map(placeOf));
+    const ranked = new Set([...initialReplicas, founder, ...places.map((_, index) => index + 1)]);
+    const members = [...ranked].filter((id) => placeOf(id).cluster === cluster);
+    const isOneSite = !hasSeveralSites(members.map(placeOf));
     const isSpread = !isOneSite || scenario.faults.some(isCut);
     const earliest = members.filter((id) => placeOf(id).startDelay <= placeOf(founder).startDelay);
     return new FirstRange(nodes, {

@@ -46,7 +46,7 @@ export class Background implements Workload {
       this.#publishLeftovers(node);
     }
     // In a running cluster the replicas are out of step, so their cluster ids do not replace each other on the way.
-    const isOutOfStep = this.#publishers.isResumed?.(node) && !this.#publishers.isFounder(node);
+    const isOutOfStep = this.#publishers.isResumed?.(node) && !this.#publishers.firstRange(node).holdsLease(node);
     const phase = isOutOfStep ? Math.floor((stream.fork("range").uniform() * sentinelTtl) / 2) : 0;
     repeat(this.#publishers, node, { first: phase, every: sentinelTtl / 2 }, () => this.#publishRange(node));
     const heartbeat = leaseDuration / 2;

@@ -1,7 +1,8 @@
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import { fastRate } from "../../network/fabric/host-queue.ts";
+import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
-import { hasFirstRange, isCut, spansSites } from "../../scenario/cockroach/range-layout.ts";
+import { hasFirstRange, isCut } from "../../scenario/cockroach/range-layout.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
@@ -212,7 +213,7 @@ const corrections: readonly Correction[] = [
     reason: "the first range's replicas are spread over localities and sites, and its lease follows their majority",
     changes: "events",
     affects: (scenario) =>
-      hasFirstRange(scenario) && (spansSites(scenario.cluster.nodes) || scenario.faults.some(isCut)),
+      hasFirstRange(scenario) && (hasSeveralSites(scenario.cluster.nodes) || scenario.faults.some(isCut)),
   },
 ];
 

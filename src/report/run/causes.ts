@@ -2,7 +2,8 @@ import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Miss } from "../../measure/account.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
-import { hasFirstRange, isCut, spansSites } from "../../scenario/cockroach/range-layout.ts";
+import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
+import { hasFirstRange, isCut } from "../../scenario/cockroach/range-layout.ts";
 import { formatShortfall } from "../delivery.ts";
 import { countOf } from "../format.ts";
 import { formatQueueOverload } from "./broadcast-queue.ts";
@@ -183,7 +184,7 @@ function formatUpdate({ key, publishedAt }: Miss): string {
 
 function whyNoSentinel(run: Measurements, scenario: ReportedScenario): string {
   const { cluster, faults } = scenario;
-  if (hasFirstRange(scenario) && (spansSites(cluster.places) || faults.some(isCut)))
+  if (hasFirstRange(scenario) && (hasSeveralSites(cluster.places) || faults.some(isCut)))
     return "no node has since taken the first range's lease, which needs a majority of its replicas";
   return cluster.autoSentinel
     ? `the run ended before another node took it over; ${longerRun(run, scenario)}`

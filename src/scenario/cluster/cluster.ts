@@ -39,11 +39,16 @@ export function resolveCluster(
   const initialConnections = resolveInitialConnections(start, nodes, names, problems);
   const { as, dialSelf, within, listen = usual.listen, order } = start;
   const ids = as === "restart" ? "at-start" : (start.ids ?? usual.ids);
+  const at = ["cluster", "start", "replicas"];
+  const initialReplicas = (start.replicas ?? []).flatMap((name, index) => names.find(name, [...at, index]));
+  if (initialReplicas.length > 0 && ids !== "at-start")
+    problems.add(at, 'goes with "ids: at-start": the range of a new cluster begins on its founder');
   return {
     nodes,
     join,
     ...(overlay === undefined ? {} : { overlay }),
     ...(initialConnections.length > 0 && { initialConnections }),
+    ...(initialReplicas.length > 0 && { initialReplicas }),
     // Stored digests of the settings depend on the order of members, in which `ids` comes early only where it is
     // written.
     start:

@@ -3,7 +3,7 @@ import type { Problems } from "../problems.ts";
 import { asName } from "./join.ts";
 import type { NodeNames } from "./node-names.ts";
 import type { DeclaredCluster } from "./schema.ts";
-import type { Cluster, NodePlace } from "./settings.ts";
+import type { NodePlace } from "./settings.ts";
 
 const path = ["cluster", "start", "connections"];
 
@@ -27,8 +27,4 @@ export function resolveInitialConnections(
       for (const server of servers) if (client !== server) pairs.set(`${client} ${server}`, [client, server]);
   }
   return [...pairs.values()].filter((pair) => pair.every((id) => nodes[id - 1]?.startDelay === 0));
-}
-
-export function withoutInitialConnections({ initialConnections: _, ...cluster }: Cluster): Cluster {
-  return cluster;
 }

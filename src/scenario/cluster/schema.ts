@@ -131,6 +131,11 @@ export const clusterSchema = mapping({
       .describe(
         "The connections that CockroachDB's nodes open at time 0 and then manage as usual, from client to servers: `{ 2: [1], 3: [1, 2] }`. Implies `ids: at-start` and `listen: early`. Other nodes, and late groups, use `join`.",
       ),
+    replicas: nodeNameList()
+      .exactOptional()
+      .describe(
+        "With `ids: at-start`: the first range's leaseholder, then the nodes preferred for its other replicas.",
+      ),
     dialSelf: boolean()
       .prefault(defaults.dialSelf)
       .describe("Whether a node in its own join list dials itself, as some test programs do."),

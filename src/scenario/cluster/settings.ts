@@ -20,6 +20,8 @@ export interface Cluster extends Localities {
   readonly overlay?: FixedOverlay;
   /** Client and server of each connection that is opened at time 0. Absent without any. */
   readonly initialConnections?: readonly FixedConnection[];
+  /** The leaseholder of range 1, then the nodes preferred for its other replicas. Absent without any. */
+  readonly initialReplicas?: readonly number[];
   readonly start: {
     /**
      * `new`: the first node makes the cluster, and the others join it. `restart`: all have been members before, and
@@ -70,4 +72,12 @@ export interface NodePlace {
   readonly startDelay: Duration;
   /** In a cluster that was scaled: the id of the written node that this one is a copy of. */
   readonly copyOf?: number;
+}
+
+export function withoutInitialConnections({ initialConnections: _, ...cluster }: Cluster): Cluster {
+  return cluster;
+}
+
+export function hasSeveralSites(places: readonly { readonly site: number | string }[]): boolean {
+  return places.some(({ site }) => site !== places[0]?.site);
 }

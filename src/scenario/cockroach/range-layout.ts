@@ -11,10 +11,6 @@ export function isCut({
   return kind === "partition" || kind === "one-way" || (kind === "linkDown" && only === undefined) || loss === 1;
 }
 
-export function spansSites(places: readonly { readonly site: number | string }[]): boolean {
-  return places.some(({ site }) => site !== places[0]?.site);
-}
-
 /** Whether the simulator decides who publishes the sentinel, rather than the workload or library nodes. */
 export function hasFirstRange({
   cluster,

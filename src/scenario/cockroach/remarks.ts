@@ -10,6 +10,7 @@ import type { Scenario } from "../scenario.ts";
 import { show } from "../written.ts";
 import { longestRoundTrip } from "./longest-round-trip.ts";
 import { policyRemarks, withoutSentinel } from "./policy-remarks.ts";
+import { hasFirstRange } from "./range-layout.ts";
 import { needsSentinel } from "./sentinel.ts";
 import type { BackgroundSettings } from "./settings.ts";
 import { cockroachSettings } from "./settings.ts";
@@ -24,6 +25,9 @@ export function cockroachRemarks(scenario: Scenario): Remark[] {
     ...lostInfos(scenario),
     ...lostClients(scenario),
     ...(needsSentinel(scenario) ? [withoutSentinel(scenario)] : []),
+    ...(scenario.cluster.initialReplicas && !hasFirstRange(scenario)
+      ? [remark("ignoredReplicas")`cluster.start.replicas is ignored: no leaseholder publishes the sentinel`]
+      : []),
     ...idleBackground(scenario),
     ...policyRemarks(scenario),
   ];

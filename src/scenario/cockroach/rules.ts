@@ -1,7 +1,7 @@
 import { backgrounds, connectionTimers } from "../../gossip/releases/versions.ts";
 import { exactDuration, formatDuration } from "../../kernel/units.ts";
 import { defaultFailureTimeout, leastFailureTimeout } from "../../node/app/platform.ts";
-import { withoutInitialConnections } from "../cluster/initial-connections.ts";
+import { withoutInitialConnections } from "../cluster/settings.ts";
 import { remark } from "../coded-remark.ts";
 import type { Context } from "../context.ts";
 import { moduleAt } from "../module-code.ts";

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { second } from "../../kernel/time.ts";
 import type { OptionValue } from "../../protocols/options.ts";
-import { withoutInitialConnections } from "../cluster/initial-connections.ts";
+import { withoutInitialConnections } from "../cluster/settings.ts";
 import { type Remark, remark } from "../coded-remark.ts";
 import { defaults } from "../defaults.ts";
 import { moduleAt } from "../module-code.ts";
@@ -166,6 +166,7 @@ function ignoredFields(
     "`cluster.start.as`": cluster.start.as !== "new",
     "`cluster.start.ids`": (cluster.start.ids ?? "at-start") !== "at-start",
     "`cluster.start.connections`": cluster.start.connections !== undefined,
+    "`cluster.start.replicas`": cluster.start.replicas !== undefined,
     "`cluster.start.listen`": cluster.start.listen === "early",
     "`network.keepalive`":
       keepalive.heartbeat !== undefined || (silence?.kind === "scalar" && silence.value !== defaults.silence),

@@ -64,6 +64,8 @@ const window = 60 * second;
 const lastPayload = ({ sent, endTime }: Recorder) =>
   sumBy(sent, ({ time, message }) => (time > endTime - window ? message.length : 0));
 
+const leaseholder = ({ infos }: Recorder) => infos.findLast(({ info }) => info.key === "sentinel")?.info.nodeId;
+
 test("a cluster that is dumped after faults and imported has the same connections, and traffic within 10 %", () => {
   fc.assert(
     fc.property(clusters, (cluster) => {
@@ -78,6 +80,7 @@ test("a cluster that is dumped after faults and imported has the same connection
       // Statuses have neither latencies nor the cull interval.
       const imported = record({ ...scenario, network, protocol, duration: 65 * second });
       expect(imported.edges()).toEqual(edges);
+      expect(leaseholder(imported)).toBe(leaseholder(original));
       for (const id of ids) expect(imported.storedAt(id, "sentinel", 60 * second)).toBeLessThan(65 * second);
       expect(Math.abs(lastPayload(imported) / lastPayload(original) - 1)).toBeLessThan(0.1);
     }),
