@@ -205,7 +205,9 @@ function replayDissemination({ stored: measured, storedLater, life }: Recorded) 
     if (!Number.isFinite(t100)) continue;
     result.t100.push(t100);
     result.complete++;
-    if (throughout.some(({ first }) => first!.info.value.time > info.value.time)) result.overtaken++;
+    // Replicas that restart together publish the cluster id at the same instant.
+    const isOther = ({ value, nodeId }: typeof info) => value.time > info.value.time || nodeId !== info.nodeId;
+    if (throughout.some(({ first }) => isOther(first!.info))) result.overtaken++;
   }
   return result;
 }
