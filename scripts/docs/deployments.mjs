@@ -3,7 +3,12 @@ import { errorOf, recordings, tolerances } from "../fidelity/deployments/program
 import { table } from "./blocks.mjs";
 import { forSeeds } from "./pool.mjs";
 
-const seeds = 10;
+/**
+ * With ten seeds, chance decides whether Mimir's outage is within its tolerance.
+ *
+ * @type {(name: string) => number}
+ */
+const seedsOf = (name) => (name === "mimir-30" ? 30 : 10);
 
 /** @type {[keyof typeof tolerances, string][]} */
 const columns = [
@@ -34,7 +39,7 @@ export async function deployments() {
 /** @type {(recording: import("../fidelity/deployments/programme.mjs").Recording) => Promise<string[]>} */
 export async function deploymentRow(recording) {
   /** @type {import("../fidelity/deployments/programme.mjs").Figures[]} */
-  const runs = await forSeeds("memberlist-runs.mjs", "deployment", { recording }, seeds);
+  const runs = await forSeeds("memberlist-runs.mjs", "deployment", { recording }, seedsOf(recording.name));
   const { name, figures } = recording;
   const errors = columns.map(([figure]) => {
     const recorded = figures[figure];

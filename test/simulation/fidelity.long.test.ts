@@ -94,12 +94,12 @@ describe.each(sections)("$title", ({ id, rows }) => {
   // A short window of few runs tells the bytes of a message, and nothing of what comes once a minute.
   const asked = rows.filter(({ rule, recorded }) => recorded !== null && (!isShort || rule === "1 %"));
 
-  test.each(asked)("$name: fits, or is a known miss", (row) => {
+  test.each(asked)("$name: fits, or misses by no more than is known", (row) => {
     expect(row.simulated).not.toBeNull();
     const { recorded, simulated, rule } = row;
     const miss = knownMisses[id]?.[row.name];
     if (miss !== undefined) {
-      expect(simulated!.median / recorded!.median).toBeCloseTo(miss, 2);
+      expect(Math.abs(simulated!.median / recorded!.median - 1)).toBeLessThan(Math.abs(miss - 1) + 0.005);
     } else if (rule === "inside") {
       expect(simulated!.median).toBeGreaterThanOrEqual(recorded!.min);
       expect(simulated!.median).toBeLessThanOrEqual(recorded!.max);

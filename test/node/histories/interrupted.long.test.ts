@@ -24,53 +24,64 @@ const histories = fc.record({
 });
 
 // A transfer that ends halfway leaves stamps that cover versions whose replacements never came.
-test("nodes agree after faults in the middle of more writes than their links carry", async () => {
-  const property = fc.property(histories, ({ seed, policy, lateStart, keys, writers, faults }) => {
-    const groups = [
-      { name: "near", nodes: 3, site: "a" },
-      { name: "far", nodes: 2, site: "b" },
-      { name: "late", nodes: 1, site: "b", startDelay: `${lateStart} s` },
-    ];
-    const scenario = {
-      duration: "4 min",
-      cluster: { groups, join: { first: 3 } },
-      protocol: { policy },
-      network: {
-        transport: { compression: "none" },
-        sites: { names: ["a", "b"], latency: "20 ms", within: "1 ms" },
-        host: { up: "5 Mbit/s" },
-        links: [{ between: ["a", "b"], rate: "2 Mbit/s" }],
-      },
-      faults: faults.map(({ node, at, kind, seconds }) => ({
-        at: `${at} s`,
-        [kind]: node,
-        [kind === "pause" ? "for" : "restart"]: `${seconds} s`,
-      })),
-    };
-    const model = new Model();
-    const unstarted = new Set(writers);
-    let now = 0;
-    const { nodes } = watch(
-      scenario,
-      (node, host) => {
-        model.watch(node);
-        host.every("10 s", () => (now = host.now()));
-        if (!unstarted.delete(node.id)) return;
-        for (let at = 5000; at < 20_000; at += 100) {
-          const write = {
-            key: `k${Math.floor(keys * host.random())}`,
-            ttl: host.random() < 0.1 ? 0 : null,
-            size: 30_000,
-          };
-          host.after(at, () => model.write(node, host.now(), write));
-        }
-      },
-      seed,
-    );
-    expect(model.problems([...nodes.values()], now)).toEqual([]);
-  });
+function checkHistory({ seed, policy, lateStart, keys, writers, faults }) {
+  const groups = [
+    { name: "near", nodes: 3, site: "a" },
+    { name: "far", nodes: 2, site: "b" },
+    { name: "late", nodes: 1, site: "b", startDelay: `${lateStart} s` },
+  ];
+  const scenario = {
+    duration: "4 min",
+    cluster: { groups, join: { first: 3 } },
+    protocol: { policy },
+    network: {
+      transport: { compression: "none" },
+      sites: { names: ["a", "b"], latency: "20 ms", within: "1 ms" },
+      host: { up: "5 Mbit/s" },
+      links: [{ between: ["a", "b"], rate: "2 Mbit/s" }],
+    },
+    faults: faults.map(({ node, at, kind, seconds }) => ({
+      at: `${at} s`,
+      [kind]: node,
+      [kind === "pause" ? "for" : "restart"]: `${seconds} s`,
+    })),
+  };
+  const model = new Model();
+  const unstarted = new Set(writers);
+  let now = 0;
+  const { nodes } = watch(
+    scenario,
+    (node, host) => {
+      model.watch(node);
+      host.every("10 s", () => (now = host.now()));
+      if (!unstarted.delete(node.id)) return;
+      for (let at = 5000; at < 20_000; at += 100) {
+        const write = {
+          key: `k${Math.floor(keys * host.random())}`,
+          ttl: host.random() < 0.1 ? 0 : null,
+          size: 30_000,
+        };
+        host.after(at, () => model.write(node, host.now(), write));
+      }
+    },
+    seed,
+  );
+  expect(model.problems([...nodes.values()], now)).toEqual([]);
+}
+
+test("nodes agree after faults in the middle of more writes than their links carry", () => {
   const numRuns = Number(process.env.HISTORIES ?? (isRelease ? 100 : 12));
-  expect(await unreachedBy("interrupted", () => fc.assert(property, { numRuns }))).toEqual([]);
+  fc.assert(fc.property(histories, checkHistory), { numRuns });
+});
+
+// Only about one random history in six needs it.
+test("anti-entropy repairs what a writer's pause has interrupted", async () => {
+  const faults = [
+    { node: 1, at: 13, kind: "pause", seconds: 8 },
+    { node: 4, at: 24, kind: "pause", seconds: 1 },
+  ];
+  const history = { policy: "regional", lateStart: 15, keys: 40, writers: [3, 1, 2], faults };
+  expect(await unreachedBy("interrupted", () => [1, 2].map((seed) => checkHistory({ ...history, seed })))).toEqual([]);
 });
 
 test.each([1, 2, 3])("nodes that adopt a value at the same time settle on one copy, with seed %i", (seed) => {
