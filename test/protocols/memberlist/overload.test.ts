@@ -47,7 +47,12 @@ describe("memberlist's broadcast queue", { tags: "slow" }, () => {
     ["a load of 80 %", lan, 'key: "note:{seq}", from: 1, every: 125 ms', ""],
     ["updates that replace each other", lan, "key: note, from: 1, every: 10 ms", ""],
     ["dskit's large packets", "preset: dskit", busy, ""],
-    ["a partition", lan, 'key: "note:{seq}", from: 1, every: 1 s', "faults: [{ at: 5 s, partition: [[1], [2, 3]] }]"],
+    [
+      "a partition",
+      `${lan}, gossipToTheDeadTime: 1 s`,
+      'key: "note:{seq}", from: 1, every: 125 ms',
+      "faults: [{ at: 5 s, partition: [[1], [2, 3]] }]",
+    ],
   ])("is not blamed for %s", (_, protocol, load, more) => {
     const report = cluster(protocol, load, more);
     expect([whyUnconverged(report), ...runRemarks(report)].join()).not.toContain("queue");

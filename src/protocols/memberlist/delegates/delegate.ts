@@ -67,6 +67,8 @@ export class DelegateQueues {
   #measure(limit: number): void {
     const context = this.#context;
     context.count("queueLength", this.first.size + this.second.size);
+    // A node that is cut off lacks peers, not capacity.
+    if (context.members.living < 2) return;
     const peers = Math.max(1, Math.min(context.options.gossipNodes, context.members.living - 1));
     const load = Math.round((10 * limit * context.shared.offered.packetsPerRound) / peers) / 10;
     const twoRounds = 2 * peers * context.envelopes.room;
