@@ -111,33 +111,33 @@ describe("a replayed window of a run", () => {
         .join("\n")}\n`,
     ).toMatchInlineSnapshot(`
       "
-             98   0.032393836 s  1          accepts 2
+            100   0.032393836 s  1          accepts 2
               2   0.000243625 s  4          dials node00001:26257 (bootstrap)
           3,140   2.003676000 s  2          rejects 4: duplicate connection
-             61   0.016568914 s  1          hangs up on 1 at node00001:26257: loopback
-          1,396   1.020001192 s  1          loses 3
+             63   0.016568914 s  1          hangs up on 1 at node00001:26257: loopback
+          1,378   1.020033018 s  1          loses 3
             263   0.209372376 s  1          refuses 5, forwards it to 2
-         25,986  20.000000000 s             the run ends
-         13,188  11.000000000 s             crash of nodes 5–6 is over
-         10,716   8.000000000 s             crash of nodes 5–6 begins
-             53   0.016380914 s  1 ← 1      request-first         58 B: stamps 14 (1), identity 42, envelope 2
-         10,712   8.000000000 s  5          is down
+         26,054  20.000000000 s             the run ends
+         13,186  11.000000000 s             crash of nodes 5–6 is over
+         10,712   8.000000000 s             crash of nodes 5–6 begins
+             55   0.016380914 s  1 ← 1      request-first         58 B: stamps 14 (1), identity 42, envelope 2
+         10,708   8.000000000 s  5          is down
               1   0.000243625 s  4          is up
               4   0.000243625 s  4          publishes node:4, 87 B of node 4 at 0.000243629 s, 0 hops
-            114   0.033250664 s  2 → 1      request-delta        970 B: infos 898 (8), stamps 28 (2), identity 42, envelope 2; cluster-id distsql-draining:…
-             50   0.016240914 s  1 → 1      request-first         58 B: stamps 14 (1), identity 42, envelope 2
-             56   0.016444914 s  1 → 1      response-ack          22 B: stamps 14 (1), identity 6, envelope 2
-            189   0.046994785 s  1 → 2      response-delta       873 B: infos 823 (7), stamps 42 (3), identity 6, envelope 2; cluster-id distsql-draining:3…
-             54   0.016380914 s  1 → 1      response-first       121 B: infos 99 (1), stamps 14 (1), identity 6, envelope 2; node:1
+            116   0.033250664 s  2 → 1      request-delta        970 B: infos 898 (8), stamps 28 (2), identity 42, envelope 2; cluster-id distsql-draining:…
+             52   0.016240914 s  1 → 1      request-first         58 B: stamps 14 (1), identity 42, envelope 2
+             58   0.016444914 s  1 → 1      response-ack          22 B: stamps 14 (1), identity 6, envelope 2
+            190   0.046980785 s  1 → 2      response-delta       794 B: infos 744 (6), stamps 42 (3), identity 6, envelope 2; distsql-draining:3 distsql-ve…
+             56   0.016380914 s  1 → 1      response-first       121 B: infos 99 (1), stamps 14 (1), identity 6, envelope 2; node:1
             264   0.209372376 s  1 → 5      response-forward      34 B: identity 6, envelope 28; to node 2
-            104   0.033250664 s  2          stores distsql-version:1, 51 B of node 1 at 0.016160922 s, 1 hop, from 1
-             43   0.016200914 s  1          wire                  52 B: acknowledgements
+            106   0.033250664 s  2          stores distsql-version:1, 51 B of node 1 at 0.016160922 s, 1 hop, from 1
+             45   0.016200914 s  1          wire                  52 B: acknowledgements
               3   0.000243625 s  4          wire                  60 B: handshake
-             45   0.016200914 s  1          wire                  52 B: headers
-          4,003   3.016240914 s  1          wire                  80 B: heartbeat
+             47   0.016200914 s  1          wire                  52 B: headers
+          4,005   3.016240914 s  1          wire                  80 B: heartbeat
             274   2.214689000 s  1          wire                 222 B: retransmitted
              40   0.000080000 s  1          wire                  22 B: tls
-             51   0.016300914 s  1          wire                 124 B: message 58, framing 14, headers 52
+             53   0.016300914 s  1          wire                 124 B: message 58, framing 14, headers 52
       "
     `);
   });

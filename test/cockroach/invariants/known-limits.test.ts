@@ -43,8 +43,8 @@ describe("clusters that never merge", () => {
   it("nodes that clean up their bootstrap addresses while they have the sentinel and know no other node: the join list is lost (H3)", {
     tags: "slow",
   }, () => {
-    const workload = "{ use: cockroach-2.1 }";
-    // Node 2 takes the lease over while node 1 is down.
+    const workload = `${sentinelAt(1)}, { key: sentinel, from: 2, at: 11 s, ttl: 10 s, size: 16 B }`;
+    // Node 2 has a sentinel of its own while node 1 is down.
     const faults = "{ partition: [[1], [2]], at: 0 s, for: 30 s }, { crash: 1, at: 2 s, restart: 20 s }";
     const run = (persist: boolean) =>
       cluster({ join: "first", host: `persistAddresses: ${persist}`, workload, faults });
