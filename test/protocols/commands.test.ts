@@ -52,7 +52,9 @@ describe("invariants: converge", () => {
   });
 
   test("fails a protocol that sends nothing", () => {
-    expect(finding(push, "", { name: "mute", start: () => ({ publish() {} }) })).toMatch(/node 1 lacks value/);
+    expect(finding(push, "", { name: "mute", start: () => ({ publish() {} }) })).toMatch(
+      /calls neither host.state nor/,
+    );
   });
 
   test("is refused where nothing could show it", () => {

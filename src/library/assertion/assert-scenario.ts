@@ -53,7 +53,7 @@ export async function assertScenario(
   if (message !== null) throw failure(message, result.cause);
   if (options.explore) {
     const { findBug } = await import("./find-bug.ts");
-    const found = await findBug(scenario, originOf(plain), options, cwd);
+    const found = await findBug(scenario, originOf(plain), options, cwd, result.report?.runs[0]);
     if (found !== null) throw failure(found);
   }
   if (update && folder !== null) {

@@ -3,6 +3,7 @@ import { dirname } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { settingsOf } from "../../report/run/record.ts";
 import { visibleText } from "../../report/safe-text.ts";
+import type { SeededRun } from "../../report/scorecard/rule.ts";
 import { createSimulator } from "../../runner/create-simulator.ts";
 import { failurePage } from "../../runner/failure-page.ts";
 import { fileReader, readSource } from "../../runner/files/load-scenario.ts";
@@ -21,12 +22,16 @@ import { givenCode, withCode } from "../simulate.ts";
 import type { AssertScenarioOptions } from "./options.ts";
 import { replayCommand, writeReplayFile } from "./replay.ts";
 
-/** Searches under invented faults. Returns the message of the failed test, with the shrunk scenario, or null. */
+/**
+ * Searches under invented faults. Returns the message of the failed test, with the shrunk scenario, or null. `first` is
+ * a run from before the search, which must still repeat afterwards.
+ */
 export async function findBug(
   written: Scenario,
   origin: Origin | undefined,
   options: AssertScenarioOptions,
   cwd: string,
+  first: SeededRun | undefined,
 ): Promise<string | null> {
   const space = spaceOf(written, origin, options, cwd);
   const { runs = defaultRuns.search, seed = 1 } = typeof options.explore === "object" ? options.explore : {};
@@ -41,6 +46,11 @@ export async function findBug(
     const tryAll = trying(simulator, options);
     const explorer = new Explorer(space, tryAll, seed);
     await explorer.search(runs);
+    const [again] = given && first ? await tryAll([{ scenario: space.asWritten.scenario, seed: first.seed }]) : [];
+    if (again && again.metrics?.["bytes.total"] !== first?.metrics["bytes.total"])
+      throw new TypeError(
+        "assertScenario: the code keeps state from one run to the next; name its file in the scenario, so that each run loads it afresh",
+      );
     const run = explorer.runs.find(({ failures }) => failures.length > 0);
     if (run === undefined) {
       warnOfGaps(written.name, explorer.faults);

@@ -2,6 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
 import { isMissingEvent, isUnproven, type Trial } from "../../runner/trial.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { unproven } from "../../simulation/convergence.ts";
 import { withField, without } from "./edits.ts";
 import { caveatsOf, type ExploredRun, type TriedFaults } from "./found.ts";
 import { badnessOf, type Goal, goalOf } from "./goal.ts";
@@ -90,7 +91,12 @@ export class Explorer {
         space.chooseLimits(trial.metrics ?? {});
       }
       const isJudged = this.goal.kind === "violation" && variant !== space.asWritten;
-      this.#record(variation, isJudged ? await this.#confirmed(variant, trial, seed) : { variant, trial });
+      this.#record(
+        variation,
+        isJudged
+          ? await this.#confirmed(variant, await this.#dueToFaults(variant, trial, seed), seed)
+          : { variant, trial },
+      );
       if (this.#huntsBugs && this.#hasFailure) return;
     }
   }
@@ -101,6 +107,17 @@ export class Explorer {
     const expected = this.#eventRate * scenario.duration;
     const maxEvents = Number(Math.max(storm.minEvents, storm.factor * expected).toPrecision(1));
     return { ...variant, tree: withField(tree, ["maxEvents"], maxEvents), scenario: { ...scenario, maxEvents } };
+  }
+
+  /** A gauge that grows with time exceeds its limit in any run that the search has made longer. */
+  async #dueToFaults({ tree, scenario }: Variant, trial: Trial, seed: number): Promise<Trial> {
+    const isOfGauge = ({ name }: Failure) => name.startsWith("gauge.");
+    if (scenario.duration <= this.#space.asWritten.scenario.duration || !trial.failures.some(isOfGauge)) return trial;
+    const faultless = this.#space.resolve(without(tree, ["faults"]));
+    const [control] = faultless === null ? [] : await this.#tryAll([{ scenario: faultless, seed }]);
+    const isMoot = (one: Failure) => isOfGauge(one) && control?.failures.some(({ name }) => name === one.name);
+    const moot = ({ name }: Failure) => ({ name, text: `${unproven}: so long a run fails ${name} without any fault` });
+    return { ...trial, failures: trial.failures.map((one) => (isMoot(one) ? moot(one) : one)) };
   }
 
   /** Drops the failures that the search itself may have caused. Those that stay keep the longer run, for a slow fix. */

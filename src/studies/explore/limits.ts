@@ -57,15 +57,16 @@ export function withLastingLimits(
   const isTight = (limit: Limit) => {
     const isSame = ({ metric }: Pick<Limit, "metric">) => metric === limit.metric;
     const max = scenario.expect.filter(isSame).reverse()[limits.filter(isSame).indexOf(limit)]?.max ?? 0;
-    return max < roomForRepair * (healthy[limit.metric] ?? 0);
+    const usual = healthy[limit.metric];
+    // Nothing says how far faults may raise a count of retries. A limit of 0 is an assertion.
+    return usual === 0 ? max > 0 : max < roomForRepair * (usual ?? 0);
   };
   const lasts = (limit: Limit) =>
     /^(?:gauge|app)\./.test(limit.metric) ||
     (isBudget(limit) && !isTight(limit)) ||
     (timeAt(tree, [...limit.path, "from"]) ?? 0) >= recovered;
   const skipped = limits.filter((limit) => !lasts(limit));
-  const nameOf = (limit: Limit) =>
-    limit.metric + (isBudget(limit) ? ` (repair needs a limit of ${roomForRepair} × its usual value)` : "");
+  const nameOf = (limit: Limit) => limit.metric + (isBudget(limit) ? " (no room for repair)" : "");
   return {
     tree: skipped.reduce((rest, { path }) => pruned(rest, path), tree),
     skipped: [...new Set(skipped.map(nameOf))].reverse(),

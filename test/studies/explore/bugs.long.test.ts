@@ -120,6 +120,21 @@ describe("the manual's map", () => {
     expect((await within("15 kB")).code).toBe(1);
   });
 
+  test("is not accused of a gauge that only the longer run takes beyond its limit", async () => {
+    const code = fixed.replace("const repair = () => {", '$& host.gauge("age", host.now() / 1e9);');
+    const folder = project(code, "explore: { recovery: 60 s }");
+    const result = await hunt(folder, "map.yaml", "--set", "expect={ gauge.age.max: { max: 65 } }", "--runs", "3");
+    expect(result).toMatchObject({ code: 0, out: expect.stringContaining("unjudged") });
+  });
+
+  test("is told, as an object, that its state outlives a run", async () => {
+    const code = fixed
+      .replace("export default", "const disks = []; return")
+      .replace("new Map()", "(disks[host.id] ??= new Map())");
+    const options = { protocol: new Function(code)(), explore: { runs: 2 } };
+    await expect(assertScenario(join(project(fixed), "map.yaml"), options)).rejects.toThrow("keeps state");
+  });
+
   test("is not accused of writes that are under way at the end", async () => {
     const busy = "workload=[{ key: k, from: all, size: 8 B, at: 999 ms, every: 1 s }]";
     expect((await hunt(project(fixed), "map.yaml", "--set", busy, "--runs", "8")).code).toBe(0);
