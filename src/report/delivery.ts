@@ -30,7 +30,7 @@ export function formatShortfall(runs: Runs, deadline?: Duration): string | null 
   if (incomplete === 0) return null;
   if (runs.every(({ measurements }) => measurements?.neverDelivers)) return noDeliverCall;
   const inTime = deadline === undefined ? "" : " in time";
-  return `${formatCount(incomplete)} of ${countOf(sum("dissemination.published"), "update")} did not reach every node${inTime}`;
+  return `${formatCount(Math.ceil(incomplete - 1e-6))} of ${countOf(sum("dissemination.published"), "update")} did not reach every node${inTime}`;
 }
 
 /** More than the share of its versions that a healthy run leaves under way. */

@@ -8,6 +8,7 @@ import {
   type CheckedScenario,
   failingMetrics,
   hasDetails,
+  lossIn,
   outcomeOf,
   type Recording,
   subjectLines,
@@ -69,7 +70,7 @@ const maxRows = 10;
 
 /** Each block is whole in itself, so that the comment can end after any. */
 function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Detail): string[] {
-  const detailed = rows.filter(({ checked }) => hasDetails(checked));
+  const detailed = rows.filter(({ checked }) => hasDetails(checked) || lossIn(checked) !== null);
   const leading = leadingRows(rows);
   const shown =
     rows.length === 1 ? rows : detailed.slice(0, maxRows - 2 * leading.length - Number(detail.note !== null));

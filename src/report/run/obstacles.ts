@@ -1,4 +1,3 @@
-import { releases } from "../../gossip/releases/versions.ts";
 import { second, type Time } from "../../kernel/time.ts";
 import { formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import { namesOf } from "../../measure/fault-words.ts";
@@ -7,7 +6,7 @@ import type { FaultMeasurement, Measurements } from "../../measure/measurements.
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { strandedMembers } from "../../scenario/cluster/founder.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
-import { ownPreset } from "../../scenario/cockroach/settings.ts";
+import { descriptorTtlOf, ownPreset } from "../../scenario/cockroach/settings.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import { countOf } from "../format.ts";
@@ -70,7 +69,7 @@ export function evidentObstacle(run: Measurements, scenario: ReportedScenario, o
 /** It is CockroachDB's server that renews a node's descriptor, and not its gossip. */
 function expiredDescriptors({ protocol, workload, cluster }: ReportedScenario, onset: Time): string | null {
   if (!isCockroach(protocol) || !cluster.descriptors || protocol.preset === ownPreset) return null;
-  const ttl = releases[protocol.preset].descriptorTtl;
+  const ttl = descriptorTtlOf(protocol.preset);
   if (onset < ttl || workload.some((item) => "use" in item || "module" in item)) return null;
   return `node descriptors expire after ${formatDuration(ttl)}; the workload \`use: ${protocol.preset}\` renews them`;
 }

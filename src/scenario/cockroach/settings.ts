@@ -2,6 +2,7 @@ import type { RegionalSettings } from "../../gossip/policy/regional/settings.ts"
 import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
 import type { GossipOptions } from "../../gossip/releases/options.ts";
 import type { Release } from "../../gossip/releases/versions.ts";
+import { releases } from "../../gossip/releases/versions.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { libraryPreset } from "../../node/app/defaults.ts";
 
@@ -10,6 +11,10 @@ export const ownPreset = "gossipsim";
 
 /** The presets that speak CockroachDB's protocol. */
 export type GossipPreset = Release | typeof ownPreset;
+
+export function descriptorTtlOf(release: Release): number {
+  return releases[release].descriptorTtl;
+}
 
 /** The release whose wire format and options a preset builds on. */
 export function baseRelease(preset: GossipPreset): Release {

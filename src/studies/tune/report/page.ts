@@ -8,11 +8,12 @@ import { evidenceLines, settingLines, tuningSubject } from "./terminal.ts";
 /** The present settings beside the tuned ones, and the charts of the search. */
 export function tuningPage(result: TuningResult, figures: PageFigures): Page {
   const settings = settingLines(result).join("\n");
+  const evidence = evidenceLines(result).map((line) => html`<li>${line}</li>`);
   const body = html`
 <header class="intro"><h1>${result.name} <small>${tuningSubject(result)}</small></h1>
 ${result.scorecard ? scorecardBlock(result.scorecard) : null}
 ${settings === "" ? null : html`<pre tabindex="0">${settings}</pre>`}</header>
 ${figuresBlock(figures)}
-<section><h2>Requirements</h2><ul>${evidenceLines(result).map((line) => html`<li>${line}</li>`)}</ul></section>`;
+${evidence.length === 0 ? null : html`<section><h2>Requirements</h2><ul>${evidence}</ul></section>`}`;
   return { title: result.name, kind: "compare", data: new Map(), body };
 }

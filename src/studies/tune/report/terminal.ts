@@ -20,7 +20,7 @@ export function tuningMarkdown(result: TuningResult): string {
     .map((line) => `- ${plain(line)}`)
     .join("\n");
   const settings = settingLines(result);
-  return `${[`# ${plain(`${result.name}: ${tuningSubject(result)}`)}`, ...table, ...(settings.length > 0 ? [codeBlock(settings)] : []), "## Requirements", evidence].join("\n\n").trimEnd()}\n`;
+  return `${[`# ${plain(`${result.name}: ${tuningSubject(result)}`)}`, ...table, ...(settings.length > 0 ? [codeBlock(settings)] : []), evidence && `## Requirements\n\n${evidence}`].join("\n\n").trimEnd()}\n`;
 }
 
 export function tuningSubject(result: TuningResult): string {

@@ -40,8 +40,10 @@ function formatOutcome({ outcome, objectives, recommended: [best], present: usua
     return "NOT CONFIRMED: nothing that met expect in the search did so on new seeds (try more --seeds and --runs)";
   if (best === undefined) return `Keep the present settings: nothing better was confirmed on ${newSeeds(usual)}`;
   const objective = assertDefined(best.metrics[0]);
-  const gain = `Tuned: ${rowLabel(objective.name)} ${formatInterval(objective)}`.trimEnd();
-  return `${objectives.length > 1 ? "The options are the Pareto front" : gain}, confirmed on ${newSeeds(best)}`;
+  const change = `${rowLabel(objective.name)} ${formatInterval(objective)}`.trimEnd();
+  // Where the present settings fail, the winner need not be better than they are.
+  const gain = usual.meets ? `Tuned: ${change}` : `With ${change}, tuned meets the requirements`;
+  return `${objectives.length > 1 ? "The options lie on the Pareto front" : gain}, confirmed on ${newSeeds(best)}`;
 }
 
 function whatNoneDoes({ requirements }: TunedSettings): string {
