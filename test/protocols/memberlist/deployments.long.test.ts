@@ -49,6 +49,9 @@ test.each(recordings.filter(({ figures }) => outageFigures.some((name) => name i
       const mean = sumBy(errors, Number) / errors.length;
       const variance = sumBy(errors, (error) => (error - mean) ** 2) / (errors.length - 1);
       expect.soft(Math.abs(mean) - 2 * Math.sqrt(variance / errors.length), name).toBeLessThan(tolerances[name]);
+      // The fixed sample needs no allowance for chance, and so shows a smaller drift.
+      const limit = recording.name === "mimir-30" && name === "allDeadMs" ? 0.32 : tolerances[name];
+      if (sampleSeed === 1) expect.soft(Math.abs(mean), name).toBeLessThan(limit);
     }
   },
 );
