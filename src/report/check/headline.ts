@@ -2,13 +2,14 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { exactPercent } from "../../kernel/units.ts";
 import { type Attribution, attribute } from "../compare/attribution.ts";
 import { changeSize, comesOrGoes } from "../compare/change-words.ts";
-import type { Change } from "../compare/comparison.ts";
+import { bySize, type Change } from "../compare/comparison.ts";
 import { detailName, detailsOfPart, mostSignificant, uncomparedFingerprints } from "../compare/comparison-text.ts";
 import { formatDeliveryGap } from "../compare/delivery-gap.ts";
 import { meanValueOf } from "../compare/mean-value.ts";
 import { countOf, shortList } from "../format.ts";
 import type { RecordedMetric } from "../run/record.ts";
-import { rowLabel, withoutDetails } from "../scorecard/rows.ts";
+import { isJudged, rowLabel, rowsFor, withoutDetails } from "../scorecard/rows.ts";
+import { isUnsteady } from "../scorecard/rule.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 import { type CheckedScenario, outcomeOf } from "./checked.ts";
 import { decisiveChanges, hasOtherTotal, largestChanges, overallOf } from "./overall.ts";
@@ -61,12 +62,29 @@ function formatResult(comparison: BaselineComparison): string {
   if (gate === undefined) return `${verdict === "tolerated" ? "within tolerance: " : ""}${overallOf(comparison)}`;
   const threshold = exactPercent(gate.threshold);
   const gatesBytes = gate.metrics.some(({ metric }) => isCost(metric));
+  const [grown] = gate.result === "ok" ? doubledRows(comparison) : [];
+  if (grown !== undefined) {
+    const isGated = gate.metrics.some(({ metric }) => metric.name === grown.metric.name);
+    const why = isGated ? `not proven by ${countOf(comparison.seeds.length, "seed")}` : "not in baseline.metrics";
+    return `passes, although ${rowLabel(grown.metric.name)} ${formatSize(grown.metric, comparison)} (${why})`;
+  }
   if (gate.result === "ok")
     return `no regression beyond the threshold of ${threshold}${gatesBytes ? "" : "; baseline.metrics gates no bytes"}`;
   if (gate.result === "undecided") return `cannot tell at a threshold of ${threshold}`;
   const seeds = [...new Set(decidingOutliers(gate).flatMap(({ outliers }) => outliers.map(({ seed }) => `${seed}`)))];
   if (seeds.length === 0) return `${gate.result} by more than ${threshold}`;
   return `far worse in seed${seeds.length > 1 ? "s" : ""} ${shortList(seeds, 4)}`;
+}
+
+/** Beside these times and costs, "no regression" would be false. The largest comes first. */
+function doubledRows({ changes, after, gate }: BaselineComparison): Change[] {
+  const rows = rowsFor(after.runs).filter(
+    (row) => isJudged(row) && !row.isDetail && !isUnsteady(after.runs, row.metric),
+  );
+  const least = Math.max(1, gate?.threshold ?? 0);
+  return changes
+    .filter(({ metric, relative }) => (relative ?? 0) > least && rows.some((row) => row.metric === metric.name))
+    .sort(bySize);
 }
 
 function namedRows(comparison: BaselineComparison): readonly Pick<Change, "metric">[] {

@@ -80,7 +80,7 @@ function details(checked: CheckedScenario, id: string, recording: Recording, com
   const { scorecard, verdict, commands, more, changes } = detailsOf(checked, recording);
   const seed = failed[0]?.seed ?? divergence?.seed ?? (comparison && suspectSeed(comparison)) ?? seeds[0] ?? 1;
   const met = expectations.flatMap(({ met, label, words }) => (met ? `meets ${label}: ${words}` : []));
-  const lines = [...met, ...more, ...commands];
+  const lines = [...met, ...more, ...commands.filter((line) => !line.startsWith("replay:"))];
   return html`${scorecard && scorecardBlock(scorecard, `scorecard of ${checked.name}`)}
 <div class="verdict${failsCheck(checked, recording) ? " is-worse" : ""}">${verdict.map((sentence) => html`<p>${withUnitsTied(sentence)}</p>`)}</div>
 ${changeTable(id, changes)}

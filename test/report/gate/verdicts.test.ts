@@ -360,3 +360,10 @@ test.each([
   const run = (values) => ({ [delivered]: seeds(3, 1), "membership.share": values });
   expect(gated(run(seeds(3, 1)), run(shares), gateOn(delivered)).gate.result === "ok").toBe(passes);
 });
+
+test("a row that has tripled is named even if the check passes", () => {
+  const run = (value) => ({ [bytes]: seeds(3, 100), [time]: seeds(3, value) });
+  expect(headline(checkedWith(gated(run(100), run(300), gateOn(bytes))))).toBe(
+    "passes, although median update +200 % (not in baseline.metrics)",
+  );
+});
