@@ -28,7 +28,7 @@ function expectFailure({ code, markdown, html, junit, github }) {
   expect(markdown.split(/<details>|Bandwidth/)[0]).toMatch(
     /check failed.*❌ \*\*load\*\*.*\| wire bytes .*\(bytes\.total\)/s,
   );
-  expect(html).toMatch(/<\/h1>\s*<div class="verdict is-worse">.*wire bytes/);
+  expect(html).toMatch(/<\/table>[\s\S]*<div class="verdict is-worse">.*wire bytes/);
   expect(html).toMatch(/<details class="checked"[^>]* open>\s*<summary>.*state is-failed/);
   expect(html).toMatch(/title="bytes\.total">.*<strong class="worse">/);
   expect(junit).toMatch(/name="threshold: bytes.total">\s*<failure/);

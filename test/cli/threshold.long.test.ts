@@ -56,7 +56,7 @@ test("a threshold passes refactorings and improvements, and fails regressions, a
   const [loaded, file] = [loadScenario(join(folder, "scenario.yaml")), join(folder, baseline)];
   for (const [line, code, verdict, words] of [
     ["host.random();", 0, "tolerated", /^ok .*changed since the baseline: module app\.mjs\n/ms],
-    ["size = 700;", 0, "tolerated", /^improved .*record it: npx gossipsim check scenario\.yaml --update/ms],
+    ["size = 700;", 0, "tolerated", /^improved .*accept: npx gossipsim check scenario\.yaml --update/ms],
     ["if (node.id === 3) return;", 1, "changed", /published less.*accept: /s],
     ["size = 1200;", 1, "changed", /^FAILED .*worse by more than 5 %.*most in infos \(load\)/ms],
   ] as const) {
