@@ -8,8 +8,8 @@ export default defineConfig({
   test: {
     ...fast,
     include: [
-      "test/{gossip,kernel,network,measure,node/app,report/gate,runner/programs}/**/*.test.ts",
-      "test/report/{baseline,duties,reporters,threshold}.test.ts",
+      "test/{gossip,kernel,network,measure,node/app,report/gate,report/scorecard,runner/programs}/**/*.test.ts",
+      "test/report/{baseline,brief,duties,reporters,threshold,verdicts}.test.ts",
     ],
     // These two take seconds, but nothing else tests the same.
     exclude: ["test/**/!(distributions|endless-loop).long.test.ts"],
