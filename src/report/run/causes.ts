@@ -140,9 +140,9 @@ function causeOfMisses(run: Measurements, scenario: ReportedScenario): string {
 function directCauseOf(run: Measurements, scenario: ReportedScenario): string | null {
   const miss = run.dissemination.account?.misses[0];
   if (miss === undefined || miss.reason === "cutOff") return null;
-  const isUndisturbed =
-    !["saturated", "startedLater"].includes(miss.reason) && !run.isSplit && faultDuring(miss, run) === undefined;
-  const backlog = isUndisturbed ? formatQueueOverload(run, scenario) : null;
+  // A queue that never drains loses updates whether or not a fault coincides with the first of them.
+  const isInTransit = ["overdue", "late", "expired"].includes(miss.reason) && !run.isSplit;
+  const backlog = isInTransit ? formatQueueOverload(run, scenario) : null;
   if (backlog !== null) return backlog;
   if (miss.reason === "late") return `${formatUpdate(miss)} reached node ${miss.node} after \`measure.deadline\``;
   const found = formatOversized(run, scenario) ?? (miss.reason === "saturated" ? overload(run, scenario) : null);

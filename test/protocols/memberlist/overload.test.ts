@@ -43,6 +43,11 @@ describe("memberlist's broadcast queue", { tags: "slow" }, () => {
     expect(metrics["dissemination.delivered"]).toBeGreaterThan(0.99);
   });
 
+  test.each(["partition: [[3], [1, 2]]", "pause: 3"])("is still the cause after a brief { %s }", (fault) => {
+    const report = cluster(lan, busy, `faults: [{ at: 2 s, for: 1 s, ${fault} }]`);
+    expect(whyUnconverged(report)).toContain("the broadcast queue grew");
+  });
+
   test.each([
     ["a load of 80 %", lan, 'key: "note:{seq}", from: 1, every: 125 ms', ""],
     ["updates that replace each other", lan, "key: note, from: 1, every: 10 ms", ""],
