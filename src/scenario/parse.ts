@@ -1,6 +1,6 @@
 import type * as z from "zod";
 import { withPresentFields } from "./compat/old-scenario-fields.ts";
-import { uncompiled } from "./fields.ts";
+import { synonymsOf, uncompiled } from "./fields.ts";
 import { meantLines } from "./guesses/meant-lines.ts";
 import { readLayers, type ScenarioSource } from "./layers.ts";
 import { messageMarks } from "./message-marks.ts";
@@ -164,6 +164,9 @@ function put(scenario: unknown, path: readonly PropertyKey[], value: unknown): v
 function misplacedKey(path: FieldPath, key: string, message: string): string | null {
   if (message.includes(messageMarks.suggestion) || path.some((step) => typeof step === "number")) return null;
   const here = path.join(".");
+  // A generator of sites has `regions` too, but few who write the word mean that.
+  if (path.length < 2 && synonymsOf(key).includes("names"))
+    return `unknown key ${show(key)} here; sites are listed in "network.sites.names"`;
   const sections = sectionsWith(key);
   const below = path.length === 1 ? sections.filter((section) => section.startsWith(`${here}.`)) : [];
   const candidates = below.length > 0 ? below : sections;

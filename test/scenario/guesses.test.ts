@@ -39,6 +39,21 @@ test.each([
   ["network: { latency: 5 ms, bandwidth: 1 Mbit/s }", "network: { sites: { latency: 5 ms }, host: { up: 1 Mbit/s } }"],
   ["protocol: { preset: dskit, config: { gossipNodes: 2 } }", "protocol: { preset: dskit, gossipNodes: 2 }"],
   ["protocol: { name: dskit, fanout: 2 }", "protocol: { preset: dskit, gossipNodes: 2 }"],
+  [
+    "cluster: { nodes: 9, regions: [a, b] }",
+    "cluster: { nodes: 9 }\nnetwork: { sites: { names: [a, b], latency: 1 ms } }",
+  ],
+  ["zones: 2", "network: { sites: { names: [zone-1, zone-2], latency: 1 ms } }"],
+  ["cluster: { nodes: 9, leaseholder: 3 }", "cluster: { nodes: 9, start: { replicas: [3], ids: at-start } }"],
+  ["workload: [{ key: k, from: 1, rate: 40/s, bytes: 9 }]", "workload: [{ key: k, from: 1, every: 25 ms, size: 9 B }]"],
+  [
+    "workload: [{ key: k, from: 1, rate: 120 per minute, size: 9 B }]",
+    "workload: [{ key: k, from: 1, every: 500 ms, size: 9 B }]",
+  ],
+  [
+    "workload: [{ key: k, from: 1, size: 9 B, burst: 40 }]",
+    "workload: [{ key: k, from: 1, size: 9 B, burst: { count: 40, spacing: 0 s } }]",
+  ],
   ["faults: { at: 2 s, crash: 1 }", "faults: [{ at: 2 s, crash: 1 }]"],
   ["events: [{ type: crash, node: 3, time: 2 s, duration: 5 s }]", "faults: [{ crash: 3, at: 2 s, restart: 5 s }]"],
   ["faults: [{ kind: slow, node: 3, factor: x2, at: 2 s }]", "faults: [{ slow: { node: 3, factor: x2 }, at: 2 s }]"],
@@ -64,6 +79,7 @@ test.each([
 
 test.each([
   ["a typo", "cluster: { nodse: 3 }"],
+  ["a rate of bytes", "workload: [{ key: k, from: 1, size: 9 B, rate: 10 kB/s }]"],
   ["an unknown word", "colour: blue"],
   ["a value that would overwrite another", "nodes: 5"],
   ["levels that would not validate", "vary: { cluster.nodes: [8, many] }"],

@@ -3,10 +3,10 @@
 import { isMapping, synonymsOf } from "../fields.ts";
 import { nearestName } from "../nearest-name.ts";
 import { type Outline, outlinesAt, sectionsWith } from "../outline.ts";
-import { tablesIn } from "../sites/latencies/nested.ts";
 import { plainName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
 import { moved, plainAt, replacedAt } from "./edit.ts";
+import { asFirstRange, asInterval, asLatencyTable, asSiteNames, ofBareNumber } from "./translations.ts";
 
 /** For a key that its mapping does not have. */
 export function* rewritesOfKey(whole: unknown, path: FieldPath): Generator<unknown> {
@@ -15,6 +15,9 @@ export function* rewritesOfKey(whole: unknown, path: FieldPath): Generator<unkno
   const synonyms = synonymsOf(key);
   const renamed = [...synonyms.filter((name) => known.includes(name)), nearestName(key, known) ?? key];
   yield* asLatencyTable(whole, path);
+  yield* asSiteNames(whole, path);
+  yield* asInterval(whole, path);
+  yield* asFirstRange(whole, path);
   for (const name of renamed.filter((name) => name !== key)) yield* moved(whole, path, [...parent, name]);
   if (key.includes(".")) yield* moved(whole, path, [...parent, ...key.split(".")]);
   // In an item of a list, a key such as `loss` means something else than in a section.
@@ -28,6 +31,7 @@ export function* rewritesOfValue(whole: unknown, path: FieldPath): Generator<unk
   const value = plainAt(whole, path);
   const forms = formsAt(path);
   yield* asLatencyTable(whole, path);
+  if (typeof value === "number") yield* ofBareNumber(whole, path, value);
   for (const item of withKindAsKey(value, fieldsAt(path))) yield replacedAt(whole, path, item);
   if (Array.isArray(value) && value.length === 1) yield replacedAt(whole, path, value[0]);
   // A level too few.
@@ -75,23 +79,6 @@ function homesOf(key: string, here: FieldPath): FieldPath[] {
       .sort((a, b) => rank(a) - rank(b))
       .slice(0, 1),
   );
-}
-
-/** Latencies by pair, in any shape that a JSON file of them may have. */
-function asLatencyTable(whole: unknown, path: FieldPath): unknown[] {
-  const key = String(path.at(-1));
-  const isOfSites = ["", "network", "network,sites"].includes(path.slice(0, -1).join());
-  if (!isOfSites || !/^(?:latenc|delay|rtt|ping|matrix|table|pairs)/i.test(key)) return [];
-  const rest = replacedAt(whole, path, undefined);
-  const sites = plainAt(rest, ["network", "sites"]);
-  const { names = [], ...others } = Array.isArray(sites) ? { names: sites } : Object(sites);
-  const listed = [names].flat().filter((name) => typeof name === "string");
-  const [found, another] = tablesIn(plainAt(whole, path), listed);
-  if (found === undefined || another !== undefined || !listed.every((name) => found.cells.flat().includes(name)))
-    return [];
-  const table = found.cells.map((row) => `${row.join(", ")}\n`).join("");
-  const values = /^(?:latenc|delay)/i.test(key) ? "one-way" : "round-trip";
-  return [replacedAt(rest, ["network", "sites"], { values, ...others, table })];
 }
 
 /** `{ type: crash, node: 3 }` is `{ crash: 3 }`, and `{ type: slow, node: 3, factor: x2 }` is `{ slow: { … } }`. */
