@@ -215,6 +215,12 @@ const corrections: readonly Correction[] = [
     affects: (scenario) =>
       hasFirstRange(scenario) && (hasSeveralSites(scenario.cluster.nodes) || scenario.faults.some(isCut)),
   },
+  {
+    since: "0.5.0",
+    reason: "sites that a latency table lists at 0 share a place (-1 marks a missing value)",
+    changes: "events",
+    affects: ({ network }) => network.remarkCodes?.some(({ code }) => code === "colocatedSites") ?? false,
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {

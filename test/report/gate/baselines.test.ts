@@ -166,6 +166,7 @@ describe("corrections", () => {
   const faults = [{ at: "1 s", crash: [1] }];
   const application = { workload: [{ module: "app.mjs" }] };
   const preset = (preset) => ({ protocol: { preset } });
+  const listedAt = (rtt) => ({ network: { sites: { table: `from,to,rtt\na,b,${rtt}\na,c,80\nb,c,80\n` } } });
   const degraded = (fields) => ({ faults: [...faults, { at: "2 s", degrade: { between: [1, 2], ...fields } }] });
 
   test.each([
@@ -182,6 +183,7 @@ describe("corrections", () => {
     ["members()", application, { workload }],
     ["library's repairs", { ...application, faults }, application],
     ["library's repairs", { ...application, faults }, { faults }],
+    ["lists at 0", listedAt(0), listedAt(-1)],
     ["Consul", preset("consul-lan"), preset("memberlist-lan")],
   ])("about %s apply only to scenarios like %j", (words, affected, other) => {
     const applies = (fields) => since("0.3.0", scenarioOf(fields)).some(({ reason }) => reason.includes(words));
