@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
 import { scorecardLines } from "../../../src/report/scorecard/layout.ts";
+import { judgeKeys } from "../../../src/studies/tune/plan/safeguards.ts";
 import fc from "../../property.ts";
-import { busiest, cardOf, healthy, median, tail, times, verdictsOn, wire } from "./commands.ts";
+import { busiest, cardOf, healthy, median, reportWith, tail, times, verdictsOn, wire } from "./commands.ts";
 
 const directionIn = ({ changes }, name) => changes.find(({ metric }) => metric.name === name)?.direction;
 const rowIn = ({ rows }, name) => rows.find(({ metric }) => metric === name);
@@ -91,6 +92,15 @@ test.each([
   ];
   expect(savings).toEqual(savings.map(() => allowed.savings));
   expect(tune.isAllowed).toBe(allowed.tune);
+});
+
+test.each([
+  [null, true],
+  [["cache:*"], false],
+])("with a limit on the readable keys %j, tune allows losing keys: %s", (keys, isAllowed) => {
+  const limit = { metric: "readable.keys", scope: { keys, nodes: null } };
+  const [before, after] = [{}, { "readable.keys": 2 }].map((changed) => reportWith(times(5, changed)).runs);
+  expect(judgeKeys({ expect: [limit] }, after, before).every(({ met }) => met)).toBe(isAllowed);
 });
 
 describe("the rule", () => {

@@ -29,9 +29,13 @@ const mostLost = 0.01;
 const times = /^dissemination\.t\d/;
 const losses = /^dissemination\.(?:delivered|(?:in)?complete)/;
 
+/** An expectation on some keys or nodes says nothing of the others. */
+function isGeneral({ scope }: Expectation): boolean {
+  return scope.keys === null && scope.nodes === null;
+}
+
 function safeguardsOf({ expect }: Scenario): Safeguard[] {
-  // An expectation on some keys or nodes says nothing of the others.
-  const general = expect.filter(({ scope }) => scope.keys === null && scope.nodes === null);
+  const general = expect.filter(isGeneral);
   const limits = (names: RegExp) => general.some(({ metric }) => names.test(metric));
   const isSilent = !expect.some(
     ({ metric }) => times.test(metric) || losses.test(metric) || metric === "membership.share",
@@ -129,7 +133,10 @@ export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual
     metric.startsWith("readable.keys") && delivered < 1 && noise * kept(metric) >= delivered;
   return lapsesOf(runs, before)
     .filter(({ metric }) => !isUndelivered(metric))
-    .filter(({ metric }) => guarded.test(metric) && !expect.some((limit) => isLimitOn(metric, limit.metric)))
+    .filter(
+      ({ metric }) =>
+        guarded.test(metric) && !expect.some((limit) => isGeneral(limit) && isLimitOn(metric, limit.metric)),
+    )
     .map(({ metric, words }) => ({
       subject: metric,
       met: false,
