@@ -27,7 +27,7 @@ describe("what a fault did", { tags: "slow" }, () => {
     expect(detection.time! / millisecond).toBeCloseTo(10, 0);
     expect(cutOff).toEqual({ nodes: 1, longest: 30 * second, atEnd: [4] });
     expect(sentences(report)[0]).toMatch(
-      /^at 10 s, crash of node 3, until the end: noticed after 10(\.\d)? ms; 1 live node cut off for > 30 s; .*latency did not recover/,
+      /^at 10 s, crash of node 3, until the end: noticed after 10(\.\d)? ms; 1 live node cut off for > 30 s; .*B\/s eventually.*latency did not recover/,
     );
   });
 

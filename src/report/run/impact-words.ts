@@ -21,11 +21,12 @@ export function formatImpact(bySeed: readonly (readonly FaultMeasurement[])[]): 
   const isSplit = all.some(({ impact }) => (impact.cutOff?.atEnd.length ?? 0) > 0);
   const traffic = worstBy(last, ({ impact }) => ratioOf(impact) ?? -1).impact;
   const during = last.flatMap(({ impact }) => impact.wire?.[all.length > last.length ? "sinceFirst" : "during"] ?? []);
+  const isOver = last.some(({ to }) => to !== null);
   const [time, bytes] = [timeOutcome(last, isSplit), bytesOutcome(traffic)];
   const outcomes = [time, bytes].filter((outcome) => outcome !== null);
   const recovery = outcomes.length === 0 ? [] : [outcomes.map(({ words }) => words).join(", ")];
   return {
-    effects: [...noticing(all), formatTraffic(traffic, during), ...recovery],
+    effects: [...noticing(all), formatTraffic(traffic, during, isOver), ...recovery],
     isLasting: outcomes.some(({ isWorse }) => isWorse),
   };
 }
@@ -69,12 +70,13 @@ function formatCutOff(all: readonly Struck[]): string {
 function formatTraffic(
   { traffic, observedTraffic = traffic, wire, includesLater }: FaultImpact,
   during: readonly number[],
+  isOver: boolean,
 ): string {
   const steady = (when: "before" | "after") => {
     const rate = (wire ?? observedTraffic)[when];
     if (rate === null) return [];
-    const later = when === "after" && includesLater ? " it and later faults" : "";
-    return `${formatMetric(rate, "B/s")} ${when}${later}${traffic[when] === null ? " (not steady)" : ""}`;
+    const after = includesLater ? "after it and later faults" : isOver ? "after" : "eventually";
+    return `${formatMetric(rate, "B/s")} ${when === "after" ? after : when}${traffic[when] === null ? " (not steady)" : ""}`;
   };
   const meanwhile = during.length === 0 ? [] : `${formatMetric(worstBy(during, Number), "B/s")} during`;
   const rates = [steady("before"), meanwhile, steady("after")].flat();
