@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
+import { processorTimeReporter } from "./test/processor-time/reporter.ts";
 import { tier } from "./test/tier.ts";
 
 /** The pass for the tag `slow` follows that for the long files, and would only load them to skip their tests. */
@@ -30,7 +31,11 @@ const compiled: Plugin = {
 /** Simulations make short-lived garbage, and the other workers leave no core for a parallel collector. */
 const collector = ["--min-semi-space-size=32", "--max-semi-space-size=64", "--single-threaded-gc"];
 
+/** Only Linux tells a process what its children have used. */
+const showsProcessorTime = tier !== "fast" && process.platform === "linux";
+
 const common = {
+  setupFiles: showsProcessorTime ? ["test/processor-time/measure.ts"] : [],
   // Only a process accepts V8's flags.
   execArgv: process.argv.includes("--pool=threads") ? [] : collector,
   env: {
@@ -53,6 +58,7 @@ export default defineConfig({
     ...common,
     // Each worker optimizes the same code again, so there is a spare one only for the long tests, some of which mostly wait.
     maxWorkers: availableParallelism() + (runsLong ? 1 : 0),
+    ...(showsProcessorTime && { reporters: [processorTimeReporter, "default"] }),
     globalSetup: ["test/build.ts", "test/temporary-folder.ts"],
     projects: [
       // Most files take less time than loading and compiling the modules again for each.
