@@ -107,6 +107,15 @@ test("the core gets the members, the last 100 former ones and the join list; the
   expect([given.mock.lastCall, remember.mock.lastCall]).toEqual([[expected], [expected.slice(0, 100)]]);
 });
 
+test("when 100 failed members fill the list, one that leaves displaces the oldest of them, and no join address", () => {
+  const { rig, search } = searching({ join: [addressOf(3)] });
+  const given = vi.spyOn(rig.platform.gossip, "setBootstrapAddresses");
+  search.share();
+  for (let id = 10; id <= 110; id++) search.left({ ...member, address: addressOf(id) }, id < 110 ? "failed" : "left");
+  search.share();
+  expect(given.mock.lastCall).toEqual([[...Array.from({ length: 100 }, (_, at) => 110 - at), 3].map(addressOf)]);
+});
+
 test("a guest leaves the search to the core", () => {
   const { search, remember, dialsAfter } = searching({ isGuest: () => true, join: [2, 3].map(addressOf) });
   search.share();
