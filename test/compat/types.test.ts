@@ -73,6 +73,16 @@ test("the programs of all releases compile", { tags: "slow" }, () => {
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });
 
+// Inferred types take the spelling of today's compiler, which users' compilers may not know.
+test("the declarations that programs load use no built-in type newer than TypeScript 5.4", { tags: "slow" }, () => {
+  const cwd = withDeclarations(projectOf(["index.d.ts", "node/index.d.ts"]));
+  const listed = execFileSync(process.execPath, [tsc, "--listFilesOnly"], { cwd, encoding: "utf8" });
+  const own = listed.split("\n").filter((file) => file.endsWith(".d.ts") && !file.includes("node_modules"));
+  const newer = /<(?:Shared)?ArrayBuffer(?:Like)?>|\b(?:Map|Set|Array|String)Iterator<|IteratorObject</;
+  expect(own.length).toBeGreaterThan(2);
+  expect(own.filter((file) => newer.test(readFileSync(file, "utf8")))).toEqual([]);
+});
+
 test("a union may grow only where programs pass it in, and may shrink nowhere", { tags: "slow" }, () => {
   const graphWith = (union: string) => {
     const source = `

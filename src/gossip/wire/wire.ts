@@ -41,7 +41,10 @@ export class Codec {
   }
 
   /** `into`: where to write it, of the same length as the message. */
-  encodeRequest(request: Pick<Request, Written | "identity">, into = new Uint8Array(request.length)): Uint8Array {
+  encodeRequest(
+    request: Pick<Request, Written | "identity">,
+    into: Uint8Array = new Uint8Array(request.length),
+  ): Uint8Array {
     const { nodeId, identity, stamps, delta } = request;
     const writer = new FieldWriter(into);
     writer.integer(1, nodeId);
@@ -53,7 +56,10 @@ export class Codec {
   }
 
   /** As `encodeRequest`. */
-  encodeResponse(response: Pick<Response, Written | "alternate">, into = new Uint8Array(response.length)): Uint8Array {
+  encodeResponse(
+    response: Pick<Response, Written | "alternate">,
+    into: Uint8Array = new Uint8Array(response.length),
+  ): Uint8Array {
     const { nodeId, alternate, stamps, delta } = response;
     const writer = new FieldWriter(into);
     writer.integer(1, nodeId);

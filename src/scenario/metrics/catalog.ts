@@ -265,7 +265,7 @@ const listedByName = new Map<string, Metric<MetricName>>(listedMetrics.map((metr
 export const metricByName = {
   get: (name: string): Metric<MetricName> | undefined => listedByName.get(name) ?? ownMetric(name),
   has: (name: string): boolean => metricByName.get(name) !== undefined,
-  keys: () => listedByName.keys(),
+  keys: (): IterableIterator<string> => listedByName.keys(),
 };
 
 /** The metrics of these names, in the order of reading; unknown names are left out. */
