@@ -2,6 +2,7 @@ import { headlineMetrics } from "../../scenario/expect/threshold.ts";
 import { changeSize, comesOrGoes } from "../compare/change-words.ts";
 import type { Recorded } from "../run/record.ts";
 import { isJudged, rowsFor } from "../scorecard/rows.ts";
+import { isUnsteady } from "../scorecard/rule.ts";
 import { type Scorecard, type ScorecardRow, scorecardOf } from "../scorecard/scorecard.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 import { largestChanges } from "./overall.ts";
@@ -36,12 +37,16 @@ export function recordScorecard({ runs }: Recorded, addedRows?: readonly string[
   return scorecardOf([{ name: "", runs }], rowsFor(runs, addedRows));
 }
 
-function withResult(row: ScorecardRow, { changes, gate }: BaselineComparison, decides: boolean): ScorecardRow {
+function withResult(row: ScorecardRow, comparison: BaselineComparison, decides: boolean): ScorecardRow {
+  const { before, after, changes, gate } = comparison;
   const change = changes.find(({ metric }) => metric.name === row.metric);
   const judged = gate?.metrics.find(({ metric }) => metric.name === row.metric);
   const direction = decides && change && !change.isTolerated && change.direction !== "neither" ? change.direction : "";
   const result = judged === undefined || judged.result === "ok" ? direction : `${formatResult(judged)} (${row.metric})`;
   const isBad = ["worse", "undecided"].includes(judged?.result ?? direction);
+  // A rate that is not steady may include the start-up, so its ratio to a steady one means nothing.
+  const isUnlike = isUnsteady(before.runs, row.metric ?? "") !== isUnsteady(after.runs, row.metric ?? "");
+  if (isUnlike && result === "") return { ...row, notes: ["", "", ""] };
   return {
     ...row,
     cells: row.cells.map((cell, side) => (side === 1 && isBad ? { ...cell, isBad } : cell)),

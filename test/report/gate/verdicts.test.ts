@@ -276,6 +276,7 @@ test.each([
   const comparison = gated({ [name]: seeds(3, 100) }, { [name]: seeds(3, value), "steady.needs": needs });
   const row = detailsOf(checkedWith(comparison), "none").scorecard.rows.find(({ metric }) => metric === name);
   expect([comparison.gate.result, row.cells[1].text]).toEqual([result, text]);
+  expect(row.notes[0].includes("%")).toBe(result !== "ok");
 });
 
 test("a loss that the baseline had too is noted after the regression, or alone", () => {
