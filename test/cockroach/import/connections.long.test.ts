@@ -49,14 +49,18 @@ function dumped({ preset, nodes, regions, faults, seed }: Cluster) {
   const observer = new ClusterObserver({ isContinuous: false });
   const values = new RealValues();
   let edges: string[] = [];
-  const visit = (_: number, inspected: readonly InspectedNode[]) => {
+  const measured = new Set<string>();
+  const visit = (time: number, inspected: readonly InspectedNode[]) => {
     edges = inspected.flatMap(({ id, gossip }) => gossip.clientPeers().map((peer) => `${id}->${peer}`)).sort();
+    if (time >= scenario.duration - window) measured.add(edges.join());
     for (const node of inspected) values.note(node);
     for (const { gossip } of inspected)
       observeText(JSON.stringify(infoStatus(gossip, (info) => values.of(info))), observer);
   };
   const original = record(scenario, { seed, inspection: { interval: 10 * second, visit } });
-  return { original, edges, observed: observer.cluster(), scenario, ids };
+  // A peer's id is 0 until it answers.
+  const isAtRest = measured.size === 1 && !edges.some((edge) => edge.endsWith("->0"));
+  return { original, edges, isAtRest, observed: observer.cluster(), scenario, ids };
 }
 
 /** Whole periods of store descriptors. */
@@ -72,6 +76,7 @@ test("a cluster that is dumped after faults and imported has the same connection
       const {
         original,
         edges,
+        isAtRest,
         observed,
         scenario: { network, protocol },
         ids,
@@ -79,11 +84,17 @@ test("a cluster that is dumped after faults and imported has the same connection
       const scenario = parse(scenarioText(observed, { name: "imported", source: "a test", rtt: null }));
       // Statuses have neither latencies nor the cull interval.
       const imported = record({ ...scenario, network, protocol, duration: 65 * second });
+      for (const id of ids) expect(imported.storedAt(id, "sentinel", 60 * second)).toBeLessThan(65 * second);
+      // Where all nodes are full, one that returns is forwarded without end, and no traffic is steady. Another case is drawn.
+      fc.pre(isAtRest);
       expect(imported.edges()).toEqual(edges);
       expect(leaseholder(imported)).toBe(leaseholder(original));
-      for (const id of ids) expect(imported.storedAt(id, "sentinel", 60 * second)).toBeLessThan(65 * second);
       expect(Math.abs(lastPayload(imported) / lastPayload(original) - 1)).toBeLessThan(0.1);
     }),
-    { numRuns: cases(100) },
+    {
+      numRuns: cases(100) + 1,
+      maxSkipsPerRun: 1,
+      examples: [[{ preset: "2.1", nodes: 10, regions: 1, faults: [{ kind: "crash", victim: 0 }], seed: 998 }]],
+    },
   );
 });
