@@ -38,11 +38,13 @@ process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
 const inParts = mutate(sample(), "unit.config.ts");
 const missed = inParts.filter(({ isNoticed }) => !isNoticed);
+// Trying a survivor again takes minutes, and cannot kill one that is known to change no result.
+const isUnexplained = (/** @type {typeof missed[number]} */ mutant) => reasonOf(mutant) === null;
 // Code that runs in a file's set-up, such as the patches of Node.js, was mutated too late for that file's tests.
-const ofSetUps = missed.filter(({ isStatic }) => isStatic);
+const ofSetUps = missed.filter(isUnexplained).filter(({ isStatic }) => isStatic);
 const fromStart = ofSetUps.length === 0 ? [] : mutate(ofSetUps.map(placeOf), "unit.config.ts", { ignoreStatic: false });
 const left = withoutNoticed(missed, fromStart);
-const ofNodes = left.filter(({ file }) => /^src\/(?:gossip|network|kernel|node)\//.test(file));
+const ofNodes = left.filter(isUnexplained).filter(({ file }) => /^src\/(?:gossip|network|kernel|node)\//.test(file));
 const inClusters = ofNodes.length === 0 ? [] : mutate(ofNodes.map(placeOf), "clusters.config.ts");
 const survivors = withoutNoticed(left, inClusters);
 const explained = survivors.map((mutant) => ({ ...mutant, why: reasonOf(mutant) }));
