@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
-import { processorTimeReporter } from "./test/processor-time/reporter.ts";
+import { processorTimeReporter } from "./test/processor-time-reporter.ts";
 import { tier } from "./test/tier.ts";
 
 /** The pass for the tag `slow` follows that for the long files, and would only load them to skip their tests. */
@@ -35,7 +35,7 @@ const collector = ["--min-semi-space-size=32", "--max-semi-space-size=64", "--si
 const showsProcessorTime = tier !== "fast" && process.platform === "linux";
 
 const common = {
-  setupFiles: showsProcessorTime ? ["test/processor-time/measure.ts"] : [],
+  setupFiles: showsProcessorTime ? ["test/processor-time.ts"] : [],
   // Only a process accepts V8's flags.
   execArgv: process.argv.includes("--pool=threads") ? [] : collector,
   env: {
