@@ -31,7 +31,7 @@ const clusters = {
 const faults = {
   killed: "10 % killed",
   "powered-off": "10 % powered off",
-  "roots-off": "two roots and four children of roots powered off",
+  "roots-off": "two roots and four children of roots powered off, which costs the first range its majority",
   "leaseholder-off": "the leaseholder powered off",
   "region-cut-off": "a region cut off for 10 s",
   "two-regions-apart": "two regions cut off from each other only",
