@@ -25,6 +25,8 @@ export interface RowDefinition {
   readonly isByKind?: true;
   /** The user named it. */
   readonly isAsked?: true;
+  /** The significance level of this row, in place of the command's. */
+  readonly level?: number;
 }
 
 export const busiestMetric = "bytes.wirePerSecondPerNode.max";

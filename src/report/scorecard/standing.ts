@@ -84,7 +84,8 @@ function defeatsOf(
     ...inJob,
     ...rows.flatMap((row) => {
       const tests = strictness.tests * (kindIn(row.metric) ? kindRows / 2 : 1);
-      const setback = setbackIn(row.metric, loser.runs, winner.runs, { ...strictness, tests, heedsMostSeeds: true });
+      const rule = { ...strictness, ...(row.level && { level: row.level }), tests, heedsMostSeeds: true };
+      const setback = setbackIn(row.metric, loser.runs, winner.runs, rule);
       // Payload often has two exact values, and a few seeds that happen to agree then show no variance.
       const isProvable = !row.isDetail || seeds >= 5;
       return setback === null ? [] : { ...setback, isClear: setback.isClear && isProvable, loser, winner, row };

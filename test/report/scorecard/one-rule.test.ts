@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
 import { scorecardLines } from "../../../src/report/scorecard/layout.ts";
 import { judgeKeys } from "../../../src/studies/tune/plan/safeguards.ts";
+import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
 import fc from "../../property.ts";
 import { busiest, cardOf, healthy, median, reportWith, tail, times, verdictsOn, wire } from "./commands.ts";
 
@@ -52,6 +53,17 @@ test("no command contradicts another, or the factors that made the sides", { tag
     expect(check.result).toBe(isWorse ? "worse" : isBetter ? "better" : "ok");
   });
   fc.assert(property);
+});
+
+test.each([
+  [wire, [1]],
+  [median, []],
+])("when tuning %s, a saving in bytes that is significant only at 5 %% makes %j best", (name, best) => {
+  // The savings are 10 ± 10 %, so t = 3 with 9 degrees of freedom: p = 0.015, or half that on one side.
+  const reports = [times(10), [...times(5), ...times(5, { [wire]: 8e5 })]].map(reportWith);
+  const sides = reports.map(({ runs }, index) => ({ name: `${index}`, runs, settings: [], values: [], meets: true }));
+  const plan = { scenario: reports[0].scenario, space: { axes: [] }, objectives: [{ metric: { name } }] };
+  expect(tuningScorecard(plan, sides).best).toEqual(best);
 });
 
 // Batching skips updates on purpose, a short outage may be ridden out, and `tune` may be tuning the rate: those are the exceptions.

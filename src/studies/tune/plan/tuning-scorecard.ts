@@ -45,7 +45,11 @@ export function tuningScorecard(
     [...objectives.map(({ metric }) => metric.name), ...(scenario.scorecard ?? [])],
   );
   const ranked = sides.filter((_, index) => tuned[index]?.meets);
-  const standing = standingOf(ranked, rows, { threshold: usualThreshold, tests: pairsAmong(ranked.length), level });
+  // Only the objectives were chosen in advance. At their level, one of the many other rows would often win by chance.
+  const judged = rows.map((row) =>
+    objectives.some(({ metric }) => metric.name === row.metric) ? { ...row, level } : row,
+  );
+  const standing = standingOf(ranked, judged, { threshold: usualThreshold, tests: pairsAmong(ranked.length) });
   // The search takes gains below the scorecard's threshold too, so it may recommend a side that wins no row.
   const price = standing.best.length > 0 && standing.defeats.find(({ loser }) => loser.name === "tuned");
   const verdict = ranked.length > 1 ? formatVerdict(standing, "--confirm") : null;
