@@ -52,11 +52,32 @@ const compared = [
   "steady.wirePerSecond",
 ];
 
+/** Meshes in which leaving descriptors out would change the steady rate by 2.1 %. */
+const races = [
+  [
+    ["scale-free", 35],
+    "cockroach-24.3",
+    "5 ms",
+    'key: "a:{node}", from: [1, 2, 4, 6, 8], every: 1 s, size: 64 B',
+    "",
+    261,
+  ],
+  [["small-world", 39], "cockroach-25.4", "0.2 ms", "key: a, from: 5, every: 1 s, size: 8 B", "crash: 7", 540],
+].map(([cluster, preset, latency, workload, fault, seed]) => ({
+  cluster,
+  preset,
+  latency,
+  network: "",
+  workload,
+  fault,
+  seed,
+}));
+
 test("with `descriptors: auto`, the user's times and steady bytes are within 2 % of the full run's", () => {
   const sample = fc.sample(worlds, { seed: sampleSeed, numRuns: isRelease ? 600 : 100, unbiased: true });
   const misses: string[] = [];
   let omitted = 0;
-  for (const world of sample) {
+  for (const world of [...races, ...sample]) {
     // The first moment that `auto` accepts is the hardest.
     const earliest = Math.ceil(descriptorsMatterUntil(scenarioOf(world, 0, true)) / 1e6);
     const at = world.isEarly ? 50 : Math.min(earliest, 10_000);

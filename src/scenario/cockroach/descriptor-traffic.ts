@@ -28,6 +28,12 @@ export function endOfDescriptors(scenario: Scenario): Time {
   // Handshakes and slow start take a few round trips.
   const connected = start.within + largest(nodes.map(({ startDelay }) => startDelay)) + 16 * latency + hop;
   const isOnce = workload.every((item) => "infos" in item && item.every === null);
+  // In a mesh, that order also decides which copies of an update cross each other, and so the steady rate. It does not
+  // if nodes batch, and serve all their links well within a latency.
+  const meanDegree = (2 * overlay.connections.length) / nodes.length;
+  const isRace = protocols.some(({ batchDelay }) => batchDelay === 0) || latency < 2 * meanDegree * message;
+  if (meanDegree > 2 && isRace && !isOnce) return Number.POSITIVE_INFINITY;
+
   // Over shorter links, the batches of neighbours overlap, and the update saves time all along the way.
   const isSpaced = network.latency.every((one) => one >= batch / 2);
   if (degree <= 2 && depth >= longChain && isSpaced && isOnce && faults.length === 0) return connected;
