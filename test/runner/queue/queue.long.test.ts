@@ -118,7 +118,8 @@ describe.skipIf(!isWanted)("runs in a queue (needs redis-server or valkey-server
       const defect = runner.run({ key: (await keysOf(broken))(1), scenario: broken, seed: 1 }, () => {});
       await expect(defect).rejects.toMatchObject({
         name: "Error",
-        stack: expect.stringMatching(/\/(?:simulation|measure|network)\//),
+        // Only the worker runs from the bundle.
+        stack: expect.stringMatching(/at assertDefined .*\/dist\/bundle\//),
       });
     },
   );
