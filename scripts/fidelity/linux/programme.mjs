@@ -2,6 +2,8 @@
 // Simulates a recorded case, and computes the figures of its recording.
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { PacedSender } from "#built/gossip/extension/paced-sender";
+import { simulate } from "#built/index";
 
 /**
  * @typedef {typeof import("../../../src/index.ts")} Library
@@ -99,7 +101,7 @@ function runWrites(library, conditions, seed) {
   const byKey = new Map();
   /** @type {number} */
   let zero;
-  const { metrics } = library.simulate(scenarioOf(library, conditions), {
+  const { metrics } = simulateAsRecorded(scenarioOf(library, conditions), {
     seed,
     app(node, host) {
       zero ??= host.now();
@@ -123,6 +125,22 @@ function runWrites(library, conditions, seed) {
     },
   });
   return { wire: Number(metrics["bytes.wire"]), deliveries: [...byKey.values()] };
+}
+
+/**
+ * The recorded nodes batched on quiet links too. Today's do not, and the time that they save is no error of the network
+ * model.
+ *
+ * @type {Library["simulate"]}
+ */
+function simulateAsRecorded(scenario, options) {
+  const { isQuiet } = PacedSender.prototype;
+  PacedSender.prototype.isQuiet = () => false;
+  try {
+    return simulate(scenario, options);
+  } finally {
+    PacedSender.prototype.isQuiet = isQuiet;
+  }
 }
 
 /**
