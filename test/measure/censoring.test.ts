@@ -316,6 +316,13 @@ test("making a partition permanent never turns a violated limit on time into a m
         ],
       });
       const [healed, permanent] = [reportOf(fieldsWith({ for: `${lasts} s` })), reportOf(fieldsWith({}))];
+      const publishedMeanwhile = () =>
+        reportOf({ ...fieldsWith({}), measure: { ...window, from: `${at} s` } }).metrics["dissemination.published"];
+      // Where no side has a majority, a release may publish nothing. No update is late then, but the split must show.
+      if (permanent.metrics["dissemination.incomplete"] === 0 && publishedMeanwhile() === 0) {
+        expect([isOpenLoop, permanent.metrics.connected]).toEqual([false, 0]);
+        return;
+      }
       // A release publishes less while it is cut off, so its quantiles are of other versions.
       for (const name of timeMetrics.filter((name) => isOpenLoop || !/\.p\d+$/.test(name))) {
         const [was, is] = [healed.metrics[name]!, permanent.metrics[name]!];
