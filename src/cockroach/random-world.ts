@@ -73,7 +73,7 @@ function healing(
   const software = releasesOf(rng("releases"), groups, policies.upgrades.length > 0);
   const { preset, ofGroup, upgrade } = software;
   const overlay = isRegional ? null : overlayOf(rng("overlay"), nodes);
-  const sentinel = sentinelOf(rng("sentinel"), software);
+  const sentinel = sentinelOf(rng("sentinel"), software, nodes);
   const start = size.of([0, 100, size.between(0, 3_000)]);
   const network = networkOf(rng("network"), nodes, isRegional);
   const join = joinOf(rng("join"), nodes, sentinel.exists);
@@ -264,6 +264,7 @@ function protocolOf(rng: WorldRng, { preset, ofGroup, upgrade }: Software, nodes
 function sentinelOf(
   rng: WorldRng,
   { preset, ofGroup, upgrade }: Software,
+  nodes: number,
 ): { items: string[]; exists: boolean; moves: boolean } {
   if (rng.chance(0.5)) {
     const use = rng.chance(0.7) ? preset : "cockroach-2.1";
@@ -281,7 +282,9 @@ function sentinelOf(
     `{ key: sentinel, from: 1, every: ${every} ms, ttl: ${2 * every} ms, size: 16 B }`,
     `{ key: cluster-id, from: 1, every: ${every} ms, size: 16 B }`,
   ];
-  return rng.chance(0.8) ? { items, exists: true, moves: false } : { items: [], exists: false, moves: false };
+  // Without a sentinel, nodes dial without end and may gossip each new connection. With 40 nodes that takes hours.
+  const exists = rng.chance(0.8) || nodes > 16;
+  return { items: exists ? items : [], exists, moves: false };
 }
 
 /**
