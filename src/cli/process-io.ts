@@ -4,6 +4,7 @@ import { createSimulator } from "../runner/create-simulator.ts";
 import { exitCode } from "../runner/exit-code.ts";
 import { Interrupt } from "../runner/interrupt.ts";
 import type { Io } from "../runner/io.ts";
+import { peakMemory } from "../runner/peak-memory.ts";
 import { processorTime } from "../runner/processor-time.ts";
 import { coloured } from "./colours.ts";
 import { ClosedPipe, writeWhole } from "./standard-output.ts";
@@ -41,7 +42,7 @@ export function processIo(cwd: string): Io {
     textWidth: () => textWidth(stdout.isTTY ? stdout.columns : null),
     now: () => performance.now(),
     processorTime,
-    peakMemory: () => process.resourceUsage().maxRSS * 1024,
+    peakMemory,
     interrupted: controller.signal,
     cores: availableParallelism(),
     createSimulator,

@@ -1,13 +1,23 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { isRelease } from "../tier.ts";
 import { folderWith, repository, tiny } from "./support.ts";
 
 const program = join(repository, "dist/bundle/gossipsim.js");
+const meter = pathToFileURL(join(repository, "dist/runner/peak-memory.js"));
 
 /** Prints the peak memory of a process when it ends. */
-const measuring = `data:text/javascript,process.on("exit",()=>console.error("peak",process.resourceUsage().maxRSS/1024))`;
+const measuring = `data:text/javascript,import{peakMemory}from"${meter}";process.on("exit",()=>console.error("peak",peakMemory()/2**20))`;
+
+test("the peak includes what the process has filled, but not what its parent has", () => {
+  const held = Buffer.alloc(400 * 2 ** 20, 1);
+  const args = ["--import", measuring, "--eval", "Buffer.alloc(100 * 2 ** 20, 1)"];
+  const peak = Number(/^peak (\d+)/m.exec(spawnSync(process.execPath, args, { encoding: "utf8" }).stderr)?.[1]);
+  expect(peak).toBeGreaterThan(100);
+  expect(peak).toBeLessThan(held.length / 2 ** 21);
+});
 
 const shapes = [
   ["publications", "workload:\n", "  - { key: abcde, from: 1, at: 1 s, size: 8 B }\n", ""],
