@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { dirname, join, relative, resolve } from "node:path";
 import { defineConfig, type Plugin } from "vitest/config";
+import { failureReporter } from "./test/failure-reporter.ts";
 import { processorTimeReporter } from "./test/processor-time-reporter.ts";
 import { tier } from "./test/tier.ts";
 
@@ -33,6 +34,10 @@ const collector = ["--min-semi-space-size=32", "--max-semi-space-size=64", "--si
 
 /** Only Linux tells a process what its children have used. */
 const showsProcessorTime = tier !== "fast" && process.platform === "linux";
+const reporters = [
+  ...(showsProcessorTime ? [processorTimeReporter] : []),
+  ...(process.env.FAILED_TESTS ? [failureReporter(process.env.FAILED_TESTS)] : []),
+];
 
 const common = {
   setupFiles: showsProcessorTime ? ["test/processor-time.ts"] : [],
@@ -58,7 +63,7 @@ export default defineConfig({
     ...common,
     // Each worker optimizes the same code again, so there is a spare one only for the long tests, some of which mostly wait.
     maxWorkers: availableParallelism() + (runsLong ? 1 : 0),
-    ...(showsProcessorTime && { reporters: [processorTimeReporter, "default"] }),
+    ...(reporters.length > 0 && { reporters: [...reporters, "default"] }),
     globalSetup: ["test/build.ts", "test/temporary-folder.ts"],
     projects: [
       // Most files take less time than loading and compiling the modules again for each.

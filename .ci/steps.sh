@@ -8,6 +8,7 @@ trap 'rm -rf "$scratch"' EXIT
 # Tests that a machine may lack the tools for are skipped elsewhere, but not here.
 export CI=true
 export GOSSIPSIM_CACHE=off
+export FAILED_TESTS=$scratch/failed-tests
 
 # The names of the steps to run; empty for all. A name also selects those that continue it with a hyphen.
 chosen=()
@@ -117,6 +118,7 @@ finish() {
   collect
   printf '\n== time of each step\n%s\n' "$(cat "$scratch/times")"
   if grep -q ^FAILED "$scratch/times"; then
+    [ ! -s "$FAILED_TESTS" ] || printf '\n== failed tests\n%s\n' "$(head -n 10 "$FAILED_TESTS")"
     echo "FAILED ($SECONDS s)"
     exit 1
   fi

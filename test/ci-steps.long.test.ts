@@ -11,7 +11,7 @@ function checkout() {
       [ "$1" != --version ] || exit 0
       echo "\${0##*/} $*" >> "$LOG"
       [[ -z $EDIT || $* != *$EDIT* ]] || echo edit >> source
-      [[ -z $FAIL || $* != *$FAIL* ]]`,
+      [[ -z $FAIL || $* != *$FAIL* ]] || { echo "a test of $FAIL" >> "$FAILED_TESTS"; exit 1; }`,
   });
   chmodSync(join(bin, "fake"), 0o755);
   for (const name of ["npm", "npx", "node", "valkey-server"]) symlinkSync("fake", join(bin, name));
@@ -70,6 +70,8 @@ test("the shards of CI together do everything once, and CI remembers nothing", (
   expect(dealt(halves.flat())).toEqual(dealt(whole));
   const tests = (ran: string[], shard: string) => ran.filter((line) => line.endsWith(`--shard=${shard}`)).length;
   expect([tests(whole, "1/1"), tests(halves[0], "1/2"), tests(halves[1], "2/2")]).toEqual([3, 3, 3]);
-  expect(run("FAIL=lint bash .ci/run")).toMatchObject({ status: 1, ran: { length: whole.length } });
+  const failed = run("FAIL=lint bash .ci/run");
+  expect(failed).toMatchObject({ status: 1, ran: { length: whole.length } });
+  expect(failed.stdout).toMatch(/== failed tests\na test of lint\nFAILED \(\d+ s\)\n$/);
   expect(run("bash .ci/run 3/2")).toMatchObject({ status: 2, ran: [] });
 });
