@@ -70,10 +70,14 @@ function healing(
   const nodes = isRegional ? regionalSizeOf(size) : sizeOf(size);
   const groups = nodes >= 2 && size.chance(0.4);
   const policies = isRegional ? regionalMix(rng("policies"), groups) : noMix;
-  const software = releasesOf(rng("releases"), groups, policies.upgrades.length > 0);
-  const { preset, ofGroup, upgrade } = software;
   const overlay = isRegional ? null : overlayOf(rng("overlay"), nodes);
-  const sentinel = sentinelOf(rng("sentinel"), software, nodes);
+  // Nodes that look for peers publish their `gossip-clients` info for each attempt. In a large cluster that can become a
+  // storm, which takes hours to simulate.
+  const mayPublishClients = nodes <= 16 || overlay !== null;
+  const changesPolicy = policies.upgrades.length > 0;
+  const software = releasesOf(rng("releases"), { hasGroups: groups, changesPolicy, mayPublishClients });
+  const { preset, ofGroup, upgrade } = software;
+  const sentinel = sentinelOf(rng("sentinel"), software);
   const start = size.of([0, 100, size.between(0, 3_000)]);
   const network = networkOf(rng("network"), nodes, isRegional);
   const join = joinOf(rng("join"), nodes, sentinel.exists);
@@ -126,15 +130,24 @@ interface Software {
   readonly preset: Release;
   readonly ofGroup: Release | null;
   readonly upgrade: Release | null;
+  readonly mayPublishClients: boolean;
 }
 
-function releasesOf(rng: WorldRng, hasGroups: boolean, changesPolicy: boolean): Software {
-  const any = () => rng.of(releaseNames);
-  const preset = rng.chance(0.3) ? "cockroach-2.1" : any();
+function releasesOf(
+  rng: WorldRng,
+  { hasGroups, changesPolicy, mayPublishClients }: Record<"hasGroups" | "changesPolicy" | "mayPublishClients", boolean>,
+): Software {
+  const preset = rng.chance(0.3) ? "cockroach-2.1" : rng.of(releaseNames);
+  const publishesClients = (release: Release) => Number.isFinite(releases[release].clientsInterval);
+  // `clientsInterval: off` reaches the nodes of another release only if it differs from the preset's value.
+  const others = releaseNames.filter(
+    (other) => mayPublishClients || publishesClients(preset) || !publishesClients(other),
+  );
   return {
     preset,
-    ofGroup: hasGroups && rng.chance(0.7) ? any() : null,
-    upgrade: rng.chance(0.1) ? any() : changesPolicy ? preset : null,
+    ofGroup: hasGroups && rng.chance(0.7) ? rng.of(others) : null,
+    upgrade: rng.chance(0.1) ? rng.of(others) : changesPolicy ? preset : null,
+    mayPublishClients,
   };
 }
 
@@ -223,7 +236,7 @@ function textOf(
   ].join("\n");
 }
 
-function protocolOf(rng: WorldRng, { preset, ofGroup, upgrade }: Software, nodes: number): string[] {
+function protocolOf(rng: WorldRng, { preset, ofGroup, upgrade, mayPublishClients }: Software, nodes: number): string[] {
   const usual = releases[preset];
   // Nodes of another release keep only the options that differ from the preset's, so these must suit every release.
   const isMixed = ofGroup !== null || upgrade !== null;
@@ -254,7 +267,10 @@ function protocolOf(rng: WorldRng, { preset, ofGroup, upgrade }: Software, nodes
   const timers = [
     `stallInterval: ${stall} ms`,
     `bootstrapInterval: ${bootstrap} ms`,
-    rng.of(["clientsInterval: off", `clientsInterval: ${clients} ms, clientsTtl: ${2 * clients} ms`]),
+    rng.of([
+      "clientsInterval: off",
+      ...(mayPublishClients ? [`clientsInterval: ${clients} ms, clientsTtl: ${2 * clients} ms`] : []),
+    ]),
   ];
   const named = [`preset: ${preset}`, ...(resend === null ? [] : [`resend: ${resend}`])];
   return [...named, ...options, ...timers];
@@ -264,7 +280,6 @@ function protocolOf(rng: WorldRng, { preset, ofGroup, upgrade }: Software, nodes
 function sentinelOf(
   rng: WorldRng,
   { preset, ofGroup, upgrade }: Software,
-  nodes: number,
 ): { items: string[]; exists: boolean; moves: boolean } {
   if (rng.chance(0.5)) {
     const use = rng.chance(0.7) ? preset : "cockroach-2.1";
@@ -282,9 +297,7 @@ function sentinelOf(
     `{ key: sentinel, from: 1, every: ${every} ms, ttl: ${2 * every} ms, size: 16 B }`,
     `{ key: cluster-id, from: 1, every: ${every} ms, size: 16 B }`,
   ];
-  // Without a sentinel, nodes dial without end and may gossip each new connection. With 40 nodes that takes hours.
-  const exists = rng.chance(0.8) || nodes > 16;
-  return { items: exists ? items : [], exists, moves: false };
+  return rng.chance(0.8) ? { items, exists: true, moves: false } : { items: [], exists: false, moves: false };
 }
 
 /**

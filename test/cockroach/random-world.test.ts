@@ -1,13 +1,16 @@
 import { expect, test } from "vitest";
 import { randomWorld } from "../../src/cockroach/random-world.ts";
+import { cockroachSettings } from "../../src/scenario/cockroach/settings.ts";
 import { parse } from "../scenario/support.ts";
 
-// Each of these worlds draws "no sentinel".
 test.each([
-  [74, 16, false],
-  [44_826_570, 40, true],
-  [121_348_645, 40, true],
-])("world %i, of %i nodes, has a sentinel: %s", (seed, nodes, hasSentinel) => {
-  const { text } = randomWorld(seed);
-  expect([parse(text).cluster.nodes.length, text.includes("key: sentinel")]).toEqual([nodes, hasSentinel]);
+  ["a fixed overlay", 59, 26, true],
+  ["one release", 121_348_645, 40, false],
+  ["a preset that publishes them", 44_826_570, 40, false],
+  ["a preset that does not, and a second release", 1166, 30, false],
+])("a large world with %s (seed %i, %i nodes) publishes gossip-clients: %s", (_, seed, nodes, publishes) => {
+  const scenario = parse(randomWorld(seed).text);
+  const all = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
+  expect(scenario.cluster.nodes).toHaveLength(nodes);
+  expect(all.some(({ clientsInterval }) => Number.isFinite(clientsInterval))).toBe(publishes);
 });
