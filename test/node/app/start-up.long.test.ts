@@ -11,9 +11,10 @@ import { paths } from "../../../src/node/grpc/paths.ts";
 import { defaultLimits } from "../../../src/node/grpc/rpc-server.ts";
 import type { Gossip, StartOptions } from "../../../src/node/index.ts";
 import { folderWith } from "../../cli/support.ts";
+import { freePort } from "../../free-port.ts";
 import { listeningNode, until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
-import { freePort, start, throttlingProxy } from "./proxy.ts";
+import { start, throttlingProxy } from "./proxy.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
@@ -120,6 +121,15 @@ describe("a node founds no cluster", () => {
     await expectWaiting(node, old.address);
     await old.stop();
     await node.ready();
+  });
+
+  test("if its own event loop is blocked for longer than its search takes", async () => {
+    const old = await start(quick);
+    old.addInfo("limit", "chosen");
+    const node = await startListed(old.address);
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);
+    await node.ready();
+    expect(node.getInfo("limit")).toBe("chosen");
   });
 
   test("while a listed peer is frozen", async () => {

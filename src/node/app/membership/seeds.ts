@@ -11,7 +11,7 @@ const longestSearch: Duration = 6 * second;
 /** Tries a starting node's addresses, so that it founds a cluster only if it finds none. */
 export class Seeds {
   readonly #parts: NodeParts;
-  /** When each address was dialled, as `Platform.elapsed`. */
+  /** When each address was dialled, as `Platform.elapsed` less `#stalled`. */
   readonly #tried = new Map<string, number>();
   /** The search begins anew when a lookup changes the join list. */
   #search: { readonly join: readonly string[]; readonly since: number } | null = null;
@@ -19,6 +19,9 @@ export class Seeds {
   /** The most keys that the node has had since its first transfer ended, and when that last grew. */
   #progress = { keys: -1, at: 0 };
   #hasPeerSince: number | null = null;
+  #askedAt: number | null = null;
+  /** A blocked event loop reads no answers, so that time is no part of the search. */
+  #stalled: Duration = 0;
 
   constructor(parts: NodeParts) {
     this.#parts = parts;
@@ -29,6 +32,8 @@ export class Seeds {
     const { platform, extension } = this.#parts;
     const { tick, failureTimeout } = platform.timing;
     const now = platform.elapsed();
+    if (platform.founds) this.#stalled += Math.max(0, now - (this.#askedAt ?? now) - this.#searchTimeout() / 4);
+    this.#askedAt = now;
     if (platform.founds && platform.isGuest()) return true;
     if (extension.phase === "complete") return !this.#expectsMoreKeys(now);
     if (extension.isBusySince(now - failureTimeout)) return false;
@@ -68,9 +73,14 @@ export class Seeds {
     return [...extension.links].filter(({ peerId }) => peerId !== 0 && peerId !== platform.id).length;
   }
 
-  #hasSearched(now: number): boolean {
+  #searchTimeout(): Duration {
+    return Math.min(this.#parts.platform.timing.failureTimeout / 2, longestSearch);
+  }
+
+  #hasSearched(elapsed: number): boolean {
     const { platform, extension } = this.#parts;
-    const timeout = Math.min(platform.timing.failureTimeout / 2, longestSearch);
+    const now = elapsed - this.#stalled;
+    const timeout = this.#searchTimeout();
     const all = [...platform.join, ...platform.remembered];
     for (const { dialled } of extension.links) {
       if (dialled === null || this.#tried.has(dialled)) continue;
