@@ -22,7 +22,7 @@ network: { sites: { latency: 1 ms } }
 const folders: string[] = [];
 
 afterEach(() => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true });
+  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
 });
 
 /** A folder with these files, which may be gone after the test. */

@@ -137,9 +137,11 @@ describe.skipIf(process.platform !== "linux")("a scenario that is not in a file"
   });
 
   test("an interrupt ends the wait for a slow reader", () => {
+    const hook = `process.on("newListener", (name) => name === "SIGTERM" && require("fs").writeFileSync("listens", ""))`;
     const { code, err } = shell(
-      folderWith(),
-      "$NODE $PROGRAM run - < <(exec sleep 20 2> /dev/null) & sleep 2; kill $!; wait $!",
+      folderWith({ "hook.cjs": hook }),
+      `mkfifo input; $NODE -r ./hook.cjs $PROGRAM run - <> input &
+      until [ -e listens ] || ! kill -0 $!; do sleep 0.1; done; sleep 1; kill $!; wait $!`,
     );
     expect({ code, err }).toEqual({ code: 143, err: "gossipsim: interrupted\n" });
   });

@@ -20,8 +20,9 @@ import { paths } from "../../../src/node/grpc/paths.ts";
 import type { Gossip, StartOptions } from "../../../src/node/index.ts";
 import { RealNode } from "../../../src/node/process/real-node.ts";
 import { settingsFrom } from "../../../src/node/process/settings.ts";
+import { freePort } from "../../free-port.ts";
 import { until } from "../grpc/support.ts";
-import { freePort, start } from "./proxy.ts";
+import { start } from "./proxy.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "gossipsim-deployment-"));
 const certs = fileURLToPath(new URL("../grpc/certs/", import.meta.url));

@@ -1,7 +1,8 @@
 import { getEventListeners, on, once } from "node:events";
 import { expect, test, vi } from "vitest";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
-import { freePort, start } from "./proxy.ts";
+import { freePort } from "../../free-port.ts";
+import { start } from "./proxy.ts";
 import { watch } from "./watch.ts";
 
 test("metrics count what happened", () => {

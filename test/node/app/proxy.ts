@@ -12,18 +12,21 @@ export async function start(options: StartOptions = {}): Promise<FullGossip> {
   return node;
 }
 
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
-}
-
-/** A proxy on loopback with a delay (ms) and a rate (B/s) each way, for one test. */
-export async function throttlingProxy({ delay = 0, rate = Number.POSITIVE_INFINITY } = {}) {
+/** A proxy on loopback with a delay (ms) and a rate (B/s) each way, for one test. It cuts once, after `cutAfter` bytes. */
+export async function throttlingProxy({
+  delay = 0,
+  rate = Number.POSITIVE_INFINITY,
+  cutAfter = Number.POSITIVE_INFINITY,
+} = {}) {
   const sockets = new Set<Socket>();
   let port = 0;
+  const forward = (chunk: Buffer, to: Socket) => {
+    if (!to.writable) return;
+    const before = proxy.bytes;
+    proxy.bytes += chunk.length;
+    if (before < cutAfter && proxy.bytes >= cutAfter) for (const socket of sockets) socket.end();
+    else to.write(chunk);
+  };
   const pipe = (from: Socket, to: Socket) => {
     let [queue, freeAt]: [Promise<unknown>, number] = [Promise.resolve(), 0];
     const pass = (length: number, action: () => void) => {
@@ -32,7 +35,7 @@ export async function throttlingProxy({ delay = 0, rate = Number.POSITIVE_INFINI
       queue = queue.then(() => due > performance.now() && sleep(due - performance.now())).then(action);
     };
     sockets.add(from);
-    from.on("data", (chunk: Buffer) => pass(chunk.length, () => to.write(chunk)));
+    from.on("data", (chunk: Buffer) => pass(chunk.length, () => forward(chunk, to)));
     from.on("error", () => {}).on("close", () => pass(0, () => to.end()));
   };
   const server = createServer({ noDelay: true }, (near) => {
@@ -45,6 +48,7 @@ export async function throttlingProxy({ delay = 0, rate = Number.POSITIVE_INFINI
   const proxy = {
     address: `127.0.0.1:${(server.address() as AddressInfo).port}`,
     isCut: false,
+    bytes: 0,
     cut(isCut = true) {
       proxy.isCut = isCut;
       if (isCut) for (const socket of sockets) socket.destroy();

@@ -13,14 +13,12 @@ function fill(node: Gossip, count: number, value = randomBytes(mebibyte)): void 
 }
 
 test("a node joins 16 MiB over a slow link, resumes after a cut, and is ready only when it has it all", async () => {
-  const proxy = await throttlingProxy({ rate: 12e6 });
+  const proxy = await throttlingProxy({ rate: 12e6, cutAfter: 9.5 * mebibyte });
   const first = await proxy.start();
   fill(first, 16);
   const late = await start({ join: [first.address] });
-  await new Promise((resolve) => late.subscribe(`k:${first.id}:8`, resolve));
-  proxy.cut();
-  proxy.cut(false);
   await late.ready();
+  expect(proxy.bytes).toBeGreaterThan(9.5 * mebibyte);
   expect(late.getInfos("k:").size).toBe(16);
   expect(Number(late.status().server.metrics.bytesReceived)).toBeLessThan(17 * mebibyte);
 });

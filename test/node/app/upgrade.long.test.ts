@@ -3,10 +3,10 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { Gossip, type Member, type StartOptions } from "../../../src/node/index.ts";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
 import { hasCommit, releasedLibrary } from "../../compat/released-node.ts";
+import { freePort } from "../../free-port.ts";
 import { isRelease } from "../../tier.ts";
 import { until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
-import { freePort } from "./proxy.ts";
 
 const release = "53107137";
 const slots = [0, 1, 2, 3, 4, 5];

@@ -1,7 +1,6 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, rmSync } from "node:fs";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach } from "vitest";
@@ -14,6 +13,7 @@ import type { RunSummary } from "../../../src/runner/simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { folderWith, repository, tiny } from "../../cli/support.ts";
+import { freePort } from "../../free-port.ts";
 
 // Workers start from the bundle, which loads faster. They serve only their own version, so the modules that coordinate
 // here get the constant that the bundler defines.
@@ -78,15 +78,6 @@ export class Server {
     await killed(this.#process, "SIGKILL");
     this.#process = null;
   }
-}
-
-async function freePort(): Promise<number> {
-  const probe = createServer().listen(0, "127.0.0.1");
-  await once(probe, "listening");
-  const { port } = probe.address() as { port: number };
-  probe.close();
-  await once(probe, "close");
-  return port;
 }
 
 async function killed(child: ChildProcess | null, signal: NodeJS.Signals): Promise<void> {
