@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { randomWorld } from "../../src/cockroach/random-world.ts";
+import { tryScenario } from "../../src/runner/trial.ts";
 import { cockroachSettings } from "../../src/scenario/cockroach/settings.ts";
 import { parse } from "../scenario/support.ts";
 
@@ -13,4 +14,14 @@ test.each([
   const all = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
   expect(scenario.cluster.nodes).toHaveLength(nodes);
   expect(all.some(({ clientsInterval }) => Number.isFinite(clientsInterval))).toBe(publishes);
+});
+
+test.for([
+  ["a restart without stored addresses", 105_363_785],
+  ["a cut before the cluster has formed", 105_364_536],
+  ["a restart during a cut", 105_364_853],
+] as const)("nodes find a lease that has moved after %s", { tags: "slow" }, ([, seed]) => {
+  const { text } = randomWorld(seed);
+  expect(text).toContain("invariants: converge");
+  expect(tryScenario(parse(text), { seed: 1 }).failures).toEqual([]);
 });
