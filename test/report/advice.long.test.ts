@@ -50,6 +50,16 @@ test.each([
     { cluster: { nodes: 4, start: together, join: { first: 3 } } },
   ],
   [
+    "no address that leads to the others; name more nodes in `cluster.join`",
+    {
+      duration: "90 s",
+      network: { sites: { names: ["a", "b", "c"], ...sites } },
+      host: { persistAddresses: false },
+      faults: [{ at: "5 s", crash: 1, restart: "20 s" }],
+    },
+    { cluster: { nodes: 4, join: { first: 3 } } },
+  ],
+  [
     "`cluster.overlay` has no other path",
     { cluster: { nodes: 4, overlay: "line" }, faults: [{ at: "3 s", crash: 2 }] },
     { cluster: { nodes: 4, overlay: "ring" } },

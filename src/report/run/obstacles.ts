@@ -294,7 +294,20 @@ function strandedByFault(run: Measurements, scenario: ReportedScenario, onset: T
     return `${what}, and \`cluster.overlay\` has no other path`;
   if (fault.to === null && (since >= redialTimeout || run.nodesAtEnd?.withoutId))
     return `${what}, with no live address to dial; name more nodes in \`cluster.join\``;
+  if (run.isSplit && hasExhaustedJoinList(run, scenario))
+    return `${what}, with no address that leads to the others; name more nodes in \`cluster.join\``;
   return `${what}, and the run ended ${formatDuration(since)} later; ${longerRun(run, scenario)}`;
+}
+
+/** Whether join lists are incomplete, and nodes have had time since the faults to miss the sentinel and try each address. */
+function hasExhaustedJoinList(run: Measurements, { cluster, protocol, network, workload }: ReportedScenario): boolean {
+  const { join, overlay, nodes } = cluster;
+  const ttls = workload.flatMap((item) => ("sentinelTtl" in item ? item.sentinelTtl : []));
+  const isShort = join.kind === "line" || (join.kind === "nodes" && join.nodes.length < nodes);
+  if (!("stallInterval" in protocol) || run.policy || overlay || ttls.length === 0 || !isShort) return false;
+  const attempt = Math.max(protocol.bootstrapInterval, 2 * protocol.stallInterval);
+  const search = redialTimeout + 2 * network.keepalive.silence + Math.max(...ttls) + nodes * attempt;
+  return run.faults.every(({ to }) => to !== null && to + search <= run.endTime);
 }
 
 /** While a cluster is still forming, membership grows at least this often: nodes redial every second or two. */
