@@ -32,7 +32,7 @@ function worldOf(kind: string, seed: number) {
   const host = { processing: { message: "0 s", info: "0 s", wakeUp: "0 s", wakeDelay: "0 s" } };
   const code =
     kind === "application"
-      ? { workload: [{ module: "./code.mjs", options: { key, every, ttl } }], host }
+      ? { workload: [{ module: "./code.mjs", options: { key, every, ttl, end } }], host }
       : {
           protocol: { [kind]: "./code.mjs" },
           workload: [{ ...item, every: `${every} ms`, phase: "random", ...(ttl > 0 && { ttl: `${ttl} ms` }) }],
@@ -51,7 +51,7 @@ function worldOf(kind: string, seed: number) {
 function judge(lines, { nodes, ttl, outage, hidesExpired }, deadline: number) {
   const writes = lines.filter(({ event }) => event === "wrote");
   const writtenAt = new Map(writes.map(({ id, at }) => [id, at]));
-  const counted = writes.filter(({ at }) => at < end);
+  const counted = writes.filter(({ at }) => at <= end);
   const outcomes = counted.map((update) => {
     const copies = lines.filter(
       ({ key, id, at }) =>
@@ -122,7 +122,7 @@ describe.each(["application", "module", "program"])("the logs of the %s agree wi
     for (const percent of [50, 90, 99]) {
       const [name, time] = [`dissemination.t99.p${percent}`, times[Math.ceil((percent * times.length) / 100) - 1]];
       expect(censored.includes(name), about).toBe(time === Number.POSITIVE_INFINITY);
-      // `Date.now()` has whole milliseconds.
+      // An application's clock has whole milliseconds.
       if (Number.isFinite(time)) expect(Math.abs(metrics[name] / 1e6 - time), about).toBeLessThan(1.1);
     }
   });

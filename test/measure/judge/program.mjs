@@ -2,7 +2,8 @@
 import dgram from "node:dgram";
 
 export default function (host) {
-  const log = (event, key, id) => console.log(JSON.stringify({ event, node: host.id, at: Date.now(), key, id }));
+  const log = (event, key, id) =>
+    console.log(JSON.stringify({ event, node: host.id, at: Number(process.hrtime.bigint()) / 1e6, key, id }));
   const socket = dgram.createSocket("udp4").on("message", (data) => {
     const [key, value] = JSON.parse(data);
     log("got", key, value);
