@@ -1,5 +1,6 @@
 import type { Duration } from "../kernel/time.ts";
 import type { Remark } from "./coded-remark.ts";
+import { defaultsByVersion, type VersionDefaults } from "./defaults.ts";
 import type { Problems } from "./problems.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
 
@@ -8,6 +9,7 @@ export interface Context {
   readonly problems: Problems;
   /** What is accepted and does nothing, for the scenario's remarks. */
   readonly remarks: Remark[];
+  readonly defaults: VersionDefaults;
   /** The duration of the run. */
   readonly duration: Duration;
   /** The value at a path as its author wrote it, for messages; `nothing` for one that is not written. */
@@ -19,7 +21,13 @@ export function createContext(tree: WrittenMapping, duration: Duration, problems
     const node = writtenAt(tree, path);
     return show(node?.kind === "scalar" ? node.value : undefined);
   };
-  return { problems, remarks: [], duration, written };
+  return { problems, remarks: [], defaults: defaultsOf(tree), duration, written };
+}
+
+/** An unknown version gets the latest defaults, so that it is the only mistake that the schema finds. */
+export function defaultsOf(tree: WrittenMapping): VersionDefaults {
+  const version = writtenAt(tree, ["version"]);
+  return defaultsByVersion[version === undefined || (version.kind === "scalar" && version.value === 1) ? 1 : 2];
 }
 
 /** Nothing happens at or after the end of the run. */

@@ -118,3 +118,39 @@ export const defaults = {
   /** A fixed seed keeps the points when the sweep is resumed. */
   sampleSeed: 1,
 } as const;
+
+/**
+ * The defaults that a scenario's `version` selects. Each is an ordinary setting that any file can write, so nothing
+ * after resolution asks for the version. Files without one are version 1, whose results must never change.
+ */
+export const defaultsByVersion = {
+  1: {
+    warmup: "0 s",
+    sharedPhase: defaults.publishPhase,
+    overlaySeed: defaults.overlaySeed,
+    preset: defaults.preset,
+    descriptors: defaults.descriptors,
+    locality: undefined,
+    isNamedByFile: false,
+    duration: undefined,
+  },
+  2: {
+    /** Updates that are published while nodes join would time the start-up. */
+    warmup: "auto",
+    /** Of a repeated key with several publishers and no `at`. In step they share messages, as no real nodes do. */
+    sharedPhase: "random",
+    /** One graph does not stand for its family. */
+    overlaySeed: "run",
+    /** Older releases send a stamp for every node in every message. */
+    preset: "cockroach-25.4",
+    /** A fixed overlay never reads them, and they cost the square of the cluster's size. */
+    descriptors: "auto",
+    /** With several sites. Real deployments tell their nodes where they are. */
+    locality: "region={site}",
+    isNamedByFile: true,
+    /** Long enough for the updates, the faults and a steady rate. */
+    duration: "auto",
+  },
+} as const;
+
+export type VersionDefaults = (typeof defaultsByVersion)[keyof typeof defaultsByVersion];
