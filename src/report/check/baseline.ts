@@ -97,7 +97,7 @@ function byMetric(document: unknown): unknown {
 
 const digests = z.record(z.string(), z.string().max(300)).default({});
 
-const format = "gossipsim-baseline/4";
+const format = "gossipsim-baseline/5";
 
 /** Every earlier version is read. */
 function checkFormat(found: string): void {
