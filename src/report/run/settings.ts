@@ -248,7 +248,8 @@ function workloadItem(item: ReportedScenario["workload"][number]): string {
   const every = item.every === null ? "once" : `every ${formatQuantity(item.every, formatDuration)}`;
   const burst = item.burst === null ? "" : ` ${item.burst.count} times ${formatDuration(item.burst.spacing)} apart`;
   const jitter = item.every === null || item.jitter === 0 ? "" : ` ± ${formatPercent(item.jitter)}`;
-  const from = nodes(item.from);
+  const from =
+    item.drawn === undefined ? nodes(item.from) : `${countOf(item.drawn, "random node")} of ${formatIds(item.from)}`;
   const of = item.of === null ? "" : ` for each of ${nodes(item.of)}`;
   const phase = item.phase === "random" ? " at random phases" : "";
   const infos = item.infos.map(publishedInfo).join(" and ");

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { nodeNames } from "../cluster/node-fields.ts";
+import { maxNodes, nodeName, nodeNames } from "../cluster/node-fields.ts";
 import { useField } from "../cockroach/background-schema.ts";
 import { defaults } from "../defaults.ts";
 import { drawn } from "../distribution.ts";
@@ -8,9 +8,11 @@ import {
   duration,
   enumOf,
   filePath,
+  isMapping,
   listOf,
   mapping,
   oneKind,
+  oneOf,
   positiveDuration,
   positiveDurationOr,
   share,
@@ -31,7 +33,17 @@ const published = {
 };
 
 const publishing = {
-  from: nodeNames().describe("The publishers, or `all`."),
+  from: oneOf(
+    {
+      one: nodeName(),
+      several: listOf(nodeName(), "a list of nodes", 1),
+      random: mapping({
+        random: whole(1, maxNodes).describe("Number of live nodes drawn for each update."),
+        of: nodeNames().exactOptional().describe("The nodes they are drawn from (default: all)."),
+      }),
+    },
+    (value) => (Array.isArray(value) ? "several" : isMapping(value) ? "random" : "one"),
+  ).describe("The publishers, `all`, or `random`, which draws a live node for each update."),
   of: nodeNames()
     .exactOptional()
     .describe(

@@ -18,6 +18,8 @@ export type WorkloadItem =
       readonly infos: readonly PublishedInfo[];
       /** Node ids. */
       readonly from: readonly number[];
+      /** Each update comes from this many live nodes, drawn anew from `from`. Absent: all of `from` publish. */
+      readonly drawn?: number;
       /** Each of `from` publishes the infos once for each of these node ids, evenly spread over `every`; null: once. */
       readonly of: readonly number[] | null;
       readonly at: Time;

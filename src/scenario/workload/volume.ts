@@ -23,15 +23,15 @@ export interface Volume {
 export function volumesOf(workload: readonly WorkloadItem[]): Volume[] {
   return workload
     .filter((item) => "infos" in item)
-    .map(({ infos, from, of, at, every, burst, phase }) => ({
+    .map(({ infos, from, drawn, of, at, every, burst, phase }) => ({
       key: infos[0]?.key ?? "",
       at,
       every: every === null ? null : meanOf(every),
-      count: from.length * (of?.length ?? 1) * (burst?.count ?? 1),
+      count: (drawn ?? from.length) * (of?.length ?? 1) * (burst?.count ?? 1),
       size: sumBy(infos, ({ size }) => meanOf(size)),
       ttl: Math.max(0, ...infos.map(({ ttl }) => ttl).filter(Number.isFinite)),
-      isRandom: [every ?? 0, ...infos.map(({ size }) => size)].some((drawn) => typeof drawn !== "number"),
-      phases: (phase === "random" ? from.length : 1) * (of?.length ?? 1),
+      isRandom: [every ?? 0, ...infos.map(({ size }) => size)].some((one) => typeof one !== "number"),
+      phases: (phase === "random" && drawn === undefined ? from.length : 1) * (of?.length ?? 1),
     }));
 }
 

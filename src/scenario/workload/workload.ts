@@ -80,7 +80,7 @@ function resolvePublishing(
       : item.infos.map((info, index) => resolveInfo(info, [...path, "infos", index], known, context));
   return {
     infos,
-    from: names.findAll(item.from, [...path, "from"]),
+    ...resolvePublishers(item.from, [...path, "from"], names, context),
     of: item.of === undefined ? null : names.findAll(item.of, [...path, "of"]),
     at: item.at,
     every: item.every ?? null,
@@ -88,6 +88,22 @@ function resolvePublishing(
     phase: item.phase,
     jitter: item.jitter,
   };
+}
+
+function resolvePublishers(
+  declared: DeclaredPublishing["from"],
+  path: FieldPath,
+  names: NodeNames,
+  { problems }: Context,
+): { from: readonly number[]; drawn?: number } {
+  // A group or site called `random` keeps its meaning.
+  if (declared === "random" && typeof names.seek(declared) === "string")
+    return { from: names.find("all", path), drawn: 1 };
+  if (typeof declared !== "object" || Array.isArray(declared)) return { from: names.findAll(declared, path) };
+  const from = names.findAll(declared.of ?? "all", [...path, "of"]);
+  if (declared.random > from.length && from.length > 0)
+    problems.add([...path, "random"], `there are ${from.length} nodes, found ${declared.random}`);
+  return { from, drawn: declared.random };
 }
 
 function needsInterval({ jitter, phase, of }: DeclaredPublishing, key: "jitter" | "phase" | "of"): boolean {

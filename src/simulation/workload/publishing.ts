@@ -1,60 +1,65 @@
 import { jitterFactor } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
+import type { Duration } from "../../kernel/time.ts";
 import { maxValueSize, type WorkloadItem } from "../../scenario/workload/settings.ts";
 import { meanOf } from "../../scenario/workload/volume.ts";
 import { draw } from "../draw.ts";
+import type { Machine } from "../machine.ts";
 import { filledValue } from "./filled-value.ts";
 import type { Publishers, Workload } from "./publishers.ts";
+import { drawPublishers } from "./random-publishers.ts";
 import type { SequenceNumbers } from "./sequence-numbers.ts";
 
 type Custom = Extract<WorkloadItem, { infos: unknown }>;
 
+/** One series of updates: those of a node, or those whose publishers are drawn. */
+interface Source {
+  readonly stream: Random;
+  /** The node whose timers the series uses. */
+  readonly owner: number;
+  /** Called when the first update is due, `begin` into the run. */
+  start(first: () => void, begin: Duration): void;
+  /** Calls `publish` with each publisher of the next update. */
+  choose(publish: (node: number) => void): void;
+}
+
 /** Publishes the infos of a scenario's workload. */
-export function publishing(item: Custom, random: Random, publishers: Publishers, numbers: SequenceNumbers): Workload {
-  const { infos, from, of, at, every, burst, phase, jitter } = item;
-  const interval = every === null ? 0 : meanOf(every);
-  const drawsSizes = infos.some(({ size }) => typeof size === "object");
+export function publishing(
+  item: Custom,
+  random: Random,
+  publishers: Publishers & { machine(id: number): Machine },
+  numbers: SequenceNumbers,
+): Workload {
   const { scheduler } = publishers;
   /** Pending publications of nodes that have not started yet. */
   const waiting = new Map<number, (() => void)[]>();
-  for (const node of from) {
-    const stream = random.fork(`node ${node}`);
-    const begin = at + (phase === "random" ? Math.floor(stream.uniform() * interval) : 0);
-    const forkFor = (isDrawn: boolean, name: string) => (isDrawn ? stream.fork(name) : stream);
-    const sizes = forkFor(drawsSizes, "sizes");
-    const intervals = forkFor(typeof every === "object", "intervals");
-    const own = infos.map((info) => ({ ...info, key: publishers.filledIn(info.key, node) }));
-    let counter = 0;
-    for (const [index, subject] of (of ?? [node]).entries()) {
-      const publish = () => {
-        const publications = own.map(({ key: pattern, size, ttl }) => {
-          const key = numbers.next(pattern.replaceAll("{of}", String(subject)));
-          return {
-            key,
-            data: filledValue(draw(sizes, size, maxValueSize), ++counter, key),
-            ttl: Number.isFinite(ttl) ? ttl : 0,
-          };
-        });
-        publishers.publish(node, publications);
-      };
-      const next = () => {
-        publish();
-        const { count, spacing } = burst ?? { count: 1, spacing: 0 };
-        for (let more = 1; more < count; more++) scheduler.schedule(more * spacing, publish, node);
-        if (every === null) return;
-        const drawn = draw(intervals, every, Number.MAX_SAFE_INTEGER);
-        const wait = jitter === 0 ? drawn : Math.round(drawn * jitterFactor(stream, jitter));
-        scheduler.schedule(Math.max(1, wait), next, node);
-      };
-      const share = of === null ? 0 : Math.floor((interval * index) / of.length);
-      // One node's publications stay staggered even if they have to wait for its start.
-      const first = () => (share === 0 ? next() : scheduler.schedule(share, next, node));
-      scheduler.scheduleAt(begin, () => {
-        if (publishers.hasStarted(node)) first();
-        else waiting.set(node, [...(waiting.get(node) ?? []), () => scheduler.schedule(begin, first, node)]);
-      });
-    }
-  }
+  const whenStarted = (node: number, atOnce: () => void, later = atOnce) => {
+    if (publishers.hasStarted(node)) atOnce();
+    else waiting.set(node, [...(waiting.get(node) ?? []), later]);
+  };
+  const fixedSource = (node: number): Source => ({
+    stream: random.fork(`node ${node}`),
+    owner: node,
+    start: (first, begin) => whenStarted(node, first, () => scheduler.schedule(begin, first, node)),
+    choose: (publish) => publish(node),
+  });
+  const randomSource = (count: number): Source => {
+    const candidates = item.from.map((id) => publishers.machine(id));
+    let updates = 0;
+    // Any node's timer fires after the faults of the same moment, so a node that crashes then is not drawn.
+    const owner = 1;
+    return {
+      stream: random.fork("any node"),
+      owner,
+      start: (first) => scheduler.schedule(0, first, owner),
+      choose(publish) {
+        for (const node of drawPublishers(candidates, count, random.fork(`update ${++updates}`)))
+          whenStarted(node, () => publish(node));
+      },
+    };
+  };
+  const sources = item.drawn === undefined ? item.from.map(fixedSource) : [randomSource(item.drawn)];
+  for (const source of sources) scheduleUpdates(item, source, publishers, numbers);
   return {
     nodeStarted(node) {
       const actions = waiting.get(node) ?? [];
@@ -64,4 +69,42 @@ export function publishing(item: Custom, random: Random, publishers: Publishers,
     nodeConnected() {},
     nodeStopping() {},
   };
+}
+
+function scheduleUpdates(item: Custom, source: Source, publishers: Publishers, numbers: SequenceNumbers): void {
+  const { infos, of, at, every, burst, phase, jitter } = item;
+  const { stream, owner } = source;
+  const { scheduler } = publishers;
+  const interval = every === null ? 0 : meanOf(every);
+  const begin = at + (phase === "random" ? Math.floor(stream.uniform() * interval) : 0);
+  const sizes = infos.some(({ size }) => typeof size === "object") ? stream.fork("sizes") : stream;
+  const intervals = typeof every === "object" ? stream.fork("intervals") : stream;
+  let counter = 0;
+  for (const [index, subject] of (of ?? [owner]).entries()) {
+    const publishAt = (node: number) => {
+      const publications = infos.map(({ key: pattern, size, ttl }) => {
+        const key = numbers.next(publishers.filledIn(pattern, node).replaceAll("{of}", String(subject)));
+        return {
+          key,
+          data: filledValue(draw(sizes, size, maxValueSize), ++counter, key),
+          ttl: Number.isFinite(ttl) ? ttl : 0,
+        };
+      });
+      publishers.publish(node, publications);
+    };
+    const publish = () => source.choose(publishAt);
+    const next = () => {
+      publish();
+      const { count, spacing } = burst ?? { count: 1, spacing: 0 };
+      for (let more = 1; more < count; more++) scheduler.schedule(more * spacing, publish, owner);
+      if (every === null) return;
+      const drawn = draw(intervals, every, Number.MAX_SAFE_INTEGER);
+      const wait = jitter === 0 ? drawn : Math.round(drawn * jitterFactor(stream, jitter));
+      scheduler.schedule(Math.max(1, wait), next, owner);
+    };
+    const share = of === null ? 0 : Math.floor((interval * index) / of.length);
+    // One node's publications stay staggered even if they have to wait for its start.
+    const first = () => (share === 0 ? next() : scheduler.schedule(share, next, owner));
+    scheduler.scheduleAt(begin, () => source.start(first, begin));
+  }
 }
