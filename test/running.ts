@@ -3,6 +3,7 @@ import * as cases from "../src/measure/explain/cases.ts";
 import * as measuring from "../src/measure/measure.ts";
 import * as recording from "../src/measure/recording/recorder.ts";
 import { driverOf } from "../src/runner/drivers.ts";
+import { scenarioOfSeed } from "../src/scenario/overlay/of-seed.ts";
 import type { Scenario } from "../src/scenario/scenario.ts";
 import type { Driver } from "../src/simulation/driver.ts";
 import * as running from "../src/simulation/run.ts";
@@ -12,8 +13,13 @@ const forScenario =
   (scenario: Scenario, ...rest: Rest) =>
     entry(driverOf(scenario), ...rest);
 
-export const run = forScenario(running.run);
-export const begin = forScenario(running.begin);
+const forSeed =
+  <Result>(entry: (driver: Driver, options: running.RunOptions) => Result) =>
+  (scenario: Scenario, options: running.RunOptions) =>
+    entry(driverOf(scenarioOfSeed(scenario, options.seed)), options);
+
+export const run = forSeed(running.run);
+export const begin = forSeed(running.begin);
 export const measure = forScenario(measuring.measure);
 export const recorder = forScenario(recording.recorder);
 export const decidingCaseProbe = forScenario(cases.decidingCaseProbe);

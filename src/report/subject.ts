@@ -24,6 +24,7 @@ export function formatSubject(scenarios: readonly Simulated[], except = ""): str
       releases,
       policies && `${policies} policy`,
       overlays?.replace(/(?<!no) overlay(?= \/ )/g, ""),
+      scenarios.some(({ cluster }) => cluster.overlay?.perSeed) && "a random graph per seed",
       scenarios.length > 0 && scenarios.every(lacksDescriptors) && "no descriptors",
     ]
       .filter(Boolean)

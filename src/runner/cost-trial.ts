@@ -1,5 +1,6 @@
 import { finishNow, type Resumable } from "../kernel/resumable.ts";
 import { measure } from "../measure/measure.ts";
+import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { resumableRun } from "../simulation/run.ts";
 import { RunForecast } from "./cost/run-forecast.ts";
@@ -51,7 +52,7 @@ function* trial(
   deadline: number,
   clock: StopWatch,
 ): Resumable<RunEstimate> {
-  const driver = driverOf(scenario, given);
+  const driver = driverOf(scenarioOfSeed(scenario, seed), given);
   const startedAt = clock();
   const forecast = new RunForecast(scenario);
   const { probes } = measure(driver);

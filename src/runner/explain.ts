@@ -10,6 +10,7 @@ import { everything } from "../measure/part.ts";
 import { recorder } from "../measure/recording/recorder.ts";
 import { DisseminationProbe } from "../measure/spread/dissemination.ts";
 import type { MetricName } from "../scenario/metrics/catalog.ts";
+import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type RunOptions, resumableRun } from "../simulation/run.ts";
 import type { GivenCode } from "./code/user-code.ts";
@@ -75,10 +76,10 @@ export function* explain({ scenario, seed, question, given }: ExplainJob, onProg
     onGrowth: withinHeapLimit(scenario),
   };
   if (question.about === "trial") return yield* resumableTrial(scenario, { ...options, wire: question.wire }, given);
-  const driver = driverOf(scenario, given);
+  const driver = driverOf(scenarioOfSeed(scenario, seed), given);
   switch (question.about) {
     case "key": {
-      const probe = spreadProbe(scenario, question);
+      const probe = spreadProbe(driver.scenario, question);
       // These keep the run going until the key's last deliveries are decided.
       const conditions = conditionsOf(driver);
       const part = { ...everything, hasKey: (key: string) => key === question.key };

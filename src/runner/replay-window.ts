@@ -6,6 +6,7 @@ import {
   windowIsOver,
   windowProbe,
 } from "../measure/event-window.ts";
+import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { resumableRun } from "../simulation/run.ts";
 import { driverOf } from "./drivers.ts";
@@ -18,7 +19,7 @@ export function* resumableReplay(
   wire: ReplayJob["wire"],
   window: EventWindow,
 ): Resumable<ReplayedWindow> {
-  const driver = driverOf(scenario);
+  const driver = driverOf(scenarioOfSeed(scenario, seed));
   const probe = windowProbe(driver, window);
   try {
     yield* resumableRun(driver, { seed, wire, probes: [probe], onGrowth: withinHeapLimit(scenario) });

@@ -1,5 +1,6 @@
 import { StatusArchive } from "../cockroach/status/status-archive.ts";
 import type { Resumable } from "../kernel/resumable.ts";
+import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import { driverOf } from "./drivers.ts";
 import { exporting } from "./export-files.ts";
 import { resumableSeed } from "./simulate.ts";
@@ -8,7 +9,7 @@ import type { OnProgress, SimulationJob, SimulationResult } from "./simulator.ts
 /** Simulates one seed and writes the files that the job asks for. */
 export function simulateWriting(job: SimulationJob, onProgress: OnProgress): Resumable<SimulationResult> {
   const statuses = statusesOf(job);
-  const driver = driverOf(job.scenario, job.given);
+  const driver = driverOf(scenarioOfSeed(job.scenario, job.seed), job.given);
   return exporting(job.exports ?? [], driver, (exporters) =>
     resumableSeed(job, onProgress, { exporters, statuses }, driver),
   );

@@ -1,6 +1,7 @@
 import { blocking, type Resumable } from "../kernel/resumable.ts";
 import { measure } from "../measure/measure.ts";
 import { maxRecordedNodes, recorder } from "../measure/recording/recorder.ts";
+import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Inspection } from "../simulation/inspection.ts";
 import { type RunOptions, resumableRun, runUntilError } from "../simulation/run.ts";
@@ -26,7 +27,7 @@ export function* resumableSeed(
   job: SimulationJob,
   onProgress: OnProgress,
   writers = noWriters,
-  driver = driverOf(job.scenario, job.given),
+  driver = driverOf(scenarioOfSeed(job.scenario, job.seed), job.given),
 ): Resumable<SimulationResult> {
   const { options, result } = observed(driver, job, onProgress, writers);
   const { events } = yield* (job.endsAtError ? runUntilError : resumableRun)(driver, options);

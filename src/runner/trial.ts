@@ -5,6 +5,7 @@ import { measure } from "../measure/measure.ts";
 import { type MetricValues, runMetrics } from "../measure/metric-values.ts";
 import { allVerdicts } from "../report/run/report.ts";
 import type { BoundVerdict } from "../report/run/verdicts.ts";
+import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { unproven } from "../simulation/convergence.ts";
 import { type RunOptions, resumableRun } from "../simulation/run.ts";
@@ -43,7 +44,7 @@ export function* resumableTrial(
   given?: GivenCode,
 ): Resumable<Trial> {
   const coverage = coverageProbe();
-  const driver = driverOf(scenario, given);
+  const driver = driverOf(scenarioOfSeed(scenario, options.seed), given);
   const measured = measure(driver);
   let events: number;
   try {

@@ -1,4 +1,4 @@
-import { assertDefined } from "../kernel/assert.ts";
+import { assert, assertDefined } from "../kernel/assert.ts";
 import { blocking, type Resumable } from "../kernel/resumable.ts";
 import type { Scheduler } from "../kernel/scheduler.ts";
 import type { Time } from "../kernel/time.ts";
@@ -6,6 +6,7 @@ import { formatDuration } from "../kernel/units.ts";
 import { UserError } from "../kernel/user-error.ts";
 import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
 import { keepsMemory } from "../scenario/faults/settings.ts";
+import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
@@ -94,6 +95,7 @@ export interface BegunRun {
 /** Prepares a run, for a caller that runs its scheduler. */
 export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun {
   const { seed, probes, wire = "counted", onProgress, onGrowth, isHalted = () => false } = options;
+  assert(scenarioOfSeed(scenario, seed) === scenario, "the driver has the overlay of another seed");
   // Unlike the metrics, `stop` also waits for a node that is down with its memory kept. Fingerprints depend on that.
   const canShare = scenario.stop === null || !scenario.faults.some(keepsMemory);
   const tracked = probes.find((probe) => canShare && probe.membership !== undefined)?.membership;

@@ -88,7 +88,7 @@ function withOverlayNamed({ cluster }: ReportedScenario): object {
   if (overlay === undefined) return { ...cluster, overlay: "not fixed" };
   const digest = overlay.shape.kind === "file" ? ` (${fnv1a(overlay.connections.join())})` : "";
   const links = "links" in overlay.shape ? `, ${overlay.shape.links} links` : "";
-  return { ...cluster, overlay: formatShape(overlay.shape) + links + digest };
+  return { ...cluster, overlay: formatShape(overlay) + links + digest };
 }
 
 /**

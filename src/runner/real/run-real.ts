@@ -4,6 +4,7 @@ import { second } from "../../kernel/time.ts";
 import type { MessageParts, NetworkObserver, TransportComponent } from "../../network/observer.ts";
 import { bareTcp } from "../../network/tcp/overhead.ts";
 import type { RealTime } from "../../report/run/report.ts";
+import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { begin, type RunOptions, type RunResult } from "../../simulation/run.ts";
 import { fanOut, type Probe, type Trace } from "../../simulation/trace.ts";
@@ -43,7 +44,7 @@ export async function runReal(
     // gRPC notices by itself that a peer is silent.
     network: { overhead: bareTcp, silence: 3600 * second, observer: bytes },
   };
-  const free = withFreeProcessors(scenario);
+  const free = withFreeProcessors(scenarioOfSeed(scenario, options.seed));
   const run = begin(driverOf(free, {}, outside), options);
   const clock = new RealClock(run.scheduler, scenario.duration, threads.waker);
   enter = clock.enter;

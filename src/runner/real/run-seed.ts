@@ -1,4 +1,5 @@
 import { mean } from "../../kernel/sum.ts";
+import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import { driverOf } from "../drivers.ts";
 import { observed } from "../simulate.ts";
 import { statusesOf } from "../simulate-writing.ts";
@@ -14,7 +15,7 @@ export async function runSeedForReal(
 ): Promise<SimulationResult> {
   try {
     await warmUp(job, threads);
-    const { options, result } = observed(driverOf(job.scenario), job, onProgress, {
+    const { options, result } = observed(driverOf(scenarioOfSeed(job.scenario, job.seed)), job, onProgress, {
       exporters: [],
       statuses: statusesOf(job),
     });

@@ -6,6 +6,7 @@ import { formatDuration } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { durationOfSpan } from "../../node/app/time.ts";
 import type { Fault } from "../../scenario/faults/settings.ts";
+import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
 import { standInApp } from "../../simulation/driver.ts";
 import type { HostedProcess } from "../../simulation/hosted/process.ts";
@@ -46,7 +47,7 @@ export class SteppedRun implements Stepper {
 
   constructor(job: SimulationJob) {
     this.#faults = [...job.scenario.faults];
-    const scenario = { ...job.scenario, faults: this.#faults };
+    const scenario = { ...scenarioOfSeed(job.scenario, job.seed), faults: this.#faults };
     this.#seed = job.seed;
     const onAppError = (error: Error) => {
       this.#newError ??= this.#forTest(error);

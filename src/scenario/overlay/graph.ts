@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
-import type { FixedOverlay } from "./settings.ts";
+import type { FixedConnection, FixedOverlay } from "./settings.ts";
 
 export interface OverlayWalk {
   /** The connected components, each beginning with its lowest node. */
@@ -69,4 +69,16 @@ export function overlayNeighbours(
     assertDefined(neighbours[to - 1]).admits.push(from);
   }
   return neighbours;
+}
+
+/** Each pair once. Nodes dial towards node 1, so that a node without an id finds the cluster by its own dials. */
+export function connectionsOf(edges: readonly Edge[], count: number): FixedConnection[] {
+  const { depths } = walkOverlay(count, edges);
+  const connections = new Map<number, FixedConnection>();
+  for (const [a, b] of edges) {
+    if (a === b) continue;
+    const [from, to] = (assertDefined(depths[a]) - assertDefined(depths[b]) || a - b) > 0 ? [a, b] : [b, a];
+    connections.set(from * count + to, [from + 1, to + 1]);
+  }
+  return [...connections.values()].sort(([a, b], [c, d]) => a - c || b - d);
 }

@@ -24,7 +24,12 @@ const words = ["self-organizing", ...shapes] as const;
 
 const count = () => whole(1, maxNodes);
 
-const seed = () => seedNumber().prefault(defaults.overlaySeed).describe("Seed of a random shape.");
+const seed = () =>
+  oneOf({ number: seedNumber(), run: enumOf("run") }, (value) =>
+    typeof value === "number" ? "number" : value === "run" ? "run" : { expected: "a whole number or run" },
+  )
+    .exactOptional()
+    .describe("A number pins one random graph (default 1); with `run` (version 2), each seed draws its own.");
 
 const shapeSchemas = {
   tree: mapping({

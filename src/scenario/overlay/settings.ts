@@ -3,6 +3,11 @@ export interface FixedOverlay {
   readonly shape: OverlayShape;
   /** Node ids: the node that dials, then the one that it dials, which is no farther from node 1. */
   readonly connections: readonly FixedConnection[];
+  /**
+   * Set if each run draws its own graph, with the run's seed. `connections` are then only those of `shape.seed`, which
+   * is 1 in a scenario and in a report.
+   */
+  readonly perSeed?: true;
 }
 
 export type FixedConnection = readonly [from: number, to: number];

@@ -28,8 +28,16 @@ export const maxConnections = 1_000_000;
 const maxAttempts = 100;
 
 /** The shape with the defaults that depend on the size of the cluster, and its edges between nodes counted from 0. */
-export function generateShape(declared: DeclaredShape, count: number, fail: Fail): { shape: Generated; edges: Edge[] } {
-  const shape = completed(declared, count, fail);
+export function generateShape(
+  declared: DeclaredShape,
+  seed: number,
+  count: number,
+  fail: Fail,
+): { shape: Generated; edges: Edge[] } {
+  return drawShape(completed(declared, seed, count, fail), count, fail);
+}
+
+export function drawShape(shape: Generated, count: number, fail: Fail): { shape: Generated; edges: Edge[] } {
   const size = mostEdges(shape, count);
   if (size > maxConnections) {
     const most = `at most ${formatCount(maxConnections)} are allowed`;
@@ -56,11 +64,12 @@ function complementOf(edges: readonly Edge[], count: number): Edge[] {
   return fullMesh(count).filter(([a, b]) => !taken.has(a * count + b));
 }
 
-function completed(declared: DeclaredShape, count: number, fail: Fail): Generated {
+function completed(declared: DeclaredShape, seed: number, count: number, fail: Fail): Generated {
   if (declared.kind === "grid") return { kind: "grid", columns: declared.columns ?? Math.ceil(Math.sqrt(count)) };
+  if (declared.kind === "scale-free") return { ...declared, seed };
   if (declared.kind !== "random" && declared.kind !== "small-world") return declared;
   const { degree } = declared;
-  if (degree === undefined) return { ...declared, degree: Math.min(defaults.overlayDegree, count - 1) };
+  if (degree === undefined) return { ...declared, seed, degree: Math.min(defaults.overlayDegree, count - 1) };
   if (degree >= count) fail("degree", `expected less than the ${count} nodes, found ${degree}`);
   if (declared.kind === "small-world" && degree % 2 === 1) {
     fail("degree", `expected an even number, half of the neighbours on either side, found ${degree}`);
@@ -69,7 +78,7 @@ function completed(declared: DeclaredShape, count: number, fail: Fail): Generate
     fail("degree", `no graph has ${count} nodes of degree ${degree}: one of the two numbers must be even`);
   }
   if (degree === 1 && count > 2) fail("degree", `expected at least 2 to connect ${count} nodes, found 1`);
-  return { ...declared, degree };
+  return { ...declared, seed, degree };
 }
 
 function mostEdges(shape: Generated, count: number): number {

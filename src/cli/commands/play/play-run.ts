@@ -16,6 +16,7 @@ import { type Row, remarkRows, runHeading, warningRows } from "../../../report/r
 import { runScorecard } from "../../../report/run/run-scorecard.ts";
 import { shownRows } from "../../../report/scorecard/layout.ts";
 import { shippedDriver } from "../../../runner/shipped-driver.ts";
+import { scenarioOfSeed } from "../../../scenario/overlay/of-seed.ts";
 import { formatShape } from "../../../scenario/overlay/overlay-words.ts";
 import { effectiveValue } from "../../../scenario/print.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -42,7 +43,7 @@ export function playRun({ text, files, fields, approvedNodes }: PlayRequest, rep
     const { scenario } = root;
     const nodes = scenario.cluster.nodes.length;
     const { overlay } = scenario.cluster;
-    const described: Record<string, string> = overlay ? { "cluster.overlay": formatShape(overlay.shape) } : {};
+    const described: Record<string, string> = overlay ? { "cluster.overlay": formatShape(overlay) } : {};
     const values = fields.flatMap((field) => {
       const value = field === "cluster.nodes" ? nodes : (effectiveValue(root, field.split(".")) ?? described[field]);
       return value === undefined ? [] : [[field, String(value)]];
@@ -74,7 +75,7 @@ function runSeeds(scenario: Scenario, isLimited: boolean, onShare: (share: numbe
   let earlierEvents = 0;
   let recording: Uint8Array | undefined;
   const runs = seeds.map((seed, index) => {
-    const driver = shippedDriver(scenario);
+    const driver = shippedDriver(scenarioOfSeed(scenario, seed));
     const measured = measure(driver);
     const recorded = index === 0 ? [recorder(driver, seed)] : [];
     const { events } = run(driver, {
