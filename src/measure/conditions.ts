@@ -1,9 +1,9 @@
 import type { Time } from "../kernel/time.ts";
+import { type AccountDeadlines, deadlinesOf } from "../scenario/timeline/deadlines.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { boundProbe, type PathBound } from "./bound.ts";
 import { clocksProbe, type WallTime } from "./clocks.ts";
-import { type AccountDeadlines, deadlinesOf } from "./deadlines.ts";
 import { type KeyClasses, keyClassesOf } from "./measured-keys.ts";
 import type { Measurements } from "./measurements.ts";
 import { queueingProbe } from "./queueing.ts";

@@ -1,7 +1,7 @@
 import type { Duration } from "../kernel/time.ts";
 import { statistics } from "../scenario/metrics/catalog.ts";
+import type { AccountDeadlines } from "../scenario/timeline/deadlines.ts";
 import type { Account } from "./account.ts";
-import type { AccountDeadlines } from "./deadlines.ts";
 import { Sample } from "./sample.ts";
 import type { Summary } from "./statistics.ts";
 

@@ -1,9 +1,9 @@
 import { hasMemberLists, isLibraryCluster } from "../scenario/cockroach/library-nodes.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
+import type { AccountDeadlines } from "../scenario/timeline/deadlines.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { AlarmKind } from "./alarms.ts";
-import type { AccountDeadlines } from "./deadlines.ts";
 import { detectionProbe } from "./detection.ts";
 import { type DetectionTimes, detectionAccount, detectionTimes, type Waits } from "./detection-account.ts";
 import type { Measurements } from "./measurements.ts";

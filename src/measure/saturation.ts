@@ -1,9 +1,9 @@
 import { type Duration, second, type Time } from "../kernel/time.ts";
 import type { LimitedQueue, QueueLoad } from "../network/fabric/host-queue.ts";
+import { derivedDeadlines } from "../scenario/timeline/deadlines.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { ProcessorLoad } from "../simulation/processor.ts";
 import type { Probe } from "../simulation/trace.ts";
-import { derivedDeadlines } from "./deadlines.ts";
 import type { StateTable } from "./state-table.ts";
 
 /** The saturated links or processors of one kind, and the worst of them. */

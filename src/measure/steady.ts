@@ -3,12 +3,20 @@ import { formatBytes, formatDuration } from "../kernel/units.ts";
 import type { Timing } from "../protocols/timing.ts";
 import { protocolTiming } from "../scenario/protocol/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { type AccountDeadlines, derivedDeadlines } from "../scenario/timeline/deadlines.ts";
+import {
+  bestFit,
+  misfit,
+  type Rhythm,
+  rhythmOf,
+  shortestFit,
+  slowestPeriod,
+  type TrafficSource,
+} from "../scenario/timeline/periods.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
-import { type AccountDeadlines, derivedDeadlines } from "./deadlines.ts";
 import type { SteadyTraffic, Unsteady } from "./measurements.ts";
 import { ObservedTraffic } from "./observed-period.ts";
-import { bestFit, misfit, type Rhythm, rhythmOf, shortestFit, slowestPeriod, type TrafficSource } from "./periods.ts";
 import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
 import type { Uptime } from "./uptime.ts";
 

@@ -1,6 +1,6 @@
 import type { Duration, Time } from "../../kernel/time.ts";
+import type { AccountDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { ClockTime } from "../../simulation/traced.ts";
-import type { AccountDeadlines } from "../deadlines.ts";
 import { Sample } from "../sample.ts";
 import type { Audience } from "./audience.ts";
 import { hasVersion, heldIndex } from "./sequence.ts";

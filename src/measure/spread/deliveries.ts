@@ -1,8 +1,8 @@
 import type { Time } from "../../kernel/time.ts";
+import type { AccountDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { DeliveryAccount, Miss, MissReason } from "../account.ts";
 import type { PathBound } from "../bound.ts";
 import type { WallTime } from "../clocks.ts";
-import type { AccountDeadlines } from "../deadlines.ts";
 import type { Audience } from "./audience.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";

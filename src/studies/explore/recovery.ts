@@ -1,5 +1,4 @@
 import { type Duration, second, type Time } from "../../kernel/time.ts";
-import { derivedDeadlines } from "../../measure/deadlines.ts";
 import { type GivenCode, loadProtocol } from "../../runner/code/user-code.ts";
 import { recoveryOf, spread } from "../../scenario/cockroach/recovery.ts";
 import { lastEffectOf } from "../../scenario/faults/fault-end.ts";
@@ -7,6 +6,7 @@ import type { Fault } from "../../scenario/faults/settings.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { derivedDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { WorkloadItem } from "../../scenario/workload/settings.ts";
 import { isTimeOfGauge } from "./limits.ts";
 

@@ -18,9 +18,9 @@ import type { Io } from "../../../runner/io.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import { defaults } from "../../../scenario/defaults.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
+import { scenarioName } from "../../../scenario/scenario-name.ts";
 import { parseLatencyTable } from "../../../scenario/sites/latency-table.ts";
 import { heardInfo } from "../heard-info.ts";
-import { scenarioName } from "../scenario-name.ts";
 import {
   cockroachInputs,
   configurationReaders,

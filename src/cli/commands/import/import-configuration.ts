@@ -16,7 +16,7 @@ import type { Io } from "../../../runner/io.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
 import { nearestName } from "../../../scenario/nearest-name.ts";
 import { shippedProtocols } from "../../../scenario/protocol/registry.ts";
-import { scenarioName } from "../scenario-name.ts";
+import { scenarioName } from "../../../scenario/scenario-name.ts";
 import { configurationSummary } from "./configuration-summary.ts";
 import { deploymentScenario, networkAssumption } from "./deployment-scenario.ts";
 

@@ -8,7 +8,7 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
 import type { Io } from "../../../runner/io.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
-import { scenarioName } from "../scenario-name.ts";
+import { scenarioName } from "../../../scenario/scenario-name.ts";
 import type { RecordedTrace } from "./recorded-trace.ts";
 
 export const scenarioFile = "scenario.yaml";

@@ -1,13 +1,12 @@
-import { sumBy } from "../kernel/sum.ts";
-import { type Duration, second } from "../kernel/time.ts";
-import { doublings, type Timing } from "../protocols/timing.ts";
-import { libraryNodesOf } from "../scenario/cockroach/library-nodes.ts";
-import { longestRoundTrip } from "../scenario/cockroach/longest-round-trip.ts";
-import { lowestRate } from "../scenario/network/rates.ts";
-import { hasOverlay } from "../scenario/protocol/settings.ts";
-import type { Scenario } from "../scenario/scenario.ts";
-import { volumesOf } from "../scenario/workload/volume.ts";
-import type { Driver } from "../simulation/driver.ts";
+import { sumBy } from "../../kernel/sum.ts";
+import { type Duration, second } from "../../kernel/time.ts";
+import { doublings, type Timing } from "../../protocols/timing.ts";
+import { libraryNodesOf } from "../cockroach/library-nodes.ts";
+import { longestRoundTrip } from "../cockroach/longest-round-trip.ts";
+import { lowestRate } from "../network/rates.ts";
+import { hasOverlay } from "../protocol/settings.ts";
+import type { Scenario } from "../scenario.ts";
+import { volumesOf } from "../workload/volume.ts";
 
 /** How long what is owed may stay unfinished before it counts as missed. */
 export interface AccountDeadlines {
@@ -19,7 +18,13 @@ export interface AccountDeadlines {
   readonly isStrict: boolean;
 }
 
-export function deadlinesOf({ scenario, timing }: Pick<Driver, "scenario" | "timing">): AccountDeadlines {
+export function deadlinesOf({
+  scenario,
+  timing,
+}: {
+  readonly scenario: Scenario;
+  readonly timing: Timing;
+}): AccountDeadlines {
   const { deadline } = scenario.measure;
   if (deadline !== undefined) return { delivery: deadline, join: 0, detection: deadline, isStrict: true };
   const derived = derivedDeadlines(scenario, timing);

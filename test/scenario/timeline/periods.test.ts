@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { bestFit, misfit, rhythmOf, shortestFit } from "../../src/measure/periods.ts";
-import { clusterOf, s } from "./rig.ts";
+import { bestFit, misfit, rhythmOf, shortestFit } from "../../../src/scenario/timeline/periods.ts";
+import { clusterOf, s } from "../../measure/rig.ts";
 
 const source = (period: number, share = 1, phases?: number) => ({ period, share, phases });
 

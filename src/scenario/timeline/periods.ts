@@ -1,10 +1,10 @@
-import { sumBy } from "../kernel/sum.ts";
-import { type Duration, second, type Time } from "../kernel/time.ts";
-import type { PeriodicTraffic, Timing } from "../protocols/timing.ts";
-import { isCockroach } from "../scenario/protocol/settings.ts";
-import type { Scenario } from "../scenario/scenario.ts";
-import { applicationOf } from "../scenario/workload/settings.ts";
-import { type Volume, volumesOf } from "../scenario/workload/volume.ts";
+import { sumBy } from "../../kernel/sum.ts";
+import { type Duration, second, type Time } from "../../kernel/time.ts";
+import type { PeriodicTraffic, Timing } from "../../protocols/timing.ts";
+import { isCockroach } from "../protocol/settings.ts";
+import type { Scenario } from "../scenario.ts";
+import { applicationOf } from "../workload/settings.ts";
+import { type Volume, volumesOf } from "../workload/volume.ts";
 
 /** Periodic traffic, with its estimated share of all traffic. */
 export interface TrafficSource extends PeriodicTraffic {

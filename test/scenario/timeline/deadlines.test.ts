@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { deadlinesOf } from "../../src/measure/deadlines.ts";
-import { parseScenario } from "../../src/scenario/parse.ts";
+import { parseScenario } from "../../../src/scenario/parse.ts";
+import { deadlinesOf } from "../../../src/scenario/timeline/deadlines.ts";
 
 const ms = 1e6;
 const timing = { hops: 3, round: 100 * ms, join: 2000 * ms, detection: 5000 * ms, warmUp: 0, periodic: [] };
