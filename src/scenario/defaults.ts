@@ -18,6 +18,14 @@ export const defaults = {
   overlayRewired: "10 %",
   /** A mean degree of 4, as in the other random shapes. */
   scaleFreeLinks: 2,
+  /** The fewest connections, and at most two hops on each level. */
+  overlayLevel: "star",
+  /** The least traffic between sites. */
+  gateways: 1,
+  /** Most connections stay short, and a node outlasts the loss of two neighbours. */
+  nearestNeighbours: 3,
+  /** Nearest neighbours alone seldom leave their site. */
+  randomLinks: 1,
   /** Fixed, so that all runs share one overlay. */
   overlaySeed: 1,
   /** Otherwise the second that a node waits after dialling too early would hide the differences between shapes. */

@@ -1,6 +1,7 @@
 import { assertDefined } from "../kernel/assert.ts";
 import { startDefaults } from "./cluster/cluster.ts";
 import { libraryDefaultsAt } from "./cockroach/library-defaults.ts";
+import { defaultsOf } from "./context.ts";
 import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
 import { resolvePath } from "./file-path.ts";
@@ -144,6 +145,7 @@ function lateDefaults(
     return keys.has("seeds") ? workload : new Map([...workload, ...byDefault("seed", defaults.seed)]);
   }
   if (path === "cluster" && !keys.has("groups")) return byDefault("placement", defaults.placement);
+  if (path === "cluster.overlay") return byDefault("seed", defaultsOf(tree).overlaySeed);
   const ofLibrary = libraryDefaultsAt(path, scenario);
   if (path === "cluster.start" && ofLibrary === null && rules.assignsIds)
     return lateStart(given, writtenAt(tree, ["cluster", "overlay"]));

@@ -96,17 +96,20 @@ export function resolve(
   const localities = resolveLocalities(declared.cluster, nodes, problems);
   const names = resolveNodeNames(nodes, known?.names ?? null, localities, problems);
   const join = problems.attempt(() => resolveJoin(declared.cluster.join, nodes, names, readFileAt, problems), nobody);
-  const fixed = problems.attempt(() => resolveOverlay(declared.cluster.overlay, nodes, readFileAt, context), undefined);
+  const choice = chooseProtocol(declared, tree, { readFileAt, context });
+  const { settings: protocol, timers, ownWorkload } = choice;
+  const rules = rulesOf({ protocol });
+  const network = resolveNetwork(declared.network, { sites, readFileAt, context, timers });
+  const fixed = problems.attempt(
+    () => resolveOverlay(declared.cluster.overlay, { nodes, names, sites, network }, readFileAt, context),
+    undefined,
+  );
   const cluster = resolveCluster(
     declared.cluster,
     nodes,
     { join, overlay: fixed?.overlay, localities, names },
     problems,
   );
-  const choice = chooseProtocol(declared, tree, { readFileAt, context });
-  const { settings: protocol, timers, ownWorkload } = choice;
-  const rules = rulesOf({ protocol });
-  const network = resolveNetwork(declared.network, { sites, readFileAt, context, timers });
   const items = declared.workload ?? rules.usualWorkload({ protocol });
   const workload = resolveWorkload(items, { nodes, names, readFileAt, context, ownWorkload });
   const host = resolveHost(declared.host);

@@ -1,6 +1,9 @@
+import type { NodeNames } from "../cluster/node-names.ts";
 import type { NodePlace } from "../cluster/settings.ts";
 import type { Context } from "../context.ts";
 import type { ReadFileAt } from "../named-file.ts";
+import type { NetworkSettings } from "../network/settings.ts";
+import type { Sites } from "../sites/settings.ts";
 import { readOverlayFile } from "./file/overlay-file.ts";
 import { connectionsOf } from "./graph.ts";
 import { type DeclaredOverlay, shapeOf } from "./schema.ts";
@@ -9,10 +12,18 @@ import { generateShape } from "./shapes.ts";
 
 const path = ["cluster", "overlay"];
 
+interface Surroundings {
+  readonly nodes: readonly NodePlace[];
+  readonly names: NodeNames;
+  readonly sites: Sites;
+  /** Its latencies include those of `network.links`. */
+  readonly network: NetworkSettings;
+}
+
 /** The fixed connections of a cluster; undefined where it organizes itself. Throws `ScenarioError`. */
 export function resolveOverlay(
   declared: DeclaredOverlay,
-  nodes: readonly NodePlace[],
+  { nodes }: Surroundings,
   readFileAt: ReadFileAt,
   { problems, remarks, defaults }: Context,
 ): { readonly overlay: FixedOverlay; readonly reading?: string } | undefined {
