@@ -8,11 +8,14 @@ import { openConnections } from "./open-connections.ts";
 /** The overlay network: open connections, and how they were opened and closed. */
 export function connectivityProbe(options: { nodes: number; bin: Duration }): Probe & {
   counts(): Omit<ConnectionsMeasurement, "overlay" | "series">;
+  /** Client and server of each connection that was open at that time. */
+  openAt(time: Time): (readonly [number, number])[];
   measurement(): ConnectionsMeasurement;
 } {
   const { nodes, bin } = options;
   const counts = { opened: 0, refused: 0, forwarded: 0, duplicate: 0, culled: 0, tightened: 0, closed: 0, failed: 0 };
   const series: { time: Time; open: number }[] = [];
+  const closed: { client: number; server: number; since: Time; until: Time }[] = [];
   let open = 0;
   const live = new Set<number>();
 
@@ -26,11 +29,12 @@ export function connectivityProbe(options: { nodes: number; bin: Duration }): Pr
       open++;
       counts.opened++;
     },
-    released(time, _, end, why) {
+    released(time, { client, server, since }, end, why) {
       if (end !== "server") return;
       catchUp(time);
       open--;
       if (why === "refused" || why === "duplicate") counts.opened--;
+      else closed.push({ client, server, since, until: time });
     },
   });
 
@@ -59,6 +63,10 @@ export function connectivityProbe(options: { nodes: number; bin: Duration }): Pr
       series.push({ time, open });
     },
     counts: () => ({ ...counts }),
+    openAt: (time) =>
+      [...connections.all(), ...closed.filter(({ until }) => until > time)]
+        .filter(({ since }) => since <= time)
+        .map(({ client, server }) => [client, server]),
     measurement() {
       const edges = connections.all().map(({ client, server }) => [client, server] as const);
       return {

@@ -33,9 +33,11 @@ import { ReadableProbe } from "./readable/readable-probe.ts";
 import { expectedValues, type Readings } from "./readings.ts";
 import { SettledProbe } from "./settled.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
+import { UpdateSampler } from "./spread/sample-update.ts";
 import { StatesProbe } from "./states/states-probe.ts";
 import { ratioOf } from "./statistics.ts";
 import { SteadyRates, steadyRate } from "./steady.ts";
+import { topologyOf } from "./topology.ts";
 import { Uptime } from "./uptime.ts";
 import { restricted, windowedProbes } from "./windowed.ts";
 
@@ -95,6 +97,8 @@ export function measure(driver: Driver): {
   const dissemination = new DisseminationProbe({
     ...conditions,
     part: window,
+    // Without a warm-up, the first updates meet a cluster that is still forming.
+    sampler: new UpdateSampler(scenario.duration / 4),
     onPublish: impact.published,
     onLacking: impact.lacking,
     onSpread(time, spread) {
@@ -217,6 +221,7 @@ export function measure(driver: Driver): {
         callbackQueues: windowed.callbackQueues.measurement(),
         hops: isProgram(scenario.protocol) ? [] : dissemination.hops(),
         connections: { ...connections, ...windowed.connectivity.counts() },
+        ...topologyOf(scenario, dissemination.sampleUpdate(), connectivity.openAt),
         bound: spread.bound(byteCounts.total),
         processors: processors.measurement(),
         faults: happened.map((fault, index) => withImpact(fault, assertDefined(impacts[index]))),

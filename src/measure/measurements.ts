@@ -3,7 +3,6 @@ import type { BrokenInvariant } from "../simulation/traced.ts";
 import type { Account, DeliveryAccount } from "./account.ts";
 import type { AppErrors } from "./app-errors.ts";
 import type { GaugeMeasurement } from "./gauges/gauge.ts";
-
 import type { FaultImpact } from "./impact/fault-impact.ts";
 import type { NodesAtEnd } from "./nodes-at-end.ts";
 import type { PolicyConduct } from "./policy-conduct.ts";
@@ -11,6 +10,7 @@ import type { Queueing } from "./queueing.ts";
 import type { ReadableKind } from "./readable/readable-probe.ts";
 import type { Saturation } from "./saturation.ts";
 import type { Summary } from "./statistics.ts";
+import type { TopologyMeasurement } from "./topology.ts";
 
 /** Everything measured in one run. Times and durations in nanoseconds, sizes in bytes. Null: it did not happen. */
 export interface Measurements {
@@ -77,6 +77,8 @@ export interface Measurements {
   readonly protocol?: ProtocolMeasurement;
   /** By name; absent without any. */
   readonly gauges?: readonly GaugeMeasurement[];
+  /** Absent above 5,000 nodes, and from reports before 0.6.0. */
+  readonly topology?: TopologyMeasurement;
   /** The values that the scenario's expectations are about, in the order of `expect`. */
   readonly expected: readonly ExpectedValue[];
   /**

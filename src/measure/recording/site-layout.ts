@@ -13,7 +13,11 @@ interface Place {
  * A map of the sites: where they are on the globe if that is known, otherwise so that distances are about as their
  * latencies. Uses exact operations only, so that every machine draws the same one.
  */
-export function siteLayout({ sites, latency, positions }: Scenario["network"]): readonly Place[] {
+export function siteLayout({
+  sites,
+  latency,
+  positions,
+}: Pick<Scenario["network"], "sites" | "latency"> & Partial<Scenario["network"]>): readonly Place[] {
   const [first, ...others] = positions ?? [];
   if (first !== undefined) return scaled(projected([first, ...others]));
   return scaled(byLatency(sites.length, latency));

@@ -14,6 +14,7 @@ export class Audience {
   /** Indexed by node id; -1 for nodes that do not count. */
   readonly #countsIn: Int32Array;
   readonly #liveByCluster = new Map<number, number>();
+  readonly #hasBeenDown = new Set<number>();
   #starts = 0;
 
   /** `clusters`: that of each node, by its id - 1. */
@@ -36,6 +37,7 @@ export class Audience {
   }
 
   nodeDown(node: number): void {
+    this.#hasBeenDown.add(node);
     this.#upSince[node] = Number.POSITIVE_INFINITY;
     this.#startNumber[node] = Number.POSITIVE_INFINITY;
     this.#count(node, -1);
@@ -49,6 +51,15 @@ export class Audience {
   /** Whether the node has been live since the publication, whether it counts or not. */
   hasRunSince(node: number, { starts }: SpreadVersion): boolean {
     return (this.#startNumber[node] ?? 0) <= starts;
+  }
+
+  hasBeenDown(node: number): boolean {
+    return this.#hasBeenDown.has(node);
+  }
+
+  /** Whether the node has been down since the publication. A late first start does not count, once it has happened. */
+  wasAbsent(node: number, version: SpreadVersion): boolean {
+    return !this.hasRunSince(node, version) && (this.hasBeenDown(node) || !Number.isFinite(this.upSince(node)));
   }
 
   awaits(node: number, version: SpreadVersion): boolean {

@@ -9,6 +9,7 @@ import type { DisseminationMeasurement } from "../measurements.ts";
 import { everything } from "../part.ts";
 import { Audience } from "./audience.ts";
 import type { OwedDelivery } from "./deliveries.ts";
+import type { SampleUpdate } from "./sample-update.ts";
 import type { SpreadSamples } from "./samples.ts";
 import { versionAt, versionWith } from "./sequence.ts";
 import { SpreadTracker, type TrackerOptions } from "./tracker.ts";
@@ -27,7 +28,6 @@ export class DisseminationProbe extends LivenessProbe {
   readonly #options: DisseminationOptions;
   readonly #audience: Audience;
   readonly #isMeasured: (key: string) => boolean;
-  readonly #hasBeenDown = new Set<number>();
   #selection: KeyClasses["selection"];
   #tracker: SpreadTracker;
   /** Null for a key that is not measured. */
@@ -74,6 +74,12 @@ export class DisseminationProbe extends LivenessProbe {
     if (key === null || this.#closed !== null) return;
     if (info.nodeId === node && info.peerId === 0) this.#storedAtOrigin(time, node, info, key);
     else this.#arrive(time, node, info, key);
+    const { sampler } = this.#options;
+    if (sampler?.version?.sequence.key === key) sampler.received(time, node, info.peerId);
+  }
+
+  fault(_: Time, effect: object, isActive: boolean): void {
+    this.#options.sampler?.fault(effect, isActive);
   }
 
   ended(time: Time): void {
@@ -90,6 +96,11 @@ export class DisseminationProbe extends LivenessProbe {
 
   medianSoFar(): Duration | null {
     return this.#tracker.medianSoFar();
+  }
+
+  /** Null without a `sampler`. Call this after the run. */
+  sampleUpdate(): SampleUpdate | null {
+    return this.#tracker.sampleUpdate();
   }
 
   /** hops[h]: the arrivals over h hops. */
@@ -121,14 +132,13 @@ export class DisseminationProbe extends LivenessProbe {
   #enter(time: Time, node: number): void {
     if (this.#endTime !== null) return;
     this.#audience.nodeUp(time, node);
-    const isLate = this.#hasBeenDown.has(node) || !this.#options.isColdStart(time, node);
+    const isLate = this.#audience.hasBeenDown(node) || !this.#options.isColdStart(time, node);
     if (isLate && this.#tracker.isInWindow(time)) this.#tracker.catchUps.begin(time, node, this.#tracker.keys.values());
   }
 
   #leave(time: Time, node: number): void {
     // A node that started after the end never entered the audience.
     if (this.#closed !== null || !Number.isFinite(this.#audience.upSince(node))) return;
-    this.#hasBeenDown.add(node);
     this.#tracker.nodeDown(node, this.#options.closing(time, "down"));
     this.#audience.nodeDown(node);
     this.#tracker.catchUps.nodeDown(time, node);
@@ -152,6 +162,7 @@ export class DisseminationProbe extends LivenessProbe {
     this.#tracker = new SpreadTracker(this.#options, this.#audience);
     this.#byIndex = new ByKey();
     this.#hops = [];
+    if (this.#options.sampler) this.#options.sampler.version = null;
   }
 
   #storedAtOrigin(time: Time, node: number, info: TracedInfo, key: TrackedKey): void {

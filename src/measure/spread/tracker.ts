@@ -10,6 +10,7 @@ import type { CompletedSpread, LackingVersion } from "../spread-watch.ts";
 import type { Audience } from "./audience.ts";
 import { CatchUps } from "./catch-up.ts";
 import { type Closing, Deliveries, type OwedDelivery } from "./deliveries.ts";
+import type { SampleUpdate, UpdateSampler } from "./sample-update.ts";
 import { SpreadSamples } from "./samples.ts";
 import { hasVersion, heldIndex, positionAfter, sequenceOf } from "./sequence.ts";
 import {
@@ -26,6 +27,7 @@ import {
 
 export interface TrackerOptions extends Pick<Conditions, "clusters" | "bound" | "deadlines" | "wallTime"> {
   readonly part: Part;
+  readonly sampler?: UpdateSampler;
   readonly onPublish?: (time: Time, origin: number) => void;
   /** Called when a version, of the window or not, has reached every node before the end of the run. */
   readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
@@ -65,6 +67,12 @@ export class SpreadTracker {
   medianSoFar(): Duration | null {
     const { total } = this.#t99SoFar;
     return total === 0 ? null : this.#t99SoFar.atRank(Math.ceil(total / 2));
+  }
+
+  sampleUpdate(): SampleUpdate | null {
+    const { sampler } = this.#options;
+    const version = sampler?.version;
+    return version ? sampler.measurement(this.#nodes.filter((node) => this.#audience.wasAbsent(node, version))) : null;
   }
 
   isInWindow(time: Time): boolean {
@@ -117,6 +125,7 @@ export class SpreadTracker {
     this.deliveries.owe(version, version.audience - Number(this.#audience.awaits(origin, version)));
     if (version.group !== null) {
       version.group.published++;
+      if (!version.isOutranked) this.#options.sampler?.published(version);
       if (key.isUsers) key.group.byUser.set(origin, (key.group.byUser.get(origin) ?? 0) + 1);
     }
     if (isNewest) this.catchUps.replacing(time, key, version);
@@ -255,22 +264,31 @@ export class SpreadTracker {
   /** By holding `arrived`, the node has all versions of the sequence up to `index`. */
   #advance(time: Time, node: number, sequence: Sequence, index: number, arrived: SpreadVersion): void {
     const { open } = sequence;
-    const first = positionAfter(sequence, heldIndex(sequence, node));
+    const before = heldIndex(sequence, node);
+    const first = positionAfter(sequence, before);
     sequence.held[sequence.heldAt + node] = index;
+    const { sampler } = this.#options;
+    const sampled = sampler?.version;
+    if (sampled?.sequence === sequence && before < sampled.index && sampled.index <= index) {
+      if (this.#standsIn(time, node, sampled, arrived) && !this.#audience.wasAbsent(node, sampled))
+        sampler?.reached(time, node);
+    }
     let isAnySettled = false;
     for (let position = first; position < open.length; position++) {
       const version = assertDefined(open[position]);
       if (version.index > index) break;
       if (!this.#audience.awaits(node, version)) continue;
-      // A wrong clock can let an earlier write win, which delivers nothing new.
-      const standsIn =
-        version === arrived ||
-        (arrived.publishedAt >= version.publishedAt && !this.deliveries.isExpired(time, node, version));
-      if (standsIn) this.#reach(time, node, version, arrived);
+      if (this.#standsIn(time, node, version, arrived)) this.#reach(time, node, version, arrived);
       else this.deliveries.passOver(time, node, version);
       isAnySettled ||= isSettled(version);
     }
     if (isAnySettled) this.#retire(time, sequence);
+  }
+
+  /** A wrong clock can let an earlier write win, which delivers nothing new. */
+  #standsIn(time: Time, node: number, version: SpreadVersion, arrived: SpreadVersion): boolean {
+    if (version === arrived) return true;
+    return arrived.publishedAt >= version.publishedAt && !this.deliveries.isExpired(time, node, version);
   }
 
   #reach(time: Time, node: number, version: SpreadVersion, arrived: SpreadVersion): void {

@@ -1,0 +1,79 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { SpreadVersion } from "./version.ts";
+
+/** How one update spread. */
+export interface SampleUpdate {
+  readonly key: string;
+  readonly publisher: number;
+  readonly publishedAt: Time;
+  /** The nodes that got it or a newer value, in order of arrival, as columns. A sender of 0 is unknown, or none. */
+  readonly arrivals: {
+    readonly node: readonly number[];
+    readonly delay: readonly Duration[];
+    readonly sender: readonly number[];
+  };
+  /** The nodes that were down at the publication, or went down without the update. */
+  readonly down: readonly number[];
+}
+
+/**
+ * Follows one update of a run, node by node. It prefers those published under the most faults, and of these takes the
+ * first from `notBefore` on, or else the last. The outcome plays no part, so compared runs follow the same update.
+ */
+export class UpdateSampler {
+  version: SpreadVersion | null = null;
+  readonly #notBefore: Time;
+  readonly #arrivals = new Map<number, { readonly time: Time; sender: number }>();
+  readonly #faults = new Set<object>();
+  #faultsAtPublication = 0;
+
+  constructor(notBefore: Time) {
+    this.#notBefore = notBefore;
+  }
+
+  fault(effect: object, isActive: boolean): void {
+    if (isActive) this.#faults.add(effect);
+    else this.#faults.delete(effect);
+  }
+
+  published(version: SpreadVersion): void {
+    if (!this.#prefers(version)) return;
+    this.version = version;
+    this.#faultsAtPublication = this.#faults.size;
+    this.#arrivals.clear();
+  }
+
+  reached(time: Time, node: number): void {
+    if (!this.#arrivals.has(node)) this.#arrivals.set(node, { time, sender: 0 });
+  }
+
+  /** The node has just stored a value of the sampled key. */
+  received(time: Time, node: number, sender: number): void {
+    const arrival = this.#arrivals.get(node);
+    if (arrival?.time === time) arrival.sender ||= sender;
+  }
+
+  /** `absent`: the nodes that have been down since the publication. */
+  measurement(absent: readonly number[]): SampleUpdate | null {
+    if (this.version === null) return null;
+    const { key, origin, publishedAt } = this.version;
+    const arrivals = [...this.#arrivals.values()];
+    return {
+      key,
+      publisher: origin,
+      publishedAt,
+      arrivals: {
+        node: [...this.#arrivals.keys()],
+        delay: arrivals.map(({ time }) => time - publishedAt),
+        sender: arrivals.map(({ sender }) => sender),
+      },
+      down: absent.filter((node) => !this.#arrivals.has(node)),
+    };
+  }
+
+  #prefers({ publishedAt }: SpreadVersion): boolean {
+    if (this.version === null) return true;
+    if (this.#faults.size !== this.#faultsAtPublication) return this.#faults.size > this.#faultsAtPublication;
+    return this.version.publishedAt < Math.min(publishedAt, this.#notBefore);
+  }
+}

@@ -1,0 +1,40 @@
+import type { Time } from "../kernel/time.ts";
+import { isProgram } from "../scenario/protocol/settings.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { siteLayout } from "./recording/site-layout.ts";
+import type { SampleUpdate } from "./spread/sample-update.ts";
+
+/** More nodes than this cannot be told apart in a figure. */
+export const maxTopologyNodes = 5000;
+
+/** What the figure `topology` shows of a run. */
+export interface TopologyMeasurement {
+  /** As columns: the fixed overlay, or else the connections that were open when `update` reached its last node. */
+  readonly links: { readonly from: readonly number[]; readonly to: readonly number[] };
+  /** Null if no measured key was published. The connections are then those at the end of the run. */
+  readonly update: SampleUpdate | null;
+  /** Each site's place on a map. Absent unless the sites have coordinates. */
+  readonly map?: readonly { readonly x: number; readonly y: number }[];
+}
+
+export function topologyOf(
+  { cluster, network, protocol }: Scenario,
+  update: SampleUpdate | null,
+  openAt: (time: Time) => readonly (readonly [number, number])[],
+): { topology?: TopologyMeasurement } {
+  if (cluster.nodes.length > maxTopologyNodes) return {};
+  const time = update === null ? Infinity : update.publishedAt + (update.arrivals.delay.at(-1) ?? 0);
+  const links = cluster.overlay?.connections ?? openAt(time);
+  return {
+    topology: {
+      links: { from: links.map(([from]) => from), to: links.map(([, to]) => to) },
+      update: update !== null && isProgram(protocol) ? withoutSenders(update) : update,
+      ...(network.positions?.length && { map: siteLayout(network) }),
+    },
+  };
+}
+
+/** A program reports what it has received, but not from whom. */
+function withoutSenders(update: SampleUpdate): SampleUpdate {
+  return { ...update, arrivals: { ...update.arrivals, sender: update.arrivals.sender.map(() => 0) } };
+}
