@@ -16,6 +16,7 @@ import type { NetworkOptions } from "../network/network.ts";
 import { isRetained } from "../node/app/store/retention.ts";
 import { founderOf } from "../scenario/cluster/founder.ts";
 import { tiersOfGroups } from "../scenario/cluster/placeholders.ts";
+import { outlivesDescriptors } from "../scenario/cockroach/descriptor-traffic.ts";
 import { clusterRelease, upgraded } from "../scenario/cockroach/group-releases.ts";
 import { workloadKeys } from "../scenario/cockroach/keys.ts";
 import {
@@ -48,6 +49,7 @@ import { AddressStorage, type BootstrapRecord } from "./storage.ts";
 import { type AppCode, Applications, type AppWorld, noAppCode } from "./workload/applications.ts";
 import { startAutoSentinel } from "./workload/auto-sentinel.ts";
 import { Background } from "./workload/background.ts";
+import { renewDescriptor } from "./workload/publishers.ts";
 
 export interface InspectedNode {
   readonly id: number;
@@ -112,6 +114,7 @@ export class CockroachCluster implements AppWorld, RangeNodes {
   readonly #compressedLength: ((payload: unknown) => number) | null;
   /** Library nodes describe themselves once they have joined, and close each connection with its stream. */
   readonly #isLibrary: boolean;
+  readonly #renewsDescriptors: boolean;
   readonly #app: AppCode | undefined;
   readonly impliedWorkload: readonly OwnWorkloadItem[];
   #applications: Applications | undefined;
@@ -140,6 +143,7 @@ export class CockroachCluster implements AppWorld, RangeNodes {
     );
     const codecs = { v1: new Codec("v1"), v2: new Codec("v2") };
     this.#codecs = encodes ? codecs : null;
+    this.#renewsDescriptors = outlivesDescriptors(scenario);
     this.#isLibrary = isLibraryCluster(scenario);
     this.#compressedLength =
       network.transport.compression === "snappy" ? snappyLengths(codecs[protocol.dialect], this.#isLibrary) : null;
@@ -343,6 +347,7 @@ export class CockroachCluster implements AppWorld, RangeNodes {
   #introduce(machine: Machine, node: CockroachNode): void {
     const { id, place } = machine;
     if (this.descriptors && !this.#isLibrary) node.gossip.setNodeDescriptor(this.#descriptor(id));
+    if (this.#renewsDescriptors) renewDescriptor(this, id);
     if (this.#publishesClusterId && this.#founders.get(place.cluster) === id) {
       machine.publish([{ key: clusterIdKey, data: clusterIdValue(place.cluster), ttl: 0 }]);
     }

@@ -17,3 +17,8 @@ export const hour: Duration = 60 * minute;
  * all compiled code that uses it once the value passes 2^31 (2.1 s). NaN makes it a double from the start.
  */
 export const noTime: Time = Number.NaN;
+
+/** The first multiple of `step` from `time` on. */
+export function roundUp(time: Time, step: Duration): Time {
+  return Math.ceil(time / step) * step;
+}

@@ -35,6 +35,7 @@ export function loadScenario(file: string | URL, { set = [] }: LoadOptions = {})
   return published(
     withOneLineErrors(() => load(path, set, { cwd: process.cwd() })),
     { file: pathOf(file), set: [...set] },
+    (more) => loadScenario(file, { set: [...set, ...more] }),
   );
 }
 
@@ -78,12 +79,16 @@ export function pathOf(file: string | URL): string {
 }
 
 function fromTree(tree: WrittenMapping, read: (path: string) => string): PublicScenario {
-  return published(completeScenario(tree, read), { tree });
+  return published(completeScenario(tree, read), { tree }, (more) => fromTree(withOverrides(tree, more), read));
 }
 
-function published(resolved: Scenario, origin: Origin): PublicScenario {
+function published(
+  resolved: Scenario,
+  origin: Origin,
+  resolveWith: (set: readonly string[]) => Scenario,
+): PublicScenario {
   const scenario = publicScenario(resolved);
   rememberResolved(scenario);
-  rememberOrigin(scenario, origin);
+  rememberOrigin(scenario, origin, resolveWith);
   return scenario;
 }

@@ -13,6 +13,7 @@ import { simulateSeed } from "../runner/simulate.ts";
 import { omitsDescriptors, withDescriptors } from "../scenario/cockroach/auto-descriptors.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { withApplication } from "./application.ts";
+import { timedAsRecorded, timedForCode } from "./auto-times.ts";
 import { readBaseline } from "./comparisons.ts";
 import { givenScenario, type PublicReport, type PublicRun, publicReport, publicRun } from "./deprecated/results.ts";
 import { withGivenPolicy } from "./policy.ts";
@@ -58,7 +59,7 @@ export interface SimulateAllOptions extends AppSimulateOptions {
   readonly jobs?: number;
   /** Aborting it ends the runs, for example when a test times out. */
   readonly signal?: AbortSignal;
-  /** The file of a baseline: runs the seeds that `gossipsim check` would, for `compareWithBaseline`. */
+  /** The file of a baseline: runs the seeds and `auto` times that `gossipsim check` would, for `compareWithBaseline`. */
   readonly baseline?: string | URL;
 }
 
@@ -76,7 +77,7 @@ export interface SimulateAllOptions extends AppSimulateOptions {
 export function simulate(given: Scenario, options: SimulateOptions = {}): PublicRun {
   const plain = checkedScenario("simulate", given);
   const { seed = assertDefined(plain.seeds[0]) } = options;
-  const scenario = withCode("simulate", plain, options);
+  const scenario = withCode("simulate", timedFor("simulate", plain, options), options);
   checkSeed("simulate", seed);
   const run = runHere(scenario, seed, options);
   // A single run has no verdicts, so a test would pass in spite of its failed assertion.
@@ -93,6 +94,11 @@ export function checkJobs(caller: string, jobs: number): void {
 /** The functions that take the place of the scenario's modules; undefined without any. */
 export function givenCode({ app, protocol, policy }: AppSimulateOptions): GivenCode | undefined {
   return (app ?? protocol ?? policy) === undefined ? undefined : ({ app, protocol, policy } as GivenCode);
+}
+
+/** The scenario with the `auto` times that the given code needs. */
+export function timedFor(caller: string, scenario: Scenario, options: AppSimulateOptions): Scenario {
+  return givenCode(options) === undefined ? scenario : timedForCode(scenario, (one) => withCode(caller, one, options));
 }
 
 /** The scenario as it runs with the given code. Throws if it has a module that may not run. */
@@ -122,8 +128,10 @@ function runHere(scenario: Scenario, seed: number, { app, protocol, policy }: Ap
 export async function simulateAll(given: Scenario, options: SimulateAllOptions = {}): Promise<PublicReport> {
   const plain = checkedScenario("simulateAll", given);
   const { jobs = availableParallelism(), signal, baseline } = options;
-  const seeds = baseline === undefined ? plain.seeds : seedsToCheck(plain, readBaseline(baseline));
-  const scenario = withCode("simulateAll", { ...plain, seeds }, options);
+  const recorded = baseline === undefined ? null : readBaseline(baseline);
+  const seeds = recorded === null ? plain.seeds : seedsToCheck(plain, recorded);
+  const timed = timedAsRecorded(timedFor("simulateAll", plain, options), recorded);
+  const scenario = withCode("simulateAll", { ...timed, seeds }, options);
   checkJobs("simulateAll", jobs);
   signal?.throwIfAborted();
   const runs = givenCode(options) === undefined ? runInThreads(scenario, jobs, signal) : runInTurn(scenario, options);

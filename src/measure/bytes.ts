@@ -188,6 +188,12 @@ export function bytesProbe(options: {
         receivedPerNode: [...receivedPerNode],
         perNode: perNode(sentPerNode),
         perNodeDown: perNode(receivedPerNode),
+        ...(length > 0 && {
+          meanRate: {
+            wire: (wireTotal() * 1e9) / length,
+            crossSiteWire: (sum(series.values("crossSiteWire")) * 1e9) / length,
+          },
+        }),
         wireRatePerNode,
         busiestNode: wireRatePerNode.max ? wireRates.indexOf(wireRatePerNode.max) + 1 : null,
         perLink: summarizeTally(byLink),

@@ -1,5 +1,6 @@
 import type { Time } from "../kernel/time.ts";
 import { type AccountDeadlines, deadlinesOf } from "../scenario/timeline/deadlines.ts";
+import { untimedUntil } from "../scenario/timeline/warm-up.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { boundProbe, type PathBound } from "./bound.ts";
@@ -22,6 +23,10 @@ export interface Conditions {
   readonly bound: PathBound;
   readonly deadlines: AccountDeadlines;
   readonly keys: KeyClasses;
+  /** Where the window opens, if it only leaves out the warm-up; else 0. */
+  readonly untimedUntil: Time;
+  /** An update at this very time belongs to the next period. Scenarios without a warm-up have always counted it. */
+  readonly excludedEnd: Time | null;
   readonly wallTime: WallTime;
   readonly partitioned: Reach["partitioned"];
   /** Whether a node's first start, at this time, belongs to the start of the cluster. */
@@ -48,6 +53,8 @@ export function conditionsOf(driver: Driver): Conditions {
     bound: paths.bound,
     deadlines: deadlinesOf(driver),
     keys: keyClassesOf(scenario, driver.hasStandInApp),
+    untimedUntil: untimedUntil(scenario),
+    excludedEnd: scenario.warmup === undefined ? null : scenario.duration,
     wallTime: clocks.wallTime,
     partitioned: reach.partitioned,
     isColdStart: (time, node) => nodes[node - 1]?.startDelay === firstDelay && time <= firstDelay + start.within,

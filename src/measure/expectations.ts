@@ -25,9 +25,10 @@ import {
   receivedValues,
   spreadTimeValues,
   steadyValues,
+  timedUpdates,
   viewValues,
 } from "./metric-values.ts";
-import { everything, type Part, partOf, within } from "./part.ts";
+import { everything, type Part, partOf, within, withWarmUp } from "./part.ts";
 import type { Span } from "./phases.ts";
 import { protocolCountsProbe } from "./protocol-counts.ts";
 import { ReadableProbe } from "./readable/readable-probe.ts";
@@ -99,7 +100,7 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
       return { probes: [within(part, bytes), within(part, counts)], read };
     },
     views() {
-      const probe = new ViewsProbe(places.length, part);
+      const probe = new ViewsProbe(places.length, withWarmUp(part, scenario));
       return {
         probes: [probe],
         read: () => ({ metrics: { ...viewValues(probe.counts()), ...accusedValues(probe.accused()) } }),
@@ -149,7 +150,7 @@ function spreadInstrument(conditions: Conditions, part: Part, { keepsTimes }: { 
           ...disseminationValues(measured),
           ...hopsValues(probe.hops()),
           ...boundValues(bounds),
-          ...perUpdateValues(sent, conditions.clusters.length * measured.published),
+          ...perUpdateValues(sent, conditions.clusters.length * timedUpdates(measured)),
         },
         censored: censoredOfSpread(measured, bounds),
         least: spreadTimeValues(samples.leastTimes()),

@@ -10,7 +10,7 @@ const maxPatternLength = 72;
 /** Null for a metric that is not of one kind. */
 export function kindIn(name: string): { readonly metric: string; readonly pattern: string } | null {
   const [, metric, pattern] =
-    /^(dissemination\.t99\.p(?:50|99)|readable\.\w+|workload\.updates)\.(.+)$/s.exec(name) ?? [];
+    /^(dissemination\.t99\.p(?:50|99)|readable\.\w+|(?:workload|warmup)\.updates)\.(.+)$/s.exec(name) ?? [];
   return metric === undefined || pattern === undefined ? null : { metric, pattern };
 }
 
@@ -26,7 +26,8 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
     }
   for (const kind of firstKinds(readable)) {
     for (const name of ["keys", "pending", "growth"] as const) metrics[`readable.${name}.${kind.pattern}`] = kind[name];
-    const published = dissemination.byKey.find(({ pattern }) => pattern === kind.pattern)?.published;
+    const { published, early = 0 } = dissemination.byKey.find(({ pattern }) => pattern === kind.pattern) ?? {};
+    if (dissemination.early) metrics[`warmup.updates.${kind.pattern}`] = early;
     if (published && metrics["workload.updates"]) metrics[`workload.updates.${kind.pattern}`] = published;
   }
   return { ...run, metrics, ...(censored.size > 0 && { censored: [...censored] }) };

@@ -3,6 +3,7 @@ import { sumBy } from "../kernel/sum.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import { hasMemberLists } from "../scenario/cockroach/library-nodes.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
+import { rhythmOf } from "../scenario/timeline/periods.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import { omitsDeliveries } from "../simulation/convergence.ts";
 import type { Driver } from "../simulation/driver.ts";
@@ -39,7 +40,9 @@ import { ratioOf } from "./statistics.ts";
 import { SteadyRates, steadyRate } from "./steady.ts";
 import { topologyOf } from "./topology.ts";
 import { Uptime } from "./uptime.ts";
+import { warmUpProbes } from "./warm-up.ts";
 import { restricted, windowedProbes } from "./windowed.ts";
+import { WorkloadCourse } from "./workload-course.ts";
 
 /** What a run that is under way has measured so far. */
 export interface Interim {
@@ -94,12 +97,19 @@ export function measure(driver: Driver): {
     driver.hasOverlay ? undefined : new ViewWatch(own.views, nodes),
     driver.isStepped,
   );
+  const course = new WorkloadCourse(scenario, rhythmOf(scenario, driver.timing).openings);
+  const warmUp = warmUpProbes(driver);
+  // A transfer disturbs the steady rate even if `measure.keys` leaves its times out.
+  const unmeasured = (scenario.measure.keys ? [{ ...everything, hasKey: course.watches, to: 0 }] : []).map(
+    (part) => new DisseminationProbe({ ...conditions, part, onFinished: course.finished }),
+  );
   const dissemination = new DisseminationProbe({
     ...conditions,
     part: window,
     // Without a warm-up, the first updates meet a cluster that is still forming.
-    sampler: new UpdateSampler(scenario.duration / 4),
+    sampler: new UpdateSampler(conditions.untimedUntil || scenario.duration / 4),
     onPublish: impact.published,
+    onFinished: course.finished,
     onLacking: impact.lacking,
     onSpread(time, spread) {
       faults.spread(time, spread);
@@ -107,7 +117,7 @@ export function measure(driver: Driver): {
     },
   });
   const readable = new ReadableProbe(driver, conditions.keys, window);
-  const inBatches = batched([dissemination, age, ...(conditions.keys.mayHaveUsers ? [readable] : [])]);
+  const inBatches = batched([dissemination, ...unmeasured, age, ...(conditions.keys.mayHaveUsers ? [readable] : [])]);
   const nodesAtEnd = nodesAtEndProbe(scenario, conditions.table);
   const appErrors = applicationOf(scenario) === undefined ? null : appErrorsProbe();
   const conduct = scenario.customPolicy === undefined ? null : policyConductProbe(nodes);
@@ -147,6 +157,7 @@ export function measure(driver: Driver): {
       digest,
       rest,
       ...restricted(window, windowed),
+      ...warmUp.probes,
       ...expectations.probes,
       ...conditions.probes,
       ...invariants.probes,
@@ -162,6 +173,7 @@ export function measure(driver: Driver): {
     ages: () => age.series(),
     measurements() {
       const byteCounts = windowed.bytes.measurement();
+      const ofWhole = windowed === whole ? byteCounts : bytes.measurement();
       const sent = sumBy(Object.values(byteCounts.byKind), ({ infos }) => infos);
       const record = {
         membership: membership.measurement(),
@@ -179,12 +191,21 @@ export function measure(driver: Driver): {
       const connections = connectivity.measurement();
       const { edges, degrees } = connections.overlay;
       const hasSpareLinks = edges.length >= Math.max(1, degrees.filter(Boolean).length);
-      const rates = new SteadyRates(driver, { phases, uptime, isSaturated, hasSpareLinks, between: bytes.between });
+      // This closes the account, from which the impacts learn what stayed incomplete, and the rates what was delivered.
+      const spread = dissemination.samples();
+      for (const probe of unmeasured) probe.samples();
+      const disturbances = course.disturbances();
+      const rates = new SteadyRates(driver, {
+        phases,
+        uptime,
+        isSaturated,
+        hasSpareLinks,
+        disturbances,
+        between: bytes.between,
+      });
       const steadyIn = (within: Span) => rates.in(within);
       const steady = steadyIn(window);
       const before = firstFault === undefined ? null : steadyIn({ from: 0, to: firstFault });
-      // This closes the account, from which the impacts learn what stayed incomplete.
-      const spread = dissemination.samples();
       const impacts = impact.impacts(phases, steadyIn, bytes.between);
       const readableKinds = readable.measurement();
       const gauged = gauges.measurement();
@@ -201,13 +222,14 @@ export function measure(driver: Driver): {
           beforeFaults: firstFault === undefined ? null : settledAt(phases, firstFault),
         },
         ...circumstances,
+        ...warmUp.measurement({ phases, spread, whole: ofWhole, windowed: byteCounts }),
         workload: { ...spread.workload(), ...(scenario.stop !== null && { updates: null, sources: null }) },
         dissemination: disseminated,
         ...(readableKinds && { readable: readableKinds }),
         age: windowed.age.measurement(),
         bytes: {
           ...byteCounts,
-          perSecond: windowed === whole ? byteCounts.perSecond : bytes.measurement().perSecond,
+          perSecond: ofWhole.perSecond,
           changedStamps: windowed.stamps.changedShare(),
           coldStart: coldStart === null ? null : { ...coldStart, perNode: coldStart.total / nodes },
           steady: steady.traffic,
@@ -216,7 +238,11 @@ export function measure(driver: Driver): {
           ...(before?.unsteady && { unsteadyBeforeFaults: before.unsteady }),
           recovery: before && ratioOf(steadyRate(steadyIn(everything)), steadyRate(before)),
         },
-        infos: { sent, ...windowed.counts.received() },
+        infos: {
+          sent,
+          ...windowed.counts.received(),
+          ...(conditions.untimedUntil > 0 && { refused: whole.counts.received().refused }),
+        },
         callbacks: windowed.counts.callbacks(),
         callbackQueues: windowed.callbackQueues.measurement(),
         hops: isProgram(scenario.protocol) ? [] : dissemination.hops(),

@@ -104,7 +104,7 @@ function kindOfPattern(pattern: string): KeyKind {
 }
 
 /** Stricter than its pattern: `{site}:{node}` must not match the protocol's `node:1`. */
-function kindOfTemplate(template: string, { network, cluster }: Scenario): KeyKind {
+export function kindOfTemplate(template: string, { network, cluster }: Scenario): KeyKind {
   const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
   const anyOf = (names: readonly string[]) => `(?:${[...new Set(names)].map(escaped).join("|")})`;
   const parts = template.split(/(\{\w+\})/).map((part) => {

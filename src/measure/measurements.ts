@@ -11,6 +11,7 @@ import type { ReadableKind } from "./readable/readable-probe.ts";
 import type { Saturation } from "./saturation.ts";
 import type { Summary } from "./statistics.ts";
 import type { TopologyMeasurement } from "./topology.ts";
+import type { WarmUpMeasurement } from "./warm-up.ts";
 
 /** Everything measured in one run. Times and durations in nanoseconds, sizes in bytes. Null: it did not happen. */
 export interface Measurements {
@@ -24,6 +25,10 @@ export interface Measurements {
   /** How the user's policy behaved; absent without one. */
   readonly policy?: PolicyConduct;
   readonly membership: MembershipMeasurement;
+  /** Absent without a warm-up, and where `measure.from` leaves out more than that. */
+  readonly warmup?: WarmUpMeasurement;
+  /** The end of start-up, if updates of the user's were timed before it. */
+  readonly timedStartUp?: Time;
   readonly settled: SettledMeasurement;
   /** Whether at the end some live nodes of a cluster have no path of working connections to the others. */
   readonly isSplit: boolean;
@@ -245,6 +250,8 @@ export interface DisseminationMeasurement {
   readonly keys?: readonly string[];
   /** Info versions published. */
   readonly published: number;
+  /** How many of them in the warm-up; absent for none. They are timed only if there are no others. */
+  readonly early?: number;
   /**
    * Versions with at least one receiver that reached every node that was live throughout, or were replaced there by a
    * newer one.
@@ -287,6 +294,7 @@ export interface DisseminationMeasurement {
     /** Absent where all keys are measured. */
     readonly pattern?: string;
     readonly published: number;
+    readonly early?: number;
     /** `overtaken`: those of `done` that only a newer value made. Absent from reports before 0.4.0. */
     readonly deliveries?: { readonly done: number; readonly missed: number; readonly overtaken: number };
     readonly t50: Summary<Duration>;
@@ -350,6 +358,8 @@ export interface BytesMeasurement {
   /** Payload bytes sent per node; `perNodeDown` has those received. */
   readonly perNode: Summary<number>;
   readonly perNodeDown: Summary<number>;
+  /** Wire bytes per second of the measured time: all, and those between sites. Absent from reports before 0.6.0. */
+  readonly meanRate?: { readonly wire: number; readonly crossSiteWire: number };
   /** Over the nodes: wire bytes sent per second of the measured time. Absent from reports before 0.5.0. */
   readonly wireRatePerNode?: Summary<number>;
   /** The id of the node with the highest such rate; null if none sent anything. */

@@ -137,7 +137,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "settled.time": m.settled.time,
     ...disseminationValues(m.dissemination),
     "dissemination.beforeEnd": shareBeforeEnd(m),
-    ...perUpdateValues({ messages: m.bytes.messages, infos: m.infos.sent }, m.nodes * m.dissemination.published),
+    ...perUpdateValues({ messages: m.bytes.messages, infos: m.infos.sent }, m.nodes * timedUpdates(m.dissemination)),
     ...named("workload", m.workload ?? { updates: null, kinds: null, sources: null, overtaken: null }),
     "workload.share": m.bytes.workload ? ratioOf(m.bytes.workload, m.bytes.total) : null,
     ...readableValues(m.readable),
@@ -146,6 +146,11 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "coldStart.bytes": coldStart?.total ?? null,
     "coldStart.wire": coldStart?.wire ?? null,
     "coldStart.bytesPerNode": coldStart?.perNode ?? null,
+    ...named("warmup", m.warmup ?? { bytes: null, wire: null, recurring: null }),
+    "warmup.updates": m.warmup ? (m.dissemination.early ?? 0) : null,
+    "warmup.needs": m.timedStartUp ?? 0,
+    "beforeFaults.crossSiteWirePerSecond":
+      m.settled.beforeFaults === null ? null : (m.bytes.steadyBeforeFaults?.crossSiteWirePerSecond ?? null),
     ...steadyValues({ ...m.bytes, traffic: m.bytes.steady }),
     "infos.sent": m.infos.sent,
     ...receivedValues(m.infos),
@@ -190,6 +195,10 @@ export function disseminationValues(measured: Measurements["dissemination"]): Va
     "dissemination.late": measured.account ? ratioOf(measured.account.late, deliveries) : null,
     ...statisticsOf("catchUp", measured.catchUp ?? summarize([])),
   };
+}
+
+export function timedUpdates({ published, early = 0 }: Measurements["dissemination"]): number {
+  return published - early;
 }
 
 /** `pairs`: the number of nodes times that of updates. */
@@ -251,6 +260,8 @@ export function bytesValues(
   const values: Values = {
     "bytes.total": total,
     "bytes.wire": wire.total,
+    "bytes.wireRate": bytes.meanRate?.wire ?? null,
+    "bytes.crossSiteWireRate": bytes.meanRate?.crossSiteWire ?? null,
     "bytes.crossSite": bytes.crossSite,
     "bytes.messages": messages,
     ...named("bytes", byComponent),

@@ -2,6 +2,7 @@ import type { Time } from "../kernel/time.ts";
 import type { Scope } from "../scenario/expect/settings.ts";
 import { measureWindow } from "../scenario/measure-window.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { untimedUntil } from "../scenario/timeline/warm-up.ts";
 import { wildcard } from "../scenario/wildcard.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { lifeEvents } from "./liveness.ts";
@@ -29,6 +30,11 @@ export function partOf({ keys, nodes, from, to }: Scope): Part {
 /** The part that `measure.from` and `measure.to` select. */
 export function measuredPart(scenario: Scenario): Part {
   return partOf({ keys: null, nodes: null, ...measureWindow(scenario) });
+}
+
+/** The part in which failures count: with the warm-up, if the part begins right after it. */
+export function withWarmUp(part: Part, scenario: Scenario): Part {
+  return part.from > 0 && part.from === untimedUntil(scenario) ? { ...part, from: 0 } : part;
 }
 
 /**

@@ -1,11 +1,11 @@
-import { type Duration, second, type Time } from "../kernel/time.ts";
+import { type Duration, roundUp, second, type Time } from "../kernel/time.ts";
 import { formatBytes, formatDuration } from "../kernel/units.ts";
 import type { Timing } from "../protocols/timing.ts";
-import { protocolTiming } from "../scenario/protocol/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AccountDeadlines, derivedDeadlines } from "../scenario/timeline/deadlines.ts";
 import {
   bestFit,
+  minSteadyLength,
   misfit,
   type Rhythm,
   rhythmOf,
@@ -19,6 +19,7 @@ import type { SteadyTraffic, Unsteady } from "./measurements.ts";
 import { ObservedTraffic } from "./observed-period.ts";
 import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
 import type { Uptime } from "./uptime.ts";
+import type { Disturbance } from "./workload-course.ts";
 
 /** The traffic with which a window ends. With `unsteady` it is only provisional. */
 export interface SteadyState {
@@ -34,6 +35,7 @@ export interface TrafficRecord {
   readonly isSaturated: boolean;
   /** Whether the overlay ends with more links than a tree. */
   readonly hasSpareLinks: boolean;
+  readonly disturbances: readonly Disturbance[];
   between(from: Time, to: Time): Traffic;
 }
 
@@ -43,8 +45,6 @@ interface Window {
   readonly change: string | null;
 }
 
-/** No shorter window counts as steady. */
-const minLength = 4 * second;
 /** A rate is still changing if the two halves of its window differ by a larger factor. */
 const maxDrift = 1.15;
 
@@ -69,24 +69,27 @@ export class SteadyRates {
     const { sources } = this.#rhythm;
     const until = Math.min(this.#run.phases.endTime, window.to);
     const to = Math.floor(until / bin) * bin;
-    const { rest, regular, isSettled } = this.#startIn(window.from, until);
+    const { rest, regular: ofCluster, isSettled } = this.#startIn(window.from, until);
+    const workload = this.#workloadBefore(until, to);
+    const regular = Math.max(ofCluster, workload.over);
     // Where connections or views never come to rest, the later half of the time stands for the rest of time.
     const from = roundUp(isSettled ? regular : Math.max(regular, (rest + to) / 2), bin);
     const length = bestFit(sources, to - from, bin);
-    if (length !== null && to - from >= minLength) {
+    if (length !== null && to - from >= minSteadyLength) {
       const { span, change } = this.#windowAfterStartUp({ from, to }, length);
       const reason = this.#whySaturated(until) ?? this.#whyIncomplete(until) ?? change;
       return { traffic: this.#trafficIn(span), ...(reason !== null && { unsteady: { reason, needs: null } }) };
     }
-    const needed = shortestFit(sources, minLength, bin);
+    const needed = shortestFit(sources, minSteadyLength, bin);
     const reason = this.#whySaturated(until);
     const subject = window.from > 0 || until < this.#run.phases.endTime ? "the measured time" : "the run";
     const needs = roundUp(Math.max(regular + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
+    const since = (time: Time) => this.#provisional(roundUp(Math.max(rest, time, isSettled ? 0 : to / 2), bin), to);
     return {
-      traffic: this.#provisional(roundUp(isSettled ? rest : Math.max(rest, to / 2), bin), to),
+      traffic: since(workload.over) ?? since(Math.min(workload.begun, to - bin)),
       unsteady:
         reason === null
-          ? { reason: tooShort(subject, misfit(sources, Math.max(minLength, to - from))), needs }
+          ? { reason: tooShort(subject, misfit(sources, Math.max(minSteadyLength, to - from))), needs }
           : { reason, needs: null },
     };
   }
@@ -105,9 +108,32 @@ export class SteadyRates {
       started + this.#timing.warmUp,
       fault === null ? 0 : this.#repairedAt(settled ?? fault, until),
       settled !== null ? 0 : fault === null ? started + join + delivery : fault + detection,
-      ...this.#rhythm.disturbances.map(({ at, over }) => (at < until ? over : 0)),
     );
     return { rest, regular, isSettled: settled !== null };
+  }
+
+  /** When the last part of the workload had `begun`, and when its first or only updates were `over`. */
+  #workloadBefore(until: Time, to: Time): { begun: Time; over: Time } {
+    const all = this.#run.disturbances.filter(({ at }) => at < until);
+    const latest = (times: readonly Time[]) => times.reduce((a, b) => Math.max(a, b), 0);
+    const oneOffs = all.filter(({ isOneOff }) => isOneOff).map(({ over }) => over);
+    return {
+      begun: latest(all.map(({ at }) => at)),
+      over: latest([...all.map(({ over }) => over), oneOffs.length > 0 ? this.#afterCopies(latest(oneOffs), to) : 0]),
+    };
+  }
+
+  /** Duplicates and retransmissions outlast the last delivery. They show as bins that are fuller than any later on. */
+  #afterCopies(delivered: Time, to: Time): Time {
+    const { bin } = this.#scenario.measure;
+    const from = roundUp(delivered, bin);
+    const wireAt = (time: Time) => this.#run.between(time, time + bin).wire;
+    const middle = roundUp((from + to) / 2, bin);
+    let usual = 0;
+    for (let time = middle; time < to; time += bin) usual = Math.max(usual, wireAt(time));
+    let over = from;
+    while (over < middle && middle < to && wireAt(over) > maxDrift * usual) over += bin;
+    return over;
   }
 
   /** When the repairs are over in a cluster that came to `rest` after a fault. */
@@ -153,19 +179,26 @@ export class SteadyRates {
     if (whole.change === null || !this.#rhythm.hasUnknownTimers) return whole;
     const from = roundUp(room.to / 4, bin);
     const fit = from > room.from ? bestFit(this.#rhythm.sources, room.to - from, bin) : null;
-    const later = fit !== null && fit >= minLength ? this.#windowIn({ ...room, from }, fit) : whole;
+    const later = fit !== null && fit >= minSteadyLength ? this.#windowIn({ ...room, from }, fit) : whole;
     return later.change === null ? later : whole;
   }
 
   /** The end of `room` that spans whole periods, and how the rate changes there. `length` fits the declared periods. */
   #windowIn(room: Span, length: Duration): Window {
+    const ofWire = this.#windowBy("wire", room, length);
+    const { wire, total } = this.#run.between(room.from, room.to);
+    // Test data can compress so well that its growth hardly shows on the wire.
+    return ofWire.change === null && total > wire ? this.#windowBy("total", room, length) : ofWire;
+  }
+
+  #windowBy(kind: "wire" | "total", room: Span, length: Duration): Window {
     const { bin } = this.#scenario.measure;
     const { sources, hasUnknownTimers } = this.#rhythm;
-    const bytesBetween = (from: Time, to: Time) => this.#run.between(from, to).total;
+    const bytesBetween = (from: Time, to: Time) => this.#run.between(from, to)[kind];
     const observed = hasUnknownTimers ? new ObservedTraffic(room, bin, bytesBetween) : null;
     const period = observed?.periodBetterThan(length / 2) ?? null;
     const periods = period === null ? 0 : Math.floor((room.to - room.from) / period) * period;
-    const repeats = periods >= Math.max(minLength, slowestPeriod(sources));
+    const repeats = periods >= Math.max(minSteadyLength, slowestPeriod(sources));
     const span = { from: room.to - (repeats ? periods : length), to: room.to };
     const half = repeats ? period : bestFit(sources, length / 2, bin);
     const drift =
@@ -179,7 +212,8 @@ export class SteadyRates {
           );
     // Two halves can agree by chance, when they cut a period of the user's code.
     const extremes = observed?.extremes(half ?? length);
-    return { span, change: drift ?? (extremes ? formatChange("varies", ...extremes, half ?? length) : null) };
+    const change = drift ?? (extremes ? formatChange("varies", ...extremes, half ?? length) : null);
+    return { span, change: change && `${change} ${kind === "wire" ? "on the wire" : "of payload"}` };
   }
 
   #trafficIn({ from, to }: Span): SteadyTraffic {
@@ -201,23 +235,6 @@ export class SteadyRates {
 /** The long-run payload rate; undefined where the run does not show it. */
 export function steadyRate({ traffic, unsteady }: SteadyState): number | undefined {
   return unsteady === undefined ? traffic?.bytesPerSecond : undefined;
-}
-
-/**
- * A duration that gives a steady rate, for a scenario without faults whose cluster settles in the usual time. The second
- * of the `periods` is a reserve: a node that gossip has missed at the start is found a period later.
- */
-export function steadyDuration(scenario: Scenario, timing: Timing = protocolTiming(scenario), periods = 2): Duration {
-  const { cluster, measure } = scenario;
-  const { sources, disturbances } = rhythmOf(scenario, timing);
-  const { join, delivery } = derivedDeadlines(scenario, timing);
-  const started = cluster.nodes.reduce((last, { startDelay }) => Math.max(last, startDelay), 0);
-  const regular = Math.max(
-    started + join + delivery + timing.warmUp,
-    measure.from ?? 0,
-    ...disturbances.map(({ over }) => over),
-  );
-  return roundUp(regular + periods * shortestFit(sources, minLength, measure.bin), 10 * second);
 }
 
 /**
@@ -249,9 +266,5 @@ function tooShort(subject: string, slowest: TrafficSource | undefined): string {
 function formatChange(verb: string, first: number, last: number, length: Duration): string | null {
   if (Math.max(first, last) <= maxDrift * Math.min(first, last)) return null;
   const rate = (bytes: number) => `${formatBytes((bytes * second) / length)}/s`;
-  return `the rate ${verb} from ${rate(first)} to ${rate(last)} of payload`;
-}
-
-function roundUp(time: Time, step: Duration): Time {
-  return Math.ceil(time / step) * step;
+  return `the rate ${verb} from ${rate(first)} to ${rate(last)}`;
 }

@@ -6,6 +6,8 @@ import { visibleLine } from "./safe-text.ts";
 /** What cloud providers bill: all bytes that leave a site, headers and acknowledgements included. */
 export const crossSiteMetric = "steady.crossSiteWirePerSecond";
 
+export const beforeFaultsMetric = "beforeFaults.crossSiteWirePerSecond";
+
 interface BilledScenario {
   readonly assumed?: readonly string[] | undefined;
   readonly cluster: { readonly places: readonly { readonly site: string }[] };
@@ -31,7 +33,7 @@ export function assumedNotes(scenario: Pick<BilledScenario, "assumed">, ...metri
   return assumed === "" ? [] : [`traffic between sites rests on guesses${assumed}`];
 }
 
-/** For each side's rate across sites, the volume in a month and, with a price, the bill. */
+/** For each side's steady rate across sites, the volume in a month and, with a price, the bill. */
 export function monthlyRows(
   rates: readonly { readonly value: number | null }[],
   sides: readonly { readonly pricePerGB?: number | undefined }[],

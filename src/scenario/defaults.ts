@@ -133,7 +133,7 @@ export const defaults = {
  */
 export const defaultsByVersion = {
   1: {
-    warmup: "0 s",
+    warmup: undefined,
     sharedPhase: defaults.publishPhase,
     overlaySeed: defaults.overlaySeed,
     preset: defaults.preset,

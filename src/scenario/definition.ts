@@ -8,12 +8,16 @@ import type { Entry, FieldPath, Written, WrittenMapping } from "./written.ts";
  * A scenario written in code: the fields of a scenario file, with the same units in the same texts (`"0.5 ms"`,
  * `"64 KiB"`, `"5 %"`) and the same defaults. What is `undefined` is not written.
  */
-export type ScenarioDefinition = WholeScenario | ScenarioLayer;
+export type ScenarioDefinition = WholeScenario | ShortScenario | ScenarioLayer;
 
 type Fields = z.input<typeof scenarioSchema>;
 
 /** A scenario that stands by itself. */
 export type WholeScenario = Fixed<Omit<Fields, "extends">> & { readonly extends?: never };
+
+/** Version 2 needs neither a name nor a duration. */
+type ShortScenario = Omit<WholeScenario, "name" | "duration"> &
+  Partial<Pick<WholeScenario, "name" | "duration">> & { readonly version: 2 };
 
 /** The differences from the scenario file that `extends` names; null removes a field. */
 export type ScenarioLayer = Layer<Omit<Fields, "extends">> & { readonly extends: string };
@@ -30,6 +34,10 @@ type Layer<Value> = Value extends readonly unknown[]
 
 /** It has no lines: a message names the field by its path. */
 const place: SourcePosition = { file: "defineScenario", line: 0, column: 0 };
+
+export function isDefinition({ file }: SourcePosition): boolean {
+  return file === place.file;
+}
 
 /** Deeper than any valid definition; also detects cycles. */
 const maxDepth = 50;

@@ -2,6 +2,7 @@ import type { Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
 import { type Context, checkBeforeEnd } from "./context.ts";
 import type { Scenario } from "./scenario.ts";
+import { usualWindowStart } from "./timeline/warm-up.ts";
 import type { FieldPath } from "./written.ts";
 
 /** The time that metrics are restricted to: [from, to), with Infinity for the end of the run. */
@@ -22,4 +23,19 @@ export function checkWindow(
     problems.add([...path, "to"], `expected ${expected}, found ${written([...path, "to"])}`);
   if (Number.isFinite(to) && to > duration) wrong(`at most the duration of the run, ${written(["duration"])}`);
   if (to <= from) wrong(`a time after "from", ${formatDuration(from)}`);
+}
+
+/** Opens the window after the warm-up. */
+export function withUsualWindow(scenario: Scenario, { problems, written }: Context): Scenario {
+  const from = usualWindowStart(scenario);
+  if (from === 0) return scenario;
+  const path = ["measure", "to"];
+  if (measureWindow(scenario).to <= from)
+    problems.add(
+      path,
+      `expected a time after the warm-up, which ends at ${formatDuration(from)}, found ${written(path)}`,
+    );
+  // Digests depend on the order of members, which must be that of a written `from`.
+  const { settle, bin, ...rest } = scenario.measure;
+  return { ...scenario, measure: { settle, bin, from, ...rest } };
 }

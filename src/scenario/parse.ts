@@ -11,6 +11,7 @@ import type { Scenario } from "./scenario.ts";
 import { maxMistakes, ScenarioError, throwMistakes, withSuggestion } from "./scenario-error.ts";
 import { type Declared, scenarioSchema } from "./schema.ts";
 import { misplacedLevels } from "./sweep/varied-field.ts";
+import { withRequiredFields } from "./version-defaults.ts";
 import { type FieldPath, plainValue, show, type WrittenMapping, writtenAt } from "./written.ts";
 
 /**
@@ -31,7 +32,7 @@ export function completeScenario(tree: WrittenMapping, read: (path: string) => s
 
 /** Like `completeScenario`, but also resolves the sweep (null if there is none) and the exploration. */
 export function completeStudy(tree: WrittenMapping, read: (path: string) => string): Resolved {
-  const upgraded = withPresentFields(tree);
+  const upgraded = withRequiredFields(withPresentFields(tree));
   try {
     return resolve(checkFields(upgraded, read), upgraded, read);
   } catch (error) {

@@ -5,7 +5,7 @@ import { defaultsOf } from "./context.ts";
 import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
 import { resolvePath } from "./file-path.ts";
-import { readLayers, type ScenarioSource } from "./layers.ts";
+import { assign, readLayers, type ScenarioSource } from "./layers.ts";
 import { isPath, type Outline, outlinesAt, scenarioOutline } from "./outline.ts";
 import { overridePath } from "./override-path.ts";
 import { completeScenario } from "./parse.ts";
@@ -13,6 +13,7 @@ import { rulesOf } from "./protocol/choice.ts";
 import { shippedIn } from "./protocol/registry.ts";
 import { writtenOptions } from "./protocol/written-options.ts";
 import type { Scenario } from "./scenario.ts";
+import { impliedFields } from "./version-defaults.ts";
 import { type Written, type WrittenMapping, writtenAt } from "./written.ts";
 import { documentOf, type Printed } from "./yaml-text.ts";
 
@@ -24,13 +25,13 @@ import { documentOf, type Printed } from "./yaml-text.ts";
 export function printScenario(source: ScenarioSource): string {
   const tree = readLayers(source);
   const scenario = completeScenario(tree, source.read);
-  const { value } = fill(tree, scenarioOutline(), "", null, { tree, scenario });
+  const { value } = fillAll({ tree, scenario });
   return documentOf(value as ReadonlyMap<string, Printed>, [`${source.file} with every default filled in`]);
 }
 
 /** What a valid scenario has at a path, written or by default; undefined unless that is a single value. */
 export function effectiveValue(root: Root, path: readonly string[]): string | number | boolean | undefined {
-  let value: Printed["value"] | undefined = fill(root.tree, scenarioOutline(), "", null, root).value;
+  let value: Printed["value"] | undefined = fillAll(root).value;
   for (const step of path) {
     if (typeof value !== "object" || value === null) return undefined;
     value = ("get" in value ? value.get(step) : value[Number(step)])?.value;
@@ -42,6 +43,16 @@ export function effectiveValue(root: Root, path: readonly string[]): string | nu
 interface Root {
   readonly tree: WrittenMapping;
   readonly scenario: Scenario;
+}
+
+const implied = { file: "default", line: 0, column: 0 };
+
+function fillAll(root: Root): Printed {
+  const whole = impliedFields(root.tree, root.scenario).reduce(
+    (tree, [path, value]) => assign(tree, path, { kind: "scalar", place: implied, value }),
+    root.tree,
+  );
+  return fill(whole, scenarioOutline(), "", null, root);
 }
 
 function fill(node: Written, outline: Outline, path: string, origin: string | null, root: Root): Printed {
@@ -60,7 +71,7 @@ function fill(node: Written, outline: Outline, path: string, origin: string | nu
   const folder = node.place.line === 0 ? "" : node.place.file;
   return {
     value: isPath(outline) && typeof node.value === "string" ? resolvePath(folder, node.value) : node.value,
-    origin,
+    origin: node.place === implied ? "default" : origin,
   };
 }
 

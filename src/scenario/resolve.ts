@@ -19,7 +19,7 @@ import { type Exploration, resolveExploration } from "./explore/exploration.ts";
 import { resolveFaults } from "./faults/faults.ts";
 import { namedTargets } from "./faults/named-targets.ts";
 import { checkCallbacks, resolveGroupHosts, resolveHost } from "./host/host.ts";
-import { checkWindow } from "./measure-window.ts";
+import { checkWindow, withUsualWindow } from "./measure-window.ts";
 import { resolveGauges } from "./metrics/gauges.ts";
 import { isBilledMetric } from "./metrics/meaning.ts";
 import { resolveScorecard } from "./metrics/named.ts";
@@ -34,7 +34,10 @@ import type { Declared } from "./schema.ts";
 import type { Sites } from "./sites/settings.ts";
 import { resolveSites } from "./sites/sites.ts";
 import { resolveSweep, type Sweep } from "./sweep/sweep.ts";
+import { autoMarks } from "./timeline/auto-settings.ts";
+import { type Timed, withTimeline } from "./timeline/timeline.ts";
 import { resolveTuning, type Tuning } from "./tune/tuning.ts";
+import { defaultLocality, oldDefaultsIn, withDefaultTimes, withVersionDefaults } from "./version-defaults.ts";
 import { checkKeys } from "./workload/published-keys.ts";
 import { resolveWorkload } from "./workload/workload.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
@@ -80,6 +83,24 @@ export function resolve(
   read: (path: string) => string,
   { hasKnownSites }: { readonly hasKnownSites: boolean } = { hasKnownSites: true },
 ): Resolved {
+  const declared = withVersionDefaults(written, tree);
+  const marks = autoMarks({
+    warmup: declared.warmup === "auto",
+    "measure.from": Boolean(declared.warmup) && declared.measure.from === undefined,
+    duration: declared.duration === Number.POSITIVE_INFINITY,
+    "cluster.descriptors": declared.cluster.descriptors === "auto",
+  });
+  const resolveWith = (timed: Timed) => resolveTimed(timed, tree, read, { hasKnownSites, marks });
+  return resolveWith(withTimeline(declared, tree, (timed) => resolveWith(timed).scenario));
+}
+
+function resolveTimed(
+  written: Timed,
+  tree: WrittenMapping,
+  read: (path: string) => string,
+  { hasKnownSites, marks }: { readonly hasKnownSites: boolean; readonly marks: readonly string[] },
+): Resolved {
+  const { warmup } = written;
   const problems = new Problems(tree);
   const context = createContext(tree, written.duration, problems);
   for (const [index, { startDelay = 0 }] of (written.cluster.groups ?? []).entries()) {
@@ -93,7 +114,7 @@ export function resolve(
   const sites = known ?? unknownSites;
   const declared = known === null ? withoutSites(written) : written;
   const nodes = resolveNodes(declared.cluster, sites.names, problems);
-  const localities = resolveLocalities(declared.cluster, nodes, problems);
+  const localities = resolveLocalities({ ...defaultLocality(tree, nodes), ...declared.cluster }, nodes, problems);
   const names = resolveNodeNames(nodes, known?.names ?? null, localities, problems);
   const join = problems.attempt(() => resolveJoin(declared.cluster.join, nodes, names, readFileAt, problems), nobody);
   const choice = chooseProtocol(declared, tree, { readFileAt, context });
@@ -110,16 +131,17 @@ export function resolve(
     { join, overlay: fixed?.overlay, localities, names },
     problems,
   );
-  const items = declared.workload ?? rules.usualWorkload({ protocol });
+  const items = withDefaultTimes(declared.workload ?? rules.usualWorkload({ protocol }), tree, warmup, names.seek);
   const workload = resolveWorkload(items, { nodes, names, readFileAt, context, ownWorkload });
   const host = resolveHost(declared.host);
   const groupHosts = resolveGroupHosts(declared.cluster.groups ?? [], host);
-  const scenario = choice.complete({
+  const complete = choice.complete({
     name: declared.name,
     description: declared.description,
     ...(declared.assumed?.length ? { assumed: declared.assumed } : {}),
     seeds: resolveSeeds(declared, problems),
     duration: declared.duration,
+    ...(warmup > 0 && { warmup }),
     stop: declared.stop ?? null,
     ...(declared.maxEvents !== undefined && { maxEvents: declared.maxEvents }),
     cluster,
@@ -139,8 +161,9 @@ export function resolve(
     writtenFields: writtenFieldsOf(
       tree,
       (declared.cluster.groups ?? []).map(({ name }) => name),
-    ),
+    ).concat(marks),
   });
+  const scenario = declared.measure.from === undefined ? withUsualWindow(complete, context) : complete;
   checkTimes(scenario, context, tree);
   checkTimePasses(scenario, context);
   // The keys are unknown if a recording could not be read.
@@ -168,6 +191,7 @@ export function resolve(
     invariants,
     ...gate,
     ...scorecard,
+    ...oldDefaultsIn(tree, scenario),
   };
   return {
     scenario:

@@ -19,6 +19,7 @@ const inertFields = [
   "faultTargets",
   "remarks",
   "remarkCodes",
+  "oldDefaults",
   "writtenFields",
 ] as const satisfies readonly (keyof Scenario)[];
 

@@ -25,6 +25,8 @@ export interface Scenario extends WithRemarks {
   readonly seeds: readonly number[];
   /** Virtual length of a run, unless `stop` ends it earlier. */
   readonly duration: Duration;
+  /** The first part of `duration`, in which the cluster starts; absent without one. */
+  readonly warmup?: Duration;
   /** Ends a run `settle` after membership is complete and the faults are over. */
   readonly stop: { readonly when: "membership"; readonly settle: Duration } | null;
   /** A run is abandoned after so many events. Unlike a limit on time, this ends the same runs on every machine. */
@@ -73,6 +75,8 @@ export interface Scenario extends WithRemarks {
   readonly gate?: Gate;
   /** Metrics that are added to the scorecard as rows; absent without any. */
   readonly scorecard?: readonly string[];
+  /** The settings that are left at a default which version 2 has replaced, where that may mislead; absent: none. */
+  readonly oldDefaults?: readonly string[];
   /**
    * The paths that the author wrote, such as `protocol.maxHops`, in the mappings whose defaults change when code adds an
    * application. Reports leave them out.

@@ -1,4 +1,4 @@
-import type * as z from "zod";
+import * as z from "zod";
 import { chartsSchema } from "./charts.ts";
 import { clusterSchema } from "./cluster/schema.ts";
 import { defaults } from "./defaults.ts";
@@ -27,6 +27,7 @@ import { protocolSchema } from "./protocol/schema.ts";
 import { sweepSchema } from "./sweep/schema.ts";
 import { tuneSchema } from "./tune/schema.ts";
 import { workloadSchema } from "./workload/schema.ts";
+import { show } from "./written.ts";
 
 /**
  * The schema of scenario files. Parsing converts units and fills in defaults; `resolve.ts` makes checks that involve
@@ -35,10 +36,16 @@ import { workloadSchema } from "./workload/schema.ts";
 export type Declared = z.output<typeof scenarioSchema>;
 
 export const scenarioSchema = mapping({
+  version: z
+    .literal([1, 2], { error: ({ input }) => `expected 2, or 1 for the original defaults, found ${show(input)}` })
+    .exactOptional()
+    .describe("Selects the defaults: write 2. Without it, the original ones apply (guide.md#versions)."),
   name: pattern(
     'a name of lower-case letters, digits and hyphens such as "thirteen-regions"',
     /^[a-z0-9][a-z0-9-]{0,99}$/,
-  ).describe("Name of the scenario and its report folder: lower-case letters, digits and hyphens."),
+  ).describe(
+    "Name of the scenario and its report folder: lower-case letters, digits and hyphens. In version 2, the file's name by default.",
+  ),
   extends: filePath("a scenario file")
     .exactOptional()
     .describe(
@@ -62,7 +69,16 @@ export const scenarioSchema = mapping({
   )
     .exactOptional()
     .describe("Runs once per seed. A number N means seeds 1 to N; a list names the seeds."),
-  duration: positiveDuration().describe("Length of a run, in simulated time."),
+  duration: positiveDurationOr("auto").describe(
+    "Length of a run in simulated time, including the warm-up. `auto`, the default in version 2, covers the updates, the faults and a steady rate.",
+  ),
+  warmup: oneOf({ auto: enumOf("auto"), time: duration() }, (value) =>
+    value === "auto" ? "auto" : /^\W*\d/.test(show(value)) ? "time" : { expected: 'auto or a duration such as "5 s"' },
+  )
+    .exactOptional()
+    .describe(
+      "Time for the cluster to start, and the default of a key's `at` and of `measure.from`. `auto`, the default in version 2, follows the protocol's timing (metrics.md#the-warm-up).",
+    ),
   stop: mapping({
     when: enumOf("membership").describe("Stops once every live node knows every other and all faults are over."),
     settle: duration().prefault(defaults.settle).describe("How long the run continues after that."),

@@ -181,7 +181,7 @@ function scheduleStarts({ machines, scheduler, trace }: World, { cluster }: Scen
  * be called after each event.
  */
 function stopCondition(
-  { scheduler }: World,
+  { scheduler, scenario }: World,
   membership: Membership,
   faults: FaultTimeline,
   { settle }: NonNullable<Scenario["stop"]>,
@@ -191,7 +191,7 @@ function stopCondition(
   const check = () => {
     const { overSince } = faults;
     if (completeSince === null || overSince === null) return;
-    const end = Math.max(completeSince, overSince) + settle;
+    const end = Math.max(completeSince, overSince, scenario.warmup ?? 0) + settle;
     if (scheduler.now >= end) isOver = true;
     else scheduler.scheduleAt(end, check);
   };

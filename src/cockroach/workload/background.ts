@@ -1,10 +1,9 @@
 import { clusterIdKey, sentinelKey, systemConfigKey } from "../../gossip/keys.ts";
 import { exponential } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
-import { hour } from "../../kernel/time.ts";
 import { filledValue } from "../../simulation/workload/filled-value.ts";
 import type { Publication, Workload } from "../../simulation/workload/publishers.ts";
-import { type CockroachPublishers, clusterIdOf, repeat } from "./publishers.ts";
+import { type CockroachPublishers, clusterIdOf, renewDescriptor, repeat } from "./publishers.ts";
 import { Stores } from "./stores.ts";
 
 /** Sizes of values in bytes. That of range 1's descriptor grows with its replicas. */
@@ -52,8 +51,7 @@ export class Background implements Workload {
     const heartbeat = leaseDuration / 2;
     const first = Math.floor(stream.uniform() * heartbeat);
     repeat(this.#publishers, node, { first, every: heartbeat }, () => this.#renewLiveness(node));
-    if (this.#publishers.descriptors)
-      repeat(this.#publishers, node, { first: hour, every: hour }, () => this.#publishers.publishDescriptor(node));
+    if (this.#publishers.descriptors) renewDescriptor(this.#publishers, node);
     this.#startStatistics(node);
   }
 

@@ -1,4 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
+import { hour } from "../../kernel/time.ts";
 import type { BackgroundSettings } from "../../scenario/cockroach/settings.ts";
 import { filledValue } from "../../simulation/workload/filled-value.ts";
 import type { Publication, Publishers } from "../../simulation/workload/publishers.ts";
@@ -57,4 +58,9 @@ export function repeat(
     scheduler.schedule(every, next, node);
   };
   scheduler.schedule(first, next, node);
+}
+
+/** It is CockroachDB's server that renews a node's descriptor, and not its gossip. */
+export function renewDescriptor(publishers: CockroachPublishers, node: number): void {
+  repeat(publishers, node, { first: hour, every: hour }, () => publishers.publishDescriptor(node));
 }

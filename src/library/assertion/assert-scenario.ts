@@ -6,12 +6,13 @@ import { hasModule } from "../../runner/code/permission.ts";
 import type { BaselineFolder } from "../../runner/files/baseline-folder.ts";
 import type { LoadedScenario } from "../../runner/files/load-scenarios.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { timedAsRecorded } from "../auto-times.ts";
 import type { PublicDefinition } from "../deprecated/definitions.ts";
 import { type PublicReport, publicReport } from "../deprecated/results.ts";
 import { checkedScenario } from "../resolved-scenario.ts";
 import { type Origin, originOf } from "../scenario-origin.ts";
 import { defineWith, loadScenario } from "../scenarios.ts";
-import { givenCode, withCode } from "../simulate.ts";
+import { givenCode, timedFor, withCode } from "../simulate.ts";
 import { baselineFolder, claimBaseline, updateCommand, wantsUpdate } from "./baselines.ts";
 import { failureMessage } from "./failures.ts";
 import { type AssertScenarioOptions, checkOptions, isUrl } from "./options.ts";
@@ -36,16 +37,17 @@ export async function assertScenario(
   checkOptions(options);
   options.signal?.throwIfAborted();
   const cwd = process.cwd();
-  const plain = scenarioOf(given, options);
-  if (plain.seeds.length === 0) throw new RangeError("assertScenario: expected at least one seed");
-  const scenario = withCode("assertScenario", plain, options);
-  const origin = givenCode(options) === undefined ? originOf(plain) : undefined;
-  const loaded = asLoaded(scenario, origin);
+  const written = timedFor("assertScenario", scenarioOf(given, options), options);
+  if (written.seeds.length === 0) throw new RangeError("assertScenario: expected at least one seed");
   const update = wantsUpdate(options);
-  const folder = baselineFolder(options, scenario.name, cwd);
+  const own = prepared(written, options);
+  const folder = baselineFolder(options, written.name, cwd);
   const { baseline = null, problem } =
-    folder === null ? {} : findBaseline(loaded, folder, { update, record: updateCommand });
+    folder === null ? {} : findBaseline(own.loaded, folder, { update, record: updateCommand });
   if (problem) throw failure(problem);
+  const plain = timedAsRecorded(written, update ? null : baseline);
+  const { loaded, origin } = plain === written ? own : prepared(plain, options);
+  const { scenario } = loaded;
   const commands = { replay: (seed: number) => replayCommand(scenario, origin, seed, cwd), record: updateCommand };
   const check = { loaded, baseline, commands, inputs: inputsOf(scenario, cwd), original: null };
   const result = await runCheck(check, folder, { ...options, update });
@@ -78,6 +80,14 @@ function scenarioOf(given: Parameters<typeof assertScenario>[0], { set = [], see
   const { seeds, gate } = given;
   // Several seeds can only be the caller's choice, which holds as it would in the file.
   return seeded(gate !== undefined && seeds.length > 1 ? { ...given, gate: { ...gate, hasFixedSeeds: true } } : given);
+}
+
+function prepared(
+  plain: Scenario,
+  options: AssertScenarioOptions,
+): { loaded: LoadedScenario; origin: Origin | undefined } {
+  const origin = givenCode(options) === undefined ? originOf(plain) : undefined;
+  return { loaded: asLoaded(withCode("assertScenario", plain, options), origin), origin };
 }
 
 function asLoaded(scenario: Scenario, origin: Origin | undefined): LoadedScenario {

@@ -87,14 +87,22 @@ function disseminationCases(threshold: Threshold): CaseProbe {
   return (driver, add) => {
     const { scenario } = driver;
     const conditions = conditionsOf(driver);
+    const early: Case[] = [];
+    let hasTimed = false;
     const spread = new DisseminationProbe({
       ...conditions,
       part: measuredPart(scenario),
-      onReached(reached, found) {
-        if (reached === threshold) add(found);
+      onReached(reached, found, stage) {
+        if (reached !== threshold) return;
+        hasTimed ||= stage === "timed";
+        if (stage === "timed") add(found);
+        else early.push(found);
       },
     });
-    return [spread, ...conditions.probes];
+    const ended = () => {
+      for (const found of hasTimed ? [] : early) add(found);
+    };
+    return [spread, { ended }, ...conditions.probes];
   };
 }
 

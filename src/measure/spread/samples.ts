@@ -1,34 +1,39 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { sum, sumBy } from "../../kernel/sum.ts";
+import type { Time } from "../../kernel/time.ts";
 import type { DeliveryAccount } from "../account.ts";
 import { Histogram } from "../histogram.ts";
 import { groupOf } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement, WorkloadMeasurement } from "../measurements.ts";
 import { Sample, type SampleCounts } from "../sample.ts";
 import { ratioOf } from "../statistics.ts";
-import {
-  firstBlocked,
-  type GroupSamples,
-  isComplete,
-  type Shortfall,
-  type SpreadVersion,
-  thresholds,
-} from "./version.ts";
+import { firstBlocked, type GroupSamples, isComplete, type SpreadVersion, type Stage, thresholds } from "./version.ts";
 
 /** Ratios of times: a millionth is finer than anybody needs. */
 const stretchUnit = 1 / 1_048_576;
 
-/** The statistics of versions that are followed no further. */
-export class SpreadSamples {
+/** The times of the versions of one stage. */
+class StageSamples {
   /** For each version and node other than its origin: how long it took. */
   readonly arrivals = new Histogram();
+  /** Over all versions, for each of `thresholds`. */
+  readonly times = thresholds.map(() => new Sample());
+  readonly bounds = new Sample();
+  readonly stretches = new Sample({ unit: stretchUnit });
+}
+
+function shownStage({ published, early }: Pick<GroupSamples, "published" | "early">): Stage {
+  return early > 0 && early === published ? "early" : "timed";
+}
+
+/** The statistics of versions that are followed no further. */
+export class SpreadSamples {
+  readonly stages = { early: new StageSamples(), timed: new StageSamples() };
   /** The bytes of the entries that arrived. */
   deliveredBytes = 0;
+  /** When the first timed update of the user's was published. */
+  firstTimed: Time | null = null;
   readonly #groups = new Map<string, GroupSamples>();
-  /** Over all versions, for each of `thresholds`. */
-  readonly #times = thresholds.map(() => new Sample());
-  readonly #bounds = new Sample();
-  readonly #stretches = new Sample({ unit: stretchUnit });
   readonly #counts = { complete: 0, incomplete: 0, overtaken: 0 };
 
   /** The samples of the keys that match a pattern. */
@@ -43,13 +48,15 @@ export class SpreadSamples {
 
   /** Once for each version. */
   add(version: SpreadVersion): void {
-    const { group, times, wasAwaited, shortfall } = version;
+    const { group, stage, times, wasAwaited, shortfall } = version;
     if (group === null) return;
     const blockedFrom = firstBlocked(version);
     for (let threshold = 0; threshold < thresholds.length; threshold++) {
       const took = times[threshold];
-      const samples = this.#samplesOf(threshold, group);
+      const samples = this.#samplesOf(threshold, group, stage);
       if (shortfall !== null && threshold >= blockedFrom) {
+        // A limit on times must not pass because an update was lost in the warm-up.
+        if (stage === "early") samples.push(...this.#samplesOf(threshold, group, "timed"));
         for (const sample of samples) sample.addCensored(Math.max(shortfall.age, took ?? 0));
       } else if (took === undefined) {
         if (shortfall !== null) for (const sample of samples) sample.addUnderWay(shortfall.age);
@@ -57,17 +64,20 @@ export class SpreadSamples {
         for (const sample of samples) sample.add(took);
       }
     }
-    if (version.isMissed) this.#addIncomplete(shortfall);
+    if (version.isMissed) this.#addIncomplete(version);
     else if (isComplete(version) && (wasAwaited || version.reachedLateNode)) this.#addComplete(version);
   }
 
   measurement(account: DeliveryAccount): DisseminationMeasurement {
     const groups = [...this.#groups].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, group]) => group);
     const { complete, incomplete, overtaken } = this.#counts;
-    const deliveries = this.arrivals.total;
+    const deliveries = this.stages.early.arrivals.total + this.stages.timed.arrivals.total;
+    const { arrivals } = this.#shown();
+    const { published, early } = this.#published();
     const delivered = account.done / (account.done + account.missed);
     return {
-      published: sumBy(groups, (group) => group.published),
+      published,
+      ...(early > 0 && { early }),
       complete,
       incomplete,
       deliveries,
@@ -75,13 +85,12 @@ export class SpreadSamples {
       account,
       overtaken,
       ...this.#byThreshold((sample) => sample.summary()),
-      arrival: this.arrivals.summary(),
-      cdf: this.arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
-      byKey: groups.map(({ t50, t99, byUser: _, ...counts }) => ({
-        ...counts,
-        t50: t50.summary(),
-        t99: t99.summary(),
-      })),
+      arrival: arrivals.summary(),
+      cdf: arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
+      byKey: groups.map(({ times, early, byUser: _, ...counts }) => {
+        const { t50, t99 } = times[shownStage({ ...counts, early })];
+        return { ...counts, ...(early > 0 && { early }), t50: t50.summary(), t99: t99.summary() };
+      }),
     };
   }
 
@@ -105,17 +114,38 @@ export class SpreadSamples {
 
   /** The times of single versions, by the thousandths of the nodes that they reached. */
   timeCounts(): Record<number, SampleCounts> {
-    return Object.fromEntries(this.#times.map((sample, index) => [thresholds[index], sample.counts()]));
+    return Object.fromEntries(this.#shown().times.map((sample, index) => [thresholds[index], sample.counts()]));
   }
 
   /** `bytes`: the payload bytes that were sent. */
   bound(bytes: number): BoundMeasurement {
     return {
-      time: this.#bounds.quantile(50),
-      stretch: this.#stretches.summary(),
+      time: this.#shown().bounds.quantile(50),
+      stretch: this.#shown().stretches.summary(),
       bytes: this.deliveredBytes,
       overhead: this.deliveredBytes === 0 ? null : bytes / this.deliveredBytes,
     };
+  }
+
+  /**
+   * The early updates that are only the first of a series, over the timed ones: for each kind, at most what its later
+   * rate explains, and one for each publisher. `lengths` is that of the warm-up over that of the window.
+   */
+  recurringEarly(lengths: number): number {
+    const recurring = sumBy([...this.#groups.values()], ({ published, early, byUser }) =>
+      published - early > byUser.size ? Math.min(early, (published - early) * lengths + byUser.size) : 0,
+    );
+    const { published, early } = this.#published();
+    return ratioOf(recurring, published - early) ?? 0;
+  }
+
+  #published(): Pick<GroupSamples, "published" | "early"> {
+    const groups = [...this.#groups.values()];
+    return { published: sumBy(groups, ({ published }) => published), early: sumBy(groups, ({ early }) => early) };
+  }
+
+  #shown(): StageSamples {
+    return this.stages[shownStage(this.#published())];
   }
 
   #group(id: string, names: Pick<GroupSamples, "key" | "pattern">): GroupSamples {
@@ -124,37 +154,37 @@ export class SpreadSamples {
       published: 0,
       byUser: new Map(),
       deliveries: { done: 0, missed: 0, overtaken: 0 },
-      t50: new Sample(),
-      t99: new Sample(),
+      early: 0,
+      times: { early: { t50: new Sample(), t99: new Sample() }, timed: { t50: new Sample(), t99: new Sample() } },
     };
     this.#groups.set(id, group);
     return group;
   }
 
   #byThreshold(summaryOf: (sample: Sample) => SpreadTimes["t50"]): SpreadTimes {
-    const at = (threshold: number) => summaryOf(assertDefined(this.#times[threshold]));
+    const at = (threshold: number) => summaryOf(assertDefined(this.#shown().times[threshold]));
     return { t50: at(0), t90: at(1), t99: at(2), t999: at(3), t100: at(4) };
   }
 
-  #samplesOf(threshold: number, group: GroupSamples): Sample[] {
-    const all = assertDefined(this.#times[threshold]);
-    if (threshold === 0) return [all, group.t50];
-    return threshold === 2 ? [all, group.t99] : [all];
+  #samplesOf(threshold: number, group: GroupSamples, stage: Stage): Sample[] {
+    const all = assertDefined(this.stages[stage].times[threshold]);
+    if (threshold === 0) return [all, group.times[stage].t50];
+    return threshold === 2 ? [all, group.times[stage].t99] : [all];
   }
 
-  #addComplete({ times, exact, reached, bound }: SpreadVersion): void {
+  #addComplete({ stage, times, exact, reached, bound }: SpreadVersion): void {
     this.#counts.complete++;
     if (exact < reached) this.#counts.overtaken++;
     if (bound === 0) return;
-    this.#bounds.add(bound);
-    this.#stretches.add(assertDefined(times.at(-1)) / bound);
+    this.stages[stage].bounds.add(bound);
+    this.stages[stage].stretches.add(assertDefined(times.at(-1)) / bound);
   }
 
-  #addIncomplete(shortfall: Shortfall | null): void {
+  #addIncomplete({ stage, shortfall }: SpreadVersion): void {
     this.#counts.incomplete++;
     const { age = 0, bound = 0 } = shortfall ?? {};
     // It takes at least its bound, however young it is.
-    if (bound > 0) this.#stretches.addCensored(Math.max(1, age / bound));
+    if (bound > 0) this.stages[stage].stretches.addCensored(Math.max(1, age / bound));
   }
 }
 

@@ -20,22 +20,26 @@ import {
   isSettled,
   type Sequence,
   type SpreadVersion,
+  type Stage,
   type Threshold,
   type TrackedKey,
   thresholds,
 } from "./version.ts";
 
-export interface TrackerOptions extends Pick<Conditions, "clusters" | "bound" | "deadlines" | "wallTime"> {
+export interface TrackerOptions
+  extends Pick<Conditions, "clusters" | "bound" | "deadlines" | "wallTime" | "untimedUntil" | "excludedEnd"> {
   readonly part: Part;
   readonly sampler?: UpdateSampler;
   readonly onPublish?: (time: Time, origin: number) => void;
   /** Called when a version, of the window or not, has reached every node before the end of the run. */
   readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
+  /** Called for each version, of the window or not, when it is followed no further. */
+  readonly onFinished?: (version: SpreadVersion) => void;
   readonly onLacking?: (version: LackingVersion) => void;
   /**
    * Called when a version of the window has reached so many nodes by an arrival, and for each that is censored there.
    */
-  readonly onReached?: (threshold: Threshold, found: Case) => void;
+  readonly onReached?: (threshold: Threshold, found: Case, stage: Stage) => void;
 }
 
 /** Follows each version from its publication until every node has it, or has stopped waiting for it. */
@@ -77,7 +81,7 @@ export class SpreadTracker {
 
   isInWindow(time: Time): boolean {
     const { from, to } = this.#options.part;
-    return this.#endTime === null && time >= from && time < to;
+    return this.#endTime === null && time >= from && time < to && time !== this.#options.excludedEnd;
   }
 
   /** Later versions are followed only because they may replace earlier ones. */
@@ -91,6 +95,8 @@ export class SpreadTracker {
     const { latest, newest } = key;
     const sequence = sequenceOf(key, origin) ?? this.#newSequence(key, origin);
     const isNewest = newest === null || write.time > newest.valueTime;
+    const { part, untimedUntil } = this.#options;
+    const isEarly = this.#endTime === null && time < part.from && part.from === untimedUntil;
     const version: SpreadVersion = {
       sequence,
       index: (sequence.last?.index ?? 0) + 1,
@@ -109,7 +115,9 @@ export class SpreadTracker {
       isPerishable: key.isUsers && !write.isEmpty,
       isOutranked: !isNewest && newest.origin !== origin,
       length: 0,
-      group: this.isInWindow(time) ? key.group : null,
+      group: isEarly || this.isInWindow(time) ? key.group : null,
+      stage: isEarly ? "early" : "timed",
+      lastReachedAt: time,
       audience: this.#audience.sizeFor(origin),
       reached: 0,
       exact: 0,
@@ -125,6 +133,8 @@ export class SpreadTracker {
     this.deliveries.owe(version, version.audience - Number(this.#audience.awaits(origin, version)));
     if (version.group !== null) {
       version.group.published++;
+      if (isEarly) version.group.early++;
+      else if (key.isUsers) this.samples.firstTimed ??= time;
       if (!version.isOutranked) this.#options.sampler?.published(version);
       if (key.isUsers) key.group.byUser.set(origin, (key.group.byUser.get(origin) ?? 0) + 1);
     }
@@ -296,6 +306,7 @@ export class SpreadTracker {
     const { bound, part, onReached } = this.#options;
     const isExact = version === arrived;
     version.reached++;
+    version.lastReachedAt = time;
     if (isExact) version.exact++;
     if (node !== origin) version.wasAwaited = true;
     const own = bound(origin, node);
@@ -305,11 +316,13 @@ export class SpreadTracker {
     const crossed = version.times.length;
     this.#cross(time, version);
     if (version.group === null) return;
+    const isTimed = version.stage === "timed";
     if (onReached !== undefined) this.#tell(time, node, version, { arrived, crossed });
     if (node === origin) return;
     this.deliveries.arrived(time, node, version, isExact);
-    this.samples.arrivals.add(time - publishedAt);
-    if (isExact && time < part.to && this.#endTime === null) this.samples.deliveredBytes += version.length;
+    const { timed, early } = this.samples.stages;
+    (isTimed ? timed : early).arrivals.add(time - publishedAt);
+    if (isExact && isTimed && time < part.to && this.#endTime === null) this.samples.deliveredBytes += version.length;
   }
 
   /** The node goes down without the version, which has taken this long at least. */
@@ -352,7 +365,7 @@ export class SpreadTracker {
     const newerFrom = version === event.arrived ? null : event.arrived.publishedAt;
     const what = { type: "arrival", key, publishedAt, newerFrom, node, subject: null } as const;
     for (const threshold of thresholds.slice(event.crossed, version.times.length)) {
-      this.#options.onReached?.(threshold, { time, took: time - publishedAt, what });
+      this.#options.onReached?.(threshold, { time, took: time - publishedAt, what }, version.stage);
     }
   }
 
@@ -371,12 +384,13 @@ export class SpreadTracker {
 
   #finish(time: Time, version: SpreadVersion): void {
     this.samples.add(version);
+    this.#options.onFinished?.(version);
     if (version.shortfall === null) return;
     const { key, publishedAt } = version;
     const { age, node } = version.shortfall;
     const what = { type: "arrival", key, publishedAt, newerFrom: null, node, isLacking: true, subject: null } as const;
     for (const threshold of thresholds.slice(firstBlocked(version))) {
-      this.#options.onReached?.(threshold, { time, took: age, what });
+      this.#options.onReached?.(threshold, { time, took: age, what }, "timed");
     }
   }
 }

@@ -6,6 +6,9 @@ import type { Sample } from "../sample.ts";
 export const thresholds = [500, 900, 990, 999, 1000] as const;
 export type Threshold = (typeof thresholds)[number];
 
+/** Versions of the warm-up are `early`. Their deliveries count, but their times only stand in for lack of others. */
+export type Stage = "early" | "timed";
+
 /** Versions of one kind of key: their number, their deliveries, and their times to half and 99 % of the nodes. */
 export interface GroupSamples {
   readonly key: string;
@@ -14,8 +17,9 @@ export interface GroupSamples {
   /** By node: how many of `published` it wrote under keys of the user's. */
   readonly byUser: Map<number, number>;
   readonly deliveries: { done: number; missed: number; overtaken: number };
-  readonly t50: Sample;
-  readonly t99: Sample;
+  /** How many of `published` were in the warm-up. */
+  early: number;
+  readonly times: Readonly<Record<Stage, { readonly t50: Sample; readonly t99: Sample }>>;
 }
 
 /**
@@ -45,8 +49,10 @@ export interface SpreadVersion {
   isOutranked: boolean;
   /** The length of its entry in a delta, at the origin, where it is shortest. */
   length: number;
-  /** Null: it was published outside of the window, and is followed for the sake of others. */
+  /** Null: it was published outside of the window and the warm-up, and is followed for the sake of others. */
   readonly group: GroupSamples | null;
+  readonly stage: Stage;
+  lastReachedAt: Time;
   /** The size of its audience; of those, how many have it or a newer one, and how many had this very one. */
   audience: number;
   reached: number;

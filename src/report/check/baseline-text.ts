@@ -6,7 +6,7 @@ import type { Inputs } from "./inputs.ts";
 
 // The sections of a baseline file, as lines of YAML that are laid out for a diff.
 
-export function inputLines({ gossipsim, settings, modules = {}, packages = {} }: Inputs): string[] {
+export function inputLines({ gossipsim, settings, auto, modules = {}, packages = {} }: Inputs): string[] {
   const entries = (digests: object) =>
     Object.entries(digests).map(([name, digest]) => `${quoted(name)}: ${JSON.stringify(digest)}`);
   const block = (title: string, lines: string[]) =>
@@ -15,6 +15,7 @@ export function inputLines({ gossipsim, settings, modules = {}, packages = {} }:
     "inputs:",
     `  gossipsim: "${gossipsim}"`,
     `  settings: { ${entries(settings).join(", ")} }`,
+    ...(auto === undefined ? [] : [`  auto: { ${entries(auto).join(", ")} }`]),
     ...block("modules", entries(modules)),
     ...block("packages", entries(packages)),
   ];

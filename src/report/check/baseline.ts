@@ -113,7 +113,13 @@ const documentSchema = z
     scenario: z.string().max(100),
     settings: z.string().max(100),
     inputs: z
-      .object({ gossipsim: z.string().max(100), settings: digests, modules: digests, packages: digests })
+      .object({
+        gossipsim: z.string().max(100),
+        settings: digests,
+        auto: z.record(z.string(), z.int().min(0)).optional(),
+        modules: digests,
+        packages: digests,
+      })
       .optional(),
     means: z.record(z.string(), z.number().nullable()).optional(),
     metrics: z.record(

@@ -17,6 +17,10 @@ export interface CheckedScenario {
   readonly file: string;
   /** Its protocol, policy and overlay. */
   readonly subject?: string;
+  /** What its scorecard covers, as in `measured from 5 s to 20 s`. */
+  readonly window?: string;
+  /** Why its runs may answer another question than was meant. */
+  readonly setUp?: string | null;
   /** The seeds that were run. */
   readonly seeds: readonly number[];
   /** In the order of the scenario's `expect`. */

@@ -1,6 +1,7 @@
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import { fastRate } from "../../network/fabric/host-queue.ts";
 import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
+import { outlivesDescriptors } from "../../scenario/cockroach/descriptor-traffic.ts";
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import { hasFirstRange, isCut } from "../../scenario/cockroach/range-layout.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
@@ -220,6 +221,23 @@ const corrections: readonly Correction[] = [
     reason: "sites that a latency table lists at 0 share a place (-1 marks a missing value)",
     changes: "events",
     affects: ({ network }) => network.remarkCodes?.some(({ code }) => code === "colocatedSites") ?? false,
+  },
+  {
+    since: "0.6.0",
+    reason: "steady rates begin after the last delivery of one-off updates, and are tested on wire bytes",
+    changes: /^(?:steady\.|recovery\.bytes)/,
+  },
+  {
+    since: "0.6.0",
+    reason: "nodes renew their descriptors, which used to expire in runs of hours",
+    changes: "events",
+    affects: outlivesDescriptors,
+  },
+  {
+    since: "0.6.0",
+    reason: "the deadline allows for a hub that sends every copy over a limited link",
+    changes: /^(?:dissemination\.|detection\.|catchUp\.|bound\.)/,
+    affects: (scenario) => scenario.cluster.overlay !== undefined && Number.isFinite(lowestRate(scenario)),
   },
 ];
 

@@ -43,8 +43,9 @@ export function detailsOf(checked: CheckedScenario, recording: Recording): Detai
     ...(comparison ? causesOf(comparison, divergence) : []),
   ]);
   const events = (divergence?.lines ?? []).map((line) => `  ${line}`);
+  const card = comparison ? checkScorecard(comparison) : current && recordScorecard(current, checked.addedRows);
   return {
-    scorecard: comparison ? checkScorecard(comparison) : current && recordScorecard(current, checked.addedRows),
+    scorecard: card && checked.setUp ? { ...card, sentences: [checked.setUp] } : card,
     verdict,
     commands: recording === "none" ? commandsFor(checked) : [],
     more: [...more, ...(events.length > 0 ? ["around the first difference:", ...events] : [])],

@@ -1,4 +1,5 @@
 import { runSettings } from "../../scenario/run-settings.ts";
+import type { AutoValues } from "../../scenario/timeline/auto-settings.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
 import type { ReportedScenario } from "../run/reported-scenario.ts";
@@ -11,6 +12,8 @@ export interface Inputs {
   readonly gossipsim: string;
   /** By section of the scenario, without code. */
   readonly settings: Digests;
+  /** What `auto` decided, which a check has to repeat. Absent where nothing was left to it. */
+  readonly auto?: AutoValues | undefined;
   /** By file. Absent where only a report is at hand, as is `packages`. */
   readonly modules?: Digests;
   /** By name: the version, a space, and a digest. */

@@ -43,9 +43,9 @@ export function checkedText(all: readonly CheckedScenario[], recording: Recordin
 
 /** A single scenario needs no overview beside its scorecard. */
 function aloneLines(row: OverviewRow, recording: Recording, isVerbose: boolean): string[] {
-  const { name, file, seeds, subject } = row.checked;
+  const { name, file, seeds, window, subject } = row.checked;
   return [
-    `${formatState(row.state)}  ${name} (${file}): ${countOf(seeds.length, "seed")}${subject === undefined ? "" : `; ${subject}`}`,
+    `${formatState(row.state)}  ${name} (${file}): ${countOf(seeds.length, "seed")}${window ? `, ${window}` : ""}${subject === undefined ? "" : `; ${subject}`}`,
     "",
     ...indented(detailLines(row.checked, recording, isVerbose)),
   ];
@@ -86,8 +86,8 @@ function table(rows: readonly OverviewRow[]): string[] {
 /** The states that need attention. */
 const loudStates: readonly State[] = ["failed", "violated", "changed", "undecided"];
 
-function section({ name, file }: CheckedScenario, lines: readonly string[]): string[] {
-  return [`${name} (${file})`, ...indented(lines)];
+function section({ name, file, window }: CheckedScenario, lines: readonly string[]): string[] {
+  return [`${name} (${file})${window ? `, ${window}` : ""}`, ...indented(lines)];
 }
 
 /** Why a scenario fails, and what to do about it, is never left for a second run. */

@@ -7,12 +7,12 @@ import { writeJson } from "../json.ts";
 import { markdownTable } from "../markdown-table.ts";
 import { formatKeys } from "../run/key-kinds.ts";
 import { metricNamed } from "../run/record.ts";
-import { formatWindow } from "../run/rows.ts";
 import { code, codeBlock, plain, prose, visibleLine } from "../safe-text.ts";
 import { scorecardLines, scorecardMarkdown } from "../scorecard/layout.ts";
 import { lossOf } from "../scorecard/standing.ts";
 import { formatSubject, keysClause } from "../subject.ts";
 import { hanging, wrap } from "../text-layout.ts";
+import { formatWindows } from "../window.ts";
 import { attribute } from "./attribution.ts";
 import type { Comparison } from "./comparison.ts";
 import { comparisonFields } from "./comparison-json.ts";
@@ -59,11 +59,10 @@ export function comparisonName({ table: { sides } }: ComparedReports): string {
 export function formatConditions({ seeds, sides, scorecard, isInterrupted }: SideBySide): string {
   const scenarios = sides.map(({ report }) => report.scenario);
   const distinct = (of: (scenario: (typeof scenarios)[number]) => string | null) => [...new Set(scenarios.map(of))];
-  const windows = distinct(formatWindow);
   const parts = [
     `${distinct(({ cluster }) => formatCount(cluster.nodes)).join(" / ")} nodes`,
     `${seeds.length === 1 ? `seed ${seeds[0]}` : countOf(seeds.length, "seed")}${isInterrupted ? " (interrupted)" : ""}`,
-    ...(windows.some(Boolean) ? [`measured ${windows.map((window) => window ?? "in whole").join(" / ")}`] : []),
+    formatWindows(scenarios),
   ];
   const subject = formatSubject(scenarios, scorecard.field);
   return `${parts.join(", ")}; ${subject}${keysClause(formatKeys(sides.flatMap(({ runs }) => runs)))}`;

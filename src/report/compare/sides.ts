@@ -13,8 +13,9 @@ import { visibleLine } from "../safe-text.ts";
 import { rowsFor } from "../scorecard/rows.ts";
 import { pairsAmong, usualThreshold } from "../scorecard/rule.ts";
 import { type Scorecard, scorecardOf } from "../scorecard/scorecard.ts";
+import { formatSetUp } from "../scorecard/set-up.ts";
 import { lossOf, type ScoredSide, type Standing, standingOf } from "../scorecard/standing.ts";
-import { formatLosses, formatStartUp, formatVerdict } from "../scorecard/verdict.ts";
+import { formatLosses, formatVerdict } from "../scorecard/verdict.ts";
 import { lacksDescriptors } from "../subject.ts";
 import { type Comparison, compareRecords } from "./comparison.ts";
 import { taskOf } from "./task.ts";
@@ -113,7 +114,7 @@ function sentencesOn(sides: readonly ComparedReport[], standing: Standing): (str
     formatDescriptors(sides),
     formatViolation(sides),
     formatOverload(sides),
-    formatStartUp(standing.sides),
+    formatSetUp(sides.map(({ report: { scenario }, runs }) => ({ scenario, runs }))),
   ];
 }
 

@@ -6,9 +6,8 @@ import type { FaultMeasurement, Measurements } from "../../measure/measurements.
 import { isCockroachRun } from "../../measure/measurements.ts";
 import { strandedMembers } from "../../scenario/cluster/founder.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
-import { descriptorTtlOf, ownPreset } from "../../scenario/cockroach/settings.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
-import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
+import { isProgram } from "../../scenario/protocol/settings.ts";
 import { countOf } from "../format.ts";
 import { counterOf } from "./counter.ts";
 import { policyAtWork, policyStoppedDialling } from "./policy-causes.ts";
@@ -24,8 +23,7 @@ type Obstacle = (run: Measurements, scenario: ReportedScenario, onset: Time) => 
 /** What kept nodes from knowing each other. Without evidence of a cause, it says what the run does show. */
 export function obstacleOf(run: Measurements, scenario: ReportedScenario, onset = membershipOnset(run)): string {
   if (run.nodesAtEnd?.allStarted && run.nodesAtEnd.down === run.nodes) return "every node was down (`faults`)";
-  const found =
-    (run.membership.complete ? null : expiredDescriptors(scenario, onset)) ?? evidentObstacle(run, scenario, onset);
+  const found = evidentObstacle(run, scenario, onset);
   if (found !== null) return found;
   const end = formatDuration(run.endTime);
   const advice = isStillSpreading(run) ? `; ${longerRun(run, scenario)}` : "";
@@ -64,14 +62,6 @@ export function evidentObstacle(run: Measurements, scenario: ReportedScenario, o
     if (found !== null) return found;
   }
   return null;
-}
-
-/** It is CockroachDB's server that renews a node's descriptor, and not its gossip. */
-function expiredDescriptors({ protocol, workload, cluster }: ReportedScenario, onset: Time): string | null {
-  if (!isCockroach(protocol) || !cluster.descriptors || protocol.preset === ownPreset) return null;
-  const ttl = descriptorTtlOf(protocol.preset);
-  if (onset < ttl || workload.some((item) => "use" in item || "module" in item)) return null;
-  return `node descriptors expire after ${formatDuration(ttl)}; the workload \`use: ${protocol.preset}\` renews them`;
 }
 
 /** When membership was lost for good or, if it was never complete, had stopped growing. */

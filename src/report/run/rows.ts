@@ -4,6 +4,7 @@ import type { ViewCounts } from "../../measure/measurements.ts";
 import { andMore, countOf, shortList } from "../format.ts";
 import { formatSubject, keysClause } from "../subject.ts";
 import { hanging } from "../text-layout.ts";
+import { formatSpan } from "../window.ts";
 import { whyUnconverged } from "./causes.ts";
 import { faultLines, sentenceOf } from "./fault-lines.ts";
 import { formatInterruption } from "./interrupted.ts";
@@ -18,14 +19,16 @@ export type Row = readonly [label: string, text: string];
 
 export function runHeading(report: Report): string {
   const { name, cluster } = report.scenario;
-  const window = formatWindow(report.scenario);
+  // An interrupt, or the test that drives a run, may end it early.
+  const duration = report.runs.reduce((last, { measurements }) => Math.max(last, measurements.endTime), 0);
+  const window = formatWindow({ ...report.scenario, duration: Math.max(duration, report.scenario.measure.from ?? 0) });
   return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${formatClock(report)}${window === null ? "" : `, measured ${window}`}; ${formatSubject([report.scenario])}${keysClause(formatKeys(report.runs))}`;
 }
 
 /** "from 20 s to 40 s" where `measure` restricts the metrics; null for the whole run. */
-export function formatWindow({ measure: { from, to } }: Report["scenario"]): string | null {
-  if (from === undefined && to === undefined) return null;
-  return `from ${formatDuration(from ?? 0)} to ${to === undefined ? "the end" : formatDuration(to)}`;
+export function formatWindow(scenario: Report["scenario"]): string | null {
+  const { from, to } = scenario.measure;
+  return from === undefined && to === undefined ? null : formatSpan(scenario);
 }
 
 /** What the totals of these reports cover: "whole run", "from 20 s to 40 s", or each of them where they differ. */

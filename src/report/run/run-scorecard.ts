@@ -1,13 +1,14 @@
+import { meanBy } from "../../kernel/sum.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { withKindMetrics } from "../../measure/kind-metrics.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { taskOf } from "../compare/task.ts";
 import { formatShortfall } from "../delivery.ts";
-import { absentMetric } from "../format.ts";
+import { absentMetric, formatMean } from "../format.ts";
 import { rowsFor } from "../scorecard/rows.ts";
 import { type Scorecard, scorecardOf } from "../scorecard/scorecard.ts";
+import { formatSetUp } from "../scorecard/set-up.ts";
 import type { ScoredSide } from "../scorecard/standing.ts";
-import { formatStartUp } from "../scorecard/verdict.ts";
 import { formatGauge } from "./gauge-rows.ts";
 import { isPending } from "./interrupted.ts";
 import { formatTypical, typicalOf } from "./key-metrics.ts";
@@ -45,7 +46,7 @@ export function runScorecard(report: Report): Scorecard {
   const card = scorecardOf([side], rowsFor(side.runs, scorecard), {
     assumed,
     whyUnsteady,
-    sentences: [formatStartUp([side])],
+    sentences: [formatSetUp([report])],
   });
   const rows = card.rows.map((row) => {
     const name = row.metric ?? "";
@@ -60,6 +61,10 @@ export function runScorecard(report: Report): Scorecard {
 }
 
 const notes: Readonly<Record<string, (report: Report) => string | null>> = {
+  "workload.updates"({ runs }) {
+    const early = meanBy(runs, ({ metrics }) => metrics["warmup.updates"] ?? 0);
+    return early > 0 ? `${formatMean(early)} of them in the warm-up` : null;
+  },
   "dissemination.delivered"(report) {
     const accounts = report.runs.flatMap(({ measurements }) => measurements.dissemination.account ?? []);
     const shortfall = formatShortfall(report.runs, report.scenario.measure.deadline);

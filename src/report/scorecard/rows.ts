@@ -3,7 +3,7 @@
 import { kindIn, kindsWith } from "../../measure/kind-metrics.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
-import { crossSiteMetric } from "../cross-site.ts";
+import { beforeFaultsMetric, crossSiteMetric } from "../cross-site.ts";
 import { isMilestone } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 import { visibleLine } from "../safe-text.ts";
@@ -21,8 +21,12 @@ export interface RowDefinition {
   readonly isContext?: boolean;
   /** Left out of the short table unless it decides something. */
   readonly isDetail?: boolean;
+  /** The metric that usually says the same. The short table has this row only where they differ. */
+  readonly repeats?: string;
   /** With several kinds of key, each gets such a row. */
   readonly isByKind?: true;
+  /** It is a time that updates took. */
+  readonly timesUpdates?: true;
   /** The user named it. */
   readonly isAsked?: true;
   /** The significance level of this row, in place of the command's. */
@@ -30,6 +34,12 @@ export interface RowDefinition {
 }
 
 export const busiestMetric = "bytes.wirePerSecondPerNode.max";
+
+/** The bytes of the warm-up, each with its counterpart in the window. */
+export const startUpCosts: ReadonlyMap<string, string> = new Map([
+  ["warmup.wire", "bytes.wire"],
+  ["warmup.bytes", "bytes.total"],
+]);
 
 const rowOf =
   (group: RowDefinition["group"]) =>
@@ -59,24 +69,44 @@ const definitions: readonly RowDefinition[] = [
   job("gauges.converged", "gauges converged", { complete: 1 }),
   job("app.errors", "unhandled errors", { complete: 0 }),
 
-  time("dissemination.t99.p50", "median update", { subject: "the median update takes", isByKind: true }),
-  time("dissemination.t99.p99", "slow update (p99)", { subject: "slow updates take", isByKind: true }),
+  time("dissemination.t99.p50", "median update", {
+    subject: "the median update takes",
+    timesUpdates: true,
+    isByKind: true,
+  }),
+  time("dissemination.t99.p99", "slow update (p99)", {
+    subject: "slow updates take",
+    timesUpdates: true,
+    isByKind: true,
+  }),
   // The tail is noisy, and the mean often proves what it only suggests.
-  time("dissemination.t99.mean", "mean update", { subject: "the mean update takes", isDetail: true }),
+  time("dissemination.t99.mean", "mean update", {
+    subject: "the mean update takes",
+    timesUpdates: true,
+    isDetail: true,
+  }),
   time("bound.time", "lower bound", { isContext: true, isDetail: true }),
   time("catchUp.max", "catch-up", { subject: "catching up takes" }),
   time("detection.dead.max", "detection", { subject: "detection takes" }),
   time("detection.connections.max", "disconnection", { subject: "disconnecting a dead node takes" }),
   time("membership.time", "start-up", { subject: "start-up takes" }),
 
+  cost("warmup.wire", "start-up bytes", { subject: "start-up sends" }),
   cost("bytes.wire", "wire bytes", { subject: "the cluster sends" }),
   cost("workload.share", "workload's share", { isContext: true }),
-  cost("steady.wirePerSecond", "steady rate", { subject: "the settled cluster sends" }),
+  cost("bytes.wireRate", "rate", { isContext: true }),
   cost(busiestMetric, "busiest node", { subject: "the busiest node sends" }),
   cost("bytes.wirePerSecondPerNode.mean", "mean per node", { isContext: true }),
-  cost(crossSiteMetric, "across sites", { subject: "sites exchange" }),
+  cost("bytes.crossSiteWireRate", "across sites", { subject: "sites exchange" }),
+  cost("steady.wirePerSecond", "steady rate", { subject: "the settled cluster sends", repeats: "bytes.wireRate" }),
+  cost(beforeFaultsMetric, "across sites before faults", { isContext: true, repeats: crossSiteMetric }),
+  cost(crossSiteMetric, "steady across sites", {
+    subject: "settled sites exchange",
+    repeats: "bytes.crossSiteWireRate",
+  }),
   // Test data often compresses far better than real data, which hides its growth on the wire.
   cost("bytes.total", "payload", { isDetail: true }),
+  cost("warmup.bytes", "start-up payload", { isDetail: true }),
   cost("steady.bytesPerSecond", "steady payload", { isDetail: true }),
   cost("bytes.perNode.max", "busiest node's payload", { isDetail: true }),
   cost("bytes.crossSite", "payload across sites", { isDetail: true }),
@@ -89,8 +119,10 @@ export function rowsFor(runs: readonly RunMetrics[], asked: readonly string[] = 
   const hasOwnKeys = runs.some(({ metrics }) => metrics["workload.kinds"]);
   const usual = definitions.flatMap((row) => {
     if (row.metric === "membership.time") return [...gaugeRows(runs), { ...row, isContext: hasOwnKeys }];
+    // Alternatives are ranked by the running cluster, unless all the work is done at the start.
+    if (startUpCosts.has(row.metric)) return { ...row, isContext: !runs.some((run) => isAllEarly(run, "")) };
     if (row.metric.startsWith("workload.") && !hasOwnKeys && !hasValue("readable.keys", runs)) return [];
-    return row.isByKind ? byKind(row, runs) : row;
+    return (row.isByKind ? byKind(row, runs) : [row]).map((one) => withStage(one, runs));
   });
   const added = [...new Set(asked)]
     .filter((name) => !usual.some(({ metric }) => metric === name))
@@ -100,6 +132,26 @@ export function rowsFor(runs: readonly RunMetrics[], asked: readonly string[] = 
       return { ...row, isAsked: true, isDetail: false, isContext: metricNamed(row.metric).worse === "neither" };
     return hasValue(row.metric, runs) ? row : [];
   });
+}
+
+/** Whether the updates of all keys, or of the kind that `suffix` names, were all published in the warm-up. */
+function isAllEarly({ metrics }: RunMetrics, suffix: string): boolean {
+  const early = metrics[`warmup.updates${suffix}`];
+  return Boolean(early) && early === metrics[`workload.updates${suffix}`];
+}
+
+/** Times that stem from the warm-up say so. */
+function withStage(row: RowDefinition, runs: readonly RunMetrics[]): RowDefinition {
+  const kind = kindIn(row.metric);
+  const isEarly = row.timesUpdates && runs.some((run) => isAllEarly(run, kind ? `.${kind.pattern}` : ""));
+  return isEarly ? { ...row, label: `${row.label} at start-up` } : row;
+}
+
+/** The rows that a threshold judges: after a warm-up also those of start-up, which the others no longer cover. */
+export function gatedRows(runs: readonly RunMetrics[], asked: readonly string[]): RowDefinition[] {
+  const isGated = (name: string) =>
+    startUpCosts.has(name) || (name === "membership.time" && hasValue("warmup.wire", runs));
+  return rowsFor(runs, asked).map((row) => (isGated(row.metric) ? { ...row, isContext: false } : row));
 }
 
 /** Whether `rule.ts` judges the row. */
@@ -126,7 +178,7 @@ export function withoutDetails<Finding extends { readonly metric: { readonly nam
 export function isScored(name: string): boolean {
   return (
     rowLabel(name) !== name ||
-    /^(?:steady\.needs$|detection\.excused$|bytes\.busiestNode$|coldStart\.bytes$|readable\.)/.test(name)
+    /^(?:steady\.needs$|detection\.excused$|bytes\.busiestNode$|coldStart\.bytes$|warmup\.|readable\.)/.test(name)
   );
 }
 

@@ -1,9 +1,10 @@
 import { second } from "../../kernel/time.ts";
 import { dutySlack } from "../compare/duties.ts";
 import { meanValueOf } from "../compare/mean-value.ts";
-import { crossSiteMetric, formatAssumed, monthlyRows } from "../cross-site.ts";
+import { beforeFaultsMetric, crossSiteMetric, formatAssumed, monthlyRows } from "../cross-site.ts";
 import { metricNamed } from "../run/record.ts";
 import { visibleLine } from "../safe-text.ts";
+import { differ, isRepeated } from "./repeated.ts";
 import { busiestMetric, isMeasuredIn, type RowDefinition } from "./rows.ts";
 import { isUnsteady, type SeededRun, signOf } from "./rule.ts";
 import { type ScoredSide, type Standing, tradeOffIn, winsRow } from "./standing.ts";
@@ -75,8 +76,12 @@ export function scorecardOf(
       ...cell,
       isBest: cell.isBest && !unranked.some((one) => cost(one) < cost(cell)),
     }));
-    const isShown = row === summary || row.isAsked || deciding.includes(metric) || isWorthShowing(row, cells);
-    return [{ metric, label, isDetail: !isShown, cells }, ...rowsBelow(metric, cells, sides)];
+    const isNews = isWorthShowing(row, cells, sides) && !isRepeated(row, sides);
+    const isShown = row === summary || row.isAsked || deciding.includes(metric) || isNews;
+    return [
+      { metric, label, isDetail: !isShown, cells },
+      ...(metric === crossSiteMetric ? billOf(cells, sides) : busiestOf(metric, cells, sides)),
+    ];
   });
   const marks = sides.map(({ meets }) => (meets === undefined ? "" : meets ? "✓" : "✗"));
   const shown = rows.filter(({ isDetail }) => !isDetail).flatMap(({ cells }) => cells);
@@ -96,16 +101,20 @@ export function scorecardOf(
   };
 }
 
-/** Who the busiest node is, and what traffic across sites comes to. */
-function rowsBelow(metric: string, cells: readonly ScorecardCell[], sides: readonly ScoredSide[]): ScorecardRow[] {
+/** What the traffic across sites comes to. Only a steady rate lasts for a month. */
+function billOf(cells: readonly ScorecardCell[], sides: readonly ScoredSide[]): ScorecardRow[] {
   // Several sides need the room, and without a price the volume only repeats the rate.
-  if (metric === crossSiteMetric && (sides.length <= 2 || sides.some(({ pricePerGB }) => pricePerGB !== undefined)))
-    return monthlyRows(cells, sides).map(([label, texts]) =>
-      textRow(
-        label,
-        texts.map((text, side) => (cells[side]?.text.startsWith("~") ? `~ ${text}` : text)),
-      ),
-    );
+  if (sides.length > 2 && sides.every(({ pricePerGB }) => pricePerGB === undefined)) return [];
+  const rates = sides.map(({ runs }, side) => ({
+    value: isUnsteady(runs, crossSiteMetric) ? null : (cells[side]?.value ?? null),
+  }));
+  const hasChanged = sides.some(({ runs }) => differ(runs, beforeFaultsMetric, crossSiteMetric));
+  return monthlyRows(rates, sides).map(([label, texts]) =>
+    textRow(hasChanged ? `${label}, after faults` : label, texts),
+  );
+}
+
+function busiestOf(metric: string, cells: readonly ScorecardCell[], sides: readonly ScoredSide[]): ScorecardRow[] {
   if (metric !== busiestMetric) return [];
   return [
     textRow(
@@ -133,6 +142,7 @@ function decidingMetrics(standing: Standing): (string | undefined)[] {
 function isWorthShowing(
   { metric, group, complete, isDetail }: RowDefinition,
   cells: readonly ScorecardCell[],
+  sides: readonly ScoredSide[],
 ): boolean {
   const values = cells.flatMap(({ value }) => value ?? []);
   const [least, most] = [Math.min(...values), Math.max(...values)];
@@ -142,8 +152,10 @@ function isWorthShowing(
   if (group !== "job") return !isDetail;
   if (complete === 1 && isDetail) return least < 1 - dutySlack(metric);
   if (complete !== undefined) return !isDetail && values.some((value) => value !== complete);
+  if (!metric.startsWith("readable.")) return !isDetail && (cells.length === 1 || least <= 0.95 * most);
   // Keys that only arrive later lower the mean of readable ones, and the times show that already.
-  return !isDetail && (cells.length === 1 || least <= (metric.startsWith("readable.") ? 0.5 : 0.95) * most);
+  const isAmiss = ({ metrics }: SeededRun) => metrics["dissemination.delivered"] !== 1 || metrics["readable.growth"];
+  return !isDetail && (cells.length === 1 ? sides.some(({ runs }) => runs.some(isAmiss)) : least <= 0.5 * most);
 }
 
 function cellOf({ metric, complete }: RowDefinition, side: ScoredSide, standing: Standing | undefined): ScorecardCell {

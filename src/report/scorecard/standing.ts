@@ -3,6 +3,7 @@
 import { kindIn } from "../../measure/kind-metrics.ts";
 import { type DeliveryGap, deliveredNothing, deliveryGapOf, isSlight } from "../compare/delivery-gap.ts";
 import { lapsesOf } from "../compare/duties.ts";
+import { isRepeated } from "./repeated.ts";
 import { isJudged, type RowDefinition } from "./rows.ts";
 import { type SeededRun, type Setback, type Strictness, setbackIn } from "./rule.ts";
 
@@ -41,11 +42,13 @@ export function standingOf(
   strictness: Strictness,
 ): Standing {
   const judged = rows.filter(isJudged);
+  // A verdict names the rows of the short table first.
+  const hidden = new Set<RowDefinition | undefined>(judged.filter((row) => row.isDetail || isRepeated(row, sides)));
   const defeats = sides
     .flatMap((loser) =>
       sides.flatMap((winner) => (loser === winner ? [] : defeatsOf(loser, winner, judged, strictness))),
     )
-    .sort((a, b) => Number(!!a.row?.isDetail) - Number(!!b.row?.isDetail) || b.factor - a.factor || 0);
+    .sort((a, b) => Number(hidden.has(a.row)) - Number(hidden.has(b.row)) || b.factor - a.factor || 0);
   const mayWin = ({ runs, meets }: ScoredSide) =>
     !deliveredNothing(runs) && (meets !== false || sides.every((side) => side.meets === false));
   // A likely defeat counts too: bytes need fewer seeds than times, and would otherwise decide alone.

@@ -83,16 +83,6 @@ export function formatLosses<Of extends ScoredSide>(
   return lost && `${lost === noDeliverCall ? "On every side" : "In all"}, ${lost}.`;
 }
 
-/** Null unless start-up outweighs the user's keys so far that the totals say little about them. */
-export function formatStartUp(sides: readonly ScoredSide[]): string | null {
-  const runs = sides.flatMap((side) => side.runs);
-  const workload = Math.max(...sides.map((side) => meanOfMetric(side.runs, "workload.share") ?? 1));
-  // Above 1, a window of measurement has left start-up out.
-  const share = (meanOfMetric(runs, "coldStart.bytes") ?? 0) / (meanOfMetric(runs, "bytes.total") ?? 0);
-  if (!(workload < 0.25 && share > 0.5 && share + workload <= 1.05)) return null;
-  return `Start-up decides the bytes (${formatPercent(share)} of the payload); \`measure.from\` leaves it out.`;
-}
-
 export function formatNames(sides: readonly Pick<ScoredSide, "name">[]): string {
   return andList(sides.map(({ name }) => name));
 }

@@ -7,6 +7,7 @@ import { packageVersion } from "../../report/package-folder.ts";
 import { reportedScenario } from "../../report/run/reported-scenario.ts";
 import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { autoValuesOf, hasAutoFields, pinnedSettings } from "../../scenario/timeline/auto-settings.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import { packagesOf } from "../code/packages.ts";
 import { codeOption } from "../command-lines.ts";
@@ -68,7 +69,22 @@ export function inputsOf(scenario: Scenario, cwd: string): Inputs {
   return {
     gossipsim: packageVersion(),
     settings: sectionDigests(reportedScenario(scenario)),
+    ...recordedAutoValues(scenario),
     modules: Object.fromEntries(files),
     packages: Object.assign({}, ...modules.map((module) => packagesOf(module, cwd))),
   };
+}
+
+/** The window follows the updates and faults of the day, and an edit may come to need descriptors, so neither is held back. */
+function recordedAutoValues(scenario: Scenario): Pick<Inputs, "auto"> {
+  const { warmup, duration } = autoValuesOf(scenario);
+  const descriptors = scenario.cluster.descriptors && { "cluster.descriptors": 1 };
+  return hasAutoFields(scenario) ? { auto: { warmup, duration, ...descriptors } } : {};
+}
+
+/** The overrides that give a scenario its baseline's `auto` values; none if it has them anyway. */
+export function recordedSettings(scenario: Scenario, baseline: Baseline | null): string[] {
+  const own = pinnedSettings(scenario, autoValuesOf(scenario));
+  const recorded = pinnedSettings(scenario, baseline?.inputs?.auto ?? {});
+  return recorded.every((setting) => own.includes(setting)) ? [] : recorded;
 }

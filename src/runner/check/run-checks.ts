@@ -8,7 +8,9 @@ import { nextSeeds, sensitivityOf } from "../../report/check/threshold/sensitivi
 import { formatMoreSeeds } from "../../report/check/threshold/text.ts";
 import { recordOf } from "../../report/run/record.ts";
 import { buildReport, type FailedRun, type Report, type Run } from "../../report/run/report.ts";
+import { formatSetUp } from "../../report/scorecard/set-up.ts";
 import { formatSubjectAndKeys } from "../../report/subject.ts";
+import { formatWindows } from "../../report/window.ts";
 import { exitCode } from "../exit-code.ts";
 import type { BaselineFolder } from "../files/baseline-folder.ts";
 import type { Io } from "../io.ts";
@@ -143,6 +145,8 @@ async function judged(
   const checked: CheckedScenario = {
     ...{ name, file, seeds, current, comparison, divergence },
     subject: formatSubjectAndKeys([scenario]),
+    window: formatWindows([scenario]),
+    setUp: formatSetUp([report]),
     failed: report.failed ?? [],
     isStrict: request.strict,
     neverDelivers: report.runs.every(({ measurements }) => measurements.neverDelivers),

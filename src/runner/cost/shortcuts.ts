@@ -1,9 +1,10 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { second } from "../../kernel/time.ts";
-import { descriptorsMatterUntil, firstAction, hasAutoDescriptors } from "../../scenario/cockroach/auto-descriptors.ts";
+import { descriptorsMatterUntil, firstAction } from "../../scenario/cockroach/auto-descriptors.ts";
 import { endOfFault } from "../../scenario/faults/faults.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { isAuto } from "../../scenario/timeline/auto-settings.ts";
 import { volumesOf } from "../../scenario/workload/volume.ts";
 import { workOf } from "./work.ts";
 
@@ -35,7 +36,12 @@ export function fewerDescriptors(scenarios: readonly Scenario[]): string | null 
   const ends = full.map((scenario) => descriptorsMatterUntil(scenario));
   const seconds = Math.ceil(ends.reduce((a, b) => Math.max(a, b), 0) / second);
   const isEarly = full.some((scenario, index) => firstAction(scenario) < (ends[index] ?? 0));
-  if (full.length === 0 || !Number.isFinite(seconds) || (!isEarly && full.every(hasAutoDescriptors))) return null;
+  if (
+    full.length === 0 ||
+    !Number.isFinite(seconds) ||
+    (!isEarly && full.every((one) => isAuto(one, "cluster.descriptors")))
+  )
+    return null;
   const effect = "so that nodes do not learn each other's addresses; membership is then not measured";
   if (isEarly && full.some(({ duration }) => seconds * second >= duration))
     return `\`cluster.descriptors: false\`, ${effect}, and times are those after a start-up of up to ${seconds} s`;

@@ -5,30 +5,23 @@ import type { Fault } from "../faults/settings.ts";
 import { isApplicable } from "../metrics/meaning.ts";
 import { isCockroach } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
+import { isAuto } from "../timeline/auto-settings.ts";
+import { startUpEstimate } from "../timeline/warm-up.ts";
 import { fitsAny, upTo } from "../workload/published-keys.ts";
 import { endOfDescriptors } from "./descriptor-traffic.ts";
 import { libraryNodesOf } from "./library-nodes.ts";
 import { cockroachSettings } from "./settings.ts";
 
-/** Stands in `Scenario.writtenFields`, since results depend only on what `auto` has decided. */
-const mark = "cluster.descriptors=auto";
-
-/** The override that gives a side the descriptors that another one needs. */
-export const keepDescriptors = "cluster.descriptors=true";
-
 /** Leaves out the descriptors, unless they matter to the scenario or to the `asked` metrics. */
 export function withAutoDescriptors(scenario: Scenario, asked: readonly string[]): Scenario {
-  const marked = { ...scenario, writtenFields: [...(scenario.writtenFields ?? []), mark] };
-  return firstAction(scenario) >= descriptorsMatterUntil(scenario, asked) ? withDescriptors(marked, false) : marked;
-}
-
-export function hasAutoDescriptors({ writtenFields = [] }: Scenario): boolean {
-  return writtenFields.includes(mark);
+  // A window that opens during start-up would show their bytes.
+  const first = Math.min(firstAction(scenario), scenario.warmup ? (scenario.measure.from ?? 0) : Number.MAX_VALUE);
+  return first >= descriptorsMatterUntil(scenario, asked) ? withDescriptors(scenario, false) : scenario;
 }
 
 /** Whether it is `auto` that has left them out. */
 export function omitsDescriptors(scenario: Scenario): boolean {
-  return hasAutoDescriptors(scenario) && !scenario.cluster.descriptors && isCockroach(scenario.protocol);
+  return isAuto(scenario, "cluster.descriptors") && !scenario.cluster.descriptors && isCockroach(scenario.protocol);
 }
 
 export function withDescriptors(scenario: Scenario, descriptors: boolean): Scenario {
@@ -46,7 +39,8 @@ export function firstAction({ workload, faults }: Scenario): Time {
 /** The time from which descriptors change neither the times nor the steady bytes of the user's keys; may be infinite. */
 export function descriptorsMatterUntil(scenario: Scenario, asked: readonly string[] = []): Time {
   const matters = !isCockroach(scenario.protocol) || usesDescriptors(scenario) || isAskedFor(scenario, asked);
-  return matters ? Number.POSITIVE_INFINITY : endOfDescriptors(scenario);
+  if (matters) return Number.POSITIVE_INFINITY;
+  return scenario.warmup === undefined ? endOfDescriptors(scenario) : startUpEstimate(scenario);
 }
 
 function usesDescriptors(scenario: Scenario): boolean {
@@ -85,7 +79,7 @@ export function isAskedFor(scenario: Scenario, asked: readonly string[]): boolea
     // A later edit could turn them on or off, and the baseline would be compared with another task.
     gate !== undefined ||
     [...asked, ...scorecard, ...expect.map(({ metric }) => metric)].some(
-      (name) => name === "recovery.membership" || !isApplicable(name, without),
+      (name) => ["recovery.membership", "warmup.wire", "warmup.bytes"].includes(name) || !isApplicable(name, without),
     ) ||
     patterns.some((pattern) => fitsAny(pattern, [{ form: "node:{node}", nodes: upTo(cluster.nodes.length), of: [] }]))
   );

@@ -83,6 +83,8 @@ const list = [
         ...distribution("bytes.perNode", "B", "sent per node", { p50: "median node", max: "busiest node" }),
         ...distribution("bytes.perNodeDown", "B", "received per node", { p50: "median node", max: "busiest node" }),
       ]),
+      metric("bytes.wireRate", "B/s", "rate on the wire"),
+      metric("bytes.crossSiteWireRate", "B/s", "rate on the wire between sites"),
       ...distribution("bytes.perLink", "B", "sent from one node to another"),
       ...distribution("bytes.perSitePair", "B", "sent from one site to another, or within one"),
       ...distribution("bytes.perSecond", "B/s", "payload sent, bin by bin"),
@@ -110,6 +112,11 @@ const list = [
     ],
   ),
 
+  metric("warmup.bytes", "B", "warm-up, payload"),
+  metric("warmup.wire", "B", "warm-up, on the wire"),
+  metric("warmup.updates", "count", "updates published in the warm-up", { worse: "neither" }),
+  metric("warmup.recurring", "ratio", "recurring updates in the warm-up over timed ones", { worse: "neither" }),
+  metric("warmup.needs", "ns", "end of start-up, if updates were timed before it", { worse: "neither" }),
   metric("coldStart.bytes", "B", "cold start, payload"),
   metric("coldStart.wire", "B", "cold start, on the wire"),
   metric("coldStart.bytesPerNode", "B", "cold start, per node"),
@@ -124,6 +131,7 @@ const list = [
       metric("steady.messagesPerSecond", "count", "steady messages per second"),
     ],
   ),
+  metric("beforeFaults.crossSiteWirePerSecond", "B/s", "settled traffic before the faults, on the wire between sites"),
   metric("steady.needs", "ns", "duration needed for a steady rate", { worse: "neither", qualifiers: ["window"] }),
 
   ...by(

@@ -7,3 +7,8 @@ export function lowestRate({ network, groupHosts = [] }: Scenario): number {
   const rates = [...hosts.flatMap((host) => [host?.up, host?.down]), ...links.map(({ rate }) => rate)];
   return rates.reduce<number>((lowest, rate) => Math.min(lowest, rate ?? lowest), Number.POSITIVE_INFINITY);
 }
+
+/** Whether any path loses packets, apart from faults. */
+export function isLossy(network: Scenario["network"]): boolean {
+  return [network, ...network.limits, ...(network.links ?? [])].some((link) => "loss" in link && link.loss);
+}

@@ -1,5 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { hasAutoDescriptors, isAskedFor, keepDescriptors, omitsDescriptors } from "../cockroach/auto-descriptors.ts";
+import { isAskedFor, omitsDescriptors, withDescriptors } from "../cockroach/auto-descriptors.ts";
 import { once } from "../fields.ts";
 import { assign, readLayers, type ScenarioSource, withOverrides } from "../layers.ts";
 import { overridePath } from "../override-path.ts";
@@ -7,6 +7,7 @@ import { completeScenario, completeStudy } from "../parse.ts";
 import type { Resolved } from "../resolve.ts";
 import type { Scenario } from "../scenario.ts";
 import { ScenarioError } from "../scenario-error.ts";
+import { type AutoValues, commonValues, hasAutoFields, pinnedSettings } from "../timeline/auto-settings.ts";
 import type { WrittenMapping } from "../written.ts";
 import type { Sweep } from "./sweep.ts";
 
@@ -50,6 +51,8 @@ export function readWithSweep(source: ScenarioSource): Omit<Resolved, "sweep"> &
   return { ...resolved, study: sweep === null ? null : studyOf(resolved, sweep, tree, read) };
 }
 
+const judging = ["expect", "baseline"];
+
 function studyOf(
   { scenario, charts }: Omit<Resolved, "sweep">,
   sweep: Sweep,
@@ -80,20 +83,26 @@ function studyOf(
       );
     }
   };
-  const alone = pointsOf(withoutSections(tree, ["sweep"]));
-  const hasDescriptors = (point: number) => {
-    try {
-      const one = alone(point);
-      return one.cluster.descriptors || (omitsDescriptors(one) && isAskedFor(one, sweep.metrics ?? []));
-    } catch (error) {
-      // Whoever asks for that point reports its mistake.
-      if (error instanceof ScenarioError) return true;
-      throw error;
+  function* sidesWith(values: AutoValues): Generator<Scenario> {
+    const pinned = withOverrides(withoutSections(tree, ["sweep"]), pinnedSettings(scenario, values));
+    const [judged, bare] = [pointsOf(pinned), pointsOf(withoutSections(pinned, judging))];
+    const isJudged = judging.some((section) => tree.entries.has(section));
+    for (const point of sweep.points.keys()) {
+      try {
+        const one = bare(point);
+        yield one;
+        // A point runs without the sections that judge it, but must give them what they need.
+        if (omitsDescriptors(one) && isAskedFor(one, sweep.metrics ?? [])) yield withDescriptors(one, true);
+        if (isJudged) yield judged(point);
+      } catch (error) {
+        // Whoever asks for that point reports its mistake.
+        if (!(error instanceof ScenarioError)) throw error;
+      }
     }
-  };
-  const isAuto = hasAutoDescriptors(scenario) && !sweep.axes.some(({ paths }) => paths.includes("cluster.descriptors"));
+  }
+  const varied = sweep.axes.flatMap(({ paths }) => paths);
   const commonSettings = once(() =>
-    isAuto && sweep.points.some((_, point) => hasDescriptors(point)) ? [keepDescriptors] : [],
+    hasAutoFields(scenario) ? pinnedSettings(scenario, commonValues(sidesWith, varied)) : [],
   );
   const alike =
     (...omitted: string[]) =>
@@ -105,7 +114,7 @@ function studyOf(
     commonSettings,
     charts,
     settingsAt,
-    scenarioAt: alike("sweep", "expect", "baseline"),
+    scenarioAt: alike("sweep", ...judging),
     expectingAt: alike("sweep", "baseline"),
   };
 }

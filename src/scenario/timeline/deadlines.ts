@@ -4,6 +4,7 @@ import { doublings, type Timing } from "../../protocols/timing.ts";
 import { libraryNodesOf } from "../cockroach/library-nodes.ts";
 import { longestRoundTrip } from "../cockroach/longest-round-trip.ts";
 import { lowestRate } from "../network/rates.ts";
+import { overlayDegree } from "../overlay/graph.ts";
 import { hasOverlay } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
 import { volumesOf } from "../workload/volume.ts";
@@ -64,11 +65,13 @@ const initialWindow = 14_600;
 
 /** The time for one round of the workload to pass the slowest link, and for its largest value to pass every hop. */
 function transferTime(scenario: Scenario, hops: number, roundTrip: Duration): Duration {
-  const { workload } = scenario;
+  const { workload, cluster } = scenario;
   const volumes = volumesOf(workload);
   const replayed = workload.flatMap((item) => ("replay" in item ? item.replay : []));
   const largest = [...volumes, ...replayed].reduce((most, { size }) => Math.max(most, size), 0);
-  const bytes = copies * (sumBy(volumes, ({ count, size }) => count * size) + hops * largest);
+  // A hub sends a copy to each of its neighbours.
+  const fanOut = Math.max(copies, cluster.overlay ? overlayDegree(cluster.overlay, cluster.nodes.length) : 0);
+  const bytes = fanOut * sumBy(volumes, ({ count, size }) => count * size) + copies * hops * largest;
   return (8 * bytes * second) / lowestRate(scenario) + hops * roundTrip * doublings(Math.ceil(largest / initialWindow));
 }
 

@@ -3,8 +3,8 @@ import { type Duration, second, type Time } from "../../kernel/time.ts";
 import type { PeriodicTraffic, Timing } from "../../protocols/timing.ts";
 import { isCockroach } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
-import { applicationOf } from "../workload/settings.ts";
 import { type Volume, volumesOf } from "../workload/volume.ts";
+import { hasOwnCode } from "./warm-up.ts";
 
 /** Periodic traffic, with its estimated share of all traffic. */
 export interface TrafficSource extends PeriodicTraffic {
@@ -16,10 +16,26 @@ export interface Rhythm {
   readonly sources: readonly TrafficSource[];
   /** Whether the user's code runs, which may have periods of its own. */
   readonly hasUnknownTimers: boolean;
-  /** When the workload changes the traffic, and when it is regular again. */
-  readonly disturbances: readonly { readonly at: Time; readonly over: Time }[];
+  /** The items of the workload that are large enough to change the rate. */
+  readonly openings: readonly Opening[];
 }
 
+/** How an item of the workload begins. */
+export interface Opening {
+  readonly keys: readonly string[];
+  readonly at: Time;
+  /**
+   * Its updates up to `until` are no part of a regular rate, which begins `lingers` after their last delivery. Null if
+   * the rate is regular at once.
+   */
+  readonly transient: { readonly until: Time; readonly lingers: Duration; readonly isOneOff: boolean } | null;
+}
+
+/** No shorter window counts as steady. */
+export const minSteadyLength = 4 * second;
+
+/** A ping, its answer and their acknowledgements. */
+const heartbeatBytes = 300;
 /** About what an update costs beside its value: key, stamps and headers. */
 const updateOverhead = 200;
 /** Traffic with a smaller share need not be seen for a whole period. */
@@ -36,20 +52,48 @@ export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
   );
   const bytesOf = ({ count, size }: Pick<Volume, "count" | "size">) => count * (size + updateOverhead);
   const total = sumBy(periodic, ({ updates, period }) => (updates ? bytesOf(updates) / period : 0));
-  // Other protocols may send all that a node holds again and again, so their traffic grows until every key exists.
-  const resends = !isCockroach(scenario.protocol);
-  const spread = timing.hops * timing.round;
   const matters = (volume: Volume) => bytesOf(volume) / (volume.every ?? 10 * second) > (total * minShare) / 2;
+  const items = scenario.workload.filter((item) => "infos" in item);
   return {
-    sources: periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
-    hasUnknownTimers:
-      applicationOf(scenario) !== undefined ||
-      (!isCockroach(scenario.protocol) && scenario.protocol.module !== undefined),
-    disturbances: volumes.filter(matters).map(({ at, every, phases, ttl }) => {
-      if (every === null) return { at, over: at + spread + second + (resends ? ttl : 0) };
-      return { at, over: at + (resends ? spread + (phases > 1 && !timing.sendsOnce ? every : 0) : 0) };
-    }),
+    sources: [
+      ...periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
+      ...heartbeatsIn(scenario, total),
+    ],
+    hasUnknownTimers: hasOwnCode(scenario),
+    openings: items.flatMap((item) =>
+      volumesOf([item])
+        .filter(matters)
+        .map((volume) => ({
+          keys: item.infos.map(({ key }) => key),
+          at: item.at,
+          transient: transientOf(
+            volume,
+            item.burst ? (item.burst.count - 1) * item.burst.spacing : 0,
+            scenario,
+            timing,
+          ),
+        })),
+    ),
   };
+}
+
+function transientOf(
+  { at, every, phases, ttl }: Volume,
+  burst: Duration,
+  { protocol }: Scenario,
+  { sendsOnce }: Timing,
+): Opening["transient"] {
+  // Other protocols may send all that a node holds again and again, so their traffic grows until every key exists.
+  const resends = !isCockroach(protocol);
+  if (every === null) return { until: at + burst, lingers: resends ? ttl : 0, isOneOff: true };
+  return resends ? { until: at + (phases > 1 && !sendsOnce ? every : 0), lingers: 0, isOneOff: false } : null;
+}
+
+/** They are most of an idle cluster's wire bytes. `others` is the rate of all other traffic on one link. */
+function heartbeatsIn({ protocol, network }: Scenario, others: number): TrafficSource[] {
+  const period = network.keepalive.heartbeat;
+  if (!isCockroach(protocol) || !Number.isFinite(period) || network.transport.kind === "none") return [];
+  return [{ name: "heartbeats", period, share: heartbeatBytes / (heartbeatBytes + others * period) }];
 }
 
 function trafficOf({ key, every, count, size, phases, isRandom }: Volume): PeriodicTraffic[] {

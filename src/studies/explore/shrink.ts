@@ -134,6 +134,8 @@ async function removeParts(path: FieldPath, current: () => WrittenMapping, attem
 
 /** Fields that are never removed: those that identify the scenario, and those that end a fault. */
 const kept = new Set([
+  "version",
+  "warmup",
   "name",
   "expect",
   "duration",

@@ -4,15 +4,15 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { MetricValues } from "../../measure/metric-values.ts";
 import type { GivenCode } from "../../runner/code/user-code.ts";
-import { hasAutoDescriptors } from "../../scenario/cockroach/auto-descriptors.ts";
 import type { ExploredField } from "../../scenario/explore/exploration.ts";
 import { inventedKinds } from "../../scenario/explore/schema.ts";
-import { assign } from "../../scenario/layers.ts";
+import { assign, withOverrides } from "../../scenario/layers.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { overridePath } from "../../scenario/override-path.ts";
 import { completeScenario, completeStudy } from "../../scenario/parse.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
+import { autoValuesOf, pinnedSettings } from "../../scenario/timeline/auto-settings.ts";
 import { plainValue, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
 import { inFlowStyle, itemsAt, withField, without } from "./edits.ts";
 import { type FaultPlan, planFaults } from "./fault-plan.ts";
@@ -64,9 +64,7 @@ export class Space {
     this.#options = options;
     const { exploration, scenario: whole } = completeStudy(written, options.read);
     // What `auto` has decided holds for all variants, or their bytes could not be compared with any limit.
-    const pinned = hasAutoDescriptors(whole)
-      ? withField(written, ["cluster", "descriptors"], (options.withGiven?.(whole) ?? whole).cluster.descriptors)
-      : written;
+    const pinned = withOverrides(written, pinnedSettings(whole, autoValuesOf(options.withGiven?.(whole) ?? whole)));
     const tree = ["sweep", "explore", "baseline", "seed", "seeds"].reduce((rest, key) => without(rest, [key]), pinned);
     const scenario = this.#complete(tree);
     const kinds = exploration.faults ?? (options.inventsFaults ? inventedKinds : null);

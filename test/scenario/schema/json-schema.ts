@@ -3,6 +3,8 @@ import { explained } from "./explained.ts";
 
 export type Json = { readonly [Key in string]?: unknown };
 
+const requiredInVersion1 = ["name", "duration"];
+
 /** What an editor needs to complete, explain and check a scenario file: the schema as JSON Schema. */
 export function jsonSchema(): Json {
   const outline = scenarioOutline();
@@ -14,7 +16,12 @@ export function jsonSchema(): Json {
     ...schema,
     if: { not: { required: ["extends"] } },
     // biome-ignore lint/suspicious/noThenProperty: the keyword of JSON Schema
-    then: wholeScenario(outline),
+    then: {
+      ...wholeScenario(outline),
+      required: wholeScenario(outline).required.filter((key) => !requiredInVersion1.includes(key)),
+      if: { required: ["version"], properties: { version: { const: 2 } } },
+      else: { required: requiredInVersion1 },
+    },
     definitions,
   };
 }

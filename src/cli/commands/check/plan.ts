@@ -3,7 +3,13 @@ import { resolve } from "node:path";
 import { UserError } from "../../../kernel/user-error.ts";
 import type { Baseline } from "../../../report/check/baseline.ts";
 import { settingsOf } from "../../../report/run/record.ts";
-import { findBaseline, inputsOf, type PlannedCheck, recordCommand } from "../../../runner/check/plan.ts";
+import {
+  findBaseline,
+  inputsOf,
+  type PlannedCheck,
+  recordCommand,
+  recordedSettings,
+} from "../../../runner/check/plan.ts";
 import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import type { BaselineFolder } from "../../../runner/files/baseline-folder.ts";
 import { type LoadedScenario, loadScenarios } from "../../../runner/files/load-scenarios.ts";
@@ -40,12 +46,13 @@ export function planChecks(request: CheckRequest, folder: BaselineFolder | null,
   const baselines = folder === null ? [] : readBaselines(scenarios, folder, request, io);
   const files = scenarios.map(({ file }) => file);
   const originals = request.overrides.length === 0 ? [] : loadScenarios(files, [], io).loaded;
-  return scenarios.map((loaded, index) => {
+  return scenarios.map((written, index) => {
     const baseline = baselines[index] ?? null;
+    const { loaded, overrides } = asRecorded(written, request.update ? null : baseline, request.overrides, io);
     const original = originals.find(({ file }) => file === loaded.file)?.scenario ?? null;
     const isRecorded = original !== null && settingsOf(original) === baseline?.settings;
     const commands = {
-      replay: (seed: number) => runCommand(loaded.file, seed, request.overrides, ...codeOption(io)),
+      replay: (seed: number) => runCommand(loaded.file, seed, overrides, ...codeOption(io)),
       record: request.overrides.length === 0 ? recordCommand(loaded.file, io, request.baselines) : null,
     };
     return {
@@ -56,6 +63,18 @@ export function planChecks(request: CheckRequest, folder: BaselineFolder | null,
       original: isRecorded ? original : null,
     };
   });
+}
+
+/** A scenario that no longer fits into its baseline's duration keeps its own, and the check reports that change. */
+function asRecorded(
+  loaded: LoadedScenario,
+  baseline: Baseline | null,
+  overrides: readonly string[],
+  io: Io,
+): { loaded: LoadedScenario; overrides: readonly string[] } {
+  const all = [...overrides, ...recordedSettings(loaded.scenario, baseline)];
+  const [pinned] = all.length > overrides.length ? loadScenarios([loaded.file], all, io).loaded : [];
+  return pinned === undefined ? { loaded, overrides } : { loaded: pinned, overrides: all };
 }
 
 function load({ files, overrides }: CheckRequest, io: Io): readonly LoadedScenario[] {

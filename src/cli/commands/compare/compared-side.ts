@@ -8,7 +8,7 @@ import { type LoadedScenario, loadScenarios } from "../../../runner/files/load-s
 import type { Source } from "../../../runner/files/piped.ts";
 import { readReport } from "../../../runner/files/read-report.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
-import { keepDescriptors, omitsDescriptors, withDescriptors } from "../../../scenario/cockroach/auto-descriptors.ts";
+import { type AutoValues, commonValues, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
 import { levelsLabel } from "../../../studies/sweep/report/words.ts";
 
 /** What is compared, as the user named it. */
@@ -44,19 +44,22 @@ export function readSides(request: SidesRequest, source: Source): ComparedSide[]
   const report = sides.slice(1).find(({ kind }) => kind === "report");
   if (isReal && report !== undefined) throw new UserError(`${report.file}: --real applies to scenarios`);
   checkSeeds(sides);
-  const isVaried = [...overrides, ...sides.map(({ name }) => name)].some((setting) => /\bdescriptors=/.test(setting));
-  return isVaried ? sides : withDescriptorsAlike(sides);
+  const sidesWith = (values: AutoValues) => sides.map((side) => withValues(side, values, source));
+  const scenarioOf = (side: ComparedSide) => (side.kind === "report" ? side.report : side.loaded).scenario;
+  const varied = sides
+    .flatMap((side) => (side.kind === "scenario" ? side.overrides.slice(request.both.length) : []))
+    .map((setting) => setting.slice(0, setting.indexOf("=")));
+  return sidesWith(commonValues((values) => sidesWith(values).map(scenarioOf), varied));
 }
 
-/** Descriptors on one side alone would decide the bytes. */
-function withDescriptorsAlike(sides: ComparedSide[]): ComparedSide[] {
-  if (!sides.some((side) => (side.kind === "report" ? side.report : side.loaded).scenario.cluster.descriptors))
-    return sides;
-  return sides.map((side) => {
-    if (side.kind === "report" || !omitsDescriptors(side.loaded.scenario)) return side;
-    const loaded = { ...side.loaded, scenario: withDescriptors(side.loaded.scenario, true) };
-    return { ...side, loaded, overrides: [...side.overrides, keepDescriptors] };
-  });
+/** The values become overrides, so that a replay command repeats the side. */
+function withValues(side: ComparedSide, values: AutoValues, source: Source): ComparedSide {
+  if (side.kind === "report") return side;
+  const { file, name, loaded, overrides } = side;
+  const pinned = pinnedSettings(loaded.scenario, values);
+  return pinned.length === 0
+    ? side
+    : { ...readSide(file, [...overrides, ...pinned], loaded.scenario.seeds, source), name };
 }
 
 export function scenarioNameOf(side: ComparedSide): string {

@@ -3,9 +3,9 @@ import { sumBy } from "../../../kernel/sum.ts";
 import { type Duration, millisecond, minute, second } from "../../../kernel/time.ts";
 import { exactDuration } from "../../../kernel/units.ts";
 import { parseScenario } from "../../../library/scenarios.ts";
-import { steadyDuration } from "../../../measure/steady.ts";
 import type { Deployment, ReadConfiguration } from "../../../protocols/configuration.ts";
 import { andMore, countOf } from "../../../report/format.ts";
+import { steadyDuration } from "../../../scenario/timeline/duration.ts";
 import { textOf, unusedLines } from "./configuration-summary.ts";
 
 export const networkAssumption = "0.5 ms between zones and 0.1 ms within, without loss; processing takes no time";

@@ -6,7 +6,7 @@ import { gapOf, isDeliveryMetric } from "../../compare/delivery-gap.ts";
 import { type Lapse, lapsesOf, suspectedLapses } from "../../compare/duties.ts";
 import { isTaskField } from "../../compare/task.ts";
 import type { Recorded, RecordedRun } from "../../run/record.ts";
-import { isScored, type RowDefinition, rowsFor } from "../../scorecard/rows.ts";
+import { gatedRows, isScored, type RowDefinition } from "../../scorecard/rows.ts";
 import { usualThreshold } from "../../scorecard/rule.ts";
 import { standingOf } from "../../scorecard/standing.ts";
 import type { Baseline } from "../baseline.ts";
@@ -78,7 +78,7 @@ export function compareWithThreshold(
   const ofSeeds = compareRecords(before, after);
   const ofMeans = compareRecords(meanRun(before), meanRun(after));
   const lapses = lapsesOf(after.runs, before.runs);
-  const rows = rowsFor([...before.runs, ...after.runs], added);
+  const rows = gatedRows([...before.runs, ...after.runs], added);
   const judged = judgeAll(gate, rows, lapses, before, after);
   const shortfall = lapses[0] === undefined ? ofMeans.shortfall : gapOf(lapses[0]);
   const isOutdated = ofSeeds.unpaired.includes("workload.kinds");

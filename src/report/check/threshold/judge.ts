@@ -3,7 +3,7 @@ import { isCensored } from "../../../measure/metric-values.ts";
 import { pairBySeed } from "../../../measure/pair-by-seed.ts";
 import { isMilestone } from "../../format.ts";
 import { metricNamed, type RecordedMetric, type RecordedRun } from "../../run/record.ts";
-import { isJudged, isMeasuredIn, type RowDefinition } from "../../scorecard/rows.ts";
+import { isJudged, isMeasuredIn, type RowDefinition, startUpCosts } from "../../scorecard/rows.ts";
 import {
   clearDirection,
   finiteValue,
@@ -135,10 +135,29 @@ export function judgeFurther(
       : run,
   );
   return names.map((name) => {
+    const net = (runs: readonly RecordedRun[]) => withoutShiftedUpdates(name, runs, before);
     const isSuspect =
       !noisyTimes.test(name) &&
-      setbackIn(name, asSteady, before, { ...strictness, threshold: Math.max(threshold, plainRise) });
-    const result = directionOf(name, before, after, strictness) ?? (isSuspect ? "undecided" : "ok");
+      setbackIn(name, net(asSteady), before, { ...strictness, threshold: Math.max(threshold, plainRise) });
+    const result = directionOf(name, before, net(after), strictness) ?? (isSuspect ? "undecided" : "ok");
     return { ...judgeMetric(name, threshold, before, after), result, outliers: [] };
+  });
+}
+
+/**
+ * A timer that fires a little earlier moves an ordinary update into the warm-up. That is no cost of start-up, so a rise
+ * is reduced by what such updates cost in the window.
+ */
+function withoutShiftedUpdates(
+  name: string,
+  runs: readonly RecordedRun[],
+  before: readonly RecordedRun[],
+): readonly RecordedRun[] {
+  const ofWindow = startUpCosts.get(name);
+  if (ofWindow === undefined) return runs;
+  return pairBySeed(before, runs).map(([recorded, run]) => {
+    const rise = (metric: string) => Math.max(0, (run.metrics[metric] ?? 0) - (recorded.metrics[metric] ?? 0));
+    const shifted = Math.min(rise(name), rise("warmup.recurring") * (run.metrics[ofWindow] ?? 0));
+    return { ...run, metrics: { ...run.metrics, [name]: (run.metrics[name] ?? 0) - shifted } };
   });
 }

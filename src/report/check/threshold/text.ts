@@ -61,8 +61,7 @@ export function sensitivityLines(all: readonly Sensitivity[], seeds: number): st
 function noiseAdvice(noisy: readonly Sensitivity[]): string {
   const needed = Math.max(...noisy.map(({ seedsNeeded }) => seedsNeeded));
   const seeds = needed <= 5 * maxSeeds ? `set seeds: ${needed}, ` : "more seeds hardly help; ";
-  const isTime = noisy.some(({ metric }) => metric.startsWith("dissemination.t"));
-  return `${seeds}${isTime ? "leave start-up out with measure.from, " : ""}${lessNoise}`;
+  return `${seeds}${lessNoise}`;
 }
 
 /** What to do about an undecided check. */

@@ -2,6 +2,7 @@ import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
 import { guessRemarks, settingRemarks } from "../../../report/run/remarks.ts";
 import { formatSubjectAndKeys } from "../../../report/subject.ts";
+import { formatWindows } from "../../../report/window.ts";
 import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";
 import { overlayFileRemarks } from "../../../scenario/compat/released-remarks.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
@@ -40,7 +41,7 @@ export function sweepResult(
     return [];
   });
   const measured = firstRuns.flatMap(({ names }) => names);
-  const kinds = kindsOfPoints(study);
+  const kinds = kindsOfPoints(study, ofSubject);
   const { metrics, unranked } = sweep.metrics
     ? { metrics: sweep.metrics, unranked: [] }
     : usualMetrics(
@@ -51,7 +52,8 @@ export function sweepResult(
   const isOfStartUp = metrics.includes("membership.time") && !unranked.some((name) => name === "membership.time");
   return {
     name: scenario.name,
-    subject: formatSubjectAndKeys(kinds),
+    subject: `${formatWindows(kindsOfPoints(study, ofWindow))}; ${formatSubjectAndKeys(kinds)}`,
+    setUp: { warmup: kinds[0]?.warmup ?? 0, oldDefaults: kinds.flatMap(({ oldDefaults = [] }) => oldDefaults) },
     omitsDeliveries: kinds.every(omitsDeliveries),
     remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep, isOfStartUp)))].slice(0, 2),
     assumed: scenario.assumed,
@@ -125,13 +127,17 @@ function usualMetrics(
   return { metrics: [...ranked, ...unranked], unranked };
 }
 
-/** The scenario of one point for each combination of protocol, policy and overlay. */
-function kindsOfPoints({ sweep, settingsAt, scenarioAt }: Plan["study"]): Scenario[] {
-  const isOfKind = (setting: string) =>
-    /^(?:protocol(?:\.(?:preset|module|program|policy|release))?|cluster\.overlay(?:\.kind|\.file)?)=/.test(setting);
+/** The settings that choose a protocol, a policy or an overlay, and those that move the window. */
+const ofSubject = /^(?:protocol(?:\.(?:preset|module|program|policy|release))?|cluster\.overlay(?:\.kind|\.file)?)=/;
+const ofWindow = /^(?:version|duration|warmup|stop|measure)\b/;
+
+/** The scenario of one point for each combination of the matching settings. */
+function kindsOfPoints({ sweep, settingsAt, scenarioAt }: Plan["study"], pattern: RegExp): Scenario[] {
   const firsts = new Map<string, number>();
   for (const point of sweep.points.keys()) {
-    const kind = settingsAt(point).filter(isOfKind).join();
+    const kind = settingsAt(point)
+      .filter((setting) => pattern.test(setting))
+      .join();
     if (!firsts.has(kind)) firsts.set(kind, point);
   }
   return [...firsts.values()].map(scenarioAt);

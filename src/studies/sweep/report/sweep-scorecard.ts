@@ -4,12 +4,12 @@ import { crossSiteMetric } from "../../../report/cross-site.ts";
 import { noDeliverCall } from "../../../report/delivery.ts";
 import { andList, countOf } from "../../../report/format.ts";
 import { type Scorecard, type ScorecardCell, scorecardOf } from "../../../report/scorecard/scorecard.ts";
+import { formatSetUp } from "../../../report/scorecard/set-up.ts";
 import { standingOf, tradeOffIn } from "../../../report/scorecard/standing.ts";
 import {
   formatDefeat,
   formatLosses,
   formatNames,
-  formatStartUp,
   formatVerdict,
   formatViolations,
 } from "../../../report/scorecard/verdict.ts";
@@ -93,9 +93,9 @@ function sentencesOn(analysis: SweepAnalysis): (string | null)[] {
           points.map((point) => ({ ...point, name: point.fullName })),
           ({ loss }) => loss,
         ),
+    formatSetUp(points.map(({ runs }) => ({ scenario: sweep.setUp ?? {}, runs }))),
     ...sweep.axes.map((axis, index) => (isEnvironment(axis) && index !== size ? largestEffect(analysis, index) : null)),
     winners && verdict,
-    formatStartUp(points),
   ];
 }
 

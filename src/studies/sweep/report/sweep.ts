@@ -1,6 +1,7 @@
 import type { ConvergenceCurves } from "../../../measure/convergence-curves.ts";
 import type { ExpectedValue } from "../../../measure/measurements.ts";
 import type { MetricValues, RunMetrics } from "../../../measure/metric-values.ts";
+import type { SetUp } from "../../../report/scorecard/set-up.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import { type Metric, type MetricName, metrics, metricsNamed } from "../../../scenario/metrics/catalog.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
@@ -12,6 +13,8 @@ export interface SweepResult {
   readonly description: string;
   /** The protocols, policies and overlays of its points. */
   readonly subject?: string;
+  /** Of all points together. */
+  readonly setUp?: SetUp;
   /** Warnings about settings that do not do what they seem to. */
   readonly remarks?: readonly string[];
   /** Where nothing was delivered, it is the code that reports no delivery. */

@@ -4,11 +4,11 @@ import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
 import { shellCommand } from "../../../runner/shell-command.ts";
-import { hasAutoDescriptors, keepDescriptors } from "../../../scenario/cockroach/auto-descriptors.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { autoValuesOf, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
 import { readTuned, type TuningSpace, tuningSpace } from "../../../scenario/tune/space.ts";
 import { type Objective, objectivesOf, type Tuning } from "../../../scenario/tune/tuning.ts";
 import { leastBudget } from "../search/confirm.ts";
@@ -46,9 +46,10 @@ export interface TuningPlan {
 export function planTuning(file: string, request: TuningRequest, source: Source): TuningPlan {
   const tuned = readTuned(readSource(file, request.overrides, source));
   const { scenario, tuning } = tuned;
-  // Any candidate may need descriptors, and its bytes must be comparable with those of the others.
-  if (hasAutoDescriptors(scenario))
-    return planTuning(file, { ...request, overrides: [...request.overrides, keepDescriptors] }, source);
+  // Candidates must be comparable with each other, and any of them may need descriptors.
+  const { warmup, duration } = autoValuesOf(scenario);
+  const pinned = pinnedSettings(scenario, { warmup, duration, "cluster.descriptors": 1 });
+  if (pinned.length > 0) return planTuning(file, { ...request, overrides: [...request.overrides, ...pinned] }, source);
   const objectives = objectivesFor(request, tuning, scenario);
   const named = [...objectives.map(({ metric }) => metric.name), ...scenario.expect.map(({ metric }) => metric)];
   const search = request.seeds ?? [

@@ -1,0 +1,34 @@
+// `auto` has decided when a scenario was resolved, without knowing of the code or the baseline that a call adds.
+
+import type { Baseline } from "../report/check/baseline.ts";
+import { recordedSettings } from "../runner/check/plan.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import { ScenarioError } from "../scenario/scenario-error.ts";
+import { isAuto, pinnedSettings } from "../scenario/timeline/auto-settings.ts";
+import { autoDuration } from "../scenario/timeline/duration.ts";
+import { autoWarmUp } from "../scenario/timeline/warm-up.ts";
+import { withSettings } from "./scenario-origin.ts";
+
+/** The scenario with the warm-up and duration that it needs once `withCode` has added the caller's code. */
+export function timedForCode(scenario: Scenario, withCode: (scenario: Scenario) => Scenario): Scenario {
+  let timed = scenario;
+  for (const [field, decide] of [
+    ["warmup", autoWarmUp],
+    ["duration", autoDuration],
+  ] as const) {
+    const value = isAuto(timed, field) ? decide(withCode(timed)) : timed[field];
+    if (value !== timed[field]) timed = withSettings(timed, pinnedSettings(timed, { [field]: value }));
+  }
+  // They still count as `auto`, so that a baseline records them.
+  return timed === scenario ? timed : { ...timed, writtenFields: scenario.writtenFields ?? [] };
+}
+
+/** A scenario that no longer fits into its baseline's duration keeps its own, and the check reports that change. */
+export function timedAsRecorded(scenario: Scenario, baseline: Baseline | null): Scenario {
+  try {
+    return withSettings(scenario, recordedSettings(scenario, baseline));
+  } catch (error) {
+    if (error instanceof ScenarioError) return scenario;
+    throw error;
+  }
+}

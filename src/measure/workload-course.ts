@@ -1,0 +1,71 @@
+import type { Time } from "../kernel/time.ts";
+import type { Scenario } from "../scenario/scenario.ts";
+import type { Opening } from "../scenario/timeline/periods.ts";
+import { kindOfTemplate } from "./measured-keys.ts";
+import type { SpreadVersion } from "./spread/version.ts";
+
+/** When the workload changed the traffic, and when that was over. */
+export interface Disturbance {
+  readonly at: Time;
+  readonly over: Time;
+  readonly isOneOff: boolean;
+}
+
+interface Watched {
+  readonly opening: Opening;
+  readonly fits: (key: string) => boolean;
+  /** Whether all updates of its keys are one-offs, even those of a publisher that started late. */
+  readonly isExclusive: boolean;
+  lastDelivery: Time;
+}
+
+/** Observes when the user's updates began, and when those that precede a regular rate had been delivered. */
+export class WorkloadCourse {
+  /** Infinite if the user published nothing. */
+  #first: Time = Number.POSITIVE_INFINITY;
+  readonly #watched: readonly Watched[];
+  readonly #listsKeys: boolean;
+
+  constructor(scenario: Scenario, openings: readonly Opening[]) {
+    const listed = scenario.workload.filter((item) => "infos" in item);
+    const repeated = listed.flatMap(({ every, infos }) => (every === null ? [] : infos.map(({ key }) => key)));
+    this.#listsKeys = listed.length > 0;
+    this.#watched = openings.map((opening) => {
+      const kinds = opening.keys.map((key) => kindOfTemplate(key, scenario));
+      return {
+        opening,
+        fits: (key) => kinds.some(({ fits }) => fits(key)),
+        isExclusive: !opening.keys.some((key) => repeated.includes(key)),
+        lastDelivery: opening.transient?.until ?? opening.at,
+      };
+    });
+  }
+
+  /** Whether the deliveries of this key decide when a rate can be regular. */
+  readonly watches = (key: string): boolean =>
+    this.#watched.some(({ opening, fits }) => opening.transient !== null && fits(key));
+
+  /** Takes a version that is followed no further. */
+  readonly finished = ({ key, sequence, publishedAt, lastReachedAt, times }: SpreadVersion): void => {
+    if (!sequence.key.isUsers) return;
+    this.#first = Math.min(this.#first, publishedAt);
+    for (const watched of this.#watched) {
+      const { transient } = watched.opening;
+      if (transient === null || (publishedAt > transient.until && !watched.isExclusive)) continue;
+      // Among repeated updates, a few stragglers do not change the rate.
+      const [, t90 = 0] = times;
+      const delivered = transient.isOneOff ? lastReachedAt : publishedAt + t90;
+      if (delivered > watched.lastDelivery && watched.fits(key)) watched.lastDelivery = delivered;
+    }
+  };
+
+  disturbances(): Disturbance[] {
+    // Only the run shows when an application or a recording begins.
+    if (!this.#listsKeys) return [{ at: this.#first, over: this.#first, isOneOff: false }];
+    return this.#watched.map(({ opening: { at, transient }, lastDelivery }) => ({
+      at,
+      over: lastDelivery + (transient?.lingers ?? 0),
+      isOneOff: transient?.isOneOff ?? false,
+    }));
+  }
+}

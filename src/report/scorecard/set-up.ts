@@ -1,0 +1,30 @@
+import { roundUp, second } from "../../kernel/time.ts";
+import { exactDuration, formatDuration } from "../../kernel/units.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { SeededRun } from "./rule.ts";
+
+export type SetUp = Pick<Scenario, "warmup" | "oldDefaults">;
+
+/** One sentence where the runs answer another question than the one that was probably meant; otherwise null. */
+export function formatSetUp(
+  sides: readonly { readonly scenario: SetUp; readonly runs: readonly SeededRun[] }[],
+): string | null {
+  const runsWhere = (holds: (scenario: SetUp) => unknown) =>
+    sides.flatMap(({ scenario, runs }) => (holds(scenario) ? runs : []));
+  const timed = endOfTimedStartUp(runsWhere(({ oldDefaults }) => oldDefaults?.includes("warmup")));
+  const seeds = runsWhere(({ oldDefaults }) => oldDefaults?.includes("cluster.overlay.seed")).map(({ seed }) => seed);
+  const flaws = [
+    timed > 0 && [`updates were timed during start-up (until ${formatDuration(timed)})`, "adds a warm-up"],
+    new Set(seeds).size > 1 && ["all seeds share one random graph", "draws a graph for each seed"],
+  ].filter((flaw) => flaw !== false);
+  const [found = "", remedy] = [0, 1].map((part) => flaws.map((flaw) => flaw[part]).join(" and "));
+  if (found !== "") return `${found.charAt(0).toUpperCase()}${found.slice(1)}; \`version: 2\` ${remedy}.`;
+  const overrun = endOfTimedStartUp(runsWhere(({ warmup }) => warmup));
+  if (overrun === 0) return null;
+  const enough = exactDuration(roundUp(overrun, second));
+  return `Start-up lasted until ${formatDuration(overrun)}, past the first timed update; set \`warmup: ${enough}\`, and no earlier \`at\`.`;
+}
+
+function endOfTimedStartUp(runs: readonly SeededRun[]): number {
+  return runs.reduce((last, { metrics }) => Math.max(last, metrics["warmup.needs"] ?? 0), 0);
+}
