@@ -3,6 +3,7 @@ import { Random } from "../kernel/random.ts";
 import { type Duration, millisecond, second } from "../kernel/time.ts";
 import { recoveryOf, spread } from "../scenario/cockroach/recovery.ts";
 import { messageMarks } from "../scenario/message-marks.ts";
+import { shapes } from "../scenario/overlay/shapes.ts";
 import { parseScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
@@ -180,8 +181,8 @@ function upgradeTo(release: string, rng: WorldRng, { nodes, after }: { nodes: nu
 }
 
 function overlayOf(rng: WorldRng, nodes: number): string | null {
-  const shapes = ["line", "ring", "star", "tree", "grid", "random", "small-world", "scale-free"];
-  return rng.chance(0.2) ? rng.of(nodes > 10 ? shapes : [...shapes, "full-mesh"]) : null;
+  const kinds = [...shapes.keys()].filter((kind) => nodes <= 10 || kind !== "full-mesh");
+  return rng.chance(0.2) ? rng.of(kinds) : null;
 }
 
 /** Parts that know only themselves, each with a sentinel of its own; nodes and links that never come back. */

@@ -1,4 +1,5 @@
 import { namedPatterns } from "../measure/measured-keys.ts";
+import { shapeOf } from "../scenario/overlay/settings.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -74,9 +75,10 @@ function policiesOf({ protocol, groupReleases, faults, cluster }: Simulated): st
 }
 
 function overlayOf(scenario: Simulated): string[] {
-  const kind = scenario.cluster.overlay?.shape.kind;
+  const kind = scenario.cluster.overlay && shapeOf(scenario.cluster.overlay).kind;
   if (kind === undefined) return [isCockroach(scenario.protocol) ? "self-organizing" : "no overlay"];
-  return [`${kind === "file" ? "overlay from a file" : `${kind} overlay`}${joinsOnly(scenario) ? " for joins" : ""}`];
+  const words = kind === "file" ? "overlay from a file" : `${kind === "edges" ? "custom" : kind} overlay`;
+  return [`${words}${joinsOnly(scenario) ? " for joins" : ""}`];
 }
 
 /** Whether the protocol is known to use a fixed overlay only for its join lists. */

@@ -1,5 +1,6 @@
 import { readDocument } from "./document.ts";
 import { resolvePath } from "./file-path.ts";
+import { layeredOverlay } from "./overlay/layering.ts";
 import { isNestedMetric, overridePath } from "./override-path.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { type Entry, show, type Written, type WrittenMapping, writtenAt } from "./written.ts";
@@ -92,7 +93,23 @@ export function asMapping(tree: Written): WrittenMapping {
 }
 
 function layOver(base: WrittenMapping, over: WrittenMapping): WrittenMapping {
-  return withOneJoin(base, mergeMappings(base, over));
+  return withOneForm(base, mergeMappings(base, over));
+}
+
+/** Merging key by key would mix the forms of a field that has several. */
+function withOneForm(before: WrittenMapping, after: WrittenMapping): WrittenMapping {
+  return withOneJoin(before, withOneOverlay(before, after));
+}
+
+function withOneOverlay(before: WrittenMapping, after: WrittenMapping): WrittenMapping {
+  const old = writtenAt(before, ["cluster", "overlay"]);
+  return mapEntry(after, "cluster", (cluster) => mapEntry(cluster, "overlay", (merged) => layeredOverlay(old, merged)));
+}
+
+function mapEntry<Node extends Written>(node: Node, key: string, change: (value: Written) => Written): Node {
+  if (node.kind !== "mapping") return node;
+  const entry = node.entries.get(key);
+  return entry ? { ...node, entries: new Map(node.entries).set(key, { ...entry, value: change(entry.value) }) } : node;
 }
 
 /** The forms of `cluster.join` exclude each other, so a later one replaces an earlier one. */
@@ -161,7 +178,7 @@ function override(tree: WrittenMapping, assignment: string): WrittenMapping {
 
 /** The tree with another value at a path. Throws `ScenarioError` for an item that a list does not have. */
 export function assign(tree: WrittenMapping, path: readonly string[], value: Written): WrittenMapping {
-  return withOneJoin(tree, assignWithin(tree, path, value, "") as WrittenMapping);
+  return withOneForm(tree, assignWithin(tree, path, value, "") as WrittenMapping);
 }
 
 /** `[a, b]` as `{ a: {}, b: {} }`. */

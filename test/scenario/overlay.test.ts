@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { shapes as table } from "../../src/scenario/overlay/shapes.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { printScenario } from "../../src/scenario/print.ts";
 import { resolvedValues } from "./support.ts";
@@ -13,7 +14,7 @@ const pairs = (...parts: Parameters<typeof source>) =>
   parse(...parts)
     .cluster.overlay!.connections.map((pair) => pair.join(">"))
     .join(" ");
-const shapes = ["line", "ring", "star", "tree", "grid", "full-mesh", "random", "small-world", "scale-free"];
+const shapes = [...table.keys()];
 
 describe("cluster.overlay", () => {
   test("is absent from a cluster that organizes itself", () => {
@@ -29,7 +30,7 @@ describe("cluster.overlay", () => {
   test.each(shapes)("%s connects any number of nodes", (shape) => {
     for (const nodes of [1, 2, 3, 4, 5, 6, 7, 23]) {
       const { cluster, remarks } = parse(`nodes: ${nodes}, overlay: ${shape}`);
-      expect(remarks).toEqual([]);
+      expect(remarks).toEqual(table.get(shape)!.follows ? [expect.stringContaining("in one site")] : []);
       expect(new Set(cluster.overlay!.connections.map(([from]) => from)).size).toBe(nodes - 1);
     }
   });

@@ -6,6 +6,7 @@ import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts
 import type { Cluster } from "../../scenario/cluster/settings.ts";
 import type { ProtocolSettings } from "../../scenario/cockroach/settings.ts";
 import type { NetworkSettings } from "../../scenario/network/settings.ts";
+import { redrawsByLatency } from "../../scenario/overlay/generate.ts";
 import { type CustomPolicy, type HostedSettings, isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ApplicationItem, WorkloadItem } from "../../scenario/workload/settings.ts";
@@ -85,7 +86,7 @@ export function reportedScenario(scenario: Scenario): ReportedScenario {
     cluster: { ...cluster, nodes: cluster.nodes.length, places: nodeSitesOf(cluster.nodes, network.sites) },
     network: {
       ...network,
-      latency: reportedLatency(scenario.network),
+      latency: reportedLatency(scenario),
       ...(latencyChanges === undefined || last === undefined
         ? {}
         : {
@@ -120,8 +121,8 @@ function reportedModule(module: ApplicationItem["module"]): ReportedApplication[
   return entry === undefined ? null : { name: entry.path, checksum: fnv1a(JSON.stringify(files)) };
 }
 
-function reportedLatency({ sites, latency }: NetworkSettings): ReportedLatency {
-  if (sites.length > sitesInFull)
+function reportedLatency({ cluster, network: { sites, latency } }: Scenario): ReportedLatency {
+  if (sites.length > sitesInFull && !redrawsByLatency(cluster.overlay))
     return { kind: "summary", values: summarize(latency), checksum: fnv1a(latency.join(",")) };
   const rows = sites.map((_, from) => latency.slice(from * sites.length, (from + 1) * sites.length));
   return { kind: "rows", rows };

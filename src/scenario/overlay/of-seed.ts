@@ -1,25 +1,19 @@
 import { UserError } from "../../kernel/user-error.ts";
-import type { NodePlace } from "../cluster/settings.ts";
-import { connectionsOf } from "./graph.ts";
-import type { FixedOverlay } from "./settings.ts";
-import { drawShape } from "./shapes.ts";
+import { redrawOverlay } from "./generate.ts";
+import { type Placed, placementOf } from "./placement.ts";
+import { type FixedOverlay, shapeOf } from "./settings.ts";
 
-/** A scenario, either resolved or as a report keeps it. */
-interface WithOverlay {
-  readonly cluster: { readonly overlay?: FixedOverlay; readonly nodes: number | readonly NodePlace[] };
-}
+type WithOverlay = Placed & { readonly cluster: { readonly overlay?: FixedOverlay } };
 
 /**
- * The scenario with the graph that the run of this seed has; the same object if it has that graph already. Throws
- * `UserError` if the seed gives no connected graph.
+ * The scenario, resolved or from a report, with the graph that the run of this seed has; the same object if it has that
+ * graph already. Throws `UserError` if the seed gives no connected graph.
  */
 export function scenarioOfSeed<Whole extends WithOverlay>(scenario: Whole, seed: number): Whole {
-  const { overlay, nodes } = scenario.cluster;
-  if (!overlay?.perSeed || !("seed" in overlay.shape) || overlay.shape.seed === seed) return scenario;
-  const count = typeof nodes === "number" ? nodes : nodes.length;
-  const { shape, edges } = drawShape({ ...overlay.shape, seed }, count, (_, problem) => {
-    throw new UserError(`cluster.overlay: with seed ${seed}, ${problem}`);
+  const { cluster } = scenario;
+  if (!cluster.overlay?.perSeed || shapeOf(cluster.overlay).seed === seed) return scenario;
+  const overlay = redrawOverlay(cluster.overlay, seed, placementOf(scenario), (setting, problem) => {
+    throw new UserError(`${["cluster.overlay", ...setting].join(".")}: with seed ${seed}, ${problem}`);
   });
-  const drawn = { ...overlay, shape, connections: connectionsOf(edges, count) };
-  return { ...scenario, cluster: { ...scenario.cluster, overlay: drawn } };
+  return { ...scenario, cluster: { ...cluster, overlay } };
 }

@@ -1,28 +1,19 @@
-import { formatCount, formatPercent } from "../../kernel/units.ts";
-import type { FixedOverlay } from "./settings.ts";
+import { formatCount } from "../../kernel/units.ts";
+import { type FixedOverlay, shapeOf } from "./settings.ts";
+import { shapes } from "./shapes.ts";
 
 /** `fixed overlay: ring, 50 connections` */
 export function formatOverlay(overlay: FixedOverlay): string {
   const { length } = overlay.connections;
-  return `fixed overlay: ${formatShape(overlay)}, ${formatCount(length)} connection${length === 1 ? "" : "s"}`;
+  const which = overlay.perSeed ? ` with seed ${shapeOf(overlay).seed}` : "";
+  return `fixed overlay: ${formatShape(overlay)}, ${formatCount(length)} connection${length === 1 ? "" : "s"}${which}`;
 }
 
-export function formatShape({ shape, perSeed }: FixedOverlay): string {
-  const formatSeed = (seed: number) => (perSeed ? "one per seed" : `seed ${seed}`);
-  switch (shape.kind) {
-    case "tree":
-      return `tree with fan-out ${shape.children}`;
-    case "grid":
-      return `grid of width ${shape.columns}`;
-    case "random":
-      return `random graph of degree ${shape.degree} (${formatSeed(shape.seed)})`;
-    case "small-world":
-      return `small world of degree ${shape.degree} with ${formatPercent(shape.rewired)} rewired (${formatSeed(shape.seed)})`;
-    case "scale-free":
-      return `scale-free graph (${formatSeed(shape.seed)})`;
-    case "file":
-      return "graph from a file";
-    default:
-      return shape.kind;
-  }
+export function formatShape(overlay: FixedOverlay): string {
+  const shape = shapeOf(overlay);
+  if (shape.kind === "file") return "graph from a file";
+  if (shape.kind === "edges") return "graph of listed edges";
+  const words = shapes.get(shape.kind)?.words?.(shape) ?? shape.kind;
+  if (shape.seed === undefined) return words;
+  return `${words} (${overlay.perSeed ? "drawn for each seed" : `seed ${shape.seed}`})`;
 }

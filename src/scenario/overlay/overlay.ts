@@ -5,10 +5,13 @@ import type { ReadFileAt } from "../named-file.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import type { Sites } from "../sites/settings.ts";
 import { readOverlayFile } from "./file/overlay-file.ts";
+import { generateOverlay, nothingToFollow } from "./generate.ts";
 import { connectionsOf } from "./graph.ts";
-import { type DeclaredOverlay, shapeOf } from "./schema.ts";
+import { placementOf } from "./placement.ts";
+import type { DeclaredOverlay } from "./schema.ts";
 import type { FixedOverlay } from "./settings.ts";
-import { generateShape } from "./shapes.ts";
+import type { Fail } from "./shape.ts";
+import { overlayOfEdges } from "./written-edges.ts";
 
 const path = ["cluster", "overlay"];
 
@@ -23,29 +26,28 @@ interface Surroundings {
 /** The fixed connections of a cluster; undefined where it organizes itself. Throws `ScenarioError`. */
 export function resolveOverlay(
   declared: DeclaredOverlay,
-  { nodes }: Surroundings,
+  { nodes, names, network }: Surroundings,
   readFileAt: ReadFileAt,
   { problems, remarks, defaults }: Context,
 ): { readonly overlay: FixedOverlay; readonly reading?: string } | undefined {
   if (declared === "self-organizing") return undefined;
-  const fail = (field: string | null, problem: string): never => {
-    problems.add(field === null ? path : [...path, field], problem);
+  const fail: Fail = (setting, problem) => {
+    problems.add([...path, ...setting], problem);
     problems.throwIfAny();
     throw new Error(problem);
   };
-  if (nodes.some(({ cluster }) => cluster > 1)) fail(null, "needs one cluster: different ones refuse each other");
+  if (nodes.some(({ cluster }) => cluster > 1)) fail([], "needs one cluster: different ones refuse each other");
   const count = nodes.length;
-  const written = typeof declared === "string" ? shapeOf(declared) : declared;
-  if (!("file" in written)) {
-    const seed = ("seed" in written ? written.seed : undefined) ?? defaults.overlaySeed;
-    const { shape, edges } = generateShape(written, seed === "run" ? 1 : seed, count, fail);
-    const perSeed = seed === "run" && "seed" in shape;
-    return { overlay: { shape, connections: connectionsOf(edges, count), ...(perSeed && { perSeed }) } };
+  if ("edges" in declared) return { overlay: overlayOfEdges(declared.edges, count, names, fail) };
+  if ("kind" in declared) {
+    const placement = placementOf({ cluster: { nodes }, network });
+    remarks.push(...nothingToFollow(declared, placement));
+    return { overlay: generateOverlay(declared, defaults.overlaySeed, placement, fail) };
   }
-  const { ends, format = "edge-list" } = written;
+  const { ends, format = "edge-list" } = declared;
   if (ends !== undefined && (ends.length > 2 || ends[0] === ends[1] || format !== "edge-list"))
-    fail("ends", "expected two different columns of an edge list");
-  const read = readOverlayFile(readFileAt([...path, "file"]), { ...written, count });
+    fail(["ends"], "expected two different columns of an edge list");
+  const read = readOverlayFile(readFileAt([...path, "file"]), { ...declared, count });
   remarks.push(...read.remarks.map((text) => ({ code: "overlayFile", values: [], text })));
   return { overlay: { shape: { kind: "file" }, connections: connectionsOf(read.edges, count) }, reading: read.reading };
 }

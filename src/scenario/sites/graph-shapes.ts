@@ -39,6 +39,33 @@ export function grid(count: number, columns = Math.ceil(Math.sqrt(count))): Edge
   });
 }
 
+/** A grid in which each row and each column is a ring. */
+export function torus(count: number, columns: number): Edge[] {
+  const ringFrom = (first: number, step: number, length: number) =>
+    ring(length).map(([a, b]): Edge => [first + a * step, first + b * step]);
+  return [
+    ...range(Math.ceil(count / columns)).flatMap((row) =>
+      ringFrom(row * columns, 1, Math.min(columns, count - row * columns)),
+    ),
+    ...range(columns).flatMap((column) => ringFrom(column, columns, Math.ceil((count - column) / columns))),
+  ];
+}
+
+/** The squarest width that fills all rows. If that is twice a square's, the torus would be more of a ring. */
+export function torusColumns(count: number): number {
+  const square = Math.ceil(Math.sqrt(count));
+  return square + (range(square).find((more) => count % (square + more) === 0) ?? 0);
+}
+
+/** Links numbers that differ in one bit, which connects any count of them: an incomplete hypercube. */
+export function hypercube(count: number): Edge[] {
+  const pairs: Edge[] = [];
+  for (let site = 1; site < count; site++) {
+    for (let bit = 1; bit <= site; bit *= 2) if (site & bit) pairs.push([site - bit, site]);
+  }
+  return pairs;
+}
+
 /** Each pair of sites has a link with this probability (Gilbert 1959). */
 export function erdosRenyi(count: number, probability: number, random: Random): Edge[] {
   const pairs: Edge[] = [];

@@ -1,7 +1,7 @@
 import { presentPath } from "../compat/old-scenario-fields.ts";
 import { isMapping } from "../fields.ts";
 import { suggestion } from "../nearest-name.ts";
-import { outlinesAt, sectionsWith } from "../outline.ts";
+import { type Outline, outlinesAt, sectionsWith } from "../outline.ts";
 import { overridePath } from "../override-path.ts";
 import { type FieldPath, show } from "../written.ts";
 
@@ -41,9 +41,7 @@ export function checkVariedField(
   const found = steps.findIndex((_, index) => outlinesAt(steps.slice(0, index + 1)).length === 0);
   const unknown = steps[found];
   if (unknown !== undefined) {
-    const known = outlinesAt(steps.slice(0, found)).flatMap(({ kind }) =>
-      kind.type === "mapping" ? [...kind.fields.keys()] : [],
-    );
+    const known = [...new Set(outlinesAt(steps.slice(0, found)).flatMap(fieldNames))];
     const where = found === 0 ? "a scenario" : steps.slice(0, found).join(".");
     add(
       at,
@@ -56,12 +54,20 @@ export function checkVariedField(
     add(at, isFixed);
     return false;
   }
-  const other = all.find((other) => other !== column && `${path}.`.startsWith(`${other.path}.`));
+  // Axes are applied in order, and a setting merges into the shape that an earlier axis chose.
+  const isShapeOf = (other: VariedField) => other.path.startsWith("cluster.overlay") && other.path !== path;
+  const rivals = all.filter((other, index) => index > all.indexOf(column) || !isShapeOf(other));
+  const other = rivals.find((other) => other !== column && `${path}.`.startsWith(`${other.path}.`));
   if (other !== undefined && (other.path !== path || all.indexOf(other) < all.indexOf(column))) {
-    add(at, `${show(other.path)} varies it already`);
+    add(at, `${show(other.path)} varies it already${isShapeOf(other) ? "; list that first to vary both" : ""}`);
     return false;
   }
   return true;
+}
+
+function fieldNames({ kind }: Outline): string[] {
+  if (kind.type === "forms") return [...kind.forms.values()].flatMap(fieldNames);
+  return kind.type === "mapping" ? [...kind.fields.keys()] : [];
 }
 
 /** What is wrong with a field of a sweep whose value is no list of levels; null where only the value is. */

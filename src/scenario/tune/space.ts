@@ -3,8 +3,12 @@ import { Random } from "../../kernel/random.ts";
 import type { OptionSpec, OptionValue } from "../../protocols/options.ts";
 import type { Tunable } from "../../protocols/tunable.ts";
 import { writtenValue } from "../definition.ts";
+import { isMapping } from "../fields.ts";
 import { assign, readLayers, type ScenarioSource } from "../layers.ts";
+import { writeValue } from "../notation.ts";
 import { isWhole, outlinesAt } from "../outline.ts";
+import { shapeOf } from "../overlay/settings.ts";
+import { writtenKind } from "../overlay/shape-schema.ts";
 import { overridePath } from "../override-path.ts";
 import { completeScenario, completeStudy } from "../parse.ts";
 import { effectiveValue } from "../print.ts";
@@ -85,7 +89,11 @@ export function tuningSpace(tuned: TunedScenario, options: TunableOptions): Tuni
   const changes = (point: readonly number[]) =>
     axes.flatMap((axis, index) => {
       const level = assertDefined(point[index]);
-      return level === axis.present ? [] : [{ ...assertDefined(axis.levels[level]), path: axis.path }];
+      // A new shape comes with its defaults, so even the present value of a setting is then a change.
+      const isReset = axes.some((outer, at) => axis.path.startsWith(`${outer.path}.`) && point[at] !== outer.present);
+      return level === axis.present && (level < 0 || !isReset)
+        ? []
+        : [{ ...assertDefined(axis.levels[level]), path: axis.path }];
     });
   const scenarioAt = (point: readonly number[]) => {
     const change = (tree: WrittenMapping, { path, written }: { path: string; written: Written }) =>
@@ -175,7 +183,9 @@ function axisOf({ path, levels, isDeclared }: Field, tuned: TunedScenario, optio
     ({ written }) => withText(written),
   );
   const value =
-    effectiveValue(tuned, steps) ?? (Object.hasOwn(options.defaults, option) ? options.defaults[option] : undefined);
+    effectiveValue(tuned, steps) ??
+    overlaySetting(tuned.scenario, steps) ??
+    (Object.hasOwn(options.defaults, option) ? options.defaults[option] : undefined);
   const now = value === undefined ? null : withText(writtenValue(value));
   const isNumbers = (values: readonly Value[]) => commonUnit(values.map(({ quantity }) => quantity)) !== null;
   const isOrdered = isNumbers(listed);
@@ -185,6 +195,17 @@ function axisOf({ path, levels, isDeclared }: Field, tuned: TunedScenario, optio
   if (isOrdered) distinct.sort((a, b) => notNull(a.quantity).number - notNull(b.quantity).number);
   const index = now === null ? -1 : distinct.findIndex((one) => isSame(one, now));
   return { path, levels: distinct, isDeclared, isOrdered, presentValue: now?.text ?? null, present: index };
+}
+
+/** A setting that a shape's short form leaves out, or whose default depends on the size of the cluster. */
+function overlaySetting({ cluster: { overlay } }: Scenario, steps: readonly string[]): unknown {
+  const [section, field, ...setting] = steps;
+  if (overlay === undefined || section !== "cluster" || field !== "overlay") return undefined;
+  const shape = { ...shapeOf(overlay), ...(overlay.perSeed && { seed: "run" }) };
+  const value = setting.reduce<unknown>((within, step) => Reflect.get(Object(within), step), shape);
+  if (isMapping(value)) return setting.length > 0 && Object.keys(value).length === 1 ? writtenKind(value) : undefined;
+  const kind = outlinesAt(steps)[0]?.kind;
+  return writeValue(value, kind?.type === "value" ? kind.notation : undefined);
 }
 
 /** `1 s` is `1000 ms`. */

@@ -16,6 +16,8 @@ export interface PlayScenario {
 export interface PlaygroundData extends PlayScenario {
   /** The presets of each protocol. */
   readonly presets: Readonly<Record<string, readonly string[]>>;
+  /** The shapes of fixed overlays. */
+  readonly shapes: readonly string[];
 }
 
 export interface PlayRequest extends PlayScenario {

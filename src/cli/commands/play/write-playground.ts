@@ -13,6 +13,7 @@ import type { Io } from "../../../runner/io.ts";
 import { defaultScenario, defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { resolvePath } from "../../../scenario/file-path.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
+import { shapes } from "../../../scenario/overlay/shapes.ts";
 import { shippedProtocols } from "../../../scenario/protocol/registry.ts";
 import { writeScenario } from "../../../scenario/write.ts";
 import { Remarks } from "../../remarks.ts";
@@ -40,6 +41,7 @@ export async function writePlayground({ file, overrides, out, open }: Options, i
   const data: PlaygroundData = {
     ...withItsFiles(file === undefined ? { ...source, text: firstScenario } : source, io),
     presets: Object.fromEntries(shippedProtocols.map(({ protocol, presets }) => [protocol.name, Object.keys(presets)])),
+    shapes: [...shapes.keys()],
   };
   const built = (name: string) => readFileSync(`${packageFolder}dist/web/${name}`, "utf8");
   const page = renderPage(built("playground.html"), {

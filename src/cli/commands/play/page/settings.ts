@@ -13,12 +13,12 @@ interface Setting {
   readonly unit?: string;
 }
 
-const shapes = "self-organizing line ring star tree grid full-mesh random small-world scale-free".split(" ");
+const selfOrganizing = "self-organizing";
 
 /** A setting that the scenario's protocol or network does not have is hidden. */
 export const playSettings: readonly Setting[] = [
   { field: "protocol.preset", label: "protocol", choices: [] },
-  { field: "cluster.overlay", label: "topology", choices: shapes },
+  { field: "cluster.overlay", label: "topology", choices: [] },
   { field: "cluster.nodes", label: "nodes", steps: [3, 5, 10, 16, 25, 36, 50, 64, 100, 150, 200] },
   { field: "network.sites.latency", label: "latency", steps: [0.1, 0.5, 1, 2, 5, 10, 20, 50, 100, 200], unit: "ms" },
   { field: "network.loss", label: "packet loss", steps: [0, 0.1, 0.5, 1, 2, 5, 10, 20, 30], unit: "%" },
@@ -37,7 +37,7 @@ export interface PlayPanel {
   show(outline: PlayOutline): void;
 }
 
-export function makeSettings({ presets }: PlaygroundData, apply: (edit: ScenarioEdit) => void): PlayPanel {
+export function makeSettings({ presets, shapes }: PlaygroundData, apply: (edit: ScenarioEdit) => void): PlayPanel {
   const protocolOf = (preset: unknown) => Object.values(presets).findIndex((names) => names.includes(String(preset)));
   const change = (field: string, value: string) =>
     apply((document) => {
@@ -48,8 +48,12 @@ export function makeSettings({ presets }: PlaygroundData, apply: (edit: Scenario
       } else if (field === "cluster.nodes" && /^\d{1,4}$/.test(value)) setNodes(document, Number(value));
       else setField(document, field, value);
     });
+  const listed: Record<string, string[]> = {
+    "protocol.preset": Object.values(presets).flat(),
+    "cluster.overlay": [selfOrganizing, ...shapes],
+  };
   const rows = playSettings.map((setting) => {
-    const choices = setting.field === "protocol.preset" ? Object.values(presets).flat() : setting.choices;
+    const choices = listed[setting.field] ?? setting.choices;
     const onChange = (value: string) => change(setting.field, value);
     return choices === undefined ? sliderRow(setting, onChange) : choiceRow(setting, choices, onChange);
   });
@@ -107,7 +111,8 @@ function sliderRow(setting: Setting, onChange: (value: string) => void): PlayPan
     show({ values }) {
       const value = values[field];
       // A fixed overlay never tightens, so the hop limit would do nothing.
-      element.hidden = value === undefined || (field === "protocol.maxHops" && values["cluster.overlay"] !== shapes[0]);
+      element.hidden =
+        value === undefined || (field === "protocol.maxHops" && values["cluster.overlay"] !== selfOrganizing);
       if (value === undefined || isTyping) return;
       input.value = value;
       slider.value = `${steps.findLastIndex((step) => step <= numberIn(value, unit))}`;
