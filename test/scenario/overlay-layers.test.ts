@@ -26,6 +26,8 @@ test.each([
   ["{ kind: random, degree: 6 }", ["=random"], "random"],
   ["{ kind: tree, children: 3 }", ["={ kind: torus }"], "torus"],
   ["{ file: edges.csv, header: true }", [".kind=ring"], "ring"],
+  ["tree", [".degree=6", "=small-world"], "{ kind: small-world, degree: 6 }"],
+  ["random", [".seed=3", "=ring"], "ring"],
   ["ring", [".edges=[[1, all]]"], "{ edges: [[1, all]] }"],
 ])("%s with %j is %s", (base, set, expected) => {
   expect(overlayOf(base, ...set)).toEqual(overlayOf(expected));
@@ -38,6 +40,7 @@ test("a file can add a setting to the short form that it extends", () => {
 });
 
 test("a setting that the shape lacks is still a mistake", () => {
+  expect(() => overlayOf("random", ".degre=3", "=ring")).toThrow('unknown key "degre"');
   expect(() => overlayOf("ring", ".degree=3")).toThrow('unknown key "degree"');
   expect(() => overlayOf("random", ".degre=3", ".kind=small-world")).toThrow('unknown key "degre"');
 });
