@@ -151,7 +151,7 @@ function resolveTimed(
     workload,
     groupReleases: [],
     ...(groupHosts.length === 0 ? {} : { groupHosts }),
-    faults: resolveFaults(declared.faults, cluster.nodes.length, names, network, context),
+    faults: resolveFaults(declared.faults, { count: nodes.length, names, network, context, readFileAt }),
     ...namedTargets(declared.faults, names, nodes),
     measure: resolveMeasure(declared, names, context),
     expect: [],

@@ -183,7 +183,7 @@ describe("mistakes", () => {
     ["{ at: 1 s, crash: 10 }", "23: faults.0.crash: there is no node 10; ids are 1 to 9"],
     [
       "{ at: 1 s, crash: { nodes: eu } }",
-      "23: faults.0.crash: expected a node id, the name of a group or site, a list of these, or { random: 2 }, found a mapping",
+      "23: faults.0.crash: expected a node id, the name of a group or site, a list of these, { random: 2 } or { hubs: 2 }, found a mapping",
     ],
     ["{ at: 1 s, crash: { random: 10 } }", "33: faults.0.crash.random: there are 9 nodes, found 10"],
     ["{ at: 1 s, crash: { random: 4, of: eu } }", "33: faults.0.crash.random: there are 3 nodes, found 4"],

@@ -1,4 +1,5 @@
 import { second, type Time } from "../../kernel/time.ts";
+import { faultSeries } from "../../scenario/faults/series.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { Probe } from "../../simulation/trace.ts";
@@ -62,13 +63,15 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
         const length = Math.min(to, phases.endTime) - from;
         return length > 0 ? (between(from, to).wire * second) / length : null;
       };
-      const around = steadyStates(faults, phases, steadyIn);
+      const firsts = new Map(faultSeries(scenario.faults).flatMap((all) => all.map((source) => [source, all[0]])));
+      const seriesOf = ({ source }: ActiveFault) => firsts.get(source) ?? source;
+      const around = steadyStates(faults, seriesOf, phases, steadyIn);
       const compared = new Map<string, FaultImpact["spread"]>();
       return faults.map((fault) => {
         const { effect, source } = fault;
         const { before, after, struck } = around(fault);
         const drops = fault.action !== "slows" || "only" in effect || (effect.kind === "degrade" && effect.loss > 0);
-        const spans = `${before.traffic?.to} ${after.traffic?.to} ${source} ${struck.to}`;
+        const spans = `${before.traffic?.to} ${after.traffic?.to} ${seriesOf(fault)} ${struck.to}`;
         const spread = compared.get(spans) ?? spreads.compare(before.traffic, after.traffic, struck, drops);
         compared.set(spans, spread);
         const traffic = { before: steadyRate(before) ?? null, after: steadyRate(after) ?? null };
@@ -84,7 +87,8 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
         };
         const nodes = "nodes" in effect ? effect.nodes : [];
         const includesLater = faults.some(
-          (other) => other.source !== source && other.from > fault.from && other.from < (after.traffic?.to ?? 0),
+          (other) =>
+            other.from > fault.from && other.from < (after.traffic?.to ?? 0) && seriesOf(other) !== seriesOf(fault),
         );
         return { source, nodes, ...overlay.of(fault), traffic, observedTraffic, wire, includesLater, spread };
       });
@@ -93,24 +97,33 @@ export function impactProbes(scenario: Scenario, window: Span, watch?: ViewWatch
 }
 
 /**
- * The steady states before a fault's source first struck, and after the fault. Between two faults the cluster has one
+ * The steady states before a fault's series first struck, and after the fault. Between two faults the cluster has one
  * only if it settled; the first and the last are those of `recovery.bytes`.
  */
-function steadyStates(faults: readonly ActiveFault[], phases: RunPhases, steadyIn: SteadyIn) {
+function steadyStates(
+  faults: readonly ActiveFault[],
+  seriesOf: (fault: ActiveFault) => number,
+  phases: RunPhases,
+  steadyIn: SteadyIn,
+) {
   const [first = 0, ...later] = new Set(faults.map(({ from }) => from));
   const ends = [first, ...later.filter((time) => settledAt(phases, time) !== null), phases.endTime];
   const states = ends.map((end) => ({ end, ...steadyIn({ from: 0, to: end }) }));
   const nearest = (some: readonly SteadyState[]): SteadyState =>
     some.find(({ unsteady }) => !unsteady) ?? some.find(({ traffic }) => traffic) ?? { traffic: null };
-  const began = new Map<number, Time>(faults.toReversed().map(({ source, from }) => [source, from]));
-  return ({ source, from, to }: ActiveFault) => ({
-    before: nearest(states.filter(({ end }) => end <= (began.get(source) ?? 0)).reverse()),
-    after: nearest(states.filter(({ end }) => end > (to ?? from))),
-    struck: {
-      from: began.get(source) ?? from,
-      to: ends.find((end) => end > (to ?? from) && end < phases.endTime) ?? Number.POSITIVE_INFINITY,
-    },
-  });
+  const began = new Map<number, Time>(faults.toReversed().map((fault) => [seriesOf(fault), fault.from]));
+  return (fault: ActiveFault) => {
+    const { from, to } = fault;
+    const since = began.get(seriesOf(fault)) ?? from;
+    return {
+      before: nearest(states.filter(({ end }) => end <= since).reverse()),
+      after: nearest(states.filter(({ end }) => end > (to ?? from))),
+      struck: {
+        from: since,
+        to: ends.find((end) => end > (to ?? from) && end < phases.endTime) ?? Number.POSITIVE_INFINITY,
+      },
+    };
+  };
 }
 
 /** Logs the versions that have somebody to reach. */

@@ -16,6 +16,14 @@ export function formatFault(fault: Fault, names: Names): string {
   return `${first}${again} ${what(fault, names)}`;
 }
 
+/** The same for a series of faults, given by their indices. */
+export function formatSeries(series: readonly number[], faults: readonly Fault[], names: Names): string {
+  const [first, ...later] = series.map((index) => assertDefined(faults[index])).sort((a, b) => a.at - b.at);
+  const last = later.at(-1);
+  const more = last ? `, and ${countOf(later.length, "similar fault")} until ${formatDuration(last.at)}` : "";
+  return formatFault(assertDefined(first), names) + more;
+}
+
 function what(fault: Exclude<Fault, { kind: "churn" }>, names: Names): string {
   switch (fault.kind) {
     case "partition":
@@ -83,6 +91,8 @@ function churn({ at, until, nodes, every, down, keep, by }: Extract<Fault, { kin
 function affected(nodes: Affected, names: Names): string {
   if (!("random" in nodes)) return names.nodes(nodes);
   const of = nodes.of === null ? "" : ` of ${names.nodes(nodes.of)}`;
+  if (nodes.byDegree)
+    return `the ${nodes.random === 1 ? "best-connected node" : `${nodes.random} best-connected nodes`}${of}`;
   return `${countOf(nodes.random, "node")}${of} drawn by seed`;
 }
 

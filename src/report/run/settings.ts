@@ -3,6 +3,7 @@ import { formatBytes, formatDuration, formatPercent, formatRate } from "../../ke
 import { namesOf } from "../../measure/fault-words.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Join } from "../../scenario/cluster/settings.ts";
+import { faultSeries } from "../../scenario/faults/series.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../scenario/network/settings.ts";
 import { formatOverlay } from "../../scenario/overlay/overlay-words.ts";
 import { shippedWith } from "../../scenario/protocol/registry.ts";
@@ -11,7 +12,7 @@ import type { Link } from "../../scenario/sites/settings.ts";
 import type { PublishedInfo } from "../../scenario/workload/settings.ts";
 import { countOf } from "../format.ts";
 import { formatQuantity } from "../format-quantity.ts";
-import { formatFault } from "./format-fault.ts";
+import { formatSeries } from "./format-fault.ts";
 import { formatReplay } from "./format-replay.ts";
 import type { ReportedProtocol, ReportedScenario } from "./reported-scenario.ts";
 
@@ -31,7 +32,7 @@ export function formatSettings(scenario: ReportedScenario): { readonly topic: st
 
 function formatFaults(scenario: ReportedScenario): string[] {
   const names = namesOf(scenario);
-  return scenario.faults.map((fault) => formatFault(fault, names));
+  return faultSeries(scenario.faults).map((series) => formatSeries(series, scenario.faults, names));
 }
 
 function cluster({ cluster, network, protocol, duration, stop }: ReportedScenario): string {

@@ -11,7 +11,7 @@ import type { Scenario } from "../scenario.ts";
 import { type FieldPath, plainValue, writtenAt } from "../written.ts";
 import { resolveFaults } from "./faults.ts";
 import { faultSchema } from "./schema.ts";
-import type { Fault } from "./settings.ts";
+import { type Fault, hitsHubs } from "./settings.ts";
 
 /** Reads a fault that is added to a running scenario; `at` defaults to `now`. Throws `ScenarioError`. */
 export function resolveAddedFault(fields: object, scenario: Scenario, now: Time): Fault {
@@ -26,16 +26,16 @@ export function resolveAddedFault(fields: object, scenario: Scenario, now: Time)
   const context = createContext(tree, duration, problems);
   const [resolved] = resolveFaults(
     [assertDefined(data)],
-    cluster.nodes.length,
-    names,
-    network,
-    context,
+    { count: cluster.nodes.length, names, network, context },
     scenario.faults,
   );
+  if (resolved === undefined) problems.throwIfAny();
   const fault = assertDefined(resolved);
   if (fault.at < now) problems.add([...path, "at"], `it is already ${exactDuration(now)}; leave it out for now`);
   if (fault.kind === "upgrade" && !isCockroach(scenario.protocol))
     problems.add(path, "only CockroachDB's protocol can have an upgrade");
+  if (hitsHubs(fault) && cluster.overlay === undefined && !isCockroach(scenario.protocol))
+    problems.add(path, "only CockroachDB's protocol can have hubs without a `cluster.overlay`");
   if (fault.kind === "upgrade" && fault.policy === "custom" && scenario.customPolicy === undefined)
     problems.add(path, "the simulation has no custom policy");
   problems.throwIfAny();

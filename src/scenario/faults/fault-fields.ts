@@ -7,6 +7,7 @@ import {
   duration,
   enumOf,
   factor,
+  filePath,
   hasKey,
   isMapping,
   listOf,
@@ -25,6 +26,8 @@ import {
 
 /** More moments of one fault than these are a process: churn. */
 export const maxTimes = 10_000;
+
+export const outageKinds = ["crash", "stop", "powerOff", "pause"] as const;
 
 /** The fields of faults. Each kind has a key of its own. */
 export function faultFields() {
@@ -139,6 +142,15 @@ export function faultFields() {
       at: duration().prefault(defaults.churnAt).describe("When it begins."),
       until: positiveDuration().exactOptional().describe("When the churn ends (default: with the run)."),
     }),
+    replay: mapping({
+      replay: filePath("a CSV file").describe(
+        "CSV file, relative to this file, of outages: `node`, `start`, and `end` or `duration`.",
+      ),
+      at: duration().exactOptional().describe("Added to the file's times; with dates, when the first outage begins."),
+      by: enumOf(...outageKinds)
+        .prefault(defaults.churnBy)
+        .describe("The kind of outage, unless a `kind` column gives it."),
+    }),
   };
 }
 
@@ -166,14 +178,14 @@ const affected = once(() =>
       one: nodeName(),
       several: listOf(nodeName(), "a list of nodes", 1),
       random: mapping({
-        random: oneOf({ count: whole(1, maxNodes), share: drawnShare }, (value) =>
-          typeof value === "number"
-            ? "count"
-            : typeof value === "string"
-              ? "share"
-              : { expected: 'a number of nodes or a percentage such as "5 %"' },
-        ).describe(
+        random: countOrShare().describe(
           "Picks live nodes at random: a number, or a percentage of those in `of`, by default all (at least one).",
+        ),
+        of: nodeNames().exactOptional().describe("The nodes they are drawn from (default: all)."),
+      }),
+      hubs: mapping({
+        hubs: countOrShare().describe(
+          "Picks the live nodes with the most live neighbours, ties by id: a number or a percentage.",
         ),
         of: nodeNames().exactOptional().describe("The nodes they are drawn from (default: all)."),
       }),
@@ -183,11 +195,21 @@ const affected = once(() =>
       if (typeof value === "number" || typeof value === "string") return "one";
       if (Array.isArray(value)) return "several";
       if (hasKey(value, "random")) return "random";
+      if (hasKey(value, "hubs")) return "hubs";
       if (hasKey(value, "group")) return "group";
-      return { expected: "a node id, the name of a group or site, a list of these, or { random: 2 }" };
+      return { expected: "a node id, the name of a group or site, a list of these, { random: 2 } or { hubs: 2 }" };
     },
   ),
 );
+
+const countOrShare = () =>
+  oneOf({ count: whole(1, maxNodes), share: drawnShare }, (value) =>
+    typeof value === "number"
+      ? "count"
+      : typeof value === "string"
+        ? "share"
+        : { expected: 'a number of nodes or a percentage such as "5 %"' },
+  );
 
 const drawnShare = share().transform((share, context) => {
   if (share === 0) context.addIssue({ code: "custom", message: "expected more than 0 %" });

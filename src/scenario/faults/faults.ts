@@ -5,11 +5,13 @@ import type { NodeNames } from "../cluster/node-names.ts";
 import { type Context, checkBeforeEnd } from "../context.ts";
 import { checkDrawn } from "../distribution.ts";
 import { messageMarks } from "../message-marks.ts";
+import type { ReadFileAt } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import { type FieldPath, show } from "../written.ts";
 import { maxTimes } from "./fault-fields.ts";
 import { resolveLinkFault } from "./link-faults.ts";
+import { parseOutages } from "./outage-table.ts";
 import type { DeclaredFault } from "./schema.ts";
 import type { Affected, Fault, FaultTimes } from "./settings.ts";
 
@@ -17,25 +19,49 @@ type DeclaredAs<Key extends string> = Extract<DeclaredFault, { readonly [K in Ke
 type DeclaredTimes = Pick<DeclaredAs<"partition">, "at" | "every" | "times" | "until">;
 type DeclaredAffected = DeclaredAs<"crash">["crash"];
 type DeclaredChurn = DeclaredAs<"churn">;
+type DeclaredReplay = DeclaredAs<"replay">;
 type DeclaredSide = string | number | (string | number)[];
 
-/** `count` is the number of nodes; `earlier` are the faults that a running simulation already has. */
+/** What faults can refer to. */
+interface World {
+  /** The number of nodes. */
+  readonly count: number;
+  readonly names: NodeNames;
+  readonly network: NetworkSettings;
+  readonly context: Context;
+  /** Absent in a running simulation. */
+  readonly readFileAt?: ReadFileAt;
+}
+
+/** `earlier` are the faults that a running simulation already has. */
 export function resolveFaults(
   declared: readonly DeclaredFault[],
-  count: number,
-  names: NodeNames,
-  network: NetworkSettings,
-  context: Context,
+  world: World,
   earlier: readonly Fault[] = [],
 ): Fault[] {
   const partitions = [
     ...earlier.flatMap((fault) => (fault.kind === "partition" || fault.kind === "one-way" ? [fault.name] : [])),
     ...declared.flatMap((fault) => ("partition" in fault ? [fault.name ?? null] : [])),
   ];
-  const resolver = new Resolver(partitions, { count, names, network, context });
-  const faults = declared.map((fault, index) => resolver.fault(fault, ["faults", index]));
-  checkNodesAreUp(faults, context);
-  return faults;
+  const resolver = new Resolver(partitions, world);
+  const faults = declared.map((fault, index) =>
+    "replay" in fault ? replayed(fault, ["faults", index], world) : resolver.fault(fault, ["faults", index]),
+  );
+  checkNodesAreUp(faults, world.context);
+  // Written faults keep their indices, which select their random streams and name them in messages.
+  const lists = faults.map((fault) => [fault].flat());
+  return [...lists.flatMap((list) => list.slice(0, 1)), ...lists.flatMap((list) => list.slice(1))];
+}
+
+function replayed({ at, by }: DeclaredReplay, path: FieldPath, { names, context, readFileAt }: World): Fault[] {
+  const { problems, duration } = context;
+  if (readFileAt === undefined) {
+    problems.add([...path, "replay"], "outages can only be replayed from the scenario's own faults");
+    return [];
+  }
+  checkBeforeEnd(at ?? 0, [...path, "at"], context);
+  if ((at ?? 0) >= duration) return [];
+  return problems.attempt(() => parseOutages(readFileAt([...path, "replay"]), { at, by, duration, names }), []);
 }
 
 /**
@@ -53,10 +79,7 @@ class Resolver {
   readonly #network: NetworkSettings;
   readonly #context: Context;
 
-  constructor(
-    partitions: readonly (string | null)[],
-    world: { count: number; names: NodeNames; network: NetworkSettings; context: Context },
-  ) {
+  constructor(partitions: readonly (string | null)[], world: World) {
     this.#partitions = partitions;
     this.#count = world.count;
     this.#names = world.names;
@@ -64,7 +87,7 @@ class Resolver {
     this.#context = world.context;
   }
 
-  fault(declared: DeclaredFault, path: FieldPath): Fault {
+  fault(declared: Exclude<DeclaredFault, DeclaredReplay>, path: FieldPath): Fault {
     if ("churn" in declared) return this.#churn(declared, path);
     const times = this.#times(declared, path);
     const fault = this.#timed(declared, times, path);
@@ -73,7 +96,7 @@ class Resolver {
   }
 
   #timed(
-    declared: Exclude<DeclaredFault, DeclaredChurn>,
+    declared: Exclude<DeclaredFault, DeclaredChurn | DeclaredReplay>,
     times: FaultTimes,
     path: FieldPath,
   ): Exclude<Fault, { kind: "churn" }> {
@@ -274,17 +297,25 @@ class Resolver {
     if (Array.isArray(declared) && each > 0) {
       return [...new Set(declared.flatMap((name, index) => this.#names.find(name, [...path, index])))];
     }
+    if (
+      typeof declared === "string" &&
+      /^(?:hubs?|random)$/.test(declared) &&
+      typeof this.#names.seek(declared) === "string"
+    ) {
+      this.#context.problems.add(path, `say how many, as in { ${declared === "random" ? declared : "hubs"}: 1 }`);
+      return [];
+    }
     if (typeof declared !== "object" || Array.isArray(declared)) return this.#names.findAll(declared, path);
     if ("group" in declared) return this.#names.find(declared.group, [...path, "group"]);
-    const { random } = declared;
+    const [key, wanted] = "hubs" in declared ? ["hubs", declared.hubs] : ["random", declared.random];
     const of = declared.of === undefined ? null : this.#names.findAll(declared.of, [...path, "of"]);
     const count = of === null ? this.#count : of.length;
     // A small share of a small cluster still means a fault.
-    const drawn = typeof random === "number" ? random : Math.max(1, Math.round(random.share * count));
+    const drawn = typeof wanted === "number" ? wanted : Math.max(1, Math.round(wanted.share * count));
     if (drawn > count && count > 0) {
-      this.#context.problems.add([...path, "random"], `there are ${count} nodes, found ${drawn}`);
+      this.#context.problems.add([...path, key], `there are ${count} nodes, found ${drawn}`);
     }
-    return { random: drawn, of };
+    return { random: drawn, of, ...(key === "hubs" && { byDegree: true }) };
   }
 
   /** A fault that never ends is written without an end, so that one that was meant to end is not cut off unseen. */
@@ -311,11 +342,13 @@ function checkWithin(until: Time, from: Time, path: FieldPath, { problems, durat
   }
 }
 
-/** An outage at a stated time of nodes that are all down by then is a mistake. */
-function checkNodesAreUp(faults: readonly Fault[], { problems }: Context): void {
+/** An outage at a stated time of nodes that are all down by then is a mistake. Replayed ones, in lists, may overlap. */
+function checkNodesAreUp(faults: readonly (Fault | Fault[])[], { problems }: Context): void {
   const downtimes = new Map<number, End[]>();
   const outages = faults
-    .flatMap((fault, index) => statedOutages(fault).map((outage) => ({ ...outage, index })))
+    .flatMap((fault, index) =>
+      Array.isArray(fault) ? [] : statedOutages(fault).map((outage) => ({ ...outage, index })),
+    )
     .sort((a, b) => a.at - b.at || a.index - b.index);
   const reported = new Set<number>();
   for (const { index, at, kind, ends } of outages) {

@@ -18,6 +18,7 @@ export const faultSchema = oneKind(
         [word, "what happens to which links, as in { at: 5 s, degrade: { between: [1, 2], loss: 5 % } }"] as const,
     ),
     ...["split", "cut", "isolate", "disconnect"].map((word) => [word, '"partition" or "linkDown"'] as const),
+    ...["outages", "file", "csv", "trace"].map((word) => [word, "{ replay: outages.csv }"] as const),
     ...["freeze", "suspend", "hang"].map((word) => [word, '"pause"'] as const),
   ]),
 );

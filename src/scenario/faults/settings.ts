@@ -146,7 +146,19 @@ export interface FaultTimes {
 }
 
 /** Node ids, or how many to draw by seed from the live ones, or from those of `of` that live. */
-export type Affected = readonly number[] | { readonly random: number; readonly of: readonly number[] | null };
+export type Affected =
+  | readonly number[]
+  | {
+      readonly random: number;
+      readonly of: readonly number[] | null;
+      /** The best-connected nodes are taken instead of random ones. */
+      readonly byDegree?: true;
+    };
+
+/** Whether the fault hits the best-connected nodes. */
+export function hitsHubs(fault: Fault): boolean {
+  return "nodes" in fault && "byDegree" in fault.nodes;
+}
 
 /** Whether nodes come back from this outage with their memory. */
 export function keepsMemory(fault: object): boolean {

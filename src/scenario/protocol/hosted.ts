@@ -4,6 +4,7 @@ import type { OptionValue } from "../../protocols/options.ts";
 import { withoutInitialConnections } from "../cluster/settings.ts";
 import { type Remark, remark } from "../coded-remark.ts";
 import { defaults } from "../defaults.ts";
+import { hitsHubs } from "../faults/settings.ts";
 import { moduleAt } from "../module-code.ts";
 import { cockroachOnlyRemarks, lateNodes, lostInfos } from "../remarks.ts";
 import type { Scenario } from "../scenario.ts";
@@ -141,6 +142,9 @@ export function cockroachOnlyIn({ workload, faults, cluster }: Scenario): (reado
   return [
     ...(workload.some((item) => "module" in item) ? [["workload", "an application"] as const] : []),
     ...(faults.some(({ kind }) => kind === "upgrade") ? [["faults", "an upgrade"] as const] : []),
+    ...(cluster.overlay === undefined && faults.some(hitsHubs)
+      ? [["faults", "hubs without a `cluster.overlay`"] as const]
+      : []),
     ...(clusters.size > 1 ? [["cluster", "several clusters"] as const] : []),
   ];
 }

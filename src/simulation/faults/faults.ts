@@ -8,6 +8,7 @@ import type { Machine } from "../machine.ts";
 import type { World } from "../world.ts";
 import { scheduleChurn } from "./churn.ts";
 import type { FaultEffect } from "./fault-effect.ts";
+import { byDegree } from "./hubs.ts";
 import { linksIn, verdictOf } from "./link-faults.ts";
 import { MachineHold } from "./machine-hold.ts";
 import { FaultTimeline } from "./timeline.ts";
@@ -322,12 +323,13 @@ class Schedule {
     scheduleChurn(fault, random, (time, action) => this.#timeline.at(time, action), takeDown);
   }
 
-  /** In ascending order of ids. */
+  /** Random nodes come in order of id, and hubs in order of degree. */
   #choose(nodes: Affected, random: Random): readonly Machine[] {
     if (!("random" in nodes)) return this.#machines(nodes);
     const { of } = nodes;
     const live = this.#world.live();
     const candidates = of === null ? live : live.filter((id) => of.includes(id));
+    if (nodes.byDegree) return this.#machines(byDegree(candidates, this.#world).slice(0, nodes.random));
     return this.#machines(random.sample(candidates, nodes.random).sort((a, b) => a - b));
   }
 
