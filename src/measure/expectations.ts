@@ -6,6 +6,7 @@ import { bytesProbe } from "./bytes.ts";
 import { callbackQueuesProbe } from "./callback-queues.ts";
 import type { Conditions } from "./conditions.ts";
 import { connectivityProbe } from "./connectivity.ts";
+import { CopiesProbe } from "./copies.ts";
 import { countsProbe } from "./counts.ts";
 import {
   accusedValues,
@@ -118,6 +119,10 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
     // These need events from outside their part of the run too, and select what counts themselves.
     spread: () => spreadInstrument(conditions, part, { keepsTimes: false }),
     times: () => spreadInstrument(conditions, part, { keepsTimes: true }),
+    copies() {
+      const probe = new CopiesProbe(conditions.keys, part);
+      return { probes: [probe], read: () => ({ metrics: { "infos.copies": probe.measurement() } }) };
+    },
     readable() {
       const probe = new ReadableProbe(driver, conditions.keys, part);
       return { probes: [probe], read: () => ({ metrics: readableValues(probe.measurement()) }) };

@@ -14,6 +14,7 @@ import { batched } from "./batched.ts";
 import type { BytesSoFar } from "./bytes.ts";
 import { conditionsOf } from "./conditions.ts";
 import { membershipProbe } from "./convergence.ts";
+import { CopiesProbe } from "./copies.ts";
 import type { DigestTrail } from "./digest-trail.ts";
 import { measureExpectations } from "./expectations.ts";
 import { faultWords } from "./fault-words.ts";
@@ -43,6 +44,7 @@ import { Uptime } from "./uptime.ts";
 import { warmUpProbes } from "./warm-up.ts";
 import { restricted, windowedProbes } from "./windowed.ts";
 import { WorkloadCourse } from "./workload-course.ts";
+import { worstCrash } from "./worst-crash.ts";
 
 /** What a run that is under way has measured so far. */
 export interface Interim {
@@ -67,6 +69,7 @@ export function measure(driver: Driver): {
 } {
   const { scenario } = driver;
   const nodes = scenario.cluster.nodes.length;
+  const { overlay } = scenario.cluster;
   const conditions = conditionsOf(driver);
   const { deadlines } = conditions;
   const { settle } = scenario.measure;
@@ -117,6 +120,7 @@ export function measure(driver: Driver): {
     },
   });
   const readable = new ReadableProbe(driver, conditions.keys, window);
+  const copies = new CopiesProbe(conditions.keys, window);
   const inBatches = batched([dissemination, ...unmeasured, age, ...(conditions.keys.mayHaveUsers ? [readable] : [])]);
   const nodesAtEnd = nodesAtEndProbe(scenario, conditions.table);
   const appErrors = applicationOf(scenario) === undefined ? null : appErrorsProbe();
@@ -146,6 +150,7 @@ export function measure(driver: Driver): {
       // Without an overlay there are neither connections nor stamps to follow.
       ...(driver.hasOverlay ? [connectivity, whole.stamps] : [{ ended: (time: Time) => connectivity.ended?.(time) }]),
       processors,
+      copies,
       ...own.probes,
       gauges,
       uptime,
@@ -223,7 +228,14 @@ export function measure(driver: Driver): {
         },
         ...circumstances,
         ...warmUp.measurement({ phases, spread, whole: ofWhole, windowed: byteCounts }),
-        workload: { ...spread.workload(), ...(scenario.stop !== null && { updates: null, sources: null }) },
+        ...(overlay && !circumstances.leftOverlay && { worstCrash: worstCrash(nodes, overlay.connections) }),
+        copies: isProgram(scenario.protocol) ? null : copies.measurement(),
+        workload: {
+          ...spread.workload(),
+          // How many different publishers are drawn is chance, and no duty.
+          ...(scenario.workload.some((item) => "drawn" in item) && { sources: null }),
+          ...(scenario.stop !== null && { updates: null, sources: null }),
+        },
         dissemination: disseminated,
         ...(readableKinds && { readable: readableKinds }),
         age: windowed.age.measurement(),

@@ -12,6 +12,7 @@ import type { Saturation } from "./saturation.ts";
 import type { Summary } from "./statistics.ts";
 import type { TopologyMeasurement } from "./topology.ts";
 import type { WarmUpMeasurement } from "./warm-up.ts";
+import type { WorstCrash } from "./worst-crash.ts";
 
 /** Everything measured in one run. Times and durations in nanoseconds, sizes in bytes. Null: it did not happen. */
 export interface Measurements {
@@ -38,6 +39,10 @@ export interface Measurements {
   readonly queueing?: Queueing;
   /** Set if a node sent to one that is not its neighbour in the fixed overlay. */
   readonly leftOverlay?: true;
+  /** Absent unless the nodes kept to a fixed overlay. */
+  readonly worstCrash?: WorstCrash;
+  /** Copies of the measured keys that nodes received, for each one that was new to them. Absent before 0.6.0. */
+  readonly copies?: number | null;
   /** Absent from reports before 0.4.0. */
   readonly workload?: WorkloadMeasurement;
   readonly dissemination: DisseminationMeasurement;

@@ -154,6 +154,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     ...steadyValues({ ...m.bytes, traffic: m.bytes.steady }),
     "infos.sent": m.infos.sent,
     ...receivedValues(m.infos),
+    "infos.copies": m.copies ?? null,
     callbacks: m.callbacks,
     ...callbackQueueValues(m.callbackQueues),
     ...statisticsOf("processor.busy", m.processors.busy),
@@ -169,6 +170,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "overlay.edges": overlay.edges.length,
     "overlay.diameter": overlay.diameter,
     "overlay.degree.max": overlay.degrees.length === 0 ? null : most(overlay.degrees),
+    "overlay.cutOff": m.worstCrash?.cutOff ?? null,
     ...boundValues(m.bound),
   };
 }

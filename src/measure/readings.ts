@@ -41,6 +41,7 @@ export interface PartReading extends RunMetrics {
 const prefixes = [
   ["spread", ["messages.perNodeAndUpdate", "infos.perNodeAndUpdate"]],
   ["infos", ["bytes.infos", "infos.sent", "infos.fresh"]],
+  ["copies", ["infos.copies"]],
   ["bytes", ["bytes.", "messages.", "wire."]],
   ["protocol", ["protocol."]],
   ["views", ["membership."]],

@@ -176,6 +176,7 @@ const worlds: [string, object, Known][] = [
       "bound.time": 2 * hop,
       ...statistics("bound.stretch", 1),
       "overlay.edges": 2,
+      "overlay.cutOff": 1,
       "overlay.diameter": 2,
       "overlay.degree.max": 2,
     },
@@ -193,7 +194,7 @@ const worlds: [string, object, Known][] = [
   [
     "an info from the middle of a triangle, which the other two send each other",
     { ...line, cluster: cluster({ nodes: 3, overlay: "full-mesh" }), workload: [publish("x", 1, "5 s")] },
-    { redundancy: 2 / 4 },
+    { redundancy: 2 / 4, "infos.copies": 2 },
   ],
   [
     "two versions before there is a connection, and one during a partition",

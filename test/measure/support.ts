@@ -3,6 +3,7 @@ import { basename } from "node:path";
 import type { Info } from "../../src/gossip/info.ts";
 import type { Request, Response } from "../../src/gossip/wire/messages.ts";
 import { buildReport } from "../../src/report/run/report.ts";
+import { scenarioOfSeed } from "../../src/scenario/overlay/of-seed.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
@@ -81,7 +82,7 @@ export function scenarioOf(fields: object, files: Record<string, string> = {}): 
 export function reportOf(fields: object, files: Record<string, string> = {}) {
   const scenario = scenarioOf(fields, files);
   const runs = scenario.seeds.map((seed) => {
-    const { probes, measurements, fingerprint, course } = measure(scenario);
+    const { probes, measurements, fingerprint, course } = measure(scenarioOfSeed(scenario, seed));
     run(scenario, { seed, probes });
     return { seed, fingerprint: fingerprint(), course: course(), measurements: measurements() };
   });

@@ -1,5 +1,3 @@
-import { exactUpTo } from "../../measure/diameter.ts";
-import type { Measurements } from "../../measure/measurements.ts";
 import { metricByName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { crossSiteMetric, spansSites } from "../cross-site.ts";
@@ -49,12 +47,6 @@ export function isKeyMetric(name: string, scenario: ReportedScenario): boolean {
   if (name === crossSiteMetric) return spansSites(scenario);
   const isOfFaults = /^(?:detection|recovery)\./.test(name);
   return keyMetrics.has(name) && isApplicable(name, scenario) && (scenario.faults.length > 0 || !isOfFaults);
-}
-
-/** The diameter of the overlay in words: of a very large one it is not known exactly. */
-export function formatDiameter({ nodes, connections }: Measurements): string | null {
-  const { diameter } = connections.overlay;
-  return diameter === null ? null : `diameter ${nodes > exactUpTo ? "at least " : ""}${diameter}`;
 }
 
 /** A metric's value in the only run, or its median over the seeds. A censored value is only a lower bound. */

@@ -5,7 +5,6 @@ import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Join } from "../../scenario/cluster/settings.ts";
 import { faultSeries } from "../../scenario/faults/series.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../scenario/network/settings.ts";
-import { formatOverlay } from "../../scenario/overlay/overlay-words.ts";
 import { shippedWith } from "../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Link } from "../../scenario/sites/settings.ts";
@@ -14,6 +13,7 @@ import { countOf } from "../format.ts";
 import { formatQuantity } from "../format-quantity.ts";
 import { formatSeries } from "./format-fault.ts";
 import { formatReplay } from "./format-replay.ts";
+import { formatOverlayFacts } from "./overlay-facts.ts";
 import type { ReportedProtocol, ReportedScenario } from "./reported-scenario.ts";
 
 /** The scenario's settings in a few lines for people; all of them, exactly, are in report.json. */
@@ -35,14 +35,15 @@ function formatFaults(scenario: ReportedScenario): string[] {
   return faultSeries(scenario.faults).map((series) => formatSeries(series, scenario.faults, names));
 }
 
-function cluster({ cluster, network, protocol, duration, stop }: ReportedScenario): string {
+function cluster(scenario: ReportedScenario): string {
+  const { cluster, network, protocol, duration, stop } = scenario;
   const used = new Set(cluster.places.map(({ site }) => site)).size;
   const sites = countOf(used, "site");
   const of = used < network.sites.length ? ` of ${network.sites.length}` : "";
   const until = stop === null ? "" : `, or until ${formatDuration(stop.settle)} after membership is complete`;
   return [
     `${countOf(cluster.nodes, "node")} at ${sites}${of}`,
-    cluster.overlay === undefined ? formatJoin(cluster.join, !isCockroach(protocol)) : formatOverlay(cluster.overlay),
+    formatOverlayFacts(scenario) ?? formatJoin(cluster.join, !isCockroach(protocol)),
     ...(cluster.initialConnections ? [countOf(cluster.initialConnections.length, "initial connection")] : []),
     ...(cluster.descriptors || !isCockroach(protocol) ? [] : ["nodes publish no descriptors"]),
     `started within ${formatDuration(cluster.start.within)}`,

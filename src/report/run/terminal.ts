@@ -9,9 +9,9 @@ import { causesOf } from "./causes.ts";
 import { byteComponents } from "./components.ts";
 import { occurrenceLines, sentenceOf } from "./fault-lines.ts";
 import { formatUnpublished } from "./key-kinds.ts";
-import { formatDiameter } from "./key-metrics.ts";
 import { formatMembership, noMembership } from "./membership-words.ts";
 import { keyMetricTable } from "./metric-table.ts";
+import { formatDiameter } from "./overlay-facts.ts";
 import { formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
 import {
@@ -108,7 +108,7 @@ function ownRows({ bytes: { byKind, total }, protocol }: Measurements): Row[] {
 
 function connections(m: Measurements): string {
   const { connections: c } = m;
-  const diameter = formatDiameter(m) ?? "not connected";
+  const diameter = formatDiameter(c.overlay.diameter, m.nodes);
   const counts = (["opened", "refused", "forwarded", "duplicate", "culled", "tightened", "closed", "failed"] as const)
     .filter((name) => name === "opened" || c[name] > 0)
     .map((name) => `${formatCount(c[name])} ${name}`);

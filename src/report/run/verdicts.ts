@@ -239,6 +239,8 @@ const neverText: readonly (readonly [string, string])[] = [
 
 const nothingText: readonly (readonly [string, string])[] = [
   ["readable.", "none of your keys is measured"],
+  ["overlay.cutOff", "the nodes do not keep to a fixed overlay"],
+  ["infos.copies", "no update reached another node"],
   ["workload.overtaken", "none of your keys was delivered"],
   ["workload.share", "no message is known to have carried your keys"],
   ["readable.", "none of your keys was published"],

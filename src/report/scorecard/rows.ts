@@ -27,11 +27,15 @@ export interface RowDefinition {
   readonly isByKind?: true;
   /** It is a time that updates took. */
   readonly timesUpdates?: true;
+  /** Only where some run has a fixed overlay. */
+  readonly isOfOverlay?: true;
   /** The user named it. */
   readonly isAsked?: true;
   /** The significance level of this row, in place of the command's. */
   readonly level?: number;
 }
+
+export const cutOffMetric = "overlay.cutOff";
 
 export const busiestMetric = "bytes.wirePerSecondPerNode.max";
 
@@ -104,6 +108,11 @@ const definitions: readonly RowDefinition[] = [
     subject: "settled sites exchange",
     repeats: "bytes.crossSiteWireRate",
   }),
+  // The bytes already judge what copies cost.
+  cost("infos.copies", "copies received", { isContext: true, isOfOverlay: true }),
+  cost(cutOffMetric, "cut off by one crash"),
+  cost("overlay.edges", "links at the end", { isContext: true, isDetail: true, isOfOverlay: true }),
+  cost("overlay.diameter", "diameter at the end", { isContext: true, isDetail: true, isOfOverlay: true }),
   // Test data often compresses far better than real data, which hides its growth on the wire.
   cost("bytes.total", "payload", { isDetail: true }),
   cost("warmup.bytes", "start-up payload", { isDetail: true }),
@@ -122,6 +131,7 @@ export function rowsFor(runs: readonly RunMetrics[], asked: readonly string[] = 
     // Alternatives are ranked by the running cluster, unless all the work is done at the start.
     if (startUpCosts.has(row.metric)) return { ...row, isContext: !runs.some((run) => isAllEarly(run, "")) };
     if (row.metric.startsWith("workload.") && !hasOwnKeys && !hasValue("readable.keys", runs)) return [];
+    if (row.isOfOverlay && !hasValue(cutOffMetric, runs)) return [];
     return (row.isByKind ? byKind(row, runs) : [row]).map((one) => withStage(one, runs));
   });
   const added = [...new Set(asked)]

@@ -1,10 +1,10 @@
 // Applies the rule to every row and every pair of sides.
 
 import { kindIn } from "../../measure/kind-metrics.ts";
-import { type DeliveryGap, deliveredNothing, deliveryGapOf, isSlight } from "../compare/delivery-gap.ts";
+import { type DeliveryGap, deliveredNothing, deliveryGapOf, isSlight, meanOfMetric } from "../compare/delivery-gap.ts";
 import { lapsesOf } from "../compare/duties.ts";
 import { isRepeated } from "./repeated.ts";
-import { isJudged, type RowDefinition } from "./rows.ts";
+import { cutOffMetric, isJudged, type RowDefinition } from "./rows.ts";
 import { type SeededRun, type Setback, type Strictness, setbackIn } from "./rule.ts";
 
 /** One column of the scorecard. */
@@ -81,19 +81,37 @@ function defeatsOf(
           },
         ]
       : [];
-  if (!isWorking) return inJob;
   const kindRows = rows.filter(({ metric }) => kindIn(metric)).length;
   return [
     ...inJob,
     ...rows.flatMap((row) => {
       const tests = strictness.tests * (kindIn(row.metric) ? kindRows / 2 : 1);
       const rule = { ...strictness, ...(row.level && { level: row.level }), tests, heedsMostSeeds: true };
-      const setback = setbackIn(row.metric, loser.runs, winner.runs, rule);
+      if (!isWorking && row.metric !== cutOffMetric) return [];
+      const setback =
+        row.metric === cutOffMetric
+          ? fragility(loser, winner, rule)
+          : setbackIn(row.metric, loser.runs, winner.runs, rule);
       // Payload often has two exact values, and a few seeds that happen to agree then show no variance.
       const isProvable = !row.isDetail || seeds >= 5;
       return setback === null ? [] : { ...setback, isClear: setback.isClear && isProvable, loser, winner, row };
     }),
   ];
+}
+
+/**
+ * A single point of failure is a property of the graph, so it counts even where the seeds' faults spared it and hit the
+ * other side. Without a fixed overlay, nodes can find other peers.
+ */
+function fragility(loser: ScoredSide, winner: ScoredSide, rule: Strictness): Setback | null {
+  if (deliveredNothing(winner.runs)) return null;
+  const others = winner.runs.map((run) =>
+    run.metrics[cutOffMetric] === null ? { seed: run.seed, metrics: { [cutOffMetric]: 0 } } : run,
+  );
+  const setback = setbackIn(cutOffMetric, loser.runs, others, rule);
+  // Counting the crashed node keeps the factor finite, so that one stranded leaf does not outweigh all other rows.
+  const lost = (runs: readonly SeededRun[]) => 1 + (meanOfMetric(runs, cutOffMetric) ?? 0);
+  return setback && { ...setback, factor: lost(loser.runs) / lost(others) };
 }
 
 /** A broken cluster sends less, and what does arrive has less far to go. */

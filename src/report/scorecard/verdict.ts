@@ -14,6 +14,7 @@ import { noDeliverCall } from "../delivery.ts";
 import { andList, countOf } from "../format.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Verdict } from "../run/verdicts.ts";
+import { cutOffMetric } from "./rows.ts";
 import { type Defeat, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
 
 export const maxSentences = 3;
@@ -61,6 +62,10 @@ export function formatDefeat({ row, gap, loser, winner, factor }: Defeat, namesW
     return `${loser.name} ${gapLabel(gap)}${gap.isLoss ? "" : ` (${gap.words.replace(/ \((against .*)\)$/, ", $1")})`}`;
   const metric = metricNamed(row.metric);
   const [lost, won] = [meanValueOf(loser.runs, metric), meanValueOf(winner.runs, metric)];
+  if (row.metric === cutOffMetric) {
+    const against = won.value ? ` against ${won.words} with ${winner.name}` : "";
+    return `one crash can cut off ${lost.words} node${lost.value === 1 ? "" : "s"} with ${loser.name}${against}`;
+  }
   if (row.subject === undefined || !Number.isFinite(factor) || lost.value === null || won.isCensored)
     return `${row.label} is ${lost.words} with ${loser.name} against ${won.words}${namesWinner ? ` with ${winner.name}` : ""}`;
   const times = factor >= 10 ? formatCount(factor) : Number(factor.toFixed(factor < 1.2 ? 2 : 1));

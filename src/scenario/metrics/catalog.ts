@@ -147,6 +147,9 @@ const list = [
         ),
       ]),
       metric("redundancy", "share", "infos received that were duplicates"),
+      metric("infos.copies", "ratio", "copies that a node receives of an update", {
+        qualifiers: ["keys", "nodes", "window"],
+      }),
       ...always([metric("callbacks", "count", "callbacks run")]),
       ...distribution("callbackQueue.wait", "ns", "wait of infos for slow callbacks"),
       ...distribution("callbackQueue.length", "count", "infos waiting for callbacks, max", {
@@ -203,6 +206,7 @@ const list = [
   ...always([metric("overlay.edges", "count", "connections open at the end", { worse: "neither" })]),
   metric("overlay.diameter", "count", "diameter of the overlay"),
   ...always([metric("overlay.degree.max", "count", "connections of one node, max")]),
+  metric("overlay.cutOff", "count", "nodes cut off by the worst single crash"),
 
   ...by(
     ["keys", "window"],

@@ -26,6 +26,8 @@ const ofContents = /^(?:infos\.|redundancy|hops\.|bytes\.(?:infos|envelope))/;
 export function whyNotApplicable(name: string, { cluster, protocol, workload }: MetricContext): string | null {
   const hasApplication = workload?.some((item) => "module" in item);
   if (name === "app.errors") return hasApplication ? null : "has no meaning without an application";
+  // Any protocol can keep to a fixed overlay, and only a run shows whether it does.
+  if (name === "overlay.cutOff") return null;
   if (isCockroach(protocol)) {
     if (ofGauges.test(name)) return hasApplication ? null : "has no meaning without code that calls host.gauge";
     if (ofMemberLists.test(name) && (hasApplication || protocol.preset === ownPreset)) return null;

@@ -1,0 +1,61 @@
+import type { Time } from "../kernel/time.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { TracedInfo, TracedMessage } from "../simulation/traced.ts";
+import { KeyGroups } from "./key-group.ts";
+import type { KeyClasses } from "./measured-keys.ts";
+import { everything, type Part } from "./part.ts";
+import { ratioOf } from "./statistics.ts";
+
+/** How many copies of the measured keys nodes receive for each one that is new to them. */
+export class CopiesProbe implements Probe {
+  readonly borrowsMessages = true;
+  readonly #part: Part;
+  readonly #isMeasured: KeyGroups<boolean>;
+  /** Whether all keys count as long as the user has published none. */
+  readonly #fallsBack: boolean;
+  readonly #measured = { received: 0, fresh: 0 };
+  readonly #all = { received: 0, fresh: 0 };
+  #isAnyPublished = false;
+  /** The measured infos in the message that is being read. */
+  #arriving = 0;
+
+  constructor(keys: KeyClasses, part: Part) {
+    const hasOwnKeys = part.hasKey !== everything.hasKey;
+    this.#part = part;
+    this.#isMeasured = new KeyGroups(hasOwnKeys ? part.hasKey : keys.isMeasured);
+    this.#fallsBack = !hasOwnKeys && keys.selection === "users if any";
+  }
+
+  messageReceived(_: Time, __: number, message: TracedMessage): void {
+    this.#arriving = 0;
+    if (!this.#isAnyPublished) return;
+    for (let place = message.infoCount - 1; place >= 0; place--)
+      if (this.#isMeasured.inMessage(message, place)) this.#arriving++;
+  }
+
+  combined(time: Time, node: number, received: number, fresh: number): void {
+    if (!this.#counts(time, node)) return;
+    // A value in fragments is in several messages, but is taken in only with the last.
+    this.#measured.received += Math.min(this.#arriving, received);
+    this.#arriving = 0;
+    this.#all.received += received;
+    this.#all.fresh += fresh;
+  }
+
+  stored(time: Time, node: number, info: TracedInfo): void {
+    if (!this.#isMeasured.of(info)) return;
+    this.#isAnyPublished = true;
+    if (info.peerId !== 0 && this.#counts(time, node)) this.#measured.fresh++;
+  }
+
+  /** Null if nothing new arrived. */
+  measurement(): number | null {
+    const { received, fresh } = this.#fallsBack && !this.#isAnyPublished ? this.#all : this.#measured;
+    return ratioOf(received, fresh);
+  }
+
+  #counts(time: Time, node: number): boolean {
+    const { from, to, hasNode } = this.#part;
+    return time >= from && time < to && hasNode(node);
+  }
+}
