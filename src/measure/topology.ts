@@ -38,3 +38,7 @@ export function topologyOf(
 function withoutSenders(update: SampleUpdate): SampleUpdate {
   return { ...update, arrivals: { ...update.arrivals, sender: update.arrivals.sender.map(() => 0) } };
 }
+
+export function linkPairs({ links }: TopologyMeasurement): [from: number, to: number][] {
+  return links.from.map((from, index) => [from, links.to[index] ?? from]);
+}

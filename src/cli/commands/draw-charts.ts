@@ -1,5 +1,5 @@
 import { setImmediate } from "node:timers/promises";
-import { figureCsv } from "../../report/charts/csv.ts";
+import { figureTables } from "../../report/charts/csv.ts";
 import type { Picture } from "../../report/charts/picture.ts";
 import { withSettings } from "../../report/charts/settings.ts";
 import type { PageFigures } from "../../report/html/figures-block.ts";
@@ -43,7 +43,7 @@ export async function drawCharts(
   const problems = new Set<string>();
   const styled = withSettings(await makePictures(), options.chartSettings, (problem) => problems.add(problem));
   for (const problem of problems) options.warn(visibleLine(problem));
-  if (hasFiles) for (const picture of styled.files) files.set(`${picture.file}.csv`, figureCsv(picture));
+  if (hasFiles) for (const { name, text } of styled.files.flatMap(figureTables)) files.set(name, text());
   const drawn = hasFiles ? await render(styled.files, files, options) : [];
   return { charts: drawn, pictures: drawn, figures: styled.page };
 }

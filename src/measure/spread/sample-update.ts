@@ -17,8 +17,9 @@ export interface SampleUpdate {
 }
 
 /**
- * Follows one update of a run, node by node. It prefers those published under the most faults, and of these takes the
- * first from `notBefore` on, or else the last. The outcome plays no part, so compared runs follow the same update.
+ * Follows one update of a run, node by node. It prefers those published after the warm-up and under the most faults,
+ * and of these takes the first from `notBefore` on, or else the last. The outcome plays no part, so compared runs
+ * follow the same update.
  */
 export class UpdateSampler {
   version: SpreadVersion | null = null;
@@ -71,8 +72,9 @@ export class UpdateSampler {
     };
   }
 
-  #prefers({ publishedAt }: SpreadVersion): boolean {
+  #prefers({ publishedAt, stage }: SpreadVersion): boolean {
     if (this.version === null) return true;
+    if (stage !== this.version.stage) return stage === "timed";
     if (this.#faults.size !== this.#faultsAtPublication) return this.#faults.size > this.#faultsAtPublication;
     return this.version.publishedAt < Math.min(publishedAt, this.#notBefore);
   }

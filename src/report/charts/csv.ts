@@ -1,8 +1,33 @@
 import { type Cell, csvLines, nameWithUnit } from "../tables/table.ts";
-import type { ChartAxis, Interval, Panel, Picture } from "./picture.ts";
+import type { ChartAxis, Graph, Interval, Panel, Picture } from "./picture.ts";
 
 /** Tells a figure's CSV from a user's own file. */
 export const figureCsvStart = "figure,series,";
+
+/** A figure's CSV files: its points or, if it has only graphs, their nodes and their edges. */
+export function figureTables({ file, panels, graphs }: Picture) {
+  if (graphs === undefined || panels.length > 0)
+    return [{ name: `${file}.csv`, rows: "points", text: () => figureCsv({ file, panels }) }];
+  const table = (names: readonly string[], rowsOf: (graph: Graph) => Cell[][]) => () =>
+    csvText(
+      ["figure", "series", ...names],
+      graphs.flatMap((graph) => rowsOf(graph).map((row) => [file, graph.name, ...row])),
+    );
+  const nodes = table(["node", "site", "state", "arrival_ns", "x", "y"], ({ nodes }) =>
+    nodes.map(({ id, site, state = null, arrival = null, x, y }) => [id, site, state, arrival, x, y]),
+  );
+  const edges = table(["source", "target", "on_path"], ({ path, links }) =>
+    [...path, ...links].map((link, index) => [...link, index < path.length]),
+  );
+  return [
+    { name: `${file}.csv`, rows: "nodes", text: nodes },
+    { name: `${file}-edges.csv`, rows: "edges", text: edges },
+  ];
+}
+
+function csvText(names: readonly string[], rows: readonly Cell[][]): string {
+  return [...csvLines({ columns: names.map((name) => ({ name, type: "text" })), rows })].join("");
+}
 
 /** A row for each point, and a column for each variable, in base units. A range does not cut the data. */
 export function figureCsv({ file, panels }: Pick<Picture, "file" | "panels">): string {
@@ -10,9 +35,11 @@ export function figureCsv({ file, panels }: Pick<Picture, "file" | "panels">): s
   const names = new Set(["figure", "series"]);
   for (const record of records) for (const name of record.keys()) names.add(name);
   if (names.delete("caveat")) names.add("caveat");
-  const columns = [...names].map((name) => ({ name, type: "text" as const }));
-  const rows = records.map((record) => columns.map(({ name }) => record.get(name) ?? null));
-  return [...csvLines({ columns, rows })].join("");
+  const columns = [...names];
+  return csvText(
+    columns,
+    records.map((record) => columns.map((name) => record.get(name) ?? null)),
+  );
 }
 
 function recordsOf({ x, y, curves, undrawn = [] }: Panel, figure: string): Map<string, Cell>[] {

@@ -12,22 +12,47 @@ export function withSinglePanels(pictures: readonly Picture[]): Picture[] {
         { ...picture, file: panel.name, heading, panels: [panel], columns: 1, isOptional: true, isOffPage: true },
       ];
     });
-    return [{ ...picture, panels }, ...singles];
+    return [{ ...picture, panels }, ...singles, ...singleGraphs(picture)];
   });
 }
 
-/** `gauge.estimate.ring`. Users' words are in the titles, so two may give the same name, or none. */
+function singleGraphs(picture: Picture): Picture[] {
+  const { file, heading, panels, graphs = [] } = picture;
+  if (panels.length > 0 || graphs.length < 2) return [];
+  const names = partNames(
+    file,
+    graphs.map(({ title }) => title),
+  );
+  return graphs.map((graph, index) => ({
+    ...picture,
+    file: names[index] ?? file,
+    heading: `${heading}, ${graph.title}`,
+    graphs: [{ ...graph, title: "" }],
+    isOptional: true,
+    isOffPage: true,
+  }));
+}
+
 function namedPanels({ file, panels }: Picture): readonly Panel[] {
   if (panels.length === 1) return panels;
-  const words = panels.map(({ title, x }) =>
-    (title || x.title)
+  const names = partNames(
+    file,
+    panels.map(({ title, x }) => title || x.title),
+  );
+  return panels.map((panel, index) => ({ name: names[index] ?? file, ...panel }));
+}
+
+/** `gauge.estimate.ring`. Users' words are in the titles, so two may give the same name, or none. */
+function partNames(file: string, titles: readonly string[]): string[] {
+  const words = titles.map((title) =>
+    title
       .toLowerCase()
       .match(/[a-z\d]+/g)
       ?.join("-")
       .slice(0, 60),
   );
-  const isDistinct = new Set(words.filter(Boolean)).size === panels.length;
-  return panels.map((panel, index) => ({ name: `${file}.${isDistinct ? words[index] : index + 1}`, ...panel }));
+  const isDistinct = new Set(words.filter(Boolean)).size === titles.length;
+  return words.map((word, index) => `${file}.${isDistinct ? word : index + 1}`);
 }
 
 /** Leaves the spare curves to the CSV. */
@@ -38,6 +63,10 @@ export function withoutSpares(picture: Picture): Picture {
     undrawn: panel.curves.filter(({ isSpare }) => isSpare),
   }));
   return { ...picture, panels };
+}
+
+export function hasContent({ panels, graphs }: Picture): boolean {
+  return graphs === undefined ? panels.some(hasPoints) : graphs.length > 0;
 }
 
 export function hasPoints({ curves }: Panel): boolean {

@@ -1,11 +1,14 @@
 import type { Chart, ChartConfiguration, LegendItem } from "chart.js";
 import { sumBy } from "../../kernel/sum.ts";
 import { wrap } from "../text-layout.ts";
+import { arrivalScale } from "./arrival-scale.ts";
+import { graphConfig, headingHeight } from "./graph.ts";
+import { graphKey } from "./graph-key.ts";
 import { legendOf } from "./legend.ts";
 import { drawKey, keyWidth } from "./markers.ts";
 import { layOut, panelConfig } from "./panel.ts";
 import type { Curve, Picture } from "./picture.ts";
-import { colours, font, fontStack, pictureSize } from "./style.ts";
+import { colours, font, fontStack, graphGrid, graphLayoutWidth, maxGraphColumns, pictureSize } from "./style.ts";
 
 /** A wider picture is laid out at this width and magnified, so that it stays legible when shrunk to a column. */
 const layoutWidth = 680;
@@ -26,16 +29,17 @@ function drawScaled(chart: Chart, picture: Picture): void {
       plugins: [{ id: "layout-only", beforeRender: () => false }],
     });
     const { rows, width, free } = arrangePanels(page, picture);
+    const ofGraphs = arrangeGraphs(page, picture)?.height ?? 0;
     const hasLegendRoom = legendBoxes(page).every((box) => box.width < page.width - 20);
     page.destroy();
-    return (
-      hasLegendRoom && width >= minPanel.width && free >= Math.max(minPanel.height * rows.length, 0.55 * height * zoom)
-    );
+    const needed = Math.max(ofGraphs + minPanel.height * rows.length, 0.55 * height * zoom);
+    return hasLegendRoom && width >= minPanel.width && free >= needed;
   };
   // At the default size, every picture fits as well as it can.
   const max = Math.max(pictureSize.width / width, pictureSize.height / height);
   const isDense = picture.panels.some(({ labels = [], y }) => labels.length > 12 || y.ticks !== undefined);
-  let zoom = Math.min(1, (isDense ? pictureSize.width : layoutWidth + 100 * ((picture.columns ?? 1) - 1)) / width);
+  const usual = picture.graphs ? graphLayoutWidth : layoutWidth + 100 * ((picture.columns ?? 1) - 1);
+  let zoom = Math.min(1, (isDense ? pictureSize.width : usual) / width);
   while (zoom < max && !hasRoomAt(zoom)) zoom *= 1.1;
   ctx.save();
   ctx.scale(1 / zoom, 1 / zoom);
@@ -158,19 +162,52 @@ function arrangePanels({ ctx, chartArea }: Chart, { panels, columns: wanted = 1 
   return { rows, width, free: chartArea.height - sumBy(rows, ({ above }) => above) };
 }
 
+/** Graphs get all the height, or what they need of its upper part if there are panels. */
+function arrangeGraphs({ ctx, chartArea }: Chart, picture: Picture) {
+  const { graphs, panels } = picture;
+  if (graphs === undefined) return null;
+  const isFlat = chartArea.width / graphs.length > chartArea.height / 2;
+  const { rows, columns, aspect } = graphGrid(graphs, isFlat && picture.size?.height ? 8 : maxGraphColumns(picture));
+  const width = Math.floor(chartArea.width / columns);
+  const [key, above] = [graphKey(ctx, graphs, chartArea.width), headingHeight(ctx, graphs, width)];
+  const room = (chartArea.height - key.height) / rows;
+  const height = Math.floor(panels.length === 0 ? room : Math.min(0.62 * room, above + 20 + aspect * width));
+  return { graphs, columns, key, frame: { width, height, above }, height: rows * height + key.height };
+}
+
+/** Returns the height that they take. */
+function drawGraphs(chart: Chart, picture: Picture): number {
+  const arranged = arrangeGraphs(chart, picture);
+  if (arranged === null) return 0;
+  const { graphs, columns, key, frame, height } = arranged;
+  const { left, top } = chart.chartArea;
+  const scale = arrivalScale(graphs);
+  for (const [index, graph] of graphs.entries()) {
+    const [x, y] = [left + (index % columns) * frame.width, top + Math.floor(index / columns) * frame.height];
+    drawPart(chart, { x, y, ...frame }, graphConfig(graph, scale, frame));
+  }
+  key.draw(left, top + height - key.height);
+  return height;
+}
+
+function drawPart(chart: Chart, box: Record<"x" | "y" | "width" | "height", number>, config: ChartConfiguration): void {
+  const { ctx } = chart;
+  const Part = chart.constructor as typeof Chart;
+  ctx.save();
+  ctx.translate(box.x, box.y);
+  new Part(canvasPart(ctx, box.width, box.height) as never, config).destroy();
+  ctx.restore();
+}
+
 function drawPanels(chart: Chart, picture: Picture): void {
-  const { ctx, chartArea } = chart;
-  const Panels = chart.constructor as typeof Chart;
+  const { chartArea } = chart;
+  const ofGraphs = drawGraphs(chart, picture);
   const { rows, free } = arrangePanels(chart, picture);
-  let { top } = chartArea;
+  let top = chartArea.top + ofGraphs;
   for (const { inRow, width, above } of rows) {
-    const height = Math.floor(above + free / rows.length);
-    for (const [column, panel] of inRow.entries()) {
-      ctx.save();
-      ctx.translate(chartArea.left + column * width, top);
-      new Panels(canvasPart(ctx, width, height) as never, panelConfig(panel, above)).destroy();
-      ctx.restore();
-    }
+    const height = Math.floor(above + (free - ofGraphs) / rows.length);
+    for (const [column, panel] of inRow.entries())
+      drawPart(chart, { x: chartArea.left + column * width, y: top, width, height }, panelConfig(panel, above));
     top += height;
   }
 }

@@ -22,6 +22,8 @@ export interface Picture {
   /** In pixels; see `pixelSize` for the defaults. */
   readonly size?: { readonly width?: number; readonly height?: number };
   readonly panels: readonly Panel[];
+  /** Side by side above the panels, on one colour scale. */
+  readonly graphs?: readonly Graph[];
   /** How many panels stand side by side; 1 unless given. */
   readonly columns?: number;
   /** Begins the legend, which has an entry for each label of a curve. */
@@ -156,3 +158,36 @@ export interface PointLabel extends Point {
   /** Bold, where others are pale. */
   readonly isMain: boolean;
 }
+
+/** A cluster's nodes and links, with the spread of one update. Lengths are in any one unit, from the top left. */
+export interface Graph {
+  /** "" for none. */
+  readonly title: string;
+  /** In the CSV and in `charts`. */
+  readonly name: string;
+  readonly caption: string;
+  readonly width: number;
+  readonly height: number;
+  readonly nodeRadius: number;
+  /** By id - 1. */
+  readonly nodes: readonly GraphNode[];
+  readonly sites: readonly { readonly name: string; readonly x: number; readonly y: number; readonly radius: number }[];
+  /** From sender to receiver, the links over which nodes first got the update. */
+  readonly path: readonly GraphLink[];
+  /** All other links. */
+  readonly links: readonly GraphLink[];
+}
+
+export interface GraphNode {
+  readonly id: number;
+  readonly site: string;
+  readonly x: number;
+  readonly y: number;
+  /** Absent without an update. */
+  readonly state?: "publisher" | "reached" | "unreached" | "down";
+  /** Nanoseconds since the publication. */
+  readonly arrival?: number;
+}
+
+/** Two node ids. */
+export type GraphLink = readonly [number, number];

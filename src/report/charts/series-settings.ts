@@ -1,7 +1,7 @@
 import type { FigureSettings } from "../../scenario/charts.ts";
 import { visibleLine } from "../safe-text.ts";
 import { hollowEntry } from "./legend.ts";
-import type { Band, Curve, Panel, Picture, Point } from "./picture.ts";
+import type { Band, Curve, Graph, Panel, Picture, Point } from "./picture.ts";
 import { categoryLooks } from "./style.ts";
 
 type Names = readonly (string | undefined)[];
@@ -122,12 +122,23 @@ export function withSeriesSettings(picture: Picture, settings: FigureSettings): 
       style,
     );
   });
-  const { legendTitle } = picture;
+  const { legendTitle, graphs } = picture;
   return {
     ...picture,
     panels,
+    ...(graphs && { graphs: styledGraphs(graphs, style) }),
     legendTitle: style.isHidden(legendTitle) ? "" : (style.label(legendTitle) ?? legendTitle ?? ""),
   };
+}
+
+function styledGraphs(graphs: readonly Graph[], style: SeriesStyle): Graph[] {
+  return style
+    .arranged(graphs, ({ title, name }) => [title, name])
+    .map((graph) => {
+      const label = style.label(graph.title, graph.name);
+      const sites = graph.sites.map((site) => ({ ...site, name: style.label(site.name) ?? site.name }));
+      return { ...graph, sites, ...(label !== undefined && { title: label, name: label || graph.name }) };
+    });
 }
 
 function withCategories(panel: Panel, style: SeriesStyle): Panel {
@@ -170,7 +181,10 @@ export function unknownSeries(
   if (seriesFields.every((field) => settings[field] === undefined)) return [];
   const panels = pictures.flatMap(({ panels }) => panels);
   const curves = panels.flatMap(({ curves }) => curves);
+  const graphs = pictures.flatMap(({ graphs = [] }) => graphs);
+  const sites = graphs.flatMap(({ sites }) => sites.map(({ name }) => name));
   const listed = [
+    ...graphs.map(({ title }) => title),
     ...curves.map(({ label, name }) => label || name),
     ...panels.flatMap(({ x, labels = [] }) => [
       ...(x.ticks ?? []).map(({ name }) => name),
@@ -180,6 +194,7 @@ export function unknownSeries(
   ];
   const known = [
     ...listed,
+    ...graphs.map(({ name }) => name),
     ...curves.flatMap(namesOf),
     ...(panels.some(({ bands }) => bands?.length) ? anyFault : []),
     ...panels.flatMap(({ title, bands = [] }) => [title, ...bands.map(({ label }) => label)]),
@@ -191,7 +206,7 @@ export function unknownSeries(
     .map((name) => JSON.stringify(name));
   return seriesFields.flatMap((field) => {
     const given = settings[field] ?? [];
-    const more = field === "labels" ? [] : [...Object.values(labels ?? {}).map(String), "bands", "marks", "faults"];
+    const more = field === "labels" ? sites : [...Object.values(labels ?? {}).map(String), "bands", "marks", "faults"];
     return (Array.isArray(given) ? given : Object.keys(given))
       .filter((name) => !isAmong(name, [...known, ...more]))
       .map((name) => `${field}: no series is named "${name}"; the series are ${shown.join(", ")}`);

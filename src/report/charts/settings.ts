@@ -1,6 +1,6 @@
 import { type ChartSettings, chosenFigures, type FigureSettings } from "../../scenario/charts.ts";
 import { withAxisSettings } from "./axis-settings.ts";
-import { hasPoints, withoutSpares, withSinglePanels } from "./figures.ts";
+import { hasContent, withoutSpares, withSinglePanels } from "./figures.ts";
 import type { Picture } from "./picture.ts";
 import { unknownSeries, withSeriesSettings } from "./series-settings.ts";
 
@@ -37,9 +37,11 @@ export function withSettings(
   const chosen = [...own.keys()].flatMap((name) => all.filter(({ file }) => file === name));
   const files = chosen.length > 0 ? chosen : defaultFigures(all, settings);
   const page = new Set([...chosen, ...all.filter(({ isOffPage }) => !isOffPage)]);
+  // `overview` does not take the title away from `convergence`, which it precedes.
+  const titled = files.slice(0, chosen.length === 0 && files[0]?.file === "overview" ? 2 : 1);
   const styled = new Map(
     [...new Set([...files, ...page])].map((picture) => {
-      const headed = withHeading(picture, settings, picture === files[0]);
+      const headed = withHeading(picture, settings, titled.includes(picture));
       return [picture, styledFigure(headed, settings, own.get(picture.file) ?? {}, warn)];
     }),
   );
@@ -72,10 +74,11 @@ function styledFigure(picture: Picture, common: ChartSettings, own: FigureSettin
   };
   for (const problem of unknownSeries([picture], own, merged.labels)) warn(`${path}.${problem}`);
   let restyled = withoutSpares(withSeriesSettings(picture, merged));
-  if (merged.hide && !restyled.panels.some(hasPoints)) {
+  if (merged.hide && !hasContent(restyled)) {
     warn(`${path}: "hide" leaves no data, and is ignored`);
     restyled = withoutSpares(withSeriesSettings(picture, { ...merged, hide: [] }));
   }
+  if (picture.panels.length === 0 && (own.x || own.y)) warn(`${path}: this figure has no axes`);
   const panels = restyled.panels.map((panel) =>
     (["x", "y"] as const).reduce(
       (sofar, on) =>

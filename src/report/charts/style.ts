@@ -1,4 +1,4 @@
-import type { Look, Picture, Shape } from "./picture.ts";
+import type { Graph, Look, Picture, Shape } from "./picture.ts";
 
 /** The style that all charts share. Sizes in pixels. */
 
@@ -10,11 +10,32 @@ export const fontStack = `"${fontFamily}", Verdana, sans-serif`;
 export const pictureSize = { width: 1200, height: 700 } as const;
 
 /** A picture is taller by default if it is narrow, or has several rows of panels. */
-export function pixelSize({ size, panels, columns = 1 }: Picture): { width: number; height: number } {
+export function pixelSize(picture: Picture): { width: number; height: number } {
+  const { size, panels, columns = 1, graphs } = picture;
   const width = size?.width ?? pictureSize.width;
   const rows = width < 560 ? panels.length : Math.ceil(panels.length / columns);
   const [first, further] = [Math.max(400, (width * pictureSize.height) / pictureSize.width), Math.max(240, width / 3)];
-  return { width, height: size?.height ?? Math.round(first + further * Math.max(0, rows - 1)) };
+  const ofPanels = first + further * Math.max(0, rows - 1);
+  if (graphs === undefined) return { width, height: size?.height ?? Math.round(ofPanels) };
+  const zoom = Math.max(1, width / graphLayoutWidth);
+  const grid = graphGrid(graphs, maxGraphColumns(picture));
+  const ofGraphs = grid.rows * (60 * zoom + width * Math.min(0.6, grid.aspect / grid.columns));
+  return { width, height: size?.height ?? Math.round(ofGraphs + (rows === 0 ? 110 * zoom : 0.9 * ofPanels)) };
+}
+
+/** A picture with graphs is laid out at most this wide, and magnified. */
+export const graphLayoutWidth = 860;
+
+/** Graphs are smaller above panels than on their own. */
+export function maxGraphColumns({ size, panels }: Picture): number {
+  return Math.min(panels.length > 0 ? 4 : 3, Math.floor((size?.width ?? pictureSize.width) / 180));
+}
+
+/** Rows of nearly equal length. `aspect` is the height of the tallest graph for a width of 1. */
+export function graphGrid(graphs: readonly Graph[], maxColumns: number) {
+  const rows = Math.ceil(graphs.length / Math.max(1, maxColumns));
+  const aspect = Math.min(1, Math.max(...graphs.map(({ width, height }) => height / width)));
+  return { rows, columns: Math.ceil(graphs.length / rows), aspect };
 }
 
 /**

@@ -2,6 +2,7 @@ import { convergenceCurves, fineCurvePoints } from "../../measure/convergence-cu
 import type { Picture } from "../charts/picture.ts";
 import { gaugePictures } from "../run/chart-gauges.ts";
 import { faultBands } from "../run/chart-parts.ts";
+import { topologyPicture } from "../run/chart-topology.ts";
 import { metricNamed } from "../run/record.ts";
 import { visibleLine } from "../safe-text.ts";
 import { lossOf } from "../scorecard/standing.ts";
@@ -20,12 +21,38 @@ export function comparisonPictures(compared: ComparedReports): Picture[] {
   });
   const words = { heading: visibleLine(comparisonName(compared), 80), notes: [formatConditions(compared.table)] };
   const [a, b] = sides;
+  const curves = curvesOfSides(compared, words);
+  const topology = topologyPicture(
+    sides.map((side) => ({ ...side, scenario: side.report.scenario })),
+    { ...words, heading: `${words.heading}: topology` },
+  );
+  const overlays = new Set(sides.map(({ report }) => JSON.stringify(report.scenario.cluster.overlay?.connections)));
+  const overview = topology && overlays.size > 1 ? overviewPicture(topology, curves) : null;
   return [
     ...gaugePictures(sides, words.heading),
-    ...curvesOfSides(compared, words),
+    // Where topologies are compared, the page opens on them.
+    ...(overview ? [overview, ...curves.slice(0, 1), topology, ...curves.slice(1)] : curves),
     ...(a && b && onlyPair(compared) ? [comparisonPicture(a, b)] : []),
     ...trafficPictures(sides, words),
-  ];
+    overview ? null : topology,
+  ].filter((picture) => picture !== null);
+}
+
+/** The graphs above their convergence curves. Null if either is missing. */
+function overviewPicture({ graphs = [], notes }: Picture, [convergence]: readonly Picture[]): Picture | null {
+  const panel = convergence?.panels.find(({ name }) => name === "dissemination");
+  if (!convergence || !panel || graphs.some(({ nodes }) => nodes.length === 0)) return null;
+  const [conditions = "", update = ""] = notes;
+  const seeds = panel.curves.some(({ shaded }) => shaded) ? ", median and range of the seeds" : "";
+  return {
+    file: "overview",
+    title: "topologies and their dissemination",
+    heading: convergence.heading,
+    notes: [conditions, `above: ${update} · below: all updates${seeds}`],
+    graphs,
+    panels: [{ ...panel, title: "" }],
+    isOffPage: true,
+  };
 }
 
 /** `ring, loss 5 %` for `overlay=ring, loss=5 %`. */

@@ -1,4 +1,4 @@
-import { hasPoints } from "../charts/figures.ts";
+import { hasContent, hasPoints } from "../charts/figures.ts";
 import type { Picture } from "../charts/picture.ts";
 import { html, Markup } from "./markup.ts";
 import { base64, packData, pngAddress } from "./page.ts";
@@ -21,7 +21,7 @@ const [start, end] = ["<!--figures-->", "<!--/figures-->"];
 export function figuresBlock({ figures = [], pictures }: PageFigures): Markup {
   const shown = figures
     .map((figure) => ({ ...figure, panels: figure.panels.filter(hasPoints).map(({ undrawn: _, ...panel }) => panel) }))
-    .filter(({ panels }) => panels.length > 0);
+    .filter(hasContent);
   const stills = pictures.map(
     ({ title, png }) =>
       html`<figure><img src="${pngAddress(png)}" alt="${title}"><figcaption>${title}</figcaption></figure>\n`,

@@ -1,4 +1,5 @@
 import type { Duration, Time } from "../../kernel/time.ts";
+import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import type { FixedOverlay } from "../../scenario/overlay/settings.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
@@ -44,7 +45,7 @@ export function packRunData(name: string, { seed, measurements }: ReportedRun, r
     bin,
     measuredSpan: formatMeasuredSpan(report),
     keys: measurements.dissemination.keys ?? null,
-    overlay: scenario.cluster.overlay ?? null,
+    overlay: scenarioOfSeed(scenario, seed).cluster.overlay ?? null,
   };
   const columns: Record<RunDataColumn, readonly number[]> = {
     infos,

@@ -7,7 +7,8 @@ import { disseminationPicture } from "./chart-dissemination.ts";
 import { gaugePictures } from "./chart-gauges.ts";
 import { hopsPicture } from "./chart-hops.ts";
 import { membershipPicture } from "./chart-membership.ts";
-import { faultBands, measurementsOf, runConditions } from "./chart-parts.ts";
+import { faultBands, headingOf, measurementsOf, runConditions } from "./chart-parts.ts";
+import { topologyPicture } from "./chart-topology.ts";
 import type { Report } from "./report.ts";
 
 /** The pictures for which the report has anything to show, in the order of reading. */
@@ -26,6 +27,10 @@ export function runPictures(report: Report, hasReplay = false): Picture[] {
     ...curves
       .filter(({ file }) => file === "tail" || file === "detection")
       .map((picture) => ({ ...picture, isOptional: picture.isOffPage === true })),
+    topologyPicture([{ ...report, label: "", name: scenario.name }], {
+      heading: headingOf(report, "topology"),
+      notes: [runConditions(report)],
+    }),
     inReplay(bytesPerNodePicture(report)),
     inReplay(hopsPicture(report)),
     // Under the names that they have in a comparison.

@@ -1,5 +1,5 @@
 import { BarController, BarElement, Chart, Legend, SubTitle, Title } from "chart.js";
-import { figureCsv } from "../charts/csv.ts";
+import { figureTables } from "../charts/csv.ts";
 import { pageConfig } from "../charts/page.ts";
 import type { Picture } from "../charts/picture.ts";
 import { pixelSize } from "../charts/style.ts";
@@ -8,16 +8,18 @@ import { button, make } from "./dom.ts";
 Chart.register(BarController, BarElement, Legend, SubTitle, Title);
 
 /** Buttons that save a chart as the command line would. `describe` gives it as it is shown at the moment. */
-export function downloadButtons(title: string, describe: () => Picture): HTMLElement {
-  const csv = () => {
-    const picture = describe();
-    save(`${picture.file}.csv`, new Blob([figureCsv(picture)], { type: "text/csv" }));
+export function downloadButtons(title: string, describe: () => Picture, tables = ["points"]): HTMLElement {
+  const csv = (rows: string) => {
+    const table = figureTables(describe()).find((one) => one.rows === rows);
+    if (table) save(table.name, new Blob([table.text()], { type: "text/csv" }));
   };
   return make(
     "span",
     { class: "downloads" },
     button("PNG", `save the picture of ${title}`, () => savePng(describe())),
-    button("CSV", `save the points of ${title}`, csv),
+    ...tables.map((rows, index) =>
+      button(index === 0 ? "CSV" : `${rows} CSV`, `save the ${rows} of ${title}`, () => csv(rows)),
+    ),
   );
 }
 

@@ -1,11 +1,13 @@
 import { Chart, type TooltipItem } from "chart.js";
 import { formatTick } from "../charts/axis.ts";
+import { figureTables } from "../charts/csv.ts";
 import { legendOf } from "../charts/legend.ts";
 import { drawKey, keyWidth } from "../charts/markers.ts";
 import { layOut, panelConfig } from "../charts/panel.ts";
 import type { Curve, Panel, Picture } from "../charts/picture.ts";
 import { make } from "./dom.ts";
 import { downloadButtons } from "./downloads.ts";
+import { drawGraphs } from "./graph-figure.ts";
 
 /** Text on a page is smaller than in a picture. */
 const scale = 0.82;
@@ -17,11 +19,14 @@ export function showFigures(root: HTMLElement, pictures: readonly Picture[], sig
 }
 
 function figureOf(picture: Picture, signal: AbortSignal | undefined): HTMLElement {
-  const { file, title, notes, legendTitle } = picture;
+  const { file, title, notes, legendTitle, graphs = [] } = picture;
   const hidden = new Set<string>();
   const shown = () =>
     picture.panels.map((panel) => ({ ...panel, curves: panel.curves.filter(({ label }) => !hidden.has(label)) }));
   const plots = picture.panels.map(() => make("div", { class: "plot" }));
+  const ofGraphs = graphs.length === 0 ? null : make("div", { class: "graphs" });
+  // Drawing the graphs changes their height, so an empty element reports changes of the width.
+  const ruler = make("div", {});
   let charts: Chart[] = [];
   const clear = () => {
     for (const chart of charts) chart.destroy();
@@ -29,6 +34,7 @@ function figureOf(picture: Picture, signal: AbortSignal | undefined): HTMLElemen
   const draw = () => {
     clear();
     charts = shown().flatMap((panel, index) => (plots[index]?.clientWidth ? drawPanel(plots[index], panel) : []));
+    if (ofGraphs?.clientWidth) charts.push(...drawGraphs(ofGraphs, graphs));
   };
   const entries = legendOf(picture).map((curve) =>
     legendEntry(curve, () => {
@@ -37,22 +43,28 @@ function figureOf(picture: Picture, signal: AbortSignal | undefined): HTMLElemen
     }),
   );
   const observer = new ResizeObserver(draw);
-  for (const plot of plots) observer.observe(plot);
+  for (const plot of [ruler, ...plots]) observer.observe(plot);
   signal?.addEventListener("abort", () => {
     observer.disconnect();
     clear();
   });
   return make(
     "figure",
-    { class: plots.length > 1 ? "chart wide" : "chart", "data-figure": file },
+    { class: plots.length + graphs.length > 1 ? "chart wide" : "chart", "data-figure": file },
     make(
       "figcaption",
       {},
       title,
       " ",
       make("code", {}, file),
-      downloadButtons(title, () => ({ ...picture, panels: shown() })),
+      downloadButtons(
+        title,
+        () => ({ ...picture, panels: shown() }),
+        figureTables(picture).map(({ rows }) => rows),
+      ),
     ),
+    ruler,
+    ofGraphs,
     make("div", { class: "curves" }, ...plots),
     make("ul", { class: "legend curve-legend" }, legendTitle ? make("li", {}, `${legendTitle}:`) : null, ...entries),
     notes.length === 0 ? null : make("p", { class: "note" }, notes.join(" · ")),

@@ -15,8 +15,10 @@ export function firstSteps(arrivals: readonly RecordedArrival[]): RecordedArriva
   return arrivals.filter(({ node, from }) => reached.has(from) && !reached.has(node) && reached.add(node));
 }
 
+type Step = Pick<RecordedArrival, "node" | "from">;
+
 /** A radial drawing of the tree, with the nodes outside it in a block at its side. */
-export function pathLayout(steps: readonly RecordedArrival[], nodes: number, width: number, height: number): Layout {
+export function pathLayout(steps: readonly Step[], nodes: number, width: number, height: number): Layout {
   const places = radialPlaces(steps);
   const others = nodes - places.size;
   const rows = Math.ceil(1.5 * Math.sqrt(nodes));
@@ -46,7 +48,7 @@ interface Branch {
  * Within the unit circle; each subtree gets a wedge in proportion to its leaves. The middle goes to the tree's
  * centroid: around an origin with one neighbour, a single wedge would span the circle and its edges would cross.
  */
-function radialPlaces(steps: readonly RecordedArrival[]): Map<number, NodePoint> {
+function radialPlaces(steps: readonly Step[]): Map<number, NodePoint> {
   const neighbours = new Map<number, number[]>([[steps[0]?.from ?? 0, []]]);
   for (const { node, from } of steps) neighbours.set(node, [from]).get(from)?.push(node);
   const fromOrigin = rootedAt(steps[0]?.from ?? 0, neighbours);

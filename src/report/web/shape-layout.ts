@@ -15,10 +15,12 @@ export function shapePlaces({ shape, connections }: FixedOverlay, count: number)
       x: Math.sin((2 * Math.PI * index) / length),
       y: -Math.cos((2 * Math.PI * index) / length),
     }));
-  if (shape.kind === "grid")
+  // A grid or a torus.
+  const columns = "columns" in shape ? Number(shape.columns) : 0;
+  if (columns > 0)
     return Array.from({ length: count }, (_, index) => ({
-      x: index % shape.columns,
-      y: Math.floor(index / shape.columns),
+      x: index % columns,
+      y: Math.floor(index / columns),
     }));
   if (shape.kind === "star") return [{ x: 0, y: 0 }, ...circle(count - 1)];
   if (shape.kind === "tree") return treePlaces(count, shape.children);

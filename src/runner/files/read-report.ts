@@ -31,8 +31,18 @@ export function readReport(path: string, shown: string): Report {
   // Not the parsed copy: digests of the settings depend on the order of all members.
   const report = value as Report;
   for (const run of report.runs) restoreInfinity(run.metrics as Record<string, unknown>, () => infinite);
+  if (namesUnknownNode(report)) throw damaged(" at topology");
   restoreSettings(report.scenario);
   return report;
+}
+
+function namesUnknownNode({ scenario, runs }: Report): boolean {
+  return runs.some(({ measurements: { topology } }) => {
+    const { node, sender } = topology?.update?.arrivals ?? {};
+    return [topology?.links.from, topology?.links.to, node, sender].some((ids) =>
+      ids?.some((id) => id > scenario.cluster.nodes),
+    );
+  });
 }
 
 /** `detail` continues the sentence that says so. */
@@ -109,7 +119,15 @@ const series = z.array(z.number()).max(maxItems);
 /** What a digest trail can hold: three characters a mark, of which there are a few hundred for any number of events. */
 const trail = z.object({ events: z.int().min(0), marks: z.string().max(10_000) });
 
+const ids = z.array(z.int().min(1)).max(maxItems);
+const arrivals = z.object({ node: ids, delay: z.array(time), sender: z.array(z.int().min(0)) });
+const topology = z.looseObject({
+  links: z.object({ from: ids, to: ids }),
+  update: z.looseObject({ key: z.string(), publishedAt: time, arrivals, down: ids }).nullable(),
+});
+
 const measurements = z.looseObject({
+  topology: topology.optional(),
   endTime: time,
   membership: z.looseObject({
     time: timeOrNull,

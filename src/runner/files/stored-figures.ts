@@ -10,7 +10,7 @@ import { type ChartSettings, chartsSchema } from "../../scenario/charts.ts";
 
 export const figuresFile = "figures.json";
 
-const format = "gossipsim-figures/1";
+const format = "gossipsim-figures/2";
 
 /** What `view` needs to redraw a result. */
 export interface StoredFigures {
@@ -40,6 +40,23 @@ export function readStoredFigures(folder: string, shown: string): StoredFigures 
   return { settings: data.settings, pictures: (data.pictures as unknown as Picture[]).map(withGaps) };
 }
 
+function graphSchema() {
+  const length = z.number().min(0);
+  const place = { x: z.number(), y: z.number() };
+  const links = z.array(z.tuple([z.int().min(1), z.int().min(1)]));
+  return z
+    .looseObject({
+      width: length.positive(),
+      height: length,
+      nodeRadius: length,
+      nodes: z.array(z.looseObject({ ...place, arrival: length.optional() })),
+      sites: z.array(z.looseObject({ ...place, radius: length })),
+      path: links,
+      links,
+    })
+    .refine(({ nodes, path, links }) => [...path, ...links].every((link) => Math.max(...link) <= nodes.length));
+}
+
 /** The file may come from anywhere. This checks what names a file or sizes a picture, and the points. */
 function storedSchema() {
   const name = z.string().regex(/^(?!(?:sweep|series)$)\w[\w.-]{0,200}$/);
@@ -51,8 +68,13 @@ function storedSchema() {
   const picture = z.looseObject({
     file: name,
     panels,
+    graphs: z.array(graphSchema()).min(1).max(16).optional(),
     size: z.never().optional(),
     columns: z.int().min(1).max(4).optional(),
   });
-  return z.object({ format: z.literal(format), settings: chartsSchema, pictures: z.array(picture).max(5000) });
+  return z.object({
+    format: z.literal([format, "gossipsim-figures/1"]),
+    settings: chartsSchema,
+    pictures: z.array(picture).max(5000),
+  });
 }

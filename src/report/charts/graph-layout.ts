@@ -1,0 +1,106 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import { type OverlayShape, shapeOf } from "../../scenario/overlay/settings.ts";
+import { fitPlaces, type Layout, layoutNodes } from "../web/layout.ts";
+import { pathLayout } from "../web/path-layout.ts";
+import { type NodePoint, shapePlaces } from "../web/shape-layout.ts";
+import { discPlaces } from "./disc-layout.ts";
+import type { GraphLink } from "./picture.ts";
+
+export interface UnplacedGraph {
+  /** Index into `sites`, by node id - 1. */
+  readonly nodeSite: readonly number[];
+  /** Those that have nodes, in a plane of any scale. */
+  readonly sites: readonly (NodePoint & { readonly name: string })[];
+  /** Whether the sites' places are geographic. */
+  readonly isMap: boolean;
+  /** Null without a fixed overlay. */
+  readonly shape: OverlayShape | null;
+  readonly links: readonly GraphLink[];
+  /** Sender and receiver of an update, in order of arrival. */
+  readonly path: readonly GraphLink[];
+}
+
+/** The replay's layouts: by site, or else by the overlay's shape. Crowds are arranged along the update's path. */
+export function graphLayout(graph: UnplacedGraph, width: number, height: number): Layout {
+  const { nodeSite, sites, isMap, shape, links } = graph;
+  const isGrouped = sites.length > 1 && (isMap || sites.length < nodeSite.length);
+  if (isGrouped) return bySite(graph, width, height);
+  const nodeRadius = Math.min(12, (0.21 * height) / Math.sqrt(nodeSite.length));
+  if (shape?.kind === "tree" && shape.children > 1 && nodeSite.length > maxLayeredTree) {
+    const steps = links.map(([node, from]) => ({ node, from })).sort((a, b) => a.node - b.node);
+    return { ...pathLayout(steps, nodeSite.length, height, height), nodeRadius };
+  }
+  const ids = nodeSite.map((_, index) => index + 1);
+  const places = byShape(graph) ?? discPlaces(ids, guidingLinks(graph));
+  const span = (axis: "x" | "y") =>
+    Math.max(...places.map((at) => at[axis])) - Math.min(...places.map((at) => at[axis]));
+  const isWide = span("x") > 1.3 * span("y");
+  return { ...fitPlaces(places, isWide ? width : height, height), nodeRadius };
+}
+
+/** The leaves of a larger tree need a circle to find room. */
+const maxLayeredTree = 24;
+
+/** Above these numbers of nodes, the shape's own layout is a tangle, or its nodes cover each other. */
+const maxShaped: Readonly<Record<string, number>> = {
+  random: 60,
+  "scale-free": 60,
+  star: 60,
+  nearest: 60,
+  "two-level": 60,
+  hypercube: 64,
+  "full-mesh": 60,
+};
+
+function byShape({ nodeSite: { length }, shape, links, path }: UnplacedGraph): NodePoint[] | null {
+  const connections = links.length > 0 ? links : path;
+  const kind = shape === null ? "random" : shapeOf({ shape, connections }).kind;
+  if (connections.length === 0 || length > (maxShaped[kind] ?? Infinity)) return null;
+  return shapePlaces({ shape: shape ?? { kind: "file" }, connections }, length);
+}
+
+function bySite(graph: UnplacedGraph, width: number, height: number): Layout {
+  const { nodeSite, sites } = graph;
+  const layout = layoutNodes({
+    width,
+    height,
+    nodeSite,
+    siteNames: sites.map(({ name }) => name),
+    siteX: sites.map(({ x }) => x),
+    siteY: sites.map(({ y }) => y),
+  });
+  const members = sites.map(() => ({ nodes: [] as number[], links: [] as GraphLink[] }));
+  for (const [index, site] of nodeSite.entries()) members[site]?.nodes.push(index + 1);
+  for (const link of guidingLinks(graph)) {
+    const [from = 0, to] = link.map((node) => nodeSite[node - 1]);
+    if (from === to) members[from]?.links.push(link);
+  }
+  const circles = apart(layout.sites);
+  let nodeRadius = 12;
+  for (const [site, { x, y, radius }] of circles.entries()) {
+    const { nodes, links } = assertDefined(members[site]);
+    const own = Math.min(12, (0.52 * radius) / Math.sqrt(nodes.length));
+    nodeRadius = Math.min(nodeRadius, own);
+    for (const [index, place] of discPlaces(nodes, links).entries()) {
+      const node = assertDefined(nodes[index]);
+      layout.x[node] = x + (radius - 1.6 * own) * place.x;
+      layout.y[node] = y + (radius - 1.6 * own) * place.y;
+    }
+  }
+  return { ...layout, nodeRadius, sites: circles };
+}
+
+/** Shrinks the circles until there is room for names and links between them. */
+function apart(circles: Layout["sites"]): Layout["sites"] {
+  let factor = 1;
+  for (const [index, a] of circles.entries())
+    for (const b of circles.slice(0, index))
+      factor = Math.min(factor, (0.78 * Math.hypot(a.x - b.x, a.y - b.y)) / (a.radius + b.radius));
+  return circles.map((circle) => ({ ...circle, radius: circle.radius * Math.max(0.4, factor) }));
+}
+
+/** The links to keep short: the update's path, and those of the nodes that are not on it. */
+function guidingLinks({ links, path }: UnplacedGraph): GraphLink[] {
+  const onPath = new Set(path.flat());
+  return [...path, ...links.filter(([from, to]) => !onPath.has(from) || !onPath.has(to))];
+}

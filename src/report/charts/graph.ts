@@ -1,0 +1,157 @@
+import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
+import { assertDefined } from "../../kernel/assert.ts";
+import { formatCount } from "../../kernel/units.ts";
+import { wrap } from "../text-layout.ts";
+import { type ArrivalScale, rampColour } from "./arrival-scale.ts";
+import { drawNames } from "./graph-names.ts";
+import type { Graph, GraphLink, GraphNode } from "./picture.ts";
+import { colours, font } from "./style.ts";
+
+type Context = Chart["ctx"];
+
+export const nodeMarks = {
+  publisher: { colour: "#e4431b", style: "rectRot", isHollow: false },
+  unreached: { colour: colours.limit, style: "circle", isHollow: true },
+  down: { colour: colours.ink, style: "crossRot", isHollow: false },
+} as const;
+
+export const linkColours = { path: "#39424e", other: "#86abd1" } as const;
+
+/** More links than this are a solid area. */
+const maxLinks = 5000;
+
+export function drawnLinks({ links }: Graph): readonly GraphLink[] {
+  return links.length > maxLinks ? [] : links;
+}
+
+/** The lines above a graph of this width. */
+function graphHeading(ctx: Context, { title, caption, links }: Graph, width: number) {
+  const lines = (text: string, style: string, colour: string, height: number) => {
+    ctx.font = style;
+    const room = Math.floor((text.length * (width - 12)) / ctx.measureText(text).width);
+    return text === "" ? [] : wrap(text, room).map((line) => ({ line, style, colour, height }));
+  };
+  const omitted = links.length > maxLinks ? `${formatCount(links.length)} other links are too many to draw` : "";
+  return [
+    ...lines(title, font(14, "bold"), colours.ink, 17).slice(0, 3),
+    ...[caption, omitted].flatMap((text) => lines(text, font(11), colours.guide, 14)),
+  ];
+}
+
+/** The height of the tallest heading, so that graphs side by side get one size. */
+export function headingHeight(ctx: Context, graphs: readonly Graph[], width: number): number {
+  return Math.max(...graphs.map((graph) => graphHeading(ctx, graph, width).reduce((y, { height }) => y + height, 4)));
+}
+
+interface Frame {
+  readonly width: number;
+  readonly height: number;
+  /** Room for the heading. */
+  readonly above: number;
+}
+
+/** A graph for Chart.js, as a scatter plot whose axes count pixels. Each point carries its node. */
+export function graphConfig(graph: Graph, scale: ArrivalScale | null, frame: Frame): ChartConfiguration {
+  const placed = fitted(graph, frame);
+  const states = ["publisher", "down", "unreached", "reached", undefined] as const;
+  return {
+    type: "scatter",
+    data: { datasets: states.map((state) => datasetOf(placed, state, scale)) },
+    options: {
+      responsive: false,
+      animation: false,
+      layout: { autoPadding: false },
+      plugins: { legend: { display: false }, tooltip: { enabled: false } },
+      scales: {
+        x: { display: false, min: 0, max: frame.width },
+        y: { display: false, min: 0, max: frame.height, reverse: true },
+      },
+    },
+    plugins: [
+      {
+        id: "graph",
+        beforeDatasetsDraw({ ctx }) {
+          ctx.save();
+          ctx.strokeStyle = colours.grid;
+          if (graph.title !== "") ctx.strokeRect(3, 1, frame.width - 6, frame.height - 4);
+          drawHeading(ctx, placed, frame.width);
+          drawSites(ctx, placed);
+          drawLinks(ctx, placed, drawnLinks(placed), linkColours.other);
+          drawLinks(ctx, placed, placed.path, linkColours.path);
+          ctx.restore();
+        },
+        afterDatasetsDraw: ({ ctx }) => drawNames(ctx, placed, scale, frame),
+      },
+    ],
+  };
+}
+
+/** The graph in pixels, as large as the frame allows. */
+function fitted(graph: Graph, { width, height, above }: Frame): Graph {
+  const margin = { x: 12, y: graph.nodes.some(({ site }) => site !== graph.nodes[0]?.site) ? 18 : 10 };
+  const room = { x: width - 2 * margin.x, y: height - above - 2 * margin.y };
+  const zoom = Math.max(0.01, Math.min(room.x / graph.width, room.y / graph.height, 14 / graph.nodeRadius));
+  const [left, top] = [(width - zoom * graph.width) / 2, (above + height - zoom * graph.height) / 2];
+  const moved = ({ x, y }: Pick<GraphNode, "x" | "y">) => ({ x: left + zoom * x, y: top + zoom * y });
+  return {
+    ...graph,
+    width: zoom * graph.width,
+    height: zoom * graph.height,
+    nodeRadius: zoom * graph.nodeRadius,
+    nodes: graph.nodes.map((node) => ({ ...node, ...moved(node) })),
+    sites: graph.sites.map((site) => ({ ...site, ...moved(site), radius: zoom * site.radius })),
+  };
+}
+
+function datasetOf({ nodes, nodeRadius }: Graph, state: GraphNode["state"], scale: ArrivalScale | null): ChartDataset {
+  const data = nodes.filter((node) => node.state === state);
+  if (state === undefined || state === "reached") {
+    const fills = data.map(({ arrival = 0 }) => (state ? rampColour(scale?.position(arrival) ?? 0) : colours.faint));
+    return { data, pointRadius: nodeRadius, pointBackgroundColor: fills, pointBorderWidth: 0 };
+  }
+  const { colour, style, isHollow } = nodeMarks[state];
+  const isPublisher = state === "publisher";
+  return {
+    data,
+    pointStyle: style,
+    pointRadius: isPublisher ? Math.max(7, 1.5 * nodeRadius) : isHollow ? 0.9 * nodeRadius : Math.max(2.5, nodeRadius),
+    pointBackgroundColor: isHollow ? "#ffffff" : colour,
+    pointBorderColor: isPublisher ? "#ffffff" : colour,
+    pointBorderWidth: isPublisher ? 1.2 : Math.min(1.8, 0.3 + nodeRadius / 4),
+  };
+}
+
+function drawHeading(ctx: Context, graph: Graph, width: number): void {
+  let y = 4;
+  for (const { line, style, colour, height } of graphHeading(ctx, graph, width)) {
+    Object.assign(ctx, { font: style, fillStyle: colour, textAlign: "center", textBaseline: "middle" });
+    ctx.fillText(line, width / 2, y + height / 2);
+    y += height;
+  }
+}
+
+function drawSites(ctx: Context, { sites }: Graph): void {
+  ctx.fillStyle = "#f0f0ee";
+  for (const { x, y, radius } of sites) {
+    ctx.beginPath();
+    ctx.arc(x, y, radius, 0, 2 * Math.PI);
+    ctx.fill();
+  }
+}
+
+/** Links fade as they crowd the picture. Each is stroked alone, so that bundles stand out. */
+function drawLinks(ctx: Context, graph: Graph, links: readonly GraphLink[], colour: string): void {
+  const nodeOf = (id: number) => assertDefined(graph.nodes[id - 1]);
+  const ends = links.map(([from, to]) => [nodeOf(from), nodeOf(to)] as const);
+  const length = ends.reduce((total, [from, to]) => total + Math.hypot(to.x - from.x, to.y - from.y), 1);
+  const lineWidth = Math.min(1.4, 0.3 + graph.nodeRadius / 7);
+  ctx.strokeStyle = colour;
+  ctx.lineWidth = lineWidth;
+  ctx.globalAlpha = Math.max(0.05, Math.min(0.9, (0.09 * graph.width * graph.height) / (length * lineWidth)));
+  for (const [from, to] of ends) {
+    ctx.beginPath();
+    ctx.moveTo(from.x, from.y);
+    ctx.lineTo(to.x, to.y);
+    ctx.stroke();
+  }
+}

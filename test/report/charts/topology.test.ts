@@ -1,0 +1,146 @@
+import { describe, expect, test } from "vitest";
+import { arrivalScale } from "../../../src/report/charts/arrival-scale.ts";
+import { figureTables } from "../../../src/report/charts/csv.ts";
+import { discPlaces } from "../../../src/report/charts/disc-layout.ts";
+import { withSinglePanels } from "../../../src/report/charts/figures.ts";
+import type { Graph, GraphLink, Picture } from "../../../src/report/charts/picture.ts";
+import { renderSvg } from "../../../src/report/charts/render.ts";
+import { withSettings } from "../../../src/report/charts/settings.ts";
+import { topologyPicture } from "../../../src/report/run/chart-topology.ts";
+import { runPictures } from "../../../src/report/run/charts.ts";
+import type { Report } from "../../../src/report/run/report.ts";
+import { isFigureName } from "../../../src/scenario/figure-names.ts";
+import { reportOf } from "../simulated-report.ts";
+
+const ms = 1e6;
+
+function simulated(cluster: string, fields: Record<string, string> = {}): Report {
+  const all = {
+    duration: "8 s",
+    protocol: "{ preset: cockroach-25.4, batchDelay: 0 s }",
+    cluster: `{ ${cluster} }`,
+    network: "{ sites: { latency: 50 ms } }",
+    workload: "[{ key: k, from: 2, at: 3 s, size: 10 B }]",
+    ...fields,
+  };
+  return reportOf(
+    Object.entries(all)
+      .map((entry) => entry.join(": "))
+      .join("\n"),
+  );
+}
+
+function pictureOf(reports: Record<string, Report>): Picture {
+  const sides = Object.entries(reports).map(([name, report]) => ({ ...report, name, label: name }));
+  return topologyPicture(sides, { heading: "", notes: [] })!;
+}
+
+const graphOf = (report: Report) => pictureOf({ report }).graphs![0]!;
+const statesOf = ({ nodes }: Graph) => nodes.map(({ state }) => state).join(" ");
+const svgOf = async (picture: Picture) => new TextDecoder().decode(await renderSvg(picture));
+const repeated = "[{ key: k, from: 2, at: 2 s, every: 1 s, size: 10 B }]";
+
+describe("the figure `topology`", { tags: "slow" }, () => {
+  test("a node's arrival time is its distance from the publisher", () => {
+    const picture = pictureOf({ ring: simulated("nodes: 5, overlay: ring") });
+    const [nodes, edges] = figureTables(picture).map(({ text }) => text().trim().split("\n"));
+    expect(nodes![0]).toBe("figure,series,node,site,state,arrival_ns,x,y");
+    expect(nodes!.slice(1).map((row) => Math.round(Number(row.split(",")[5]) / (50 * ms)))).toEqual([1, 0, 1, 2, 2]);
+    expect(edges!.sort()).toEqual([
+      "figure,series,source,target,on_path",
+      ...["1,5,true", "2,1,true", "2,3,true", "3,4,true", "4,5,false"].map((row) => `topology,ring,${row}`),
+    ]);
+  });
+
+  test.each(["cockroach-25.4", "memberlist-lan"])("agrees with the metrics without a fixed overlay: %s", (preset) => {
+    const report = simulated("nodes: 12", { protocol: `{ preset: ${preset} }` });
+    const { nodes, path } = graphOf(report);
+    expect(Math.max(...nodes.map(({ arrival }) => arrival!))).toBe(report.runs[0]!.metrics["dissemination.t100.max"]);
+    expect(path).toHaveLength(11);
+    for (const [from, to] of path) expect(nodes[to - 1]!.arrival! - nodes[from - 1]!.arrival!).toBeGreaterThan(40 * ms);
+  });
+
+  test("shows the connections of the update's time, not those of the end", () => {
+    const links = (fields = {}) => {
+      const { from, to } = simulated("nodes: 8", fields).runs[0]!.measurements.topology!.links;
+      return from.map((node, index) => [node, to[index]]).sort();
+    };
+    const { edges } = simulated("nodes: 8", { duration: "4 s" }).runs[0]!.measurements.connections.overlay;
+    expect(links({ faults: "[{ at: 5 s, crash: 1 }]" })).toEqual([...edges].sort());
+  });
+
+  test("follows an update that meets the fault, and tells unreached nodes from those that are down", () => {
+    const graph = graphOf(
+      simulated("nodes: 5, overlay: star", { workload: repeated, faults: "[{ at: 4.5 s, crash: 1 }]" }),
+    );
+    expect(statesOf(graph)).toBe("down publisher unreached unreached unreached");
+    expect(graph.caption).toBe("4 links, 3 unreached");
+  });
+
+  test("a newer value counts after an outage, but not at the node that was down", () => {
+    const faults = "[{ at: 2.5 s, restart: 2 s, crash: 3 }]";
+    const graph = graphOf(simulated("nodes: 4, overlay: line", { workload: repeated, faults }));
+    expect(statesOf(graph)).toBe("reached publisher down reached");
+    expect(graph.nodes[3]!.arrival).toBeGreaterThan(1500 * ms);
+  });
+
+  test("each node lies in the circle of its site, and in no other", async () => {
+    const network = '{ sites: { names: ["<a&b>", eu, us], latency: 30 ms } }';
+    const picture = pictureOf({ tree: simulated("nodes: 45, overlay: tree, descriptors: false", { network }) });
+    const { nodes, sites } = picture.graphs![0]!;
+    for (const node of nodes) {
+      const around = sites.filter(({ x, y, radius }) => Math.hypot(x - node.x, y - node.y) < radius);
+      expect(around.map(({ name }) => name)).toEqual([node.site]);
+    }
+    expect(await svgOf(picture)).toContain(">&lt;a&amp;b&gt;<");
+  });
+
+  test("sides share one scale, and follow `charts`", () => {
+    const of = (overlay: string) => simulated(`nodes: 8, overlay: ${overlay}`);
+    const picture = pictureOf({ line: of("line"), ring: of("ring"), star: of("star") });
+    const { position } = arrivalScale(picture.graphs!)!;
+    const ends = picture.graphs!.map(({ nodes }) => Math.max(...nodes.map(({ arrival }) => position(arrival!))));
+    expect(ends.map((end) => Math.round(6 * end))).toEqual([6, 4, 2]);
+    const settings = {
+      figures: ["topology", "topology.line"],
+      hide: ["ring"],
+      order: ["star"],
+      labels: { star: "hub" },
+    };
+    const { files } = withSettings([picture], settings, expect.unreachable);
+    expect(files.map(({ graphs }) => graphs!.map(({ name }) => name))).toEqual([["hub", "line"], ["line"]]);
+  });
+
+  test("says where it stops drawing", async () => {
+    const report = simulated("nodes: 3, overlay: line");
+    const links = Array.from({ length: 5001 }, (): GraphLink => [1, 3]);
+    const dense = { ...pictureOf({ report }), graphs: [{ ...graphOf(report), links }] };
+    expect(await svgOf(dense)).toContain("5,001 other links are too many to draw");
+    expect(figureTables(dense)[1]!.text().match(/false/g)).toHaveLength(5001);
+    const large = simulated("nodes: 5001, overlay: line, descriptors: false", {
+      duration: "1 ms",
+      workload: "[{ key: k, from: 1, size: 1 B, ttl: 1 ms }]",
+    });
+    expect(await svgOf(pictureOf({ large }))).toContain("not drawn: more than 5,000 nodes");
+  });
+
+  test("`validate` knows the name of every figure of a run", () => {
+    const report = simulated("nodes: 5", { workload: repeated, faults: "[{ at: 4 s, crash: 3 }]" });
+    const names = withSinglePanels(runPictures(report)).map(({ file }) => file);
+    expect(names).toContain("topology");
+    expect(names.filter((name) => !isFigureName(name))).toEqual([]);
+  });
+});
+
+test.each([2, 12, 13, 20, 200, 1000])("%i nodes keep their distance in a disc", (count) => {
+  const nodes = Array.from({ length: count }, (_, index) => index + 1);
+  const places = discPlaces(
+    nodes,
+    nodes.slice(1).map((node) => [node >> 1, node]),
+  );
+  const nearest = places.map((a, index) =>
+    Math.min(...places.slice(0, index).map((b) => Math.hypot(a.x - b.x, a.y - b.y))),
+  );
+  expect(Math.min(...nearest)).toBeGreaterThan(1.4 / Math.sqrt(count));
+  expect(Math.max(...places.map(({ x, y }) => Math.hypot(x, y)))).toBeCloseTo(1);
+});
