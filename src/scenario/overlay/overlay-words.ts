@@ -5,8 +5,8 @@ import { shapes } from "./shapes.ts";
 /** `fixed overlay: ring, 50 connections` */
 export function formatOverlay(overlay: FixedOverlay): string {
   const { length } = overlay.connections;
-  const which = overlay.perSeed ? ` with seed ${shapeOf(overlay).seed}` : "";
-  return `fixed overlay: ${formatShape(overlay)}, ${formatCount(length)} connection${length === 1 ? "" : "s"}${which}`;
+  const about = overlay.perSeed ? "about " : "";
+  return `fixed overlay: ${formatShape(overlay)}, ${about}${formatCount(length)} connection${length === 1 ? "" : "s"}`;
 }
 
 export function formatShape(overlay: FixedOverlay): string {
