@@ -49,7 +49,7 @@ test("released types keep their fields, and the unions that programs receive sta
     mkdirSync(join(samples, packageVersion()), { recursive: true });
     writeFileSync(fileOf(packageVersion()), present.map((node) => `${JSON.stringify(node)}\n`).join(""));
   }
-  expect(released).toEqual(expect.arrayContaining(["ad41d2d9", "53107137"]));
+  expect(released).toEqual(expect.arrayContaining(["ad41d2d9", "53107137", "e7d10cdc"]));
   for (const release of released) {
     const graph = readFileSync(fileOf(release), "utf8")
       .trim()

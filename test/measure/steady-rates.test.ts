@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { everything } from "../../src/measure/part.ts";
-import { formatUnsteady, SteadyRates, steadyDuration, steadyRate } from "../../src/measure/steady.ts";
+import { formatUnsteady, SteadyRates, steadyRate } from "../../src/measure/steady.ts";
 import { Uptime } from "../../src/measure/uptime.ts";
+import { steadyDuration } from "../../src/scenario/timeline/duration.ts";
 import { clusterOf, ids, instantPair, s, start } from "./rig.ts";
 
 const base = { ...instantPair(), workload: [] };
@@ -9,6 +10,7 @@ const base = { ...instantPair(), workload: [] };
 const usual = { hops: 1, round: 0, join: 2 * s, detection: 40 * s, warmUp: 0, periodic: [] };
 const quiet = (...times: number[]) => times.slice(1).map((to, index) => ({ from: times[index] * s, to: to * s }));
 const fault = { faultChanges: [30 * s], regimeChanges: [30 * s], quiet: quiet(33, 40, 100) };
+const delivered = { disturbances: [{ at: 50 * s, over: 50.2 * s, isOneOff: true }] };
 const every = (period: number) => ({ name: "sync", period: period * s });
 
 /** Two nodes that start at 1 s, settle at 5 s, and send 100 B/s until 100 s. */
@@ -29,9 +31,10 @@ function steady({ timing = {}, phases = {}, window = {}, scenario = base, rateFr
     regimeChanges: [],
     ...phases,
   };
-  return new SteadyRates({ scenario, timing: { ...usual, ...timing } }, { phases: course, uptime, between, ...run }).in(
-    { ...everything, ...window },
-  );
+  return new SteadyRates(
+    { scenario, timing: { ...usual, ...timing } },
+    { phases: course, uptime, between, disturbances: [], ...run },
+  ).in({ ...everything, ...window });
 }
 
 test("a steady state has the rates of whole bins", () => {
@@ -56,8 +59,9 @@ test.for([
   ["when connections have settled", 5, { timing: repairs }],
   ["with full membership", 8, { phases: { known: 8 * s } }],
   ["after the warm-up", 11, { timing: { warmUp: 10 * s } }],
-  ["after a single update", 51, { scenario: once }],
-  ["regardless of a later update", 5, { scenario: once, window: { to: 50 * s } }],
+  ["after a single update", 51, delivered],
+  ["after its last copies", 53, { ...delivered, rateFrom: (from: number) => (from < 53 * s ? 500 : 100) }],
+  ["regardless of a later update", 5, { ...delivered, window: { to: 50 * s } }],
   ["a whole number of periods before the end", 10, { timing: { periodic: [every(30)] } }],
   ["halfway if the run never settles", 51, { phases: { quiet: [] } }],
   ["no sooner than a join and a delivery then", 72, { phases: { quiet: [] }, timing: { join: 70 * s } }],
@@ -103,8 +107,8 @@ test.for([
   [undefined, unknownIn({ nodes: [1, 2].map((cluster) => ({ site: 0, cluster })) })],
   [undefined, changing(100, 114)],
   [undefined, changing(0, 0)],
-  ["the rate is still changing, from 100 B/s to 116 B/s of payload", changing(100, 116)],
-  ["the rate is still changing, from 116 B/s to 100 B/s of payload", changing(116, 100)],
+  ["the rate is still changing, from 200 B/s to 232 B/s on the wire", changing(100, 116)],
+  ["the rate is still changing, from 232 B/s to 200 B/s on the wire", changing(116, 100)],
 ])("more time may not help where %s (%#)", ([reason, options]) => {
   expect(steady(options).unsteady).toEqual(reason && { reason, needs: null });
 });

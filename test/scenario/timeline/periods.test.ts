@@ -66,20 +66,41 @@ test("each source has its share of the bytes, and a random one takes 200 updates
     { period: 7, share: 1 },
     { period: s, share: expect.closeTo(0.25) },
     { period: 200 * s, share: expect.closeTo(0.75), phases: 200 },
+    { name: "heartbeats", period: 3 * s, share: expect.closeTo(100 / 2500) },
   ]);
 });
 
 test.for([
-  ["cockroach-2.1", false, [10, 10, 13]],
-  ["memberlist-lan", false, [12, 16, 18]],
-  ["memberlist-lan", true, [12, 12, 18]],
-])("with %s (sends once: %s) the workload that matters has spread at %j s", ([preset, sendsOnce, times]) => {
-  const workload = [
-    item("a", { every: "1 s" }),
-    item("b", { every: "4 s", phase: "random" }),
-    item("once", { ttl: "5 s" }),
-    item("small", { from: 1 }),
-  ];
-  const { disturbances } = rhythmOf(clusterOf(2, { protocol: { preset }, workload }), { ...timing, sendsOnce });
-  expect(disturbances.filter(({ at }) => at > 0)).toEqual(times.map((over) => ({ at: 10 * s, over: over * s })));
-});
+  ["cockroach-2.1", false, [null, null, [10, 0]]],
+  [
+    "memberlist-lan",
+    false,
+    [
+      [10, 0],
+      [14, 0],
+      [10, 5],
+    ],
+  ],
+  [
+    "memberlist-lan",
+    true,
+    [
+      [10, 0],
+      [10, 0],
+      [10, 5],
+    ],
+  ],
+])(
+  "with %s (sends once: %s) the workload that matters has irregular updates until, and lingering for, %j s",
+  ([preset, sendsOnce, times]) => {
+    const workload = [
+      item("a", { every: "1 s" }),
+      item("b", { every: "4 s", phase: "random" }),
+      item("once", { ttl: "5 s" }),
+      item("small", { from: 1 }),
+    ];
+    const { openings } = rhythmOf(clusterOf(2, { protocol: { preset }, workload }), { ...timing, sendsOnce });
+    const transients = openings.filter(({ at }) => at > 0).map(({ transient }) => transient);
+    expect(transients.map((one) => one && [one.until / s, one.lingers / s])).toEqual(times);
+  },
+);

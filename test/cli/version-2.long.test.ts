@@ -1,0 +1,117 @@
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { assertScenario, loadScenario, simulateAll } from "../../src/index.ts";
+import { folderWith, gossipsim } from "./support.ts";
+
+const first = `cluster: { nodes: 20 }
+network: { sites: { latency: 1 ms } }
+workload: [{ key: hello, from: 1, size: 100 B }]
+seeds: 10
+baseline: { threshold: 5 % }`;
+const files = {
+  "new.yaml": `version: 2\n${first}`,
+  "old.yaml": `name: old\nduration: 10 s\nprotocol: { preset: cockroach-25.4 }\n${first}`,
+};
+const quick = ["--no-charts", "--no-html"];
+
+test("four lines run, chart and gate without a remark or a mark", async () => {
+  const folder = folderWith({
+    "four.yaml": `version: 2
+cluster: { nodes: 200, overlay: random }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: config, from: 1, size: 1 KiB }]`,
+  });
+  for (const args of [["run"], ["check", "--update"], ["check", "--strict"]]) {
+    const { code, out, err } = await gossipsim(folder, [...args, "four.yaml"]);
+    expect(code).toBe(0);
+    expect(out).toContain("measured from");
+    expect(out + err).not.toMatch(/remark|~|`/);
+  }
+  expect(existsSync(join(folder, "reports/four/convergence.png"))).toBe(true);
+});
+
+test("a ring is slower than a cluster that has organized itself, in one window", async () => {
+  const folder = folderWith(files);
+  const { out } = await gossipsim(folder, [
+    "compare",
+    "new.yaml",
+    "--vary",
+    "cluster.overlay=ring,self-organizing",
+    ...quick,
+  ]);
+  const [, ring, own] = /median update +([\d.]+) ms +([\d.]+) ms\*/.exec(out);
+  expect(ring / own).toBeGreaterThan(2.5);
+  expect(ring / own).toBeLessThan(3.7);
+  expect(out).toMatch(/measured from \d+ s to \d+ s;/);
+});
+
+test("a longer batch delay fails the gate, at the baseline's warm-up and duration", async () => {
+  const folder = folderWith(files);
+  const [window] = /measured from .*?;/.exec((await gossipsim(folder, ["check", "new.yaml", "--update"])).out);
+  for (const delay of ["50ms", "400ms"]) {
+    const { code, out } = await gossipsim(folder, ["check", "new.yaml", "--set", `protocol.batchDelay=${delay}`]);
+    expect(code).toBe(1);
+    expect(out).toContain(window);
+    expect(out).toMatch(/median update.*worse/);
+    expect(out).toContain("changed since the baseline: settings (protocol)\n");
+  }
+  const [file, baseline] = [join(folder, "new.yaml"), join(folder, "reports/baselines/new.yaml")];
+  const slow = loadScenario(file, { set: ["protocol.batchDelay=400ms"] });
+  expect(slow.warmup).toBeGreaterThan(loadScenario(file).warmup);
+  expect((await simulateAll(slow, { baseline, jobs: 1 })).scenario.warmup).toBe(loadScenario(file).warmup);
+  await expect(assertScenario(slow, { baseline, jobs: 1 })).rejects.toThrow("settings (protocol)\n");
+  expect(readFileSync(baseline, "utf8")).toMatch(/^ {2}auto: \{ warmup: \d+, duration: \d+/m);
+});
+
+test.each([
+  ["run", ...quick],
+  ["compare", "--vary", "cluster.overlay=ring,self-organizing", ...quick],
+  ["sweep", "--set", "sweep={ cluster.nodes: [10, 20] }", ...quick],
+  ["check", "--update"],
+])("%s names version 2 where updates fell into start-up", async (command, ...args) => {
+  const { out } = await gossipsim(folderWith(files), [command, "old.yaml", ...args]);
+  expect(out.match(/Updates were timed during start-up \(until .*\); `version: 2` adds a warm-up/g)).toHaveLength(1);
+});
+
+test.each([
+  ["random", "2", true],
+  ["random", "1", false],
+  ["{ kind: random, seed: 1 }", "2", false],
+  ["ring", "2", false],
+])("with the overlay %s and %s seeds, one graph is pointed out: %s", async (overlay, seeds, isSaid) => {
+  const set = ["--set", `cluster.overlay=${overlay}`, "--set", "workload.0.at=3s", "--seeds", seeds];
+  const { out } = await gossipsim(folderWith(files), ["run", "old.yaml", ...set, ...quick]);
+  expect(/.*version: 2.*/.exec(out)?.[0].trim()).toBe(
+    isSaid ? "All seeds share one random graph; `version: 2` draws a graph for each seed." : undefined,
+  );
+});
+
+test("the gate fails an application that loses or doubles its first writes, but not a shifted timer", async () => {
+  const folder = folderWith({
+    "app.mjs": `export default function (node, host) {
+      const { edit } = host.options;
+      const text = (length) => Array.from({ length }, () => Math.floor(host.random() * 36).toString(36)).join("");
+      const profile = (name) => node.addInfo(name + node.id, text(edit === "larger" ? 800 : 400));
+      if (edit !== "lost" || node.id > 3) profile("profile:");
+      if (edit === "doubled") profile("profile:copy");
+      if (edit === "repeated") host.after("2 s", () => profile("profile:"));
+      const report = () => node.addInfo("usage:" + node.id, text(120));
+      if (edit === "jitter") host.after(host.random() * 2000, () => (report(), host.every("2 s", report)));
+      else host.after(host.random() * 2000, () => host.every("2 s", report));
+    }`,
+    "app.yaml": `version: 2
+seeds: 8
+cluster: { nodes: 6, start: { order: ids } }
+network: { sites: { latency: 5 ms } }
+workload: [{ module: ./app.mjs }]
+baseline: { threshold: 5 % }`,
+  });
+  const check = (...args: string[]) => gossipsim(folder, ["check", "app.yaml", "--allow-code", ...args]);
+  await check("--update");
+  for (const edit of ["larger", "doubled", "repeated", "lost", "jitter"]) {
+    const { code, out } = await check("--set", `workload.0.options.edit=${edit}`);
+    expect(code, out).toBe(edit === "jitter" ? 0 : 1);
+    if (edit !== "jitter") expect(out).toMatch(edit === "lost" ? /published less/ : /start-up bytes.*worse/);
+  }
+});

@@ -1,0 +1,217 @@
+import { describe, expect, test } from "vitest";
+import { carefulAnswer, offBy, plainAnswer } from "../../bench/first-answers/answers.mjs";
+import { question } from "../../bench/first-answers/questions.mjs";
+import { defineScenario, simulate } from "../../src/index.ts";
+import { buildReport } from "../../src/report/run/report.ts";
+import { runHeading } from "../../src/report/run/rows.ts";
+import { runScorecard } from "../../src/report/run/run-scorecard.ts";
+import fc, { cases } from "../property.ts";
+
+const [s, KiB] = [1e9, 1024];
+const lan = { sites: { latency: "1 ms" } };
+const released = { name: "old", protocol: { preset: "cockroach-25.4" } };
+
+function shown(fields: object, options = {}) {
+  const scenario = defineScenario(fields);
+  const run = simulate(scenario, options);
+  const report = buildReport(scenario, [run]);
+  const { rows, sentences } = runScorecard(report);
+  const cells = Object.fromEntries(
+    rows.filter(({ isDetail }) => !isDetail).map(({ label, cells }) => [label, cells[0]]),
+  );
+  return { ...run, cells, sentences, heading: runHeading(report), verdicts: report.verdicts };
+}
+
+test("the table adds up over the window in its heading, and the warm-up has the other bytes", () => {
+  const worlds = fc.record({
+    version: fc.constantFrom({ version: 2 }, { version: 2, duration: "19.5 s" }, { name: "old", duration: "11.5 s" }),
+    nodes: fc.integer({ min: 3, max: 12 }),
+    preset: fc.constantFrom("cockroach-2.1", "cockroach-25.4", "gossipsim", "memberlist-lan"),
+    overlay: fc.constantFrom(undefined, "ring", "star", "random"),
+    links: fc.constantFrom({}, { loss: "2 %" }, { host: { up: "1 Mbit/s" } }),
+    item: fc.record({
+      from: fc.constantFrom(1, "all"),
+      every: fc.constantFrom(undefined, "700 ms"),
+      at: fc.constantFrom(undefined, "2.5 s"),
+    }),
+    faults: fc.constantFrom([], [{ at: "500 ms", crash: 2 }], [{ at: "8 s", crash: 3, restart: "1 s" }]),
+  });
+  const property = fc.property(worlds, ({ version, nodes, preset, overlay, links, item, faults }) => {
+    const { cells, heading, measurements } = shown({
+      ...{ ...version, faults, protocol: { preset }, cluster: { nodes, overlay } },
+      network: { sites: { names: ["a", "b"], latency: "5 ms" }, ...links },
+      workload: [{ key: "k:{node}", size: "100 B", ...item }],
+    });
+    const [, whole, from = "0 s", to = whole] = /seed 1, (.+) of virtual time(?:, measured from (.+?) to (.+?))?;/.exec(
+      heading,
+    );
+    const seconds = (text: string) =>
+      [...text.matchAll(/([\d.]+) (ms|s|min)/g)].reduce(
+        (sum, [, number, unit]) => sum + number * { ms: 0.001, s: 1, min: 60 }[unit],
+        0,
+      );
+    const value = (label: string) => cells[label]?.value ?? 0;
+    expect(value("wire bytes") / (seconds(to) - seconds(from))).toBeCloseTo(value("rate"), 3);
+    expect(value("rate") / nodes).toBeCloseTo(value("mean per node"), 0);
+    expect(value("mean per node")).toBeLessThanOrEqual(value("busiest node") + 1e-6);
+    expect(value("across sites")).toBeLessThanOrEqual(value("rate") + 1e-6);
+    expect(value("start-up bytes") + value("wire bytes")).toBeCloseTo(
+      measurements.bytes.perSecond.wire.reduce((a, b) => a + b),
+      -1,
+    );
+  });
+  fc.assert(property, { numRuns: cases(400) });
+});
+
+test("silence before the workload does not lower the busiest node", () => {
+  const { cells, verdicts } = shown({
+    ...{ version: 2, duration: "20 s", cluster: { nodes: 12, overlay: "ring" }, network: lan },
+    workload: [{ key: "load:{node}", from: "all", at: "10 s", every: "500 ms", size: "1 KiB" }],
+    expect: { "bytes.wirePerSecondPerNode.max": { max: "20 KiB/s" } },
+  });
+  expect(cells["busiest node"].value / KiB).toBeCloseTo(30.2, 0);
+  expect(cells.published.value).toBe(12 * 20);
+  expect([cells["steady rate"], cells["readable keys"], verdicts[0].met]).toEqual([undefined, undefined, false]);
+});
+
+describe("a steady rate", () => {
+  const blob = { key: "blob", from: 1, at: "2 s", size: "500 KiB" };
+  const transfer = {
+    ...{ ...released, duration: "20 s", cluster: { nodes: 16, overlay: "star" }, workload: [blob] },
+    network: { sites: { names: ["eu", "us"], latency: "2 ms", within: "1 ms" }, host: { up: "10 Mbit/s" } },
+  };
+
+  test.each([
+    {},
+    { version: 2, duration: undefined },
+    { cluster: { nodes: 16, overlay: "random" } },
+    { workload: [blob, { ...blob, key: "small", at: "1 s", size: "1 B" }], measure: { keys: "small" } },
+  ])("after one transfer is that of an idle cluster, with %j", (change) => {
+    const { cells } = shown({ ...transfer, ...change });
+    const idle = shown({ ...transfer, ...change, duration: "20 s", workload: [], measure: { from: "10 s" } }).cells;
+    expect(cells["steady rate"].value / idle.rate.value).toBeCloseTo(1, 1);
+    expect(cells["across sites a month"].text).toBe(idle["across sites a month"].text);
+    expect(cells.late).toBeUndefined();
+  });
+
+  test("that a transfer has not left time for is marked, and gives no monthly figure", () => {
+    const { cells } = shown({ ...transfer, duration: "8 s" });
+    expect([cells["steady rate"].text[0], cells["across sites a month"]]).toEqual(["~", undefined]);
+  });
+
+  test("begins with the workload", () => {
+    const protocol = {
+      name: "flood",
+      start: (host) => ({
+        publish: (item) => host.neighbours.map((peer) => host.send(peer, item, { bytes: item.bytes, items: [item] })),
+        receive: (from, item) => host.deliver(item, from),
+      }),
+    };
+    const workload = [{ key: "block:{seq}", from: 1, at: "10 s", every: "5 s", size: "50 kB" }];
+    const { metrics } = shown(
+      { name: "old", duration: "30 s", cluster: { nodes: 50, overlay: "star" }, network: lan, workload },
+      { protocol },
+    );
+    expect([metrics["steady.bytesPerSecond"], metrics["steady.needs"]]).toEqual([(49 * 50_000) / 5, 0]);
+  });
+
+  test("says if the rate before the faults was another, and version 2 knows the regions", () => {
+    const bill = {
+      ...{ name: "bill", duration: "60 s", protocol: { preset: "gossipsim" }, cluster: { nodes: 40 } },
+      network: { sites: { names: ["eu", "us"], latency: "40 ms", within: "0.5 ms" } },
+      workload: [{ key: "load:{node}", from: "all", every: "10 s", phase: "random", size: "64 B" }],
+    };
+    const healthy = shown(bill).metrics["steady.crossSiteWirePerSecond"];
+    const { cells } = shown({ ...bill, faults: [{ partition: [["eu"], ["us"]], at: "20 s", for: "10 s" }] });
+    expect(cells["across sites before faults"].value / healthy).toBeCloseTo(1, 0);
+    expect(cells).toHaveProperty(["across sites a month, after faults"]);
+    expect(shown({ ...bill, version: 2 }).metrics["steady.crossSiteWirePerSecond"]).toBeLessThan(healthy / 4);
+  });
+});
+
+test.each(["cockroach-2.0", "cockroach-25.4"])("%s keeps its members for hours", (preset) => {
+  const workload = [{ key: "config", from: 1, at: "5 s", every: "10 min", size: "100 B" }];
+  const { metrics } = shown({
+    name: "hours",
+    duration: "190 min",
+    protocol: { preset },
+    cluster: { nodes: 3, overlay: "line" },
+    network: lan,
+    workload,
+  });
+  expect(metrics["membership.share"]).toBe(1);
+});
+
+describe("the warm-up", () => {
+  const plain = { version: 2, cluster: { nodes: 6 }, network: lan, workload: [] };
+
+  test("gives the times of an application that writes only at its start, and labels them", () => {
+    const { cells } = shown(plain, { app: (node) => void node.addInfo(`hello:${node.id}`, 1) });
+    expect(cells["median update at start-up"].value).toBeGreaterThan(0);
+    expect([cells.published.value, cells.delivered.value]).toEqual([6, 1]);
+  });
+
+  test("keeps first writes out of the times of later ones", () => {
+    const app = (node, host) => {
+      for (const kind of ["hello", "load"]) node.addInfo(`${kind}:${node.id}`, 0);
+      host.every("1 s", () => node.addInfo(`load:${node.id}`, 1));
+    };
+    const { cells } = shown({ ...plain, cluster: { nodes: 6, start: { within: "2 s" } } }, { app });
+    expect(cells["slow update (p99), load:*"].value).toBeLessThan(0.1 * s);
+    expect(cells).toHaveProperty(["median update, hello:* at start-up"]);
+  });
+
+  test("counts an update that is lost in it, unless `measure.from` is later", () => {
+    const app = (node, host) => {
+      host.after("2 s", () => node.addInfo(`brief:${node.id}`, 0, { ttl: "1 ms" }));
+      host.every("1 s", () => node.addInfo(`load:${node.id}`, 1));
+    };
+    const fields = { ...plain, warmup: "4 s", network: { sites: { latency: "20 ms" } } };
+    expect(shown(fields, { app }).metrics["dissemination.incomplete"]).toBe(6);
+    expect(shown({ ...fields, measure: { from: "5 s" } }, { app }).metrics["dissemination.incomplete"]).toBe(0);
+  });
+
+  test("that was too short gets the value to set", () => {
+    const fields = {
+      ...plain,
+      cluster: { nodes: 12, start: { within: "6 s", order: "ids" } },
+      workload: [{ key: "a", from: "all", size: "1 B" }],
+    };
+    const [, warmup] = /set `warmup: (.+?)`/.exec(shown({ ...fields, warmup: "2 s" }).sentences[0]);
+    expect([shown({ ...fields, warmup }).sentences, shown(fields).sentences]).toEqual([[], []]);
+  });
+
+  test("is not cut short by `stop`", () => {
+    const fields = {
+      ...plain,
+      warmup: "9 s",
+      stop: { when: "membership", settle: "1 s" },
+      workload: [{ key: "a", from: 1, size: "1 B" }],
+    };
+    expect(shown(fields).measurements).toMatchObject({ endTime: 10 * s, dissemination: { complete: 1 } });
+  });
+
+  test.each([
+    ["random", { sites: { latency: "5 ms" } }],
+    ["small-world", { sites: { latency: "0.1 ms" } }],
+    ["random", { sites: { latency: "5 ms" }, loss: "1 %" }],
+    ["scale-free", { sites: { latency: "5 ms" }, host: { up: "10 Mbit/s" } }],
+  ])("lets a %s overlay on %j do without descriptors", (overlay, network) => {
+    const workload = [{ key: "k:{node}", from: [3, 37], every: "1 s", size: "500 B" }];
+    const [quick, full] = ["auto", true].map((descriptors) => {
+      const scenario = defineScenario({ version: 2, cluster: { nodes: 60, overlay, descriptors }, network, workload });
+      expect(scenario.cluster.descriptors).toBe(descriptors === true);
+      return [1, 2, 3, 4, 5, 6].map((seed) => simulate(scenario, { seed }).metrics);
+    });
+    for (const name of ["dissemination.arrival.mean", "bytes.wire"]) {
+      const [a, b] = [quick, full].map((runs) => runs.reduce((sum, metrics) => sum + metrics[name], 0));
+      expect(Math.abs(a / b - 1), name).toBeLessThan(0.03);
+    }
+  });
+});
+
+test("first answers are near those of a careful experiment", () => {
+  const answers = [1, 2, 3, 4, 5, 6].map(question).map((asked) => plainAnswer(asked, carefulAnswer(asked)));
+  expect(answers.filter((rows) => offBy(rows, 1.25).length > 0).length).toBeLessThanOrEqual(1);
+  expect(offBy(answers.flat(), 2)).toEqual([]);
+});
