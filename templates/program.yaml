@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
+version: 2
 name: program
 description: How fast does ordinary Node.js code spread a value over its own sockets, and for how many bytes?
-duration: 30 s
 
 protocol:
   program: ./node.mjs                 # experimental; runs only with --allow-code
@@ -15,7 +15,7 @@ network:
   sites: { latency: 10 ms }
 
 workload:                             # each value goes to the program's `publish`
-  - { key: news, size: 2 KiB, from: 1, at: 2.5 s, every: 1 s }
+  - { key: news, size: 2 KiB, from: 1, every: 1 s }
 
 expect:
   dissemination.t100: { max: 500 ms }

@@ -151,7 +151,7 @@ describe("init", () => {
     expect(readFileSync(join(folder, "two-sites.yaml"), "utf8")).toMatch(/^name: two-sites /m);
   });
 
-  test.each(["multi-region", "partition", "restarts", "bandwidth-gate", "large"])(
+  test.each(["annotated", "multi-region", "partition", "restarts", "bandwidth-gate", "large"])(
     "of the kind %s",
     async (template) => {
       const folder = folderWith();
@@ -205,6 +205,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
       .map((line) => line.split("  ")[0]);
     expect(names).toEqual([
       "starter",
+      "annotated",
       "bandwidth-gate",
       "large",
       "least-bandwidth",

@@ -19,7 +19,7 @@ import { schemaFile } from "./schema.ts";
 /** `init`: writes a starter scenario. */
 export const init: Command = {
   usage: "init [file]",
-  summary: "Write a commented, ready-to-run starter scenario",
+  summary: "Write a short, ready-to-run starter scenario",
   positional: { name: "file", describe: 'Where to write it (default "scenario.yaml")' },
   options: {
     template: { type: "string", describe: `Which template to use (default "${usualTemplate}")` },

@@ -7,7 +7,7 @@ const sources = readdirSync(folder, { recursive: true, encoding: "utf8" })
   .map((file) => join(folder, file))
   .filter((file) => file.endsWith(".ts"))
   .map((file) => readFileSync(file, "utf8"));
-const written = readFileSync(join(folder, "defaults.ts"), "utf8");
+const written = readFileSync(join(folder, "defaults.ts"), "utf8").split("defaultsByVersion")[0];
 
 /** Why each default is what it is: the comment above it. */
 const reasons = new Map(

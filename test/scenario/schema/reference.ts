@@ -19,11 +19,10 @@ const head = `# Scenario reference
 
 <!-- \`npm run schema\` writes this page from the schema. -->
 
-A scenario needs only four fields:
+A scenario needs only three fields. The defaults in the tables are the original ones, of which [version 2 replaces a few](guide.md#versions).
 
 \`\`\`yaml
-name: smallest
-duration: 10 s
+version: 2
 cluster: { nodes: 5 }
 network: { sites: { latency: 1 ms } }
 \`\`\`

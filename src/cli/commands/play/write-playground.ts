@@ -10,7 +10,7 @@ import { readSource } from "../../../runner/files/load-scenario.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
 import type { Io } from "../../../runner/io.ts";
-import { defaultScenario, defaultScenarioFile } from "../../../scenario/default-scenario.ts";
+import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { resolvePath } from "../../../scenario/file-path.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { shapes } from "../../../scenario/overlay/shapes.ts";
@@ -28,9 +28,16 @@ interface Options {
   readonly open: boolean;
 }
 
-const firstScenario = defaultScenario
-  .replace("name: default", "name: playground\nprotocol: { preset: cockroach-25.4 }")
-  .replace("nodes: 20", "nodes: 50\n  overlay: grid");
+const firstScenario = `version: 2
+name: playground
+cluster:
+  nodes: 50
+  overlay: grid
+network:
+  sites: { latency: 5 ms }
+workload:
+  - { key: "update:{node}", size: 100 B, from: all, every: 10 s }
+`;
 
 /** Returns the exit code. */
 export async function writePlayground({ file, overrides, out, open }: Options, io: Io): Promise<number> {
