@@ -11,6 +11,8 @@ export interface NamedFile {
 
 /** A file that a scenario names. */
 export interface ScenarioFile extends NamedFile {
+  /** Its name without the folder, which is the same wherever the command runs. */
+  readonly name: string;
   /** Records how it was read, for `validate`, and what had to be guessed, for every command. */
   readonly note: (reading: string, doubts?: readonly Remark[]) => void;
 }
@@ -39,6 +41,6 @@ export function namedFiles(
       readings.push(`${file}: ${reading}`);
       remarks.push(...doubts.map(({ text }) => remark("namedFile")`${beside ?? name}: ${text}`));
     };
-    return { file, text: readNamed(read, file, place), note };
+    return { file, name: file.slice(file.lastIndexOf("/") + 1), text: readNamed(read, file, place), note };
   };
 }

@@ -97,7 +97,9 @@ function checkReferences(
   const declared = scenarioSchema.safeParse(withoutMistakes(plainValue(tree), faulty), uncompiled);
   if (!declared.success) return;
   try {
-    resolve(declared.data, tree, read, { hasKnownSites: !faulty.some(isOfSites) });
+    // Beside an unknown key, missing sites are most likely misspelt.
+    const isMisspelt = declared.data.network.sites === undefined && unknown.length > 0;
+    resolve(declared.data, tree, read, { hasKnownSites: !isMisspelt && !faulty.some(isOfSites) });
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const paths = faulty.map((path) => `${path.join(".")}.`);

@@ -1,8 +1,9 @@
-import { type Duration, millisecond, second } from "../kernel/time.ts";
+import { type Duration, second } from "../kernel/time.ts";
 import { formatCount } from "../kernel/units.ts";
 import { type ChartSettings, chosenFigures } from "./charts.ts";
-import { resolveCluster, resolveNodes } from "./cluster/cluster.ts";
+import { resolveCluster } from "./cluster/cluster.ts";
 import { resolveJoin } from "./cluster/join.ts";
+import { resolveLayout } from "./cluster/layout.ts";
 import { resolveLocalities } from "./cluster/locality.ts";
 import type { NodeNames } from "./cluster/node-names.ts";
 import { resolveNodeNames } from "./cluster/node-names.ts";
@@ -31,8 +32,6 @@ import { chooseProtocol, publishedKeys, rulesOf } from "./protocol/choice.ts";
 import { idleBuffer } from "./remarks.ts";
 import type { Scenario } from "./scenario.ts";
 import type { Declared } from "./schema.ts";
-import type { Sites } from "./sites/settings.ts";
-import { resolveSites } from "./sites/sites.ts";
 import { resolveSweep, type Sweep } from "./sweep/sweep.ts";
 import { autoMarks } from "./timeline/auto-settings.ts";
 import { type Timed, withTimeline } from "./timeline/timeline.ts";
@@ -108,29 +107,19 @@ function resolveTimed(
   }
   const readings: string[] = [];
   const readFileAt = namedFiles(tree, read, readings, context.remarks);
-  const known = hasKnownSites
-    ? problems.attempt(() => resolveSites(written.network.sites, readFileAt, problems), null)
-    : null;
-  const sites = known ?? unknownSites;
-  const declared = known === null ? withoutSites(written) : written;
-  const nodes = resolveNodes(declared.cluster, sites.names, problems);
+  const { declared, sites, siteNames, nodes, graph } = resolveLayout(written, hasKnownSites, readFileAt, context);
   const localities = resolveLocalities({ ...defaultLocality(tree, nodes), ...declared.cluster }, nodes, problems);
-  const names = resolveNodeNames(nodes, known?.names ?? null, localities, problems);
+  const names = resolveNodeNames(nodes, siteNames, localities, problems, graph?.ids);
   const join = problems.attempt(() => resolveJoin(declared.cluster.join, nodes, names, readFileAt, problems), nobody);
   const choice = chooseProtocol(declared, tree, { readFileAt, context });
   const { settings: protocol, timers, ownWorkload } = choice;
   const rules = rulesOf({ protocol });
   const network = resolveNetwork(declared.network, { sites, readFileAt, context, timers });
   const fixed = problems.attempt(
-    () => resolveOverlay(declared.cluster.overlay, { nodes, names, sites, network }, readFileAt, context),
+    () => resolveOverlay(declared.cluster.overlay, { nodes, names, sites, network }, graph?.edges, context),
     undefined,
   );
-  const cluster = resolveCluster(
-    declared.cluster,
-    nodes,
-    { join, overlay: fixed?.overlay, localities, names },
-    problems,
-  );
+  const cluster = resolveCluster(declared.cluster, nodes, { join, overlay: fixed, localities, names }, problems);
   const items = withDefaultTimes(declared.workload ?? rules.usualWorkload({ protocol }), tree, warmup, names.seek);
   const workload = resolveWorkload(items, { nodes, names, readFileAt, context, ownWorkload });
   const host = resolveHost(declared.host);
@@ -199,7 +188,7 @@ function resolveTimed(
     sweep,
     exploration,
     tuning,
-    overlayReading: fixed?.reading ?? null,
+    overlayReading: graph?.reading ?? null,
     charts: declared.charts ?? {},
     readings: [...(sites.reading === undefined ? [] : [sites.reading]), ...readings, ...names.regions()],
   };
@@ -215,22 +204,7 @@ function askedMetrics({ explore, charts = {} }: Declared, sweep: Sweep | null): 
   ];
 }
 
-/** Stands for sites that mistakes leave unknown, while the rest of the scenario is searched for more. */
-const unknownSites: Sites = { names: ["unknown"], latency: [millisecond], links: null, remarks: [] };
-
 const nobody: Join = { kind: "nodes", nodes: [] };
-
-/** Removes every reference to sites from a scenario, except in the names of nodes. */
-function withoutSites(declared: Declared): Declared {
-  const { placement: _, groups, ...cluster } = declared.cluster;
-  const { reroute: __, latencyChanges: ___, ...network } = declared.network;
-  const anywhere = groups?.map(({ site: _, ...group }) => group);
-  return {
-    ...declared,
-    cluster: { ...cluster, ...(anywhere === undefined ? {} : { groups: anywhere }) },
-    network: { ...network, links: [] },
-  };
-}
 
 /** Without any latency or processing time, nodes could exchange messages forever at the same moment. */
 function checkTimePasses({ host, network }: Scenario, { problems }: Context): void {

@@ -89,7 +89,7 @@ export const scenarioSchema = mapping({
     .exactOptional()
     .describe("Fails a run after about this many events, before a message storm fills the memory."),
   cluster: clusterSchema.describe("The nodes, how they start, and how they find each other."),
-  network: networkSchema.describe("Latency, bandwidth, loss and transport."),
+  network: networkSchema.prefault({}).describe("Latency, bandwidth, loss and transport."),
   host: hostSchema.prefault({}).describe("Processing costs and scheduling."),
   protocol: protocolSchema.prefault({}).describe("The gossip protocol: a preset or a module, and its options."),
   workload: listOf(workloadSchema, "a list of what is published")

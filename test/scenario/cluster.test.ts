@@ -47,7 +47,7 @@ describe("placement", () => {
     ],
     [
       "{ nodes: 3, placement: d }",
-      'scenarios/x.yaml:3:33: cluster.placement: no site is called "d"; known: even, round-robin, a, b, c',
+      'scenarios/x.yaml:3:33: cluster.placement: no site is called "d"; known: even, round-robin, random, a, b, c',
     ],
     [
       "{ placement: a, groups: [{ name: g, nodes: 2, site: a }] }",

@@ -92,7 +92,7 @@ describe("graph files", () => {
     expect(edges(3, text, "header: true")).toBe("1-3 2-3");
     expect(settingsOf(read(3, text).scenario)).toBe(settingsOf(read(3, text, "header: false").scenario));
     expect(read(3, text, "header: false").scenario.remarks).toEqual([]);
-    expect(read(3, `${text}1,0\n`).scenario.remarks).toEqual([]);
+    expect(read(3, `${text}1,0\n`).scenario.remarks).toEqual([expect.stringContaining("directions dropped")]);
     expect(read(3, "# hosts\n0,1\na,b\nb,c\n").scenario.remarks.join()).toContain("was read as pandas' column numbers");
   });
 

@@ -88,6 +88,7 @@ describe("interpretation of a graph", () => {
       "1 of 4 edges from a node to itself: left out",
       "2 of 4 edges beside another: one link, their speeds added up",
       "1 of 4 edges without a speed: 1 Mbit/s",
+      "n.graphml: latencies computed from distances at 200 km/ms",
     ]);
   });
 
@@ -220,6 +221,7 @@ describe("attributes of edges and nodes", () => {
       "1 of 1 edge without a speed: unlimited",
       "not read of nodes: bandwidthup",
       'not read of edges: jitter, weight; "weightUnit: ms" (or km) takes weight, distance or length for a latency',
+      "n.graphml: latencies computed from distances at 200 km/ms",
     ]);
   });
 
@@ -409,6 +411,7 @@ describe("the bundled research network", () => {
       "3 of 42 edges without a speed: unlimited",
       "2 of 29 nodes without coordinates: in the middle of their neighbours",
       "1 of 29 nodes without their own label: called Athens-2",
+      "n.graphml: latencies computed from distances at 200 km/ms",
     ]);
   });
 

@@ -232,7 +232,10 @@ test("a scenario reports its assumptions", () => {
   const text = "name: x\nduration: 3 s\ncluster: { nodes: 2 }\nnetwork: { sites: { rtt: m.csv, within: 0.5 ms } }\n";
   const { network } = parse(text, { files: { "scenarios/m.csv": ",a,b\na,,20\nb,20,\n" } });
   expect(network.latency).toEqual([500_000, 10_000_000, 10_000_000, 500_000]);
-  expect(network.remarks).toEqual(["2 of 2 sites have no latency between their own nodes; assuming 500 µs one way"]);
+  expect(network.remarks).toEqual([
+    "2 of 2 sites have no latency between their own nodes; assuming 500 µs one way",
+    "m.csv: read as round trips in ms (assuming `values: round-trip, unit: ms`)",
+  ]);
 });
 
 describe("the bundled tables", () => {

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
-import { readOverlayFile } from "../../src/scenario/overlay/file/overlay-file.ts";
+import { readGraph } from "../../src/scenario/overlay/file/formats.ts";
+import { distinctEdges } from "../../src/scenario/overlay/file/named-graph.ts";
 
 const read = (row: (index: number) => string, count: number) =>
-  readOverlayFile(
-    { file: "edges.txt", text: Array.from({ length: 210_000 }, (_, index) => row(index)).join("\n"), note() {} },
+  readGraph(
+    { file: "edges.txt", text: Array.from({ length: 210_000 }, (_, index) => row(index)).join("\n") },
     { count },
   );
 
@@ -15,5 +16,6 @@ test("an edge list with too many nodes is refused before its end", { tags: "slow
 
 test("row numbers are no nodes", { tags: "slow" }, () => {
   const row = (index: number) => (index === 0 ? "id,source,target" : `${index},${index % 5},${(index + 1) % 5}`);
-  expect(read(row, 5).reading).toContain("5 nodes, 5 edges");
+  const { names, edges } = read(row, 5);
+  expect([names.length, distinctEdges(edges).size]).toEqual([5, 5]);
 });

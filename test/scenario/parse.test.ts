@@ -29,7 +29,7 @@ cluster:
   descriptors: false
   locality: region={site},zone=z-{group},host=n{node}
 network:
-  sites: { rtt: data/ab.csv }
+  sites: { rtt: data/ab.csv, unit: ms, values: round-trip }
   loopback: 10 us
   jitter: { kind: lognormal, sigma: 0.1 }
   host: { up: 1 Gbit/s, down: 125 MB/s }
@@ -334,7 +334,6 @@ describe("each field", () => {
       'scenarios/x.yaml:1:1: missing key "name": expected a name of lower-case letters, digits and hyphens such as "thirteen-regions"',
       'scenarios/x.yaml:1:1: missing key "duration": expected a duration with its unit such as "60 s"',
       'scenarios/x.yaml:1:1: missing key "cluster": expected a mapping with keys such as "nodes"',
-      'scenarios/x.yaml:1:1: missing key "network": expected a mapping with keys such as "sites"',
     ]);
     expect(refusal("name: x\nduration: 1 s\ncluster: { nodes: 1 }\nnetwork: {}\n")).toBe(
       'scenarios/x.yaml:4:10: network: missing key "sites": expected { latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }',
@@ -432,7 +431,7 @@ describe("the definition yields a JSON Schema", () => {
   const schema = z.toJSONSchema(scenarioSchema, { io: "input" });
 
   test("the JSON Schema requires the same keys", () => {
-    expect(schema.required).toEqual(["name", "duration", "cluster", "network"]);
+    expect(schema.required).toEqual(["name", "duration", "cluster"]);
     expect(schema.additionalProperties).toBe(false);
   });
 
@@ -575,7 +574,9 @@ describe("any text gives a scenario or a ScenarioError, with one line for each m
 
 test("a message makes invisible characters visible", () => {
   const text = base.replaceAll("frankfurt", "wien").replace("[wien, dallas]", '["a\\0\\e", dallas]');
-  expect(refusal(text)).toContain('no site is called "wien"; known: even, round-robin, a\\u0000\\u001b, dallas');
+  expect(refusal(text)).toContain(
+    'no site is called "wien"; known: even, round-robin, random, a\\u0000\\u001b, dallas',
+  );
 });
 
 describe("hints for common mistakes", () => {

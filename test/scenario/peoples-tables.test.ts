@@ -174,6 +174,7 @@ describe("names of sites", () => {
     expect(read(",,\n56,,\n25,90,\n").remarks[0]).toContain("the edge of the triangle is taken for latencies within");
     expect(read("1\n56,1\n25,90,1\n").remarks).toEqual([
       "3 of 3 pairs with a latency one way only: the same for the other",
+      expect.stringContaining("round trips in ms"),
     ]);
   });
 

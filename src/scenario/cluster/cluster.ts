@@ -1,10 +1,11 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { Random } from "../../kernel/random.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { defaults } from "../defaults.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { FixedOverlay } from "../overlay/settings.ts";
 import type { Problems } from "../problems.ts";
-import { checkName } from "../sites/site-names.ts";
+import { checkName, reservedNames } from "../sites/site-names.ts";
 import { indexOfName } from "../spelling.ts";
 import { type FieldPath, show } from "../written.ts";
 import { resolveInitialConnections } from "./initial-connections.ts";
@@ -63,6 +64,12 @@ export function resolveCluster(
 /** The defaults of `cluster.start` that depend on whether the scenario gives the connections. */
 export function startDefaults(areGiven: boolean): Pick<Cluster["start"], "ids" | "listen"> {
   return areGiven ? defaults.overlayStart : { ids: defaults.startIds, listen: defaults.listen };
+}
+
+/** The number of nodes; undefined where the scenario leaves it to a graph file. */
+export function statedSize({ nodes, groups, scale = 1 }: DeclaredCluster): number | undefined {
+  const written = nodes ?? (groups && sumBy(groups, (group) => group.nodes));
+  return written && Math.round(written * scale);
 }
 
 /** Places every node. */
@@ -127,6 +134,14 @@ function resolveClusters(groups: NonNullable<DeclaredCluster["groups"]>, problem
   });
 }
 
+const placements = ["even", "round-robin", "random"];
+
+/** The site of this name, or else the zones of this region. */
+export function sitesCalled(name: string, sites: readonly string[]): number[] {
+  const site = indexOfName(sites, name);
+  return site >= 0 ? [site] : reservedNames.includes(name) ? [] : zonesOf(name, sites);
+}
+
 function placeNodes(
   group: string,
   count: number,
@@ -136,15 +151,15 @@ function placeNodes(
   problems: Problems,
   firstTurn = 0,
 ): NodePlace[] {
-  const site = indexOfName(sites, placement);
-  const shared = ["even", "round-robin"];
-  const zones = site >= 0 || shared.includes(placement) ? [] : zonesOf(placement, sites);
-  if (site < 0 && zones.length === 0 && ![...shared, "spread"].includes(placement)) {
-    problems.add(path, `no site is called ${show(placement)}${suggestion(placement, [...shared, ...sites])}`);
+  const named = sitesCalled(placement, sites);
+  if (named.length === 0 && ![...placements, "spread"].includes(placement)) {
+    problems.add(path, `no site is called ${show(placement)}${suggestion(placement, [...placements, ...sites])}`);
   }
+  // Not the run's seed: the network is the same in all runs.
+  const random = new Random(`placement ${group}`);
   const siteOf = (index: number) => {
-    if (site >= 0) return site;
-    if (zones.length > 0) return assertDefined(zones[index % zones.length]);
+    if (named.length > 0) return assertDefined(named[index % named.length]);
+    if (placement === "random") return random.below(sites.length);
     // Equal blocks of consecutive nodes, or one node to each site in turn: the numbers of nodes differ by one at most.
     return placement === "even" ? Math.floor((index * sites.length) / count) : (firstTurn + index) % sites.length;
   };

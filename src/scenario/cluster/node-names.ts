@@ -28,12 +28,16 @@ export function nodeIdIn(text: string): number | undefined {
   return Number.isSafeInteger(Number(digits)) ? Number(digits) : undefined;
 }
 
-/** `knownSites` is null where mistakes leave them unknown: then any text may be the name of one, and means no node. */
+/**
+ * `knownSites` is null where mistakes leave them unknown: then any text may be the name of one, and means no node.
+ * `inGraph` holds the ids of the nodes that the overlay's file names.
+ */
 export function resolveNodeNames(
   nodes: readonly NodePlace[],
   knownSites: readonly string[] | null,
   localities: Localities,
   problems: Problems,
+  inGraph: ReadonlyMap<string, number> = new Map(),
 ): NodeNames {
   const sites = knownSites ?? [];
   const ids = nodes.map((_, index) => index + 1);
@@ -62,8 +66,11 @@ export function resolveNodeNames(
     if (members === undefined) {
       const range = idsInRange(name, ids);
       if (range !== undefined) return range;
+      // A number is always an id, whatever the file counts from.
+      const id = /^\d+$/.test(name) ? undefined : inGraph.get(name);
+      if (id !== undefined) return [id];
       if (knownSites === null) return [];
-      const nearest = nearestName(name, [...known, ...regions.names()]);
+      const nearest = nearestName(name, [...known, ...regions.names(), ...inGraph.keys()]);
       return `${messageMarks.unknownName} ${show(name)}${suggestion(name, nearest === undefined ? known : [nearest])}`;
     }
     return members.length === 0 ? `the site ${show(name)} has no nodes` : members;

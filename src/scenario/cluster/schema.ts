@@ -72,7 +72,7 @@ const groupSchema = mapping({
   site: text("the name of a site")
     .exactOptional()
     .describe(
-      "Where the group runs: a site, a region (round-robin over its zones), `even`, `round-robin`, or `spread`, which continues one round-robin across all `spread` groups. Optional if there is only one site.",
+      "Where the group runs: a site, a region (round-robin over its zones), `even`, `round-robin`, `random`, or `spread`, which continues one round-robin across all `spread` groups. Optional if there is only one site.",
     ),
   locality: text('tiers such as "region=eu-west,zone=a"').exactOptional().describe("Overrides `cluster.locality`."),
   startDelay: duration().exactOptional().describe("Delays the group's start; `start.within` still applies."),
@@ -91,16 +91,18 @@ const groupSchema = mapping({
 export const clusterSchema = mapping({
   nodes: whole(1, maxNodes)
     .exactOptional()
-    .describe("Cluster size. With `groups`, grows them proportionally to this total."),
+    .describe(
+      "Cluster size; by default that of the overlay's file. With `groups`, grows them proportionally to this total.",
+    ),
   scale: real(1, maxNodes)
     .exactOptional()
     .describe(
       "Multiplies the number of nodes in every group and site. The original nodes keep their ids. Each copy inherits its original's join list, or else joins through it.",
     ),
-  placement: text("even, round-robin or the name of a site")
+  placement: text("even, round-robin, random or the name of a site")
     .exactOptional()
     .describe(
-      "With `nodes`: a site name, `even` (the default) for equal blocks of consecutive nodes per site, or `round-robin`.",
+      "With `nodes`: a site name, `even` (the default) for equal blocks of consecutive nodes per site, `round-robin`, or `random` (one draw for all seeds).",
     ),
   groups: listOf(groupSchema, "a list of groups", 1)
     .exactOptional()

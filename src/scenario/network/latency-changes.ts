@@ -75,7 +75,16 @@ export function parseLatencyChanges(
     silent === 0
       ? []
       : [remark("emptyChanges")`${kind.what}: ${silent} of ${rows.length} rows without a value: left out`];
-  return { changes: during, remarks: [...table.remarks(), ...leftOut, ...implausibleChange(during)] };
+  const heading = table.heading("latency");
+  const hasUnit = unitIn(heading) !== undefined || !rows.some((row) => /\d$/.test(table.text(row, "latency")));
+  const isStated = hasUnit && directionIn(heading) !== undefined;
+  const assumed = remark(
+    "fileAssumptions",
+  )`${source.name}: read as ${reader.describe()}; a header such as "one_way_ms" or "rtt_us" states both`;
+  return {
+    changes: during,
+    remarks: [...(isStated ? [] : [assumed]), ...table.remarks(), ...leftOut, ...implausibleChange(during)],
+  };
 }
 
 const maxRows = 100_000;

@@ -67,9 +67,11 @@ const bufferSchema = oneOf(
 );
 
 export const networkSchema = mapping({
-  sites: sitesSchema.describe(
-    "Sites and their latencies: inline (`{ latency: 0.5 ms }`), from `rtt`, `table` or `graphml`, or generated (`{ generate: ring, count: 9, latency: 5 ms }`).",
-  ),
+  sites: sitesSchema
+    .exactOptional()
+    .describe(
+      "Sites and their latencies: inline (`{ latency: 0.5 ms }`), from `rtt`, `table` or `graphml`, or generated (`{ generate: ring, count: 9, latency: 5 ms }`). Optional if the overlay's file has weights.",
+    ),
   loopback: duration().prefault(defaults.loopback).describe("One-way latency of a host to itself."),
   jitter: jitterSchema
     .prefault(defaults.networkJitter)

@@ -1,10 +1,9 @@
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { NodePlace } from "../cluster/settings.ts";
 import type { Context } from "../context.ts";
-import type { ReadFileAt } from "../named-file.ts";
 import type { NetworkSettings } from "../network/settings.ts";
+import type { Edge } from "../sites/graph-shapes.ts";
 import type { Sites } from "../sites/settings.ts";
-import { readOverlayFile } from "./file/overlay-file.ts";
 import { generateOverlay, nothingToFollow } from "./generate.ts";
 import { connectionsOf } from "./graph.ts";
 import { placementOf } from "./placement.ts";
@@ -27,9 +26,9 @@ interface Surroundings {
 export function resolveOverlay(
   declared: DeclaredOverlay,
   { nodes, names, network }: Surroundings,
-  readFileAt: ReadFileAt,
+  fileEdges: readonly Edge[] | undefined,
   { problems, remarks, defaults }: Context,
-): { readonly overlay: FixedOverlay; readonly reading?: string } | undefined {
+): FixedOverlay | undefined {
   if (declared === "self-organizing") return undefined;
   const fail: Fail = (setting, problem) => {
     problems.add([...path, ...setting], problem);
@@ -38,16 +37,11 @@ export function resolveOverlay(
   };
   if (nodes.some(({ cluster }) => cluster > 1)) fail([], "needs one cluster: different ones refuse each other");
   const count = nodes.length;
-  if ("edges" in declared) return { overlay: overlayOfEdges(declared.edges, count, names, fail) };
+  if ("edges" in declared) return overlayOfEdges(declared.edges, count, names, fail);
   if ("kind" in declared) {
     const placement = placementOf({ cluster: { nodes }, network });
     remarks.push(...nothingToFollow(declared, placement));
-    return { overlay: generateOverlay(declared, defaults.overlaySeed, placement, fail) };
+    return generateOverlay(declared, defaults.overlaySeed, placement, fail);
   }
-  const { ends, format = "edge-list" } = declared;
-  if (ends !== undefined && (ends.length > 2 || ends[0] === ends[1] || format !== "edge-list"))
-    fail(["ends"], "expected two different columns of an edge list");
-  const read = readOverlayFile(readFileAt([...path, "file"]), { ...declared, count });
-  remarks.push(...read.remarks.map((text) => ({ code: "overlayFile", values: [], text })));
-  return { overlay: { shape: { kind: "file" }, connections: connectionsOf(read.edges, count) }, reading: read.reading };
+  return fileEdges && { shape: { kind: "file" }, connections: connectionsOf(fileEdges, count) };
 }

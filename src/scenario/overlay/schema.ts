@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { nodeName } from "../cluster/node-fields.ts";
-import { boolean, enumOf, filePath, hasKey, listOf, mapping, oneOf, whole } from "../fields.ts";
+import { enumOf, hasKey, listOf, mapping, oneOf } from "../fields.ts";
+import { overlayFileSchema } from "./file/schema.ts";
 import { shapeForms, unknownShape, type WrittenShape, writtenKind } from "./shape-schema.ts";
 import { shapeTable } from "./shapes.ts";
 
@@ -15,16 +16,7 @@ const forms = {
       "a list of pairs such as [[1, 2], [2, 3]]",
     ).describe("The connections, as in `[[1, 2], [2, 3]]`."),
   }),
-  file: mapping({
-    file: filePath("a graph file").describe("Graph file, relative to this file (inputs.md#overlays)."),
-    format: enumOf("edge-list", "adjacency-list", "adjacency-matrix")
-      .exactOptional()
-      .describe("Format of an ambiguous file."),
-    header: boolean().exactOptional().describe("Whether a list's first row is a header."),
-    ends: listOf(whole(1, 1000), "a list of two column numbers", 2)
-      .exactOptional()
-      .describe("An edge list's two node columns, counted from 1."),
-  }),
+  file: overlayFileSchema,
 };
 
 function formOf(value: unknown): keyof typeof forms | undefined {

@@ -45,6 +45,8 @@ export interface DescribedGraph {
   readonly hasUnknownWeights: boolean;
   /** What is read of edges and hosts, and as what: `"delay" in µs`. */
   readonly read: readonly string[];
+  /** The readings of latencies whose unit or direction the file leaves open. */
+  readonly assumed: readonly string[];
 }
 
 /**
@@ -63,6 +65,7 @@ export function describeGraph(
     isMininet: isMininet(graph),
     unread,
     read: new Set(),
+    assumed: new Set(),
     mistakes,
   };
   const readerOf = (element: WrittenElement, kind: string) => new Attributes(element, kind, shared);
@@ -82,7 +85,10 @@ export function describeGraph(
     const read = readerOf(edge, "edges");
     const weight = weights === undefined ? undefined : read.number(...weightNames);
     const written = read.latency();
-    if (weight !== undefined && written === undefined) shared.read.add(`weights in ${weights}`);
+    if (weight !== undefined && written === undefined) {
+      shared.read.add(`weights in ${weights}`);
+      if (weights !== "km") shared.assumed.add(`weights read as one-way latencies (assumed) in ${weights}`);
+    }
     // Where the distance can tell, 0 between two sites is no value.
     const isUnknown =
       written === 0 && edge.from !== edge.to && [edge.from, edge.to].every((end) => nodes[end]?.coordinates);
@@ -123,7 +129,7 @@ export function describeGraph(
   }
   const unreadOfEdges = unread.get("edges") ?? new Set();
   const hasUnknownWeights = ["weight", "distance", "length", "dist"].some((name) => unreadOfEdges.has(name));
-  return { nodes, edges, remarks, hasUnknownWeights, read: [...shared.read] };
+  return { nodes, edges, remarks, hasUnknownWeights, read: [...shared.read], assumed: [...shared.assumed] };
 }
 
 /** What the attributes of all elements are read with, and into. */
@@ -134,6 +140,7 @@ interface Shared {
   /** By kind of element. */
   readonly unread: Map<string, Set<string>>;
   readonly read: Set<string>;
+  readonly assumed: Set<string>;
   readonly mistakes: Mistake[];
 }
 
@@ -219,6 +226,9 @@ class Attributes {
       ? `in ${unitName(unit ?? millisecond)}${unit === undefined ? " (assumed)" : ""}`
       : "with its unit";
     this.#shared.read.add(`${show(name)} ${isRoundTrip ? "as a round trip" : "one way"} ${how}`);
+    const isStated = directionIn(name) !== undefined;
+    const what = `${isRoundTrip ? "a round trip" : "one way"}${isStated ? "" : " (assumed)"}`;
+    if (!isStated || (isBare && unit === undefined)) this.#shared.assumed.add(`${show(name)} read as ${what} ${how}`);
     return Math.round(isRoundTrip ? value / 2 : value);
   }
 

@@ -1,8 +1,9 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { type Coordinates, distance, middle, positionOf } from "../../kernel/sphere.ts";
 import type { Duration } from "../../kernel/time.ts";
-import { formatDuration, formatPercent, formatRate } from "../../kernel/units.ts";
+import { formatDuration, formatPercent, formatRate, parseSpeed } from "../../kernel/units.ts";
 import { type Remark, remark } from "../coded-remark.ts";
+import { defaults } from "../defaults.ts";
 import { type Mistake, ScenarioError, type SourcePosition, throwMistakes } from "../scenario-error.ts";
 import { show } from "../written.ts";
 import {
@@ -16,7 +17,8 @@ import { parseGraphFile } from "./graph-file.ts";
 import { latencyAlong, maxLinks, maxSites, partsOf } from "./graph-sites.ts";
 import { formatLatencies, implausibleLatencies, propagationDelay } from "./latency-value.ts";
 import type { Link, Sites } from "./settings.ts";
-import { reservedNames } from "./site-names.ts";
+import { cleaned, siteNames } from "./site-names.ts";
+import type { WrittenGraph } from "./written-graph.ts";
 
 export interface GraphFileOptions {
   /** Metres per second. */
@@ -35,7 +37,11 @@ export interface GraphFileOptions {
 
 /** The network of a GraphML or GML file. Throws `ScenarioError` with all that is wrong. */
 export function graphFileSites(file: string, text: string, options: GraphFileOptions): Sites {
-  const written = parseGraphFile(file, text);
+  return graphSites(file, parseGraphFile(file, text), options);
+}
+
+/** Like `graphFileSites`, for a file that is already parsed. */
+export function graphSites(file: string, written: WrittenGraph, options: GraphFileOptions): Sites {
   const { place } = written;
   checkSize(written.nodes.length, maxSites, "nodes", place);
   const mistakes: Mistake[] = [];
@@ -64,7 +70,14 @@ export function graphFileSites(file: string, text: string, options: GraphFileOpt
       rate: arc.rate,
     }),
   );
-  const names = siteNames(nodes, remarks);
+  const { names, given } = siteNames(nodes);
+  if (given.length > 0) {
+    remarks.push(
+      remark(
+        "missingLabels",
+      )`${ofAll(given.length, nodes.length, "node")} without their own label: called ${someOf(given)}`,
+    );
+  }
   const latency = latencyAlong(names.length, links, options.within);
   for (const edge of graph.edges) {
     const site = edge.from === edge.to ? indexOf.get(edge.from) : undefined;
@@ -90,7 +103,12 @@ export function graphFileSites(file: string, text: string, options: GraphFileOpt
     ...graph.read,
     ...distances,
   ];
+  const speed = `latencies computed from distances at ${options.propagation / 1e6} km/ms`;
+  const isUsualSpeed = options.propagation === parseSpeed(defaults.propagation);
+  const assumed = [...graph.assumed, ...(distances.length > 0 && isUsualSpeed ? [speed] : [])].join("; ");
   return {
+    ...(assumed && { assumed }),
+    graphNodes: nodes,
     names,
     latency,
     links,
@@ -261,40 +279,6 @@ function linkLatency(
   const metres = length === undefined ? known : length * 1000;
   if (metres === undefined) return Number(missing);
   return propagationDelay(metres, propagation, within);
-}
-
-/** The labels, made different from each other. */
-function siteNames(nodes: readonly DescribedNode[], remarks: Remark[]): string[] {
-  const names = new Set<string>();
-  const given: string[] = [];
-  for (const { id, label } of nodes) {
-    const own = cleaned(label ?? "");
-    // An id that is a name is one; a number alone would mean a node of the cluster.
-    const named = /^\d*$/.test(cleaned(id)) ? `node-${cleaned(id)}` : cleaned(id);
-    const isName = own !== "" && !reservedNames.includes(own);
-    const wanted = isName ? own : reservedNames.includes(named) ? `node-${named}` : named;
-    let name = wanted;
-    for (let copy = 2; names.has(name); copy++) name = `${wanted}-${copy}`;
-    if (name !== own && name !== id) given.push(name);
-    names.add(name);
-  }
-  if (given.length > 0) {
-    remarks.push(
-      remark(
-        "missingLabels",
-      )`${ofAll(given.length, nodes.length, "node")} without their own label: called ${someOf(given)}`,
-    );
-  }
-  return [...names];
-}
-
-/** Names appear in messages, tables and descriptors. */
-function cleaned(label: string): string {
-  return label
-    .replace(/[\s\p{Cc}]+/gu, " ")
-    .trim()
-    .slice(0, 60)
-    .trim();
 }
 
 function someNames(nodes: readonly DescribedNode[]): string {

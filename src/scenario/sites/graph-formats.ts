@@ -32,3 +32,11 @@ export const unsupportedGraphFormats: readonly GraphFileFormat[] = [
   { name: "a YAML file", extension: /\.ya?ml$/i },
   { name: "a binary NumPy or pickle file", extension: /\.(?:np[yz]|g?pickle|pkl)$/i },
 ];
+
+/** The beginning of a file, by which its format is recognized. */
+export function afterComments(text: string): string {
+  const comment = /\s+|(?:#|\/\/|%|c ).*|\/\*[\s\S]*?\*\//y;
+  let at = 0;
+  while (comment.test(text)) at = comment.lastIndex;
+  return text.slice(at, at + 2000);
+}

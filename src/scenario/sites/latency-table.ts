@@ -1,7 +1,9 @@
 import { ScenarioError, throwMistakes } from "../scenario-error.ts";
 import { statedMark } from "../table/numbers.ts";
+import { refuseOtherKinds } from "../table/other-kinds.ts";
 import { failAt } from "../table/rows.ts";
 import { separatorNames } from "../table/split-line.ts";
+import { afterComments, dotFormat, unsupportedGraphFormats } from "./graph-formats.ts";
 import { isNumberCell, isValueCell, LatencyCells, type LatencyTableOptions } from "./latencies/cells.ts";
 import { withoutGaps } from "./latencies/gaps.ts";
 import { type Grid, namesEnds, readGrid } from "./latencies/grid.ts";
@@ -30,6 +32,8 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
     throw new ScenarioError({ file, line: 0, column: 0 }, "it is larger than 32 MiB, which no table of 1,000 sites is");
   }
   if (isJson(text)) return readJson(file, text, options);
+  refuseOtherKinds({ file, text }, expected);
+  refuseGraphs(file, text);
   const places = placeRows({ file, text });
   if (places !== null) return readPlaces(places, options);
   const grid = readGrid({ file, text });
@@ -38,6 +42,20 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
     ...options,
     ...(decimal && { decimal }),
   });
+}
+
+const expected = 'latencies between sites, such as a table with the columns "from,to,rtt_ms"';
+
+function refuseGraphs(file: string, text: string): void {
+  const start = afterComments(text);
+  const refuse = (problem: string) => throwMistakes([{ place: { file, line: 1, column: 1 }, problem }]);
+  if (/^<[\s\S]*graphml|^graph\s*\[/i.test(start)) refuse('this is GraphML or GML; write "graphml" in place of "rtt"');
+  if (dotFormat.begins.test(start) || /^\s*%%?MatrixMarket/i.test(text))
+    refuse(
+      "this is a graph, not a table; as cluster.overlay.file it supplies the latencies if you leave network.sites out",
+    );
+  const other = unsupportedGraphFormats.find(({ begins }) => begins?.test(start));
+  if (other !== undefined) refuse(`this is ${other.name}; expected ${expected}`);
 }
 
 function readJson(file: string, text: string, options: LatencyTableOptions): Omit<Sites, "links"> {
@@ -80,8 +98,13 @@ function readLatencies(
   throwMistakes(cells.mistakes);
   const sites = withoutGaps(cells.withZeros(written), options.within);
   const warnings = implausibleLatencies(sites, "table");
+  const assumed = cells.assumed();
+  const isUnnamed = layout.kind === "matrix" && layout.header === null && layout.side === null && !options.names;
   return {
     ...sites,
+    ...(assumed && { assumed }),
+    ...(layout.kind === "pairs" && { naming: "rows" }),
+    ...(isUnnamed && { naming: "invented" }),
     remarks: [...cells.remarks(), ...sites.remarks, ...warnings],
     warnings,
     reading: `${file}: ${written.layout} ${format}, ${cells.describe()}; ${formatLatencies(sites)}`,

@@ -129,6 +129,9 @@ const generatedSchema = mapping({
     .describe(`Seed of the graph and its latencies (default ${defaults.sitesSeed}), which are the same in all runs.`),
 });
 
+export const formsOfSites =
+  "{ latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }";
+
 export const sitesSchema = oneOf(
   {
     graphml: graphmlSchema,
@@ -151,14 +154,12 @@ export const sitesSchema = oneOf(
   },
   (value) => {
     for (const kind of ["rtt", "table", "graphml", "generate"] as const) if (hasKey(value, kind)) return kind;
-    const expected =
-      "{ latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }";
     const misplaced = Object.entries(isMapping(value) ? value : {}).find(([, text]) => kindOfFile(text) !== null);
     if (misplaced !== undefined) {
       const [key, file] = misplaced;
       return { expected: `{ ${kindOfFile(file)}: ${file} }`, found: `{ ${key}: ${file} }` };
     }
-    return isMapping(value) ? "inline" : { expected };
+    return isMapping(value) ? "inline" : { expected: formsOfSites };
   },
 );
 

@@ -37,4 +37,17 @@ export interface Sites {
   readonly warnings?: readonly Remark[];
   /** How their file was read, for `validate`. */
   readonly reading?: string;
+  /** What their file leaves open and was assumed, for every command: the unit, and round trip or one way. */
+  readonly assumed?: string;
+  /** The path of their file. */
+  readonly file?: string;
+  /** `invented`: nobody named them. `rows`: their order is an accident of a list's rows. */
+  readonly naming?: "invented" | "rows";
+  /** What a graph file calls each site. */
+  readonly graphNodes?: readonly GraphNode[];
+}
+
+export interface GraphNode {
+  readonly id: string;
+  readonly label: string | undefined;
 }

@@ -1,6 +1,7 @@
 import type { Duration } from "../../kernel/time.ts";
+import { remark } from "../coded-remark.ts";
 import { defaults } from "../defaults.ts";
-import type { ReadFileAt } from "../named-file.ts";
+import type { ReadFileAt, ScenarioFile } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { show } from "../written.ts";
@@ -25,17 +26,22 @@ export function resolveSites(declared: DeclaredSites, readFileAt: ReadFileAt, pr
 }
 
 function sitesOf(declared: DeclaredSites, readFileAt: ReadFileAt, problems: Problems): Sites {
-  if ("generate" in declared) return generatedSites(declared, problems);
+  if ("generate" in declared) return { ...generatedSites(declared, problems), naming: "invented" };
   if ("graphml" in declared) {
-    const { file, text } = readFileAt([...path, "graphml"]);
-    return graphFileSites(file, text, declared);
+    const source = readFileAt([...path, "graphml"]);
+    return fromFile(source, graphFileSites(source.file, source.text, declared));
   }
   if ("rtt" in declared) {
-    const { file, text } = readFileAt([...path, "rtt"]);
-    return { ...parseLatencyTable(file, text, declared), links: null };
+    const source = readFileAt([...path, "rtt"]);
+    return fromFile(source, { ...parseLatencyTable(source.file, source.text, declared), links: null });
   }
   if ("table" in declared) return { ...writtenTable(declared, problems), links: null };
   return inlineSites(declared, problems);
+}
+
+function fromFile({ file, name }: ScenarioFile, sites: Sites): Sites {
+  const assumed = sites.assumed === undefined ? [] : [remark("fileAssumptions")`${name}: ${sites.assumed}`];
+  return { ...sites, file, remarks: [...sites.remarks, ...assumed] };
 }
 
 /** A mistake in the table is reported with its line in the table. */

@@ -1,6 +1,7 @@
-import { failAt } from "../../table/rows.ts";
+import { latencyRank } from "../../table/headings.ts";
+import { cellText, failAt } from "../../table/rows.ts";
 import { show } from "../../written.ts";
-import { type GraphRow, isWholeNumber, nodeInCell, nodesInColumns } from "./graph-rows.ts";
+import { dictionaryIn, type GraphRow, isWholeNumber, nodeInCell, nodesInColumns } from "./graph-rows.ts";
 import { NamedGraph } from "./named-graph.ts";
 
 /** Each list is a node followed by its neighbours. */
@@ -8,7 +9,7 @@ export function readAdjacencyList(lists: readonly (readonly string[])[]): NamedG
   const graph = new NamedGraph("an adjacency list");
   for (const list of lists) {
     const [node = 0, ...neighbours] = list.filter(Boolean).map((cell) => nodeInCell(graph, cell));
-    for (const neighbour of neighbours) graph.edges.push([node, neighbour]);
+    for (const neighbour of neighbours) graph.link(node, neighbour);
   }
   return graph;
 }
@@ -33,18 +34,20 @@ export function markedLists(rows: readonly GraphRow[]): string[][] | null {
 }
 
 /** networkx's multiline form: a node and its degree, then a line for each neighbour. Null for other rows. */
-export function multilineLists(rows: readonly GraphRow[]): string[][] | null {
-  const lists: string[][] = [];
+export function readMultilineList(rows: readonly GraphRow[]): NamedGraph | null {
+  const graph = new NamedGraph("an adjacency list");
+  const heads = new Set<number>();
   for (let at = 0; at < rows.length; ) {
-    const [node = "", degree, more] = rows[at++]?.cells ?? [];
+    const [name = "", degree, more] = rows[at++]?.cells ?? [];
     if (!isWholeNumber(degree) || more !== undefined) return null;
     const neighbours = rows.slice(at, at + Number(degree));
     if (neighbours.length < Number(degree) || neighbours.some(({ cells }) => cells.length > 1)) return null;
-    lists.push([node, ...neighbours.flatMap(({ cells }) => cells)]);
+    const node = nodeInCell(graph, name);
+    heads.add(node);
+    for (const row of neighbours) graph.link(node, nodeInCell(graph, row.cells[0] ?? ""), dictionaryIn(row), row.line);
     at += neighbours.length;
   }
-  const nodes = new Set(lists.map(([node]) => node));
-  return lists.length < rows.length && lists.flat().every((name) => nodes.has(name)) ? lists : null;
+  return graph.edges.length > 0 && heads.size === graph.names.length ? graph : null;
 }
 
 /** A square table of numbers. */
@@ -55,6 +58,8 @@ export interface SquareTable {
   readonly rows: readonly GraphRow[];
   /** The column in which the numbers begin. */
   readonly left: number;
+  /** The cell above the names of the rows, which may say what the numbers are. */
+  readonly corner?: string | undefined;
 }
 
 /** Null unless the rows are a matrix, with names above it, above and beside it, or nowhere. */
@@ -76,7 +81,7 @@ export function squareTableOf(rows: readonly GraphRow[]): SquareTable | null {
   const forms: (SquareTable | false)[] = [
     hasNames &&
       !(top.length > names.length && isWholeNumber(top[0])) &&
-      named.length === names.length && { names, rows: named, left: 1 },
+      named.length === names.length && { names, rows: named, left: 1, corner: top.at(-names.length - 1) },
     { names: null, rows: all, left: 0 },
     hasNames && top.length === names.length && { names, rows: body, left: 0 },
   ];
@@ -102,16 +107,17 @@ export function looksLikeMatrix({ rows, left }: SquareTable): boolean {
 }
 
 /** Throws `ScenarioError` for a negative entry, which is an edge in a Laplacian and none in a table of distances. */
-export function readAdjacencyMatrix({ names, rows, left }: SquareTable): NamedGraph {
-  const graph = new NamedGraph("an adjacency matrix");
+export function readAdjacencyMatrix({ names, rows, left, corner = "" }: SquareTable): NamedGraph {
+  const heading = Number.isFinite(latencyRank(corner)) ? corner : "weight";
+  const graph = new NamedGraph("an adjacency matrix", true);
   for (const [a, row] of rows.entries()) {
     graph.node(names?.[a] ?? `${a + 1}`);
     for (const [b, weight] of row.cells.slice(left).map(weightIn).entries()) {
       if (weight < 0) failAt(row, left + b, "expected 0 or a positive weight in an adjacency matrix");
-      if (weight > 0) graph.edges.push([a, b]);
+      if (weight > 0) graph.link(a, b, [[heading, cellText(row, left + b)]], row.line);
     }
   }
-  return graph;
+  return graph.withoutUnitWeights();
 }
 
 /** Throws `ScenarioError` if rows that could not be read are mostly 0 and 1, like a matrix of `count` nodes. */

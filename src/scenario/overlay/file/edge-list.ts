@@ -1,7 +1,16 @@
+import { isNumberCell } from "../../sites/latencies/cells.ts";
+import { isUnitRow } from "../../table/extra-rows.ts";
 import { endIn, headingWords } from "../../table/headings.ts";
-import { failAt, sampleSize } from "../../table/rows.ts";
+import { cellText, failAt, sampleSize } from "../../table/rows.ts";
 import { show } from "../../written.ts";
-import { type GraphHints, type GraphRow, isWholeNumber, nodeInCell, nodesInColumns } from "./graph-rows.ts";
+import {
+  dictionaryIn,
+  type GraphHints,
+  type GraphRow,
+  isWholeNumber,
+  nodeInCell,
+  nodesInColumns,
+} from "./graph-rows.ts";
 import { NamedGraph } from "./named-graph.ts";
 
 /** Where the edges are in a table. */
@@ -20,12 +29,24 @@ export function readEdgeList({ body, ends, head, remark }: EdgeLayout): NamedGra
   const [from = 0, to = 1] = ends;
   const graph = new NamedGraph(`an edge list${from + to === 1 ? "" : ` (columns ${from + 1} and ${to + 1})`}`);
   const header = head?.kind === "header" ? head.row.cells.join() : null;
-  for (const row of body) {
+  const units = header !== null && body[0]?.cells[from] === "" && isUnitRow(body[0]) ? body[0] : undefined;
+  const headings = head?.kind === "header" ? [...head.row.cells] : [];
+  // R writes no heading above its row numbers.
+  if (!ends.includes(0) && body.every(({ cells }) => cells.length > headings.length)) headings.unshift("");
+  const headingOf = (column: number) => {
+    const name = headings[column];
+    return name === undefined || isWholeNumber(name)
+      ? `column ${column + 1}`
+      : `${name} ${units?.cells[column] ?? ""}`.trim();
+  };
+  for (const row of body.slice(units ? 1 : 0)) {
     // Files that were concatenated repeat their header.
     if (row.cells.join() === header && !isWholeNumber(row.cells[0])) continue;
     const end = (column: number) =>
       nodeInCell(graph, row.cells[column] || failAt(row, column, "expected the two nodes of a connection"));
-    graph.edges.push([end(from), end(to)]);
+    const others = [...row.cells.keys()].filter((column) => !ends.includes(column));
+    const attributes = others.map((column) => [headingOf(column), cellText(row, column)] as const);
+    graph.link(end(from), end(to), [...attributes, ...dictionaryIn(row)], row.line);
   }
   if (remark !== undefined) graph.remarks.push(remark);
   // networkx writes nothing but the two nodes before its attributes.
@@ -62,7 +83,12 @@ export function edgeLayoutOf(rows: readonly GraphRow[], { count, header, ends }:
   if (judged !== null)
     return { ...(judged.kind === "edge" ? below(-1, "header") : below(0, judged.kind)), remark: judged.remark };
   // Unknown words above named nodes are a header if the cluster has no room for them.
-  const isSpare = rest.size === count && first.every((cell) => !rest.has(cell) && !isWholeNumber(cell));
+  // Without a stated size, it takes a word above a column of numbers.
+  const isFull =
+    count === undefined
+      ? first.some((cell, at) => !isNumberCell(cell) && isNumberCell(second[at] ?? ""))
+      : rest.size === count;
+  const isSpare = isFull && first.every((cell) => !rest.has(cell) && !isWholeNumber(cell));
   return below(isSpare ? 0 : -1, "header");
 }
 
@@ -83,12 +109,13 @@ function isHeader(rows: readonly GraphRow[], index: number): boolean {
 const otherColumn =
   /^(?:unnamed \d+|index|row|(?:edge|link)(?: id)?|id|[mun]s|km|time(?:stamp)?|(?:weight|cost|latency|delay|rtt|distance|length)\b.*)?$/;
 
-function endsBelow({ cells }: GraphRow, body: readonly GraphRow[], count: number): number[] {
+function endsBelow({ cells }: GraphRow, body: readonly GraphRow[], count: number | undefined): number[] {
   const fits = (columns: readonly number[]) => nodesInColumns(body, columns).size === count;
   // R's write.table has no cell above its row numbers, which it quotes. A path with unnamed weights looks much the
   // same.
   const isShort = cells.length > 1 && body.every((row) => row.cells.length === cells.length + 1) && isRowNumbered(body);
-  const hasRowNumbers = isShort && (body.every(({ written }) => written.startsWith('"')) || !fits([0, 1]));
+  const hasRowNumbers =
+    isShort && (body.every(({ written }) => written.startsWith('"')) || (count !== undefined && !fits([0, 1])));
   const words = [...(hasRowNumbers ? [""] : []), ...cells.map(headingWords)];
   const ends = words.map(endIn);
   if (ends.includes("from") && ends.includes("to")) return [ends.indexOf("from"), ends.indexOf("to")];
@@ -112,12 +139,12 @@ interface FirstRow {
 }
 
 /** Decides on a first row of numbers that may be a header instead of an edge. Null for any other first row. */
-function judgeFirstRow(rows: readonly GraphRow[], count: number): FirstRow | null {
+function judgeFirstRow(rows: readonly GraphRow[], count: number | undefined): FirstRow | null {
   const [first, ...rest] = rows;
   if (first === undefined || rest[0] === undefined || first.cells.length < 2) return null;
   const { cells, line, written } = first;
   const [all, below] = [nodesInColumns(rows).size, nodesInColumns(rest).size];
-  const hasNoRoom = all > count && below === count;
+  const hasNoRoom = all > below && below === count;
   const doubted = (header: FirstRow["kind"], isEdge: boolean): FirstRow => {
     const [kind, other] = isEdge ? (["edge", header] as const) : ([header, "edge"] as const);
     const remark = `the first line of the overlay's file, ${show(written.trim())}, was read as ${meanings[kind]}; set cluster.overlay.header to ${isEdge} if it is ${meanings[other]}, or to ${!isEdge} to confirm`;
@@ -125,6 +152,7 @@ function judgeFirstRow(rows: readonly GraphRow[], count: number): FirstRow | nul
   };
   const isSize = (cell: string) => cell === `${below}` || cell === `${count}`;
   if (cells.slice(0, -1).every(isSize) && cells.at(-1) === `${rest.length}`) {
+    if (count === undefined) return doubted("counts", cells[0] !== cells[1] && rest[0].cells.length === cells.length);
     if (all !== count || (below === count && rest.every((row) => row.cells.length !== cells.length)))
       return { kind: "counts" };
     // A ring may begin with its own counts, as "5 4" does.

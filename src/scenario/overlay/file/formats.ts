@@ -1,9 +1,10 @@
 import { refuseBinary } from "../../document.ts";
 import type { NamedFile } from "../../named-file.ts";
 import { parseGml } from "../../sites/gml.ts";
-import { dotFormat, unsupportedGraphFormats } from "../../sites/graph-formats.ts";
+import { afterComments, dotFormat, unsupportedGraphFormats } from "../../sites/graph-formats.ts";
 import { parseGraphml } from "../../sites/graphml.ts";
 import type { WrittenGraph } from "../../sites/written-graph.ts";
+import { refuseOtherKinds } from "../../table/other-kinds.ts";
 import { readDot } from "./dot.ts";
 import type { GraphHints } from "./graph-rows.ts";
 import { readGraphTable } from "./graph-table.ts";
@@ -23,6 +24,7 @@ export function readGraph(source: NamedFile, hints: GraphHints): NamedGraph {
   const packing = Object.entries(signatures).find(([, signature]) => text.startsWith(signature));
   if (packing !== undefined) refuseGraph(file, `this is ${packing[0]}`);
   refuseBinary(text, (line, column) => ({ file, line, column }));
+  refuseOtherKinds({ file, text }, 'a graph, such as a table with the columns "source,target"');
   const graph = readStructured({ file, text }, start, hints.count);
   if (graph === null) return readGraphTable({ file, text }, hints);
   const setting = (["format", "header", "ends"] as const).find((name) => hints[name] !== undefined);
@@ -31,7 +33,7 @@ export function readGraph(source: NamedFile, hints: GraphHints): NamedGraph {
 }
 
 /** Null for plain rows. */
-function readStructured({ file, text }: NamedFile, start: string, count: number): NamedGraph | null {
+function readStructured({ file, text }: NamedFile, start: string, count: number | undefined): NamedGraph | null {
   if (/^\s*%%?MatrixMarket/i.test(text)) return readMatrixMarket(file, text);
   if (start.startsWith("<")) return fromWritten(parseGraphml(file, text));
   if (dotFormat.begins.test(start)) return readDot(file, text);
@@ -44,21 +46,20 @@ function readStructured({ file, text }: NamedFile, start: string, count: number)
   return /\.(?:dot|gv)$/i.test(file) ? readDot(file, text) : null;
 }
 
-function afterComments(text: string): string {
-  const comment = /\s+|(?:#|\/\/|%|c ).*|\/\*[\s\S]*?\*\//y;
-  let at = 0;
-  while (comment.test(text)) at = comment.lastIndex;
-  return text.slice(at, at + 2000);
-}
-
-function fromWritten({ format, nodes, edges }: WrittenGraph): NamedGraph {
-  const graph = new NamedGraph(format);
+function fromWritten(written: WrittenGraph): NamedGraph {
+  const { format, nodes, edges } = written;
+  const graph = new NamedGraph(
+    format,
+    edges.some(({ directed }) => directed),
+  );
+  graph.written = written;
+  graph.properties = written.attributes;
   for (const { id, attributes } of nodes) {
     const index = graph.node(id);
     const label = attributes.get("label") ?? attributes.get("name");
     if (label !== undefined) graph.labels.set(index, label);
   }
-  for (const { from, to } of edges) graph.edges.push([from, to]);
+  for (const { from, to, attributes } of edges) graph.link(from, to, attributes);
   return graph;
 }
 

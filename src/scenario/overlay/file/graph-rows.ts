@@ -3,12 +3,13 @@ import { maxNodes } from "../../cluster/node-fields.ts";
 import type { NamedFile } from "../../named-file.ts";
 import { plainName } from "../../spelling.ts";
 import { readRows, sampleSize, separatorOf, type TableRow } from "../../table/rows.ts";
-import { type NamedGraph, refuseGraph } from "./named-graph.ts";
+import type { Separator } from "../../table/split-line.ts";
+import { type Attributes, type NamedGraph, refuseGraph } from "./named-graph.ts";
 
 /** What the scenario says about its graph file. */
 export interface GraphHints {
-  /** The cluster's number of nodes. */
-  readonly count: number;
+  /** The cluster's number of nodes, if it is stated. */
+  readonly count: number | undefined;
   readonly format?: "edge-list" | "adjacency-list" | "adjacency-matrix";
   readonly header?: boolean;
   /** The columns of an edge's two ends, from 1. */
@@ -23,7 +24,7 @@ export interface GraphRow extends TableRow {
 }
 
 /** The rows of a table of nodes, without comments and networkx's attributes. Throws `ScenarioError`. */
-export function graphRows({ file, text: original }: NamedFile): GraphRow[] {
+export function graphRows({ file, text: original }: NamedFile): { rows: GraphRow[]; separator: Separator } {
   // networkx names the nodes of a grid "(0, 1)", and does not quote them.
   const hasTuples = /^\([\d, ]+\)[ \t,;]\(|^\([\d, ]+\) \d+$/m.test(original);
   const written = original.split("\n");
@@ -48,7 +49,13 @@ export function graphRows({ file, text: original }: NamedFile): GraphRow[] {
     if (lines.length > maxNodes && exceedsNodeLimit(distinct, cells.slice(0, 16)))
       refuseGraph(file, tooManyNodes, row.line);
   }
-  return rows;
+  return { rows, separator };
+}
+
+/** What networkx writes after an edge, as a Python dictionary. */
+export function dictionaryIn({ written }: GraphRow): Attributes {
+  const entries = written.matchAll(/[{,] ?['"]+([^'"]{1,100})['"]+: ?(?:np\.\w+\()?['"]*([^,'")}]*)/g);
+  return Array.from(entries, ([, name = "", value = ""]) => [name, value]);
 }
 
 export const tooManyNodes = `the graph has more than ${formatCount(maxNodes)} nodes, which is the limit for a cluster`;

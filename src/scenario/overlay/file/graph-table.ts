@@ -2,9 +2,9 @@ import type { NamedFile } from "../../named-file.ts";
 import {
   looksLikeMatrix,
   markedLists,
-  multilineLists,
   readAdjacencyList,
   readAdjacencyMatrix,
+  readMultilineList,
   refuseDamagedMatrix,
   squareTableOf,
 } from "./adjacency.ts";
@@ -26,8 +26,17 @@ interface Reading {
  * plausible reading is tried, and the cluster's size decides. Throws `ScenarioError`.
  */
 export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph {
+  const { rows, separator } = graphRows(source);
+  const graph = graphInRows(source, rows, hints);
+  const firstEdge = graph.attributes.get(0)?.line ?? 0;
+  graph.table = { separator, titles: rows.filter(({ line }) => line < firstEdge).map(({ written }) => written) };
+  // As SNAP and KONECT say it, or by arrows.
+  if (/^# Directed|^% ?asym|^(?![#%]).* -> /m.test(source.text.slice(0, 4096))) graph.isDirected = true;
+  return graph;
+}
+
+function graphInRows(source: NamedFile, rows: readonly GraphRow[], hints: GraphHints): NamedGraph {
   const { file, text } = source;
-  const rows = graphRows(source);
   if (/^% ?bip\b/.test(text))
     refuseGraph(file, "this is a bipartite KONECT file, whose two sides share their numbers", 1);
   const format = hints.format ?? (hints.ends === undefined ? formatOf(source) : "edge-list");
@@ -43,14 +52,13 @@ export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph
     return readAdjacencyMatrix(
       squareTableOf(rows) ?? refuseGraph(file, "expected an adjacency matrix: a square table of numbers"),
     );
-  const lists = markedLists(rows) ?? multilineLists(rows);
+  const marked = markedLists(rows);
+  const lists = marked === null ? readMultilineList(rows) : readAdjacencyList(marked);
   if (format === "adjacency-list")
-    return readAdjacencyList(lists ?? rows.slice(hints.header ? 1 : 0).map(({ cells }) => cells));
+    return lists ?? readAdjacencyList(rows.slice(hints.header ? 1 : 0).map(({ cells }) => cells));
   const readings =
-    lists === null
-      ? plausibleReadings(rows, layout, hints)
-      : [{ graph: readAdjacencyList(lists), setting: "format: adjacency-list" }];
-  const fitting = readings.filter(({ graph }) => graph.names.length === hints.count);
+    lists === null ? plausibleReadings(rows, layout, hints) : [{ graph: lists, setting: "format: adjacency-list" }];
+  const fitting = readings.filter(({ graph }) => hints.count === undefined || graph.names.length === hints.count);
   const graph = chooseReading(file, fitting) ?? edgesDespiteLooks(layout, readings, hints.count) ?? readings[0]?.graph;
   if (graph !== undefined) return graph;
   // A row without two nodes is the likeliest mistake, and this throws with its place.
@@ -76,7 +84,11 @@ function chooseReading(file: string, fitting: readonly Reading[]): NamedGraph | 
 }
 
 /** Rows that look like something else are still edges if only that gives the cluster's size. */
-function edgesDespiteLooks(layout: EdgeLayout, tried: readonly Reading[], count: number): NamedGraph | undefined {
+function edgesDespiteLooks(
+  layout: EdgeLayout,
+  tried: readonly Reading[],
+  count: number | undefined,
+): NamedGraph | undefined {
   const { body, ends } = layout;
   const isEdge = ({ cells }: GraphRow) => new Set(ends.flatMap((end) => cells[end] || [])).size === 2;
   if (tried.some(({ setting }) => setting === asEdges)) return undefined;
@@ -120,7 +132,8 @@ function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { coun
   const lists = layout.body.map(({ cells }) => cells);
   const hasLoop = lists.some(([a, b]) => a === b);
   if (isMatrix && (square.left > 0 || square.rows.length > 3 || hasLoop || count === 2)) return matrix;
-  if (!isMatrix && nodesInColumns(layout.body, layout.ends).size !== count) refuseDamagedMatrix(rows, count);
+  if (!isMatrix && nodesInColumns(layout.body, layout.ends).size !== count)
+    refuseDamagedMatrix(rows, count ?? rows.length);
   const edgeList = () => ({ graph: readEdgeList(layout), setting: asEdges });
   const widths = new Set(lists.map(({ length }) => length));
   const isUniform = widths.size === 1;
@@ -147,22 +160,24 @@ function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { coun
 }
 
 /** Sources above targets, as in PyTorch Geometric's `edge_index`. Unlike in an adjacency list, a row repeats nodes. */
-function inTwoRows(rows: readonly GraphRow[], count: number): NamedGraph | null {
-  if (rows.length !== 2 || count <= 4) return null;
+function inTwoRows(rows: readonly GraphRow[], count: number | undefined): NamedGraph | null {
+  if (rows.length !== 2) return null;
   const [from = [], to = []] = rows.map(({ cells }) => cells);
   const hasRepeats = [from, to].some((cells) => new Set(cells).size < cells.length);
-  if (!hasRepeats || from.length !== to.length || new Set([...from, ...to]).size !== count) return null;
+  const { size } = new Set([...from, ...to]);
+  if (!hasRepeats || from.length !== to.length || size <= 4 || size !== (count ?? size)) return null;
   const graph = new NamedGraph("an edge list in two rows");
   for (const [index, name] of from.entries()) graph.connect(name, to[index] ?? "");
   return graph;
 }
 
 /** pandas writes row numbers even without a header. */
-function afterRowNumbers(layout: EdgeLayout, count: number): Reading[] {
+function afterRowNumbers(layout: EdgeLayout, count: number | undefined): Reading[] {
   const { body } = layout;
   if (!isRowNumbered(body) || body.some(({ cells: [, a, b] }) => !a || !b || a === b)) return [];
   const graph = readEdgeList({ ...layout, ends: [1, 2] });
   const isWeight = new Set(body.map(({ cells }) => cells[2])).size === 1;
-  const areNodes = numberedIndices(graph.names, count) !== null || !graph.names.some(isWholeNumber);
+  const areNodes =
+    numberedIndices(graph.names, count ?? graph.names.length) !== null || !graph.names.some(isWholeNumber);
   return areNodes && !isWeight ? [{ graph, setting: "ends: [2, 3]" }] : [];
 }

@@ -13,18 +13,24 @@ export function readMatrixMarket(file: string, text: string): NamedGraph {
   const [size = 0, columns, stated] = head?.numbers ?? [];
   if (size !== columns || !Number.isInteger(size) || size > maxNodes)
     refuseGraph(file, `expected the size of a square matrix of at most ${maxNodes} rows`, head?.line);
-  const graph = new NamedGraph("Matrix Market");
+  const graph = new NamedGraph("Matrix Market", banner.includes("general"));
   for (let node = 1; node <= size; node++) graph.node(`${node}`);
   const dense = banner.includes("array") ? densePlaces(size, banner) : null;
   for (const { line, numbers } of entries) {
     const [row = 0, column = 0, ...values] = dense === null ? numbers : [...(dense.next().value ?? [0]), ...numbers];
     if (![row, column].every((index) => Number.isInteger(index) && index >= 1 && index <= size))
       refuseGraph(file, `expected an entry in rows and columns 1 to ${size}`, line);
-    if (values.length === 0 || values.some((value) => value !== 0)) graph.edges.push([row - 1, column - 1]);
+    if (values.length === 0 || values.some((value) => value !== 0))
+      graph.link(
+        row - 1,
+        column - 1,
+        values.slice(0, 1).map((value) => ["weight", `${value}`]),
+        line,
+      );
   }
   if (dense === null ? entries.length !== stated : !dense.next().done)
     refuseGraph(file, `the file has ${entries.length} entries, which is not what this line announces`, head?.line);
-  return graph;
+  return graph.withoutUnitWeights();
 }
 
 /** A dense matrix is listed column by column, and a symmetric one only as its lower triangle. */

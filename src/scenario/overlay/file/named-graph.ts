@@ -1,5 +1,11 @@
 import { ScenarioError } from "../../scenario-error.ts";
 import type { Edge } from "../../sites/graph-shapes.ts";
+import type { WrittenGraph } from "../../sites/written-graph.ts";
+import type { Separator } from "../../table/split-line.ts";
+import { show } from "../../written.ts";
+
+/** By name, as the file writes them. */
+export type Attributes = Iterable<readonly [name: string, text: string]>;
 
 /** A graph with the names that its file gives the nodes. */
 export class NamedGraph {
@@ -9,13 +15,26 @@ export class NamedGraph {
   readonly names: string[] = [];
   /** By index into `names`, in formats whose nodes have both an id and a label. */
   readonly labels = new Map<number, string>();
+  /** By index into `names`: what else JSON calls a node. Unlike a label, it never decides the node's id. */
+  readonly aliases = new Map<number, string>();
   /** Indices into `names`, with the file's loops and repeats. */
   readonly edges: Edge[] = [];
+  /** By index into `edges`. The line is 0 where it is unknown. */
+  readonly attributes = new Map<number, { readonly line: number; readonly values: ReadonlyMap<string, string> }>();
+  /** The attributes of the graph as a whole. */
+  properties: ReadonlyMap<string, string> = new Map();
+  /** Undefined where the file does not say. */
+  isDirected: boolean | undefined;
+  /** All that a GraphML or GML file says. */
+  written: WrittenGraph | undefined;
+  /** What a table's numbers depend on. */
+  table: { readonly separator: Separator; readonly titles: readonly string[] } | undefined;
   /** Assumptions that the user should check. */
   readonly remarks: string[] = [];
   readonly #indices = new Map<string, number>();
 
-  constructor(format: string) {
+  constructor(format: string, isDirected?: boolean) {
+    this.isDirected = isDirected;
     this.format = format;
   }
 
@@ -26,9 +45,35 @@ export class NamedGraph {
     return index;
   }
 
-  connect(a: string, b: string): void {
-    this.edges.push([this.node(a), this.node(b)]);
+  connect(a: string, b: string, attributes?: Attributes): void {
+    this.link(this.node(a), this.node(b), attributes);
   }
+
+  link(a: number, b: number, attributes: Attributes = [], line = 0): void {
+    const values = new Map(attributes);
+    this.attributes.set(this.edges.length, { line, values: values.size === 0 ? none : values });
+    this.edges.push([a, b]);
+  }
+
+  /** For a matrix: one of only zeros and ones has no weights. */
+  withoutUnitWeights(): this {
+    const isOne = (text = "1") => /^true$/i.test(text) || Number(text) === 1;
+    if ([...this.attributes.values()].every(({ values }) => [...values.values()].every(isOne))) this.attributes.clear();
+    return this;
+  }
+
+  /** How many edges lack their reverse. A file that never lists both directions is undirected, unless it says not. */
+  oneWayEdges(): number {
+    const arcs = new Set(this.edges.flatMap(([a, b]) => (a === b ? [] : a * this.names.length + b))).size;
+    const oneWay = 2 * distinctEdges(this.edges).size - arcs;
+    return (this.isDirected ?? oneWay < arcs) ? oneWay : 0;
+  }
+}
+
+const none: ReadonlyMap<string, string> = new Map();
+
+export function firstNames(names: readonly string[]): string {
+  return `${names.slice(0, 4).map(show).join(", ")}${names.length > 4 ? ", …" : ""}`;
 }
 
 /** Throws a `ScenarioError` at a line of a graph file, or for the file as a whole. */

@@ -1,3 +1,4 @@
+import { plainName } from "../../spelling.ts";
 import { show } from "../../written.ts";
 import type { NamedGraph } from "./named-graph.ts";
 
@@ -9,10 +10,30 @@ export interface NodeMapping {
   readonly describe: (max: number) => string;
 }
 
-/** Null if the graph does not have `count` nodes. */
-export function mapNodes({ names, labels }: NamedGraph, count: number): NodeMapping | null {
-  const hasLabels = new Set(labels.values()).size === names.length;
-  const shown = hasLabels ? names.map((name, index) => labels.get(index) ?? name) : names;
+/** The labels, if they tell all nodes apart, and otherwise the names. */
+export function shownNames({ names, labels }: NamedGraph): readonly string[] {
+  return new Set(labels.values()).size === names.length ? names.map((name, index) => labels.get(index) ?? name) : names;
+}
+
+/**
+ * The file's nodes in an order that does not depend on its rows: alphabetical, with `n2` before `n10`. With `byIds`,
+ * the numbers that it gives labelled nodes come first.
+ */
+export function nodeOrder(graph: NamedGraph, byIds = true): number[] {
+  const { names } = graph;
+  const isNumbered = (each: readonly string[]) => numberedIndices(each, names.length) !== null;
+  const shown = shownNames(graph);
+  const keys = (byIds && isNumbered(names) && !isNumbered(shown) ? names : shown).map(
+    (name) => `${plainName(name).replace(/\d+/g, (digits) => digits.padStart(20, "0"))} ${name}`,
+  );
+  return [...keys.entries()].sort(([, a], [, b]) => (a < b ? -1 : 1)).map(([node]) => node);
+}
+
+/** `joined` are the indices that names have decided. Null if the graph does not have `count` nodes. */
+export function mapNodes(graph: NamedGraph, count: number, joined?: readonly number[]): NodeMapping | null {
+  const { names } = graph;
+  const shown = shownNames(graph);
+  const hasLabels = shown !== names;
   const numbered = numberedIndices(shown, count);
   if (numbered !== null) {
     const [first, last] = [0, count - 1].map((index) => show(shown[numbered.indexOf(index)]));
@@ -21,14 +42,20 @@ export function mapNodes({ names, labels }: NamedGraph, count: number): NodeMapp
   }
   const byId = numberedIndices(names, count);
   if (byId === null && names.length !== count) return null;
-  const indices = byId ?? [...names.keys()];
+  const indices = joined ?? byId ?? [...names.keys()];
   const describe = (max: number) => {
     const nodes = indices.map((index, at) => ({ id: index + 1, name: shown[at] })).sort((a, b) => a.id - b.id);
     const listed = nodes.slice(0, max).map(({ id, name }) => `${show(name)} is ${id}`);
     const rest = nodes.length > max ? ", … (validate lists all)" : "";
-    return `nodes are numbered ${byId === null ? "in order of appearance" : "by their ids"}: ${listed.join(", ")}${rest}`;
+    const rule = joined ? "as follows" : byId ? "by their ids" : "in order of appearance";
+    return `nodes are numbered ${rule}: ${listed.join(", ")}${rest}`;
   };
   return { indices, describe };
+}
+
+/** The number in `7`, `n7` or `node-7`; NaN for any other name. */
+export function nodeNumberIn(name: string): number {
+  return Number(/^(?:n|node)?[-_ ]?(\d+)$/i.exec(name)?.[1]);
 }
 
 /**
@@ -36,7 +63,7 @@ export function mapNodes({ names, labels }: NamedGraph, count: number): NodeMapp
  * isolated node, which an edge list cannot name.
  */
 export function numberedIndices(names: readonly string[], count: number): number[] | null {
-  const numbers = names.map((name) => Number(/^(?:n|node)?[-_ ]?(\d+)$/i.exec(name)?.[1]));
+  const numbers = names.map(nodeNumberIn);
   const first = numbers.includes(0) ? 0 : 1;
   const indices = numbers.map((number) => number - first);
   const used = new Set(indices);

@@ -1,54 +1,134 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatCount } from "../../../kernel/units.ts";
+import { statedSize } from "../../cluster/cluster.ts";
 import { maxNodes } from "../../cluster/node-fields.ts";
-import type { ScenarioFile } from "../../named-file.ts";
+import type { DeclaredCluster } from "../../cluster/schema.ts";
+import type { NodePlace } from "../../cluster/settings.ts";
+import type { Context } from "../../context.ts";
+import type { ReadFileAt } from "../../named-file.ts";
+import type { Problems } from "../../problems.ts";
+import type { Declared } from "../../schema.ts";
 import type { Edge } from "../../sites/graph-shapes.ts";
+import type { Sites } from "../../sites/settings.ts";
 import { show } from "../../written.ts";
 import { walkOverlay } from "../graph.ts";
 import { maxConnections } from "../shapes.ts";
 import { readGraph } from "./formats.ts";
-import { type GraphHints, tooManyNodes } from "./graph-rows.ts";
-import { distinctEdges, type NamedGraph, refuseGraph } from "./named-graph.ts";
-import { mapNodes } from "./node-ids.ts";
+import { tooManyNodes } from "./graph-rows.ts";
+import { distinctEdges, firstNames, type NamedGraph, refuseGraph } from "./named-graph.ts";
+import { mapNodes, shownNames } from "./node-ids.ts";
+import { placeGraph } from "./placement.ts";
+import { weightSettings } from "./schema.ts";
+import type { OverlayFile } from "./settings.ts";
+import { ownNetwork, weightNames } from "./weights.ts";
 
-export interface OverlayFile {
+/** The cluster that a graph file describes. */
+export interface GraphCluster {
+  readonly nodes: NodePlace[];
   /** Between nodes counted from 0. */
   readonly edges: readonly Edge[];
+  /** Node ids by their names in the file. */
+  readonly ids: ReadonlyMap<string, number>;
   /** What was read, short enough for the summary of a run. */
   readonly reading: string;
-  readonly remarks: readonly string[];
 }
 
-/** Reads the overlay of `hints.count` nodes from a graph file. Throws `ScenarioError`. */
-export function readOverlayFile(source: ScenarioFile, hints: GraphHints): OverlayFile {
-  const { file } = source;
-  const { count } = hints;
-  const graph = readGraph(source, hints);
-  if (graph.names.length === 0) refuseGraph(file, "expected a graph, found no nodes");
-  if (graph.names.length > maxNodes) refuseGraph(file, tooManyNodes);
-  const { indices, describe } = mapNodes(graph, count) ?? refuseGraph(file, formatMismatch(graph, count));
-  const edges = graph.edges.map(([a, b]): Edge => [assertDefined(indices[a]), assertDefined(indices[b])]);
-  const { size } = distinctEdges(edges);
-  if (size > maxConnections) {
-    refuseGraph(file, `the graph has ${counted(size, "edge")}; at most ${formatCount(maxConnections)} are allowed`);
+const path = ["cluster", "overlay"];
+
+/** Undefined where the overlay is no file. Throws `ScenarioError`. */
+export function readOverlayFile(
+  { cluster, network }: Declared,
+  readFileAt: ReadFileAt,
+  problems: Problems,
+): OverlayFile | undefined {
+  const settings = cluster.overlay;
+  if (typeof settings === "string" || !("file" in settings)) return undefined;
+  const { ends, format = "edge-list" } = settings;
+  if (ends !== undefined && (ends.length > 2 || ends[0] === ends[1] || format !== "edge-list")) {
+    problems.add([...path, "ends"], "expected two different columns of an edge list");
+    problems.throwIfAny();
   }
+  const source = readFileAt([...path, "file"]);
+  const stated = statedSize(cluster);
+  const graph = readGraph(source, { ...settings, count: stated });
+  checkSize(source.file, graph, stated);
+  for (const name of weightSettings.filter((name) => name in settings && network.sites !== undefined))
+    problems.add([...path, name], "has no effect beside network.sites, which gives the latencies");
+  if (stated === undefined && (cluster.scale ?? 1) !== 1)
+    problems.add(["cluster", "scale"], "cannot grow a graph file");
+  const overlay = { source, settings, graph, count: stated ?? graph.names.length };
+  return network.sites === undefined ? { ...overlay, network: ownNetwork(overlay) } : overlay;
+}
+
+function checkSize(file: string, graph: NamedGraph, stated: number | undefined): void {
+  const { names, edges, format, remarks } = graph;
+  if (names.length === 0) refuseGraph(file, "expected a graph, found no nodes");
+  if (names.length > maxNodes) refuseGraph(file, tooManyNodes);
+  const doubt = (problem: string) => {
+    const advice = `if that is right, set cluster.nodes to ${names.length}`;
+    refuseGraph(file, [problem, `it was read as ${format} of ${firstNames(names)}`, advice, ...remarks].join("; "));
+  };
+  if (stated === undefined) {
+    // Almost any table passes for an edge list, but seldom for a connected one.
+    const { length } = walkOverlay(names.length, edges).parts;
+    if (length > 1) doubt(`the graph has ${length} parts that are not connected`);
+  } else if (mapNodes(graph, stated) === null) {
+    doubt(`the graph has ${counted(names.length, "node")} and the cluster has ${stated}`);
+  }
+  const { size } = distinctEdges(edges);
+  if (size > maxConnections)
+    refuseGraph(file, `the graph has ${counted(size, "edge")}; at most ${formatCount(maxConnections)} are allowed`);
+}
+
+/** Gives a graph's nodes their ids and places, and says what was assumed. Throws `ScenarioError`. */
+export function clusterOfGraph(
+  overlay: OverlayFile,
+  declared: DeclaredCluster,
+  sites: Sites,
+  { problems, remarks }: Context,
+): GraphCluster {
+  const { source, graph, count, network } = overlay;
+  const placement = placeGraph(overlay, declared, sites, problems);
+  const { nodes } = placement;
+  const { indices, describe } = assertDefined(mapNodes(graph, count, placement.indices) ?? undefined);
+  const edges = graph.edges.map(([a, b]): Edge => [assertDefined(indices[a]), assertDefined(indices[b])]);
+  const facts = formatFacts(graph.format, count, edges);
+  source.note(`${facts}; ${describe(count)}`);
+  const names = shownNames(graph);
+  const [first, site] = [names[indices.indexOf(0)], sites.names[nodes[0]?.site ?? 0]].map(show);
+  const assumed = [
+    network?.sites.assumed,
+    placement.assumed && `${placement.assumed}: node 1 is ${first}${first === site ? "" : ` at ${site}`}`,
+    ...dropped(overlay, sites),
+  ].filter(Boolean);
+  const code = placement.indices === undefined ? "fileAssumptions" : "joinedByName";
+  if (assumed.length > 0) remarks.push({ code, values: [], text: `${source.name}: ${assumed.join("; ")}` });
+  remarks.push(...graph.remarks.map((text) => ({ code: "overlayFile", values: [], text })));
+  const ids = new Map(names.map((name, node) => [name, assertDefined(indices[node]) + 1]));
+  return { nodes, edges, ids, reading: `${source.file}: ${facts}; ${describe(4)}` };
+}
+
+/** What the file says and the simulation ignores. */
+function dropped({ source, graph, network }: OverlayFile, sites: Sites): string[] {
+  const oneWay = graph.oneWayEdges();
+  const weights = network?.dropped ?? (sites.file === source.file ? [] : weightNames(graph));
+  const why = network === undefined ? ", since network.sites gives the latencies" : "";
+  return [
+    ...(oneWay === 0 ? [] : [`directions dropped: gossip goes both ways over ${counted(oneWay, "one-way edge")}`]),
+    ...(weights.length === 0 ? [] : [`weights (${firstNames(weights)}) dropped${why}`]),
+  ];
+}
+
+function formatFacts(format: string, count: number, edges: readonly Edge[]): string {
+  const { size } = distinctEdges(edges);
   const loops = edges.filter(([a, b]) => a === b).length;
   const repeats = edges.length - loops - size;
   const components = counted(walkOverlay(count, edges).parts.length, "component");
-  const facts = [
-    `${graph.format} with ${counted(count, "node")}, ${counted(size, "edge")} and ${components}`,
+  return [
+    `${format} with ${counted(count, "node")}, ${counted(size, "edge")} and ${components}`,
     ...(loops === 0 ? [] : [`${counted(loops, "self-loop")} dropped`]),
     ...(repeats === 0 ? [] : [`${counted(repeats, "reversed or repeated edge")} merged`]),
   ].join("; ");
-  source.note(`${facts}; ${describe(count)}`);
-  return { edges, reading: `${file}: ${facts}; ${describe(4)}`, remarks: graph.remarks };
-}
-
-function formatMismatch({ names, format, remarks }: NamedGraph, count: number): string {
-  const some = `${names.slice(0, 4).map(show).join(", ")}${names.length > 4 ? ", …" : ""}`;
-  const sizes = `the graph has ${counted(names.length, "node")} and the cluster has ${count}`;
-  const advice = `if that is right, set cluster.nodes to ${names.length}`;
-  return [sizes, `it was read as ${format} of ${some}`, advice, ...remarks].join("; ");
 }
 
 function counted(count: number, noun: string): string {

@@ -65,29 +65,35 @@ export class LatencyCells {
   #cells: () => Iterable<string> = () => [];
   #unit: Duration = millisecond;
   #isOneWay = false;
+  #hasDirection = false;
   #origin = "assumed";
   #isAmbiguous = false;
   #hasBareNumbers = false;
   #missingZeros = 0;
   readonly #zeros: SitePair[] = [];
 
-  /** `titles`: the text above the table. */
-  constructor(options: LatencyTableOptions, separator: Separator, titles: readonly string[]) {
+  /** `titles`: the text above the table. `setting`: how a user states the decimal mark. */
+  constructor(
+    options: LatencyTableOptions,
+    separator: Separator,
+    titles: readonly string[],
+    setting = (mark: DecimalMark) => `"decimal: ${mark}"`,
+  ) {
     this.options = options;
     this.#titles = titles;
     this.#numbers = new NumberReader({
       separator,
       stated: options.decimal,
       cells: () => this.#cells(),
-      setting: (mark) => `"decimal: ${mark}"`,
+      setting,
     });
   }
 
   /**
    * Settles what the values mean: as the scenario says, or else their `heading`, or else a title. `cells` are all of
-   * them.
+   * them. `usual` holds where nothing gives the direction.
    */
-  begin(heading: string, cells: () => Iterable<string>): void {
+  begin(heading: string, cells: () => Iterable<string>, usual: LatencyTableOptions["values"] = "round-trip"): void {
     this.#cells = cells;
     const { unit, values } = this.options;
     const sources = [
@@ -98,7 +104,10 @@ export class LatencyCells {
     const found = sources.find((source) => source.unit !== undefined);
     this.#unit = found?.unit ?? millisecond;
     this.#origin = found?.origin ?? "assumed";
-    this.#isOneWay = (values ?? directionIn(heading)) === "one-way";
+    const stated =
+      values ?? directionIn(heading) ?? this.#titles.map(directionIn).find((each) => each === "round-trip");
+    this.#isOneWay = (stated ?? usual) === "one-way";
+    this.#hasDirection = stated !== undefined;
     const [title] = this.#titles.filter((each) => directionIn(each) === "one-way");
     const isRoundTrip = [heading, ...this.#titles].some((each) => /rtt|round.?trip/i.test(each));
     if (values === undefined && !this.#isOneWay && title !== undefined && !isRoundTrip) {
@@ -120,7 +129,7 @@ export class LatencyCells {
   latency(
     row: TableRow,
     index: number,
-    { from, to, unit }: { from: number; to: number; unit?: Duration },
+    { from, to, unit }: { from: number; to: number; unit?: Duration | undefined },
   ): Duration | undefined {
     const text = this.#number(row, index, unit ?? this.#unit);
     const value = text === undefined ? null : readLatency(text, unit ?? this.#unit);
@@ -176,6 +185,18 @@ export class LatencyCells {
   describe(): string {
     const what = this.#isOneWay ? "one-way latencies" : "round trips";
     return !this.#hasBareNumbers ? `${what} with their units` : `${what} in ${unitName(this.#unit)} (${this.#origin})`;
+  }
+
+  /** Undefined where both the unit and the direction are stated. */
+  assumed(): string | undefined {
+    const lacksUnit = this.#hasBareNumbers && this.#origin === "assumed";
+    const settings = [
+      ...(this.#hasDirection ? [] : [`values: ${this.#isOneWay ? "one-way" : "round-trip"}`]),
+      ...(lacksUnit ? ["unit: ms"] : []),
+    ];
+    if (settings.length === 0) return undefined;
+    const unit = this.#hasBareNumbers ? ` in ${unitName(this.#unit)}` : "";
+    return `read as ${this.#isOneWay ? "one-way latencies" : "round trips"}${unit} (assuming \`${settings.join(", ")}\`)`;
   }
 
   /** Undefined for an ambiguous one, of which the first is reported: one setting decides them all. */

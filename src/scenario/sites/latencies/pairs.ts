@@ -136,7 +136,7 @@ function valueColumn({ header, body, from, to }: PairsLayout, first: TableRow, c
 }
 
 /** Undefined where no name says anything of latencies. */
-function bestNamed(columns: readonly number[], nameOf: (index: number) => string): number[] | undefined {
+export function bestNamed(columns: readonly number[], nameOf: (index: number) => string): number[] | undefined {
   const ranks = columns.map((index) => latencyRank(nameOf(index)));
   const best = ranks.reduce((least, rank) => Math.min(least, rank), Number.POSITIVE_INFINITY);
   return Number.isFinite(best) ? columns.filter((_, index) => ranks[index] === best) : undefined;

@@ -109,6 +109,7 @@ export function readPlaces([header, ...body]: Rows, options: LatencyTableOptions
     names,
     latency,
     positions,
+    naming: "rows",
     remarks: options.propagation === undefined ? [assumption] : [],
     reading: `${header.file}: a list of coordinates; ${formatLatencies({ names, latency })}`,
   };
