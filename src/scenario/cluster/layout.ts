@@ -37,10 +37,13 @@ export function resolveLayout<Fields extends Declared>(
   const known = read ?? file?.network?.sites;
   const graph = file && known && problems.attempt(() => clusterOfGraph(file, written.cluster, known, context), null);
   if (graph && known) return { declared: written, sites: known, siteNames: known.names, nodes: graph.nodes, graph };
-  if (file === null && statedSize(written.cluster) === undefined) problems.throwIfAny();
+  const isSized = statedSize(written.cluster) !== undefined;
+  const isOfGraph = stated !== undefined && "graph" in stated;
+  if (!isSized && (file === null || (isOfGraph && read === null))) problems.throwIfAny();
+  const size = isSized ? undefined : (file?.count ?? (isOfGraph ? read?.names.length : undefined));
   const isSound = known !== undefined && file === undefined;
   const [declared, sites] = isSound ? [written, known] : [withoutSites(written), unknownSites];
-  const nodes = resolveNodes({ ...(file && { nodes: file.count }), ...declared.cluster }, sites.names, problems);
+  const nodes = resolveNodes({ ...(size && { nodes: size }), ...declared.cluster }, sites.names, problems);
   return { declared, sites, siteNames: isSound ? sites.names : null, nodes, graph: undefined };
 }
 

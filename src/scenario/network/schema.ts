@@ -70,7 +70,7 @@ export const networkSchema = mapping({
   sites: sitesSchema
     .exactOptional()
     .describe(
-      "Sites and their latencies: inline (`{ latency: 0.5 ms }`), from `rtt`, `table` or `graphml`, or generated (`{ generate: ring, count: 9, latency: 5 ms }`). Optional if the overlay's file has weights.",
+      "Sites and their latencies: inline (`{ latency: 0.5 ms }`), from `rtt`, `table`, `graph` or `graphml`, or generated (`{ generate: ring, count: 9, latency: 5 ms }`). Optional if the overlay's file has weights.",
     ),
   loopback: duration().prefault(defaults.loopback).describe("One-way latency of a host to itself."),
   jitter: jitterSchema

@@ -51,9 +51,7 @@ function refuseGraphs(file: string, text: string): void {
   const refuse = (problem: string) => throwMistakes([{ place: { file, line: 1, column: 1 }, problem }]);
   if (/^<[\s\S]*graphml|^graph\s*\[/i.test(start)) refuse('this is GraphML or GML; write "graphml" in place of "rtt"');
   if (dotFormat.begins.test(start) || /^\s*%%?MatrixMarket/i.test(text))
-    refuse(
-      "this is a graph, not a table; as cluster.overlay.file it supplies the latencies if you leave network.sites out",
-    );
+    refuse('this is a graph, not a table; write "graph" in place of "rtt"');
   const other = unsupportedGraphFormats.find(({ begins }) => begins?.test(start));
   if (other !== undefined) refuse(`this is ${other.name}; expected ${expected}`);
 }

@@ -18,6 +18,7 @@ import {
   text,
   whole,
 } from "../fields.ts";
+import { weightedGraphSchema } from "../overlay/file/schema.ts";
 import { maxSites } from "./graph-sites.ts";
 
 const latencyOrRange = (ofWhat: string) =>
@@ -135,6 +136,7 @@ export const formsOfSites =
 export const sitesSchema = oneOf(
   {
     graphml: graphmlSchema,
+    graph: weightedGraphSchema,
     generate: generatedSchema,
     rtt: mapping({
       rtt: filePath("a CSV file").describe(
@@ -153,7 +155,7 @@ export const sitesSchema = oneOf(
     }),
   },
   (value) => {
-    for (const kind of ["rtt", "table", "graphml", "generate"] as const) if (hasKey(value, kind)) return kind;
+    for (const kind of ["rtt", "table", "graphml", "graph", "generate"] as const) if (hasKey(value, kind)) return kind;
     const misplaced = Object.entries(isMapping(value) ? value : {}).find(([, text]) => kindOfFile(text) !== null);
     if (misplaced !== undefined) {
       const [key, file] = misplaced;

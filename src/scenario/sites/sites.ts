@@ -2,6 +2,8 @@ import type { Duration } from "../../kernel/time.ts";
 import { remark } from "../coded-remark.ts";
 import { defaults } from "../defaults.ts";
 import type { ReadFileAt, ScenarioFile } from "../named-file.ts";
+import { readGraphAt } from "../overlay/file/overlay-file.ts";
+import { ownNetwork } from "../overlay/file/weights.ts";
 import type { Problems } from "../problems.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { show } from "../written.ts";
@@ -30,6 +32,12 @@ function sitesOf(declared: DeclaredSites, readFileAt: ReadFileAt, problems: Prob
   if ("graphml" in declared) {
     const source = readFileAt([...path, "graphml"]);
     return fromFile(source, graphFileSites(source.file, source.text, declared));
+  }
+  if ("graph" in declared) {
+    const graph = readGraphAt(path, "graph", declared, undefined, readFileAt, problems);
+    const { sites } = ownNetwork(graph);
+    const doubts = graph.graph.remarks.map((text) => remark("overlayFile")`${text}`);
+    return fromFile(graph.source, { ...sites, remarks: [...doubts, ...sites.remarks] });
   }
   if ("rtt" in declared) {
     const source = readFileAt([...path, "rtt"]);

@@ -1,4 +1,4 @@
-import { isNumberCell } from "../../sites/latencies/cells.ts";
+import { isNumberCell, isValueCell } from "../../sites/latencies/cells.ts";
 import { isUnitRow } from "../../table/extra-rows.ts";
 import { endIn, headingWords } from "../../table/headings.ts";
 import { cellText, failAt, sampleSize } from "../../table/rows.ts";
@@ -48,6 +48,7 @@ export function readEdgeList({ body, ends, head, remark }: EdgeLayout): NamedGra
     const attributes = others.map((column) => [headingOf(column), cellText(row, column)] as const);
     graph.link(end(from), end(to), [...attributes, ...dictionaryIn(row)], row.line);
   }
+  graph.mayBeOther = mayBeOtherTable(body, [from, to], headings);
   if (remark !== undefined) graph.remarks.push(remark);
   // networkx writes nothing but the two nodes before its attributes.
   const split = body.find(({ cells, written }) => cells.length > 2 && / \{(?:'.*)?\}$/.test(written));
@@ -56,6 +57,21 @@ export function readEdgeList({ body, ends, head, remark }: EdgeLayout): NamedGra
       `names in line ${split.line} of the overlay's file seem to contain spaces; write it with tabs between them`,
     );
   return graph;
+}
+
+/** No heading speaks of edges, and the rows hold other words, or pair numbers with words. */
+function mayBeOtherTable(
+  body: readonly GraphRow[],
+  ends: readonly [number, number],
+  headings: readonly string[],
+): boolean {
+  const [from, to] = ends;
+  const isNamed =
+    ends.every((column) => endIn(headings[column] ?? "")) ||
+    headings.some((name) => /rtt|latenc|delay|weight|ms\b/i.test(name));
+  const isWord = (cell: string, column: number) => !ends.includes(column) && !isValueCell(cell);
+  const areUnlike = body.every(({ cells }) => isNumberCell(cells[from] ?? "") !== isNumberCell(cells[to] ?? ""));
+  return !isNamed && (areUnlike || body.every(({ cells }) => cells.some(isWord)));
 }
 
 export function edgeLayoutOf(rows: readonly GraphRow[], { count, header, ends }: GraphHints): EdgeLayout {

@@ -143,6 +143,7 @@ function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { coun
     return [edgeList(), ...(isShort ? afterRowNumbers(layout, count) : []), ...matrix];
   const adjacency = { graph: readAdjacencyList(lists), setting: "format: adjacency-list" };
   const { names } = adjacency.graph;
+  adjacency.graph.mayBeOther = names.length > lists.length;
   const hasRowEach = new Set(lists.map(([node]) => node)).size === lists.length;
   if (hasRowEach && isMutual(lists)) return [adjacency];
   // Further columns that hold anything but nodes are attributes, which some rows may lack.

@@ -34,7 +34,13 @@ function graphIn(json: unknown, count: number | undefined, fail: Fail): NamedGra
   const records = lists.map(([, list]) => nodeRecords(list, fail)).filter((graph) => graph !== null);
   if (records.length > 1) fail("this JSON has several lists of nodes; keep one");
   // Such a key names a list, and is not the hub of a star.
-  const [list] = lists.find(([key, items]) => listKey.test(key) || (lists.length === 1 && items.some(isMapping))) ?? [];
+  const keys = new Set<unknown>(entries.map(([key]) => key));
+  const [list] =
+    lists.find(
+      ([key, items]) =>
+        (listKey.test(key) || (lists.length === 1 && items.some(isMapping))) &&
+        !items.some((item) => keys.has(nameOf(item))),
+    ) ?? [];
   if (records[0] === undefined && list !== undefined)
     fail(`this JSON has ${show(list)} but no edges; expected "links" beside "nodes", or "peers" in each node`);
   return records[0] ?? neighbourMap("a JSON map of neighbours", entries, fail);
@@ -55,7 +61,7 @@ function nodeRecords(records: readonly unknown[], fail: Fail): NamedGraph | null
     nameOf(record) ?? fail(`JSON node ${index + 1}: expected "id" or "name"`),
     neighboursIn(record) ?? [],
   ]);
-  const graph = neighbourMap("a JSON list of nodes", entries, fail);
+  const graph = neighbourMap("JSON records", entries, fail);
   const stranger = graph.names[new Set(entries.map(([name]) => name)).size];
   return stranger === undefined ? graph : fail(`the neighbour ${show(stranger)} is not among the nodes`);
 }
@@ -106,9 +112,7 @@ function nodeLink(nodes: readonly unknown[], links: readonly unknown[], fail: Fa
   const graph = new NamedGraph(nodes.length === 0 ? "a JSON list of edges" : "node-link JSON");
   for (const [index, node] of nodes.entries())
     if (graph.node(nameOf(node) ?? `${index}`) !== index) fail(`duplicate node ${show(nameOf(node))}`);
-  const areWeighted = links.every(
-    (link) => Array.isArray(link) && link.length === 3 && typeof link[2] === "number" && link[0] !== link[1],
-  );
+  const areWeighted = areWeightedPairs(links);
   const pairs = links.map((link): unknown[] => {
     const { from, to, source = from, target = to } = Object(link);
     if (!Array.isArray(link)) return [source, target];
@@ -132,6 +136,16 @@ function nodeLink(nodes: readonly unknown[], links: readonly unknown[], fail: Fa
     graph.connect(a, b, attributesOf(Array.isArray(link) ? link[2] : link));
   }
   return graph;
+}
+
+/** `[["a", "b", 5]]`, unless the rows could as well list three neighbours of each node. */
+function areWeightedPairs(links: readonly unknown[]): boolean {
+  const isTriple = (link: unknown) =>
+    Array.isArray(link) && link.length === 3 && typeof link[2] === "number" && link[0] !== link[1];
+  const cells = new Set(links.flat());
+  const mayBeLists =
+    cells.size === links.length && [...cells].every((cell) => Number.isInteger(cell) && Number(cell) <= links.length);
+  return links.every(isTriple) && !mayBeLists;
 }
 
 function neighbourMap(format: string, entries: readonly (readonly [string, unknown])[], fail: Fail): NamedGraph {

@@ -25,6 +25,8 @@ export class NamedGraph {
   properties: ReadonlyMap<string, string> = new Map();
   /** Undefined where the file does not say. */
   isDirected: boolean | undefined;
+  /** Whether a log or a table of something else would have been read just as well. */
+  mayBeOther = false;
   /** All that a GraphML or GML file says. */
   written: WrittenGraph | undefined;
   /** What a table's numbers depend on. */

@@ -10,7 +10,7 @@ import type { Problems } from "../../problems.ts";
 import type { Declared } from "../../schema.ts";
 import type { Edge } from "../../sites/graph-shapes.ts";
 import type { Sites } from "../../sites/settings.ts";
-import { show } from "../../written.ts";
+import { type FieldPath, show } from "../../written.ts";
 import { walkOverlay } from "../graph.ts";
 import { maxConnections } from "../shapes.ts";
 import { readGraph } from "./formats.ts";
@@ -18,7 +18,7 @@ import { tooManyNodes } from "./graph-rows.ts";
 import { distinctEdges, firstNames, type NamedGraph, refuseGraph } from "./named-graph.ts";
 import { mapNodes, shownNames } from "./node-ids.ts";
 import { placeGraph } from "./placement.ts";
-import { weightSettings } from "./schema.ts";
+import { type GraphSettings, weightSettings } from "./schema.ts";
 import type { OverlayFile } from "./settings.ts";
 import { ownNetwork, weightNames } from "./weights.ts";
 
@@ -43,27 +43,39 @@ export function readOverlayFile(
 ): OverlayFile | undefined {
   const settings = cluster.overlay;
   if (typeof settings === "string" || !("file" in settings)) return undefined;
-  const { ends, format = "edge-list" } = settings;
-  if (ends !== undefined && (ends.length > 2 || ends[0] === ends[1] || format !== "edge-list")) {
-    problems.add([...path, "ends"], "expected two different columns of an edge list");
-    problems.throwIfAny();
-  }
-  const source = readFileAt([...path, "file"]);
   const stated = statedSize(cluster);
-  const graph = readGraph(source, { ...settings, count: stated });
-  checkSize(source.file, graph, stated);
+  const overlay = readGraphAt(path, "file", settings, stated, readFileAt, problems);
+  checkSize(overlay.source.file, overlay.graph, stated);
   for (const name of weightSettings.filter((name) => name in settings && network.sites !== undefined))
     problems.add([...path, name], "has no effect beside network.sites, which gives the latencies");
   if (stated === undefined && (cluster.scale ?? 1) !== 1)
     problems.add(["cluster", "scale"], "cannot grow a graph file");
-  const overlay = { source, settings, graph, count: stated ?? graph.names.length };
   return network.sites === undefined ? { ...overlay, network: ownNetwork(overlay) } : overlay;
+}
+
+/** Reads the graph that `key` names in the mapping at `parent`, for a cluster of `stated` nodes. Throws `ScenarioError`. */
+export function readGraphAt(
+  parent: FieldPath,
+  key: string,
+  settings: GraphSettings,
+  stated: number | undefined,
+  readFileAt: ReadFileAt,
+  problems: Problems,
+): OverlayFile {
+  const { ends, format = "edge-list" } = settings;
+  if (ends !== undefined && (ends.length > 2 || ends[0] === ends[1] || format !== "edge-list")) {
+    problems.add([...parent, "ends"], "expected two different columns of an edge list");
+    problems.throwIfAny();
+  }
+  const source = readFileAt([...parent, key]);
+  const graph = readGraph(source, { ...settings, count: stated });
+  if (graph.names.length === 0) refuseGraph(source.file, "expected a graph, found no nodes");
+  if (graph.names.length > maxNodes) refuseGraph(source.file, tooManyNodes);
+  return { source, settings, graph, count: stated ?? graph.names.length };
 }
 
 function checkSize(file: string, graph: NamedGraph, stated: number | undefined): void {
   const { names, edges, format, remarks } = graph;
-  if (names.length === 0) refuseGraph(file, "expected a graph, found no nodes");
-  if (names.length > maxNodes) refuseGraph(file, tooManyNodes);
   const doubt = (problem: string) => {
     const advice = `if that is right, set cluster.nodes to ${names.length}`;
     refuseGraph(file, [problem, `it was read as ${format} of ${firstNames(names)}`, advice, ...remarks].join("; "));
@@ -72,6 +84,7 @@ function checkSize(file: string, graph: NamedGraph, stated: number | undefined):
     // Almost any table passes for an edge list, but seldom for a connected one.
     const { length } = walkOverlay(names.length, edges).parts;
     if (length > 1) doubt(`the graph has ${length} parts that are not connected`);
+    if (graph.mayBeOther) doubt("this does not look like a graph");
   } else if (mapNodes(graph, stated) === null) {
     doubt(`the graph has ${counted(names.length, "node")} and the cluster has ${stated}`);
   }
@@ -111,11 +124,12 @@ export function clusterOfGraph(
 /** What the file says and the simulation ignores. */
 function dropped({ source, graph, network }: OverlayFile, sites: Sites): string[] {
   const oneWay = graph.oneWayEdges();
-  const weights = network?.dropped ?? (sites.file === source.file ? [] : weightNames(graph));
-  const why = network === undefined ? ", since network.sites gives the latencies" : "";
+  const weights = network !== undefined || sites.file === source.file ? [] : weightNames(graph);
   return [
     ...(oneWay === 0 ? [] : [`directions dropped: gossip goes both ways over ${counted(oneWay, "one-way edge")}`]),
-    ...(weights.length === 0 ? [] : [`weights (${firstNames(weights)}) dropped${why}`]),
+    ...(weights.length === 0
+      ? []
+      : [`weights (${firstNames(weights)}) dropped, since network.sites gives the latencies`]),
   ];
 }
 

@@ -30,9 +30,9 @@ export function placeGraph(
   const { graph, count, network } = overlay;
   const { groups, placement } = declared;
   const homes = network?.homes ?? matchSites(graph, sites);
-  const names = shownNames(graph);
-  const areNumbers = !names.map(nodeNumberIn).some(Number.isNaN);
+  const areNumbers = hasOnlyNumbers(shownNames(graph));
   const isPinned = (site = "even") => site === "random" || sitesCalled(site, sites.names).length > 0;
+  // Numbers are node ids, which groups with sites of their own have already placed.
   const isPlaced = isPinned(placement) || (areNumbers && groups?.some(({ site }) => isPinned(site)));
   if (network !== undefined && isPinned(placement))
     problems.add(["cluster", "placement"], "needs network.sites: the graph gives each node a site of its own");
@@ -43,29 +43,43 @@ export function placeGraph(
     if (places.length !== count) problems.throwIfAny();
     return atOwnSites(overlay, homes, places, declared, sites);
   }
-  const strangers = names.filter((_, node) => homes[node] === -1);
-  const partial = `${names.length - strangers.length} of ${names.length} nodes are named after a site, but not ${firstNames(strangers)}`;
-  const isStated = placement !== undefined || groups?.every(({ site }) => site !== undefined);
-  if (!isStated && 2 * strangers.length <= names.length && !(areNumbers && count > sites.names.length)) {
-    const nearest = areNumbers ? "" : suggestion(strangers[0] ?? "", sites.names);
-    refuseGraph(overlay.source.file, `${partial} ("cluster.placement: even" ignores the names)${nearest}`);
-  }
+  const assumed = whyByPosition(overlay, homes, declared, sites);
   const nodes = resolveNodes(sized, sites.names, problems);
   const indices = areNumbers ? undefined : inOwnGroups(overlay, nodes);
-  if (indices !== undefined) return { nodes, indices, assumed: "nodes are matched to groups by name" };
-  if (
-    sites.names.length === 1 ||
-    (areNumbers &&
-      (isStated ||
-        (strangers.length === names.length && (sites.naming === "invented" || count !== sites.names.length))))
-  )
-    return { nodes };
-  const by = groups === undefined ? `cluster.placement (${placement ?? "even"})` : "cluster.groups";
-  const why = strangers.length === names.length ? "no node is named after a site" : partial;
-  return {
-    nodes,
-    assumed: strangers.length === 0 ? `nodes are placed by ${by}, not by name` : `${why}, so all are placed by ${by}`,
-  };
+  return indices
+    ? { nodes, indices, assumed: "nodes are matched to groups by name" }
+    : { nodes, ...(assumed && { assumed }) };
+}
+
+/** Undefined where nobody would expect names to count. Throws `ScenarioError` where they were clearly meant to. */
+function whyByPosition(
+  { source, graph, count }: OverlayFile,
+  homes: readonly number[],
+  { groups, placement }: DeclaredCluster,
+  sites: Sites,
+): string | undefined {
+  const names = shownNames(graph);
+  const strangers = names.filter((_, node) => homes[node] === -1);
+  const matched = names.length - strangers.length;
+  const areNumbers = hasOnlyNumbers(names);
+  const isStated = placement !== undefined || groups?.every(({ site }) => site !== undefined);
+  if (sites.names.length === 1 || (areNumbers && isStated)) return undefined;
+  const placed = `placed by ${groups ? "cluster.groups" : `cluster.placement (${placement ?? "even"})`}`;
+  if (strangers.length === 0) return `nodes are ${placed}, not by name`;
+  if (matched === 0) {
+    const areIds = areNumbers && (sites.naming === "invented" || count !== sites.names.length);
+    return areIds ? undefined : `no node is named after a site, so all are ${placed}`;
+  }
+  const partial = `${matched} of ${names.length} nodes ${matched === 1 ? "is" : "are"} named after a site, but not ${firstNames(strangers)}`;
+  if (isStated || matched < strangers.length || (areNumbers && count > sites.names.length))
+    return `${partial}, so all are ${placed}`;
+  const setting = groups ? 'a "site" for each group' : '"cluster.placement: even"';
+  const nearest = areNumbers ? "" : suggestion(strangers[0] ?? "", sites.names);
+  return refuseGraph(source.file, `${partial} (${setting} ignores the names)${nearest}`);
+}
+
+function hasOnlyNumbers(names: readonly string[]): boolean {
+  return !names.map(nodeNumberIn).some(Number.isNaN);
 }
 
 function atOwnSites(

@@ -1,9 +1,8 @@
 import type * as z from "zod";
 import { boolean, enumOf, filePath, listOf, mapping, text, whole } from "../../fields.ts";
 
-/** `cluster.overlay` with a graph file. */
-export const overlayFileSchema = mapping({
-  file: filePath("a graph file").describe("Graph file, relative to this file (inputs.md#overlays)."),
+/** How a graph file is to be read. */
+const graphFields = () => ({
   format: enumOf("edge-list", "adjacency-list", "adjacency-matrix")
     .exactOptional()
     .describe("Format of an ambiguous file."),
@@ -13,12 +12,24 @@ export const overlayFileSchema = mapping({
     .describe("An edge list's two node columns, counted from 1."),
   column: text("the name of a column")
     .exactOptional()
-    .describe("Without `network.sites`: the column or attribute that holds an edge's latency."),
-  unit: enumOf("ms", "us", "ns", "s").exactOptional().describe("Unit of those latencies."),
-  values: enumOf("round-trip", "one-way").exactOptional().describe("Whether they are round-trip or one-way times."),
+    .describe("The column or attribute that holds an edge's latency."),
+  unit: enumOf("ms", "us", "ns", "s").exactOptional().describe("Unit of edges' latencies."),
+  values: enumOf("round-trip", "one-way").exactOptional().describe("Whether edges hold round-trip or one-way times."),
 });
 
-export type DeclaredOverlayFile = z.output<typeof overlayFileSchema>;
+/** `cluster.overlay` with a graph file. */
+export const overlayFileSchema = mapping({
+  file: filePath("a graph file").describe("Graph file, relative to this file (inputs.md#overlays)."),
+  ...graphFields(),
+});
+
+/** `network.sites` with a weighted graph. */
+export const weightedGraphSchema = mapping({
+  graph: filePath("a graph file").describe("Graph file whose weights are latencies (inputs.md#weighted-graphs)."),
+  ...graphFields(),
+});
+
+export type GraphSettings = Omit<z.output<typeof overlayFileSchema>, "file">;
 
 /** They apply only where the graph supplies the latencies. */
 export const weightSettings = ["column", "unit", "values"] as const;

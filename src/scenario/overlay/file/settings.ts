@@ -1,12 +1,12 @@
 import type { ScenarioFile } from "../../named-file.ts";
 import type { Sites } from "../../sites/settings.ts";
 import type { NamedGraph } from "./named-graph.ts";
-import type { DeclaredOverlayFile } from "./schema.ts";
+import type { GraphSettings } from "./schema.ts";
 
 /** A graph file, before its nodes have ids and places. */
 export interface OverlayFile {
   readonly source: ScenarioFile;
-  readonly settings: DeclaredOverlayFile;
+  readonly settings: GraphSettings;
   readonly graph: NamedGraph;
   /** The cluster's number of nodes. */
   readonly count: number;
@@ -19,6 +19,4 @@ export interface OwnNetwork {
   readonly sites: Sites;
   /** For each of the file's nodes, the index of its site. */
   readonly homes: readonly number[];
-  /** The numeric attributes of edges that have no effect. */
-  readonly dropped: readonly string[];
 }

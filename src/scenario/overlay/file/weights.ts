@@ -16,7 +16,7 @@ import { plainNumber, statedMark } from "../../table/numbers.ts";
 import { commentsAbove } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { walkOverlay } from "../graph.ts";
-import { type NamedGraph, refuseGraph } from "./named-graph.ts";
+import { firstNames, type NamedGraph, refuseGraph } from "./named-graph.ts";
 import { nodeOrder, shownNames } from "./node-ids.ts";
 import { weightSettings } from "./schema.ts";
 import type { OverlayFile, OwnNetwork } from "./settings.ts";
@@ -44,22 +44,37 @@ export function ownNetwork(overlay: OverlayFile): OwnNetwork {
   if (cutOff !== undefined) refuse(`no path leads from ${first} to ${cutOff}, so their latency is unknown`);
   const weights = weightNames(graph);
   const column = latencyColumn(overlay, weights);
+  const order = nodeOrder(graph);
+  const homes = graph.names.map((_, node) => order.indexOf(node));
   const { written } = graph;
-  if (written && weightSettings.every((name) => !(name in settings)) && isNetworkMap(written, column)) {
-    const options = { within, propagation: parseSpeed(defaults.propagation), rate: Number.POSITIVE_INFINITY };
-    const isMutual = graph.oneWayEdges() === 0;
-    const edges = written.edges.map((edge) => ({ ...edge, directed: edge.directed && isMutual }));
-    const sites = graphSites(source.file, { ...written, edges }, { ...options, missing: defaults.missing });
-    return { sites, homes: [...graph.names.keys()], dropped: [] };
-  }
+  if (written && weightSettings.every((name) => !(name in settings)) && isNetworkMap(written, column))
+    return { sites: mapSites(overlay, written, homes), homes };
   if (column === undefined) {
-    const choose = ` (if ${weights.map(show).join(" or ")} is one, name it in cluster.overlay.column)`;
+    const choose = ` (if ${weights.map(show).join(" or ")} is one, name it with "column")`;
     return refuse(`the edges have no latencies${weights.length > 0 ? choose : ""}`);
   }
-  return { ...weightedSites(overlay, column), dropped: weights.filter((name) => name !== column) };
+  return { sites: weightedSites(overlay, column, homes), homes };
 }
 
-const addSites = 'add "network: { sites: { latency: 5 ms } }", or a table of latencies';
+/** A graph's nodes in the order of their sites. */
+function bySite<Node>(nodes: readonly Node[], homes: readonly number[]): Node[] {
+  return homes.flatMap((_, site) => nodes[homes.indexOf(site)] ?? []);
+}
+
+/** As `network.sites.graphml` reads it by default, except that every link leads both ways. */
+function mapSites({ source, graph }: OverlayFile, written: WrittenGraph, homes: readonly number[]): Sites {
+  const isMutual = graph.oneWayEdges() === 0;
+  const edges = written.edges.map((edge) => ({
+    ...edge,
+    from: homes[edge.from] ?? 0,
+    to: homes[edge.to] ?? 0,
+    directed: edge.directed && isMutual,
+  }));
+  const options = { within, propagation: parseSpeed(defaults.propagation), rate: Infinity, missing: defaults.missing };
+  return graphSites(source.file, { ...written, nodes: bySite(written.nodes, homes), edges }, options);
+}
+
+const addSites = 'write "network: { sites: { latency: 5 ms } }", or a table of latencies';
 
 /** A capacity or a distance is never taken for a latency unless the scenario says so. */
 function latencyColumn({ source, settings }: OverlayFile, weights: readonly string[]): string | undefined {
@@ -74,7 +89,7 @@ function latencyColumn({ source, settings }: OverlayFile, weights: readonly stri
   );
   const [best, other] = named ?? plain.find(({ length }) => length > 0) ?? [];
   if (other !== undefined)
-    refuseGraph(source.file, `is the latency ${show(best)} or ${show(other)}? Name it in cluster.overlay.column`);
+    refuseGraph(source.file, `is the latency ${show(best)} or ${show(other)}? Name it with "column"`);
   return best;
 }
 
@@ -87,28 +102,35 @@ function isNetworkMap({ nodes, edges }: WrittenGraph, column: string | undefined
 }
 
 /** A connection takes as long as its edge says, even where a detour is quicker. Other pairs get the shortest path. */
-function weightedSites(overlay: OverlayFile, column: string): Omit<OwnNetwork, "dropped"> {
+function weightedSites(overlay: OverlayFile, column: string, homes: readonly number[]): Sites {
   const { source, graph } = overlay;
-  const order = nodeOrder(graph);
-  const homes = graph.names.map((_, node) => order.indexOf(node));
-  const nodes = order.map((node) => ({ id: graph.names[node] ?? "", label: graph.labels.get(node) }));
+  const nodes = bySite(
+    graph.names.map((id, node) => ({ id, label: graph.labels.get(node) })),
+    homes,
+  );
   const { names } = siteNames(nodes);
   const cells = cellsOf(overlay, column);
   const links = linksOf(overlay, homes, column, cells);
   const latency = latencyAlong(names.length, links, within);
   for (const link of links) latency[link.from * names.length + link.to] = link.latency;
   const warnings = implausibleLatencies({ names, latency }, "table");
-  const assumed = cells.assumed();
-  const sites: Sites = {
+  const others = weightNames(graph).filter((name) => name !== column);
+  const assumed = [
+    cells.assumed() && `${show(column)} ${cells.assumed()}`,
+    others.length > 0 && `${firstNames(others)} dropped`,
+  ]
+    .filter(Boolean)
+    .join("; ");
+  return {
+    graphNodes: nodes,
     names,
     latency,
     links: null,
     remarks: [...cells.remarks(), ...warnings],
     warnings,
     reading: `${source.file}: ${show(column)} as ${cells.describe()}; ${formatLatencies({ names, latency })}`,
-    ...(assumed && { assumed: `${show(column)} ${assumed}` }),
+    ...(assumed && { assumed }),
   };
-  return { sites, homes };
 }
 
 function cellsOf({ source, graph, settings }: OverlayFile, column: string): LatencyCells {

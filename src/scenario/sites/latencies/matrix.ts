@@ -3,7 +3,7 @@ import { remark } from "../../coded-remark.ts";
 import { editDistance, suggestion } from "../../nearest-name.ts";
 import { nameFinder, plainName } from "../../spelling.ts";
 import { summaryWord } from "../../table/extra-rows.ts";
-import { timeUnitOf } from "../../table/headings.ts";
+import { headingWords, isOtherMeasure, timeUnitOf } from "../../table/headings.ts";
 import { cellText, failAt, type TableRow } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
@@ -130,6 +130,20 @@ function matchedSites(
   const rowNames = body.map((row) => siteNameOf(cellText(row, side)));
   const [columnOf, rowOf] = [nameFinder(names), nameFinder(rowNames)];
   const withoutRow = names.filter((name) => rowOf(name) < 0);
+  // Such as "host,min,avg,max", whose columns are no sites.
+  const measures = names.filter(
+    (name) => isOtherMeasure(name) || /\b(?:rtt|latency|min|avg|mean|max|ms)\b/.test(headingWords(name)),
+  );
+  if (
+    cells.options.layout === undefined &&
+    withoutRow.length === names.length &&
+    (names.length === 1 || 2 * measures.length >= names.length)
+  )
+    failAt(
+      header,
+      0,
+      'this does not look like latencies between sites; if its columns are sites, write "layout: matrix"',
+    );
   const firstRows = new Map<number | string, TableRow>();
   const siteOfRow = body.map((row, index) => {
     const name = rowNames[index] ?? "";

@@ -8,6 +8,7 @@ import { cellText, failAt, type TableRow } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
 import { isNumberCell, isValueCell, type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
+import { namesEnds } from "./grid.ts";
 import { type PairsLayout, widthOf } from "./layout.ts";
 
 /**
@@ -24,6 +25,12 @@ export function readPairs(
   if (body.length === 0) failAt(first, 0, "expected pairs below the header, found none");
   const column = valueColumn(layout, first, cells);
   const heading = header === null ? "" : cellText(header, column);
+  if (cells.options.layout === undefined && cells.options.column === undefined && isOtherTable(layout, heading))
+    failAt(
+      first,
+      0,
+      'this does not look like latencies between sites; if it is, write the header "from,to,rtt" or "layout: pairs"',
+    );
   cells.begin(`${heading} ${units === undefined ? "" : cellText(units, column)}`.trim(), () =>
     body.map((row) => cellText(row, column)),
   );
@@ -53,6 +60,16 @@ export function readPairs(
   const nameOf = (index: number) => (header === null ? `column ${index + 1}` : show(cellText(header, index)));
   const words = `a list of pairs (sites in ${nameOf(layout.from)} and ${nameOf(layout.to)}, latencies in ${nameOf(column)})`;
   return { place: first, names, latency, layout: words };
+}
+
+/** A log or a list of records: nothing names a latency, no site is at both ends, and the pair is lost in other text. */
+function isOtherTable({ header, body, from, to }: PairsLayout, heading: string): boolean {
+  if (Number.isFinite(latencyRank(heading)) || (header && namesEnds(header.fields.map(({ text }) => text))))
+    return false;
+  const sources = new Set(body.map((row) => cellText(row, from)));
+  if (body.some((row) => sources.has(cellText(row, to)))) return false;
+  const words = ({ fields }: TableRow) => fields.filter(({ text }) => !isValueCell(text) && !timeUnitOf(text)).length;
+  return (header !== null && to !== from + 1) || body.every((row) => words(row) > 3);
 }
 
 /** `a,b,30,5` below three names is a decimal comma that lacks its quotation marks. */
