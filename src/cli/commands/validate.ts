@@ -89,18 +89,21 @@ interface CheckedFile {
  * loaded.
  */
 async function check(
-  { file, scenario, study, tuning, readings }: LoadedScenario,
+  { file, scenario, study, tuning, readings, charts }: LoadedScenario,
   source: () => ScenarioSource,
   trialTime: number,
   runsCode: boolean,
 ): Promise<CheckedFile> {
   const { countOf, formatMetric } = await import("../../report/format.ts");
   const { formatReplay } = await import("../../report/run/format-replay.ts");
+  const { formatOverlayFacts } = await import("../../report/run/overlay-facts.ts");
   const { formatCost } = await import("../../runner/run-cost.ts");
   const { remarksBeforeRun } = await import("../remarks.ts");
   const { triedCost } = await import("../../runner/cost-trial.ts");
   const { reportedReplay } = await import("../../report/run/reported-scenario.ts");
   const { loadPolicy, loadProtocol } = await import("../../runner/code/user-code.ts");
+  const { checkFigureNames } = await import("../../scenario/figure-names.ts");
+  const { readLayers } = await import("../../scenario/layers.ts");
   const checkTuning = tuning.fields.length === 0 ? null : (await import("../../studies/tune/plan/plan.ts")).checkTuning;
   const { name, cluster, network, duration, seeds, workload } = scenario;
   const size = [
@@ -117,7 +120,11 @@ async function check(
     if (one.customPolicy?.module != null) loadPolicy(one);
   };
   let cost = "the protocol's module was not run, so its options and cost are unknown; --allow-code checks them";
+  const overlay: string[] = [];
   const error = errorOf(file, () => {
+    checkFigureNames(charts, () => readLayers(source()));
+    const facts = formatOverlayFacts(scenario);
+    if (facts !== null) overlay.push(facts);
     load(scenario);
     if (isProgram(scenario.protocol)) cost = "the program was not run, so its cost is unknown; try a few nodes first";
     else if (runsCode || protocolModuleOf(scenario) === null) {
@@ -134,6 +141,7 @@ async function check(
     remarks: [
       ...readings.map((reading) => `read ${reading}`),
       ...remarksBeforeRun(scenario),
+      ...overlay,
       ...replays,
       ...points,
       cost,
