@@ -116,7 +116,7 @@ function resolveTimed(
   const rules = rulesOf({ protocol });
   const network = resolveNetwork(declared.network, { sites, readFileAt, context, timers });
   const fixed = problems.attempt(
-    () => resolveOverlay(declared.cluster.overlay, { nodes, names, sites, network }, graph?.edges, context),
+    () => resolveOverlay(declared.cluster.overlay, { nodes, names, network }, graph?.edges, context),
     undefined,
   );
   const cluster = resolveCluster(declared.cluster, nodes, { join, overlay: fixed, localities, names }, problems);

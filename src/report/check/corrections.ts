@@ -239,6 +239,12 @@ const corrections: readonly Correction[] = [
     changes: /^(?:dissemination\.|detection\.|catchUp\.|bound\.)/,
     affects: (scenario) => scenario.cluster.overlay !== undefined && Number.isFinite(lowestRate(scenario)),
   },
+  {
+    since: "0.6.0",
+    reason: "the nodes of an overlay's file are matched to sites and groups by name, not by position",
+    changes: "events",
+    affects: ({ remarkCodes }) => remarkCodes?.some(({ code }) => code === "joinedByName") ?? false,
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {

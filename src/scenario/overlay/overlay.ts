@@ -3,7 +3,6 @@ import type { NodePlace } from "../cluster/settings.ts";
 import type { Context } from "../context.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
-import type { Sites } from "../sites/settings.ts";
 import { generateOverlay, nothingToFollow } from "./generate.ts";
 import { connectionsOf } from "./graph.ts";
 import { placementOf } from "./placement.ts";
@@ -17,7 +16,6 @@ const path = ["cluster", "overlay"];
 interface Surroundings {
   readonly nodes: readonly NodePlace[];
   readonly names: NodeNames;
-  readonly sites: Sites;
   /** Its latencies include those of `network.links`. */
   readonly network: NetworkSettings;
 }
