@@ -1,5 +1,6 @@
 import { readDocument } from "./document.ts";
 import { resolvePath } from "./file-path.ts";
+import { withKeptNetwork } from "./overlay/file/kept-network.ts";
 import { layeredOverlay } from "./overlay/layering.ts";
 import { isNestedMetric, overridePath } from "./override-path.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
@@ -98,7 +99,7 @@ function layOver(base: WrittenMapping, over: WrittenMapping): WrittenMapping {
 
 /** Merging key by key would mix the forms of a field that has several. */
 function withOneForm(before: WrittenMapping, after: WrittenMapping): WrittenMapping {
-  return withOneJoin(before, withOneOverlay(before, after));
+  return withOneJoin(before, withKeptNetwork(before, withOneOverlay(before, after)));
 }
 
 function withOneOverlay(before: WrittenMapping, after: WrittenMapping): WrittenMapping {
