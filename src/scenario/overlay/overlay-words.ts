@@ -1,13 +1,5 @@
-import { formatCount } from "../../kernel/units.ts";
 import { type FixedOverlay, shapeOf } from "./settings.ts";
 import { shapes } from "./shapes.ts";
-
-/** `fixed overlay: ring, 50 connections` */
-export function formatOverlay(overlay: FixedOverlay): string {
-  const { length } = overlay.connections;
-  const about = overlay.perSeed ? "about " : "";
-  return `fixed overlay: ${formatShape(overlay)}, ${about}${formatCount(length)} connection${length === 1 ? "" : "s"}`;
-}
 
 export function formatShape(overlay: FixedOverlay): string {
   const shape = shapeOf(overlay);
