@@ -310,7 +310,7 @@ describe("each field", () => {
     ],
     [
       "faults: [{ at: 1 s }]",
-      "scenarios/x.yaml:10:10: faults.0: expected a mapping with the key partition, heal, crash, powerOff, stop, upgrade, pause, slow, clock, churn, degrade or linkDown, found none of them",
+      "scenarios/x.yaml:10:10: faults.0: expected a mapping with the key partition, heal, crash, powerOff, stop, upgrade, pause, slow, clock, churn, replay, degrade or linkDown, found none of them",
     ],
     ["faults: [{ at: 1 s, crsh: 3 }]", 'scenarios/x.yaml:10:21: faults.0: unknown key "crsh"; did you mean "crash"?'],
     [

@@ -183,7 +183,10 @@ function sectionParts(section: Outline): (readonly [string, Outline])[] {
     if (forms.has(one.key) || alike[0] !== one) return [];
     const having = alike.map(({ form }) => form);
     const lacking = [...forms.keys()].filter((form) => !having.includes(form));
-    const where = lacking.length === 1 ? `all but ${lacking[0]}` : having.join(", ");
+    const where =
+      lacking.length === 1 || (lacking.length === 2 && having.length > 4)
+        ? `all but ${lacking.join(" and ")}`
+        : having.join(", ");
     return [[one.key, { ...one.field, description: `(${where}) ${one.field.description}` }] as const];
   });
   return [...all.filter(({ key }) => forms.has(key)).map(({ key, field }) => [key, field] as const), ...others];
