@@ -1,6 +1,6 @@
 // @ts-check
 // Usage: npm run bench -- first-answers [--count 100] [--first 1] [--version 2] [--keep FOLDER] [--check]
-// How far the scorecard of a plainly written scenario, over five seeds, is from a careful experiment on ten others.
+// How far the scorecard of a plainly written scenario, over five seeds, is from a careful experiment on other seeds.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";

@@ -21,9 +21,10 @@ const mean = (/** @type {readonly number[]} */ values) => values.reduce((a, b) =
 
 /** The reference: means by metric. @param {Question} asked @returns {Record<string, number>} */
 export function carefulAnswer(asked) {
-  const runs = carefulSeeds.map((seed) =>
-    simulate(parseScenario(JSON.stringify(carefulScenario(asked, seed))), { allowCode: true }),
-  );
+  // A run of a large cluster takes up to forty times as long.
+  const runs = carefulSeeds
+    .slice(0, asked.nodes > 100 ? 3 : undefined)
+    .map((seed) => simulate(parseScenario(JSON.stringify(carefulScenario(asked, seed))), { allowCode: true }));
   // The rates of a single update depend on the length of the window, so only its steady rate can be right or wrong.
   const isOnce = asked.item !== null && asked.item.every === undefined;
   const names = ["dissemination.delivered", ...times, ...(isOnce ? [] : rates)];

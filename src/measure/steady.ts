@@ -1,3 +1,4 @@
+import { sumBy } from "../kernel/sum.ts";
 import { type Duration, roundUp, second, type Time } from "../kernel/time.ts";
 import { formatBytes, formatDuration } from "../kernel/units.ts";
 import type { Timing } from "../protocols/timing.ts";
@@ -185,35 +186,42 @@ export class SteadyRates {
 
   /** The end of `room` that spans whole periods, and how the rate changes there. `length` fits the declared periods. */
   #windowIn(room: Span, length: Duration): Window {
-    const ofWire = this.#windowBy("wire", room, length);
-    const { wire, total } = this.#run.between(room.from, room.to);
-    // Test data can compress so well that its growth hardly shows on the wire.
-    return ofWire.change === null && total > wire ? this.#windowBy("total", room, length) : ofWire;
-  }
-
-  #windowBy(kind: "wire" | "total", room: Span, length: Duration): Window {
     const { bin } = this.#scenario.measure;
     const { sources, hasUnknownTimers } = this.#rhythm;
-    const bytesBetween = (from: Time, to: Time) => this.#run.between(from, to)[kind];
-    const observed = hasUnknownTimers ? new ObservedTraffic(room, bin, bytesBetween) : null;
+    // Periods show best in the payload, where no heartbeats blur them.
+    const payloadBetween = (from: Time, to: Time) => this.#run.between(from, to).total;
+    const observed = hasUnknownTimers ? new ObservedTraffic(room, bin, payloadBetween) : null;
     const period = observed?.periodBetterThan(length / 2) ?? null;
     const periods = period === null ? 0 : Math.floor((room.to - room.from) / period) * period;
     const repeats = periods >= Math.max(minSteadyLength, slowestPeriod(sources));
-    const span = { from: room.to - (repeats ? periods : length), to: room.to };
+    const span = { from: room.to - (repeats ? periods : this.#withWholeHeartbeats(length)), to: room.to };
     const half = repeats ? period : bestFit(sources, length / 2, bin);
-    const drift =
-      half === null
-        ? null
-        : formatChange(
-            "is still changing,",
-            bytesBetween(span.from, span.from + half),
-            bytesBetween(span.to - half, span.to),
-            half,
-          );
+    const drift = half === null ? null : this.#driftIn(span, half);
     // Two halves can agree by chance, when they cut a period of the user's code.
     const extremes = observed?.extremes(half ?? length);
-    const change = drift ?? (extremes ? formatChange("varies", ...extremes, half ?? length) : null);
-    return { span, change: change && `${change} ${kind === "wire" ? "on the wire" : "of payload"}` };
+    const varies =
+      extremes && differ(...extremes) ? formatChange("varies", extremes, half ?? length, "of payload") : null;
+    return { span, change: drift ?? varies };
+  }
+
+  /** A little less than `length`, if a cut heartbeat would distort the wire bytes. */
+  #withWholeHeartbeats(length: Duration): Duration {
+    const { sources, heartbeats } = this.#rhythm;
+    if (misfit(heartbeats, length) === undefined) return length;
+    const shorter = bestFit([...sources, ...heartbeats], length, this.#scenario.measure.bin) ?? 0;
+    return shorter >= Math.max(minSteadyLength, length / 2) ? shorter : length;
+  }
+
+  /** How the two ends of a span differ; null if they do not. Compression can hide a growing payload, so both count. */
+  #driftIn({ from, to }: Span, half: Duration): string | null {
+    const [first, last] = [this.#run.between(from, from + half), this.#run.between(to - half, to)];
+    // One half may hold a heartbeat more than the other.
+    const slack = sumBy(this.#rhythm.heartbeats, ({ period, share }) =>
+      half % period === 0 ? 0 : share / Math.floor(half / period),
+    );
+    const verb = "is still changing,";
+    if (differ(first.wire, last.wire, slack)) return formatChange(verb, [first.wire, last.wire], half, "on the wire");
+    return differ(first.total, last.total) ? formatChange(verb, [first.total, last.total], half, "of payload") : null;
   }
 
   #trafficIn({ from, to }: Span): SteadyTraffic {
@@ -262,9 +270,12 @@ function tooShort(subject: string, slowest: TrafficSource | undefined): string {
   return `${subject} is too short for a long-term rate${period}`;
 }
 
-/** Null if the bytes of two windows of this length are about equal. */
-function formatChange(verb: string, first: number, last: number, length: Duration): string | null {
-  if (Math.max(first, last) <= maxDrift * Math.min(first, last)) return null;
-  const rate = (bytes: number) => `${formatBytes((bytes * second) / length)}/s`;
-  return `the rate ${verb} from ${rate(first)} to ${rate(last)}`;
+function differ(first: number, last: number, slack = 0): boolean {
+  return Math.max(first, last) > (maxDrift + slack) * Math.min(first, last);
+}
+
+/** Describes the bytes of two windows of this length. */
+function formatChange(verb: string, bytes: readonly [number, number], length: Duration, kind: string): string {
+  const [first, last] = bytes.map((one) => `${formatBytes((one * second) / length)}/s`);
+  return `the rate ${verb} from ${first} to ${last} ${kind}`;
 }

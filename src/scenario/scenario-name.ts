@@ -4,7 +4,7 @@ export function scenarioName(path: string, otherwise = "cluster"): string {
     .replace(/(?<=.)\.[^.]*$/, "")
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-")
-    .replace(/^-+|-+$/g, "")
+    .replace(/^-|-$/g, "")
     .slice(0, 100);
   return stem === "" ? otherwise : stem;
 }

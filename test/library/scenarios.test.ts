@@ -74,7 +74,7 @@ describe("defineScenario", () => {
     [
       "a number without its unit",
       { duration: 10 },
-      'duration: expected a duration with its unit such as "60 s", found 10; did you mean "10 ms" or "10 s"?',
+      'duration: expected a duration with its unit such as "60 s", or auto, found 10; did you mean "10 ms" or "10 s"?',
     ],
     [
       "no number",

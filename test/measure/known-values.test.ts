@@ -83,6 +83,8 @@ const worlds: [string, object, Known][] = [
       "bytes.total": 10 * round,
       "bytes.crossSite": 10 * round,
       "bytes.wire": 10 * roundOnWire,
+      "bytes.wireRate": roundOnWire,
+      "bytes.crossSiteWireRate": roundOnWire,
       "bytes.messages": 30,
       "messages.perNodeAndUpdate": 30 / (2 * 20),
       "infos.perNodeAndUpdate": 20 / (2 * 20),
@@ -340,6 +342,26 @@ const worlds: [string, object, Known][] = [
       "readable.growth": 60,
     },
   ],
+  [
+    "the same traffic before a crash",
+    {
+      workload: [sentinel, ...eachSecond.map((item) => ({ ...item, at: `2${item.at.slice(1)}` }))],
+      faults: [{ at: "15 s", crash: 2 }],
+    },
+    { "beforeFaults.crossSiteWirePerSecond": roundOnWire },
+  ],
+  [
+    "a join in the warm-up",
+    { warmup: "5 s", cluster: cluster({ descriptors: true }), network: { sites, transport: "none" } },
+    // The client's delta is acknowledged.
+    { "warmup.bytes": joinBytes + ack, "warmup.wire": joinBytes + ack },
+  ],
+  [
+    "housekeeping in the warm-up",
+    { warmup: "5 s", workload: [publish("sentinel", 1, "0.5 s", { every: "1 s" })] },
+    { "warmup.updates": 5, "warmup.recurring": 5 / 15 },
+  ],
+  ["an update before the join", { workload: [sentinel, publish("z", 1, "0.1 s")] }, { "warmup.needs": admitted }],
   // A whole period after the first publication ends at 62 s; the advice adds a bin, and rounds up to 5 s.
   [
     "a period that outlasts the run",

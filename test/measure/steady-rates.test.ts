@@ -5,7 +5,11 @@ import { Uptime } from "../../src/measure/uptime.ts";
 import { steadyDuration } from "../../src/scenario/timeline/duration.ts";
 import { clusterOf, ids, instantPair, s, start } from "./rig.ts";
 
-const base = { ...instantPair(), workload: [] };
+const beatingEvery = (heartbeat: number) => {
+  const pair = instantPair();
+  return { ...pair, workload: [], network: { ...pair.network, keepalive: { ...pair.network.keepalive, heartbeat } } };
+};
+const base = beatingEvery(s);
 /** A join takes 2 s, a delivery 1 s, and a detection 41 s. */
 const usual = { hops: 1, round: 0, join: 2 * s, detection: 40 * s, warmUp: 0, periodic: [] };
 const quiet = (...times: number[]) => times.slice(1).map((to, index) => ({ from: times[index] * s, to: to * s }));
@@ -63,6 +67,7 @@ test.for([
   ["after its last copies", 53, { ...delivered, rateFrom: (from: number) => (from < 53 * s ? 500 : 100) }],
   ["regardless of a later update", 5, { ...delivered, window: { to: 50 * s } }],
   ["a whole number of periods before the end", 10, { timing: { periodic: [every(30)] } }],
+  ["a whole number of heartbeats before the end", 73, { scenario: beatingEvery(3 * s), window: { from: 72 * s } }],
   ["halfway if the run never settles", 51, { phases: { quiet: [] } }],
   ["no sooner than a join and a delivery then", 72, { phases: { quiet: [] }, timing: { join: 70 * s } }],
   ["no sooner than a fault's detection then", 71, { phases: { ...fault, quiet: [] } }],
@@ -107,6 +112,10 @@ test.for([
   [undefined, unknownIn({ nodes: [1, 2].map((cluster) => ({ site: 0, cluster })) })],
   [undefined, changing(100, 114)],
   [undefined, changing(0, 0)],
+  [
+    "the rate is still changing, from 100 B/s to 10 B/s on the wire",
+    { between: (from: number, to: number) => ({ total: 0, wire: ((from < 50 * s ? 100 : 10) * (to - from)) / s }) },
+  ],
   ["the rate is still changing, from 200 B/s to 232 B/s on the wire", changing(100, 116)],
   ["the rate is still changing, from 232 B/s to 200 B/s on the wire", changing(116, 100)],
 ])("more time may not help where %s (%#)", ([reason, options]) => {

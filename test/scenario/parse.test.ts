@@ -79,6 +79,7 @@ const once = { within: 0, every: null, times: 1 };
 test("a scenario with every field", () => {
   expect(resolvedValues(parse(full, { files }))).toEqual({
     name: "thirteen-regions",
+    oldDefaults: ["warmup"],
     description: "What does it cost?",
     seeds: [7, 8841],
     duration: 120_000_000_000,
@@ -193,6 +194,7 @@ test("a minimal scenario", () => {
   const least = "name: least\nduration: 10 s\ncluster: { nodes: 2 }\nnetwork: { sites: { latency: 1 ms } }\n";
   expect(resolvedValues(parse(least))).toEqual({
     name: "least",
+    oldDefaults: ["warmup"],
     description: "",
     seeds: [1],
     duration: 10_000_000_000,
@@ -250,7 +252,7 @@ describe("each field", () => {
     ["name: y", 'scenarios/x.yaml:10:1: duplicate key "name"; the first is on line 1'],
     [
       "weather: x",
-      'scenarios/x.yaml:10:1: unknown key "weather"; known: name, extends, description, assumed, seed, seeds, duration, stop, maxEvents, cluster, network, host, protocol, workload, faults, measure, expect, baseline, scorecard, charts, sweep, explore, tune',
+      'scenarios/x.yaml:10:1: unknown key "weather"; known: version, name, extends, description, assumed, seed, seeds, duration, warmup, stop, maxEvents, cluster, network, host, protocol, workload, faults, measure, expect, baseline, scorecard, charts, sweep, explore, tune',
     ],
     [
       "host: { __proto__: x }",
@@ -332,7 +334,7 @@ describe("each field", () => {
   test("required keys", () => {
     expect(refusal("seed: 1").split("\n")).toEqual([
       'scenarios/x.yaml:1:1: missing key "name": expected a name of lower-case letters, digits and hyphens such as "thirteen-regions"',
-      'scenarios/x.yaml:1:1: missing key "duration": expected a duration with its unit such as "60 s"',
+      'scenarios/x.yaml:1:1: missing key "duration": expected a duration with its unit such as "60 s", or auto',
       'scenarios/x.yaml:1:1: missing key "cluster": expected a mapping with keys such as "nodes"',
     ]);
     expect(refusal("name: x\nduration: 1 s\ncluster: { nodes: 1 }\nnetwork: {}\n")).toBe(
@@ -362,7 +364,7 @@ describe("each field", () => {
   test("all mistakes are reported, in the order of the file", () => {
     const text = base.replace("60 s", "60").replace("latency: 60 ms", "latency: fast");
     expect(refusal(`${text}stop: 5\nseed: x\n`).split("\n")).toEqual([
-      'scenarios/x.yaml:2:11: duration: expected a duration with its unit such as "60 s", found 60; did you mean "60 ms" or "60 s"?',
+      'scenarios/x.yaml:2:11: duration: expected a duration with its unit such as "60 s", or auto, found 60; did you mean "60 ms" or "60 s"?',
       'scenarios/x.yaml:9:49: network.sites.latency: expected a duration with its unit such as "60 s", found "fast"',
       'scenarios/x.yaml:10:7: stop: expected a mapping with keys such as "when", found 5',
       'scenarios/x.yaml:11:7: seed: expected a whole number from 0 to 4294967295, found "x"',

@@ -177,7 +177,11 @@ const baselineNames = [...groups.map((group) => `baseline: ${group}`), courseNam
 /** Each metric is in one group, whatever it is. */
 function groupOf(name: string): (typeof groups)[number] {
   if (/^wire\.|^bytes\.wire$|\.wire(?:PerSecond)?$/.test(name)) return "on the wire";
-  if (/^(?:bytes|messages|coldStart|steady|infos\.bytes|infos\.sent)\.|^bound\.(?:bytes|overhead)$/.test(name)) {
+  if (
+    /^(?:bytes|messages|coldStart|steady|infos\.bytes|infos\.sent)\.|^(?:bound|warmup)\.(?:bytes|overhead|wire)$/.test(
+      name,
+    )
+  ) {
     return "protobuf bytes";
   }
   if (/^(?:membership|settled|dissemination|age|bound)\./.test(name)) return "time";

@@ -257,6 +257,8 @@ const nothingText: readonly (readonly [string, string])[] = [
   ["bytes.perLink", "no message was sent"],
   ["bytes.perSitePair", "no message was sent"],
   ["bytes.", "there was no whole bin"],
+  ["warmup.", "there was no warm-up before the window"],
+  ["beforeFaults.", "the cluster did not settle before a fault"],
   ["steady.", "no whole bin follows the start or the last fault"],
   ["processor.", "no node ran"],
   ["detection.returned", "no node came back"],

@@ -53,6 +53,7 @@ export function autoDuration(scenario: Scenario): Duration {
   const end = latest([
     // The shortest steady span already has two halves to compare.
     regular + (span > minSteadyLength ? 2 * span : span),
+    ...rhythmOf(scenario, timing).heartbeats.map(({ period }) => regular + 2 * period),
     ...repeated.map(({ end }) => end),
     ...(hasOwnCode(scenario) ? [from + spanOfCode] : []),
     ...namedTimes(scenario, started),

@@ -14,6 +14,8 @@ export interface TrafficSource extends PeriodicTraffic {
 /** What a scenario says, before it runs, about when its traffic is regular. */
 export interface Rhythm {
   readonly sources: readonly TrafficSource[];
+  /** They add only to the wire bytes. Empty without any. */
+  readonly heartbeats: readonly TrafficSource[];
   /** Whether the user's code runs, which may have periods of its own. */
   readonly hasUnknownTimers: boolean;
   /** The items of the workload that are large enough to change the rate. */
@@ -55,10 +57,8 @@ export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
   const matters = (volume: Volume) => bytesOf(volume) / (volume.every ?? 10 * second) > (total * minShare) / 2;
   const items = scenario.workload.filter((item) => "infos" in item);
   return {
-    sources: [
-      ...periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
-      ...heartbeatsIn(scenario, total),
-    ],
+    sources: periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
+    heartbeats: heartbeatsIn(scenario, total),
     hasUnknownTimers: hasOwnCode(scenario),
     openings: items.flatMap((item) =>
       volumesOf([item])

@@ -152,11 +152,12 @@ describe("corrections", () => {
   const since = (gossipsim, scenario = undefined) => correctionsSince({ inputs: { gossipsim } }, scenario);
 
   test.each([
-    ["0.2.9", ["0.3.0", "0.4.0", "0.5.0"]],
-    ["0.3.0", ["0.4.0", "0.5.0"]],
-    ["0.3.12", ["0.4.0", "0.5.0"]],
-    ["0.4.0", ["0.5.0"]],
-    ["0.5.0", []],
+    ["0.2.9", ["0.3.0", "0.4.0", "0.5.0", "0.6.0"]],
+    ["0.3.0", ["0.4.0", "0.5.0", "0.6.0"]],
+    ["0.3.12", ["0.4.0", "0.5.0", "0.6.0"]],
+    ["0.4.0", ["0.5.0", "0.6.0"]],
+    ["0.5.0", ["0.6.0"]],
+    ["0.6.0", []],
     ["0.10.0", []],
   ])("after %s are those of %j", (version, releases) =>
     expect([...new Set(since(version).map(({ since }) => since))]).toEqual(releases),
@@ -210,5 +211,6 @@ describe("corrections", () => {
     expect(since("0.3.0", scenarioOf({}))).toMatchObject([
       { reason: expect.stringContaining("open deliveries") },
       { changes: /^age\./ },
+      { changes: /^(?:steady\.|recovery\.bytes)/ },
     ]));
 });

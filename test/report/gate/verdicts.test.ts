@@ -175,7 +175,7 @@ describe("a recording", () => {
     [19, [quiet], ["19 seeds", "so few seeds"]],
     [20, [{ ...quiet, detectable: null, unfinished: 3 }], ["20 seeds$", "no final value in 3 of 20"]],
     [20, [quiet, loud("a", 30), loud("b", 1000)], ["recorded", "threshold: a, b; set seeds: 1000"]],
-    [20, [loud("a", 30), loud(time, 1010)], ["recorded", "too noisy.*hardly help.*measure.from"]],
+    [20, [loud("a", 30), loud(time, 1010)], ["recorded", "too noisy.*hardly help.*raise the threshold"]],
   ])("of %i seeds says what it can detect (%#)", (count, all, patterns) =>
     expect(sensitivityLines(all, count)).toEqual(patterns.map((pattern) => expect.stringMatching(pattern))),
   );

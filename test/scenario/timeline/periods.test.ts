@@ -66,7 +66,6 @@ test("each source has its share of the bytes, and a random one takes 200 updates
     { period: 7, share: 1 },
     { period: s, share: expect.closeTo(0.25) },
     { period: 200 * s, share: expect.closeTo(0.75), phases: 200 },
-    { name: "heartbeats", period: 3 * s, share: expect.closeTo(100 / 2500) },
   ]);
 });
 
