@@ -82,14 +82,14 @@ describe("joining by name", () => {
     ]);
   });
 
-  test("ids tell a map's equal labels apart", () => {
+  test.each([
+    ["b", ["a~b-2", "b~b-2"]],
+    ["None", ["a~node-1", "node-1~node-2"]],
+  ])("ids tell apart the nodes that a map labels %s", (label, links) => {
     const map = (ids: number[]) =>
-      `graph [ ${ids.map((id) => `node [ id ${id} label "${id === 0 ? "a" : "b"}" ]`).join(" ")} edge [ source 0 target 1 delay 1 ] edge [ source 1 target 2 delay 9 ] ]`;
+      `graph [ ${ids.map((id) => `node [ id ${id} label "${id === 0 ? "a" : label}" ]`).join(" ")} edge [ source 0 target 1 delay 1 ] edge [ source 1 target 2 delay 9 ] ]`;
     for (const g of [map([1, 0, 2]), table("2,1 1,0")])
-      expect(linksOf(joined(g, map([2, 1, 0]), "network.sites={ rtt: null, graphml: sites }"))).toEqual([
-        "a~b-2",
-        "b~b-2",
-      ]);
+      expect(linksOf(joined(g, map([2, 1, 0]), "network.sites={ rtt: null, graphml: sites }"))).toEqual(links);
   });
 });
 
@@ -123,6 +123,10 @@ describe("a weighted graph, named once", () => {
   });
 
   test.each([
+    [
+      rtt.replace("london,10", "londn,10"),
+      'g:3:1: expected the name of a column in an adjacency matrix, found "londn"',
+    ],
     [regional, "the edges have no latencies"],
     ["0 1 1 0\n1 0 0 0\n1 0 0 1\n0 0 1 0", "the edges have no latencies"],
     [table("a,b,100", "from,to,capacity"), 'if "capacity" is one'],

@@ -186,7 +186,7 @@ class Attributes {
     this.#shared = shared;
     this.#units = new Map([...shared.units, ...unitsIn(element.attributes)]);
     for (const [name, text] of element.attributes)
-      if (!isNothing(text)) this.#values.set(plainName(name), [name, text]);
+      if (!isMissingValue(text)) this.#values.set(plainName(name), [name, text]);
   }
 
   text(...names: readonly string[]): string | undefined {
@@ -321,7 +321,7 @@ function numberIn(text: string): number {
 }
 
 /** Texts that stand for a missing value. */
-function isNothing(text: string): boolean {
+export function isMissingValue(text: string): boolean {
   return /^(?:|none|nan|null)$/i.test(text);
 }
 

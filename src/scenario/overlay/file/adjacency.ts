@@ -138,6 +138,24 @@ export function refuseDamagedMatrix(rows: readonly GraphRow[], count: number): v
   );
 }
 
+/** Throws `ScenarioError` if rows that could not be read are numbers beside the names that stand above them. */
+export function refuseDamagedNamedMatrix([top, ...body]: readonly GraphRow[]): void {
+  const isWord = (cell: string) => Number.isNaN(weightIn(cell));
+  const names = new Set(top?.cells.filter(isWord));
+  const named = body.filter(
+    ({ cells }) =>
+      cells.filter((cell) => names.has(cell)).length === 1 && cells.length > 2 * cells.filter(isWord).length,
+  );
+  if (top === undefined || names.size < 4 || named.length < Math.max(3, body.length / 2)) return;
+  for (const row of body) {
+    const column = row.cells.findIndex((cell, index) => (index === 0 ? !names.has(cell) : isWord(cell)));
+    const expected = column === 0 ? "the name of a column" : "a number";
+    if (column >= 0)
+      failAt(row, column, `expected ${expected} in an adjacency matrix, found ${show(row.cells[column])}`);
+  }
+  failAt(top, 0, "expected an adjacency matrix with one row for each column");
+}
+
 function weightIn(cell: string): number {
   if (/^(?:false|nan|n\/?a|inf|[-–—])$/i.test(cell)) return 0;
   return /^true$/i.test(cell) ? 1 : Number(cell.replace(",", "."));

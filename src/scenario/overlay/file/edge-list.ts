@@ -1,5 +1,5 @@
 import { isNumberCell, isValueCell } from "../../sites/latencies/cells.ts";
-import { isUnitRow } from "../../table/extra-rows.ts";
+import { isFooter, isUnitRow } from "../../table/extra-rows.ts";
 import { endIn, headingWords } from "../../table/headings.ts";
 import { cellText, failAt, sampleSize } from "../../table/rows.ts";
 import { show } from "../../written.ts";
@@ -42,6 +42,7 @@ export function readEdgeList({ body, ends, head, remark }: EdgeLayout): NamedGra
   for (const row of body.slice(units ? 1 : 0)) {
     // Files that were concatenated repeat their header.
     if (row.cells.join() === header && !isWholeNumber(row.cells[0])) continue;
+    if (!row.cells[to] && isFooter(row)) continue;
     const end = (column: number) =>
       nodeInCell(graph, row.cells[column] || failAt(row, column, "expected the two nodes of a connection"));
     const others = [...row.cells.keys()].filter((column) => !ends.includes(column));
@@ -160,7 +161,7 @@ function judgeFirstRow(rows: readonly GraphRow[], count: number | undefined): Fi
   if (first === undefined || rest[0] === undefined || first.cells.length < 2) return null;
   const { cells, line, written } = first;
   const [all, below] = [nodesInColumns(rows).size, nodesInColumns(rest).size];
-  const hasNoRoom = all > below && below === count;
+  const hasNoRoom = count === undefined ? all === below + 2 : all > count && below === count;
   const doubted = (header: FirstRow["kind"], isEdge: boolean): FirstRow => {
     const [kind, other] = isEdge ? (["edge", header] as const) : ([header, "edge"] as const);
     const remark = `the first line of the overlay's file, ${show(written.trim())}, was read as ${meanings[kind]}; set cluster.overlay.header to ${isEdge} if it is ${meanings[other]}, or to ${!isEdge} to confirm`;

@@ -6,6 +6,7 @@ import {
   readAdjacencyMatrix,
   readMultilineList,
   refuseDamagedMatrix,
+  refuseDamagedNamedMatrix,
   squareTableOf,
 } from "./adjacency.ts";
 import { type EdgeLayout, edgeLayoutOf, isRowNumbered, readEdgeList } from "./edge-list.ts";
@@ -132,8 +133,10 @@ function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { coun
   const lists = layout.body.map(({ cells }) => cells);
   const hasLoop = lists.some(([a, b]) => a === b);
   if (isMatrix && (square.left > 0 || square.rows.length > 3 || hasLoop || count === 2)) return matrix;
-  if (!isMatrix && nodesInColumns(layout.body, layout.ends).size !== count)
+  if (!isMatrix && nodesInColumns(layout.body, layout.ends).size !== count) {
     refuseDamagedMatrix(rows, count ?? rows.length);
+    refuseDamagedNamedMatrix(rows);
+  }
   const edgeList = () => ({ graph: readEdgeList(layout), setting: asEdges });
   const widths = new Set(lists.map(({ length }) => length));
   const isUniform = widths.size === 1;

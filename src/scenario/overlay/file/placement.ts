@@ -29,7 +29,7 @@ export function placeGraph(
 ): GraphPlacement {
   const { graph, count, network } = overlay;
   const { groups, placement } = declared;
-  const homes = network?.homes ?? matchSites(graph, sites);
+  const homes = network?.homes ?? matchSites(overlay, sites);
   const areNumbers = hasOnlyNumbers(shownNames(graph));
   const isPinned = (site = "even") => site === "random" || sitesCalled(site, sites.names).length > 0;
   // Numbers are node ids, which groups with sites of their own have already placed.

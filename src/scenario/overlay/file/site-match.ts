@@ -1,17 +1,21 @@
+import { isMissingValue } from "../../sites/graph-attributes.ts";
 import { siteNameOf } from "../../sites/latencies/cells.ts";
 import type { Sites } from "../../sites/settings.ts";
 import { nameFinder } from "../../spelling.ts";
-import type { NamedGraph } from "./named-graph.ts";
 import { nodeNumberIn, numberedIndices, shownNames } from "./node-ids.ts";
+import type { OverlayFile } from "./settings.ts";
 
 /** For each of a graph's nodes, the index of the site that it is named after; -1 for none. */
-export function matchSites(graph: NamedGraph, sites: Sites): number[] {
+export function matchSites({ source, graph }: OverlayFile, sites: Sites): number[] {
   const { names, labels, aliases } = graph;
   if (sites.names.length === 1) return names.map(() => -1);
   const written = sites.graphNodes ?? [];
   const ids = written.map(({ id }) => id);
   // Labels may repeat, as "None" does in the Topology Zoo; ids tell such nodes apart.
-  const same = names.map((id, node) => written.findIndex((site) => site.id === id && site.label === labels.get(node)));
+  const isSame = (theirs = "", own = "") => sites.file === source.file || theirs === (isMissingValue(own) ? "" : own);
+  const same = names.map((id, node) =>
+    written.findIndex((site) => site.id === id && isSame(site.label, labels.get(node))),
+  );
   if (!same.includes(-1)) return same;
   const spellings = [
     shownNames(graph),
