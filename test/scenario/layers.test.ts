@@ -55,7 +55,7 @@ describe("extends", () => {
   test("a mistake is reported in the file that contains it", () => {
     const bad = { "scenarios/base.yaml": base.replace("60 s", "60") };
     expect(refusal("extends: base.yaml\n", { files: bad })).toBe(
-      'scenarios/base.yaml:2:11: duration: expected a duration with its unit such as "60 s", or auto, or auto, found 60; did you mean "60 ms" or "60 s"?',
+      'scenarios/base.yaml:2:11: duration: expected a duration with its unit such as "60 s", or auto, found 60; did you mean "60 ms" or "60 s"?',
     );
     expect(refusal("extends: base.yaml\nduration: 61\n", { files: bad })).toBe(
       'scenarios/x.yaml:2:11: duration: expected a duration with its unit such as "60 s", or auto, found 61; did you mean "61 ms" or "61 s"?',
