@@ -29,7 +29,7 @@ import {
   timedUpdates,
   viewValues,
 } from "./metric-values.ts";
-import { everything, type Part, partOf, within, withWarmUp } from "./part.ts";
+import { everything, includingWarmUp, type Part, partOf, within } from "./part.ts";
 import type { Span } from "./phases.ts";
 import { protocolCountsProbe } from "./protocol-counts.ts";
 import { ReadableProbe } from "./readable/readable-probe.ts";
@@ -101,7 +101,7 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
       return { probes: [within(part, bytes), within(part, counts)], read };
     },
     views() {
-      const probe = new ViewsProbe(places.length, withWarmUp(part, scenario));
+      const probe = new ViewsProbe(places.length, includingWarmUp(part, scenario));
       return {
         probes: [probe],
         read: () => ({ metrics: { ...viewValues(probe.counts()), ...accusedValues(probe.accused()) } }),

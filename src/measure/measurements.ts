@@ -11,7 +11,6 @@ import type { ReadableKind } from "./readable/readable-probe.ts";
 import type { Saturation } from "./saturation.ts";
 import type { Summary } from "./statistics.ts";
 import type { TopologyMeasurement } from "./topology.ts";
-import type { WarmUpMeasurement } from "./warm-up.ts";
 import type { WorstCrash } from "./worst-crash.ts";
 
 /** Everything measured in one run. Times and durations in nanoseconds, sizes in bytes. Null: it did not happen. */
@@ -100,6 +99,15 @@ export interface Measurements {
   readonly comparesStates?: boolean;
   /** The user's protocol has no call of `host.deliver`, so its updates cannot be followed. */
   readonly neverDelivers?: boolean;
+}
+
+/** What came before the window, and is kept in view. */
+export interface WarmUpMeasurement {
+  /** Payload bytes, and bytes on the wire. */
+  readonly bytes: number;
+  readonly wire: number;
+  /** Its updates that were only the first of a series, over the timed ones. */
+  readonly recurring: number;
 }
 
 /** What a protocol has declared, and reported. */

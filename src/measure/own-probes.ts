@@ -7,7 +7,7 @@ import type { AlarmKind } from "./alarms.ts";
 import { detectionProbe } from "./detection.ts";
 import { type DetectionTimes, detectionAccount, detectionTimes, type Waits } from "./detection-account.ts";
 import type { Measurements } from "./measurements.ts";
-import { everything, type Part, within, withWarmUp } from "./part.ts";
+import { everything, includingWarmUp, type Part, within } from "./part.ts";
 import { protocolCountsProbe } from "./protocol-counts.ts";
 import type { Summary } from "./statistics.ts";
 import { ViewsProbe } from "./views.ts";
@@ -23,7 +23,7 @@ export interface OwnProbes {
 
 export function ownProbes(driver: Driver, window: Part, deadlines: AccountDeadlines): OwnProbes {
   const { nodes, descriptors } = driver.scenario.cluster;
-  const views = new ViewsProbe(nodes.length, withWarmUp(window, driver.scenario));
+  const views = new ViewsProbe(nodes.length, includingWarmUp(window, driver.scenario));
   const detector = driver.hasOverlay ? detectionProbe() : views;
   // Library nodes have connections, but an application learns of a failure from `members()`.
   const hasLists = hasMemberLists(driver.scenario);

@@ -33,7 +33,7 @@ export function measuredPart(scenario: Scenario): Part {
 }
 
 /** The part in which failures count: with the warm-up, if the part begins right after it. */
-export function withWarmUp(part: Part, scenario: Scenario): Part {
+export function includingWarmUp(part: Part, scenario: Scenario): Part {
   return part.from > 0 && part.from === untimedUntil(scenario) ? { ...part, from: 0 } : part;
 }
 

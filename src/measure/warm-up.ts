@@ -9,15 +9,6 @@ import { everything, within } from "./part.ts";
 import type { RunPhases } from "./phases.ts";
 import type { SpreadSamples } from "./spread/samples.ts";
 
-/** What came before the window, and is kept in view. */
-export interface WarmUpMeasurement {
-  /** Payload bytes, and bytes on the wire. */
-  readonly bytes: number;
-  readonly wire: number;
-  /** Its updates that were only the first of a series, over the timed ones. */
-  readonly recurring: number;
-}
-
 type Bytes = Pick<Measurements["bytes"], "total" | "wire">;
 
 interface Observed {

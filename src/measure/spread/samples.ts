@@ -7,7 +7,14 @@ import { groupOf } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement, WorkloadMeasurement } from "../measurements.ts";
 import { Sample, type SampleCounts } from "../sample.ts";
 import { ratioOf } from "../statistics.ts";
-import { firstBlocked, type GroupSamples, isComplete, type SpreadVersion, type Stage, thresholds } from "./version.ts";
+import {
+  firstBlocked,
+  type GroupSamples,
+  isComplete,
+  type SpreadVersion,
+  thresholds,
+  type UpdateStage,
+} from "./version.ts";
 
 /** Ratios of times: a millionth is finer than anybody needs. */
 const stretchUnit = 1 / 1_048_576;
@@ -22,7 +29,7 @@ class StageSamples {
   readonly stretches = new Sample({ unit: stretchUnit });
 }
 
-function shownStage({ published, early }: Pick<GroupSamples, "published" | "early">): Stage {
+function shownStage({ published, early }: Pick<GroupSamples, "published" | "early">): UpdateStage {
   return early > 0 && early === published ? "early" : "timed";
 }
 
@@ -166,7 +173,7 @@ export class SpreadSamples {
     return { t50: at(0), t90: at(1), t99: at(2), t999: at(3), t100: at(4) };
   }
 
-  #samplesOf(threshold: number, group: GroupSamples, stage: Stage): Sample[] {
+  #samplesOf(threshold: number, group: GroupSamples, stage: UpdateStage): Sample[] {
     const all = assertDefined(this.stages[stage].times[threshold]);
     if (threshold === 0) return [all, group.times[stage].t50];
     return threshold === 2 ? [all, group.times[stage].t99] : [all];

@@ -20,10 +20,10 @@ import {
   isSettled,
   type Sequence,
   type SpreadVersion,
-  type Stage,
   type Threshold,
   type TrackedKey,
   thresholds,
+  type UpdateStage,
 } from "./version.ts";
 
 export interface TrackerOptions
@@ -39,7 +39,7 @@ export interface TrackerOptions
   /**
    * Called when a version of the window has reached so many nodes by an arrival, and for each that is censored there.
    */
-  readonly onReached?: (threshold: Threshold, found: Case, stage: Stage) => void;
+  readonly onReached?: (threshold: Threshold, found: Case, stage: UpdateStage) => void;
 }
 
 /** Follows each version from its publication until every node has it, or has stopped waiting for it. */

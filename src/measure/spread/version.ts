@@ -7,7 +7,7 @@ export const thresholds = [500, 900, 990, 999, 1000] as const;
 export type Threshold = (typeof thresholds)[number];
 
 /** Versions of the warm-up are `early`. Their deliveries count, but their times only stand in for lack of others. */
-export type Stage = "early" | "timed";
+export type UpdateStage = "early" | "timed";
 
 /** Versions of one kind of key: their number, their deliveries, and their times to half and 99 % of the nodes. */
 export interface GroupSamples {
@@ -19,7 +19,7 @@ export interface GroupSamples {
   readonly deliveries: { done: number; missed: number; overtaken: number };
   /** How many of `published` were in the warm-up. */
   early: number;
-  readonly times: Readonly<Record<Stage, { readonly t50: Sample; readonly t99: Sample }>>;
+  readonly times: Readonly<Record<UpdateStage, { readonly t50: Sample; readonly t99: Sample }>>;
 }
 
 /**
@@ -51,7 +51,7 @@ export interface SpreadVersion {
   length: number;
   /** Null: it was published outside of the window and the warm-up, and is followed for the sake of others. */
   readonly group: GroupSamples | null;
-  readonly stage: Stage;
+  readonly stage: UpdateStage;
   lastReachedAt: Time;
   /** The size of its audience; of those, how many have it or a newer one, and how many had this very one. */
   audience: number;
