@@ -115,3 +115,12 @@ baseline: { threshold: 5 % }`,
     if (edit !== "jitter") expect(out).toMatch(edit === "lost" ? /published less/ : /start-up bytes.*worse/);
   }
 });
+
+test.each([
+  ["ring", false],
+  ["star", true],
+])("the loss of node 1 in a %s needs a cause: %s", async (overlay, hasCause) => {
+  const set = ["--set", `cluster.overlay=${overlay}`, "--set", "faults=[{ at: 5 s, crash: 1 }]", "--seeds", "1"];
+  const { out } = await gossipsim(folderWith(files), ["run", "new.yaml", ...set, ...quick]);
+  expect(/^ {2}cause /m.test(out)).toBe(hasCause);
+});

@@ -56,7 +56,12 @@ function unconverged({ runs, scenario, interrupted }: Report): string[] {
 /** Why connections never came to rest; null where they did. */
 export function whyUnsettled({ runs, scenario, interrupted }: Report): string | null {
   if (interrupted?.isCutShort) return null;
-  const restless = runs.map(({ measurements }) => measurements).filter(({ settled }) => settled.time === null);
+  // In a fixed overlay, the neighbours of a node that stays down are meant to keep dialling it.
+  const onlyRedials = (run: Measurements) =>
+    isCockroachRun(run) && scenario.cluster.overlay && run.nodesAtEnd?.down && !run.isSplit && !overload(run, scenario);
+  const restless = runs
+    .map(({ measurements }) => measurements)
+    .filter((run) => run.settled.time === null && !onlyRedials(run));
   if (restless[0] === undefined) return null;
   const after = restless[0].faults.length > 0 ? " after the last fault" : "";
   if (restless[0].protocol?.views === null) return null;
