@@ -32,7 +32,9 @@ describe("the charts of a run", () => {
 
   it("are left out if there is nothing to show", { tags: "slow" }, () => {
     expect(files(madeReport("never-complete"))).toEqual(["convergence", "membership"]);
-    expect(files(madeReport("no-descriptors"))).not.toContain("convergence");
+    const keysOnly = runPictures(madeReport("no-descriptors"));
+    expect(keysOnly.map(({ file }) => file)).not.toContain("membership");
+    expect(keysOnly.find(({ file }) => file === "convergence")?.panels[0]?.y.title).toBe("deliveries made");
     expect(files(madeReport("regions"))).toContain("bandwidth-steady");
   });
 

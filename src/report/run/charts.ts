@@ -35,6 +35,9 @@ export function runPictures(report: Report, hasReplay = false): Picture[] {
     inReplay(hopsPicture(report)),
     // Under the names that they have in a comparison.
     offPage(membership && { ...membership, file: "membership", isOptional: true }),
+    ...curves
+      .filter(({ file }) => file === "dissemination" && membership === null)
+      .map((picture) => offPage({ ...picture, file: "convergence", hasSvg: true, isOptional: false })),
     ...curves.filter(({ file }) => file === "bytes").map(offPage),
   ].filter((picture) => picture !== null);
 }
