@@ -149,3 +149,41 @@ test("a side that delivered less is marked in every figure, and view keeps setti
   await gossipsim(folder, ["view", out, "--set", "charts.figures=components", "--set", "charts.labels.ring=loop"]);
   for (const text of ["mine", "loop"]) expect(read(out, "components.svg")).toContain(`>${text}`);
 });
+
+const shapes = `version: 2
+cluster: { nodes: 12, overlay: random }
+network: { sites: { names: [eu, us], latency: 20 ms } }
+workload: [{ key: k, from: random, size: 10 B }]
+sweep: { cluster.overlay: [random, two-level] }
+`;
+
+test("`topology` has the graph of its seed, in a run, a comparison and their views", async () => {
+  const folder = folderWith({ "s.yaml": shapes });
+  const [run, compared] = [join(folder, "reports/s"), join(folder, "reports/s-compared")];
+  await gossipsim(folder, ["run", "s.yaml", "--seed", "3", "--no-html"]);
+  expect(readdirSync(run)).toContain("convergence.png");
+  expect((await gossipsim(folder, ["compare", "s.yaml", "--seed", "3"])).out).toMatch(/chart .*overview\.png/);
+  const pairs = (links: number[][]) => links.map((link) => link.toSorted().join()).sort();
+  const { edges } = JSON.parse(read(run, "report.json")).runs[0].measurements.connections.overlay;
+  for (const out of [run, compared]) {
+    const rows = rowsOf(out, "topology-edges.csv").filter(({ series }) => series !== "two-level");
+    expect(pairs(rows.map(({ source, target }) => [source, target]))).toEqual(pairs(edges));
+    const first = readFileSync(join(out, "topology.png"));
+    const view = ["view", out, "--set", "charts.figures=topology", "--format", "pdf"];
+    expect(await gossipsim(folder, view)).toMatchObject({ code: 0, err: "" });
+    expect(readFileSync(join(out, "topology.png")).equals(first)).toBe(true);
+    expect(read(out, "topology.pdf")).toMatch(/^%PDF/);
+  }
+  const names = JSON.parse(read(compared, "figures.json")).pictures.map(({ file }) => file);
+  const validated = await gossipsim(folder, ["validate", "s.yaml", "--set", `charts.figures=[${names}]`]);
+  expect(validated).toMatchObject({ code: 0, err: "" });
+});
+
+test("validate refuses a figure that no command draws", async () => {
+  const folder = folderWith({ "s.yaml": `${shapes}charts: { figures: [bytes.wire, gauge.x, replay.age, overlay] }` });
+  expect(await gossipsim(folder, ["validate", "s.yaml"])).toMatchObject({
+    code: 2,
+    out: "",
+    err: expect.stringContaining('s.yaml:6:54: charts.figures: no figure is named "overlay"; did you mean "topology"?'),
+  });
+});

@@ -11,8 +11,6 @@ export interface UnplacedGraph {
   readonly nodeSite: readonly number[];
   /** Those that have nodes, in a plane of any scale. */
   readonly sites: readonly (NodePoint & { readonly name: string })[];
-  /** Whether the sites' places are geographic. */
-  readonly isMap: boolean;
   /** Null without a fixed overlay. */
   readonly shape: OverlayShape | null;
   readonly links: readonly GraphLink[];
@@ -22,8 +20,8 @@ export interface UnplacedGraph {
 
 /** The replay's layouts: by site, or else by the overlay's shape. Crowds are arranged along the update's path. */
 export function graphLayout(graph: UnplacedGraph, width: number, height: number): Layout {
-  const { nodeSite, sites, isMap, shape, links } = graph;
-  const isGrouped = sites.length > 1 && (isMap || sites.length < nodeSite.length);
+  const { nodeSite, sites, shape, links } = graph;
+  const isGrouped = sites.length > 1 && sites.length < nodeSite.length;
   if (isGrouped) return bySite(graph, width, height);
   const nodeRadius = Math.min(12, (0.21 * height) / Math.sqrt(nodeSite.length));
   if (shape?.kind === "tree" && shape.children > 1 && nodeSite.length > maxLayeredTree) {

@@ -4,7 +4,7 @@ import { formatCount } from "../../kernel/units.ts";
 import { wrap } from "../text-layout.ts";
 import { type ArrivalScale, rampColour } from "./arrival-scale.ts";
 import { drawNames } from "./graph-names.ts";
-import type { Graph, GraphLink, GraphNode } from "./picture.ts";
+import type { DrawnNode, Graph, GraphLink } from "./picture.ts";
 import { colours, font } from "./style.ts";
 
 type Context = Chart["ctx"];
@@ -92,7 +92,7 @@ function fitted(graph: Graph, { width, height, above }: Frame): Graph {
   const room = { x: width - 2 * margin.x, y: height - above - 2 * margin.y };
   const zoom = Math.max(0.01, Math.min(room.x / graph.width, room.y / graph.height, 14 / graph.nodeRadius));
   const [left, top] = [(width - zoom * graph.width) / 2, (above + height - zoom * graph.height) / 2];
-  const moved = ({ x, y }: Pick<GraphNode, "x" | "y">) => ({ x: left + zoom * x, y: top + zoom * y });
+  const moved = ({ x, y }: Pick<DrawnNode, "x" | "y">) => ({ x: left + zoom * x, y: top + zoom * y });
   return {
     ...graph,
     width: zoom * graph.width,
@@ -103,7 +103,7 @@ function fitted(graph: Graph, { width, height, above }: Frame): Graph {
   };
 }
 
-function datasetOf({ nodes, nodeRadius }: Graph, state: GraphNode["state"], scale: ArrivalScale | null): ChartDataset {
+function datasetOf({ nodes, nodeRadius }: Graph, state: DrawnNode["state"], scale: ArrivalScale | null): ChartDataset {
   const data = nodes.filter((node) => node.state === state);
   if (state === undefined || state === "reached") {
     const fills = data.map(({ arrival = 0 }) => (state ? rampColour(scale?.position(arrival) ?? 0) : colours.faint));
@@ -151,7 +151,12 @@ function drawLinks(ctx: Context, graph: Graph, links: readonly GraphLink[], colo
   for (const [from, to] of ends) {
     ctx.beginPath();
     ctx.moveTo(from.x, from.y);
-    ctx.lineTo(to.x, to.y);
+    const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
+    // Drawn straight, a link that wraps around a torus would hide behind its row or column.
+    const wraps = (dy === 0 && dx > 0.8 * graph.width) || (dx === 0 && dy > 0.8 * graph.height);
+    const bow = 3.5 * graph.nodeRadius;
+    if (wraps) ctx.quadraticCurveTo((from.x + to.x) / 2 + bow, (from.y + to.y) / 2 + bow, to.x, to.y);
+    else ctx.lineTo(to.x, to.y);
     ctx.stroke();
   }
 }

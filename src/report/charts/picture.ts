@@ -170,7 +170,7 @@ export interface Graph {
   readonly height: number;
   readonly nodeRadius: number;
   /** By id - 1. */
-  readonly nodes: readonly GraphNode[];
+  readonly nodes: readonly DrawnNode[];
   readonly sites: readonly { readonly name: string; readonly x: number; readonly y: number; readonly radius: number }[];
   /** From sender to receiver, the links over which nodes first got the update. */
   readonly path: readonly GraphLink[];
@@ -178,7 +178,7 @@ export interface Graph {
   readonly links: readonly GraphLink[];
 }
 
-export interface GraphNode {
+export interface DrawnNode {
   readonly id: number;
   readonly site: string;
   readonly x: number;

@@ -34,7 +34,14 @@ export function topologyPicture(sides: readonly Side[], words: Pick<Picture, "he
     return { ...graph, ...names, caption };
   });
   const shown = first === undefined ? [] : [`one update in seed ${seed}${others.length > 0 ? "" : ` (${first})`}`];
-  return { file: "topology", title: "topology", ...words, notes: [...words.notes, ...shown], panels: [], graphs };
+  return {
+    file: "topology",
+    title: "nodes and links",
+    ...words,
+    notes: [...words.notes, ...shown],
+    panels: [],
+    graphs,
+  };
 }
 
 const emptyGraph = { width: 1, height: 0, nodeRadius: 1, nodes: [], sites: [], path: [], links: [] };

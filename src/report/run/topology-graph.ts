@@ -3,7 +3,7 @@ import { siteLayout } from "../../measure/recording/site-layout.ts";
 import type { SampleUpdate } from "../../measure/spread/sample-update.ts";
 import { linkPairs, type TopologyMeasurement } from "../../measure/topology.ts";
 import { graphLayout, type UnplacedGraph } from "../charts/graph-layout.ts";
-import type { Graph, GraphLink, GraphNode } from "../charts/picture.ts";
+import type { DrawnNode, Graph, GraphLink } from "../charts/picture.ts";
 import { countOf } from "../format.ts";
 import type { Layout } from "../web/layout.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -12,12 +12,12 @@ import type { ReportedScenario } from "./reported-scenario.ts";
 export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeasurement, aspect: number): Graph {
   const { update } = topology;
   const [links, path] = [distinct(linkPairs(topology)), pathOf(update)];
-  const { sites, nodeSite, isMap } = sitesOf(scenario, topology);
+  const { sites, nodeSite } = sitesOf(scenario, topology);
   const shape = scenario.cluster.overlay?.shape ?? null;
-  const layout = graphLayout({ sites, nodeSite, isMap, shape, links, path }, 420 * aspect, 420);
+  const layout = graphLayout({ sites, nodeSite, shape, links, path }, 420 * aspect, 420);
   const { moved, ...size } = cropped(layout);
   const outcomeOf = outcomes(update);
-  const nodes = nodeSite.map((site, index): GraphNode => {
+  const nodes = nodeSite.map((site, index): DrawnNode => {
     const id = index + 1;
     return { id, site: sites[site]?.name ?? "", ...moved(layout.x[id], layout.y[id]), ...outcomeOf(id) };
   });
@@ -54,7 +54,7 @@ function pathOf(update: SampleUpdate | null): GraphLink[] {
   return distinct(node.flatMap((to, index): GraphLink[] => (sender[index] ? [[sender[index], to]] : [])));
 }
 
-function outcomes(update: SampleUpdate | null): (id: number) => Pick<GraphNode, "state" | "arrival"> {
+function outcomes(update: SampleUpdate | null): (id: number) => Pick<DrawnNode, "state" | "arrival"> {
   if (update === null) return () => ({});
   const { arrivals, publisher } = update;
   const delays = new Map(arrivals.node.map((id, index) => [id, arrivals.delay[index]]));
@@ -66,7 +66,7 @@ function outcomes(update: SampleUpdate | null): (id: number) => Pick<GraphNode, 
   };
 }
 
-function captionOf(links: number, nodes: readonly GraphNode[]): string {
+function captionOf(links: number, nodes: readonly DrawnNode[]): string {
   const unreached = nodes.filter(({ state }) => state === "unreached").length;
   const last = Math.max(...nodes.map(({ arrival = 0 }) => arrival));
   const outcome = unreached > 0 ? `${formatCount(unreached)} unreached` : last > 0 && `done in ${formatDuration(last)}`;
@@ -77,7 +77,7 @@ function captionOf(links: number, nodes: readonly GraphNode[]): string {
 function sitesOf(
   { cluster, network }: ReportedScenario,
   { map }: TopologyMeasurement,
-): Pick<UnplacedGraph, "sites" | "nodeSite" | "isMap"> {
+): Pick<UnplacedGraph, "sites" | "nodeSite"> {
   const names = [...new Set(cluster.places.map(({ site }) => site))];
   const indices = names.map((name) => network.sites.indexOf(name));
   const rows = network.latency.kind === "rows" ? network.latency.rows : null;
@@ -85,7 +85,7 @@ function sitesOf(
   const places = map ? indices.map((site) => map[site]) : siteLayout({ sites: names, latency });
   const nodeSite = new Array<number>(cluster.nodes).fill(0);
   for (const { site, nodes } of cluster.places) for (const id of nodes) nodeSite[id - 1] = names.indexOf(site);
-  return { nodeSite, isMap: map !== undefined, sites: names.map((name, at) => ({ name, x: 0, y: 0, ...places[at] })) };
+  return { nodeSite, sites: names.map((name, at) => ({ name, x: 0, y: 0, ...places[at] })) };
 }
 
 /** The layout's bounding box, and the move that puts its corner at the origin. */

@@ -3,7 +3,7 @@ import { formatDuration } from "../../kernel/units.ts";
 import { arrivalScale } from "../charts/arrival-scale.ts";
 import { graphConfig, headingHeight } from "../charts/graph.ts";
 import { graphKey } from "../charts/graph-key.ts";
-import type { Graph, GraphNode } from "../charts/picture.ts";
+import type { DrawnNode, Graph } from "../charts/picture.ts";
 import { graphGrid } from "../charts/style.ts";
 import { make } from "./dom.ts";
 
@@ -23,17 +23,20 @@ export function drawGraphs(root: HTMLElement, graphs: readonly Graph[]): Chart[]
   key.draw(0, 0);
   root.replaceChildren(legend);
   const scale = arrivalScale(graphs);
-  const callbacks = { title: () => "", label: ({ raw }: TooltipItem<"scatter">) => describe(raw as GraphNode) };
+  const callbacks = { title: () => "", label: ({ raw }: TooltipItem<"scatter">) => describe(raw as DrawnNode) };
   return graphs.map((graph) => {
     const canvas = make("canvas", { width, height, role: "img", "aria-label": `${graph.name}: ${graph.caption}` });
     legend.before(canvas);
     const { options, ...config } = graphConfig(graph, scale, { width, height, above });
-    const plugins = { ...options?.plugins, tooltip: { callbacks: callbacks as object } };
+    const plugins = {
+      ...options?.plugins,
+      tooltip: { mode: "nearest" as const, intersect: false, callbacks: callbacks as object },
+    };
     return new Chart(canvas, { ...config, options: { ...options, devicePixelRatio: ratio, plugins } });
   });
 }
 
-function describe({ id, site, state, arrival = 0 }: GraphNode): string {
+function describe({ id, site, state, arrival = 0 }: DrawnNode): string {
   const outcome = state === "reached" ? formatDuration(arrival) : state;
   return [`node ${id}`, site, outcome].filter(Boolean).join(", ");
 }

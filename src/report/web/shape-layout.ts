@@ -24,7 +24,9 @@ export function shapePlaces({ shape, connections }: FixedOverlay, count: number)
     }));
   if (shape.kind === "star") return [{ x: 0, y: 0 }, ...circle(count - 1)];
   if (shape.kind === "tree") return treePlaces(count, shape.children);
-  if (["line", "ring", "small-world", "full-mesh"].includes(shape.kind)) return circle(count);
+  // The gap tells it from a ring.
+  if (shape.kind === "line") return circle(count + Math.floor(count / 12)).slice(0, count);
+  if (["ring", "small-world", "full-mesh"].includes(shape.kind)) return circle(count);
   return count > maxStressNodes ? null : relaxed(circle(count), hopsBetween(connections, count));
 }
 

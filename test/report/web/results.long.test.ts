@@ -83,6 +83,21 @@ describe.skipIf(isMissing)("at 390 px", () => {
   });
 });
 
+test.skipIf(isMissing)("the page of a comparison draws each topology, and offers its files", async () => {
+  const folder = folderWith({ "s.yaml": overlays });
+  await gossipsim(folder, ["compare", "s.yaml", "--set-both", "charts.figures=topology"]);
+  const out = join(folder, "reports/overlays-compared");
+  const page = await browser.newPage();
+  await page.goto(`file://${join(out, "report.html")}`);
+  const figure = page.locator("[data-figure=topology]");
+  for (const name of [/^line: 4 links/, /^ring: 5 links/, /^star: 4 links/])
+    await figure.getByRole("img", { name }).waitFor();
+  for (const [text, name] of Object.entries({ CSV: "topology.csv", "edges CSV": "topology-edges.csv" })) {
+    const [file] = await Promise.all([page.waitForEvent("download"), figure.getByText(text, { exact: true }).click()]);
+    expect(readFileSync(await file.path(), "utf8")).toBe(readFileSync(join(out, name), "utf8"));
+  }
+});
+
 describe.skipIf(isMissing)("every chart of a page", () => {
   const outage = `name: outage
 duration: 20 s
@@ -107,11 +122,14 @@ charts: { labels: { 2: "<img src=x>" } }
     expect(await page.locator(".chart").first().getAttribute("data-figure")).toBe(first);
     expect(await page.locator("img:not(.pictures img)").count()).toBe(0);
     const offers = await page.locator(".downloads").all();
-    expect(offers).toHaveLength(await page.locator(".plot canvas, .plane canvas").count());
+    expect(offers).toHaveLength(await page.locator(".plot canvas, .plane canvas, .graphs").count());
     for (const offer of offers) {
       const saved = async (name: string) => {
         // Chromium drops downloads beyond ten a second.
-        const [file] = await Promise.all([page.waitForEvent("download"), offer.getByText(name).click({ delay: 120 })]);
+        const [file] = await Promise.all([
+          page.waitForEvent("download"),
+          offer.getByText(name, { exact: true }).click({ delay: 120 }),
+        ]);
         return {
           path: join(folder, "reports", written, file.suggestedFilename()),
           bytes: readFileSync(await file.path()),
