@@ -14,7 +14,7 @@ import { repository } from "./outputs.mjs";
 export async function transcripts() {
   const readme = await inTemporaryFolder(async (folder) => [
     ...(await follow("README.md", folder)),
-    { image: "overlays.png", bytes: readFileSync(join(folder, "reports/overlays-compared/convergence.png")) },
+    { image: "regions.png", bytes: readFileSync(join(folder, "reports/regions-compared/overview.png")) },
   ]);
   return inTemporaryFolder(async (folder) => [
     ...readme,
