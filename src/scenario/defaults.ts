@@ -139,6 +139,7 @@ export const defaultsByVersion = {
     preset: defaults.preset,
     descriptors: defaults.descriptors,
     locality: undefined,
+    partialMatch: "remark",
     isNamedByFile: false,
     duration: undefined,
   },
@@ -155,6 +156,8 @@ export const defaultsByVersion = {
     descriptors: "auto",
     /** With several sites. Real deployments tell their nodes where they are. */
     locality: "region={site}",
+    /** If most nodes of a graph are named after sites, the rest are typos, unless `cluster.placement` is written. */
+    partialMatch: "error",
     isNamedByFile: true,
     /** Long enough for the updates, the faults and a steady rate. */
     duration: "auto",

@@ -12,12 +12,18 @@ export type ScenarioDefinition = WholeScenario | ShortScenario | ScenarioLayer;
 
 type Fields = z.input<typeof scenarioSchema>;
 
-/** A scenario that stands by itself. */
-export type WholeScenario = Fixed<Omit<Fields, "extends">> & { readonly extends?: never };
+type Unlayered = Fixed<Omit<Fields, "extends">> & { readonly extends?: never };
 
-/** Version 2 needs neither a name nor a duration. */
-type ShortScenario = Omit<WholeScenario, "name" | "duration"> &
-  Partial<Pick<WholeScenario, "name" | "duration">> & { readonly version: 2 };
+type Network = NonNullable<Unlayered["network"]>;
+
+/** A scenario that stands by itself. */
+export type WholeScenario = Omit<Unlayered, "network"> & {
+  readonly network: Network & Required<Pick<Network, "sites">>;
+};
+
+/** Version 2 needs neither a name nor a duration, and with a weighted graph no network. */
+type ShortScenario = Omit<Unlayered, "name" | "duration"> &
+  Partial<Pick<Unlayered, "name" | "duration">> & { readonly version: 2 };
 
 /** The differences from the scenario file that `extends` names; null removes a field. */
 export type ScenarioLayer = Layer<Omit<Fields, "extends">> & { readonly extends: string };

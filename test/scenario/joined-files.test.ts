@@ -63,10 +63,13 @@ describe("joining by name", () => {
     expect(linksOf(joined(table("leaf-2,hub leaf-1,hub"), rtt, groups))).toEqual(["osaka~paris", "osaka~paris"]);
   });
 
-  test("a partial match is refused if most names match, and remarked on otherwise", () => {
+  test("a partial match is refused in version 2 if most names match, and remarked on otherwise", () => {
     const typo = regional.replace("berlin", "berln");
-    expect(() => joined(typo)).toThrow(/5 of 6 nodes are named after a site, but not "berln".*did you mean "berlin"/);
-    expect(joined(typo, rtt, "cluster.placement=even").remarks.join()).toContain('but not "berln"');
+    expect(joined(typo).remarks.join()).toContain('but not "berln" (did you mean "berlin"?), so all are placed');
+    expect(() => joined(typo, rtt, "version=2")).toThrow(
+      /5 of 6 nodes are named after a site, but not "berln".*did you mean "berlin"/,
+    );
+    expect(joined(typo, rtt, "version=2", "cluster.placement=even").remarks.join()).toContain('but not "berln"');
     expect(joined(table("a,b b,paris")).remarks.join()).toContain("1 of 3 nodes is named after a site");
     expect(joined(table("a,b")).remarks.join()).toContain("no node is named after a site");
   });

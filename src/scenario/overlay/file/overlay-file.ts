@@ -98,10 +98,11 @@ export function clusterOfGraph(
   overlay: OverlayFile,
   declared: DeclaredCluster,
   sites: Sites,
-  { problems, remarks }: Context,
+  context: Context,
 ): GraphCluster {
+  const { remarks } = context;
   const { source, graph, count, network } = overlay;
-  const placement = placeGraph(overlay, declared, sites, problems);
+  const placement = placeGraph(overlay, declared, sites, context);
   const { nodes } = placement;
   const { indices, describe } = assertDefined(mapNodes(graph, count, placement.indices) ?? undefined);
   const edges = graph.edges.map(([a, b]): Edge => [assertDefined(indices[a]), assertDefined(indices[b])]);

@@ -2,8 +2,8 @@ import { assertDefined } from "../../../kernel/assert.ts";
 import { resolveNodes, sitesCalled } from "../../cluster/cluster.ts";
 import type { DeclaredCluster } from "../../cluster/schema.ts";
 import type { NodePlace } from "../../cluster/settings.ts";
+import type { Context } from "../../context.ts";
 import { suggestion } from "../../nearest-name.ts";
-import type { Problems } from "../../problems.ts";
 import type { Sites } from "../../sites/settings.ts";
 import { show } from "../../written.ts";
 import { firstNames, refuseGraph } from "./named-graph.ts";
@@ -25,7 +25,7 @@ export function placeGraph(
   overlay: OverlayFile,
   declared: DeclaredCluster,
   sites: Sites,
-  problems: Problems,
+  { problems, defaults }: Context,
 ): GraphPlacement {
   const { graph, count, network } = overlay;
   const { groups, placement } = declared;
@@ -43,7 +43,7 @@ export function placeGraph(
     if (places.length !== count) problems.throwIfAny();
     return atOwnSites(overlay, homes, places, declared, sites);
   }
-  const assumed = whyByPosition(overlay, homes, declared, sites);
+  const assumed = whyByPosition(overlay, homes, declared, sites, defaults);
   const nodes = resolveNodes(sized, sites.names, problems);
   const indices = areNumbers ? undefined : inOwnGroups(overlay, nodes);
   return indices
@@ -57,6 +57,7 @@ function whyByPosition(
   homes: readonly number[],
   { groups, placement }: DeclaredCluster,
   sites: Sites,
+  { partialMatch }: Context["defaults"],
 ): string | undefined {
   const names = shownNames(graph);
   const strangers = names.filter((_, node) => homes[node] === -1);
@@ -75,6 +76,7 @@ function whyByPosition(
     return `${partial}, so all are ${placed}`;
   const setting = groups ? 'a "site" for each group' : '"cluster.placement: even"';
   const nearest = areNumbers ? "" : suggestion(strangers[0] ?? "", sites.names);
+  if (partialMatch === "remark") return `${partial}${nearest && ` (${nearest.slice(2)})`}, so all are ${placed}`;
   return refuseGraph(source.file, `${partial} (${setting} ignores the names)${nearest}`);
 }
 
