@@ -23,7 +23,11 @@ export function drawGraphs(root: HTMLElement, graphs: readonly Graph[]): Chart[]
   key.draw(0, 0);
   root.replaceChildren(legend);
   const scale = arrivalScale(graphs);
-  const callbacks = { title: () => "", label: ({ raw }: TooltipItem<"scatter">) => describe(raw as DrawnNode) };
+  const hasSites = graphs.some(({ sites }) => sites.length > 1);
+  const callbacks = {
+    title: () => "",
+    label: ({ raw }: TooltipItem<"scatter">) => describe(raw as DrawnNode, hasSites),
+  };
   return graphs.map((graph) => {
     const canvas = make("canvas", { width, height, role: "img", "aria-label": `${graph.name}: ${graph.caption}` });
     legend.before(canvas);
@@ -36,7 +40,7 @@ export function drawGraphs(root: HTMLElement, graphs: readonly Graph[]): Chart[]
   });
 }
 
-function describe({ id, site, state, arrival = 0 }: DrawnNode): string {
+function describe({ id, site, state, arrival = 0 }: DrawnNode, hasSites: boolean): string {
   const outcome = state === "reached" ? formatDuration(arrival) : state;
-  return [`node ${id}`, site, outcome].filter(Boolean).join(", ");
+  return [`node ${id}`, hasSites && site, outcome].filter(Boolean).join(", ");
 }
