@@ -128,9 +128,10 @@ function read(file: string): string {
   return readFileSync(join(root, file), "utf8");
 }
 
-test("the README, the tutorial and the general templates name one preset", () => {
-  const ofOtherProtocols = ["least-bandwidth", "program", "protocol"];
-  const templates = templateNames().filter((name) => !ofOtherProtocols.includes(name));
-  for (const file of ["README.md", "docs/tutorial.md", ...templates.map((name) => `templates/${name}.yaml`)])
-    expect(read(file).match(/preset: [\w.-]+/g), file).toEqual(["preset: cockroach-25.4"]);
+test("the README, the tutorial and the templates are version 2, and the general ones keep to its preset", () => {
+  for (const file of ["README.md", "docs/tutorial.md", ...templateNames().map((name) => `templates/${name}.yaml`)]) {
+    expect(read(file), file).toMatch(/^version: 2$/m);
+    expect(read(file), file).not.toMatch(/descriptors:/);
+    if (!file.includes("least-bandwidth")) expect(read(file), file).not.toMatch(/preset: (?!cockroach-25\.4)/);
+  }
 });
