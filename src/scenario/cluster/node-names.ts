@@ -18,6 +18,8 @@ export interface NodeNames {
   seek(name: string | number): readonly number[] | string;
   /** The names of groups and sites, and `all`. Any other name is that of a region. */
   readonly known: readonly string[];
+  /** The names of the nodes in the overlay's file. */
+  readonly ofGraph: readonly string[];
   /** What the names of regions were taken for so far, in words. */
   regions(): string[];
 }
@@ -54,6 +56,7 @@ export function resolveNodeNames(
   for (const [group, members] of groups) named.set(group, members);
   named.set("all", ids);
   const known = [...new Set(["all", ...groups.keys(), ...sites])];
+  const ofGraph = [...inGraph.keys()];
   const regions = new Regions(nodes, sites, localities);
 
   const seek = (name: string | number): readonly number[] | string => {
@@ -66,11 +69,10 @@ export function resolveNodeNames(
     if (members === undefined) {
       const range = idsInRange(name, ids);
       if (range !== undefined) return range;
-      // A number is always an id, whatever the file counts from.
-      const id = /^\d+$/.test(name) ? undefined : inGraph.get(name);
+      const id = inGraph.get(name) ?? inGraph.get(ofGraph[indexOfName(ofGraph, name)] ?? "");
       if (id !== undefined) return [id];
       if (knownSites === null) return [];
-      const nearest = nearestName(name, [...known, ...regions.names(), ...inGraph.keys()]);
+      const nearest = nearestName(name, [...known, ...regions.names(), ...ofGraph]);
       return `${messageMarks.unknownName} ${show(name)}${suggestion(name, nearest === undefined ? known : [nearest])}`;
     }
     return members.length === 0 ? `the site ${show(name)} has no nodes` : members;
@@ -86,7 +88,7 @@ export function resolveNodeNames(
     const found = new Set(names.flatMap((name, index) => [...find(name, [...path, index])]));
     return [...found].sort((a, b) => a - b);
   };
-  return { find, findAll, seek, known, regions: () => regions.describe() };
+  return { find, findAll, seek, known, ofGraph, regions: () => regions.describe() };
 }
 
 /** The nodes of a range such as `1-100`, or what is wrong with it; undefined for any other text. */

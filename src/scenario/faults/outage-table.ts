@@ -114,10 +114,12 @@ class OutageReader {
   readonly #options: OutageOptions;
   /** The earliest date, in microseconds; infinite in a table without dates. */
   readonly #origin: number;
+  readonly #hasNumberedGraph: boolean;
 
   constructor(table: HeadedTable<Column>, rows: readonly TableRow[], options: OutageOptions) {
     this.#table = table;
     this.#options = options;
+    this.#hasNumberedGraph = options.names.ofGraph.some((name) => /^\d+$/.test(name));
     this.#origin = Math.min(...rows.map((row) => microsecondsOfDate(table.text(row, "start")) ?? never));
   }
 
@@ -171,9 +173,11 @@ class OutageReader {
     const text = this.#table.text(row, "node");
     if (text === "") this.#fail(row, "node", "a node id, or the name of a group or site");
     const { names } = this.#options;
-    // As in a scenario, a plain number is an id, whatever the sites are called.
-    const isName = !/^\d/.test(text) && names.known.includes(text);
-    const found = names.seek(isName ? text : (nodeIdIn(text) ?? text));
+    const id = nodeIdIn(text);
+    const isName =
+      id === undefined || names.ofGraph.includes(text) || (!/^\d/.test(text) && names.known.includes(text));
+    // Files are joined by name, so beside a graph that numbers its nodes in its own way, a number is no id.
+    const found = names.seek(isName ? text : this.#hasNumberedGraph ? String(id) : id);
     return typeof found === "string" ? failAt(row, this.#table.index("node"), found) : found;
   }
 
