@@ -1,7 +1,7 @@
 // `auto` has decided when a scenario was resolved, without knowing of the code or the baseline that a call adds.
 
-import type { Baseline } from "../report/check/baseline.ts";
-import { recordedSettings } from "../runner/check/plan.ts";
+import { type Baseline, BaselineError } from "../report/check/baseline.ts";
+import { formatOutgrown, recordedSettings } from "../runner/check/plan.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
 import { isAuto, pinnedSettings } from "../scenario/timeline/auto-settings.ts";
@@ -23,12 +23,12 @@ export function timedForCode(scenario: Scenario, withCode: (scenario: Scenario) 
   return timed === scenario ? timed : { ...timed, writtenFields: scenario.writtenFields ?? [] };
 }
 
-/** A scenario that no longer fits into its baseline's duration keeps its own, and the check reports that change. */
+/** The scenario with its baseline's `auto` values. Throws `BaselineError`. */
 export function timedAsRecorded(scenario: Scenario, baseline: Baseline | null): Scenario {
+  const recorded = recordedSettings(scenario, baseline);
   try {
-    return withSettings(scenario, recordedSettings(scenario, baseline));
+    return withSettings(scenario, recorded);
   } catch (error) {
-    if (error instanceof ScenarioError) return scenario;
-    throw error;
+    throw error instanceof ScenarioError ? new BaselineError(formatOutgrown(scenario, recorded)) : error;
   }
 }

@@ -13,8 +13,8 @@ export class CopiesProbe implements Probe {
   readonly #isMeasured: KeyGroups<boolean>;
   /** Whether all keys count as long as the user has published none. */
   readonly #fallsBack: boolean;
-  readonly #measured = { received: 0, fresh: 0 };
-  readonly #all = { received: 0, fresh: 0 };
+  #measured = 0;
+  #all = 0;
   #isAnyPublished = false;
   /** The measured infos in the message that is being read. */
   #arriving = 0;
@@ -33,25 +33,21 @@ export class CopiesProbe implements Probe {
       if (this.#isMeasured.inMessage(message, place)) this.#arriving++;
   }
 
-  combined(time: Time, node: number, received: number, fresh: number): void {
+  combined(time: Time, node: number, received: number): void {
     if (!this.#counts(time, node)) return;
     // A value in fragments is in several messages, but is taken in only with the last.
-    this.#measured.received += Math.min(this.#arriving, received);
+    this.#measured += Math.min(this.#arriving, received);
     this.#arriving = 0;
-    this.#all.received += received;
-    this.#all.fresh += fresh;
+    this.#all += received;
   }
 
-  stored(time: Time, node: number, info: TracedInfo): void {
-    if (!this.#isMeasured.of(info)) return;
-    this.#isAnyPublished = true;
-    if (info.peerId !== 0 && this.#counts(time, node)) this.#measured.fresh++;
+  stored(_: Time, __: number, info: TracedInfo): void {
+    this.#isAnyPublished ||= this.#isMeasured.of(info);
   }
 
-  /** Null if nothing new arrived. */
-  measurement(): number | null {
-    const { received, fresh } = this.#fallsBack && !this.#isAnyPublished ? this.#all : this.#measured;
-    return ratioOf(received, fresh);
+  /** Null without `firstArrivals`. What a store accepts will not do, since it takes a value again over fewer hops. */
+  measurement(firstArrivals: number): number | null {
+    return ratioOf(this.#fallsBack && !this.#isAnyPublished ? this.#all : this.#measured, firstArrivals);
   }
 
   #counts(time: Time, node: number): boolean {

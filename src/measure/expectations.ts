@@ -121,7 +121,11 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
     times: () => spreadInstrument(conditions, part, { keepsTimes: true }),
     copies() {
       const probe = new CopiesProbe(conditions.keys, part);
-      return { probes: [probe], read: () => ({ metrics: { "infos.copies": probe.measurement() } }) };
+      const spread = new DisseminationProbe({ ...conditions, part });
+      return {
+        probes: [probe, spread],
+        read: () => ({ metrics: { "infos.copies": probe.measurement(spread.firstArrivals()) } }),
+      };
     },
     readable() {
       const probe = new ReadableProbe(driver, conditions.keys, part);

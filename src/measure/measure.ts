@@ -74,6 +74,7 @@ export function measure(driver: Driver): {
   const { deadlines } = conditions;
   const { settle } = scenario.measure;
   let endTime: Time = 0;
+  let slowestTimer: Duration = 0;
   let readings: Readings | undefined;
   let coldStart: BytesSoFar | null = null;
 
@@ -133,6 +134,9 @@ export function measure(driver: Driver): {
   const states = scenario.invariants === "converge" ? new StatesProbe(deadlines.delivery) : null;
   const digest = fingerprint();
   const rest: Probe = {
+    intervalSet: (interval) => {
+      slowestTimer = Math.max(slowestTimer, interval);
+    },
     ended: (time) => {
       endTime = time;
     },
@@ -209,7 +213,7 @@ export function measure(driver: Driver): {
         between: bytes.between,
       });
       const steadyIn = (within: Span) => rates.in(within);
-      const steady = steadyIn(window);
+      const steady = rates.underRecurringFaults(window) ?? steadyIn(window);
       const before = firstFault === undefined ? null : steadyIn({ from: 0, to: firstFault });
       const impacts = impact.impacts(phases, steadyIn, bytes.between);
       const readableKinds = readable.measurement();
@@ -220,6 +224,7 @@ export function measure(driver: Driver): {
         nodes,
         nodesAtEnd: nodesAtEnd.measurement(),
         ...(appErrors && { appErrors: appErrors.measurement() }),
+        ...(slowestTimer >= endTime && slowestTimer > 0 && { unfiredTimer: slowestTimer }),
         ...(conduct && { policy: conduct.measurement() }),
         membership: record.membership,
         settled: {
@@ -229,7 +234,7 @@ export function measure(driver: Driver): {
         ...circumstances,
         ...warmUp.measurement({ phases, spread, whole: ofWhole, windowed: byteCounts }),
         ...(overlay && !circumstances.leftOverlay && { worstCrash: worstCrash(nodes, overlay.connections) }),
-        copies: isProgram(scenario.protocol) ? null : copies.measurement(),
+        copies: isProgram(scenario.protocol) ? null : copies.measurement(dissemination.firstArrivals()),
         workload: {
           ...spread.workload(),
           // How many different publishers are drawn is chance, and no duty.

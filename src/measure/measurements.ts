@@ -22,6 +22,8 @@ export interface Measurements {
   readonly nodesAtEnd?: NodesAtEnd;
   /** The application's errors; absent without an application. */
   readonly appErrors?: AppErrors;
+  /** The interval of the application's slowest periodic timer, if the run was too short for it to fire. */
+  readonly unfiredTimer?: Duration;
   /** How the user's policy behaved; absent without one. */
   readonly policy?: PolicyConduct;
   readonly membership: MembershipMeasurement;

@@ -95,6 +95,34 @@ export class SteadyRates {
     };
   }
 
+  /**
+   * Faults that recur until the end belong to the long-term rate, which is then that of their whole periods. Null
+   * without such faults, and for a scenario without a warm-up, which keeps the rate after the last one.
+   */
+  underRecurringFaults(window: Span): SteadyState | null {
+    const { faults, warmup, measure } = this.#scenario;
+    const { endTime } = this.#run.phases;
+    const endless = faults.flatMap((fault) =>
+      fault.kind !== "churn" && fault.every && fault.times > 1 && fault.at + fault.times * fault.every >= endTime
+        ? { at: fault.at, every: fault.every }
+        : [],
+    );
+    if (warmup === undefined || endless.length === 0) return null;
+    const until = Math.min(endTime, window.to);
+    const to = Math.floor(until / measure.bin) * measure.bin;
+    const from = Math.max(warmup, window.from, this.#workloadBefore(until, to).over, ...endless.map(({ at }) => at));
+    const periods = endless.map(({ every }) => ({ name: "a recurring fault", period: every, share: 1 }));
+    const length = bestFit([...this.#rhythm.sources, ...periods], to - from, measure.bin);
+    const reason = this.#whySaturated(until) ?? (length === null ? tooShort("the run", periods[0]) : null);
+    return {
+      traffic:
+        length === null
+          ? this.#provisional(roundUp(from, measure.bin), to)
+          : this.#trafficIn({ from: to - length, to }),
+      ...(reason !== null && { unsteady: { reason, needs: null } }),
+    };
+  }
+
   /** `rest`: when the last change was over. `regular`: when its after-effects were too. */
   #startIn(from: Time, until: Time): { rest: Time; regular: Time; isSettled: boolean } {
     const { phases, uptime } = this.#run;

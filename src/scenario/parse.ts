@@ -63,7 +63,8 @@ function checkFields(tree: WrittenMapping, read: (path: string) => string): Decl
       problems.add(path, misplacedLevels(path, plainValue(written)) ?? issue.message);
     } else if (!withUnknownKeys.has(parent.join("."))) {
       // Beside an unknown key a missing one is most likely the same, misspelt.
-      problems.add(parent, `missing key ${show(path.at(-1))}: ${issue.message}`);
+      const hasDefault = ["name", "duration"].includes(path.join()) ? '; "version: 2" makes it optional' : "";
+      problems.add(parent, `missing key ${show(path.at(-1))}: ${issue.message}${hasDefault}`);
     }
   }
   const unknown = issues.filter(isUnknownKeys).flatMap(({ keys, path }) => keys.map((key) => [...path, key]));

@@ -124,3 +124,33 @@ test.each([
   const { out } = await gossipsim(folderWith(files), ["run", "new.yaml", ...set, ...quick]);
   expect(/^ {2}cause /m.test(out)).toBe(hasCause);
 });
+
+test("a scenario that has outgrown its baseline's duration does not pass", async () => {
+  const folder = folderWith({ "a.yaml": files["new.yaml"].replace("nodes: 20", "nodes: 4, overlay: ring") });
+  const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", ...args]);
+  await check("--update");
+  expect(await check("--strict", "--set", "workload.0.every=1min")).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("no longer gives a steady rate"),
+  });
+  expect(await check("--set", "workload.0.at=1min")).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("no longer fits"),
+  });
+});
+
+test("a postponed first write is no improvement, and a timer that never fired is named", async () => {
+  const folder = folderWith({
+    "app.mjs": `export default function (node, host) {
+      host.after(host.options.delay ?? 0, () => node.id === 1 && node.addInfo("config", 1));
+      host.every("1 s", () => node.addInfo("load:" + node.id, 1));
+      host.every("1 min", () => {});
+    }`,
+    "a.yaml": files["new.yaml"].replace("nodes: 20", "nodes: 4").replace(/\{ key.*\}/, "{ module: ./app.mjs }"),
+  });
+  const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", "--allow-code", ...args]);
+  expect((await check("--update")).out).toContain("timer of 1 min never fired");
+  const { out } = await check("--set", "workload.0.options.delay=20s");
+  expect(out).toContain("config, partly at start-up");
+  expect(out).not.toMatch(/config.*better/);
+});

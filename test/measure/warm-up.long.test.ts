@@ -99,6 +99,16 @@ describe("a steady rate", () => {
     expect([cells["steady rate"].text[0], cells["across sites a month"]]).toEqual(["~", undefined]);
   });
 
+  test("includes faults that recur until the end, and no others", () => {
+    const fault = { at: "20 s", every: "30 s", crash: 2, restart: "2 s" };
+    const fields = { version: 2, cluster: { nodes: 3, overlay: "star" }, network: lan, workload: [blob] };
+    const steady = (faults: object[]) => shown({ ...fields, faults }).metrics["steady.wirePerSecond"];
+    const longRun = shown({ ...fields, faults: [fault], duration: "620 s", measure: { from: "20 s" } }).cells.rate
+      .value;
+    expect(steady([fault]) / longRun).toBeCloseTo(1, 1);
+    expect(steady([{ ...fault, times: 2 }]) / steady([])).toBeCloseTo(1, 1);
+  });
+
   test("begins with the workload", () => {
     const protocol = {
       name: "flood",
@@ -124,7 +134,7 @@ describe("a steady rate", () => {
     const healthy = shown(bill).metrics["steady.crossSiteWirePerSecond"];
     const { cells } = shown({ ...bill, faults: [{ partition: [["eu"], ["us"]], at: "20 s", for: "10 s" }] });
     expect(cells["across sites before faults"].value / healthy).toBeCloseTo(1, 0);
-    expect(cells).toHaveProperty(["across sites a month, after faults"]);
+    expect(cells).toHaveProperty(["across sites a month, with faults"]);
     expect(shown({ ...bill, version: 2 }).metrics["steady.crossSiteWirePerSecond"]).toBeLessThan(healthy / 4);
   });
 });

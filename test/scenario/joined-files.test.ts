@@ -236,3 +236,27 @@ describe("commands", { tags: "slow" }, () => {
     ).toHaveLength(1);
   });
 });
+
+test.each([
+  ["10,3 20,3 1,3 40,3", "3"],
+  ["0,2 1,2 3,2", "2"],
+  ["n0,n2 n1,n2 n3,n2", "n2"],
+  ["a,Bern b,Bern c,Bern", "bern"],
+])("in the star %s, an outage file and a quoted name both find the hub %s", (edges, hub) => {
+  const files = { g: table(edges), outages: `node,start,duration\n${hub},1 s,1 s` };
+  const overrides = [oneSite, `faults=[{ replay: outages }, { at: 3 s, crash: "${hub}" }]`];
+  const { cluster, faults } = parse(head, { file: "x.yaml", files, overrides });
+  const { connections } = cluster.overlay;
+  const centre = connections[0].filter((id) => connections.every((ends) => ends.includes(id)));
+  expect(faults.map(({ nodes }) => nodes)).toEqual([centre, centre]);
+});
+
+test("a later copy over fewer hops is a duplicate", { tags: "slow" }, async () => {
+  const folder = folderWith({
+    "g.csv": table("a,b,5 b,c,5 a,c,100", "source,target,latency_ms"),
+    "x.yaml": "version: 2\ncluster: { overlay: { file: g.csv } }\nworkload: [{ key: news, from: a, size: 100 B }]",
+  });
+  const { metrics } = JSON.parse((await gossipsim(folder, ["run", "x.yaml", "--json", "--no-charts"])).out).runs[0];
+  expect(metrics["infos.fresh"]).toBeGreaterThan(2);
+  expect(metrics["infos.copies"]).toBe(metrics["infos.received"] / 2);
+});

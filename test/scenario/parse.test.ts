@@ -333,8 +333,8 @@ describe("each field", () => {
 
   test("required keys", () => {
     expect(refusal("seed: 1").split("\n")).toEqual([
-      'scenarios/x.yaml:1:1: missing key "name": expected a name of lower-case letters, digits and hyphens such as "thirteen-regions"',
-      'scenarios/x.yaml:1:1: missing key "duration": expected a duration with its unit such as "60 s", or auto',
+      'scenarios/x.yaml:1:1: missing key "name": expected a name of lower-case letters, digits and hyphens such as "thirteen-regions"; "version: 2" makes it optional',
+      'scenarios/x.yaml:1:1: missing key "duration": expected a duration with its unit such as "60 s", or auto; "version: 2" makes it optional',
       'scenarios/x.yaml:1:1: missing key "cluster": expected a mapping with keys such as "nodes"',
     ]);
     expect(refusal("name: x\nduration: 1 s\ncluster: { nodes: 1 }\nnetwork: {}\n")).toBe(

@@ -132,6 +132,7 @@ export class Applications implements Workload {
         options: this.#optionsOf(id),
         random: () => own.uniform(),
         onGauge: (name, value) => core.trace.gauged(this.#world.scheduler.now, id, name, value),
+        onInterval: (interval) => core.trace.intervalSet(interval),
         onState: (read) =>
           machine.host?.offerState(read, (error) =>
             this.#code.failure(asError(error), { node: id, time: this.#world.scheduler.now }),

@@ -11,7 +11,7 @@ import { Audience } from "./audience.ts";
 import type { OwedDelivery } from "./deliveries.ts";
 import type { SampleUpdate } from "./sample-update.ts";
 import type { SpreadSamples } from "./samples.ts";
-import { versionAt, versionWith } from "./sequence.ts";
+import { hasVersion, versionAt, versionWith } from "./sequence.ts";
 import { SpreadTracker, type TrackerOptions } from "./tracker.ts";
 import type { TrackedKey } from "./version.ts";
 
@@ -33,6 +33,7 @@ export class DisseminationProbe extends LivenessProbe {
   /** Null for a key that is not measured. */
   #byIndex = new ByKey<TrackedKey | null>();
   #hops: number[] = [];
+  #firstArrivals = 0;
   #endTime: Time | null = null;
   /** After the end: the first delivery that may be undecided, and the rest. */
   #unmade: { next: IteratorResult<OwedDelivery, void>; readonly rest: Iterator<OwedDelivery, void> } | null = null;
@@ -103,6 +104,11 @@ export class DisseminationProbe extends LivenessProbe {
     return this.#tracker.sampleUpdate();
   }
 
+  /** How often in the window a node got a version that it did not have. */
+  firstArrivals(): number {
+    return this.#firstArrivals;
+  }
+
   /** hops[h]: the arrivals over h hops. */
   hops(): number[] {
     return [...this.#hops];
@@ -162,6 +168,7 @@ export class DisseminationProbe extends LivenessProbe {
     this.#tracker = new SpreadTracker(this.#options, this.#audience);
     this.#byIndex = new ByKey();
     this.#hops = [];
+    this.#firstArrivals = 0;
     if (this.#options.sampler) this.#options.sampler.version = null;
   }
 
@@ -181,8 +188,11 @@ export class DisseminationProbe extends LivenessProbe {
     const valueTime = info.record.time;
     const version = key.republished?.get(valueTime) ?? versionWith(key, info.nodeId, valueTime);
     this.#tracker.catchUps.received(time, node, key, version?.valueTime ?? valueTime);
-    if (version === undefined || !this.#tracker.arrive(time, node, version)) return;
+    if (version === undefined || hasVersion(node, version)) return;
+    const wasSpreading = this.#tracker.arrive(time, node, version);
     if (!this.#options.part.hasNode(node) || !this.#tracker.isInWindow(time)) return;
+    this.#firstArrivals++;
+    if (!wasSpreading) return;
     const hops = this.#hops;
     while (hops.length <= info.hops) hops.push(0);
     hops[info.hops] = (hops[info.hops] ?? 0) + 1;

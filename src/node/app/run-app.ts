@@ -13,13 +13,15 @@ export interface AppStart<Options> {
   readonly random: () => number;
   /** Only a simulation measures gauges. */
   readonly onGauge?: (name: string, value: number) => void;
+  /** Only a simulation can be too short for a periodic timer. The interval is in nanoseconds. */
+  readonly onInterval?: (interval: number) => void;
   /** Only a simulation compares states. */
   readonly onState?: (read: () => unknown) => void;
 }
 
 /** Starts an application on a node. Throws what the application throws. */
 export function runApp<Options>(node: AppNode, platform: Platform, start: AppStart<Options>): void {
-  const { app, options, random, onGauge, onState } = start;
+  const { app, options, random, onGauge, onInterval, onState } = start;
   const { timers, listeners } = node;
   const guarded = (method: string, callback: () => void) => {
     mustBeFunction(method, callback);
@@ -38,7 +40,11 @@ export function runApp<Options>(node: AppNode, platform: Platform, start: AppSta
       onState?.(read);
     },
     after: (delay, callback) => timers.after(durationOfSpan("after", delay, 0), guarded("after", callback)),
-    every: (interval, callback) => timers.every(durationOfSpan("every", interval), guarded("every", callback)),
+    every(span, callback) {
+      const interval = durationOfSpan("every", span);
+      onInterval?.(interval);
+      return timers.every(interval, guarded("every", callback));
+    },
   };
   node.mustRun("run");
   const result: unknown = mustBeFunction("run", app)(node, host);

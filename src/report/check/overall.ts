@@ -1,5 +1,5 @@
 import { bySize, type Change, isNoticeable } from "../compare/comparison.ts";
-import { isJudged, rowsFor, withoutDetails } from "../scorecard/rows.ts";
+import { isJudged, rowsFor, startUpCosts, withoutDetails } from "../scorecard/rows.ts";
 import type { BaselineComparison } from "./baseline-comparison.ts";
 
 export type Overall = "better" | "worse" | "a trade-off" | "different";
@@ -41,10 +41,10 @@ export function largestChanges(comparison: BaselineComparison, count = 1): Chang
   );
 }
 
-/** Only the totals of bytes are broken down by source. */
+/** Only the window's totals of bytes are broken down by source. */
 export function hasOtherTotal(comparison: BaselineComparison): boolean {
   return comparison.changes.some(
     ({ metric: { name, unit }, isTolerated }) =>
-      !isTolerated && unit === "B" && !/^bytes\.(?:per|crossSite)/.test(name),
+      !isTolerated && unit === "B" && !/^bytes\.(?:per|crossSite)/.test(name) && !startUpCosts.has(name),
   );
 }

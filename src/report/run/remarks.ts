@@ -1,3 +1,4 @@
+import { exactDuration, formatDuration } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -20,8 +21,18 @@ export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">
   return [
     ...settingRemarks(scenario),
     ...(isIgnored ? [ignored] : []),
+    ...unfiredTimers({ scenario, runs }),
     ...all.flatMap((run) => formatOversized(run, scenario) ?? []).slice(0, 1),
     ...all.flatMap((run) => formatQueueOverload(run, scenario) ?? []).slice(0, 1),
+  ];
+}
+
+/** A duration that was chosen before the application ran cannot know its timers. */
+export function unfiredTimers({ scenario, runs }: Pick<Report, "scenario" | "runs">): string[] {
+  const interval = runs.reduce((most, { measurements }) => Math.max(most, measurements.unfiredTimer ?? 0), 0);
+  if (interval === 0 || scenario.warmup === undefined) return [];
+  return [
+    `the application's timer of ${formatDuration(interval)} never fired; \`duration: ${exactDuration(4 * interval)}\` includes it in the rates`,
   ];
 }
 

@@ -150,11 +150,16 @@ function isAllEarly({ metrics }: RunMetrics, suffix: string): boolean {
   return Boolean(early) && early === metrics[`workload.updates${suffix}`];
 }
 
-/** Times that stem from the warm-up say so. */
+/** Whether the metric is a time of updates that stems from the warm-up. It cannot be compared with one that does not. */
+export function isStartUpTime(run: RunMetrics, name: string): boolean {
+  if (!run.metrics["warmup.updates"]) return false;
+  const kind = kindIn(name);
+  return byMetric.get(kind?.metric ?? name)?.timesUpdates === true && isAllEarly(run, kind ? `.${kind.pattern}` : "");
+}
+
 function withStage(row: RowDefinition, runs: readonly RunMetrics[]): RowDefinition {
-  const kind = kindIn(row.metric);
-  const isEarly = row.timesUpdates && runs.some((run) => isAllEarly(run, kind ? `.${kind.pattern}` : ""));
-  return isEarly ? { ...row, label: `${row.label} at start-up` } : row;
+  const early = runs.filter((run) => isStartUpTime(run, row.metric)).length;
+  return early === 0 ? row : { ...row, label: `${row.label}${early < runs.length ? ", partly" : ""} at start-up` };
 }
 
 /** The rows that a threshold judges: after a warm-up also those of start-up, which the others no longer cover. */

@@ -6,7 +6,7 @@ import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { type Hypothesis, isClearMajority, isSignificant } from "../../measure/significance.ts";
 import { isMilestone } from "../format.ts";
 import { metricNamed, type RecordedMetric } from "../run/record.ts";
-import { isMeasuredIn } from "./rows.ts";
+import { isMeasuredIn, isStartUpTime } from "./rows.ts";
 
 export interface SeededRun extends RunMetrics {
   readonly seed: number;
@@ -52,7 +52,9 @@ export function setbackIn(
   // A random fault may leave a seed with nobody to catch up.
   const counts = (run: SeededRun) =>
     metric.startsWith("catchUp.") ? run.metrics[metric] != null : isMeasuredIn(run, metric);
-  const pairs = pairBySeed(others, runs).filter((pair) => pair.every(counts));
+  const pairs = pairBySeed(others, runs).filter(
+    (pair) => pair.every(counts) && isStartUpTime(pair[0], metric) === isStartUpTime(pair[1], metric),
+  );
   const hypothesis = { ...strictness, metric };
   // The mean flatters a side in which many seeds never finished.
   if (

@@ -110,7 +110,7 @@ function billOf(cells: readonly ScorecardCell[], sides: readonly ScoredSide[]): 
   }));
   const hasChanged = sides.some(({ runs }) => differ(runs, beforeFaultsMetric, crossSiteMetric));
   return monthlyRows(rates, sides).map(([label, texts]) =>
-    textRow(hasChanged ? `${label}, after faults` : label, texts),
+    textRow(hasChanged ? `${label}, with faults` : label, texts),
   );
 }
 

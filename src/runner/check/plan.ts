@@ -88,3 +88,9 @@ export function recordedSettings(scenario: Scenario, baseline: Baseline | null):
   const recorded = pinnedSettings(scenario, baseline?.inputs?.auto ?? {});
   return recorded.every((setting) => own.includes(setting)) ? [] : recorded;
 }
+
+/** Totals over different windows cannot be compared. */
+export function formatOutgrown({ name }: Scenario, settings: readonly string[]): string {
+  const times = settings.filter((setting) => !setting.startsWith("cluster."));
+  return `${name} no longer fits into the times of its baseline (${times.join(", ")}); record it again`;
+}

@@ -7,6 +7,7 @@ import { gateRecord } from "../../report/check/threshold/gate.ts";
 import { nextSeeds, sensitivityOf } from "../../report/check/threshold/sensitivity.ts";
 import { formatMoreSeeds } from "../../report/check/threshold/text.ts";
 import { recordOf } from "../../report/run/record.ts";
+import { unfiredTimers } from "../../report/run/remarks.ts";
 import { buildReport, type FailedRun, type Report, type Run } from "../../report/run/report.ts";
 import { formatSetUp } from "../../report/scorecard/set-up.ts";
 import { formatSubjectAndKeys } from "../../report/subject.ts";
@@ -146,7 +147,7 @@ async function judged(
     ...{ name, file, seeds, current, comparison, divergence },
     subject: formatSubjectAndKeys([scenario]),
     window: formatWindows([scenario]),
-    setUp: formatSetUp([report]),
+    setUp: formatSetUp([report]) ?? unfiredTimers(report)[0] ?? null,
     failed: report.failed ?? [],
     isStrict: request.strict,
     neverDelivers: report.runs.every(({ measurements }) => measurements.neverDelivers),

@@ -47,7 +47,7 @@ export function autoDuration(scenario: Scenario): Duration {
     ...faults.map((fault) => lastChangeOf(fault, scenario.duration) + recovery),
   ]);
   const repeated = volumesOf(workload.filter(isUsersItem)).flatMap(({ at, every, count }) =>
-    every === null ? [] : { every, end: at + Math.max(every, Math.min(maxSampling, (sampleSize * every) / count)) },
+    every === null ? [] : { every, end: at + samplingTime(every, count) },
   );
   const span = steadySpan(scenario, timing);
   const end = latest([
@@ -60,6 +60,12 @@ export function autoDuration(scenario: Scenario): Duration {
   ]);
   // A part of a period would distort the window's rates.
   return roundUp(from + roundUp(end - from, latest([bin, ...repeated.map(({ every }) => every)])), second);
+}
+
+function samplingTime(every: Duration, updatesPerPeriod: number): Duration {
+  // Over a few periods, the updates that are still under way at the end weigh less.
+  const ofPeriods = Math.min(5 * every, 10 * second);
+  return Math.max(every, ofPeriods, Math.min(maxSampling, (sampleSize * every) / updatesPerPeriod));
 }
 
 /** When the traffic should be regular, in a cluster that has `started` and spreads an update within `delivery`. */
@@ -101,7 +107,9 @@ function namedTimes(scenario: Scenario, started: Time): Time[] {
 function lastChangeOf(fault: Fault, ample: Time): Time {
   if (fault.kind === "churn")
     return (fault.until < ample ? fault.until : fault.at + churnOutages * fault.every) + meanOf(fault.down);
-  return lastEffectOf("for" in fault && !Number.isFinite(fault.for) ? { ...fault, for: 0 } : fault);
+  const over = lastEffectOf("for" in fault && !Number.isFinite(fault.for) ? { ...fault, for: 0 } : fault);
+  // Only a missing occurrence shows that a series has ended.
+  return Math.max(over, fault.at + fault.times * (fault.every ?? 0));
 }
 
 function lastStart({ cluster }: Scenario): Time {

@@ -27,8 +27,7 @@ export interface Opening {
   readonly keys: readonly string[];
   readonly at: Time;
   /**
-   * Its updates up to `until` are no part of a regular rate, which begins `lingers` after their last delivery. Null if
-   * the rate is regular at once.
+   * The rate is regular `lingers` after the last delivery of its updates up to `until`. Null if it is regular at once.
    */
   readonly transient: { readonly until: Time; readonly lingers: Duration; readonly isOneOff: boolean } | null;
 }
@@ -80,13 +79,15 @@ export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
 function transientOf(
   { at, every, phases, ttl }: Volume,
   burst: Duration,
-  { protocol }: Scenario,
+  { protocol, warmup }: Scenario,
   { sendsOnce }: Timing,
 ): Opening["transient"] {
   // Other protocols may send all that a node holds again and again, so their traffic grows until every key exists.
   const resends = !isCockroach(protocol);
   if (every === null) return { until: at + burst, lingers: resends ? ttl : 0, isOneOff: true };
-  return resends ? { until: at + (phases > 1 && !sendsOnce ? every : 0), lingers: 0, isOneOff: false } : null;
+  if (resends) return { until: at + (phases > 1 && !sendsOnce ? every : 0), lingers: 0, isOneOff: false };
+  // In an idle cluster, traffic builds up for as long as one update takes. The end of the first period shows how long.
+  return warmup === undefined ? null : { until: at + every, lingers: -every, isOneOff: false };
 }
 
 /** They are most of an idle cluster's wire bytes. `others` is the rate of all other traffic on one link. */

@@ -5,6 +5,7 @@ import type { Baseline } from "../../../report/check/baseline.ts";
 import { settingsOf } from "../../../report/run/record.ts";
 import {
   findBaseline,
+  formatOutgrown,
   inputsOf,
   type PlannedCheck,
   recordCommand,
@@ -65,16 +66,19 @@ export function planChecks(request: CheckRequest, folder: BaselineFolder | null,
   });
 }
 
-/** A scenario that no longer fits into its baseline's duration keeps its own, and the check reports that change. */
+/** The scenario with its baseline's `auto` values. Throws `UserError`. */
 function asRecorded(
   loaded: LoadedScenario,
   baseline: Baseline | null,
   overrides: readonly string[],
   io: Io,
 ): { loaded: LoadedScenario; overrides: readonly string[] } {
-  const all = [...overrides, ...recordedSettings(loaded.scenario, baseline)];
-  const [pinned] = all.length > overrides.length ? loadScenarios([loaded.file], all, io).loaded : [];
-  return pinned === undefined ? { loaded, overrides } : { loaded: pinned, overrides: all };
+  const recorded = recordedSettings(loaded.scenario, baseline);
+  const all = [...overrides, ...recorded];
+  const [pinned] = recorded.length === 0 ? [loaded] : loadScenarios([loaded.file], all, io).loaded;
+  if (pinned === undefined)
+    throw new UserError(`${loaded.file}: ${formatOutgrown(loaded.scenario, recorded)} with --update`);
+  return { loaded: pinned, overrides: all };
 }
 
 function load({ files, overrides }: CheckRequest, io: Io): readonly LoadedScenario[] {

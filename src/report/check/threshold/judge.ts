@@ -134,12 +134,16 @@ export function judgeFurther(
       ? { ...run, metrics: { ...run.metrics, "steady.needs": 0 } }
       : run,
   );
+  // A check repeats the duration that suited the baseline, which can hide a slower period.
+  const hasOutgrownDuration =
+    wasSteady && after.every(({ metrics }) => metrics["warmup.wire"] != null && metrics["steady.needs"]);
   return names.map((name) => {
     const net = (runs: readonly RecordedRun[]) => withoutShiftedUpdates(name, runs, before);
     const isSuspect =
       !noisyTimes.test(name) &&
       setbackIn(name, net(asSteady), before, { ...strictness, threshold: Math.max(threshold, plainRise) });
-    const result = directionOf(name, before, net(after), strictness) ?? (isSuspect ? "undecided" : "ok");
+    const isUnknown = hasOutgrownDuration && isUnsteady(after, name);
+    const result = directionOf(name, before, net(after), strictness) ?? (isSuspect || isUnknown ? "undecided" : "ok");
     return { ...judgeMetric(name, threshold, before, after), result, outliers: [] };
   });
 }
