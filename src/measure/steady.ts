@@ -6,6 +6,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { type AccountDeadlines, derivedDeadlines } from "../scenario/timeline/deadlines.ts";
 import {
   bestFit,
+  maxError,
   minSteadyLength,
   misfit,
   type Rhythm,
@@ -244,11 +245,14 @@ export class SteadyRates {
   #driftIn({ from, to }: Span, half: Duration): string | null {
     const [first, last] = [this.#run.between(from, from + half), this.#run.between(to - half, to)];
     // One half may hold a heartbeat more than the other.
-    const slack = sumBy(this.#rhythm.heartbeats, ({ period, share }) =>
+    const ofHeartbeats = sumBy(this.#rhythm.heartbeats, ({ period, share }) =>
       half % period === 0 ? 0 : share / Math.floor(half / period),
     );
+    // A period of the user's code may also cut those of the protocol, whose small messages weigh more on the wire.
+    const ofTimers = misfit(this.#rhythm.sources, half) === undefined ? 0 : maxError;
     const verb = "is still changing,";
-    if (differ(first.wire, last.wire, slack)) return formatChange(verb, [first.wire, last.wire], half, "on the wire");
+    if (differ(first.wire, last.wire, ofHeartbeats + ofTimers))
+      return formatChange(verb, [first.wire, last.wire], half, "on the wire");
     return differ(first.total, last.total) ? formatChange(verb, [first.total, last.total], half, "of payload") : null;
   }
 

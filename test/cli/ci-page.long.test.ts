@@ -39,6 +39,9 @@ test("its commands for getting started, reading and accepting changes work", { t
   );
   expect(bash(folder, check!)).toMatchObject({ code: 0, out: expect.stringMatching(/^ok +cold-start/m) });
 
+  const exact = read(folder, "scenarios/cold-start.yaml").replace(/^baseline:.*/m, "");
+  writeFileSync(join(folder, "scenarios/cold-start.yaml"), exact);
+  expect(bash(folder, blocks("Accepting a change", "sh")[0]!).code).toBe(0);
   const [ask] = blocks("Exact baselines", "sh");
   const answer = bash(folder, ask!);
   expect(answer.code).toBe(Number(/# exit code (\d)/.exec(ask!)![1]));

@@ -75,7 +75,7 @@ describe("validate", () => {
     const { code, out, err } = await gossipsim(folder, ["validate", "bad.yaml", "tiny.yaml"]);
     expect(out).toBe("tiny.yaml: ok (2 nodes, 1 site, 3 s)\n  a run takes a few seconds and less than 256 MiB\n");
     expect(err).toMatch(
-      /^gossipsim: bad\.yaml:1:1: missing key "duration".*\n(?:gossipsim: bad\.yaml:1:1: missing key .*\n){2}$/,
+      /^gossipsim: bad\.yaml:1:1: missing key "duration".*\ngossipsim: bad\.yaml:1:1: missing key "cluster".*\n$/,
     );
     expect(code).toBe(2);
   });
@@ -238,7 +238,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
   test("its commented-out examples are valid too", async () => {
     const folder = folderWith();
     mkdirSync(join(folder, "sub"));
-    await gossipsim(folder, ["init", "sub/a.yaml"]);
+    await gossipsim(folder, ["init", "sub/a.yaml", "--template", "annotated"]);
     const text = readFileSync(join(folder, "sub/a.yaml"), "utf8");
     const uncommented = text
       .replace("faults: []", "faults:")
@@ -251,7 +251,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
     const all = folderWith({ "all.yaml": uncommented });
     expect(await gossipsim(all, ["validate", "all.yaml"])).toEqual({
       code: 0,
-      out: "all.yaml: ok (20 nodes, 2 sites, 1 min)\n  a sweep of 6 points\n  a run takes a few seconds and less than 256 MiB\n",
+      out: "all.yaml: ok (20 nodes, 2 sites, 1 min)\n  fixed overlay: ring, 20 links, diameter 10; no single crash splits it\n  a sweep of 6 points\n  a run takes a few seconds and less than 256 MiB\n",
       err: "",
     });
   });

@@ -14,7 +14,7 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "tiny.yaml", "three.yaml", "--verbose"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny → three: 2 \/ 3 nodes, seed 1; .*\n\n +tiny +three\n.*wire bytes .*No ranking from 1 seed.*\n\n {2}cluster\.nodes: 2 → 3\n/s,
+      /^tiny → three: 2 \/ 3 nodes, seed 1, measured from 0 s to the end; .*\n\n +tiny +three\n.*wire bytes .*No ranking from 1 seed.*\n\n {2}cluster\.nodes: 2 → 3\n/s,
     );
     expect(out).toMatch(/\n {2}bytes\.total .* %\n/);
     expect(out).toMatch(/\n {2}payload bytes: /);
@@ -57,7 +57,7 @@ describe("compare", () => {
     ];
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
-    expect(out).toMatch(/^tiny: 2 nodes, 5 seeds; .*\n\n +tiny +latency=2ms\n/);
+    expect(out).toMatch(/^tiny: 2 nodes, 5 seeds, measured from 0 s to the end; .*\n\n +tiny +latency=2ms\n/);
     expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n(?:.*\n)* {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
     const [written = ""] = readdirSync(join(folder, "reports"));
     expect(written).toMatch(/^tiny-vs-\w/);
@@ -93,14 +93,14 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "reports/tiny", "tiny.yaml", "--no-charts"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /3 seeds; .* reports\/tiny +tiny\.yaml\n.*Nothing differs: all runs are the same, event by event\.\n/s,
+      /3 seeds, measured from 0 s to the end; .* reports\/tiny +tiny\.yaml\n.*Nothing differs: all runs are the same, event by event\.\n/s,
     );
   });
 
   test("compares the seeds that both sides have", async () => {
     const folder = folderWith({ "a.yaml": `${tiny}seeds: [1, 2, 3]\n`, "b.yaml": `${three}seeds: [3, 4]\n` });
     const { out } = await gossipsim(folder, ["compare", "a.yaml", "b.yaml", "--no-charts"]);
-    expect(out).toMatch(/^tiny → three: 2 \/ 3 nodes, seed 3; .*\n/);
+    expect(out).toMatch(/^tiny → three: 2 \/ 3 nodes, seed 3, measured from 0 s to the end; .*\n/);
   });
 
   test("--json prints everything, and writes files only with --out; --quiet prints nothing", async () => {
@@ -174,7 +174,7 @@ network: { sites: { latency: 5 ms } }
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny, three, four: 2 \/ 3 \/ 4 nodes, seed 1; .*\n +tiny +three +four\n.*wire bytes(?: +[\d.]+ KiB){3}\n/s,
+      /^tiny, three, four: 2 \/ 3 \/ 4 nodes, seed 1, measured from 0 s to the end; .*\n +tiny +three +four\n.*wire bytes(?: +[\d.]+ KiB){3}\n/s,
     );
     expect(out).toContain("No ranking from 1 seed");
     const written = join(folder, "reports/tiny-vs-three-vs-four");

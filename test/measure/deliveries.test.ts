@@ -85,6 +85,7 @@ describe("a run goes on", () => {
           faults: measurements().faults.map(uncounted),
           dissemination: 0,
           bound: 0,
+          topology: measurements().topology.update.publishedAt,
           workload: measurements().workload.updates,
         },
       ];

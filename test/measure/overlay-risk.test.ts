@@ -79,9 +79,12 @@ describe("copies", { tags: "slow" }, () => {
     ).toBe(1);
   });
 
-  test.each([{ measure: { keys: "*" } }, { workload: [] }])("of all keys follow from the redundancy: %j", (fields) => {
+  test.each([
+    [{ measure: { keys: "*" } }, 11],
+    [{ workload: [] }, 10],
+  ])("of all keys, with %j, are those of %i values at nine nodes", (fields, values) => {
     const { metrics } = reportOf(fieldsOf("random", 10, fields));
-    expect(metrics["infos.copies"]).toBeCloseTo(1 / (1 - metrics.redundancy!), 9);
+    expect(metrics["infos.copies"]).toBeCloseTo(metrics["infos.received"] / (values * 9), 9);
   });
 
   test("count only the window and the keys that are asked for", () => {

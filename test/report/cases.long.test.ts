@@ -198,13 +198,13 @@ test("tune warns of settings that no fault has tested, and not once one does", a
   expect(text).not.toMatch(/may break failure detection|--set '?protocol.probeInterval=1 h/);
 });
 
-test("a run that outlasts its nodes' descriptors says so, and its advice works", async () => {
+test("a run that outlasts its nodes' descriptors renews them, with or without `use`", async () => {
   const folder = folderWith({
     "s.yaml":
       "{ name: s, duration: 121 min, workload: [], protocol: { preset: cockroach-25.4 }, cluster: { nodes: 2 }, network: { sites: { latency: 1 ms } } }",
   });
   const output = async (...more) =>
     (await gossipsim(folder, ["run", "s.yaml", "--no-html", "--no-charts", ...more])).out.replace(/\s+/g, " ");
-  expect(await output()).toContain("descriptors expire after 2 h; the workload `use: cockroach-25.4`");
+  expect(await output("--verbose")).toContain("membership known 100 %");
   expect(await output("--set", "workload=[{ use: cockroach-25.4 }]")).not.toContain("not complete");
 });

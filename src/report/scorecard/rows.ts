@@ -105,7 +105,7 @@ const definitions: readonly RowDefinition[] = [
   cost("steady.wirePerSecond", "steady rate", { subject: "the settled cluster sends", repeats: "bytes.wireRate" }),
   cost(beforeFaultsMetric, "across sites before faults", { isContext: true, repeats: crossSiteMetric }),
   cost(crossSiteMetric, "steady across sites", {
-    subject: "settled sites exchange",
+    subject: "sites exchange",
     repeats: "bytes.crossSiteWireRate",
   }),
   // The bytes already judge what copies cost.

@@ -1,7 +1,7 @@
 import { messageMarks } from "../message-marks.ts";
 import { nearestName, suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
-import { indexOfName, tidyName } from "../spelling.ts";
+import { indexOfName, nameFinder, tidyName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
 import { show } from "../written.ts";
 import { formatIds } from "./node-words.ts";
@@ -69,7 +69,7 @@ export function resolveNodeNames(
     if (members === undefined) {
       const range = idsInRange(name, ids);
       if (range !== undefined) return range;
-      const id = inGraph.get(name) ?? inGraph.get(ofGraph[indexOfName(ofGraph, name)] ?? "");
+      const id = inGraph.get(name) ?? inGraph.get(ofGraph[nameFinder(ofGraph)(name)] ?? "");
       if (id !== undefined) return [id];
       if (knownSites === null) return [];
       const nearest = nearestName(name, [...known, ...regions.names(), ...ofGraph]);

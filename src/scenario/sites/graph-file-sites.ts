@@ -105,7 +105,11 @@ export function graphSites(file: string, written: WrittenGraph, options: GraphFi
   ];
   const speed = `latencies computed from distances at ${options.propagation / 1e6} km/ms`;
   const isUsualSpeed = options.propagation === parseSpeed(defaults.propagation);
-  const assumed = [...graph.assumed, ...(distances.length > 0 && isUsualSpeed ? [speed] : [])].join("; ");
+  const hasDistances =
+    nodes.some(({ coordinates }) => coordinates) || graph.edges.some(({ length }) => length !== undefined);
+  const assumed = [...graph.assumed, ...(distances.length > 0 && isUsualSpeed && hasDistances ? [speed] : [])].join(
+    "; ",
+  );
   return {
     ...(assumed && { assumed }),
     graphNodes: nodes,

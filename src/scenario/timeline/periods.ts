@@ -42,7 +42,7 @@ const updateOverhead = 200;
 /** Traffic with a smaller share need not be seen for a whole period. */
 const minShare = 0.1;
 /** The share of a rate by which incomplete periods may distort it. */
-const maxError = 0.08;
+export const maxError = 0.08;
 /** The mean of so many random intervals or sizes is within about 7 % of the true mean. */
 const randomSample = 200;
 

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { parseSize } from "../../../src/kernel/units.ts";
 import { loadScenario } from "../../../src/library/scenarios.ts";
 import { readMemberlistConfiguration } from "../../../src/protocols/memberlist/import/read.ts";
 import { isConfiguration } from "../../../src/protocols/memberlist/import/recognise.ts";
@@ -207,7 +208,10 @@ test("a comparison says by how much the bill changes", { tags: "slow" }, async (
     "--no-html",
   ]);
   const [before, after] = /across sites a month +([\d.]+) GB +([\d.]+) GB/.exec(out).slice(1).map(Number);
-  const [was, is] = /across sites +([\d.]+) B\/s\*? +([\d.]+) B\/s/.exec(out).slice(1).map(Number);
+  const [was, is] = /across sites +([\d.]+ \w+)\/s\*? +([\d.]+ \w+)\/s/
+    .exec(out)
+    .slice(1)
+    .map((size) => parseSize(size));
   expect(after).toBeLessThan(before);
   expect(after / before).toBeCloseTo(is / was, 1);
 });

@@ -88,11 +88,12 @@ describe("compare", () => {
     expect(row("skipped")).toEqual(["0 %", expect.stringMatching(/^[34]\d/)]);
   });
 
-  test("says when start-up decides the bytes, and only then", async () => {
+  test("shows when start-up decides the bytes, and keeps them apart after a warm-up", async () => {
     const line = "compare tail.yaml --vary cluster.overlay=ring,tree --set cluster.nodes=40 --set duration=8s";
-    const { row, words } = await ask(line);
-    expect([row("workload's share").length, words]).toEqual([2, expect.stringContaining("Start-up decides the bytes")]);
-    expect((await ask(`${line} --set measure.from=4s`)).words).not.toContain("Start-up decides");
+    expect((await ask(line)).row("workload's share")).toHaveLength(2);
+    const { row, words } = await ask(`${line} --set warmup=auto`);
+    expect(row("start-up bytes")).toHaveLength(2);
+    expect(words).not.toContain("workload's share");
   });
 
   test("says first that a protocol without repair is much slower", async () => {

@@ -37,7 +37,7 @@ describe("a serialized scenario", () => {
       tolerances: [],
       remarks: [],
     };
-    const { writtenFields: _, remarkCodes: __, gate: ___, ...sent } = scenario;
+    const { writtenFields: _, remarkCodes: __, gate: ___, oldDefaults: _____, ...sent } = scenario;
     const { remarkCodes: ____, ...network } = scenario.network;
     expect(back).toStrictEqual({ ...sent, network, ...undecisive });
     expect(runKeys(back)(7)).toBe(runKeys(scenario)(7));

@@ -74,7 +74,7 @@ describe("the manual's map", () => {
     const { message } = await assertScenario("map.yaml", { allowCode: true, jobs: 1, explore: true }).catch(
       (error) => error,
     );
-    const [, text, page, replay] = /\n(name: .*)\npage: (.*)\nreplay: npx gossipsim (.*)/s.exec(message);
+    const [, text, page, replay] = /\n(version: .*)\npage: (.*)\nreplay: npx gossipsim (.*)/s.exec(message);
     expect(existsSync(join(folder, page))).toBe(true);
     expect((await gossipsim(folder, [...replay.split(" "), "--no-charts"])).code).toBe(1);
     writeFileSync(join(folder, "saved.yaml"), text);
