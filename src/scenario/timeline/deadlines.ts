@@ -61,7 +61,7 @@ export function derivedDeadlines(scenario: Scenario, { hops, round, join, detect
 const copies = 4;
 
 /** TCP's initial congestion window (RFC 6928). */
-const initialWindow = 14_600;
+export const initialWindow = 14_600;
 
 /** The time for one round of the workload to pass the slowest link, and for its largest value to pass every hop. */
 function transferTime(scenario: Scenario, hops: number, roundTrip: Duration): Duration {

@@ -1,13 +1,15 @@
+import { sumBy } from "../../kernel/sum.ts";
 import { type Duration, roundUp, second, type Time } from "../../kernel/time.ts";
 import type { Timing } from "../../protocols/timing.ts";
 import { recoveryOf } from "../cockroach/recovery.ts";
 import { lastEffectOf } from "../faults/fault-end.ts";
 import type { Fault } from "../faults/settings.ts";
+import { isLossy, lowestRate } from "../network/rates.ts";
 import { isCockroach } from "../protocol/settings.ts";
 import { protocolTiming } from "../protocol/timing.ts";
 import type { Scenario } from "../scenario.ts";
 import { meanOf, volumesOf } from "../workload/volume.ts";
-import { derivedDeadlines } from "./deadlines.ts";
+import { derivedDeadlines, initialWindow } from "./deadlines.ts";
 import { minSteadyLength, rhythmOf, shortestFit } from "./periods.ts";
 import { hasOwnCode, isUsersItem, startUpEstimate } from "./warm-up.ts";
 
@@ -43,7 +45,7 @@ export function autoDuration(scenario: Scenario): Duration {
   const started = Math.max(startUpEstimate(scenario), lastStart(scenario) && lastStart(scenario) + deadlines.join);
   const recovery = detection + timing.join + (timing.pruning ?? 0) + (timing.coolDown ?? 0) + measure.settle;
   const regular = latest([
-    regularFrom(scenario, timing, started, delivery),
+    regularFrom(scenario, timing, started, Math.min(delivery, crossingTime(scenario))),
     ...faults.map((fault) => lastChangeOf(fault, scenario.duration) + recovery),
   ]);
   const repeated = volumesOf(workload.filter(isUsersItem)).flatMap(({ at, every, count }) =>
@@ -60,6 +62,19 @@ export function autoDuration(scenario: Scenario): Duration {
   ]);
   // A part of a period would distort the window's rates.
   return roundUp(from + roundUp(end - from, latest([bin, ...repeated.map(({ every }) => every)])), second);
+}
+
+/**
+ * Small values cross a fixed overlay as its descriptors did, which on long paths is far sooner than the deadline.
+ * Infinite where queues or slow start may hold them up.
+ */
+function crossingTime(scenario: Scenario): Duration {
+  const { protocol, cluster, network, workload } = scenario;
+  const isLight = sumBy(volumesOf(workload), ({ count, size }) => count * size) <= initialWindow;
+  const isFree = isLight && !isLossy(network) && !Number.isFinite(lowestRate(scenario));
+  return isFree && isCockroach(protocol) && cluster.overlay
+    ? startUpEstimate(scenario) + second
+    : Number.POSITIVE_INFINITY;
 }
 
 function samplingTime(every: Duration, updatesPerPeriod: number): Duration {
