@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/bridge-culled.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: bridge-culled
 settings: "73e225d2"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b5c63893", stop: "0e7c22ea", network: "ea49705f", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "96732bb5", protocol: "e784642f", workload: "b895d040" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [6522232, 4030618, 9477943, 4501307, 6052847, 4727233, 5609842, 11587788]
   bytes.perNodeDown.p99: [7268228, 4588235, 11255966, 4952225, 8220906, 6662463, 8378807, 15441778]
   bytes.perNodeDown.max: [7268228, 4588235, 11255966, 4952225, 8220906, 6662463, 8378807, 15441778]
+  bytes.wireRate: [648586.6291666667, 463561.7833333333, 925771.6541666667, 505946.9583333333, 666283.5208333334, 514471.5916666667, 563729.5875, 1386040.0916666666]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0, 0, 0, 0]
   bytes.perLink.mean: [237519.18798449612, 195001.09772727272, 475172.47164948453, 173234.22284644196, 279599.2763157895, 339983.4459459459, 284243.55235602095, 354968.7955729167]
   bytes.perLink.p50: [104427, 33456, 343359, 53360, 183279, 204783, 130504, 276143]
   bytes.perLink.p90: [701281, 815631, 1046119, 562452, 688058, 985813, 904073, 792930]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [1199229, 408415, 2235093, 703776, 1508121, 595837, 820644, 4018011]
   wire.heartbeat: [6033440, 4671360, 4045280, 6139280, 5349280, 2662720, 3924480, 8904480]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0, 0, 0, 0]
   coldStart.bytes: [28596519, 10377274, 13060889, 21056545, 25371849, 4516303, 9186651, 82433012]
   coldStart.wire: [34138534, 12985361, 16205787, 25454626, 30429090, 5505439, 11476192, 96524588]
   coldStart.bytesPerNode: [953217.3, 345909.13333333336, 435362.9666666667, 701884.8333333334, 845728.3, 150543.43333333332, 306221.7, 2747767.066666667]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0]
   steady.messagesPerSecond: [591.396923076923, 647.5968289920725, 529.3805309734513, 634.4848484848485, 445.54545454545456, 446.36115326251894, 555.1619047619048, 721.443072702332]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null]
   steady.needs: [null, null, null, null, null, null, null, 0]
   infos.sent: [426314, 187797, 838392, 248375, 523236, 299400, 336836, 1408699]
   infos.received: [420987, 186318, 826357, 246266, 515233, 295980, 332884, 1386778]
   infos.refused: [0, 0, 0, 0, 0, 0, 0, 0]
   infos.fresh: [67797, 67615, 71505, 67408, 66786, 70101, 68111, 66230]
   redundancy: [0.8389570224258707, 0.6370989383741775, 0.9134696021211172, 0.7262797138053975, 0.8703770915294634, 0.7631562943442124, 0.7953911873205081, 0.9522418152004142]
+  infos.copies: [6.381201400572961, 2.83084917270614, 11.958510607507742, 3.7407683076876337, 7.950267717993427, 4.309488796028013, 5.026105600096631, 21.962845649488454]
   callbacks: [536677, 232683, 1305182, 298152, 738093, 451368, 493803, 2075848]
   callbackQueue.wait.mean: [null, null, null, null, null, null, null, null]
   callbackQueue.wait.p50: [null, null, null, null, null, null, null, null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [35, 37, 38, 31, 31, 32, 31, 42]
   overlay.diameter: [11, 13, 14, 13, 14, 19, 15, 10]
   overlay.degree.max: [5, 4, 4, 4, 3, 4, 4, 5]
+  overlay.cutOff: [null, null, null, null, null, null, null, null]
   bound.time: [20128000, 20128000, 20128000, 20128000, 20128000, 20128000, 20128000, 20128000]
   bound.stretch.mean: [111.77661573636583, 83.75966164230195, 57.12642173090288, 108.81744370380777, 92.60855256587143, 45.391888373302734, 53.538116479425106, 134.40180891692324]
   bound.stretch.p50: [6.960654312400636, 8.463422545707472, 9.112116156597775, 7.561154312400636, 11.500567021065184, 9.413377384737679, 7.783802364864865, 6.765523797694754]
@@ -245,4 +255,4 @@ runs:
   - { seed: 6, fingerprint: "725a5a04be28988a", events: 777780, marks: "HnlpLk1qZ-lUFKlHlxcBmtJyaJfCAHwFK199up1RgFkLgs7u0vo9GSK1UUvDXliiQDMnaolI1RmGeVG0SIPm_vZ69TCJj8QiqO6ZuRfACt1qM99mI8xlJXJKvvm2YSei2mqNkp96NPhWA7hbMKsJVCZLnPtOVB7O3zwzK1tLtzz6MO5s4qTW7QOY2UyJn-34vL2AZUEKhAb5upPVoKZ44OkSLF5HCFpj84Y4SwyQ7ZQhVVP8wVwU5z1phieiRV3Z9snlLKmO2lPYUBcAMPvyRxmvyTq7gsi_eU-x5bwZYVwSHymcJ16FnbThoLRP9vnmILx1BOartK3T50GXtS5EBYoltRIBTAzDzG2nn9e3vBnm2EDqazrszWnBboO8FwpGF1flqxCIMl279bS8fqd1GHUa_m7cIZk96nFFxQ6kRnOHCmcTsoskhq0J094_ZHSOlHvncAyegCHgexXe_QBMbGZUhzxeeilw3FS0ZUhVlmKCMpzVwT0V5KwiG9hpCWkvb3x2Vrd5qOzJGyhfIP-HAyi-xmwuR4zpu0GwEV75pualSMb-VbUajbhsnPOD24mO78JAg7s16aVwPEoQbrn81jTrXbFVjqEol" }
   - { seed: 7, fingerprint: "28854e1a89f9e34e", events: 866871, marks: "EqTPOA_CWDGgNF_a4ojO9-JVUs8leXHcHfB2G8hQuCzfRe9zgifn1ZReA7F_TFgzWO0cb-pnJ2X8KsQ5-eT-eRGccksYJvs5ILs0PWn7Kdu41zdx90vmtDiGDVaAq01-gGfUS5pw4JW7Rrny3_WzlWbSTvEKNcUzRsnueOi1qnD-b902lpEjhuq7LnDSM3swJevunbr1bFk_CVFSfpIwvIvlUMH2lIHyE4wkUZ5VobdsYgzF98-mgmAJ4fdNfp8Zll4ivlWvvY-yEfDzdQINaUYZU7zfJnTEaqJdws-ZEA1R1_Se0ESvXzjnHx-UHuqG9mlAko7i6pOy6LKCAJIiyItdUHqWd3kyBaqxcz0bXyn3IgxJ47KfRhUr3DA3wk14ImNlsNMfalsmvDIW8PXPF0gbgCaODuCTO7qNa_zcMIs3GvZweXkTTGTpvLqq4tF1Qi20t8vrXyREwRUjKuQbgnlnkraxbqaX1Acs5aJL5I6-6wkERf6QshyIHX7Fx9yNbHtCz6A68dCQ6irha1rp5JFBNRz9_lVriQ8j2lbQwRHRcuU7XVu6FzAAElzqcPL2Q5FBJJrxd1ZKKsdCchzZG-NmZ2YM9yoxG3fea4U" }
   - { seed: 8, fingerprint: "3ca53b3b9190f828", events: 1716243, marks: "PkL_PJ4amVHcZDljXK-Ov3Q87Ju6Z3_5y6kTM2igiX1FDoSct-pkBkovIS6pFv1N2-xyKj_l4IJXIQ_XnYy6Of66cufAYMHK95ucRh4HPf-15f5gIcdCcYYVzw3RoGZZF4oeWjHjBiZwLqJJV0_OHbuFnq0kvC_PzEaporQfh88XYKO2cDCm_utvTq0GT5N45RGORjzofTEXLaI6JH3Omkhs8RxIu3NreaDDTtncptoL-plagrFX-Yb8Wq2zzjeN1Zf-5gHpg9n2NDJpDMV02_mC9LNnDJbfaIf3FPQQ0Etu8rKGBAg3JP6LC-VYTIBpnOHlomAGXsShR5qiq_EBw2jN37Ek_wQjb_pjyKjZKHzmnnt2gX_5KlrpG0yhcbX_js-7YUyz4lV6502nfb0DMh6TYShoRzs0xn44bX_V_rzCthKeiUezX0eInlEvOXQW1L578B7-pELvrNvpppglcvL2Glsco2E1YiC1ILNxOiJCjkpNVqF2ZySAH2oxD5efH3_9G2pYn76x_SS6V9-bND7-QwXAGrtw1r4CzRxkzeiotSB7E8bCzI6AVIb34nVLTsQhLnW3ArcAqSmkdkebib03mrGQAORR0t-MA4jerB_lRWlVNBqA011a1RntSH0Mcb-II7sT" }
-digest: "7ba7861e"
+digest: "ca7d8685"

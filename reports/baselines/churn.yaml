@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/churn.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: churn
 settings: "d6e91efa"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "b4fac79a", host: "44eab019", faults: "559698d7", measure: "c11d4777", cluster: "04127ffd", protocol: "c12bf2eb", workload: "80d23fd4" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [18846965]
   bytes.perNodeDown.p99: [21120539]
   bytes.perNodeDown.max: [21120539]
+  bytes.wireRate: [5332001.408333333]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [1309067.9744186047]
   bytes.perLink.p50: [42672]
   bytes.perLink.p90: [3979917]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [148476]
   wire.heartbeat: [1243840]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [3144456874]
   coldStart.bytes: [14487675]
   coldStart.wire: [16700700]
   coldStart.bytesPerNode: [362191.875]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [7219.62]
+  beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
   infos.sent: [658939]
   infos.received: [658178]
   infos.refused: [0]
   infos.fresh: [180795]
   redundancy: [0.7253098705821222]
+  infos.copies: [3.717381904658956]
   callbacks: [627338]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [90]
   overlay.diameter: [5]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [10128000]
   bound.stretch.mean: [6.9946424862808625]
   bound.stretch.p50: [3.966253357030016]
@@ -242,4 +252,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "876b7e010c0c3298", events: 3170102, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwx8swRefwQ3KfTXn7neVO8gMLIW_u6RmTbWYpx_tLuMEKdyKZQp6anPy7XrHzDbINqrv-bI5iCEzwg_MgEsl-oD_j3zkJMhmKoYshiRHWKZSVmFINPnuFWOgoM4nEY0ZbUhfHMMVxgJ098doRJJDc3ssj2hUVQwBuXDVw3VAqUEevmabF4UUVK3jNz0XcyXB43" }
-digest: "d28a3382"
+digest: "09a29fea"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/clock-skew.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: clock-skew
 settings: "1ada39f4"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "9a8d631a", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "b2df4daf", measure: "c11d4777", cluster: "a9503e0d", protocol: "c12bf2eb", workload: "9ff52cb5" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1186064]
   bytes.perNodeDown.p99: [1186064]
   bytes.perNodeDown.max: [1186064]
+  bytes.wireRate: [66867.08888888889]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [106472.21052631579]
   bytes.perLink.p50: [120286]
   bytes.perLink.p90: [210286]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [17105]
   wire.heartbeat: [84000]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [96652]
   coldStart.wire: [123452]
   coldStart.bytesPerNode: [10739.111111111111]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [279.3636363636364]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [15055]
   infos.received: [15044]
   infos.refused: [0]
   infos.fresh: [8433]
   redundancy: [0.4394442967295932]
+  infos.copies: [2.025]
   callbacks: [28981]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [14]
   overlay.diameter: [2]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [5128000]
   bound.stretch.mean: [3.154593587493501]
   bound.stretch.p50: [2.0366614664586584]
@@ -242,4 +252,4 @@ metrics:
   infos.sent.system-db: [8]
 runs:
   - { seed: 1, fingerprint: "95dec063200065e3", events: 79476, marks: "Y2gjcQNVWHDQjRNijhurQaiDmzA-GbnEbhKkh0Ch3t-KftM3GOUrkSYOBE3vyFMKG20HgL9rlo6X85ggh0fxURZOrX1D3DkPhnokFBffPg5yp56ibX9h9LKDlfzTNCqJOvWO9p7oT5ZOjAy7iIdYj2haVg8kH8ZbIv1P4PnkJg7Fw-enyix3kKli-gSDydLraxbOw5BHLBi4VtTj1i9gECO7Np2DeHKsN48Gyc5Bd7kmfPc8SDk_QFlukQaHZuzrmviAD-v0ENlATeIVJWqhQzJ2Kmx95B8KyuG7QEWkzLKLyTXPnnkLV9TBUrCW47rT-jcZj7oRF00KHLeofZKgctZ-lRqqsIckxXocp8mgRCDMtGy8LY_pmW752gjXpCenmkekqULhJV_j08R8a2_ykcUZnzw9XIAiZEn7zuAEC-N2NEianzp6nNPWUPGBePHLo8RtLUhJMBLGpSzwSweC4YUuSEh4rq-SnHFV6U0gLz2MjBs" }
-digest: "d8f4ecea"
+digest: "d8c559f2"

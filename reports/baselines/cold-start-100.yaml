@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-100.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: cold-start-100
 settings: "1f58e406"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c610252b", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [164225]
   bytes.perNodeDown.p99: [195887]
   bytes.perNodeDown.max: [746668]
+  bytes.wireRate: [13922577.844044004]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [27239.533582089553]
   bytes.perLink.p50: [10904]
   bytes.perLink.p90: [87799]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [156709]
   wire.heartbeat: [0]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [14600390]
   coldStart.wire: [15313537]
   coldStart.bytesPerNode: [146003.9]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [null]
   steady.crossSiteWirePerSecond: [null]
   steady.messagesPerSecond: [null]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
   infos.sent: [79959]
   infos.received: [75471]
   infos.refused: [0]
   infos.fresh: [58007]
   redundancy: [0.23140014045129917]
+  infos.copies: [1.3083524027459954]
   callbacks: [159143]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [99]
   overlay.diameter: [7]
   overlay.degree.max: [6]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [1096.9416238489428]
   bound.stretch.p50: [1536.2948805732485]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [99]
 runs:
   - { seed: 1, fingerprint: "1046d3e2ea48594c", events: 85721, marks: "BxpsG7LdHfzW61ROaET9_UIg_12I1QGNZgYTTK69_eYqIalG2U0YAEehqEBUdkyScnQqzAFPnpSsadSbOwjU7gLJ9Gq_vYDO7MnGi4M3NrtaFJEJ3ImPvprweLnZMS4kHIXGTEJwHhyFKJUSFLq8bxmQSLWvMTVvVcq4xmTuPU5NzWsF5xDXgYU4XYbbftNgGc33R4E_z7SGKBucStni1q8CMoPTvf3E7mrOknWGSJi8vrQq0bb8Qn132N2p9yWTZsLI3S-bBeku2uBK301FBCMkYIc2pvcBQa-76URsYREIS1bSwrp_1S99CG6NxHWajXZ6fzEIQkv18fkomm_f5Zd14JyLhkxA_yMiL-up4pl5IKwU42BpEPvPfWaMIH9BSB-AZDOYADQCSuNj-KYIyt9msIWPDUztjbn6msh4ub4S9fTK5kf8c-Wupdm4Dq3oU1ryvsZxFOFt7yDJQKy7WIF6kggR8OQs6wQXKXBz6n0QHwWj2biPt" }
-digest: "07278a4e"
+digest: "2c3a2a3c"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: cold-start-200
 settings: "37777ed4"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "ff478725", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [10901224]
   bytes.perNodeDown.p99: [11448339]
   bytes.perNodeDown.max: [11701099]
+  bytes.wireRate: [1138239762.8735602]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [255417.6209927611]
   bytes.perLink.p50: [25293]
   bytes.perLink.p90: [991007]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [1747857]
   wire.heartbeat: [0]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [1481930156]
   coldStart.wire: [1566023310]
   coldStart.bytesPerNode: [7409650.78]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [null]
   steady.crossSiteWirePerSecond: [null]
   steady.messagesPerSecond: [null]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
   infos.sent: [3564045]
   infos.received: [3483288]
   infos.refused: [0]
   infos.fresh: [736853]
   redundancy: [0.7884605005385716]
+  infos.copies: [5.94748614416894]
   callbacks: [4071564]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [929]
   overlay.diameter: [null]
   overlay.degree.max: [12]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [1085.4983827138274]
   bound.stretch.p50: [1278.3895987261146]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [199]
 runs:
   - { seed: 1, fingerprint: "f92c2cd0435ec559", events: 2675524, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99yNPCrooSU8T1GZb8j-nNVhi9GFYSYMBhsqNWk9ue6XuYLKX3DzXLQxwq6gk1SfpLFAx8giNNkIZlIMg5k-uiEtBiLw4WSrBfFN7cTC-3ORtoS_9oxAtY9L1-8Kcq3-g2aF0u191zr15onhh45SXWFUxIsUKKMAFKCKHRvn0PLlY2agO_YksW3m66L2hiUIR-D-At9EShBuUSNg-BPcUvJqB1uBn1UIS8rIHSL87s0DRjpyyjAbuJZx5mTrzyj_E44PD6hK4S4OjbfaeFziZkFKje5JguSW_4f1pHf_7ilAX4PsaNtsiyq49jPGJvViXOmhRAWg_fKosPekxb020bfIJi75bBHY5AVTRpsAxLcweHS79q7P8EZM1KA5d8WhmjoI6ZVVHOHuboTK5XpVk-uL2-L6cBOFpEZvGUIPwAxAL-1kyMPHPuJ15cwKChjzecDPbTyk2UmrYrz8RCvBODJLqDYnhb0P-sWeh08A7gIRPTFUqkexBVfQ4SDwNtzz7df348kh_seN_-HVEJjCEpY4yckf9CMjngdd1G5v9Dll6rv72ds9uSsI53hK7Z-KfCeUa0-IIUq9h8jixG1lKye-2tZ6AfaOIqyYkom9WNN_Cb9VrGWuoS8GWuvQzC" }
-digest: "49773a44"
+digest: "6cb0c522"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: cold-start-400
 settings: "f6fd5db8"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "674780a1", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [50841178]
   bytes.perNodeDown.p99: [51987477]
   bytes.perNodeDown.max: [52459692]
+  bytes.wireRate: [4809965860.307928]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [903569.8868462968]
   bytes.perLink.p50: [45503]
   bytes.perLink.p90: [3560521]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [4473204]
   wire.heartbeat: [0]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [13614991055]
   coldStart.wire: [14353635375]
   coldStart.bytesPerNode: [34037477.6375]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [1488778]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [null]
   infos.sent: [24228383]
   infos.received: [23689388]
   infos.refused: [0]
   infos.fresh: [3787161]
   redundancy: [0.8401325943920543]
+  infos.copies: [8.027329544453375]
   callbacks: [25820376]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [2599]
   overlay.diameter: [null]
   overlay.degree.max: [16]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [2148.349428807099]
   bound.stretch.p50: [2242.7041226114648]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [399]
 runs:
   - { seed: 1, fingerprint: "73e1d1853af68a2c", events: 15639376, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99jmNv2KmRLOg_f3bTykPbqlvJy5SKBxpl7sZ2Ixr8sKlZeGslYMl5K6WFrnqccn08aRPnFYfyDdFohkq64Cf-24h25AMY-iY8QEMir9fPPygpAxyV3Hck-OH8kWPe58e-ZSj4yvx2jOfoKTFvu7plq7xcdlalSJxwQLPsESxPy0cOQEr6krhKYzM7Tc2eo-7mhDgU-fvN1z5mMTIhNZbCarxIlesuo7uvy_AnmLXK_nUHA9suc9Fe7te9uWhSTMI38X2qLhbL-o3kyC1o0xHbutpGHwhXpep2N8W1IaZlNVKxa4R81bWNEnG39JNCPrjkWYg9dMsdy8raKaA-1PJIm5Zgg1H4bJ9LVnXUWYh5MZjIQkbCiYMeNZGgOzo4-gAQrx2P0AhljqY66hO-tRlbPptvQRwoGVIbq7NNkoZrQ9UzP3FYg63cPUpkBJ5SQUNSQv-gEbxlrv4_oQYOJY6zUOVI-PkGG64TkEktqYeezvOWCIJsQUeW7TGzEmKGkh1Gdx4m0dKRcy1U_IwTK2cveGb4vSNYfcILjTnyRCDQ2HNQarCVGSAcGbc8GL8XQVdZcoom62MbU0i2zsQYPq6uuBCfTnmJLXvrBW1N3a7mjhwtLG9p0B5_WQIIvGu5jN8ed2Q3YYJDTIrC6RPGbNH9ZNp9O9E1VyrrZU7ZZ7iiaug4IPCnCCE-R64eijtUwtNS67IJSewmUdfOwG-_FGd" }
-digest: "f5d6720e"
+digest: "27f2d268"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: cold-start-50
 settings: "a53cf507"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c495292", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [86317]
   bytes.perNodeDown.p99: [214618]
   bytes.perNodeDown.max: [214618]
+  bytes.wireRate: [4003466.169698088]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [14945.304]
   bytes.perLink.p50: [6055]
   bytes.perLink.p90: [47331]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [73188]
   wire.heartbeat: [0]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [3736326]
   coldStart.wire: [4182029]
   coldStart.bytesPerNode: [74726.52]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [null]
   steady.crossSiteWirePerSecond: [null]
   steady.messagesPerSecond: [null]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
   infos.sent: [19115]
   infos.received: [18800]
   infos.refused: [0]
   infos.fresh: [14484]
   redundancy: [0.22957446808510637]
+  infos.copies: [1.3148692124772696]
   callbacks: [39868]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [47]
   overlay.diameter: [null]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [1144.6010521686385]
   bound.stretch.p50: [1510.2829012738853]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "b8fc7da1053db162", events: 27623, marks: "BxpsG7LdHfzW61RaWRoyzdpfL-B7ovwx4ZDVzdBt21wu6SPJOHKtlpR_BQ1mvQnT07RUoJ3PdrBZYYpUtvBQncadAfeKMlnbCjR_fhqnnY9E_-0Rb7xRdLzacawe_yT1voHt_38K_obUoVZ-LElnBeeEFFd2phKB9j_Glr6iDgj8gArJW5N6Vqcxrz4AQSYi_C1URG0NNoCq6KI_uCWbfNzyZ2L_Wvb0UaSEp4lRMbynQNSmNei5OggfN4E2RVnBvrTNuJzHqqGjsDoWNw0lENDhvEF_gN6TEJn-o59k6lV91NEmb-KcSPhlOo3jiROrwi4vJ0gZdE-pCvgIrEmOoyk9GIuwbiu6iWynxpfHCtoZ7hJaxgnBBjv9SMT8yXeR_eaKixc_pmdzCis2-BZWvUnnwKLI-PCN1t6gaoruuN7_Kat-hYwE22jtVh2H" }
-digest: "0a19a44e"
+digest: "b26bf2bd"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/demers/k1.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: demers-k1
 settings: "cd979e1e"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "0f98da95", workload: "b484d435" }
   modules:
     rumour.mjs: "66578182"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [102, 102, 106, 106, 102, 102, 102, 106, 106, 102, 106, 98, 106, 102, 106, 102, 102, 102, 98, 102]
   bytes.perNodeDown.p99: [146, 151, 151, 142, 150, 160, 150, 155, 150, 159, 159, 168, 155, 151, 150, 150, 168, 151, 155, 151]
   bytes.perNodeDown.max: [181, 200, 190, 208, 181, 195, 221, 270, 186, 225, 221, 186, 208, 213, 185, 190, 292, 226, 169, 216]
+  bytes.wireRate: [4869.1, 5028.6, 5104, 4967.7, 5086.6, 5164.9, 4935.8, 5147.5, 4999.6, 5104, 5005.4, 4903.9, 5075, 5083.7, 5127.2, 4903.9, 5162, 5072.1, 4944.5, 5121.4]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   bytes.perLink.mean: [15.546296296296296, 15.553819444444445, 15.517633674630261, 15.509053738317757, 15.51769406392694, 15.569937958262832, 15.564011799410029, 15.535008469791078, 15.545084351367073, 15.5, 15.517981438515081, 15.536751630112626, 15.544412607449857, 15.51770416904626, 15.543959160521839, 15.518354055654234, 15.53490990990991, 15.562284730195177, 15.518203170874926, 15.588268792710705]
   bytes.perLink.p50: [22, 22, 22, 22, 22, 22, 22, 22, 22, 9, 22, 22, 22, 22, 22, 18, 22, 22, 22, 22]
   bytes.perLink.p90: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
-  steady.bytesPerSecond: [1734.9666666666667, 1791.8, 1818.6666666666667, 1770.1, 1812.4666666666667, 1840.3666666666666, 1758.7333333333333, 1834.1666666666667, 1781.4666666666667, 1818.6666666666667, 1783.5333333333333, 1747.3666666666666, 1808.3333333333333, 1811.4333333333334, 1826.9333333333334, 1747.3666666666666, 1839.3333333333333, 1807.3, 1761.8333333333333, 1824.8666666666666]
-  steady.wirePerSecond: [4869.1, 5028.6, 5104, 4967.7, 5086.6, 5164.9, 4935.8, 5147.5, 4999.6, 5104, 5005.4, 4903.9, 5075, 5083.7, 5127.2, 4903.9, 5162, 5072.1, 4944.5, 5121.4]
-  steady.bytesPerSecondPerNode: [1.7349666666666668, 1.7918, 1.8186666666666667, 1.7701, 1.8124666666666667, 1.8403666666666665, 1.7587333333333333, 1.8341666666666667, 1.7814666666666668, 1.8186666666666667, 1.7835333333333332, 1.7473666666666665, 1.8083333333333333, 1.8114333333333335, 1.8269333333333333, 1.7473666666666665, 1.8393333333333333, 1.8073, 1.7618333333333334, 1.8248666666666666]
+  warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.bytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.wirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.bytesPerSecondPerNode: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
-  steady.messagesPerSecond: [111.93333333333334, 115.6, 117.33333333333333, 114.2, 116.93333333333334, 118.73333333333333, 113.46666666666667, 118.33333333333333, 114.93333333333334, 117.33333333333333, 115.06666666666666, 112.73333333333333, 116.66666666666667, 116.86666666666666, 117.86666666666666, 112.73333333333333, 118.66666666666667, 116.6, 113.66666666666667, 117.73333333333333]
-  steady.needs: [40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000]
+  steady.messagesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   infos.sent: [1679, 1734, 1760, 1713, 1754, 1781, 1702, 1775, 1724, 1760, 1726, 1691, 1750, 1753, 1768, 1691, 1780, 1749, 1705, 1766]
   infos.received: [1679, 1734, 1760, 1713, 1754, 1781, 1702, 1775, 1724, 1760, 1726, 1691, 1750, 1753, 1768, 1691, 1780, 1749, 1705, 1766]
   infos.fresh: [804, 822, 827, 810, 830, 836, 802, 832, 808, 835, 816, 802, 821, 830, 831, 796, 840, 832, 802, 836]
   redundancy: [0.521143537820131, 0.5259515570934256, 0.5301136363636364, 0.5271453590192644, 0.5267958950969214, 0.5306007860752386, 0.5287896592244419, 0.5312676056338028, 0.531322505800464, 0.5255681818181818, 0.5272305909617613, 0.5257244234180958, 0.5308571428571428, 0.5265259555048488, 0.5299773755656109, 0.5292726197516262, 0.5280898876404494, 0.5242995997712979, 0.5296187683284458, 0.5266138165345413]
+  infos.copies: [2.0883084577114426, 2.1094890510948905, 2.128174123337364, 2.1148148148148147, 2.113253012048193, 2.1303827751196174, 2.1221945137157108, 2.1334134615384617, 2.133663366336634, 2.1077844311377247, 2.1151960784313726, 2.1084788029925186, 2.131546894031669, 2.112048192771084, 2.1275571600481347, 2.1243718592964824, 2.119047619047619, 2.1021634615384617, 2.125935162094763, 2.11244019138756]
   hops.mean: [5.329601990049751, 5.273722627737226, 5.258766626360338, 5.218518518518518, 5.219277108433735, 5.188995215311005, 5.250623441396509, 5.277644230769231, 5.405940594059406, 5.3077844311377245, 5.317401960784314, 5.37780548628429, 5.221680876979294, 5.279518072289156, 5.354993983152828, 5.523869346733668, 5.442857142857143, 5.2920673076923075, 5.169576059850374, 5.3624401913875595]
   hops.p50: [5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5]
   hops.p90: [8, 8, 8, 8, 8, 7, 7, 8, 8, 8, 8, 8, 7, 8, 8, 8, 8, 8, 7, 8]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.stretch.mean: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
   bound.stretch.p50: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
@@ -182,4 +192,4 @@ runs:
   - { seed: 18, fingerprint: "c70ab60d885b7667", events: 12328, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfymbWv9gPyFHxMwftoqXq_64Pgj3DBoPbQd0_RGHz1tLvzMx90dOQ_RYZPe-7VoAXjmSP4he3hoGt_kUdMEUVGRn-svnBUZUTa-cQ3WOOxyL9FNYr" }
   - { seed: 19, fingerprint: "a09fa8b50d199393", events: 12034, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTb7BGdsqRHHxYXH4_zJSOJThZN-QpvEJFsImRK1FS6AXWDCAyJoymXj0-R3Ixz1JuKFFG1zvYchjaiNp2TIbTgobzj7A1i6" }
   - { seed: 20, fingerprint: "ae2de5b2f681636d", events: 12434, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2UBETxLTOOgPwYGpkExlZVIc1py291DL6kp4ohkMZwnOdczpt9zHmqAlBYY0QIHQWsgPiJ3HVhJ_SnB8_1Df6TCJFQkTMufobp84yPHW193yWe" }
-digest: "94b0faf0"
+digest: "2a220316"

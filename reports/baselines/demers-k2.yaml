@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/demers/k2.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: demers-k2
 settings: "9fc2c8d7"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "317f4280", workload: "b484d435" }
   modules:
     rumour.mjs: "66578182"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [161, 164, 172, 164, 168, 164, 168, 160, 168, 168, 168, 164, 168, 164, 168, 164, 168, 168, 168, 164]
   bytes.perNodeDown.p99: [226, 222, 226, 221, 230, 226, 238, 212, 222, 234, 234, 221, 221, 213, 216, 230, 230, 230, 221, 221]
   bytes.perNodeDown.max: [266, 279, 270, 265, 296, 288, 278, 341, 283, 287, 284, 279, 279, 252, 305, 279, 359, 275, 292, 287]
+  bytes.wireRate: [9474.3, 9480.1, 9584.5, 9471.4, 9662.8, 9555.5, 9587.4, 9410.5, 9610.6, 9636.7, 9526.5, 9468.5, 9578.7, 9613.5, 9625.1, 9570, 9657, 9662.8, 9723.7, 9601.9]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   bytes.perLink.mean: [15.557142857142857, 15.552332719459791, 15.570668693009118, 15.533292420988033, 15.537304452466907, 15.58513884650595, 15.570647219690064, 15.543108776266996, 15.565757575757576, 15.537405731523378, 15.571100917431192, 15.58112684729064, 15.570711678832117, 15.565737655255983, 15.579800121138703, 15.537667071688944, 15.537326911499097, 15.57948717948718, 15.593009300930094, 15.622678843226788]
   bytes.perLink.p50: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
   bytes.perLink.p90: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
-  steady.bytesPerSecond: [3375.9, 3377.9666666666667, 3415.1666666666665, 3374.866666666667, 3443.0666666666666, 3404.8333333333335, 3416.2, 3353.1666666666665, 3424.4666666666667, 3433.766666666667, 3394.5, 3373.8333333333335, 3413.1, 3425.5, 3429.633333333333, 3410, 3441, 3443.0666666666666, 3464.766666666667, 3421.366666666667]
-  steady.wirePerSecond: [9474.3, 9480.1, 9584.5, 9471.4, 9662.8, 9555.5, 9587.4, 9410.5, 9610.6, 9636.7, 9526.5, 9468.5, 9578.7, 9613.5, 9625.1, 9570, 9657, 9662.8, 9723.7, 9601.9]
-  steady.bytesPerSecondPerNode: [3.3759, 3.3779666666666666, 3.4151666666666665, 3.3748666666666667, 3.4430666666666667, 3.4048333333333334, 3.4162, 3.3531666666666666, 3.4244666666666665, 3.433766666666667, 3.3945, 3.3738333333333337, 3.4131, 3.4255, 3.4296333333333333, 3.41, 3.441, 3.4430666666666667, 3.4647666666666668, 3.4213666666666667]
+  warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.bytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.wirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.bytesPerSecondPerNode: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
-  steady.messagesPerSecond: [217.8, 217.93333333333334, 220.33333333333334, 217.73333333333332, 222.13333333333333, 219.66666666666666, 220.4, 216.33333333333334, 220.93333333333334, 221.53333333333333, 219, 217.66666666666666, 220.2, 221, 221.26666666666668, 220, 222, 222.13333333333333, 223.53333333333333, 220.73333333333332]
-  steady.needs: [40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000]
+  steady.messagesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   infos.sent: [3267, 3269, 3305, 3266, 3332, 3295, 3306, 3245, 3314, 3323, 3285, 3265, 3303, 3315, 3319, 3300, 3330, 3332, 3353, 3311]
   infos.received: [3267, 3269, 3305, 3266, 3332, 3295, 3306, 3245, 3314, 3323, 3285, 3265, 3303, 3315, 3319, 3300, 3330, 3332, 3353, 3311]
   infos.fresh: [959, 958, 963, 955, 968, 954, 964, 948, 966, 961, 954, 951, 957, 963, 965, 958, 964, 967, 965, 970]
   redundancy: [0.7064585246403429, 0.7069440195778526, 0.708623298033283, 0.7075933864053888, 0.709483793517407, 0.7104704097116844, 0.7084089534180278, 0.7078582434514638, 0.7085093542546771, 0.7108034908215468, 0.7095890410958904, 0.7087289433384379, 0.7102633969118983, 0.709502262443439, 0.7092497740283218, 0.7096969696969697, 0.7105105105105105, 0.7097839135654261, 0.7121980316134805, 0.707037148897614]
+  infos.copies: [3.4066736183524506, 3.4123173277661794, 3.4319833852544135, 3.419895287958115, 3.4421487603305785, 3.4538784067085953, 3.429460580912863, 3.422995780590717, 3.43064182194617, 3.457856399583767, 3.443396226415094, 3.4332281808622502, 3.45141065830721, 3.4423676012461057, 3.439378238341969, 3.4446764091858038, 3.454356846473029, 3.4457083764219236, 3.4746113989637304, 3.41340206185567]
   hops.mean: [5.204379562043796, 5.017745302713988, 5.191069574247145, 5.218848167539267, 5.117768595041323, 5.155136268343815, 5.217842323651452, 5.170886075949367, 5.170807453416149, 5.210197710718002, 5.126834381551363, 5.363827549947424, 5.258098223615465, 5.191069574247145, 5.221761658031088, 5.366388308977036, 5.274896265560166, 5.170630816959669, 5.149222797927461, 5.271134020618557]
   hops.p50: [5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5]
   hops.p90: [7, 7, 8, 7, 7, 7, 7, 7, 7, 7, 7, 8, 7, 7, 8, 8, 7, 7, 7, 8]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.stretch.mean: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
   bound.stretch.p50: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
@@ -182,4 +192,4 @@ runs:
   - { seed: 18, fingerprint: "7a65e2ca7a869be7", events: 21961, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfyiwIXp5QJNe5hmSOh8PBr4vciJOfyHBJa77STqe5pI2Cdom4qE1aUTUr_6TflcP0Z1a6cmDcTYqOWDFc5U_vFerjJ5AJ0KhULmTY3PAnndxAyJD69LvVddh92OXufHivoQ_yXL_wKLe" }
   - { seed: 19, fingerprint: "e33e8f6f91009321", events: 22085, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTbW3cjQjT6LsXpZiFLn8BVcPCX1ehHot9kp503JxEoUKjFPpcDl1Mn0NirgMOoCNc7zIFv9ItO0jE2RcV24bEgHlUTPcrvZvlA4jDzdZwuVFu94lPeHIaOkO92v9o" }
   - { seed: 20, fingerprint: "3ce507a3459bf3a3", events: 21838, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2Ue1nOPm88Pdt5gXbB8ZHyROH-XTQI6m3fqOFFH5laD8wLDB5n9m_50AUCUhVd3DjBpBLnd4w3nA_A9wwDsiURPo0_CqBq7W_iZxVwsxwDgCJDPzg9AGkn7YncPn5CShSQWYI6jeQ" }
-digest: "0db7c65a"
+digest: "f385efdf"

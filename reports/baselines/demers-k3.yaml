@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/demers/k3.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: demers-k3
 settings: "c7435854"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "2b1b9d37", workload: "b484d435" }
   modules:
     rumour.mjs: "66578182"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [208, 208, 213, 217, 212, 212, 213, 212, 213, 212, 221, 208, 212, 208, 212, 212, 213, 212, 212, 208]
   bytes.perNodeDown.p99: [274, 292, 274, 270, 279, 288, 283, 269, 274, 287, 288, 274, 279, 274, 280, 287, 279, 269, 279, 274]
   bytes.perNodeDown.max: [319, 336, 363, 301, 327, 341, 357, 350, 362, 362, 350, 354, 327, 314, 336, 354, 368, 327, 309, 327]
+  bytes.wireRate: [13102.2, 12986.2, 13070.3, 13137, 13224, 13226.9, 13168.9, 13070.3, 13105.1, 13261.7, 13122.5, 13160.2, 13145.7, 13212.4, 13006.5, 13215.3, 13195, 13052.9, 13282, 13145.7]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   bytes.perLink.mean: [15.582777036048064, 15.552095003360968, 15.569088477824828, 15.554940186087727, 15.558001320713185, 15.6060706401766, 15.589258028792912, 15.569088477824828, 15.568904200933542, 15.561251372118551, 15.572269094138543, 15.61354051054384, 15.596337402885682, 15.595848056537102, 15.576406004929419, 15.568327088384395, 15.558129274211339, 15.579611433675748, 15.615926088869335, 15.624082721814544]
   bytes.perLink.p50: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
   bytes.perLink.p90: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
-  steady.bytesPerSecond: [4668.6, 4627.266666666666, 4657.233333333334, 4681, 4712, 4713.033333333334, 4692.366666666667, 4657.233333333334, 4669.633333333333, 4725.433333333333, 4675.833333333333, 4689.266666666666, 4684.1, 4707.866666666667, 4634.5, 4708.9, 4701.666666666667, 4651.033333333334, 4732.666666666667, 4684.1]
-  steady.wirePerSecond: [13102.2, 12986.2, 13070.3, 13137, 13224, 13226.9, 13168.9, 13070.3, 13105.1, 13261.7, 13122.5, 13160.2, 13145.7, 13212.4, 13006.5, 13215.3, 13195, 13052.9, 13282, 13145.7]
-  steady.bytesPerSecondPerNode: [4.6686000000000005, 4.627266666666666, 4.657233333333334, 4.681, 4.712, 4.713033333333334, 4.692366666666667, 4.657233333333334, 4.6696333333333335, 4.725433333333333, 4.675833333333333, 4.689266666666667, 4.6841, 4.707866666666667, 4.6345, 4.7089, 4.701666666666667, 4.651033333333333, 4.732666666666667, 4.6841]
+  warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.bytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.wirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.bytesPerSecondPerNode: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
-  steady.messagesPerSecond: [301.2, 298.53333333333336, 300.46666666666664, 302, 304, 304.06666666666666, 302.73333333333335, 300.46666666666664, 301.26666666666665, 304.8666666666667, 301.6666666666667, 302.53333333333336, 302.2, 303.73333333333335, 299, 303.8, 303.3333333333333, 300.06666666666666, 305.3333333333333, 302.2]
-  steady.needs: [40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000, 40000000000]
+  steady.messagesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   infos.sent: [4518, 4478, 4507, 4530, 4560, 4561, 4541, 4507, 4519, 4573, 4525, 4538, 4533, 4556, 4485, 4557, 4550, 4501, 4580, 4533]
   infos.received: [4518, 4478, 4507, 4530, 4560, 4561, 4541, 4507, 4519, 4573, 4525, 4538, 4533, 4556, 4485, 4557, 4550, 4501, 4580, 4533]
   infos.fresh: [989, 984, 985, 986, 989, 988, 989, 984, 986, 985, 985, 988, 988, 989, 985, 989, 991, 985, 990, 989]
   redundancy: [0.7810978308986277, 0.780259044216168, 0.7814510761038385, 0.7823399558498896, 0.7831140350877193, 0.7833808375356281, 0.7822065624311826, 0.7816729531839361, 0.7818101349856162, 0.7846052919308988, 0.7823204419889502, 0.7822829440282063, 0.7820427972645048, 0.7829236172080772, 0.7803790412486065, 0.7829712530173359, 0.7821978021978022, 0.7811597422794935, 0.7838427947598253, 0.7818221928082947]
+  infos.copies: [4.568250758341759, 4.550813008130081, 4.575634517766497, 4.594320486815416, 4.610717896865521, 4.616396761133603, 4.5915065722952475, 4.580284552845528, 4.5831643002028395, 4.64263959390863, 4.593908629441624, 4.593117408906883, 4.588056680161944, 4.6066734074823055, 4.553299492385787, 4.607684529828109, 4.591321897073663, 4.569543147208122, 4.626262626262626, 4.583417593528817]
   hops.mean: [5.179979777553084, 5.009146341463414, 5.154314720812183, 5.198782961460446, 5.096056622851365, 5.1417004048583, 5.196157735085945, 5.196138211382114, 5.151115618661257, 5.156345177664974, 5.112690355329949, 5.303643724696356, 5.27834008097166, 5.1698685540950455, 5.209137055837563, 5.346814964610718, 5.277497477295661, 5.16243654822335, 5.151515151515151, 5.25783619817998]
   hops.p50: [5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5, 5]
   hops.p90: [7, 7, 7, 7, 7, 7, 7, 7, 7, 7, 7, 8, 7, 7, 8, 8, 7, 7, 7, 8]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.stretch.mean: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
   bound.stretch.p50: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
@@ -182,4 +192,4 @@ runs:
   - { seed: 18, fingerprint: "1c96b06ba4b3e656", events: 28993, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfyiwIXp5QJNe5hmSOh8PBr4vciJOfyHBJa77STqe5pI2Cdom4qE1aUTUI6WEgAaO3FcPZ7cCYXHuddTgy2CGG7cp2pI9hPm7P5AD2xWiT1sHIG27ocoZwqQ4rcFnEpdc-aFUfJ0c4c33VUjad7L66MUVrBr" }
   - { seed: 19, fingerprint: "c32b4b9597f9a634", events: 29472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTbW3cjQjT6LsXpZiFLn8GwKk6Dw3c_Ws5QuzzQEDERw13hyG3uD7fyGROS4MVWG1VQAZaQFmdmRQ9ilWQVbBd-zXVV5YEdkG3lM9om32akLvnxM9J0h_CXL43gBnh61nA_PbK3M7aVu0" }
   - { seed: 20, fingerprint: "3b9b12a0f12b22b8", events: 29189, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2Ue1nOPm88Pdt5gXbB8ZHyROH-XTQKvBx5VZ6JXGyWqD4MKo9m5Zaukv3zsIj_KMMpEREBHOjVgo0S5dXVjDLO3DJL5PyuxpBvhirjQ_Xae2-ydoHGQ1lohzmTAIhNCiVUJG8pdMX6xaJ5BBSrTbcgKx" }
-digest: "ba4c7da1"
+digest: "22a3ee5e"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/kermarrec/fanout4.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: kermarrec-4
 settings: "44a7d1b4"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "00aa47b4", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [4864, 4904, 4888, 4928]
   bytes.perNodeDown.p99: [5024, 5128, 5000, 5056]
   bytes.perNodeDown.max: [5312, 5344, 5136, 5064]
+  bytes.wireRate: [515808, 516312, 516528, 516264]
+  bytes.crossSiteWireRate: [0, 0, 0, 0]
   bytes.perLink.mean: [32.21887004591024, 32.23223148234853, 32.247225733951396, 32.17650633384752]
   bytes.perLink.p50: [32, 32, 32, 32]
   bytes.perLink.p90: [56, 56, 56, 56]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null]
+  warmup.wire: [null, null, null, null]
+  warmup.updates: [null, null, null, null]
+  warmup.recurring: [null, null, null, null]
+  warmup.needs: [0, 0, 0, 0]
   steady.bytesPerSecond: [0, 0, 0, 0]
   steady.wirePerSecond: [0, 0, 0, 0]
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
   steady.messagesPerSecond: [0, 0, 0, 0]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
   infos.sent: [85968, 86052, 86088, 86044]
   infos.received: [85968, 86052, 86088, 86044]
   infos.fresh: [21344, 21365, 21374, 21363]
   redundancy: [0.7517215708170482, 0.7517198902988891, 0.7517191710807546, 0.7517200502068709]
+  infos.copies: [4.027736131934033, 4.027708869646618, 4.027697202208291, 4.027711463745729]
   hops.mean: [3.585410419790105, 3.5772057102738124, 3.5865537569009076, 3.5902260918410334]
   hops.p50: [4, 4, 4, 4]
   hops.p90: [5, 5, 5, 5]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
   connected: [1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">4460.114864864865", ">4561.3378378378375", ">4696.324324324324", ">4730.0675675675675"]
   bound.stretch.p50: [">5000", ">5000", ">5000", ">5000"]
@@ -163,4 +173,4 @@ runs:
   - { seed: 2, fingerprint: "e58f43c2b3a73608", events: 279818, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZBVGapgxi8hJTtPl7RHFVH38LvljCafkIyJZ7pvxCbHSttbQ_Qh-GzuK_hTj7ptrFm9mDHAqpYdVPjUeIsCFUA8oJxqlUydA7LprD-qudveR2v_oeEMHxZdZ4b8ZNWu9EObawOlgNkrDxiD65wW0qdVzaTEpCFjbfiTTt-0805ajBzAAyoaq24YFfZ8Yss3jXb1v4hadIMdWoud5cl0XHogt-4Pq0aKgzkM0BpyGIH-g6USe7SSU-eiCiNMC117_XSYCP0" }
   - { seed: 3, fingerprint: "22c2b4a5cb14fc89", events: 279935, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZAozVDfPPEumxVLVe-f0RpDoSdBImNIKfmarLLZLQORYk5H81ciBnPTuj7BcoZgD-AsfMYaEDQbcolapC_s5Is3bJZQFkAaxHHIeaoqU0XA1rx0r7aWUByn2dzxYyfFadC-1RK3mPErTje-9FOX9oBeG0ZkmEHvtKVZfQ1-RCm91tqFZDPbs92Rsh1NegOb-8WLMOYuvbniOXRjhmgTSCAuLvpG6GwTseTJlfNE2L0OyzampWDMDc3fXfF1FDgVLCVRlSr" }
   - { seed: 4, fingerprint: "3a085c6437c2a694", events: 279792, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZX5lxTIEEYeMsIY6lBMZOQnu2BELPLUZWATajufE07x_mKMnBZ7MzsfPaXliGiMV6bI3jkym1a1Vp3PnXQuPYeDOkhab6q1BJStGik_Dy0nesj2M1Ukz8oGH42cvBTi8fokVEye8SVpmHZBlqn6qUpmnm7Z9KSjYQ-U5VHPtaufAWJQ6bVtIR_nxO2oudsI6mwW_Ya1IR7QmZypfbWTBdmuHJ9lk1quYnnXxlH8wePwSMJAkYXKASZ2K_doERS4bu06kxF" }
-digest: "29109f9d"
+digest: "9950d9a0"

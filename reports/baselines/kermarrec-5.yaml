@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/kermarrec/fanout5.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: kermarrec-5
 settings: "c871db81"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "2b1d3ffb", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [6136, 6160, 6104, 6200]
   bytes.perNodeDown.p99: [6360, 6392, 6304, 6392]
   bytes.perNodeDown.max: [6360, 6608, 6480, 6400]
+  bytes.wireRate: [653100, 652620, 652500, 652500]
+  bytes.crossSiteWireRate: [0, 0, 0, 0]
   bytes.perLink.mean: [40.29615918556224, 40.24419572657479, 40.23865686138476, 40.22935355590493]
   bytes.perLink.p50: [40, 40, 40, 40]
   bytes.perLink.p90: [64, 64, 64, 64]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null]
+  warmup.wire: [null, null, null, null]
+  warmup.updates: [null, null, null, null]
+  warmup.recurring: [null, null, null, null]
+  warmup.needs: [0, 0, 0, 0]
   steady.bytesPerSecond: [0, 0, 0, 0]
   steady.wirePerSecond: [0, 0, 0, 0]
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
   steady.messagesPerSecond: [0, 0, 0, 0]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
   infos.sent: [108850, 108770, 108750, 108750]
   infos.received: [108850, 108770, 108750, 108750]
   infos.fresh: [21622, 21606, 21602, 21602]
   redundancy: [0.8013596692696371, 0.8013606693021973, 0.8013609195402299, 0.8013609195402299]
+  infos.copies: [5.034224401072981, 5.034249745441081, 5.0342560873993145, 5.0342560873993145]
   hops.mean: [3.1852742577004904, 3.1843932241044155, 3.173085825386538, 3.180399962966392]
   hops.p50: [3, 3, 3, 3]
   hops.p90: [4, 4, 4, 4]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
   connected: [1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">3177.587837837838", ">3211.2702702702704", ">3312.5472972972975", ">3346.3513513513512"]
   bound.stretch.p50: [">5000", ">5000", ">5000", ">5000"]
@@ -163,4 +173,4 @@ runs:
   - { seed: 2, fingerprint: "609b2f0703d99aeb", events: 348213, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1fJLRDLT4wATJmeknZX6vglP6sqLnGle6EMox4ggy4E7PS-OEV78ecwK99SeNy1fBmR5-q3pufWa7ut611Y7IdnvFbJ5E7AJp2L30hOw-uFenZNzmOzQMOoQny_WSawyGLGOVQfpkKZ3MaQBNRXcQ0BJJVlyUth2xYyP7vK9Pqj9nYrnwletTCwK187iqN9xn24m41lonRIa3V0iVIFkXAIYmQbfiFLCp8hgHEtyEsNCoiGYgyHcvpdYneTCtnjDbGL-JYH8y" }
   - { seed: 3, fingerprint: "0ed8848b637beec5", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1dlgwW6bZf0Yy7JqHe5upCYS1o8cy6UcWFtMlBXfP94UUFRZ3VjS1wrO8xgHamX6zCClXfFRPqovSaeM7E7heMvsaCqJLOgGogpTh2oHA6FFhYMpqshxGJKBQZZCXRlEhai5H_epQTQnOF3WCiYeD88zitFv706er1Gt8Yo-lclxdlTNcoKrOt40Z7FEd6WTyW5k-cPELLZ_70RXQEy7c4NEQiQ-i4KuAiEdGuXvrhKnkXlWh7p7Qae_mDb5cOzMnyZ5yTLSI" }
   - { seed: 4, fingerprint: "f6d693302801d415", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1hKY5V8CZ2rmPuMliJcnCaOXpm7fY6KqpDrYBq5hyOp9oR14rUTwygVT8rU3i5ytxbJPkswh3NeDTP1I37MMpEkNpbDVwroN0cdAs9Dp_cVBwu14YIpzj8qG83R5BTe0DMAoVAYhDslw8MXgrRPFtW3JpP-G-6HSH4EjzweNDY1fmhdAaPcnujFpcztw9jFAYVW3GLvBiOOXJHglShNSV5HPt3vVDv6u2cBJtsUb9LyzddHee6l8HGTXE1-H1xshawFvc8wMp" }
-digest: "aaed0fac"
+digest: "c82e1150"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/kermarrec/fanout6.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: kermarrec-6
 settings: "79742ca6"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "fbf46aca", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [7424, 7376, 7368, 7440]
   bytes.perNodeDown.p99: [7536, 7760, 7616, 7616]
   bytes.perNodeDown.max: [7608, 7984, 7792, 7752]
+  bytes.wireRate: [786996, 786600, 787140, 787212]
+  bytes.crossSiteWireRate: [0, 0, 0, 0]
   bytes.perLink.mean: [48.318276004973065, 48.31398562741846, 48.34047257150753, 48.335988947731984]
   bytes.perLink.p50: [48, 48, 48, 48]
   bytes.perLink.p90: [72, 72, 72, 72]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null]
+  warmup.wire: [null, null, null, null]
+  warmup.updates: [null, null, null, null]
+  warmup.recurring: [null, null, null, null]
+  warmup.needs: [0, 0, 0, 0]
   steady.bytesPerSecond: [0, 0, 0, 0]
   steady.wirePerSecond: [0, 0, 0, 0]
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
   steady.messagesPerSecond: [0, 0, 0, 0]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
   infos.sent: [131166, 131100, 131190, 131202]
   infos.received: [131166, 131100, 131190, 131202]
   infos.fresh: [21713, 21702, 21717, 21719]
   redundancy: [0.8344616745193114, 0.8344622425629291, 0.8344614680997027, 0.8344613649182178]
+  infos.copies: [6.040897158384378, 6.040917887752281, 6.040889625638901, 6.040885860306644]
   hops.mean: [2.9162713581725233, 2.9168740208275734, 2.9114058111157157, 2.9130254615774205]
   hops.p50: [3, 3, 3, 3]
   hops.p90: [4, 4, 4, 4]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
   connected: [1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">1253.4256756756756", ">1658.4256756756756", ">1287.162162162162", ">1084.6013513513512"]
   bound.stretch.p50: [5, 5, 5, 5]
@@ -163,4 +173,4 @@ runs:
   - { seed: 2, fingerprint: "11b03a73447ed490", events: 415299, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbGvSaZV_BZ2dVuPzs74fEbYBnptNPsse83jSsCHZ1swONLsnYvj4IuoM5EITZEzkh_dDki5-NPv-XJcjDnOfKfzfMI4NI2SacqwDbMwI9ULgGjUKFRjk7TQWc58VWJlcrmQbIs4SoNapxFn6ZCmp8g3rlHlm0f6B4d1_zwZb9Unap2SzKOJflfMen10Y4G59Gxxq4i9SLvq9FfnaOuL45D-wTeJoI84GjUqVaqHRFUepckUxek4X87zg0iHOsB2DNvahCo5HXzpD" }
   - { seed: 3, fingerprint: "b8e5ec0cd17dbf30", events: 415584, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbcDV0z-Bk_BRvzLMGUyqmugxy87P5MqJTc2VNVQr4Rdz_3d4BeyoUs5HmZn994T9ZnndMDTP8Q3co9qzjGef_Vo1IDrW6DzZ_Xhfl5-439Eft7tpqu7_vvJtOdQV1wVMVTig2V8IOH9pioMjmJFVARwaBN0kc5aoWYP_dHOuuovBq-TPLebqUcBeV_iEnkDZekh3kFMHr9ny9rGHEv89mb14AutduRL6mNV506Fa-aLWCOXBqGQ2kUOUj2d-A0sBgQ6rsqhFnMwe" }
   - { seed: 4, fingerprint: "1b570429d72c81b9", events: 415622, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbJoM4uKM6d40t2qU2D5cYxWnfCc3nTrgkX1T6mI_NapHpK82vj7D4nFKIBIdFrDEL8jD9e5zk1HscpQt6Z3iB0W0nXXeP8yJTvOpLG-lV2x9NBSu2euhUZVMN86FcRzYsOrwP3yIgiItLwq696Eaj6_8S2WYHQXaQCn8OIEeTzTTUPOAK8GYJIBqhyUZAbssghJyqhdtWUQmdtIAuazXMN39KQsd8pn2EnCM4kt5jHp3lldXHmIZiR77I_oCAjobQNHpbxkTVpQw" }
-digest: "baca7648"
+digest: "83982e2e"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/kermarrec/fanout7.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: kermarrec-7
 settings: "b2555d03"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "29fc2f29", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [8632, 8616, 8528, 8640]
   bytes.perNodeDown.p99: [8824, 9056, 8776, 8872]
   bytes.perNodeDown.max: [8928, 9144, 8912, 8984]
+  bytes.wireRate: [919086, 919590, 919254, 919422]
+  bytes.crossSiteWireRate: [0, 0, 0, 0]
   bytes.perLink.mean: [56.36057581750448, 56.39407598197038, 56.365693262819036, 56.39155434932609]
   bytes.perLink.p50: [56, 56, 56, 56]
   bytes.perLink.p90: [80, 80, 80, 80]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null]
+  warmup.wire: [null, null, null, null]
+  warmup.updates: [null, null, null, null]
+  warmup.recurring: [null, null, null, null]
+  warmup.needs: [0, 0, 0, 0]
   steady.bytesPerSecond: [0, 0, 0, 0]
   steady.wirePerSecond: [0, 0, 0, 0]
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
   steady.messagesPerSecond: [0, 0, 0, 0]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
   infos.sent: [153181, 153265, 153209, 153237]
   infos.received: [153181, 153265, 153209, 153237]
   infos.fresh: [21735, 21747, 21739, 21743]
   redundancy: [0.8581090344102729, 0.8581085048771735, 0.8581088578347225, 0.8581086813237012]
+  infos.copies: [7.047665056360708, 7.047638754770773, 7.047656285937715, 7.047647518741664]
   hops.mean: [2.719990798251668, 2.7272267439187012, 2.7207323243939463, 2.7228073402934276]
   hops.p50: [3, 3, 3, 3]
   hops.p90: [3, 3, 3, 3]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
   connected: [1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">645.472972972973", ">307.9189189189189", ">577.9256756756756", ">442.9121621621622"]
   bound.stretch.p50: [4, 4, 4, 4]
@@ -163,4 +173,4 @@ runs:
   - { seed: 2, fingerprint: "ca716c637c1ff27f", events: 481839, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtufVXxj0h3l8du7_g9UreufAyoHeOy6E0UiJlcHqicCPvpnOzdCHTeBXlRe_hkYHFLl8nLM_X0jd9lBJmFULqkGZdZ4voGXYFMMU2PbhMHlv5i8N5CGqyKMk04rDeNV59nmMzFDp09SZ0awjBHddN8CMzYSHde2JlUhI2B3niODGz1CrIB1Af9ZeCQF50S5t66ID_Vm6m6dsjvrpfq096IFUpTKO2xLCVc7crbtuUPvF_xGDydjcUxpULaNGnlwT40rCLS7qGjxW" }
   - { seed: 3, fingerprint: "1fea7301a2444ec2", events: 481663, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtNw8bxifWhGVYIsE0MpMiueEP0rJ_8cKaAl-1Wp5sxCQH8LThapRhImHGT1JotuZCGL23WFikftA-8_gy8fKjLbDgsZuW7LFXqNk_uX1S6sJ92KKDsKz3u1O4J_xN5gzH9SWO_-gGSMSqLH1Ktx4xNv83pgveZUTveuJy-gwzPKQMbl8jzAtqQh3uWyhr-VvUFTIdDtpkpuly6bI79R3y5dPK8H3-sJBTLsJsVdLM67L1Yt9jNv7vxHA_Duur8PlSuAxMu73GBMn" }
   - { seed: 4, fingerprint: "d9ca640a118d1e0d", events: 481751, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLthH8KUFOY7oYc-5Pm_VR_5hOuboEvaWl2b4uDmJHwaLgyi9EZS8id4a55IRS66sA25czaOxockPYjthQoyY2OBQVpNINeQec2-YlYdydQ-vB2HP-HAlmzKrtUNZNqcJOvjd2QmSgIfF71i1nx2SmnV8QFmhyoz9RZd_CVvB1eDiTLJKl8ofsNPL4s865Sy4GTZeWR1uoCLg121sgcBBdg9btna4GtvzrBmUaqm0U3CbzO9BRemwGgZwnGTcu7oGSAMlvpXgL3KQm" }
-digest: "1c0c1784"
+digest: "cab14589"

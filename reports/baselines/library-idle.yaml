@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/library/idle.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: library-idle
 settings: "3a6f6fb9"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "6dfb3b7d", measure: "c11d4777", cluster: "544f2c52", protocol: "574e0a56", workload: "6dfb3b7d" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [12557]
   bytes.perNodeDown.p99: [15858]
   bytes.perNodeDown.max: [15858]
+  bytes.wireRate: [10036.683333333332]
+  bytes.crossSiteWireRate: [6939.633333333333]
   bytes.perLink.mean: [5994.645161290323]
   bytes.perLink.p50: [3174]
   bytes.perLink.p90: [12258]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [18630]
   wire.heartbeat: [28594]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [262431]
   coldStart.wire: [198728]
   coldStart.bytesPerNode: [8747.7]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [1288.25]
   steady.crossSiteWirePerSecond: [4761.583333333333]
   steady.messagesPerSecond: [19.333333333333332]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [2900]
   infos.received: [2900]
   infos.refused: [0]
   infos.fresh: [2900]
   redundancy: [0]
+  infos.copies: [1]
   callbacks: [9806]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [29]
   overlay.diameter: [4]
   overlay.degree.max: [19]
+  overlay.cutOff: [null]
   bound.time: [1128000]
   bound.stretch.mean: [391.6747652360589]
   bound.stretch.p50: [22.89162234042553]
@@ -248,4 +258,4 @@ metrics:
   infos.sent.sentinel: [1160]
 runs:
   - { seed: 1, fingerprint: "13ace94d022f5c4f", events: 13528, marks: "BxpsG7LdH8U3HUCdZa-qmJtzuOb7v9Tb7B-3R-1hm1dD3TrRfxAccJlP0WkMwWKekaDQ62LsKPVeK1WyCkrLHwdxGkTy7z0OEd7FmczcIL4QDAkYulEtSzFPLasz4zLE8COcgqkRyPZmm-g4bdqL1qC6QxVE82EFlwM1CAWLnJVu0ABhh6ho4Ngbq3YHnt3uzX5iUS0wwIxJhEpUvcxbrnX888YLYwTislX2jXJ927QksQty2zRkt8wuvNvC1XhOspDHp7JhBKJO5MHptp4rPYXvXhoKvYjYAabotIyNevKo5e5yVYb8mQHKuCJyipeVRN4XSj-JxeWSig4f3W7QX74tquPs-WcWFWFUtyQzSa_WiJsxJ7cc3QMGh3gToYC4v1stTCojNox7uu6S6A1edNlO" }
-digest: "f4334726"
+digest: "3a23bb11"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/library/rolling-restart.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: library-rolling-restart
 settings: "614f74e2"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "1351eb4b", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "60e78924", measure: "c11d4777", cluster: "5e809feb", protocol: "574e0a56", workload: "f9707a54" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [98834]
   bytes.perNodeDown.p99: [116536]
   bytes.perNodeDown.max: [116536]
+  bytes.wireRate: [14632.873333333333]
+  bytes.crossSiteWireRate: [10021.08]
   bytes.perLink.mean: [10325.432432432432]
   bytes.perLink.p50: [4990]
   bytes.perLink.p90: [30783]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [61737]
   wire.heartbeat: [56712]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [167169]
   coldStart.wire: [135857]
   coldStart.bytesPerNode: [6965.375]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [1178.6666666666667]
   steady.crossSiteWirePerSecond: [3922.3333333333335]
   steady.messagesPerSecond: [17.333333333333332]
+  beforeFaults.crossSiteWirePerSecond: [4382]
   steady.needs: [0]
   infos.sent: [10692]
   infos.received: [10060]
   infos.refused: [0]
   infos.fresh: [9333]
   redundancy: [0.07226640159045726]
+  infos.copies: [1]
   callbacks: [33400]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [23]
   overlay.diameter: [4]
   overlay.degree.max: [19]
+  overlay.cutOff: [null]
   bound.time: [1128000]
   bound.stretch.mean: [12.798611111111107]
   bound.stretch.p50: [14.652482269503546]
@@ -258,4 +268,4 @@ metrics:
   infos.sent.sentinel: [2351]
 runs:
   - { seed: 1, fingerprint: "8d13a946ab2b6bf7", events: 42429, marks: "BxpsG7LdH8U3HUCo2v-SXnOrXJ8S2IqWKtAkHJQAzXX1iS3fB542XGccBpr2hNHTHONhBBQIlotHalIdld7QUk7bUXGpbsBPB98ecJW5zD7A84dYG44nsL332pS-WoQ8iFsuy8DRqY_-maymXdgOnP2P62pCm9NFnY3VTxdJAsNGznjtXPhO-8bDQggYgOWaXCRq_QIAWtMtYq0_7w-HLTpYJz4Dqk3Xb3M9t2yTUVnk_f6kMoACmJ2eW1lvJkhldk8i_2LSjocwB6ZuViUxSWDPSE8u5mQrDrWAAFAGHAWiPaG2N6Wkq9TgEiilsXrkAZRYjn02YMALVl_I6S34Id0ud9vu2BtFQBmDk6agd6zI2j2HbpK8fhohmw1TlYAzwFK_KkfkKol5kaYMlvdN55RGM5jUmwvl8YHWiMF_UxdgFXmkI6IlVHnTOxDk6HAdTXQa5xr1ZsfLt-Gl6" }
-digest: "4fba953e"
+digest: "f0745219"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/library/slow-transfer.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: library-slow-transfer
 settings: "f72a3777"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "f82f1885", host: "55519c26", faults: "f6b149bd", measure: "c11d4777", cluster: "7ab9d092", protocol: "574e0a56", workload: "c2d83386" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1014541]
   bytes.perNodeDown.p99: [1014541]
   bytes.perNodeDown.max: [1014541]
+  bytes.wireRate: [78942.46666666666]
+  bytes.crossSiteWireRate: [60595.7]
   bytes.perLink.mean: [439581]
   bytes.perLink.p50: [7419]
   bytes.perLink.p90: [1014539]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [4160]
   wire.heartbeat: [4080]
   wire.retransmitted: [9600]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [10127]
   coldStart.wire: [15021]
   coldStart.bytesPerNode: [1687.8333333333333]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [268.4166666666667]
   steady.crossSiteWirePerSecond: [880.75]
   steady.messagesPerSecond: [3.5416666666666665]
+  beforeFaults.crossSiteWirePerSecond: [196849.4]
   steady.needs: [145000000000]
   infos.sent: [535]
   infos.received: [240]
   infos.refused: [0]
   infos.fresh: [238]
   redundancy: [0.008333333333333333]
+  infos.copies: [1]
   callbacks: [863]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [4]
   overlay.diameter: [3]
   overlay.degree.max: [3]
+  overlay.cutOff: [null]
   bound.time: [1128000]
   bound.stretch.mean: [15981.613475177304]
   bound.stretch.p50: [15981.613475177304]
@@ -258,4 +268,4 @@ metrics:
   infos.sent.sentinel: [170]
 runs:
   - { seed: 1, fingerprint: "37cc445ca0e646ce", events: 5755, marks: "BxpsG7LdH3Wdr9A1aeMTTlq0S7U2GWxoNH7K6q5A-FhhZ1RMR2IGs3f-tXUsNwKfJ6prJmuDF8rHstLRh_MSXA6sMk-ChBfGlkHolzUTNRQBUf7VnNKs4WOwNhB9gZAOOuP34iz0ofiL2vpFNs_cusgVuSV9QYEPeqjni6-ixjB94lRJHY6j82nNU0PwboWuvASTMgWFkbGm0IbsvRwrVEOa0Ie-7sgwYOBcZyOxjs_KzuhzN5fB2E47SF_nuqXDrJgkne_PvT--p7ftD5U_vxSHT6ccY_0oYePz1cIWoEtvvP7Msee9Gi-NJPqFgGceALQPaPoNaPNF_3LnYaeWgUu7hpw9Afoy1w1EQyheI1ecRE" }
-digest: "b9d5941b"
+digest: "8e6f32db"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/lifeguard/alpha2.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: lifeguard-alpha2
 settings: "b5c2312e"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "550e9b7d", workload: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -76,6 +76,8 @@ metrics:
   bytes.perNodeDown.p90: [165788, 165770, 165943, 166135, 160339]
   bytes.perNodeDown.p99: [180735, 176821, 189088, 179229, 175783]
   bytes.perNodeDown.max: [184909, 180239, 190504, 182815, 177037]
+  bytes.wireRate: [332412.12727272726, 350404.67272727273, 350414.2727272727, 353783.0363636364, 346404.92727272725]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0]
   bytes.perLink.mean: [1183.8970415833392, 1264.2977077962796, 1261.712132786999, 1255.2970576103396, 1266.2323111548742]
   bytes.perLink.p50: [1076, 1390, 1393, 1355, 1393]
   bytes.perLink.p90: [2808, 2859, 2866, 2859, 2852]
@@ -108,6 +110,11 @@ metrics:
   wire.acknowledgements: [37492, 41184, 41288, 45500, 38376]
   wire.handshake: [32688, 66096, 45384, 65112, 47120]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0]
   coldStart.bytes: [7805691, 12177748, 9039265, 11928480, 8644852]
   coldStart.wire: [8049719, 12536884, 9313841, 12279608, 8914444]
   coldStart.bytesPerNode: [60981.9609375, 95138.65625, 70619.2578125, 93191.25, 67537.90625]
@@ -117,11 +124,13 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.messagesPerSecond: [256.3333333333333, 256.3333333333333, 256.6666666666667, 256.1666666666667, 256]
+  beforeFaults.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.needs: [140000000000, 140000000000, 140000000000, 140000000000, 140000000000]
   infos.sent: [0, 0, 0, 0, 0]
   infos.received: [0, 0, 0, 0, 0]
   infos.fresh: [0, 0, 0, 0, 0]
   redundancy: [null, null, null, null, null]
+  infos.copies: [null, null, null, null, null]
   hops.mean: [null, null, null, null, null]
   hops.p50: [null, null, null, null, null]
   hops.p90: [null, null, null, null, null]
@@ -160,6 +169,7 @@ metrics:
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
   connected: [1, 1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null, null]
   bound.time: [null, null, null, null, null]
   bound.stretch.mean: [null, null, null, null, null]
   bound.stretch.p50: [null, null, null, null, null]
@@ -228,4 +238,4 @@ runs:
   - { seed: 3, fingerprint: "e92e4a0970be04d2", events: 127409, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxn3WrPALvdkGqBLTkg4yloTp9MNYl-Yvdaw5dyDXnt7Jok" }
   - { seed: 4, fingerprint: "8d3d6c949899b29a", events: 134547, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvX7dJVRjEDVwRuaAp-aTyFA96DfrcHFX9RLmmjlRhNUzZB4UyW" }
   - { seed: 5, fingerprint: "2545b05473fc3b07", events: 121969, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhd6T8Y9iFfLagU7fXxokrlGzokdiW2QFcrxvSg88SUBb" }
-digest: "5b62c267"
+digest: "33a33042"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/lifeguard/alpha4.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: lifeguard-alpha4
 settings: "d1c5b130"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "18c65dab", workload: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -76,6 +76,8 @@ metrics:
   bytes.perNodeDown.p90: [179311, 180825, 179682, 176830, 172572]
   bytes.perNodeDown.p99: [191704, 187967, 199085, 192493, 186884]
   bytes.perNodeDown.max: [191744, 191109, 202773, 197462, 195082]
+  bytes.wireRate: [368141.6909090909, 383279.4727272727, 385168.56363636366, 388015.65454545454, 384697.87272727274]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0]
   bytes.perLink.mean: [1258.7253178882897, 1333.814093054619, 1317.4136554202435, 1325.4303115015975, 1330.9741680085883]
   bytes.perLink.p50: [1063, 1342, 1278, 1320, 1346]
   bytes.perLink.p90: [2868, 2928, 2931, 2928, 2922]
@@ -108,6 +110,11 @@ metrics:
   wire.acknowledgements: [43004, 46384, 48360, 50700, 44304]
   wire.handshake: [39048, 72096, 53544, 71112, 53960]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0]
   coldStart.bytes: [7805691, 12177748, 9039265, 11928480, 8644852]
   coldStart.wire: [8049719, 12536884, 9313841, 12279608, 8914444]
   coldStart.bytesPerNode: [60981.9609375, 95138.65625, 70619.2578125, 93191.25, 67537.90625]
@@ -117,11 +124,13 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.messagesPerSecond: [257.3333333333333, 256.6666666666667, 256, 256.1666666666667, 256.1666666666667]
+  beforeFaults.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.needs: [140000000000, 140000000000, 140000000000, 140000000000, 140000000000]
   infos.sent: [0, 0, 0, 0, 0]
   infos.received: [0, 0, 0, 0, 0]
   infos.fresh: [0, 0, 0, 0, 0]
   redundancy: [null, null, null, null, null]
+  infos.copies: [null, null, null, null, null]
   hops.mean: [null, null, null, null, null]
   hops.p50: [null, null, null, null, null]
   hops.p90: [null, null, null, null, null]
@@ -160,6 +169,7 @@ metrics:
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
   connected: [1, 1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null, null]
   bound.time: [null, null, null, null, null]
   bound.stretch.mean: [null, null, null, null, null]
   bound.stretch.p50: [null, null, null, null, null]
@@ -228,4 +238,4 @@ runs:
   - { seed: 3, fingerprint: "3b425177b228e272", events: 155235, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxRsicQllwX3_3388DwmZg_E1mJXzo8QHpRYBLMEEgL1sJGjDKRyE3Fl" }
   - { seed: 4, fingerprint: "da6d6b393e643f8b", events: 157327, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvXAKw7GkmhiDwkm5sR5ZY3SD0js00gwGa5BUj26ziu2hWJZ9Sv-2qxB15sW" }
   - { seed: 5, fingerprint: "29e7a22622fb92fd", events: 149161, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhdvsOxcwuJuUtUd5iCZGhiOhXud1qNoziEFjdu-axNm6wWd4yQr-8mI6" }
-digest: "549c2928"
+digest: "0369fcc0"

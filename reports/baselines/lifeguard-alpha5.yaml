@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/lifeguard/alpha5.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: lifeguard-alpha5
 settings: "e4cd7f1b"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "c46becbc", workload: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -76,6 +76,8 @@ metrics:
   bytes.perNodeDown.p90: [184247, 183484, 186972, 186267, 179556]
   bytes.perNodeDown.p99: [201305, 203396, 203164, 193828, 196715]
   bytes.perNodeDown.max: [204730, 206646, 207049, 203544, 196945]
+  bytes.wireRate: [385010.67272727273, 400254.5090909091, 401385.56363636366, 404456.1818181818, 401929.10909090907]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0]
   bytes.perLink.mean: [1301.2062372255555, 1366.0747378202575, 1359.612507421334, 1364.5050065876153, 1376.9325573661456]
   bytes.perLink.p50: [1081, 1342, 1309, 1311, 1368]
   bytes.perLink.p90: [2892, 2972, 2980, 2991, 2976]
@@ -108,6 +110,11 @@ metrics:
   wire.acknowledgements: [45708, 49816, 51272, 53924, 47944]
   wire.handshake: [42168, 76056, 56904, 74832, 58160]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0]
   coldStart.bytes: [7805691, 12177748, 9039265, 11928480, 8644852]
   coldStart.wire: [8049719, 12536884, 9313841, 12279608, 8914444]
   coldStart.bytesPerNode: [60981.9609375, 95138.65625, 70619.2578125, 93191.25, 67537.90625]
@@ -117,11 +124,13 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.messagesPerSecond: [256.6666666666667, 256.1666666666667, 256, 256.6666666666667, 256]
+  beforeFaults.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.needs: [140000000000, 140000000000, 140000000000, 140000000000, 140000000000]
   infos.sent: [0, 0, 0, 0, 0]
   infos.received: [0, 0, 0, 0, 0]
   infos.fresh: [0, 0, 0, 0, 0]
   redundancy: [null, null, null, null, null]
+  infos.copies: [null, null, null, null, null]
   hops.mean: [null, null, null, null, null]
   hops.p50: [null, null, null, null, null]
   hops.p90: [null, null, null, null, null]
@@ -160,6 +169,7 @@ metrics:
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
   connected: [1, 1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null, null]
   bound.time: [null, null, null, null, null]
   bound.stretch.mean: [null, null, null, null, null]
   bound.stretch.p50: [null, null, null, null, null]
@@ -228,4 +238,4 @@ runs:
   - { seed: 3, fingerprint: "3f1656ae8279a39f", events: 162491, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxRsicQlUpYmYNGvrS6CwiDyxUYBFtZ-e-GWrERzGQOE8bO8HT_vlS_Kual" }
   - { seed: 4, fingerprint: "928641eb9e955aad", events: 167264, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvXAKw7Gkv3XecVrM8Bk5CujePVur8Etigw9EWW7esSYe2Mr8_E_g7yBAJeNrHk" }
   - { seed: 5, fingerprint: "99c5579b79ba3b85", events: 156733, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhdvsOxcwuJutRP5GKt0221Iv1pNcTjYHdVdLdWBRSL8vqAPxND1AdEdYbeV" }
-digest: "a59d5232"
+digest: "56140960"

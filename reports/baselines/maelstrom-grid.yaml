@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/maelstrom/grid.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: maelstrom-grid
 settings: "56256c05"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c68ab5d", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [544]
   bytes.perNodeDown.p99: [544]
   bytes.perNodeDown.max: [544]
+  bytes.wireRate: [6300]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [140]
   bytes.perLink.p50: [160]
   bytes.perLink.p90: [184]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0]
   wire.handshake: [0]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   steady.bytesPerSecond: [0]
   steady.wirePerSecond: [0]
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [0]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [1400]
   infos.received: [1400]
   infos.fresh: [600]
   redundancy: [0.5714285714285714]
+  infos.copies: [2.3333333333333335]
   hops.mean: [3.3333333333333335]
   hops.p50: [3]
   hops.p90: [5]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null]
   recovery.bytes: [null]
   connected: [1]
+  overlay.cutOff: [0]
   bound.time: [600000000]
   bound.stretch.mean: [1]
   bound.stretch.p50: [1]
@@ -160,4 +170,4 @@ metrics:
   infos.sent.m: [1400]
 runs:
   - { seed: 1, fingerprint: "0e9c3dac13863803", events: 4851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrKZlDj3dmr4Rc2hXseb-F2H_BTgMAPpiyqbbbf7PAIxqVcd5chMbUsISRFgH1my0uqGhDEnYOF2lXzWfk08Vgr0WlBs6VErY3Yn3yukVQ_5WlJZtYzl1oyU7ujPXyavsLbLi1MIoWCqRC2da5wiRmdi1OarGuHEw0k307zay5brAO3hLFcSIHmKpwLokem6r5alBAwmIT8Qw75V9z1WGWdPBID6ot-XHqXogZVmQ1Pg9ceN7LwgvJF1BTI9kVqDdo_UroK4TXm_XE8gs2D" }
-digest: "c025a791"
+digest: "0f818954"

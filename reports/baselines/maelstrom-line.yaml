@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/maelstrom/line.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: maelstrom-line
 settings: "d7c44853"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3765e739", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [192]
   bytes.perNodeDown.p99: [192]
   bytes.perNodeDown.max: [192]
+  bytes.wireRate: [2700]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [100]
   bytes.perLink.p50: [96]
   bytes.perLink.p90: [176]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0]
   wire.handshake: [0]
   wire.retransmitted: [0]
-  steady.bytesPerSecond: [280]
-  steady.wirePerSecond: [1260]
-  steady.bytesPerSecondPerNode: [11.2]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
+  steady.bytesPerSecond: [0]
+  steady.wirePerSecond: [0]
+  steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
-  steady.messagesPerSecond: [35]
-  steady.needs: [null]
+  steady.messagesPerSecond: [0]
+  beforeFaults.crossSiteWirePerSecond: [null]
+  steady.needs: [0]
   infos.sent: [600]
   infos.received: [600]
   infos.fresh: [600]
   redundancy: [0]
+  infos.copies: [1]
   hops.mean: [8.666666666666666]
   hops.p50: [8]
   hops.p90: [17]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null]
   recovery.bytes: [null]
   connected: [1]
+  overlay.cutOff: [12]
   bound.time: [1800000000]
   bound.stretch.mean: [1]
   bound.stretch.p50: [1]
@@ -160,4 +170,4 @@ metrics:
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "27f20d3b8c402aa6", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LkqEQyGfz0Sfx1lKVPLsuPRh04-tfwLlxPy4dgyq3oMwbq-0mEfImtL7o8ADHbMYOZdwWR61dBQifjG7pl_CE5hFIYyx497B-e_OXMnTDA1BMghAO5cUO8T7QiWJhiDw4vK-BzLFS6c0_xroF4l0kB5NMoPQOM-OrY7XYoZ6UhzIydIHR5IH4vpNLZ07Dlhz3Qw66rLz9wO5IlCXhpndWRJPF-Xq8f8YPv-K9kIEI6Z6q0Zxk70g" }
-digest: "79894dd5"
+digest: "335404ca"

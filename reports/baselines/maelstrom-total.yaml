@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/maelstrom/total.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: maelstrom-total
 settings: "621f91b6"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "7fe086d4", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [4608]
   bytes.perNodeDown.p99: [4608]
   bytes.perNodeDown.max: [4608]
+  bytes.wireRate: [64800]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [192]
   bytes.perLink.p50: [192]
   bytes.perLink.p90: [192]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0]
   wire.handshake: [0]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   steady.bytesPerSecond: [0]
   steady.wirePerSecond: [0]
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [0]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [14400]
   infos.received: [14400]
   infos.fresh: [600]
   redundancy: [0.9583333333333334]
+  infos.copies: [24]
   hops.mean: [1]
   hops.p50: [1]
   hops.p90: [1]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null]
   recovery.bytes: [null]
   connected: [1]
+  overlay.cutOff: [0]
   bound.time: [100000000]
   bound.stretch.mean: [1]
   bound.stretch.p50: [1]
@@ -160,4 +170,4 @@ metrics:
   infos.sent.m: [14400]
 runs:
   - { seed: 1, fingerprint: "4a015e6f22b3c37d", events: 43851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0OMywn4E4_04NvzZmpVA9mVAdvTWZA8JqDhpXo4o4-Lm7aeTHamNVo-V1WUT0GP19WpqAihx9nC8PuXip6juzCsHYBfBFC4jHAOOZaQDm48PMssg-lSnAxI5i0ms0uTgKOtTsvxqQaLZqU4YHHQYmmuNgErceFAJ1mHjoGXO-UYpaUQC1FWWOTaPL9pplQnw5Xguk29POLRT1mduE6jyUodpK_fOT69RmUvEL76C25vkkVIvox7bFJprHmogABjxMFM4pMcpnee7iXwBJbJafzHFdBNAuxQU2i0ZnxycUb7Kng4pzH32A1KHk5xF2ePccLOjevxTPlWodT1X-4TN0MUDXhhykbIRhJ0nnD37f0i4Kz-Zc9YLeDZLv5V" }
-digest: "9761ab4e"
+digest: "4d43f686"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/maelstrom/tree4.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: maelstrom-tree4
 settings: "680f833c"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9edd46fa", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [192]
   bytes.perNodeDown.p99: [192]
   bytes.perNodeDown.max: [192]
+  bytes.wireRate: [2700]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [100]
   bytes.perLink.p50: [72]
   bytes.perLink.p90: [192]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0]
   wire.handshake: [0]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   steady.bytesPerSecond: [0]
   steady.wirePerSecond: [0]
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [0]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [600]
   infos.received: [600]
   infos.fresh: [600]
   redundancy: [0]
+  infos.copies: [1]
   hops.mean: [3.3333333333333335]
   hops.p50: [4]
   hops.p90: [5]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null]
   recovery.bytes: [null]
   connected: [1]
+  overlay.cutOff: [15]
   bound.time: [500000000]
   bound.stretch.mean: [1]
   bound.stretch.p50: [1]
@@ -160,4 +170,4 @@ metrics:
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "fe17e712fb720af5", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0_RKyJbNGuovGDnY6J4PZJA3hKWaDhAl-8-uTTHTKTprABpkoXzgbC48PwBgy2sZbQqnH6Jpj--W0t3-hWSXNjU1z0qYN0FVetYff5MuykMOIc96_FrYLYa2YbHLVGm51WzNoyQlSAVcjo_y1PKWgdhdy3JMjjkXUG6ZyaYna6BpPOsVu9-hcynz1tQQKv8mJdzjM-rBopOzby17CTuUQb3SR9S8bQ-rVxx1Z_D0Sc-" }
-digest: "ca2d7452"
+digest: "4a107fce"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/memberlist.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: memberlist
 settings: "b32e460d"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "609f3651", stop: "0e7c22ea", network: "80482d25", host: "44eab019", faults: "234e95a1", measure: "c11d4777", cluster: "b1cb29c7", protocol: "0664f548", workload: "42a7e340" }
 seeds: [1]
 metrics:
@@ -76,6 +76,8 @@ metrics:
   bytes.perNodeDown.p90: [271540]
   bytes.perNodeDown.p99: [286985]
   bytes.perNodeDown.max: [286985]
+  bytes.wireRate: [53752.72692307692]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [5293.942448979592]
   bytes.perLink.p50: [4864]
   bytes.perLink.p90: [7986]
@@ -108,6 +110,11 @@ metrics:
   wire.acknowledgements: [142740]
   wire.handshake: [86532]
   wire.retransmitted: [7686]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [1335780]
   coldStart.wire: [597127]
   coldStart.bytesPerNode: [26715.6]
@@ -117,11 +124,13 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [325.18333333333334]
+  beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
   infos.sent: [81683]
   infos.received: [79923]
   infos.fresh: [10019]
   redundancy: [0.8746418427736696]
+  infos.copies: [7.977143427487773]
   hops.mean: [3.209002894500449]
   hops.p50: [3]
   hops.p90: [5]
@@ -160,6 +169,7 @@ metrics:
   recovery.dissemination: [617483164]
   recovery.bytes: [0.9695679620947205]
   connected: [1]
+  overlay.cutOff: [null]
   bound.time: [1128000]
   bound.stretch.mean: [2832.462651036288]
   bound.stretch.p50: [480.5534370567376]
@@ -226,4 +236,4 @@ metrics:
   infos.sent.update: [81683]
 runs:
   - { seed: 1, fingerprint: "096e9b785cd3362b", events: 276345, marks: "vUYbti4TAgIjL-ONi0b9DS0NmxqmlQ6edIxe-DXVuBI4ZACW-AlpR_cbE_GIWHN6L6e3XpVeqimoa1MHpDCiZWeAFXTqGGLCb7v0x5dbGvwA8Joqbz5B6yn3sIlHkoPalHm2nyhrviVmFaXlhzLhZpKGY8-LgnkzyYC8LvzfaGew6CvL4k6MdBekbXtUGJGo3wLj0fbvqSAH8LpLQeZ8POQDW-Kc49JwIb8XHUPMDSNkWmXC7OvQyuwZaAddz7QiW-u76dYTlMvCSU-6O138wq5hwuKObqpB7vjbVkhQ2gSC-2xeEvlaFwhwZt3-gYmy_oQT8c8SfY4t_7A1nI8ih15wC3DobkDklsnCVvHbvOSDZ0rzvpHnB8ei6bJPDT9VmPrIT3P6691poPO78e454fKY4foSVbvdE0UJieqqR153BGLdv5z0MzjqLZl4ym9Bxionx12eyfbSoGyFBHpy1GToozqROOd3WWOu9b4DYaM0hx7nUOnXxqbIBIy-gCbhhJsVZhNartZFFWzeFFjjxxW435ktepbv2u7qrddOKE_4tp" }
-digest: "3600d5bf"
+digest: "10c22583"

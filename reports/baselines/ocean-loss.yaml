@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/ocean-loss.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: ocean-loss
 settings: "27565350"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "d846b1ea", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3dd99a32", protocol: "c12bf2eb", workload: "69ccdc12" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1481967]
   bytes.perNodeDown.p99: [1653197]
   bytes.perNodeDown.max: [1653197]
+  bytes.wireRate: [1059629.8833333333]
+  bytes.crossSiteWireRate: [391692.6]
   bytes.perLink.mean: [291576.4247311828]
   bytes.perLink.p50: [28275]
   bytes.perLink.p90: [1342595]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [53826]
   wire.heartbeat: [282720]
   wire.retransmitted: [239037]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [2750028]
   coldStart.wire: [3163283]
   coldStart.bytesPerNode: [68750.7]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [324441.3]
   steady.crossSiteWirePerSecond: [384916.74]
   steady.messagesPerSecond: [1368.1]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [95099]
   infos.received: [94308]
   infos.refused: [0]
   infos.fresh: [91331]
   redundancy: [0.03156678118505323]
+  infos.copies: [1]
   callbacks: [194425]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [39]
   overlay.diameter: [6]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [40128000]
   bound.stretch.mean: [5.139432908567585]
   bound.stretch.p50: [3.6966105213317384]
@@ -242,4 +252,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "f14c6aaf3f161b97", events: 406062, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvxu_ykO9o9MdZkVTyAtkIoezPekCFo7MHmFlchKdwpabCiVud_5WefALLnjAi7XE7DsFX00BfAk08y72a74br44gBHw0j0DG8-GFX8x5-3XXdl181NmRdFU7qbs5O2tCERC0PPk9Bg82QEBHFcEmo34A3jvBawMCP4VJHUiXFxdOMJkuqO6YLzc72oH3k5Va2kCsc-GSZmwh-kRHRjQZ6M65y3ApZ8CWukrl4dkPYJyS9M9azvqG" }
-digest: "0a1200a0"
+digest: "7f6e07ac"

@@ -1,11 +1,12 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/overlays.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: overlays
 settings: "161f3679"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "a17b0096", stop: "0e7c22ea", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "548f9440", protocol: "d7b4caf7", workload: "7c8390e3" }
+  auto: { warmup: 0, duration: 14000000000 }
 seeds: [1, 2, 3, 4]
 metrics:
   membership.time: [null, null, null, null]
@@ -78,6 +79,8 @@ metrics:
   bytes.perNodeDown.p90: [1215, 1215, 1215, 1215]
   bytes.perNodeDown.p99: [1215, 1215, 1215, 1215]
   bytes.perNodeDown.max: [1215, 1215, 1215, 1215]
+  bytes.wireRate: [91956.85714285714, 91956.85714285714, 91956.85714285714, 91956.85714285714]
+  bytes.crossSiteWireRate: [0, 0, 0, 0]
   bytes.perLink.mean: [584.6633165829146, 584.6633165829146, 584.6633165829146, 584.6633165829146]
   bytes.perLink.p50: [45, 45, 45, 45]
   bytes.perLink.p90: [1125, 1125, 1125, 1125]
@@ -125,6 +128,11 @@ metrics:
   wire.handshake: [112236, 112236, 112236, 112236]
   wire.heartbeat: [413920, 413920, 413920, 413920]
   wire.retransmitted: [0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null]
+  warmup.wire: [null, null, null, null]
+  warmup.updates: [null, null, null, null]
+  warmup.recurring: [null, null, null, null]
+  warmup.needs: [0, 0, 0, 0]
   coldStart.bytes: [null, null, null, null]
   coldStart.wire: [null, null, null, null]
   coldStart.bytesPerNode: [null, null, null, null]
@@ -134,12 +142,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
   steady.messagesPerSecond: [0, 0, 0, 0]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
   infos.sent: [199, 199, 199, 199]
   infos.received: [199, 199, 199, 199]
   infos.refused: [0, 0, 0, 0]
   infos.fresh: [199, 199, 199, 199]
   redundancy: [0, 0, 0, 0]
+  infos.copies: [1, 1, 1, 1]
   callbacks: [399, 399, 399, 399]
   callbackQueue.wait.mean: [null, null, null, null]
   callbackQueue.wait.p50: [null, null, null, null]
@@ -210,6 +220,7 @@ metrics:
   overlay.edges: [199, 199, 199, 199]
   overlay.diameter: [14, 14, 14, 14]
   overlay.degree.max: [3, 3, 3, 3]
+  overlay.cutOff: [126, 126, 126, 126]
   bound.time: [35896000, 35896000, 35896000, 35896000]
   bound.stretch.mean: [2.960775573880098, 2.960775573880098, 2.960775573880098, 2.9625585023400935]
   bound.stretch.p50: [2.960775573880098, 2.960775573880098, 2.960775573880098, 2.9625585023400935]
@@ -225,4 +236,4 @@ runs:
   - { seed: 2, fingerprint: "12a06a8da079c7dd", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVYdmInNBNlmID5lS_6EU1Dj-2upBTIInmI540BtjZejcGTt1yx9b0h588YwzocwgHvUPxGOioRfOrf19Ytd4URydnlfPMiD8EMyaoGolmVRtmx15SyXSola4AZ12x9kj-WT7GYduwBMB6OUEJ1AzFHxRJ9mGyXVJQj3v2DOHLYjv01Z0-ABdcSi5QZUcvQiHpPZl5cqP1ktc_UFtM0LrQz5zdbzSo4-Cr6NqG" }
   - { seed: 3, fingerprint: "073045693532c3c2", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVjy7duZecPVLfFgSV_T1KXQvsX9N2fGYDoaU8-cXk3aE5YT8kS89Gmzx7OU7QdYc4b-HoXHyR7EHqX0dyzxVlM3QriYFRmYEM2sCK07JaIhEDpkxq0E-DCIt1vvOZcy2gNAi-4AXAHsMA2-PncacfD1Ti5wddQvKuBu9_6WX-tnjbI8HYUTePkf9wQqco11nN2tB9hGM2PLDFY7f02qbSEEL-sne2RdmhNpVE" }
   - { seed: 4, fingerprint: "6cf9b7a0023ca3af", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVxxPIKWoqnwk5cMfB-PBEpcDMVkgQigMUctQGIQ3eT7AuxGeq8aU37dYUPOSI5oRoz8M5qyjpwYeRicvQDzEgcDPU8En-EYLIfJdSaaqQt_vaTkadtB-nE9R0cKs-1MX_fk1D-JkMPsgHKGuUsUope4w3Gi2WbxU56iEnVJJNzpxO6x67BReG1DKudU00oAuKUUlIHL77SI2NAvyQ9pkTUEaVWofDLl5Ongeb" }
-digest: "b50fd26f"
+digest: "4bdef5c0"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/partition.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: partition
 settings: "7c275e17"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "6c275a88", host: "44eab019", faults: "c074fc88", measure: "c11d4777", cluster: "859c084c", protocol: "c12bf2eb", workload: "4e9dda4e" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [12001412]
   bytes.perNodeDown.p99: [14703409]
   bytes.perNodeDown.max: [14703409]
+  bytes.wireRate: [4951445.916666667]
+  bytes.crossSiteWireRate: [1499791.2833333334]
   bytes.perLink.mean: [456047.49131944444]
   bytes.perLink.p50: [80177]
   bytes.perLink.p90: [1313336]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [190088]
   wire.heartbeat: [550960]
   wire.retransmitted: [195172]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [2710247]
   coldStart.wire: [3100080]
   coldStart.bytesPerNode: [67756.175]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [2375437.6428571427]
   steady.crossSiteWirePerSecond: [2697473.1785714286]
   steady.messagesPerSecond: [10195.32142857143]
+  beforeFaults.crossSiteWirePerSecond: [393811]
   steady.needs: [0]
   infos.sent: [328680]
   infos.received: [323936]
   infos.refused: [0]
   infos.fresh: [95274]
   redundancy: [0.7058863479205769]
+  infos.copies: [3.769230769230769]
   callbacks: [395653]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [131]
   overlay.diameter: [5]
   overlay.degree.max: [12]
+  overlay.cutOff: [null]
   bound.time: [20128000]
   bound.stretch.mean: [751.982518481717]
   bound.stretch.p50: [751.982518481717]
@@ -242,4 +252,4 @@ metrics:
   infos.sent.system-db: [43]
 runs:
   - { seed: 1, fingerprint: "4eda6eed3f9bf9c0", events: 1479517, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3nartUBJ05PN4MAv9rQ4Nlp0koSURPS0DsVRWpImsMQKmCX3iUvyruLzTq-LrOwM4KrOK1I__zPhU9KGNdOQKLOu5uZkkPyYV0M7BD57cz_IiTHDyovidgC7gq3g96NAtxvRSJv5fpcdRwHmCexzUHN08OstClKEx0aRP5bq5LamaZ_ukdwUuC70yKspqZv77olg6vE7fm-_RUfaqY_0IpiO5LUNdMwdcHAAFL4bSoiRdt1GzM6E53z1VsDJkiNq2Hc9c-Ld59Qu7bWJ3RLRt7m" }
-digest: "230fd862"
+digest: "9f559010"

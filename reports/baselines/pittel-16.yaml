@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/pittel/n016.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: pittel-16
 settings: "62599d00"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "03b2c3ff", protocol: "9aad346f", workload: "b484d435" }
   modules:
     push.mjs: "53ba7e9b"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [528, 506, 550, 572, 528, 506, 572, 528, 550, 572, 506, 572, 550, 616, 572, 506, 506, 594, 528, 594]
   bytes.perNodeDown.p99: [572, 726, 638, 594, 616, 506, 704, 660, 682, 704, 594, 726, 616, 616, 616, 550, 550, 616, 616, 594]
   bytes.perNodeDown.max: [572, 726, 638, 594, 616, 506, 704, 660, 682, 704, 594, 726, 616, 616, 616, 550, 550, 616, 616, 594]
+  bytes.wireRate: [627.0833333333334, 639.5833333333334, 625, 645.8333333333334, 652.0833333333334, 614.5833333333334, 637.5, 645.8333333333334, 645.8333333333334, 637.5, 625, 652.0833333333334, 625, 643.75, 625, 618.75, 616.6666666666666, 641.6666666666666, 637.5, 650]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   bytes.perLink.mean: [40.3121387283237, 38.41081081081081, 38.408839779005525, 40.51977401129943, 40.21111111111111, 38.438202247191015, 40.25, 40.51977401129943, 39.6243093922652, 38.92307692307692, 37.78260869565217, 39.12432432432433, 42.65030674846626, 40.168539325842694, 40.41860465116279, 39.348571428571425, 37.92265193370166, 40.73142857142857, 39.79775280898876, 39.21739130434783]
   bytes.perLink.p50: [44, 22, 44, 44, 22, 22, 44, 44, 22, 22, 22, 44, 44, 44, 44, 44, 22, 44, 44, 44]
   bytes.perLink.p90: [66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66, 66]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.bytesPerSecond: [352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352, 352]
   steady.wirePerSecond: [800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800]
   steady.bytesPerSecondPerNode: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.messagesPerSecond: [16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   infos.sent: [317, 323, 316, 326, 329, 311, 322, 326, 326, 322, 316, 329, 316, 325, 316, 313, 312, 324, 322, 328]
   infos.received: [301, 307, 300, 310, 313, 295, 306, 310, 310, 306, 300, 313, 300, 309, 300, 297, 296, 308, 306, 312]
   infos.fresh: [15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15, 15]
   redundancy: [0.9501661129568106, 0.9511400651465798, 0.95, 0.9516129032258065, 0.952076677316294, 0.9491525423728814, 0.9509803921568627, 0.9516129032258065, 0.9516129032258065, 0.9509803921568627, 0.95, 0.952076677316294, 0.95, 0.9514563106796117, 0.95, 0.9494949494949495, 0.9493243243243243, 0.9512987012987013, 0.9509803921568627, 0.9519230769230769]
+  infos.copies: [20.066666666666666, 20.466666666666665, 20, 20.666666666666668, 20.866666666666667, 19.666666666666668, 20.4, 20.666666666666668, 20.666666666666668, 20.4, 20, 20.866666666666667, 20, 20.6, 20, 19.8, 19.733333333333334, 20.533333333333335, 20.4, 20.8]
   hops.mean: [2.4, 2.3333333333333335, 2.2, 2.1333333333333333, 2.2, 2.066666666666667, 2.6, 2.3333333333333335, 2.1333333333333333, 2.2, 2.466666666666667, 1.9333333333333333, 2.1333333333333333, 1.8, 2.1333333333333333, 1.9333333333333333, 2.066666666666667, 2.066666666666667, 2.066666666666667, 2.2666666666666666]
   hops.p50: [2, 2, 2, 2, 2, 2, 3, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2]
   hops.p90: [4, 4, 3, 4, 4, 3, 4, 3, 3, 4, 4, 3, 4, 3, 3, 3, 3, 3, 3, 4]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000]
   bound.stretch.mean: [6205.787234042553, 7978.836879432624, 8865.36170212766, 6205.787234042553, 6205.787234042553, 8865.36170212766, 7092.312056737589, 5319.262411347518, 6205.787234042553, 7092.312056737589, 7092.312056737589, 4432.737588652482, 8865.36170212766, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 7092.312056737589, 5319.262411347518]
   bound.stretch.p50: [6205.787234042553, 7978.836879432624, 8865.36170212766, 6205.787234042553, 6205.787234042553, 8865.36170212766, 7092.312056737589, 5319.262411347518, 6205.787234042553, 7092.312056737589, 7092.312056737589, 4432.737588652482, 8865.36170212766, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 7092.312056737589, 5319.262411347518]
@@ -179,4 +189,4 @@ runs:
   - { seed: 18, fingerprint: "5a47a78bb54bd0a3", events: 973, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIuS7DEW7T_KnK0TilKl7Gi4XGLw4c5xSCbrL3n6qj_LlYJ1ATlkTjxIfTt5d5SgSnEcNSCtDtsNyE2hsYrI6vEAXpghq-Qz-FSbmczGyCRMFu4TopSwYxnQ4NJ1vJepOZNRG9Yclo1EcxkCAHBL0tY1Tg1OxK38KpGh111dgMeF_4ZgfwUjIym_coPvV6tTcoD9eDP6jR5qCOPua542z0yxYMwAvLe6" }
   - { seed: 19, fingerprint: "b7ee00236e97285b", events: 967, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIdq_W6Rtc5Dcuzc8nyfsRRUIpRbx33EsNqr7LKO14gb9Uit2Myud_1mloXsWBwOLJVxg06FVheCKghfCiNipS0s8whlvOhRbAME7vBnKC8-3UaaNvSBhLjK_7k5UgVJsTvE_Kfw8TnewZiZv5a12ORdJRDzNO4NZKnZoyqTCYwFaahJx2dknVGbgpIY8fCSP8iqltkLV3Dxi_0o42z4dTgJe1jAg" }
   - { seed: 20, fingerprint: "da826da020f8cbf1", events: 985, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIuS7DEW7T_KnK0TilKlDTcD73omUriHp6L0owwuU6OrxnBeCuhClA0DYKCNUZgHulBApxniIvuhy1BrCCNXT2aa6yoaQOEPTc6hGTgD_XH2rIvx67Kw_H6daFjp4lbeN53bzAip-KC1DEzQYk4mmGPNh9IlNbghNtxadSS_btM_0EP-MUYT-sYYPxeoJ3SLAmbHohpyhrP2-l4XQntOd3l7jDczjg2m" }
-digest: "f9008b9b"
+digest: "bed75842"

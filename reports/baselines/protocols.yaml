@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/protocols.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: protocols
 settings: "35127bf9"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "63fb5f3c", host: "44eab019", faults: "32fe3f0c", measure: "c11d4777", cluster: "a4079640", protocol: "c12bf2eb", workload: "d4483fd3" }
 seeds: [1, 2, 3]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [6519956, 5623959, 2728884]
   bytes.perNodeDown.p99: [7621011, 6099588, 3442966]
   bytes.perNodeDown.max: [7621011, 6099588, 3442966]
+  bytes.wireRate: [1155591.5416666667, 1129044.5083333333, 599706.6833333333]
+  bytes.crossSiteWireRate: [710125.9416666667, 671520.675, 359063.0833333333]
   bytes.perLink.mean: [395848.06, 352300.39285714284, 349301.683908046]
   bytes.perLink.p50: [30338, 13788, 139060]
   bytes.perLink.p90: [1272651, 1133175, 1045966]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [88492, 104546, 51566]
   wire.heartbeat: [756160, 747920, 441440]
   wire.retransmitted: [181072, 250101, 116934]
+  warmup.bytes: [null, null, null]
+  warmup.wire: [null, null, null]
+  warmup.updates: [null, null, null]
+  warmup.recurring: [null, null, null]
+  warmup.needs: [0, 0, 0]
   coldStart.bytes: [854077, 1282653, 593324]
   coldStart.wire: [1075397, 1610318, 754305]
   coldStart.bytesPerNode: [28469.233333333334, 42755.1, 19777.466666666667]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [541085.6571428571, 364132.0857142857, 360866.1857142857]
   steady.crossSiteWirePerSecond: [639181.1285714286, 430197.17142857146, 427846.9285714286]
   steady.messagesPerSecond: [1900.6, 1505.357142857143, 1266.3857142857144]
+  beforeFaults.crossSiteWirePerSecond: [814244.3, 1098027.7666666666, 240292.23333333334]
   steady.needs: [0, 0, 0]
   infos.sent: [176806, 174767, 99319]
   infos.received: [172469, 165278, 97515]
   infos.refused: [0, 0, 0]
   infos.fresh: [61429, 61925, 58149]
   redundancy: [0.6438258469638022, 0.6253282348527934, 0.40369173973234884]
+  infos.copies: [2.8374384236453203, 2.580564263322884, 1.7207812023191944]
   callbacks: [190119, 187881, 142274]
   callbackQueue.wait.mean: [null, null, null]
   callbackQueue.wait.p50: [null, null, null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [57, 47, 44]
   overlay.diameter: [5, 6, 7]
   overlay.degree.max: [7, 6, 6]
+  overlay.cutOff: [null, null, null]
   bound.time: [20128000, 20128000, 20128000]
   bound.stretch.mean: [11.547917302478421, 13.434390493116783, 7.491954142602387]
   bound.stretch.p50: [4.050278219395866, 5.031399046104928, 5.037559618441971]
@@ -232,4 +242,4 @@ runs:
   - { seed: 1, fingerprint: "d44aeed44ac971a5", events: 875812, marks: "BxpsG7LdHSZLaRexu6mHN_sLc_TSOa2ZzDton_wAxvXXmJxdr35pwgF0_okR57YScjBOt9JS_TsLuuBHA_ZPVn5nV-DfRp5-vwsmVbhzVUOOtxwzK2E5cHcJPLmUZ_vZkR9DzjKD_Myx6DeUNK94JAVKympcmnxu0USFiHA7EZvx9m9GlgCjT5J-X9xm44vt07Szr2gfL5cyYWagpr1MPZEHTVXqxscw0Ya4yRSzrH_rQgq-bWKXvlT_seXTh6hqYnjNkWJSOcfSucfu8_pCnWwmGwmnEhkPwEeEQTa6clxEeBWZlXLCaDK_Y2X7CyIhWYVeo00Uau4ymPv4ZaNN9A5oIT4BZuY6g5CJz7fNtXenm5IeiUc1tWVgz7stqJyVPvXBFseN6WQY5RlrzBxYkEnIjZmsWVRykC0_mkH4UxC7doHUUu1EJnlg1PQ0JNNU7IFDzJw80eEz1hQ1dbZ8ec2Bwi5hilQRawyJaSFV0DaqWHqMoCxxEzGEDDvUcdYw2zM3zueOhlrn1vGAxOhvu8toNS6Ln3duhISP3f1s0-Ecq1C9tDJPcFolzgvORXTvHBPNQepaNj3z0Xrh1YMcWDb8QKDS5jwTkGBQU7u" }
   - { seed: 2, fingerprint: "8f32b888dd1e104f", events: 861386, marks: "EGPyipBIngt2uENfswfYeCgWt9r-edFZX7aZy11SXHE-hqoD75QUZmk9BjgkZKfcsCADg-BQlAoGqphDPxBhVjaaVpfVSTnjhxpBX9ZG7oMuHcqi7O_XwfXsh-8wyGRlafQEOh02C3BGD10VPzgJv25Bhc5K9PrYiAh4nyo7oTLx0gkWKYAUU2fSXiEgaj8SGYErMjnn9Cg-aDE4nMmh5CJEVfVpivtn4FolWsatkWjl94-Y-X-0izHChRdUjMGw1nlyWtZpCfJS1ESdkLBkKUhDgqkgjPYRK1SQuZkv-sK3B0t9fVZ2wIYZTe4xUqts4_dKv5l1FJix6bHnc2RVsLITFkx_NGXG0qNzQ5JyHOmvs_av4VMdjd19Fl9Ls94OOLrp-_cL_W0V4RpLr3OQ5aqb1kXbKgXWRfrx89ljtWQhZO6hTJ7EWw1FmMvdPou92JROmr4lFhhTDf6oL1c9LceWjVgF_7PyE9cl0F-aYR7HGtJ0vAYnK9Dxzu-Po9goldS4htDFTEHUgmpr2L1z3vRXt9idNU77rzdxqEsOC-yVQ5VinIIt2LWKywYRLe3naGhY-jb5f9LowbpWzNbdVX_ex7eS-mhlT11wIir" }
   - { seed: 3, fingerprint: "fb59ce473fad5c4c", events: 488182, marks: "ACxqP4DCAE2noPw6TvO0RK6GkcZS8JjOSqoK7-KND75JcnuYR2WnS2ZXY3izovUfmG9_5LNOpfaY3EQ5Iq04XHO7ColtWmYeVqKJRHrAZfRMf-B7Q6D25cyTZM-hkGY-2nH75rtNCdEDa_-f-wDAmrrOIeXzV4XSBJeSI-djvAw82GmPDOLuvyn_tGkt9f8MkA6mtVHH062fDW50JkJayeHWympqZdw53WcKFzdlSSertL5Znu4_i7tTQSyOOYP7Ju7gGkPRO903Moy8lfdsvsN_-j5HT7CDxCoXOQAu4moNT390EUDhYocOZwcNTgAbIHYDoNNFT-tkcJLpCCZ78_o6B2FDDQ5ikjMw9m9WgnGmxTd41QUyKhZ7uV9v0tdkNH0NmaEli5yxKonlXtL_C7yzRsvnSPrUL96xKbg0Jv_5h6WJocRxx7NBSvEn6K_PElpxy4BRA_Zx_8YOAqku8tEkVsTBklMD3hNZfFehQQ0nFSFQ_XWHCfo22Lt4GgZSFTJSRjECr1-nusgQowZAcG8ttRD5Gur93cMGx0Eg1qdhdzmZKMx2SSs8E2kbaP_KeGHKIyH5c" }
-digest: "68159d3f"
+digest: "a057727e"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/push-sum.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: push-sum
 settings: "9cbaf58f"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "c39c4339", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "a763bbd7", cluster: "7fe086d4", protocol: "51752896", workload: "6dfb3b7d" }
   modules:
     push-sum.mjs: "69646204"
@@ -74,6 +74,8 @@ metrics:
   bytes.perNodeDown.p90: [7904, 8208, 8176, 8208, 8352]
   bytes.perNodeDown.p99: [8384, 8480, 8320, 8528, 8448]
   bytes.perNodeDown.max: [8384, 8480, 8320, 8528, 8448]
+  bytes.wireRate: [1097.7083333333333, 1097.7083333333333, 1097.7083333333333, 1097.7083333333333, 1097.7083333333333]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0]
   bytes.perLink.mean: [320, 320, 320, 320, 320]
   bytes.perLink.p50: [320, 320, 320, 320, 320]
   bytes.perLink.p90: [416, 416, 400, 416, 416]
@@ -106,17 +108,24 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0]
   steady.bytesPerSecond: [400, 400, 400, 400, 400]
   steady.wirePerSecond: [1100, 1100, 1100, 1100, 1100]
   steady.bytesPerSecondPerNode: [16, 16, 16, 16, 16]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.messagesPerSecond: [25, 25, 25, 25, 25]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0]
   infos.sent: [0, 0, 0, 0, 0]
   infos.received: [0, 0, 0, 0, 0]
   infos.fresh: [0, 0, 0, 0, 0]
   redundancy: [null, null, null, null, null]
+  infos.copies: [null, null, null, null, null]
   hops.mean: [null, null, null, null, null]
   hops.p50: [null, null, null, null, null]
   hops.p90: [null, null, null, null, null]
@@ -146,6 +155,7 @@ metrics:
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
   connected: [1, 1, 1, 1, 1]
+  overlay.cutOff: [0, 0, 0, 0, 0]
   bound.time: [null, null, null, null, null]
   bound.stretch.mean: [null, null, null, null, null]
   bound.stretch.p50: [null, null, null, null, null]
@@ -167,4 +177,4 @@ runs:
   - { seed: 3, fingerprint: "0a432ea9a884c9e8", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2XI5x8-hk7Tt1R1r78R67gGEZFD0w4bF5kTmrJZ7J3AgTIFJNACqpEk0ptZUqwGhAouI9tscog8IoJlZWw9rqx22p6rNXwlPlHHTzftgegKuz8Oi_M8bDDg_Qkob4hBuDlzF2qXnj3zLPf1IJZHTv9pfDts6xC_kLB4pvRP3KvLpT47pn4qiW7wajM5TdSrUZG_pq-tJ3rwXk1PiXV5mngZ2UljirGBbmvyObTl4lmvSzuaag2XbFtGFXzlI6hS9kpzAMoRf5sKCSvK8MHOhyjqmAyPjCbpAT8z5Ke0aAdom5XgAmdc89j6p6y" }
   - { seed: 4, fingerprint: "e24b3bec33fce14e", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2Xjllj0J1XJKE73o1OAqbSo1OH93s2QKwYkbzqHwoleB2viM6veZ9pbyJR5i4Eq9Mmu3DvH_2wGtLDz4s-8QuaopkE-tXchD3255d1z6qiIGqBK2WKxfzHChBBUny2fK9-_FLngK6Jvj00fCE4k3xpDK-kCAz9ocuZI5_85F4Gt5kZQZsablRlQqH5EqbGXOOie-vjj0t3Xu6afXdoIb_c89g4yHPb2ltVAsSAoVbzQT12DIe7PjQH_WHxy52fyali_hjobZEkYvFzKa7hIzy5t3Xs71k4M0yR9vPCcUfIFXAda_fMH1b6nsvz" }
   - { seed: 5, fingerprint: "b85235269601aa07", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2X42K9PegY7lLQaLincLGFAYLEcGC_yTOtP43PujBdVf7QFDQuvBTJIOoUv7Ue5FWhCCpwysGnBRNuDuGGGssImWkePdsE-9OFdzsiL311TYTDTTSMqmtTYV23XHmXtq3u2aylw9lJfSUJpAEvs9z4zVdd_eX2acSPf1DtFdFwH2Y43Zr70vmr723XxnSc3NjGdJPHTRCovtO55GpMJefTmRp3XTETMV6y0S97VSArhgo_DWaNRLWbfvm2tf738VyUCQmdkj9xDlKZ8UR1oI_0D_gMcZFbutcDYrp0wxGsOn_Hln1xj72jxmUj" }
-digest: "de8c6537"
+digest: "ef46b1d6"

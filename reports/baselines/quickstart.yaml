@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/quickstart.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: quickstart
 settings: "b8411428"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "37cd2691", stop: "3170c1f1", network: "3c90e0a7", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "64dbc32a", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [37755]
   bytes.perNodeDown.p99: [41044]
   bytes.perNodeDown.max: [41044]
+  bytes.wireRate: [44491.407266278606]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [10670.15625]
   bytes.perLink.p50: [5244]
   bytes.perLink.p90: [27393]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [9451]
   wire.heartbeat: [7680]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [120623]
   coldStart.wire: [154903]
   coldStart.bytesPerNode: [12062.3]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [98.25]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [1634]
   infos.received: [1634]
   infos.refused: [0]
   infos.fresh: [1503]
   redundancy: [0.08017135862913097]
+  infos.copies: [1.0966442953020135]
   callbacks: [3656]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [9]
   overlay.diameter: [5]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [378000]
   bound.stretch.mean: [723.6716888769317]
   bound.stretch.p50: [5.4867724867724865]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [9]
 runs:
   - { seed: 1, fingerprint: "fd94b4c569bf1392", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxxaUUDodFc-9lSwzDQkYJa28HAgPLYjO5PSTAKuuR8WfkaXjYN0d_lUqWViVgdXx8GW4yqX8oY5pHELgJobbwW_F0mS6NXiPqqE1KG8FTL" }
-digest: "91df3a33"
+digest: "f9e45068"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/in-phase-3.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-in-phase-3
 settings: "c2b04ffb"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "b7915f39", protocol: "c12bf2eb", workload: "dab42ef2" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [30739]
   bytes.perNodeDown.p99: [30739]
   bytes.perNodeDown.max: [30739]
+  bytes.wireRate: [2294.8714285714286]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [15267.6]
   bytes.perLink.p50: [12599]
   bytes.perLink.p90: [30739]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [2282]
   wire.heartbeat: [14560]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [5214049]
   coldStart.bytes: [2520]
   coldStart.wire: [6168]
   coldStart.bytesPerNode: [840]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [7.985294117647059]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [523]
   infos.received: [522]
   infos.refused: [0]
   infos.fresh: [512]
   redundancy: [0.019157088122605363]
+  infos.copies: [1]
   callbacks: [1312]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
+  overlay.cutOff: [null]
   bound.time: [210000]
   bound.stretch.mean: [1.4228629500580707]
   bound.stretch.p50: [1.1666666666666667]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "c1952fb386fd6b46", events: 3280, marks: "7RnJzt1gmUdNMXTToLOke4sFYyqe3M6MosRQmCmrbJplK3vr8jp03JcP709YkfVI0Z6J4je-U7-C-dAbsRl1Z3Sq5_j2-lPMU_y-PCPjTjDlQrMuqEgCs7BwBHcTG0zwv7kuB6whfcoEZB1VC9NFe1teY-_3kjcaElCgqshxzq7KN4Jqhwdpqta36ma8lvP6JBL0OWQMMm7ftQD248qj6kV8TCLN670wgU1cTM2sYBtAQuiMd-bpA_0FDoRwPUvhJyK7Z9WDF3fZWSYrtNey69tODyr6LgcR7QytSujx_rBSYX0OzqPCWhTS3ETyi6lD4dx4fwLP1ShNvgcrz-S" }
-digest: "4d91cb17"
+digest: "3cc3bd9a"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/dilated.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-dilated
 settings: "f8b9cd5d"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [118955]
   bytes.perNodeDown.p99: [118955]
   bytes.perNodeDown.max: [118955]
+  bytes.wireRate: [21224]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [34837.88888888889]
   bytes.perLink.p50: [9278]
   bytes.perLink.p90: [98761]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [160573078]
   coldStart.bytes: [27465]
   coldStart.wire: [47121]
   coldStart.bytesPerNode: [3051.6666666666665]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [58.05882352941177]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [4655]
   infos.received: [4632]
   infos.refused: [0]
   infos.fresh: [4584]
   redundancy: [0.010362694300518135]
+  infos.copies: [1]
   callbacks: [9965]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [10027800]
   bound.stretch.mean: [2.134266965704195]
   bound.stretch.p50: [2.0030576995951255]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "1d1d4685e729bfff", events: 22366, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlJfxviCUmcyZg9nXrDCb9uRHNDRcLi0qMpIcOEMC0DhfLclsrC5L_C7AZKVf55YgQCmViVLsL9rZcWPzJNhMBKthCI_pFnBfG3mQiU54S1l497_PH8ni7urrD1Mfwlh7ey236V-0eDM7DVNF7hI9TMrwWxdaaWvWukT3A2yymgkDLwjOuj9FGQ5DfwcNZK2IraW2yEDKIoY4ILE1m0xK9OTS8PS7E77sM1xG69CImUX8lDsdrE5z0qTc_74mwU4NTp1jbqsQg-kIx-xKyBjRvIDwY_QErHR13-fjnIWyLFaU" }
-digest: "e10c2b81"
+digest: "8c70880b"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27-dilated.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-in-phase-27-dilated
 settings: "70ee7462"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c058e782", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [4250738]
   bytes.perNodeDown.p99: [5034754]
   bytes.perNodeDown.max: [5034754]
+  bytes.wireRate: [1290868.842857143]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [286353.70342205325]
   bytes.perLink.p50: [205320]
   bytes.perLink.p90: [767638]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [80821]
   wire.heartbeat: [518720]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [311288820]
   coldStart.bytes: [661955]
   coldStart.wire: [833516]
   coldStart.bytesPerNode: [24516.85185185185]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [2181.794117647059]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [155155]
   infos.received: [154503]
   infos.refused: [0]
   infos.fresh: [42742]
   redundancy: [0.7233581224960033]
+  infos.copies: [3.769627279936558]
   callbacks: [151578]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [60]
   overlay.diameter: [4]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [10027800]
   bound.stretch.mean: [3.071114625053694]
   bound.stretch.p50: [3.0045801671353636]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [3182]
 runs:
   - { seed: 1, fingerprint: "ed8fff48ce07fb33", events: 602472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a57uWbub8JdLbg7JPDDL_JMAbEzTuk-TlsT_yFNGaxFIUK9xmuQKOW-tcxbjke0DcVoBwz-TjsO2TDK2S_tQGbRmp_Le4_BnCfhmhGgF2WKmOnQjnIfha2cDEXO--fd-NlufBj2bzoEgO1fg3M-DSTRFrHUD5CM81fuMdaXFWHXGQDGOciMlpUZVhUwj3HQmLN2B0zCAj7lo_Q5fA9s9x8kDgFHxmwGU0eLbECS8Dl1yIeCMY11XAh7fbgrWZ3bEXyD9ZX8zPMBiwEBAkLgO-guuUXmoA3tgBAin56DedsvCHwB8uj5uRAxzJTQSoT9BJuvljpAAoKZzY5VAM2dROaFtkJaHXpKayg1tsMvKNhZUc4hcj66hny5h7AcPzlwezxY7XU-c23U-Ub5Nnhl1bo2hgiI9_" }
-digest: "4e820030"
+digest: "a55a28d4"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-in-phase-27
 settings: "aadd88ce"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "547ded94", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [4306438]
   bytes.perNodeDown.p99: [4926092]
   bytes.perNodeDown.max: [4926092]
+  bytes.wireRate: [1232935.7857142857]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [293657.88979591837]
   bytes.perLink.p50: [245847]
   bytes.perLink.p90: [781564]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [75519]
   wire.heartbeat: [485600]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [321674843]
   coldStart.bytes: [632264]
   coldStart.wire: [801112]
   coldStart.bytesPerNode: [23417.185185185186]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [2074.073529411765]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [153343]
   infos.received: [152851]
   infos.refused: [0]
   infos.fresh: [42343]
   redundancy: [0.7229785869899444]
+  infos.copies: [3.808406026962728]
   callbacks: [148909]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [59]
   overlay.diameter: [4]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [10278000]
   bound.stretch.mean: [3.38864026777242]
   bound.stretch.p50: [3.0504876435104107]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [3098]
 runs:
   - { seed: 1, fingerprint: "944f8090f67c60e1", events: 574954, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-5yot8UXpjxOGdcgbe7kx2ywMSTSYOj6rdXzslz6iH3Ak_sy5-9Awev2oVy7d8pQ_ewn67iHKje2pD1zoMluJ70YuWMFzsG1051deOCi2acpqKJq1UsQTdBd6Il9kjNyBNv0HHTSKneRtOxz89sPkKdJ6NVwmViTs-LkkwQcmxAToeHVQpaB4UzCDfirQDdstiXCxvQ7KaFSQzEcJaC2DbuVnVYA0J1QW2jJi77PIX_FY-p9JO-r03EcRsQqTQjkl4vBbGc7H2PtRgMBD4VXEOrgmA373cq9TaoN1POZzyLbMO-692QpaML5N6mCCLF205eHUImQ8Q4L-Q1mAonTTTzwyTInikgGK861lTbTHhP0khVOWOvLGlOIFPCEt1lltaW28f6wi3RrqHPWddESd2p6b2UmKBIgrYDeRwbGOGwGnRraMvILjvMf4PBmk0GsAXfX1a6kDrN5mpn07w7OT9XDO5Em3cLuXdn17ysaiurJuKxSXZ7lHMxCi_MBYGQQC4" }
-digest: "eb4795ae"
+digest: "0328f011"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-3.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-in-phase-3
 settings: "38396cf1"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "bd3f90fb", protocol: "c12bf2eb", workload: "8490364e" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [29485]
   bytes.perNodeDown.p99: [29485]
   bytes.perNodeDown.max: [29485]
+  bytes.wireRate: [2242.7]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [14743.8]
   bytes.perLink.p50: [11969]
   bytes.perLink.p90: [29485]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [2282]
   wire.heartbeat: [14560]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [82783835]
   coldStart.bytes: [2689]
   coldStart.wire: [6440]
   coldStart.bytesPerNode: [896.3333333333334]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [7.367647058823529]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [524]
   infos.received: [523]
   infos.refused: [0]
   infos.fresh: [512]
   redundancy: [0.021032504780114723]
+  infos.copies: [1]
   callbacks: [1312]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
+  overlay.cutOff: [null]
   bound.time: [10278000]
   bound.stretch.mean: [1.1572975654844113]
   bound.stretch.p50: [1.010838781864176]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "eefa3380e7e00b09", events: 3184, marks: "7RnJzt1gmnxwl84UnU759gbTPADUjSRYdQVXjaCxW_l6fzBSLLV8qFA-Ylfb_pROXYYThn7zvLf6BbCwO4B-EkN7gFSI4UWeKo6A9U7Wcejr2XQqPHYhaEH74c-dz8yn3vb5MGccj6XpKRvn2zf2_6C55wbvLKi6mVghfnG4fkoVToIQI_IowW67FUFioa_eZl23sgC3sGNGXA8-IDkAYY33LSGv6zTSq4J4fk2__izQ1l9jU4X_SQrBlSB60fpINtvfJww81GcAB555f32wDmn3BwML1Y7L_qga3ioFTXQCaoUzEILuXBXl5zFWHSqZegL5Sp2VAJj2dAOj" }
-digest: "8df323ef"
+digest: "ec57d512"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9-dilated.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-no-markers-9-dilated
 settings: "dea5adb8"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "58063782", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [118002]
   bytes.perNodeDown.p99: [118002]
   bytes.perNodeDown.max: [118002]
+  bytes.wireRate: [21202.5]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [34706.11111111111]
   bytes.perLink.p50: [8866]
   bytes.perLink.p90: [98750]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [160558948]
   coldStart.bytes: [24103]
   coldStart.wire: [45534]
   coldStart.bytesPerNode: [2678.1111111111113]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [58.13235294117647]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [4604]
   infos.received: [4586]
   infos.refused: [0]
   infos.fresh: [4584]
   redundancy: [0.0004361098996947231]
+  infos.copies: [1]
   callbacks: [9965]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [10027800]
   bound.stretch.mean: [2.1341897617519474]
   bound.stretch.p50: [2.002904325973793]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "67e76c9abc389d0d", events: 22394, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOdUM36OAkriZ7IwEI0PFlt5bpb__0K359z26YWvMblzdVPP6OjEX-Lw57YwZg2RlFSGL3QJYf094WK5vkHrwP19xEISipd9r6iN-HXQI6jsTDK7ptJOJDQ5aQqOq215XsxmpG_VptjNLq_5gA2cUl-A3ebHKuPrcjprXLxbxuocQrsaY2n-Cidf1Phcjv4Uv4gU4Gw3I72PFVvkp6QdGhMYyTiZLovh0x_kR6RUX8QdIb2wrm1gibDOXA6z_WqT0fynQRErEYZPxBCyOhqZL9aCbJEWsrsk2yfu0yb8zGVay2" }
-digest: "8b779328"
+digest: "1e0c39a0"

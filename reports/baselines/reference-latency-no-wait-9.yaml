@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-no-wait-9
 settings: "ca7d5dc8"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "4ffaeb75", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [119385]
   bytes.perNodeDown.p99: [119385]
   bytes.perNodeDown.max: [119385]
+  bytes.wireRate: [21839.185714285715]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [36072.444444444445]
   bytes.perLink.p50: [10775]
   bytes.perLink.p90: [100374]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [124455820]
   coldStart.bytes: [49027]
   coldStart.wire: [72215]
   coldStart.bytesPerNode: [5447.444444444444]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [57.970588235294116]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [4906]
   infos.received: [4866]
   infos.refused: [0]
   infos.fresh: [4714]
   redundancy: [0.031237155774763666]
+  infos.copies: [1.010928961748634]
   callbacks: [10320]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [3]
+  overlay.cutOff: [null]
   bound.time: [10278000]
   bound.stretch.mean: [2.1605208360581303]
   bound.stretch.p50: [2.0274723681650126]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7b424cc06b49eecd", events: 22797, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgg8ahOQkWo52xrYxTWJFW5LJ_pe0wjjP_hLd_NcDFN9lIA8RFHLutLsr6YDpRSA5opTPq5fuLyaQ9kicCuG90eYKP5GZNn0Jz6icMwCib5a4BqxA-Q4FShnFWpQp5_YSHqPyZd1W_O6JVqj8fWRBRWEyC0sl3_bVlsm7e_kbIwO3ZLSqP_ZnTVmYiyU0tsrjXD9va32gg4CV1UFXyflHuvGL0x1fWCFCkxB6sUE_IZRqO_7BwyfnC-ZHyCSSz29VAdanhe8sGZ-m0wfa8QJBZTuVgPKVC8nuNBhRPv60MhAzk" }
-digest: "485d2fbf"
+digest: "3e6820db"

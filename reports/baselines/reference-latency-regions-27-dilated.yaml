@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-27-dilated.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-regions-27-dilated
 settings: "77c2afac"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "c78536a3", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a4b4675f", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [3251753]
   bytes.perNodeDown.p99: [3330050]
   bytes.perNodeDown.max: [3330050]
+  bytes.wireRate: [879010.3285714285]
+  bytes.crossSiteWireRate: [379668.52857142856]
   bytes.perLink.mean: [300545.2603550296]
   bytes.perLink.p50: [126610]
   bytes.perLink.p90: [810549]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [51935]
   wire.heartbeat: [330480]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1341408649]
   coldStart.bytes: [1252204]
   coldStart.wire: [1559768]
   coldStart.bytesPerNode: [46377.92592592593]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [310200.8823529412]
   steady.crossSiteWirePerSecond: [376893.17647058825]
   steady.messagesPerSecond: [1563.764705882353]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [92071]
   infos.received: [91794]
   infos.refused: [0]
   infos.fresh: [45227]
   redundancy: [0.5072989520012201]
+  infos.copies: [2.267248215701824]
   callbacks: [126851]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [44]
   overlay.diameter: [5]
   overlay.degree.max: [6]
+  overlay.cutOff: [null]
   bound.time: [60027800]
   bound.stretch.mean: [1.1287735688476122]
   bound.stretch.p50: [1.0146991227397972]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [1961]
 runs:
   - { seed: 1, fingerprint: "9c3b6945ab937327", events: 440593, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a5Fd2WKWbtSoG9hFiJqNQA29FGGRKxEJ5FXz-uHDgMTBAZzi5PmmEOFiokfoUlr7xInSym9DXD3-inqh0vVMrqW4D5XAwVWXU-m--ZvIHntdDYGrslgZThaPuV7KhrN56yVmv8FyWqQzQAGuNY6CynNt3ASROjEu2EqOerARv-CIDoQDA9r7GaInkKnXUWzB6X74pzP5z1yy6ROzpPh3Wt-D0KHgyEBdvBSc_tRsvPcrQUZCKQ7sRz3lCPGDD0gpJ_7sDtJoK5CRARUEgaO1LM-r7M4TZUoB---5oT1xmF6Cr83_MHlDF7dySqftWFaR3JOrdji_sEzBSXbyubzW2h4eFl_JUAjEhcpYsjbnPJztHXCjkVkxwrF8RUejPz8_HesAHvELZpGFl2" }
-digest: "402661b5"
+digest: "b0c8fa07"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-27.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-regions-27
 settings: "2e62e298"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "19bb2294", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [3949147]
   bytes.perNodeDown.p99: [4331942]
   bytes.perNodeDown.max: [4331942]
+  bytes.wireRate: [998507.6142857143]
+  bytes.crossSiteWireRate: [523247.14285714284]
   bytes.perLink.mean: [316765.1092896175]
   bytes.perLink.p50: [228709]
   bytes.perLink.p90: [769151]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [53614]
   wire.heartbeat: [341040]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1428762417]
   coldStart.bytes: [1087911]
   coldStart.wire: [1369619]
   coldStart.bytesPerNode: [40293]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [431127.3181818182]
   steady.crossSiteWirePerSecond: [521382.4090909091]
   steady.messagesPerSecond: [1761.3636363636363]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [110999]
   infos.received: [110767]
   infos.refused: [0]
   infos.fresh: [46977]
   redundancy: [0.5758935423005047]
+  infos.copies: [2.73695479777954]
   callbacks: [140672]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [48]
   overlay.diameter: [5]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [60278000]
   bound.stretch.mean: [1.155669729643224]
   bound.stretch.p50: [1.0427882975546634]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [2354]
 runs:
   - { seed: 1, fingerprint: "7f389ad355ec928e", events: 489036, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-2a4-_xX9Ah8pM11vzGmUwFCfr4Z3UIPeX9fc-qdcrekgbWhoUIEqRbSWLFSpp5XwMmh67pb5E0XOsykwXHvhdkILzwbvRY4oeJW00BwljszI0GPL-pg2JnxsSHpc1qbkbPFL0T3R5eq3stNqsTk9UiQ9GoeDPQyoLac12TumSTBFA1rjF_l5zLzGw1XzVgL0AzARAdbJJo2U-TJ5SmgR1NOXqHTq-7EOz7Sv_R3hRzUxqrET-l7xPTd2eYtlRCujUr6FQZTuYMzxjqn--K74Q5RIVCRwJNIdHLeP_W-R7w236sn4U-JG8mCuVsY4q17KPHn0vbrV-Sx89qISfoMx-R7stMUSck6fqAbO--gfJSnwbyk1TIeETTlyv3FNUvqTEbqMrea9Gu5hEW_7gDNzDZugjKo3eZEhMVzCenKhmKp2mmZcMsCUpW6P3WE2_wUiSnq62v9eHkqz_iLDUvtrZFFY49y3uaWOsWoH7FMK3MEAbbszHpngjTrJ" }
-digest: "474e5bb5"
+digest: "ebbc8ecb"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-9.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-regions-9
 settings: "ca884c7f"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "538e7937", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [124227]
   bytes.perNodeDown.p99: [124227]
   bytes.perNodeDown.max: [124227]
+  bytes.wireRate: [22702.371428571427]
+  bytes.crossSiteWireRate: [13878.914285714285]
   bytes.perLink.mean: [36920.07407407407]
   bytes.perLink.p50: [9423]
   bytes.perLink.p90: [104891]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1015346626]
   coldStart.bytes: [36018]
   coldStart.wire: [59926]
   coldStart.bytesPerNode: [4002]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [8399.470588235294]
   steady.crossSiteWirePerSecond: [13671.85294117647]
   steady.messagesPerSecond: [64.05882352941177]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [4666]
   infos.received: [4655]
   infos.refused: [0]
   infos.fresh: [4590]
   redundancy: [0.013963480128893663]
+  infos.copies: [1]
   callbacks: [9971]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [60278000]
   bound.stretch.mean: [1.8980729192885675]
   bound.stretch.p50: [1.8382880321178539]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "3abf1d423390a825", events: 23952, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLD1mbab8P6k4pyNPF5pQcM-_CKS_HIU3Oz94_YP7Vfa4rFvXszo0sUIAWedODXZB_WQJf-ybuIz2spYfSN5PLoVW81UmhRUIO8WHKQfwFe1jQul_fPWQAgXxVejOrTywIqwW5jY7BYPQjz0N4wZXEM6OhZ3cT5Up3CF2G2Xf6Ew3keQTX_UW7e5KlXLxg19KgZqVNz28GuqBO2JRwjPeVfOO2ReyS3Ejx6N8oCtAG4IySUTpw7U4OgfULGb0Z6WDBT5EgOmbBqvtqyHGkJlgAqe7Ad3af4_PraSFipVha1pqA9STXK8eJFtEX_2qC1x" }
-digest: "22a0c9f5"
+digest: "fe819e90"

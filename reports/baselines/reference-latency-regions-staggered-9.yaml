@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-staggered-9.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-regions-staggered-9
 settings: "de32e59b"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "eff31a8d", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [133041]
   bytes.perNodeDown.p99: [133041]
   bytes.perNodeDown.max: [133041]
+  bytes.wireRate: [23505.157142857144]
+  bytes.crossSiteWireRate: [20381.257142857143]
   bytes.perLink.mean: [41155.48]
   bytes.perLink.p50: [9844]
   bytes.perLink.p90: [106092]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [7974]
   wire.heartbeat: [50080]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [2814753876]
   coldStart.bytes: [54647]
   coldStart.wire: [85871]
   coldStart.bytesPerNode: [6071.888888888889]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [12731.09090909091]
   steady.crossSiteWirePerSecond: [20230.333333333332]
   steady.messagesPerSecond: [67.46969696969697]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [4662]
   infos.received: [4655]
   infos.refused: [0]
   infos.fresh: [4584]
   redundancy: [0.015252416756176154]
+  infos.copies: [1]
   callbacks: [9954]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [60278000]
   bound.stretch.mean: [3.0483690036311533]
   bound.stretch.p50: [2.334989067321411]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "34a4b948d1b44a00", events: 24826, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOzVTXg9Q5q-Hop6yLvudbHZWk-h-gC3NZ_vsGqZ-vpcthcPXBmed4hrebDURYYndkHSnux6SMVShaqv7kUbChRZHrtHDm2jXFW2qgJYrfrD0D_dFpyWbtcI9djWd7Z5z8XbBVn60DVRrBWlj5LlFLOvVjZ6rVVwHar5quQgHcNQ9I1tY7m3M-yYopgZDaBwaI4DgCudpynMepjkOamm-JT7RcNxtOJI4tSJ1IhAF4ambNKzTK9MW6PtZq0z-y429EQ_HxXEJpiePuJGcls7yZQ5hL8JM1PAIVPYIA1tLln3lWn6Haq5lkZFC7UKWzc-hIlL" }
-digest: "b4898f66"
+digest: "557e83b6"

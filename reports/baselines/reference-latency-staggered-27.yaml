@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-staggered-27
 settings: "f6f5a1f7"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [3923959]
   bytes.perNodeDown.p99: [5238561]
   bytes.perNodeDown.max: [5238561]
+  bytes.wireRate: [1007835.1]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [326073.25139664806]
   bytes.perLink.p50: [251571]
   bytes.perLink.p90: [949496]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [53788]
   wire.heartbeat: [333920]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [2137305097]
   coldStart.bytes: [929388]
   coldStart.wire: [1165055]
   coldStart.bytesPerNode: [34421.77777777778]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [1810.0454545454545]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [99381]
   infos.received: [99294]
   infos.refused: [0]
   infos.fresh: [41075]
   redundancy: [0.586329486172377]
+  infos.copies: [2.512529738302934]
   callbacks: [117800]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [44]
   overlay.diameter: [6]
   overlay.degree.max: [6]
+  overlay.cutOff: [null]
   bound.time: [10278000]
   bound.stretch.mean: [6.222970024253585]
   bound.stretch.p50: [3.0509307258221443]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [1981]
 runs:
   - { seed: 1, fingerprint: "761ceb1f802639da", events: 494150, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-0j9D3rVhhVEJ1XTplb7TOVKNczlNq6WrAD86RtSoWHP0H5_rBy1V99EXYb2F1g6N6cA9uIqm-tVzAPX_laJvENO6fUZU8uyp39V6Tb1DzEtJruOiW9iz7fYEmRq5nXUm4NpvCCcsc0krCq4cSLJOSZBmwrs01g9HhHXf25tbYG8ranhbcKXEn-dY2XAXVNsjgO6nLJD8-2Wezj6Xo0j5szjhNeX8h60y0OUwgYpLDLXlIlg8-Eja7j93q6Y5L29h_7a42ByNWVT2vNPtBag0AKhvvwD3s13u1EoN6Z7DBkUud9TjVF5XOZXanswSfAkI8APFsOezhj96I9YoBJV92rfY0V168FxvFapbeKCc7Uesh2RJjM87V8SP4fHs9nqqJtfVYP_3DiC90MtKEnuoMB-f-jYWmYok-ccx9-A1Biy1PiQjStF_UMGStlXcjFSacrWWkTQj9NfS9X8oODIeOvEF4eaem-SwnDvlFnVIefsO" }
-digest: "b2f2fc94"
+digest: "f2f281f8"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-3.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: reference-latency-staggered-3
 settings: "89994109"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3f8671cd", protocol: "c12bf2eb", workload: "8490364e" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [29566]
   bytes.perNodeDown.p99: [29566]
   bytes.perNodeDown.max: [29566]
+  bytes.wireRate: [2273.4857142857145]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [14740]
   bytes.perLink.p50: [12041]
   bytes.perLink.p90: [29616]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [2404]
   wire.heartbeat: [14240]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1775939726]
   coldStart.bytes: [3745]
   coldStart.wire: [8937]
   coldStart.bytesPerNode: [1248.3333333333333]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [7.409090909090909]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [519]
   infos.received: [518]
   infos.refused: [0]
   infos.fresh: [506]
   redundancy: [0.023166023166023165]
+  infos.copies: [1]
   callbacks: [1297]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
+  overlay.cutOff: [null]
   bound.time: [10278000]
   bound.stretch.mean: [3.675686522093216]
   bound.stretch.p50: [1.0115904845300643]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "11496ea974c9657e", events: 3234, marks: "7RnJzt1gmgCujl3RGLEcYZp1YSD3jdqCvpY-899sGJnyg5AfauCuhIAIo9aG7X2jmb9wUTZO2BUDC_B4ZFoAV98zpqBslUf0rHshXwLT435D-e69fVZmaxmJ1j83sSWN1a8nnd3ehbenGQIV0Ro_WB8SYj6iAWXQ29XoBhsJkD06QDOo97TgK5aFVdOnxZBPQbtcQLnWKEjn_eHBprnnTlgGrfTWJmFhyhh2_IKPc05Vi0I2sDtbwgvDgy2C-xFBNkevSTCXYIi54EqFbsJyooiL3LI5FgiarmCaUyNULor5RoPj62d9zMxSanvAB5X1SDAbNHX825U-koapp6W" }
-digest: "bee5cd8e"
+digest: "5aca2ef1"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/region-lost.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: region-lost
 settings: "f2e1e68e"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "2ebd860f", stop: "0e7c22ea", network: "9c3d8f7b", host: "44eab019", faults: "19da7045", measure: "c11d4777", cluster: "6c234339", protocol: "c12bf2eb", workload: "6817c76e" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [4751127]
   bytes.perNodeDown.p99: [5926707]
   bytes.perNodeDown.max: [5926707]
+  bytes.wireRate: [1057945.35]
+  bytes.crossSiteWireRate: [761412.9]
   bytes.perLink.mean: [268812.74253731343]
   bytes.perLink.p50: [152612]
   bytes.perLink.p90: [797474]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [89443]
   wire.heartbeat: [345520]
   wire.retransmitted: [75415]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1756231554]
   coldStart.bytes: [1419642]
   coldStart.wire: [1664824]
   coldStart.bytesPerNode: [52579.333333333336]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [818541.1666666666]
   steady.crossSiteWirePerSecond: [980387.25]
   steady.messagesPerSecond: [2255.9166666666665]
+  beforeFaults.crossSiteWirePerSecond: [1126553]
   steady.needs: [0]
   infos.sent: [132033]
   infos.received: [126776]
   infos.refused: [0]
   infos.fresh: [59584]
   redundancy: [0.5300056793083865]
+  infos.copies: [2.726163723916533]
   callbacks: [190793]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [49]
   overlay.diameter: [5]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [60128000]
   bound.stretch.mean: [2.6174677285892662]
   bound.stretch.p50: [2.0457338511176157]
@@ -242,4 +252,4 @@ metrics:
   infos.sent.system-db: [36]
 runs:
   - { seed: 1, fingerprint: "ab9f7d49e303ce24", events: 580487, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy0mZ9dcgx6ngtVR6yOuWWe8T-fYMP8qeMU01-OxT-wSrGfwykHBl1buCIMPYnlCQiDvAieNVgn7qjLAfU7uUSMMgVwrFwSqLxbbZBsZrwBQMstBMKZebfpkmcSyfKR_vT3dSS5S9S6l2qvJgdgD_aIrMeZ5mGFlGXDa8YSUcJeI8CuMcwXq693FAKkcGoRrgqphXyeyw9ohAozgZojh991Vo-OT-_kBKfmgwSChc0DMkiP7FDFJXQ84wLa79BnkoLSCUvr5R6eKnPGPs7dsOiRXErwmqIyyGeZk62pGmqyELwwbXJLv7gNZ27VRsx9veNcMATfW6YMLnYQaDtntwUo2jeMT5-tDAXR5Jpo8xqSdGvFcL8WojVDJgUzyBXNYKFxlRV9HPAd5BzGUtdY9-OfqWJzOmjucL3p4dGj0cad6p6BcVhNzVlgQIN7XMgvdV6jMXEF3ixRoZWLZ_Py8LBF9PFMsEKaupfFgmM3S7JDGHvWqYPGTAs1E7dSFGiKx22JrkR82iEbqCffpZ2-jXiJEOidHXDnj1pvlfkyNRWJ13" }
-digest: "5cba0e8d"
+digest: "32efb70e"

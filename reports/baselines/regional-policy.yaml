@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/regional-policy.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: regional-policy
 settings: "33d2c96e"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "e75b2d0f", stop: "0e7c22ea", network: "3a003c7d", host: "44eab019", faults: "1a2aaa18", measure: "30c20a65", cluster: "0f29d1a6", protocol: "fec2fa40", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [48793]
   bytes.perNodeDown.p99: [48821]
   bytes.perNodeDown.max: [48821]
+  bytes.wireRate: [179909.2142857143]
+  bytes.crossSiteWireRate: [29776.85714285714]
   bytes.perLink.mean: [23953.75]
   bytes.perLink.p50: [12802]
   bytes.perLink.p90: [48718]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [0]
   wire.heartbeat: [210640]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [1535722]
   coldStart.wire: [1752840]
   coldStart.bytesPerNode: [51190.73333333333]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [7417.166666666667]
   steady.crossSiteWirePerSecond: [29793.166666666668]
   steady.messagesPerSecond: [435.25]
+  beforeFaults.crossSiteWirePerSecond: [30026.2]
   steady.needs: [0]
   infos.sent: [7031]
   infos.received: [7028]
   infos.refused: [0]
   infos.fresh: [7028]
   redundancy: [0]
+  infos.copies: [1]
   callbacks: [15776]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [29]
   overlay.diameter: [5]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [60128000]
   bound.stretch.mean: [1.3168674168707677]
   bound.stretch.p50: [1.3036228659145368]
@@ -230,4 +240,4 @@ metrics:
   infos.sent.store: [1189]
 runs:
   - { seed: 1, fingerprint: "df6b23ef77f3674a", events: 106432, marks: "BxpsG7LdHfzW61RJ1KTyYB8NsdN7tV3PmskD8TS66N1GY9xW9iEL-TdesU5z1bdX-1BcYtX62isMzxV-OcdIXjwmCrqjQ-LuNwPHUXRLWZRpda8hn5hGpREZIGHzn5So9PcEX4Uem0fq6_9Cza-ovzJPDOip0B61D3sRhy1Q_tbaEJAaZIzqdvUclDkVO356SwfF3sLSfCzaa7X_aaz2wDlLOLYhZe5T-4DwdE02N3_tYRT3xz389nMwqoznid2fEWDOGUFX3FG63ZfAbBHMKyzK2UAV0MM6cp_0KZsQmyQUCHs6Ofw5ErDAn9b15vgFIeVpFlF1EeIy8mT4d_pjKZU4z9eGeAoYHxgtbHOfgX0IKq51lZZwqeSF8G2_DVkv5dhmo9z8yLAb9yihaQXxQ_EmhZAxAkZ5mFFUYrBqR6sqqATwlU06VMpfwMdRNLIPhUYusXNAz6dz9Fp-H8A1qLRdWKAghIS2mgix3stfaQ08yK8r6L8k111xYX5vPy" }
-digest: "d286c7da"
+digest: "acbbf03b"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/releases/relay-crash.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: releases-relay-crash
 settings: "b477ebf2"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "1da13f9e", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "25c8b89f", measure: "69dae927", cluster: "f0576d91", protocol: "d7b4caf7", workload: "457b7e0a" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [100695]
   bytes.perNodeDown.p99: [112680]
   bytes.perNodeDown.max: [112680]
+  bytes.wireRate: [59113.875]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [21994.229166666668]
   bytes.perLink.p50: [7459]
   bytes.perLink.p90: [77929]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [14373]
   wire.heartbeat: [77440]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [154994588]
   coldStart.bytes: [169046]
   coldStart.wire: [204978]
   coldStart.bytesPerNode: [14087.166666666666]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [186.12359550561797]
+  beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
   infos.sent: [6714]
   infos.received: [6714]
   infos.refused: [0]
   infos.fresh: [6515]
   redundancy: [0.02963955913017575]
+  infos.copies: [1]
   callbacks: [14537]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [10]
   overlay.diameter: [6]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [192.32942071556528]
   bound.stretch.p50: [84.80813535031847]
@@ -236,4 +246,4 @@ metrics:
   infos.sent.store: [509]
 runs:
   - { seed: 1, fingerprint: "c235dc57bc886466", events: 33287, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2ccZETkJMh3uwpN8JqAFRvDSw0QsPX6Y3yepOSWmdzY43xBtZGie9VG8NIZdlzaBeZTwSxReFi1akuJp85G5wq8ziX1gc28nw1lbPb1uAMOA5MrWT82cv76bamTYAMytCMGHes8KB55fbOgt2Naxc0Rbho1dM8_AUHOQw6fMx7_CX380ILeDpjpnynxSyaU__NHmUsuVshLejfFBKDZSbKAcL1vFE3LBryhhc5DLXEGJDvf8UoE-zzCJUgKmqHnBiC4aakDyYL5eiimq0fY9Tn0Jbs0BXpKPRMQQo2fpQg2eVNjQN5UhvRGN5D2A38JCxGakLhh7ElwJtnw1JAF7oxIG0ylpeFWeWwccfrIJ0pL_ZwxCnIuv6aCe8lyVD98oiJjCHIkVa359YbqbqhWxIsxl0kzoIrATuXxd" }
-digest: "d02e2fb5"
+digest: "984427f4"

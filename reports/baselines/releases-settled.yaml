@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/releases/settled.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: releases-settled
 settings: "08f1205b"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1da0cf5", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [53613]
   bytes.perNodeDown.p99: [53613]
   bytes.perNodeDown.max: [53613]
+  bytes.wireRate: [24874.033333333333]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [15099.964285714286]
   bytes.perLink.p50: [6730]
   bytes.perLink.p90: [41452]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [8310]
   wire.heartbeat: [63200]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [100859]
   coldStart.wire: [134851]
   coldStart.bytesPerNode: [11206.555555555555]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [57.111111111111114]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [2141]
   infos.received: [2141]
   infos.refused: [0]
   infos.fresh: [2061]
   redundancy: [0.03736571695469407]
+  infos.copies: [1.0438810336421258]
   callbacks: [4781]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [8]
   overlay.diameter: [5]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [444.05210055904314]
   bound.stretch.p50: [51.21620382165605]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [270]
 runs:
   - { seed: 1, fingerprint: "94620b449e53f4f1", events: 11097, marks: "BxpsG7LdHeSICHMRVwTU1ZvrAU7tESg-J5mbIXIxhV5C5Cu9xYs6r-3O8BzdnUT7LeTcdge8ipOnvEZ7FinZLXUSVVizQOJvv-DHI9IpLRXWRUi-Qg2JMdciCffYzVwgAaoipcarf5VOgfGp48Zv6ykDSSTQHqejECzBQiHZsGgf8SF_xIZT4wrcIhcY__WxWdoJZBf0GuGhnvOlMu0fonN3Kh4SAGTNZix2cfBeWdUjb3pmJL09RZ48haTfXevvmawmt4snuNKwasBbPjL2wzysDKwdYbDc64frJHyR8cKcapgrLb63c5GqmPGf0chCKC4xthsTb8ltWaHCL9b_N5jbjtWxDVTaBkLw7Gr4TUnCnZbjn3rpoVzbMXfDfR2NRI8w47rK3E5XEtg" }
-digest: "226e3406"
+digest: "814c9e0e"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/releases/slow-callbacks.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: releases-slow-callbacks
 settings: "e406fbcd"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "062635a3", stop: "0e7c22ea", network: "843d0e26", host: "613b9df8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "67e3aa29", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1530784]
   bytes.perNodeDown.p99: [1661475]
   bytes.perNodeDown.max: [1661475]
+  bytes.wireRate: [1606953.1]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [78598.28880866426]
   bytes.perLink.p50: [8372]
   bytes.perLink.p90: [208779]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [165608]
   wire.heartbeat: [1758080]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [6482080]
   coldStart.wire: [7728366]
   coldStart.bytesPerNode: [135043.33333333334]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [4651.433333333333]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [175565]
   infos.received: [175523]
   infos.refused: [0]
   infos.fresh: [55208]
   redundancy: [0.6854657224409336]
+  infos.copies: [3.2981885828103272]
   callbacks: [243646]
   callbackQueue.wait.mean: [76266897.83815992]
   callbackQueue.wait.p50: [29884415]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [123]
   overlay.diameter: [5]
   overlay.degree.max: [8]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [495.5487863414235]
   bound.stretch.p50: [68.50596656050955]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [32063]
 runs:
   - { seed: 1, fingerprint: "6298d09df6070b3b", events: 755040, marks: "BxpsG7LdHUpH7_anG_dA8427FM-_106sDcm_fAVqnlYLkzpk02MmJ3wQHwgFs_6bXyCN5BLKy-Ow2p3Sd4pNM9AMgDqOoBhOdEMJMpjInWiYn96rc2K2TnVp7jhMvkbwMwrJJ8USttiYd6bZ2SPOvlvClPEGWfhgd1oXfJoyiExTBGEdsQ41pvghx_n9Wuqvd9wjWIJWxMxc8cNFdxok85ljRFvbJ6krMr1Pzye8t2zHK0UQ7CL11D2_FgmHwgrbB1RNZFmJrRqzeYR3quWZkRcpiYB60crYQ1kF4YBdXKu95yA_gvg82K5Yvn7msEkEz75KL_Sid61mvhhjUZOHwZHL57f74_0MSqwbZeBqyNR0w2mmwkqeeI4fduF_-M2Nmg9LAMfrLRHBouiFRf6iBH8a30e-4XmSN24L5NE4j-6I-5Z0KwJHKXZTgkwoHzBRGWgkZTEVzD9K0fVfI-KNw0j5XQVgbYt83ue7PJShWs60uR4Emtk_fwc4lk_Hv7pdsFEX0E1CvtxpEJ9Re3jmdFu3AUJzD79csl_vaKg7jOHcFdHbY4PN8ZFReK6HwssZw1m7ktLmZgfA1XwoA_N4_gQ1VDndCN" }
-digest: "758760a9"
+digest: "d4dcb4b6"

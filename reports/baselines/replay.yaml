@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/replay.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: replay
 settings: "e381758b"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "f89fb48a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "333cc702", protocol: "c12bf2eb", workload: "2f8a27f1" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [8319656]
   bytes.perNodeDown.p99: [8328215]
   bytes.perNodeDown.max: [8328215]
+  bytes.wireRate: [1624033.7333333334]
+  bytes.crossSiteWireRate: [1033554.1166666667]
   bytes.perLink.mean: [2406420.052631579]
   bytes.perLink.p50: [14233]
   bytes.perLink.p90: [8277857]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [11044]
   wire.heartbeat: [57760]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1237825311]
   coldStart.bytes: [185711]
   coldStart.wire: [233987]
   coldStart.bytesPerNode: [15475.916666666666]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [1000844.9655172414]
   steady.crossSiteWirePerSecond: [1066184.551724138]
   steady.messagesPerSecond: [171.29310344827587]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [10795]
   infos.received: [10741]
   infos.refused: [0]
   infos.fresh: [10532]
   redundancy: [0.01945815101014803]
+  infos.copies: [1.0008768084173607]
   callbacks: [24752]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [11]
   overlay.diameter: [4]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [20128000]
   bound.stretch.mean: [6.05893174166106]
   bound.stretch.p50: [3.0890212639109698]
@@ -244,4 +254,4 @@ metrics:
   infos.sent.table-stat-added: [220]
 runs:
   - { seed: 1, fingerprint: "2d05980383647246", events: 82357, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TG7CRYnFHpsN10fGCHuzfDOimlYXAsaOabszfxlZnNCk90RBQK7lLBfHHemPuLb0UT3QA02qoCQpBvh12izlQYncY-tsbGHsr2RLA6ALNUm_MpwqL7icKy9yO1n-jt-fAwxoRhi3J5wxOgMtbsG3oof2EFOHV0xTM-YMVV79a_GP-YaYejaYsvPXWdl1-spFzQS2f0_vfbVjneGuhfSmczwuyTTVrrevZ6W1pGCJXNCj1RrmlMPuv3V5wnuRGWkwQAYd28RBc_yQ_REOq5K3LiGxj4Q7C7oUtUGSwmQEZGTxtwr1EsNxrWDgZ" }
-digest: "0252b2bf"
+digest: "2f8e1ac7"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/research-network.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: research-network
 settings: "39052e94"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "3170c1f1", network: "f7ef5bbd", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "94699da5", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [589080]
   bytes.perNodeDown.p99: [1252472]
   bytes.perNodeDown.max: [1252472]
+  bytes.wireRate: [3043182.7848411407]
+  bytes.crossSiteWireRate: [2885233.8993615056]
   bytes.perLink.mean: [108691.32269503546]
   bytes.perLink.p50: [15684]
   bytes.perLink.p90: [446335]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [83213]
   wire.heartbeat: [68640]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [6734795]
   coldStart.wire: [7468096]
   coldStart.bytesPerNode: [116117.1551724138]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [2212420.625]
   steady.crossSiteWirePerSecond: [2479214.375]
   steady.messagesPerSecond: [2590.375]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [56328]
   infos.received: [54847]
   infos.refused: [0]
   infos.fresh: [46995]
   redundancy: [0.1431618867030102]
+  infos.copies: [1.1729218793438978]
   callbacks: [113753]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [58]
   overlay.diameter: [7]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [14053000]
   bound.stretch.mean: [28.796467684682646]
   bound.stretch.p50: [4.693296174732947]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "c1faca47c1c99a52", events: 169263, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDlGF-0jiYKLOZleE7eZsZMorRLO56Szb32-zlRI_KFshmaBfRNZHX4F-_rrRiqoC-6ME-XUCoww334mY89XStQmNkds-rMx-G-i6k-eBJaINBREM5YLNlBkeL5T55Kjtp1-FE49FScZAcq7sVr75WUQbWaWUs39BUtVcryfHXqB5AUaWnWPI5IbTXcBOwvzSQuJcqqaA0IqpjB6nKdTWbaGaDJv1ORGXzkKeUa1XSsMGQ1aisjU4ZcXApZAr0VzczDIUhDMEbWTr3DnBwMu9FYLw0RoeyuH7vgWoaDj-4Abq8gt-4MErmTzYfJJQ-xBh7LlxGjGHeWc-whuko713hbzDz0Hps" }
-digest: "0fc2e358"
+digest: "d93fb9a2"

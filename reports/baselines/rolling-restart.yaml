@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/rolling-restart.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: rolling-restart
 settings: "ba4116b8"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "9543045b", host: "44eab019", faults: "a7b1b40f", measure: "c11d4777", cluster: "cc0ea12a", protocol: "c12bf2eb", workload: "13e084aa" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1154967]
   bytes.perNodeDown.p99: [1224049]
   bytes.perNodeDown.max: [1224049]
+  bytes.wireRate: [175335.125]
+  bytes.crossSiteWireRate: [123860.3]
   bytes.perLink.mean: [110106.20945945945]
   bytes.perLink.p50: [48554]
   bytes.perLink.p90: [355040]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [61970]
   wire.heartbeat: [181760]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1043804526]
   coldStart.bytes: [443108]
   coldStart.wire: [537489]
   coldStart.bytesPerNode: [24617.11111111111]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [89485.3]
   steady.crossSiteWirePerSecond: [118136.7]
   steady.messagesPerSecond: [337.3]
+  beforeFaults.crossSiteWirePerSecond: [121590.11111111111]
   steady.needs: [0]
   infos.sent: [45959]
   infos.received: [45805]
   infos.refused: [0]
   infos.fresh: [38155]
   redundancy: [0.1670123348979369]
+  infos.copies: [1.1952941176470588]
   callbacks: [88006]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [19]
   overlay.diameter: [5]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [1128000]
   bound.stretch.mean: [55.10013323729314]
   bound.stretch.p50: [2.6936267730496453]
@@ -242,4 +252,4 @@ metrics:
   infos.sent.system-db: [52]
 runs:
   - { seed: 1, fingerprint: "3e13b28c0f16b051", events: 205930, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7k-cCTQovwxIsyvBgYOAiN-5KuUzaBj8cVhu5sPi_Bo83NB2ZurMktIuMPEFtOUO6VdS9fRnCv7iHxAyit5kZoDExeN6uVOGP-eXB8M114u-IGFD-qp-MpIwZ_olA239DSQslqJvoR06gu9p01qgovznWQGKAKsOGz8iD6jj2uXPc94TVpXAbibmIap9ENYum9WHHjNiqe6Jmqxt7DQbrCbz8EBSzlIIbIHWH-k8UWEvFFGBPSKd8-4qKvMJqnsZG00MUpGE40qBAU4DoAlUMl3-_u6FT8y-FvzLSvmfExcTDneIqNNZNGy2IlJcIIaNlR_dTYPvNwhSNNGhaTN-MK7" }
-digest: "ab50f74d"
+digest: "0ff93e00"

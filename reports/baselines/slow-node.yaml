@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/slow-node.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: slow-node
 settings: "35d3fcb9"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "7b8bb5d4", host: "44eab019", faults: "77863271", measure: "c11d4777", cluster: "960f5582", protocol: "c12bf2eb", workload: "1c04c31d" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1340101]
   bytes.perNodeDown.p99: [1580070]
   bytes.perNodeDown.max: [1580070]
+  bytes.wireRate: [765466.55]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [278786.8088235294]
   bytes.perLink.p50: [16824]
   bytes.perLink.p90: [1215869]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [39755]
   wire.heartbeat: [206720]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1046644828]
   coldStart.bytes: [1418841]
   coldStart.wire: [1664528]
   coldStart.bytesPerNode: [47294.7]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [1207.2]
+  beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
   infos.sent: [75976]
   infos.received: [75831]
   infos.refused: [0]
   infos.fresh: [74239]
   redundancy: [0.020994052564254725]
+  infos.copies: [1]
   callbacks: [156424]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [29]
   overlay.diameter: [6]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [1128000]
   bound.stretch.mean: [19.928175595941685]
   bound.stretch.p50: [6.724367021276596]
@@ -242,4 +252,4 @@ metrics:
   infos.sent.system-db: [29]
 runs:
   - { seed: 1, fingerprint: "e276912f564d4b00", events: 352172, marks: "BxpsG7LdHtF_pxEZ3aM5BwZEncqxXuJWVuE75NoHdeWaXke460AbD0Mfhp7kos_p66iU_il6YCbkVR873N1lf05ZCH9IsyZoSQjncaUUqO97ou-NfKywIf6LQgd46mMGwvXZrfAVHZ2uMtug2X68Kt5g2ygjzvPfUeuIVu28XGrRdCsYaXrNqyKSQ7h_ShP1NvhwRbuLeAE-t0KhKXPeigNRx9boFgtoG9cUfXyrx4BHYJL92d2T5glRzu6m6uiHhAU5x0cPvKu5UjhZA8es1Ard2Qh_ECq-08vfbmP_7y4NnJxEMWOeqaN2_cUl7hMm5ttMC2GzTJl0rt-tFXI_-_f8AAa516ouLgWEgIyorBqjL15BiI4EC_PqX49vGmXeKl7uzJG0HMeXKuwUNVQ-tZ07hVq-N2kA6c3ay71TIWYgYRVKAcnMnf3vDjnI6grWpWpZKqJ5XgH07I6x800kHU03KloNLdZU_wQ1HPCAAUexjqa4dOaQqKUUHSTJQamfKPS-v3Ela_teRJk7-fiBameivxAKpwRwagqwzRz_B_ji9c6vuXYybMuvEp" }
-digest: "4fd25293"
+digest: "90e928ef"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/small-world.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: small-world
 settings: "0e64a6e1"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "096539c7", network: "5cdefe5a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "85ae2db3", protocol: "c12bf2eb", workload: "af16eb6c" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [7999191]
   bytes.perNodeDown.p99: [8922299]
   bytes.perNodeDown.max: [8922299]
+  bytes.wireRate: [26519817.07833252]
+  bytes.crossSiteWireRate: [26519817.07833252]
   bytes.perLink.mean: [368749.388667992]
   bytes.perLink.p50: [24240]
   bytes.perLink.p90: [1198324]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [347659]
   wire.heartbeat: [353280]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [89843188]
   coldStart.wire: [99760316]
   coldStart.bytesPerNode: [1497386.4666666666]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [20982468.2]
   steady.crossSiteWirePerSecond: [22921984.4]
   steady.messagesPerSecond: [22723.5]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [381240]
   infos.received: [371804]
   infos.refused: [0]
   infos.fresh: [96662]
   redundancy: [0.7400189347075341]
+  infos.copies: [5.898305084745763]
   callbacks: [411515]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [204]
   overlay.diameter: [5]
   overlay.degree.max: [8]
+  overlay.cutOff: [null]
   bound.time: [40128000]
   bound.stretch.mean: [1.769666866028708]
   bound.stretch.p50: [1.769666866028708]
@@ -242,4 +252,4 @@ metrics:
   infos.sent.system-db: [78]
 runs:
   - { seed: 1, fingerprint: "07f1a132b8a5627b", events: 1488807, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHowtlg05fpPFYEj2rStpKEPGD8RpPWZm1jVsnEY1VNoTDuYVaM_nEwK0sjX7jO2nVyYZatLHP_7ZHdN0D_S8kDI-xJBUnGG1XXMVs0kpYzOGo3X7_CwXso0BvPRr5kmRCekMAGDqdu1wYoLGuq6mx_P8xL_DV0i3NSRxpnSyucvRWmZtmI-jq7fSl9cOm1YZRdgV-tzGtANBh4sJiwQ33mYOrkXRgX2tTO3_2UhJCcTqMsybeY7sms0A562mm11aThyzVvz_DIfk2Ijf36rKzZlkHjBhOrkl75CnKzeWaXyAKn0I6qL-jTFzy0dSAZsY_7II_v2bxO6jILUJroMIfTvX7eOrxkqmWVWDI9xZJW39hDkNluX4kcSEoQ759QemW4sT_bohK5yoeB5jGnsNu67yGMhy0VXDf678NPjazOdVvZZklEtJjHV-qw4PVn89jzFU2_0Ff2eTl8ZmY6AiQnxx1gPmWbgPr_T-JP3GQXjkb9PL4rmjzSTnjA2Oc0_PquCv7dbxNqTwWF5ga4Byi6iq1r5ZR5RYhk5pU7MnfHFe7frQYzTOUzlB9u6sj3jpi-irWqDl988I22aj8qu2XJOW5PSbyEa" }
-digest: "edafb26a"
+digest: "606887f9"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stamps-delta.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: stamps-delta
 settings: "733bce59"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "8b94d578", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [260005]
   bytes.perNodeDown.p99: [355396]
   bytes.perNodeDown.max: [355396]
+  bytes.wireRate: [723218.2]
+  bytes.crossSiteWireRate: [455945.2]
   bytes.perLink.mean: [41921.39677419355]
   bytes.perLink.p50: [19450]
   bytes.perLink.p90: [152055]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [89676]
   wire.heartbeat: [223200]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [4170770]
   coldStart.wire: [4938010]
   coldStart.bytesPerNode: [69512.83333333333]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [188819]
   steady.crossSiteWirePerSecond: [362048.5]
   steady.messagesPerSecond: [2526.1071428571427]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [111694]
   infos.received: [108939]
   infos.refused: [0]
   infos.fresh: [101036]
   redundancy: [0.072545185837946]
+  infos.copies: [1.0807869359895235]
   callbacks: [224506]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [59]
   overlay.diameter: [8]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [20128000]
   bound.stretch.mean: [13.65467569505004]
   bound.stretch.p50: [4.129402623211447]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "03f0cca8a62fa433", events: 398668, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXBzqYgvWB30mEM42X4JCYnOnw1w8sHxk62ND41U-j3eklf_8POeOVnyKeN-0zOywU8UY7Mw4qtetdXVCINMysY5xNIGOFKyMyWQAH81RmjKsucfZwmwVSskoe_E3SKWlb6haBhg2kCjS4ow00_h5SEkj2x701fnNJaq2gtZpzpLxwBvj3O1H1BYeBsZk-n3PdiF_USiikC87O6WdS7mqjVb9t6L4eJIsVrBw3Y4gxvDOnLZfuxdDfo8lia37gZ-9J4Aj-PxWTKJqw9mLbHTTkGKCK8joyM" }
-digest: "e126ab23"
+digest: "67e5de07"

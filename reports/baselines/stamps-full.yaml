@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stamps-full.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: stamps-full
 settings: "d261dacc"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1361526]
   bytes.perNodeDown.p99: [1562010]
   bytes.perNodeDown.max: [1562010]
+  bytes.wireRate: [2763379.933333333]
+  bytes.crossSiteWireRate: [1727385.7333333334]
   bytes.perLink.mean: [237747.3173076923]
   bytes.perLink.p50: [21412]
   bytes.perLink.p90: [1210819]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [90253]
   wire.heartbeat: [224640]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [7092907]
   coldStart.wire: [7903885]
   coldStart.bytesPerNode: [118215.11666666667]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [1472009.4285714286]
   steady.crossSiteWirePerSecond: [1648673.642857143]
   steady.messagesPerSecond: [2526.6071428571427]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [111688]
   infos.received: [108916]
   infos.refused: [0]
   infos.fresh: [101014]
   redundancy: [0.07255132395607625]
+  infos.copies: [1.0807946494135392]
   callbacks: [224274]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [59]
   overlay.diameter: [8]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [20128000]
   bound.stretch.mean: [13.16852504809732]
   bound.stretch.p50: [3.3693300377583464]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "e75e8c8dd8e07a41", events: 398748, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyC0l3pZCttUzFWgzt8u9S8NoIKUpYFCFSe_JMoZKnmDrF5IvMDdyr-HcExzTN3qb251ccGrkmdDvOv-q2woa3tQFitDUCOrENydcRQ8TdM7ZUH5qsWnr6W4pQrgf7wZQZpHK9ya0PJcloWZtOcZhvBrqEdjtFl9uiRR9M2oYfi1fusK76Mpbjyh8NCS-kmg6yrDEwGcagdzojocrs0b7tUMNcx77sSIIdsNLhg4M6SMP1mhq9uNY0S-vEzFf-XNOm6XdguEn8lps8pS8sG5BSNmmnau0Nyo" }
-digest: "ad4142ef"
+digest: "2a539415"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/store-churn.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: store-churn
 settings: "3550c8d1"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "1c5def55", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "7b2af176", protocol: "c12bf2eb", workload: "6e91ba98" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1270552]
   bytes.perNodeDown.p99: [1466928]
   bytes.perNodeDown.max: [1466928]
+  bytes.wireRate: [3375155.95]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [243943.98387096773]
   bytes.perLink.p50: [6374]
   bytes.perLink.p90: [1156317]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [72143]
   wire.heartbeat: [119040]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1166539892]
   coldStart.bytes: [2491881]
   coldStart.wire: [2938261]
   coldStart.bytesPerNode: [49837.62]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [3437.5555555555557]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [70610]
   infos.received: [70595]
   infos.refused: [0]
   infos.fresh: [66093]
   redundancy: [0.06377222182874141]
+  infos.copies: [1]
   callbacks: [176674]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [49]
   overlay.diameter: [7]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [11.003371222076211]
   bound.stretch.p50: [7.4931974522293]
@@ -230,4 +240,4 @@ metrics:
   infos.sent.store: [37290]
 runs:
   - { seed: 1, fingerprint: "7c859a9dd8b08170", events: 314083, marks: "xV7HKo675fTva4tThv4rvJYF6svekiKbvhWHeRbbAtamGjqgJZq8lpQmyDJ38u0q6u8TBMIbD6xuEv6hfTInyRP__rmUkbqVi1Uv2qNsJOoiVPfGFveoKPEHsPN_uC7ajAsVjDVc5AGNAds8Bae1BlnzTjYFk6C7uWYThHiXGyY7wR6EQBHuW4cSeB06-C0U_gQDVVR7sjzm6Sb1U4Ae22J3VB3b-wRP9ALp55rj-8j3VZ-3CE_sYpggO00gYOX9W47FtmQKkGRlsrq79Ud_eLDrX0PoOKnpfdNZu-Ru0tzqhPWlrFFgVrOd4NBHCE6iibfTawtfZn1GfUPHg4_oKrwA6Kzz-YKMwk2RBadWzb5ILQkkNuKEWRa3P4HQbKFbACCz1QG9khEWN5Ntk2kYrkwg77OxYWhsul7eqKUKBYXS-UwYSajszbZopR-tAGbYBZvLRILfSBrymY-koTY7XzXnVeUovo2BChe289HciiimlYQKHsJ1U2M6z1E_gjrvv3KPlua2XR9pXJK0AkJ5EbaErwUMBW1r6ShLABUvVaFwy6XxKdqZ" }
-digest: "8bc8cf3a"
+digest: "477c8d5d"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stores-200.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: stores-200
 settings: "ebd26a33"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "ee6fae49", protocol: "c12bf2eb", workload: "1f434a08" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [7950185]
   bytes.perNodeDown.p99: [9555877]
   bytes.perNodeDown.max: [10633283]
+  bytes.wireRate: [138615677.33333334]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [1357369.6087719298]
   bytes.perLink.p50: [24423]
   bytes.perLink.p90: [7585449]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [333135]
   wire.heartbeat: [273600]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1199095890]
   coldStart.bytes: [57434694]
   coldStart.wire: [61740745]
   coldStart.bytesPerNode: [287173.47]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [47052.1]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [675000]
   infos.received: [673414]
   infos.refused: [0]
   infos.fresh: [596100]
   redundancy: [0.11480901792953517]
+  infos.copies: [1]
   callbacks: [1570086]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [199]
   overlay.diameter: [8]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [15.90956918914123]
   bound.stretch.p50: [9.525617834394904]
@@ -230,4 +240,4 @@ metrics:
   infos.sent.store: [293144]
 runs:
   - { seed: 1, fingerprint: "785157b9866cb2e0", events: 2721968, marks: "xV7HKo675fTvrBcwVvCVo3lGHm4aPN_0TEbwgVUaOZrcwexQVcrYprpAjqRBg6ABCtoo5tiaHy3HYt1r2YSKhqXsg4ngSgSHtEZFEqa9g_i89jaLNKNP2-cpmIoBZ2DoouaFyp5lUlSkeqe3Pn_0XpjZjeiSpVU8ddpjYYnEy_s4e_JXnUgZ5pFhgwU_m225Glz1nUp4nXDWP3Z9tp_Md4KX7yVfBOZwuqkcCO5UwWf_9ymDTcR4CuIs77J6SXyijCe6r7d0mB0ystk3uN289Fi0XFzhPYGhfwCMiNhRzAA_Jb49nEzNJ3eyeMn6T2yM-0Dc4pxZ4gIqP0YxsuWF3uhM3tQTfHzokyYh4r3l6pS_qHt-W1JnuwljRAwqtSil3aDJMgCOJxO5fCplNIm4zR7QtrpJ6RN74diyBsldID3lk0CQGd-V6wQ5EVdagZkiN0nl9WRNjG7rN9E6BvJKekcrkNsaeM9JDgrRY1y0d4-8H_1QRg5KZt36ndGx2Su6rFdP4m1u-E_FA-RD1cfBFrEpBn5U5T0Uk_seDYQOc12fMkUNU-Wa2xTxJ0AQovKvkGTlqIMN-O8zJaj_kTuz09y32OPs2aLIj9gIMWha_qC-lkbSXJ-vQytZkxnH2nJa3iNLa18lW-mnAOpweE9kCH1W1lJco5eV" }
-digest: "d4ef245e"
+digest: "bfecda36"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/clients-keys.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: study-clients-keys
 settings: "ce076487"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "92e647a9", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [518088, 524458, 558457]
   bytes.perNodeDown.p99: [574250, 569430, 641872]
   bytes.perNodeDown.max: [574250, 569430, 641872]
+  bytes.wireRate: [1003924.125, 1462556, 1262822.25]
+  bytes.crossSiteWireRate: [0, 0, 0]
   bytes.perLink.mean: [39706.85207100592, 44521.53846153846, 43885.04663212435]
   bytes.perLink.p50: [17263, 25914, 29800]
   bytes.perLink.p90: [104079, 115084, 111458]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [53309, 68437, 58829]
   wire.heartbeat: [29440, 36800, 32000]
   wire.retransmitted: [0, 0, 0]
+  warmup.bytes: [null, null, null]
+  warmup.wire: [null, null, null]
+  warmup.updates: [null, null, null]
+  warmup.recurring: [null, null, null]
+  warmup.needs: [0, 0, 0]
   coldStart.bytes: [1830412, 2428534, 1890800]
   coldStart.wire: [2164635, 2827989, 2224342]
   coldStart.bytesPerNode: [67793.03703703704, 89945.70370370371, 70029.62962962964]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0]
   steady.messagesPerSecond: [1711.8333333333333, 2538.5, 2151]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null]
   steady.needs: [0, 0, 0]
   infos.sent: [16301, 22702, 19648]
   infos.received: [16205, 22473, 19505]
   infos.refused: [0, 0, 0]
   infos.fresh: [8305, 9472, 9038]
   redundancy: [0.4875038568343104, 0.5785164419525654, 0.5366316329146372]
+  infos.copies: [2.0246126936531734, 2.579249397452083, 2.2783553323209906]
   callbacks: [23915, 30938, 28081]
   callbackQueue.wait.mean: [null, null, null]
   callbackQueue.wait.p50: [null, null, null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [43, 56, 51]
   overlay.diameter: [5, 4, 5]
   overlay.degree.max: [6, 6, 7]
+  overlay.cutOff: [null, null, null]
   bound.time: [628000, 628000, 628000]
   bound.stretch.mean: [820.6671308503405, 505.13846614840867, 609.8773584815066]
   bound.stretch.p50: [1470.0203917197452, 34.00373089171975, 34.64074203821656]
@@ -242,4 +252,4 @@ runs:
   - { seed: 1, fingerprint: "124ca02c486f4211", events: 56725, marks: "BxpsG7LdHeSICHMRVwHL28otsK9wfzGSj1DZBMOBqijTtG4dyhtxeHNP3pqEiVzaOZQ9PrXRT35jc2gu7VF_RW1DrmIFqUUcKyDV3mK7OVf5r1vZ4LKxGmPO8M0L23KrPmZYBTureR13Ew4obh1OAFCaWggGGktKGRKOUNHkRunmnhnMRPCvcWkkBqXvQ61BXWIu4NUl6oyNvonyDjgMVNyKPzNAmo0q8tgiBS6r-iber5Goy4a1zQD31krPzhb4g6Lw-LzK5GZI-yVo8olZ-dtIM0KPxwAx5sevXYtgocS2iSlr9NI5ShBzXb8La04r_3cRNfvnS-j2Q4yCz7dFJySd1Op77qL0jxE8MN0ro-FZGMg9ruSGZ8LdrwCL701v5s7UK0qhTiNAPZ2Ic04S67DZ0WAyIp1XXfLAfeXGXogV7oeQHPuoCqF8pHdLsOdRValmhDDnuD6aZCk_ZmOq2d27-e-7psAK" }
   - { seed: 2, fingerprint: "b43684ae403da771", events: 79436, marks: "EGPyipBInD02wEnB6hbDcH0GEpRzf3FUD0ANqquQPv88YN5nzQG5I3S1iXC2uUTBEG6GNhq1GoFAz_mYxFdWaDHskE56ZsL_HLpEASShHSxNRWsfPb8O9C0_dbQGGCfnle6QZKHWduzbu5xqodYrP14apR-gReLH1G3a-Ry4YjPQOrEXwHM1UqmAq0T6IkvdMe309BoWhjavEu38zvDckT0IaO2j6pERzmzmZStQcZakfRkAXHpTGtiR2ErxiMwt307z-u1oOoOnK201kbpnjrhCjdF7Lyl_ib9uGtsV-J0mkndJ0YQQBxHpr7j4aG5UWjXaGg7GRdrFyE-mociHb7eOHrf8bCoGsVGtwU4674pxRtwbtRQ4OSW02vBWAGFUUu0KrpGXzMiCIcECmyJ8MZjdlyT7QhHqPzCOtTjwMMwkuQrnsgAKeB_hOQll-WsNQAkbJWwnn-_iJJcvwC1HOsKA-B5O4LUZiFDjSNqkk4nWuSo" }
   - { seed: 3, fingerprint: "37a5daa6dd9eabad", events: 69813, marks: "knklRl8bvVx9lFcuhU6U5ItYQ-nx3MD1mloZc8IPuicbG3revXivvb32--aim1vszkdsezjJXWLVPqbl0v528Vp9unqT5YgDyjmAqAEDuvxODBXSXqGMAzhO_Iga-YmfRDbZtmMZxAFK6eXT1_ZOcEHhdqZYhuyAivYHYCO2YWj0R2dympOGXAbcaNb9qNzXK7gwj2_KqSFxwCtBdwIOLgWpLeBw7P20jnX0aYaQ0X4DkyVD9HG_8EpJnCe6Qw5TUc0Hp2Zl22E_TR7zx8KqsF9z6oEsFmJaUetTAebO_rHTzbU1Olme0PUblLT3bknQfVjMiO0DMHY0lDWRRlAK78sGYGyXDxXlh7dMlYTd_vwOckJiOar0_TQiu3FMCA0SSHL7VtpIhsdTuMkIz3RIV6iZhKTAEl3yIRW_WSa0DOyzMm7oY2zAwRidUWUcHqSiswtBojGoF-_5bYBX3kIPirIyWo9jXi6v0zAOZgmqd" }
-digest: "83ad5d0c"
+digest: "b90f2efd"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/hops-and-peers.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: study-hops
 settings: "7d989c0c"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "32ac14bd", stop: "0e7c22ea", network: "a370f1a9", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1f97d58", protocol: "abe0fd9a", workload: "90e8110c" }
 seeds: [1, 2, 3]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [62790, 45879, 94374]
   bytes.perNodeDown.p99: [66829, 73445, 109004]
   bytes.perNodeDown.max: [66829, 73445, 109004]
+  bytes.wireRate: [176191.4084507042, 131780.42253521126, 207863.2394366197]
+  bytes.crossSiteWireRate: [0, 0, 0]
   bytes.perLink.mean: [9569.979797979799, 7323, 10570.85046728972]
   bytes.perLink.p50: [2791, 2112, 2758]
   bytes.perLink.p90: [24662, 22668, 25310]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [30015, 29792, 34001]
   wire.heartbeat: [14400, 10080, 13040]
   wire.retransmitted: [0, 0, 0]
+  warmup.bytes: [null, null, null]
+  warmup.wire: [null, null, null]
+  warmup.updates: [null, null, null]
+  warmup.recurring: [null, null, null]
+  warmup.needs: [0, 0, 0]
   coldStart.bytes: [180706, 170403, 181397]
   coldStart.wire: [260749, 251308, 264711]
   coldStart.bytesPerNode: [9035.3, 8520.15, 9069.85]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0]
   steady.messagesPerSecond: [439, 307.75, 544.75]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null]
   steady.needs: [0, 0, 0]
   infos.sent: [2694, 2099, 3192]
   infos.received: [2646, 2040, 3156]
   infos.refused: [0, 0, 0]
   infos.fresh: [1346, 1297, 1331]
   redundancy: [0.491307634164777, 0.3642156862745098, 0.5782636248415716]
+  infos.copies: [1.6203007518796992, 1.2078580481622307, 1.9460847240051349]
   callbacks: [3690, 3297, 3921]
   callbackQueue.wait.mean: [null, null, null]
   callbackQueue.wait.p50: [null, null, null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [25, 21, 28]
   overlay.diameter: [6, 6, 5]
   overlay.degree.max: [4, 4, 5]
+  overlay.cutOff: [null, null, null]
   bound.time: [10128000, 10128000, 10128000]
   bound.stretch.mean: [4.7826283969946575, 5.146881147502445, 4.3136056790159145]
   bound.stretch.p50: [4.944778238546603, 5.231182958135861, 4.21020231042654]
@@ -228,4 +238,4 @@ runs:
   - { seed: 1, fingerprint: "2617e5b5227a7566", events: 11009, marks: "BxpsG7LdHeSIgKolsngrWPP4Bi-o1nwse3cH8jBv8Rv_gUp8WWrP8ybxNHqAo0KKqqf4WhOvarawfgxu7dvVoHQK3JavM48yRlKElT3xz3Dpj3ptqjaPSdVwq_fAE-tfcU4euC7nZqXVj8mLiG1cAdU38yt_oMQXIsIXIdzVnqQxs6lXx3Z7L4sUXqXSlfLqjzT0RS9m9c3QksMDVShQkL_LLP2ory-0ABouVRpSoAV78c3Bky8Hllzr1k7Ktyl58zwbWA7S8VIL0CukNSS7vMrLX8CmrpUdknoZ_moAO8GsAKcMPBRKjUe31JU3txDQOKhfbM6mD-dj4syUGpzVorM1q3y0zU10_QjqwgCH2lGK1ml5MmHHAbcfYmHkxw7H_DCLiqach3CI1W-" }
   - { seed: 2, fingerprint: "c14e79d1d8097531", events: 8777, marks: "EGPyipBInD02nf1_X98AzxkKgatK8vreQMJQbhQmhpcFI1G78hDfiu2j8JsepYjxpIRWEheZXgbxGpwhdoHTn4bQzVTzycvYm9XXCGey4vdtnVg7lFW82IUKGZjvmJp_2QaPDyg55_bF_J6xi3Rn3AhS5mm8uxThF0JcToQ1aS21UBuvDGehIBGK2paj0r7ZqEhmii5Jx7P_-DHf-i9_9AgKNXtrPO2cOqubVD8iesOElWigas5yqGHu0w30Ylg_GKmbdctpzi8HubTJv7YM4dQ_E8rMH_Ww7_SB3L9WjzuBBRYh8KTz5XiGLaFrLCbUswp7sJxd8e5iT-5l23HllZ8_-SjA-yCddh-Q4TGqeWKIYWJ59s5B9OdCiyymr-X0Rnn" }
   - { seed: 3, fingerprint: "999d029946914ec8", events: 12527, marks: "8tihjJv-Z22K3C_67ncDIyps0QLz5Im83mJfYHIh4JTjnEe7Li3nXGdleWM3jvYMTNWbY_J8q6br2VF98kE7RpNeOtuCEcNXgo2wpKtomNufNB4mr3Se1Uh8MZMKI0bpUn9b3rfSMHwMNDAT78uNfsuHBApS24uQ70v0l34cqekBMEXb2NW-LpOtPDGOHBdrbBBOORTAaki8SCTM7hgtc9TLELYAmmS-76_-p4VzEiIo25RGCrZXxVpN6zD3vYRvddnGwm-dyFXsxUE4WDJo6ecHxEvzKtZrgQTKi-5rcUtZM5OGwYbw5CEUBQgCKgL5sKAlkgxVipDvyRmNaBz-X7L0_Elk2GKUblQTdU1aiy9CzqefhKVYEtccMTWaeStj991qc9xAnbbaSMUlm5ZKQ" }
-digest: "4d72a885"
+digest: "135f8b3e"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/joining.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: study-joining
 settings: "3e249155"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e0b8c59a", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [64431, 78147, 52831, 82679, 74147]
   bytes.perNodeDown.p99: [82059, 97219, 65462, 86730, 87441]
   bytes.perNodeDown.max: [82059, 97219, 65462, 86730, 87441]
+  bytes.wireRate: [1207912.562173997, 1737534.7851066655, 1215403.090271876, 1419613.9674248658, 1608839.7292548588]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0]
   bytes.perLink.mean: [8036.669172932331, 8764.716577540106, 7837.77304964539, 8995.163265306122, 9115.668711656443]
   bytes.perLink.p50: [6208, 6740, 6136, 8846, 8902]
   bytes.perLink.p90: [19639, 22309, 18360, 19038, 19829]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [40648, 57848, 43534, 47682, 51531]
   wire.heartbeat: [0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0]
   coldStart.bytes: [1068877, 1639002, 1105126, 1322289, 1484845]
   coldStart.wire: [1268495, 1927216, 1304169, 1566698, 1749185]
   coldStart.bytesPerNode: [42755.08, 65560.08, 44205.04, 52891.56, 59393.8]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [null, null, null, null, null]
   steady.crossSiteWirePerSecond: [null, null, null, null, null]
   steady.messagesPerSecond: [null, null, null, null, null]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null]
   steady.needs: [15000000000, 15000000000, 15000000000, 15000000000, 15000000000]
   infos.sent: [5465, 7632, 5780, 6502, 7270]
   infos.received: [5385, 7216, 5607, 6408, 7081]
   infos.refused: [0, 0, 0, 0, 0]
   infos.fresh: [3683, 4533, 3975, 4096, 4162]
   redundancy: [0.3160631383472609, 0.3718126385809313, 0.29106474050294273, 0.36079900124843944, 0.4122299110295156]
+  infos.copies: [1.5341880341880343, 1.7459472538107912, 1.4833333333333334, 1.653250773993808, 1.8812433581296493]
   callbacks: [10193, 13663, 11331, 12217, 12798]
   callbackQueue.wait.mean: [null, null, null, null, null]
   callbackQueue.wait.p50: [null, null, null, null, null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [33, 44, 35, 37, 44]
   overlay.diameter: [6, 5, 6, 5, 5]
   overlay.degree.max: [5, 6, 5, 6, 6]
+  overlay.cutOff: [null, null, null, null, null]
   bound.time: [628000, 628000, 628000, 628000, 628000]
   bound.stretch.mean: [1248.7566660886043, 747.7359269737824, 983.3097968382948, 878.1578848292901, 859.4704276285429]
   bound.stretch.p50: [1506.8239952229299, 105.21422770700637, 1553.3322738853503, 1573.854861464968, 1549.897296178344]
@@ -244,4 +254,4 @@ runs:
   - { seed: 3, fingerprint: "6ad73e0902104c23", events: 10322, marks: "8tihjJv-Z22K7hgZljLHWiuDsmgMcZ5kbA8GSVYdaxawt-o9KnXyA476LNbFZ70oJNxIbdcVKsHA9tCGK4BC0dNoDst9bYJXaL7NiIJkVPQH3SOzHbZP_kkWv-8IkeLjlKESCOgtZxeLA6CRuOjPiHmGZS1JD-PkjAF7vfbuummgjM_k47KKx_4Xo-73Q0D2MAmHZ1MNu8eumFj2gAnB7q4hob7ZJKfoGoGjePuOFHrQbpYkeGUyHVoki1mSaDX_VV5xrvHw3OZzxy6w2LfFsUA8pc4bPs91rkMvEX91sHHsn0x8iPI2SFZ_oVBUtjQXdkKA1TnqoWD_ZhQgjrCUYV7xTcZm3-H-GYIe93JPUn7arid7PEd5q38MgmJVLXvTs2XYPuB41J4z" }
   - { seed: 4, fingerprint: "350dfdfa0b3ac33b", events: 11997, marks: "Jw9rwOoyR8tx6cR1MOoMcyZfe7U6PUJ3bf01-laAu7LmHosyxYefT7pifpmNrMoiAZ-ho7pvC5F2mV34DlaYX6EeujwlvuoYkS1Jj9p2e_EGs40rYgcbgUVVBZ17Ah9umBkHBf419qeh-5zqEnGL7E95VKV8cyT9T2GK5hKyXIcjYur1YbEPWIbvobvhDpy70wGshzCzFEfqyzCcydQFnMzNEx0N5f22E8quLcmqh85RaiXMyqz-Dj3BY_RjtLp4uZ56YTusMnOSWbrhqB7s0Nie_9BV2uzAeWZQr7YujnEdAvuVrdWqMYK0CkWF1CG3WyShV4rm7IoFS5j24hqK1agtJe_XYy0FIg_PzH-V6Kzo1NJXWPLooTr3DJC7hyErmajwxWG6O2zG1We63f" }
   - { seed: 5, fingerprint: "591c12584a354568", events: 12804, marks: "lyD42db7KeQCVxNnuppWkMZE_EMeeBZLrOeu05uAt8bCCDkiWtCdf4mJIFPJWgNiZ5TkoDw_0C9GsFy_QtDgXOdOLV6y85D8mHhqXXvnfKiBuVmh-6q_ui4ImgUgIoSpBU5jYJsxzYKvwqMwjzjQcBDG9kT9SaSN_ctCXvQYn_DTURZvJL_lS3T73ur1M0p3G-sqV9e9ps0iw8erziv-4PvIwk9YVnu0L6QzJWLLUN-OMXzoCT3kKSkn6gwDc92yP7caE_GmitmZVdA7ydoa3Fi9b0DfiXuPuqLg0piRns7LAGxAQbdeoAVf8gOtjk_ikF5F72TEaR9xyj4MlOqqmjf1-g3BKxmskQKtJZ9-U1DXmQUWbeOCCpL1RrY_6ztotJR2pAafTe_qQhBB9cYJB" }
-digest: "30376934"
+digest: "9eb61ca4"

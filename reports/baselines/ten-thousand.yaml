@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/ten-thousand.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: ten-thousand
 settings: "dd7bc4be"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "1c5def55", stop: "0e7c22ea", network: "acd4d050", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6008d8ac", protocol: "abe0fd9a", workload: "02b9e91b" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [1331]
   bytes.perNodeDown.p99: [1792]
   bytes.perNodeDown.max: [2040]
+  bytes.wireRate: [3277369.25]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [239.4561125769569]
   bytes.perLink.p50: [302]
   bytes.perLink.p90: [401]
@@ -125,21 +127,28 @@ metrics:
   wire.handshake: [10136088]
   wire.heartbeat: [16373760]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [null]
   coldStart.wire: [null]
   coldStart.bytesPerNode: [null]
   steady.bytesPerSecond: [0]
-  steady.wirePerSecond: [2055850.857142857]
+  steady.wirePerSecond: [1796565.3333333333]
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [0]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [41981]
   infos.received: [41954]
   infos.refused: [0]
   infos.fresh: [20240]
   redundancy: [0.5175668589407446]
+  infos.copies: [2.1037103710371037]
   callbacks: [51778]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [15560]
   overlay.diameter: [17]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [5128000]
   bound.stretch.mean: [15.517845748829954]
   bound.stretch.p50: [15.517845748829954]
@@ -224,4 +234,4 @@ metrics:
   infos.sent.sentinel: [20946]
 runs:
   - { seed: 1, fingerprint: "8f128d6c9b6dab0a", events: 1163288, marks: "ulZiwk349Z6NdUr-CKi7BwDxY6Bkypz8BVd0NNjvOv-3Ra-EGfYvWVrMOF29MrgfFvKyQzz8xQFIvCCuIZrDnSZ_dpOjNU05VQxeUQHLALpfK-WWrZJ4wMQyTogO8xWjlazwY5BvrWO59ikYDOkZpkG5zZcQZS84ZYRzA9IJKumZCS7pJoars6qz1_sdDjk_LIys3YcVx8houGzADrkF9crlHYDFPg-AbupnAL8jZ8mPpoJi2Li2Wi3tOL8sVYAtkNlAi5MmYw6rYU5hkWcsNX3_TCM4jXSmge8kHo0a73RBJ4p9fBkKo_9TS3Vt69wuCn1y8YjdV5sBjIj7zqthuliR_hWX93SiJDviW4KStwGTmm4ORG062GU36XFvTYzRgqJ5maaYfLdtXHL8p-xY6FNXpAB_FwxMNJwW3B5UHtWIFrJ1Qp6-HbnmGE20Okt3GvPl9WAYeeeozo-RH9moTVRlur4_SxYyeAPWUrLAHXAOmDASXnWvdkH02_4xckrNAlPFJu9bPtSCI0-BWAeYYVp1LZO0OoC7hfd-joWVx9mdmMi33FEOrYKSH8i9I5AtIjZWtzGRyTM9MDHoaDek5MOc4DC04dMKwYGTT_z43NAwOe6iISIs1o" }
-digest: "5dcd533b"
+digest: "b0afd90d"

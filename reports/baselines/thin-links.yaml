@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thin-links.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: thin-links
 settings: "ff228b71"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "f046132c", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "8409e9f6", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [730532]
   bytes.perNodeDown.p99: [884549]
   bytes.perNodeDown.max: [884549]
+  bytes.wireRate: [2738954.4447420784]
+  bytes.crossSiteWireRate: [1590180.3029296903]
   bytes.perLink.mean: [125416.35576923077]
   bytes.perLink.p50: [26092]
   bytes.perLink.p90: [514764]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [88666]
   wire.heartbeat: [102377]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [13740091]
   coldStart.wire: [15170565]
   coldStart.bytesPerNode: [229001.51666666666]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [1493501.375]
   steady.crossSiteWirePerSecond: [1601123.375]
   steady.messagesPerSecond: [2747.5]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [null]
   infos.sent: [72256]
   infos.received: [65626]
   infos.refused: [0]
   infos.fresh: [56095]
   redundancy: [0.145232072654131]
+  infos.copies: [1.176451607120449]
   callbacks: [132740]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [59]
   overlay.diameter: [8]
   overlay.degree.max: [5]
+  overlay.cutOff: [null]
   bound.time: [30128000]
   bound.stretch.mean: [79.56944271577264]
   bound.stretch.p50: [67.46364079925651]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [65]
 runs:
   - { seed: 1, fingerprint: "ffa116e41795091b", events: 206546, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIWnGjoGTp0f_4cdHWA8r_pBQPwJ6XM--1aaM7OqkIOwjDs1Jpxf1QF_j302Exz_CYocf5-h8DzwvXGvMB1Vi2ljkBYCxzvhZoRkSNaZ2pQmeYE4WDkDTz27ukarePSsuSDZzXTZiZz1ps4gQSCtrzUDzij-BXcnduNE2NHmCeHediuC-iSvRVdw4AETtLwg9MDoRp-6zcEWJS_-jbe1F3-eETToP2A4q9B3VrxE3tKspw4pzIHc-Ils8W0M92kbR" }
-digest: "43502f37"
+digest: "01eb0349"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thirteen-regions-2-1.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: thirteen-regions-2-1
 settings: "629b88ad"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "61c96ef7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [5013394]
   bytes.perNodeDown.p99: [5846882]
   bytes.perNodeDown.max: [6044742]
+  bytes.wireRate: [56298527.19712409]
+  bytes.crossSiteWireRate: [48749981.087292984]
   bytes.perLink.mean: [655904.4900181488]
   bytes.perLink.p50: [45258]
   bytes.perLink.p90: [3070276]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [316189]
   wire.heartbeat: [331040]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [175107870]
   coldStart.wire: [186459350]
   coldStart.bytesPerNode: [897989.0769230769]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [46936038.625]
   steady.crossSiteWirePerSecond: [50511118.375]
   steady.messagesPerSecond: [18449.625]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [683361]
   infos.received: [641780]
   infos.refused: [0]
   infos.fresh: [555261]
   redundancy: [0.13481099442176447]
+  infos.copies: [1.1580797436193555]
   callbacks: [1306882]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [194]
   overlay.diameter: [8]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [130628000]
   bound.stretch.mean: [9.582925225168346]
   bound.stretch.p50: [10.586322138302943]
@@ -240,4 +250,4 @@ metrics:
   infos.sent.system-db: [197]
 runs:
   - { seed: 1, fingerprint: "ffd1ba40a6e154dc", events: 1594968, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myKmvZ8YQ4Fdn600DgNI7tWzvd8PqFaM8_D5Nibf59l8LnjnhEjTPugpobNwxqWGLnQH7x2GQjNafQDJNY4N1q1fzaoL-VfRBM6NB-QhBSbn2cVsR9KQRAoA7F16ITOlSbMwbegqh2109jzM7XKrdNGHIq9ObrLHo-DLFZxRTiRzsyrQiOO0curRDW8usyUNOjS6agSQ_RYhyh3OgjT4_smkQEXOU6_vk0JBFhGhxugbuTMSjNR8wVOPrDUWGeAcuEA-tuELeuzdkqlprJ9N_l5W76HfeUmZqekktvALjVUc-VIZh_TAVB72swVWO5caW3I3-k9rkVTwNOOcKwL_4wsekt1fUg-AZ65o2L9cZGukI895-qCDJ8bc20mcu03KqdApb" }
-digest: "7530c2ea"
+digest: "0c036ede"

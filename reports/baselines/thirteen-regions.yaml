@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thirteen-regions.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: thirteen-regions
 settings: "5ff8358e"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "a3da9aa7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [670620]
   bytes.perNodeDown.p99: [1916169]
   bytes.perNodeDown.max: [2260591]
+  bytes.wireRate: [9826891.616761316]
+  bytes.crossSiteWireRate: [8941499.990593083]
   bytes.perLink.mean: [108749.94818181818]
   bytes.perLink.p50: [40652]
   bytes.perLink.p90: [332784]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [315599]
   wire.heartbeat: [1068880]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [0]
   coldStart.bytes: [73315585]
   coldStart.wire: [79685364]
   coldStart.bytesPerNode: [375977.358974359]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [3972512.7906976743]
   steady.crossSiteWirePerSecond: [4950103.837209302]
   steady.messagesPerSecond: [8252.32558139535]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [20000000000]
   infos.sent: [454535]
   infos.received: [428662]
   infos.refused: [0]
   infos.fresh: [340709]
   redundancy: [0.2051803052288283]
+  infos.copies: [1.2668776838938294]
   callbacks: [879847]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [195]
   overlay.diameter: [8]
   overlay.degree.max: [7]
+  overlay.cutOff: [null]
   bound.time: [124128000]
   bound.stretch.mean: [8.43189823085364]
   bound.stretch.p50: [6.917432517102487]
@@ -234,4 +244,4 @@ metrics:
   infos.sent.store: [94983]
 runs:
   - { seed: 1, fingerprint: "0f030fad70040fb3", events: 805102, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDG44rrv_cviXzJvI5Sm_n0f6XDkoTdSb8tfrZXZG-ODMa_5WVbYJcsppMiCjCU7yudO4xeb2sQgbEx1WdLONM-m8KFpH-c6AhMwyjBS4XU8uneHT3hnmSmbbQHIoeUqSJOQi35j1qoDPxWPT_rRUOIa2gc2k9Tm3vgIM7qAcqyTcX3_vu7gNJA1krbFtDb4E1U_dtt235cFzGjtwjrHggvvL5PLbEvh_3f5ZhCwmUwH8wrqCTEVQB_RCEG-1X03ZVckYsmXi4kgxgRL7YRYe6nf61d0fW0vWJRpx4qIHOJ8eJUw1HSe2QFJNu8nthmJXS0arOQHfsHzMPGDr_dLjnRtTg1o4Dq-xC2YFDiWlIdt-w" }
-digest: "c62e87eb"
+digest: "908cf8d7"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/topologies.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: topologies
 settings: "72fbbfd1"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "13c600f9", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1, 2, 3, 4, 5, 6]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [214202, 217191, 216751, 212172, 205781, 208668]
   bytes.perNodeDown.p99: [281855, 313040, 323420, 283810, 284418, 275990]
   bytes.perNodeDown.max: [281855, 313040, 323420, 283810, 284418, 275990]
+  bytes.wireRate: [614775.3333333334, 625093.1666666666, 626480.3333333334, 611159.75, 588947.5833333334, 594544.25]
+  bytes.crossSiteWireRate: [0, 0, 0, 0, 0, 0]
   bytes.perLink.mean: [104413.8, 106166.9, 106244.26666666666, 103587.88333333333, 99903.78333333334, 100993.35]
   bytes.perLink.p50: [70139, 111914, 112297, 70478, 62865, 68666]
   bytes.perLink.p90: [149978, 151600, 151659, 149261, 145051, 144407]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [16920, 16920, 16920, 16920, 16920, 16920]
   wire.heartbeat: [14400, 14400, 14400, 14400, 14400, 14400]
   wire.retransmitted: [0, 0, 0, 0, 0, 0]
+  warmup.bytes: [null, null, null, null, null, null]
+  warmup.wire: [null, null, null, null, null, null]
+  warmup.updates: [null, null, null, null, null, null]
+  warmup.recurring: [null, null, null, null, null, null]
+  warmup.needs: [0, 0, 0, 0, 0, 0]
   coldStart.bytes: [869987, 905508, 876985, 894273, 899605, 832669]
   coldStart.wire: [988881, 1032028, 996087, 1020133, 1023745, 944081]
   coldStart.bytesPerNode: [28999.566666666666, 30183.6, 29232.833333333332, 29809.1, 29986.833333333332, 27755.633333333335]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0]
   steady.messagesPerSecond: [998.9, 999.3, 998.5, 979.5, 964.4, 985.1]
+  beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0]
   infos.sent: [13225, 13188, 13306, 13169, 12877, 12915]
   infos.received: [13225, 13182, 13303, 13167, 12877, 12915]
   infos.refused: [0, 0, 0, 0, 0, 0]
   infos.fresh: [12561, 12446, 12539, 12509, 12239, 12259]
   redundancy: [0.05020793950850662, 0.055833712638446366, 0.05743065473953243, 0.049973418394471024, 0.049545701638580415, 0.050793650793650794]
+  infos.copies: [1.0585080838802625, 1.065126050420168, 1.0670570305606801, 1.0579302587176602, 1.0586155869779679, 1.0593011811023623]
   callbacks: [28051, 27911, 28027, 27833, 27347, 27311]
   callbackQueue.wait.mean: [null, null, null, null, null, null]
   callbackQueue.wait.p50: [null, null, null, null, null, null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [30, 30, 30, 30, 30, 30]
   overlay.diameter: [15, 15, 15, 15, 15, 15]
   overlay.degree.max: [2, 2, 2, 2, 2, 2]
+  overlay.cutOff: [0, 0, 0, 0, 0, 0]
   bound.time: [76920000, 76920000, 76920000, 76920000, 76920000, 76920000]
   bound.stretch.mean: [1.2440037213629809, 1.229081249784166, 1.2252232790991662, 1.2329720516680904, 1.2199071853023837, 1.2240075803982418]
   bound.stretch.p50: [1.0082826963078524, 1.0078003120124805, 1.0083826443057722, 1.0085803432137286, 1.0091904251170047, 1.00795631825273]
@@ -245,4 +255,4 @@ runs:
   - { seed: 4, fingerprint: "2d36121807c7709a", events: 54160, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wly-WZ1cYKpRBwmvQ2nIQE9ApprTMToYf5W5pLgz1ACEa64SMP-g85G0ICgXEBbmKArkQNs_MjJzmrxKtLyj4hfJ81wzP-sR4Xfwu1xndQ2DmLlDo7aOOVGXd4XJf3hNYlw_W0iDX1vpd7iIp7RYHojXMT9GjveuV8OPr6DFgE4Yf7GTRCNR6V5tO5xa9xLmRSizAHryWhdSFo4wBYzMZTZfGY0t-iVZt17KvuL1YMynA_rYDWXSuZgEK4DHUB9F6Rk9hCDuAg8LBNpPcA7vZBVMjXD48kg2yU_1gH_ci9WM3J8qIsXCIE5SI45qGut8CeKoy9oUwlN8b24Oc9rbeKeB2-QpjRZPRV8tuZUGGKEY_aPbPQh1Y42QbOEQimBFHdQYIh" }
   - { seed: 5, fingerprint: "2f36918554dec605", events: 52113, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyelFZinXDK9h5IAZIfjq6bZ9TX7n3Q3lQU6M7KxKygZyAbBXBkCZPi83zK-UH_iqKl8wjZuKE5u7QMiZjMeiPPtK5fkm7JlzscpQo3fRmN7NkJHFO6qT7ZfuyTUpP-Z8hl6wKAtpWfbFTu9QgE2TY6HNB9Wd_9IoEnz5826fd0XsCI19GXDN368_YMp4UaTXaXpfIpBZIQt-knt1g-7PNexl0-ynXwdOGr8f33vqSommC67pA9Zvdcv_xiRk0B2tRQOYQQNGNrB0imzjaZUvG5gHT2_YGQC4ZLkPcRee5iGLmYIfkhr4B-N5qXJ5_3p6z2Aqnmnivw1Yw6Uq41PP41KXKqpVka_Tlfpl2um7cuuTKNnCcuacGBQRPaJGAMFGp" }
   - { seed: 6, fingerprint: "7ce9a081bcefa4e0", events: 52364, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyu8jBtMAIq7r234rFczMaOXN0piIPO2hqLtj7DOu4amqrmRbnl_5FjtoLLSASKa-YwnCsipKk6PffjNTqIIE3MCwAneqokr8q18GjavvbmtCA0dvINUzC1ND9YjBwdgSGnT048P7-kX5dCIaqhuLGPN_mmF4sbKttJTnycIJWDEMYUmpCueIDW_BKCV_cQereBHVDdogzMX0RXpcAhexairvD5pjPsTzOSE7O6XasPTTYS7QPq6UUQDpJKP5zQF-HskUneKvGryw3PMjnUYawmh6IqbSXXrlK8D79wkELALSX1Z2HwZxMc33o2fRTa6yqTAPTGFDOcupSTu0Ru6O4SPV2W_j-NzayK1QCQq_WiHnSXOZ6w-NwDi8cOpwmTBCa" }
-digest: "4e721362"
+digest: "3361ad62"

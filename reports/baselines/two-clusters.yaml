@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/two-clusters.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: two-clusters
 settings: "45b901d8"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "5bb6961a", protocol: "c12bf2eb", workload: "697d589d" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [115811]
   bytes.perNodeDown.p99: [129922]
   bytes.perNodeDown.max: [129922]
+  bytes.wireRate: [100017.2]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [31233.81818181818]
   bytes.perLink.p50: [9477]
   bytes.perLink.p90: [92029]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [23752]
   wire.heartbeat: [57600]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [100000000]
   coldStart.bytes: [null]
   coldStart.wire: [null]
   coldStart.bytesPerNode: [null]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [270.7083333333333]
+  beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
   infos.sent: [8548]
   infos.received: [8546]
   infos.refused: [0]
   infos.fresh: [8281]
   redundancy: [0.031008659021764567]
+  infos.copies: [1.001111111111111]
   callbacks: [18591]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [18]
   overlay.diameter: [null]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [124.08435121815286]
   bound.stretch.p50: [4.294520700636943]
@@ -244,4 +254,4 @@ metrics:
   infos.sent.system-db: [18]
 runs:
   - { seed: 1, fingerprint: "287ba0e74e6873d2", events: 40566, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxVjvED8NeukPPi__luGWszkBM0OPnboFpzfH6djnOCi0cfrfXDThrB8Il67JPvxubup1OUzfo4x0057mSUTywdrLAq2-bV8TIsDQH-OsN618x6Hgo9msXE9Mly2S1Wo8RmA1W9UB_mJZ1yadl1qLkA459DFkgsl9wsy4A0JdPzIGtlUClEE0ezyNXzbc_EEgqlOLH2GNJbw9M5P7ttupwXEKYV8BTccUItms-O9FIc9w6AGEbA59uN5H2ITtUs_ZCuBJNBGwISGgUdfInoNSnAd96kLIRAcKIYw-DzYmiUXsvGdClpHeslxG09O58pyiyNsSKzsFTVeWjJ7n3-FRuMzGVzXRJVrj95nqRuhdCNE2pRPnD6" }
-digest: "0926a76f"
+digest: "42ce09a6"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/upgrade.yaml --update --allow-code
-format: gossipsim-baseline/4
+format: gossipsim-baseline/5
 scenario: upgrade
 settings: "2206da44"
 inputs:
-  gossipsim: "0.5.0"
+  gossipsim: "0.6.0"
   settings: { duration: "9fadf0e1", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "e717c438", measure: "c11d4777", cluster: "be43982e", protocol: "f7ee21c4", workload: "a18b9cda" }
 seeds: [1]
 metrics:
@@ -78,6 +78,8 @@ metrics:
   bytes.perNodeDown.p90: [3346187]
   bytes.perNodeDown.p99: [3346187]
   bytes.perNodeDown.max: [3346187]
+  bytes.wireRate: [36672.114285714284]
+  bytes.crossSiteWireRate: [0]
   bytes.perLink.mean: [335429.15]
   bytes.perLink.p50: [252160]
   bytes.perLink.p90: [733779]
@@ -125,6 +127,11 @@ metrics:
   wire.handshake: [28553]
   wire.heartbeat: [1748800]
   wire.retransmitted: [0]
+  warmup.bytes: [null]
+  warmup.wire: [null]
+  warmup.updates: [null]
+  warmup.recurring: [null]
+  warmup.needs: [1036916926]
   coldStart.bytes: [127528]
   coldStart.wire: [154095]
   coldStart.bytesPerNode: [14169.777777777777]
@@ -134,12 +141,14 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.messagesPerSecond: [46.6]
+  beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
   infos.sent: [67975]
   infos.received: [67975]
   infos.refused: [0]
   infos.fresh: [43974]
   redundancy: [0.3530856932695844]
+  infos.copies: [1.4352409638554218]
   callbacks: [116635]
   callbackQueue.wait.mean: [null]
   callbackQueue.wait.p50: [null]
@@ -210,6 +219,7 @@ metrics:
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
+  overlay.cutOff: [null]
   bound.time: [628000]
   bound.stretch.mean: [103.70085837617987]
   bound.stretch.p50: [34.26775318471338]
@@ -238,4 +248,4 @@ metrics:
   infos.sent.store: [8901]
 runs:
   - { seed: 1, fingerprint: "d0d54727b920e35e", events: 367435, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecVyyNvrCr4qt3kBFMn_k_q44A5na5Gcmxk3ajL6giWI50rVG3S5scW0xuceSPrpQcECLiXJO1pn6ChdAxf_VK53qNsbBRUDrttQyDB0wmgAWOwXtc-mZxkDi87lRW6iCyRG2Yif_MbZvX4xwvXjhl9j0glDnitTTRF83rfsGGWeP7VTJ8s4BvCookom7RMRqFya1g-1WOQHxtHf9-9o8nYNzBkJ2ic7qgle3CpeZPrqHEqHMNUGYmIMi1erRRbLTGmo-wNm0fQttPp2qdjqagYNtE6-Qg5AIVolSuytMiFlWTP8TJmgc_9_xoatQuO1-zcMxc_VqYQrDjyOzNrzpjGw-GOsA0o2htKxNki_W21j3vt4t5JZkK3c0afwOdih36UA7gPZveYaBOMIwiY6rf2WG9KicWXOm3mKgYSge3japbXi52o2od3Kj3EZgCoI58Ep6VMvdbn-CR1dycrSCLQodFxMYp6f-NODpbdA3ZAMqPirWlhnZwQQ7qkyphS9uzsHwudMQdiKVDCC67fNBtmGiPkVtQncU" }
-digest: "10122142"
+digest: "f82f1b10"
