@@ -21,7 +21,7 @@ export async function transcripts() {
     ...(await follow("docs/tutorial.md", folder)),
     {
       image: "topologies.png",
-      bytes: readFileSync(join(folder, "reports/ring-by-cluster.overlay=ring+star+tree+random/convergence.png")),
+      bytes: readFileSync(join(folder, "reports/ring-by-cluster.overlay=ring+star+tree+random/overview.png")),
     },
   ]);
 }

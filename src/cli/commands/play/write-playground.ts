@@ -28,8 +28,11 @@ interface Options {
   readonly open: boolean;
 }
 
+/** Its times are not left to `auto`, so that pinned results cover the same window. */
 const firstScenario = `version: 2
 name: playground
+duration: 25 s
+warmup: 5 s
 cluster:
   nodes: 50
   overlay: grid
