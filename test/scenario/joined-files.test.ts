@@ -133,6 +133,7 @@ describe("a weighted graph, named once", () => {
     [regional, "the edges have no latencies"],
     ["0 1 1 0\n1 0 0 0\n1 0 0 1\n0 0 1 0", "the edges have no latencies"],
     [table("a,b,100", "from,to,capacity"), 'if "capacity" is one'],
+    [table("a,b,0.3", "from,to,since_seconds"), 'if "since_seconds" is one'],
     [table("a,b,5 b,c,", "from,to,ms"), 'g:3:1: the edge between "b" and "c" has no "ms"'],
     [table("a,b,5 b,c,-3", "from,to,ms"), "g:3:1: expected a latency"],
     [table("a,b,5 c,d,5", "from,to,ms"), "2 parts that are not connected"],

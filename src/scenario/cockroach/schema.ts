@@ -37,10 +37,10 @@ const gossipPreset = (allPresets: readonly string[]) =>
 /** A name that is no preset of any protocol ends up here. */
 function unknownPreset(value: unknown, names: readonly string[]): string {
   if (typeof value !== "string" || /^(?:c[a-z]*[- ]?)?v?\d/i.test(value)) return unknownRelease(value);
-  if (/gossip.?sub|libp2p/i.test(value))
-    return `${show(value)} is another protocol, and has no preset; examples/gossipsub runs js-libp2p's with "protocol.program"`;
+  const known = `known: ${names.join(", ")}`;
+  if (/gossip.?sub|libp2p/i.test(value)) return `${show(value)} is no preset (see examples/gossipsub); ${known}`;
   const nearest = nearestName(value, names);
-  const hint = nearest === undefined ? `known: ${names.join(", ")}` : `did you mean ${show(nearest)}?`;
+  const hint = nearest === undefined ? known : `did you mean ${show(nearest)}?`;
   return `expected a preset, found ${show(value)}; ${hint}`;
 }
 

@@ -84,6 +84,13 @@ export function isOtherMeasure(heading: string): boolean {
   return otherMeasures.test(headingWords(heading));
 }
 
+/** Whether a name such as `age_s` has nothing but its unit in common with a latency. */
+export function isOtherTime(heading: string): boolean {
+  const words = headingWords(heading).split(" ");
+  const rest = words.filter((word) => timeUnitOf(word) === undefined && !/^(?:|in|time|weight|value|lat)$/.test(word));
+  return rest.length > 0 && !Number.isFinite(latencyRank(rest.join(" ")));
+}
+
 /** How well the name of a column fits a typical latency, 0 being best; infinite where it says nothing of latencies. */
 export function latencyRank(heading: string): number {
   if (isOtherMeasure(heading)) return Number.POSITIVE_INFINITY;

@@ -11,7 +11,7 @@ import type { Link, Sites } from "../../sites/settings.ts";
 import { siteNames } from "../../sites/site-names.ts";
 import type { WrittenGraph } from "../../sites/written-graph.ts";
 import { nameFinder } from "../../spelling.ts";
-import { timeUnitOf } from "../../table/headings.ts";
+import { isOtherTime, timeUnitOf } from "../../table/headings.ts";
 import { plainNumber, statedMark } from "../../table/numbers.ts";
 import { commentsAbove } from "../../table/rows.ts";
 import { show } from "../../written.ts";
@@ -83,7 +83,8 @@ function latencyColumn({ source, settings }: OverlayFile, weights: readonly stri
     const problem = `the edges have no numbers called ${show(column)}${suggestion(column, weights)}`;
     return weights[nameFinder(weights)(column)] ?? refuseGraph(source.file, problem);
   }
-  const named = bestNamed([...weights.keys()], (index) => weights[index] ?? "")?.map((index) => weights[index]);
+  const candidates = [...weights.keys()].filter((index) => !isOtherTime(weights[index] ?? ""));
+  const named = bestNamed(candidates, (index) => weights[index] ?? "")?.map((index) => weights[index]);
   const plain = [/^(?:weight|w|value|column \d+)$/i, /^label$/].map((form) =>
     weights.filter((name) => form.test(name)),
   );
