@@ -1,23 +1,25 @@
 // `auto` has decided when a scenario was resolved, without knowing of the code or the baseline that a call adds.
 
 import { type Baseline, BaselineError } from "../report/check/baseline.ts";
-import { formatOutgrown, recordedSettings } from "../runner/check/plan.ts";
+import { formatOutgrown, hasOutgrown, recordedSettings } from "../runner/check/plan.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
-import { isAuto, pinnedSettings } from "../scenario/timeline/auto-settings.ts";
+import { autoValuesOf, isAuto, pinnedSettings } from "../scenario/timeline/auto-settings.ts";
 import { autoDuration } from "../scenario/timeline/duration.ts";
-import { autoWarmUp } from "../scenario/timeline/warm-up.ts";
+import { autoWarmUp, usualWindowStart } from "../scenario/timeline/warm-up.ts";
 import { withSettings } from "./scenario-origin.ts";
 
-/** The scenario with the warm-up and duration that it needs once `withCode` has added the caller's code. */
+/** The scenario with the warm-up, window and duration that it needs once `withCode` has added the caller's code. */
 export function timedForCode(scenario: Scenario, withCode: (scenario: Scenario) => Scenario): Scenario {
   let timed = scenario;
   for (const [field, decide] of [
     ["warmup", autoWarmUp],
+    ["measure.from", usualWindowStart],
     ["duration", autoDuration],
   ] as const) {
-    const value = isAuto(timed, field) ? decide(withCode(timed)) : timed[field];
-    if (value !== timed[field]) timed = withSettings(timed, pinnedSettings(timed, { [field]: value }));
+    if (!isAuto(timed, field)) continue;
+    const value = decide(withCode(timed));
+    if (value !== autoValuesOf(timed)[field]) timed = withSettings(timed, pinnedSettings(timed, { [field]: value }));
   }
   // They still count as `auto`, so that a baseline records them.
   return timed === scenario ? timed : { ...timed, writtenFields: scenario.writtenFields ?? [] };
@@ -26,6 +28,7 @@ export function timedForCode(scenario: Scenario, withCode: (scenario: Scenario) 
 /** The scenario with its baseline's `auto` values. Throws `BaselineError`. */
 export function timedAsRecorded(scenario: Scenario, baseline: Baseline | null): Scenario {
   const recorded = recordedSettings(scenario, baseline);
+  if (hasOutgrown(scenario, baseline)) throw new BaselineError(formatOutgrown(scenario, recorded));
   try {
     return withSettings(scenario, recorded);
   } catch (error) {

@@ -126,17 +126,22 @@ test.each([
 });
 
 test("a scenario that has outgrown its baseline's duration does not pass", async () => {
-  const folder = folderWith({ "a.yaml": files["new.yaml"].replace("nodes: 20", "nodes: 4, overlay: ring") });
+  const folder = folderWith({
+    "a.yaml": files["new.yaml"].replace("nodes: 20", "nodes: 4, overlay: ring"),
+    "late.csv": "time,node,key,size\n0 s,1,t,10 B\n60 s,1,t,2 MiB\n",
+  });
   const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", ...args]);
   await check("--update");
   expect(await check("--strict", "--set", "workload.0.every=1min")).toMatchObject({
     code: 1,
     out: expect.stringContaining("no longer gives a steady rate"),
   });
-  expect(await check("--set", "workload.0.at=1min")).toMatchObject({
-    code: 2,
-    err: expect.stringContaining("no longer fits"),
-  });
+  for (const edit of [
+    "workload.0.at=1min",
+    "faults=[{ at: 3 s, churn: { every: 5 min, down: 10 min } }]",
+    "workload=[{ replay: late.csv }]",
+  ])
+    expect(await check("--set", edit)).toMatchObject({ code: 2, err: expect.stringContaining("no longer fits") });
 });
 
 test("a postponed first write is no improvement, and a timer that never fired is named", async () => {

@@ -7,7 +7,8 @@ import { packageVersion } from "../../report/package-folder.ts";
 import { reportedScenario } from "../../report/run/reported-scenario.ts";
 import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { autoValuesOf, hasAutoFields, pinnedSettings } from "../../scenario/timeline/auto-settings.ts";
+import { autoValuesOf, hasAutoFields, isAuto, pinnedSettings } from "../../scenario/timeline/auto-settings.ts";
+import { lastScheduled } from "../../scenario/timeline/duration.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import { packagesOf } from "../code/packages.ts";
 import { codeOption } from "../command-lines.ts";
@@ -87,6 +88,12 @@ export function recordedSettings(scenario: Scenario, baseline: Baseline | null):
   const own = pinnedSettings(scenario, autoValuesOf(scenario));
   const recorded = pinnedSettings(scenario, baseline?.inputs?.auto ?? {});
   return recorded.every((setting) => own.includes(setting)) ? [] : recorded;
+}
+
+/** Whether the baseline's duration would leave out something that the scenario now schedules. */
+export function hasOutgrown(scenario: Scenario, baseline: Baseline | null): boolean {
+  const recorded = baseline?.inputs?.auto?.duration ?? Number.POSITIVE_INFINITY;
+  return isAuto(scenario, "duration") && lastScheduled(scenario) >= recorded;
 }
 
 /** Totals over different windows cannot be compared. */

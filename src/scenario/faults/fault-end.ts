@@ -11,6 +11,11 @@ export function lastEffectOf(fault: Fault): Time {
   return begins + spanOf(fault) + ("drain" in fault ? fault.drain : 0) + (fault.restart ?? 0);
 }
 
+/** Whether a fault, as written, recurs for as long as the run lasts. */
+export function isEndless<Written extends object>(fault: Written): fault is Written & { readonly every: Duration } {
+  return "every" in fault && !("times" in fault) && !("until" in fault);
+}
+
 /** From the first node to the last, one after the other. */
 function spanOf(fault: Fault): Duration {
   if (!("each" in fault)) return 0;

@@ -9,6 +9,7 @@ import type { ReadFileAt } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import { type FieldPath, show } from "../written.ts";
+import { isEndless } from "./fault-end.ts";
 import { maxTimes } from "./fault-fields.ts";
 import { resolveLinkFault } from "./link-faults.ts";
 import { parseOutages } from "./outage-table.ts";
@@ -91,7 +92,10 @@ class Resolver {
     if ("churn" in declared) return this.#churn(declared, path);
     const times = this.#times(declared, path);
     const fault = this.#timed(declared, times, path);
-    this.#checkEnd(fault, "for" in declared ? "for" : "restart" in declared ? "restart" : null, path);
+    // No duration suits every mix of endless faults, so the last occurrence may be cut short where `auto` is the default.
+    const checked =
+      isEndless(declared) && this.#context.defaults.duration !== undefined ? { ...fault, times: 1 } : fault;
+    this.#checkEnd(checked, "for" in declared ? "for" : "restart" in declared ? "restart" : null, path);
     return fault;
   }
 

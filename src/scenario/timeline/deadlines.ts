@@ -61,7 +61,7 @@ export function derivedDeadlines(scenario: Scenario, { hops, round, join, detect
 const copies = 4;
 
 /** TCP's initial congestion window (RFC 6928). */
-export const initialWindow = 14_600;
+export const firstFlightBytes = 14_600;
 
 /** The time for one round of the workload to pass the slowest link, and for its largest value to pass every hop. */
 function transferTime(scenario: Scenario, hops: number, roundTrip: Duration): Duration {
@@ -72,7 +72,9 @@ function transferTime(scenario: Scenario, hops: number, roundTrip: Duration): Du
   // A hub sends a copy to each of its neighbours.
   const fanOut = Math.max(copies, cluster.overlay ? overlayDegree(cluster.overlay, cluster.nodes.length) : 0);
   const bytes = fanOut * sumBy(volumes, ({ count, size }) => count * size) + copies * hops * largest;
-  return (8 * bytes * second) / lowestRate(scenario) + hops * roundTrip * doublings(Math.ceil(largest / initialWindow));
+  return (
+    (8 * bytes * second) / lowestRate(scenario) + hops * roundTrip * doublings(Math.ceil(largest / firstFlightBytes))
+  );
 }
 
 function roundedUp(duration: Duration): Duration {

@@ -9,7 +9,8 @@ import { isCockroach } from "../protocol/settings.ts";
 import { protocolTiming } from "../protocol/timing.ts";
 import type { Scenario } from "../scenario.ts";
 import { meanOf, volumesOf } from "../workload/volume.ts";
-import { derivedDeadlines, initialWindow } from "./deadlines.ts";
+import { derivedDeadlines, firstFlightBytes } from "./deadlines.ts";
+import { lateItems } from "./late-publishers.ts";
 import { minSteadyLength, rhythmOf, shortestFit } from "./periods.ts";
 import { hasOwnCode, isUsersItem, startUpEstimate } from "./warm-up.ts";
 
@@ -48,8 +49,8 @@ export function autoDuration(scenario: Scenario): Duration {
     regularFrom(scenario, timing, started, Math.min(delivery, crossingTime(scenario))),
     ...faults.map((fault) => lastChangeOf(fault, scenario.duration) + recovery),
   ]);
-  const repeated = volumesOf(workload.filter(isUsersItem)).flatMap(({ at, every, count }) =>
-    every === null ? [] : { every, end: at + samplingTime(every, count) },
+  const repeated = volumesOf([...workload, ...lateItems(scenario)].filter(isUsersItem)).flatMap(
+    ({ at, every, count }) => (every === null ? [] : { every, end: at + samplingTime(every, count) }),
   );
   const span = steadySpan(scenario, timing);
   const end = latest([
@@ -70,7 +71,7 @@ export function autoDuration(scenario: Scenario): Duration {
  */
 function crossingTime(scenario: Scenario): Duration {
   const { protocol, cluster, network, workload } = scenario;
-  const isLight = sumBy(volumesOf(workload), ({ count, size }) => count * size) <= initialWindow;
+  const isLight = sumBy(volumesOf(workload), ({ count, size }) => count * size) <= firstFlightBytes;
   const isFree = isLight && !isLossy(network) && !Number.isFinite(lowestRate(scenario));
   return isFree && isCockroach(protocol) && cluster.overlay
     ? startUpEstimate(scenario) + second
@@ -99,16 +100,8 @@ function steadySpan(scenario: Scenario, timing: Timing): Duration {
 
 /** The times that the run must reach for the scenario's other settings to take effect. */
 function namedTimes(scenario: Scenario, started: Time): Time[] {
-  const { workload, network, measure, expect, stop, invariants, protocol, warmup = 0 } = scenario;
-  const beginnings = [
-    ...workload.map((item) => {
-      if (!("infos" in item)) return "replay" in item ? (item.replay.at(-1)?.at ?? 0) : 0;
-      return item.at + (item.burst ? item.burst.count * item.burst.spacing : 0);
-    }),
-    network.latencyChanges?.at(-1)?.at ?? 0,
-    warmup,
-    ...expect.map(({ scope }) => scope.from),
-  ];
+  const { measure, expect, stop, invariants, protocol, warmup = 0 } = scenario;
+  const beginnings = [lastScheduled(scenario), warmup, ...expect.map(({ scope }) => scope.from)];
   const ends = [
     started + Math.max(measure.settle, stop?.settle ?? 0),
     measure.to ?? 0,
@@ -116,6 +109,20 @@ function namedTimes(scenario: Scenario, started: Time): Time[] {
     invariants === "converge" && isCockroach(protocol) ? recoveryOf(scenario).from : 0,
   ];
   return [...beginnings.map((time) => time + minSteadyLength), ...ends.filter(Number.isFinite)];
+}
+
+/** A run that ends before this time misses a part of the workload, a change of latency or, probably, all of a churn. */
+export function lastScheduled(scenario: Scenario): Time {
+  const { workload, network, faults } = scenario;
+  return latest([
+    ...[...workload, ...lateItems(scenario)].map((item) => {
+      if (!("infos" in item)) return "replay" in item ? (item.replay.at(-1)?.at ?? 0) : 0;
+      return item.at + (item.burst ? item.burst.count * item.burst.spacing : 0);
+    }),
+    network.latencyChanges?.at(-1)?.at ?? 0,
+    // Three mean intervals pass without an outage in 5 % of the seeds.
+    ...faults.map((fault) => (fault.kind === "churn" ? Math.min(fault.until, fault.at + 3 * fault.every) : 0)),
+  ]);
 }
 
 /** When a fault is over or, if it never is, has shown what it does. */

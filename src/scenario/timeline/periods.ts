@@ -4,6 +4,7 @@ import type { PeriodicTraffic, Timing } from "../../protocols/timing.ts";
 import { isCockroach } from "../protocol/settings.ts";
 import type { Scenario } from "../scenario.ts";
 import { type Volume, volumesOf } from "../workload/volume.ts";
+import { lateItems } from "./late-publishers.ts";
 import { hasOwnCode } from "./warm-up.ts";
 
 /** Periodic traffic, with its estimated share of all traffic. */
@@ -54,7 +55,8 @@ export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
   const bytesOf = ({ count, size }: Pick<Volume, "count" | "size">) => count * (size + updateOverhead);
   const total = sumBy(periodic, ({ updates, period }) => (updates ? bytesOf(updates) / period : 0));
   const matters = (volume: Volume) => bytesOf(volume) / (volume.every ?? 10 * second) > (total * minShare) / 2;
-  const items = scenario.workload.filter((item) => "infos" in item);
+  const late = scenario.warmup === undefined ? [] : lateItems(scenario);
+  const items = [...scenario.workload, ...late].filter((item) => "infos" in item);
   return {
     sources: periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
     heartbeats: heartbeatsIn(scenario, total),

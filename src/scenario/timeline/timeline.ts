@@ -1,5 +1,6 @@
-import { type Duration, second } from "../../kernel/time.ts";
+import { type Duration, roundUp, second } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
+import { isEndless } from "../faults/fault-end.ts";
 import { Problems } from "../problems.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Declared } from "../schema.ts";
@@ -31,7 +32,16 @@ export function withTimeline(declared: Declared, tree: WrittenMapping, draft: (f
   }
   const scenario = draftWith(warmup);
   const bin = Number.isFinite(declared.measure.bin) ? declared.measure.bin : second;
-  return { ...declared, warmup, duration: autoDuration({ ...scenario, measure: { ...scenario.measure, bin } }) };
+  const needed = autoDuration({ ...scenario, measure: { ...scenario.measure, bin } });
+  return { ...declared, warmup, duration: beforeNextOccurrence(needed, declared) };
+}
+
+/** Extends a run to the end of a cycle of its slowest endless fault, when the cluster has had the most time to recover. */
+function beforeNextOccurrence(duration: Duration, { faults }: Declared): Duration {
+  const [slowest] = faults.filter(isEndless).sort((a, b) => b.every - a.every);
+  if (slowest === undefined) return duration;
+  const [first = 0] = typeof slowest.at === "object" ? slowest.at.random : [slowest.at];
+  return first + roundUp(duration - first, slowest.every);
 }
 
 /** If nothing waits for the warm-up, it ends with the first update at the latest. */
@@ -41,11 +51,7 @@ function chosenWarmUp(draft: Scenario, { workload = [] }: Declared, tree: Writte
 }
 
 function withAmpleTime(declared: Declared): Declared {
-  const faults = declared.faults.map((fault) =>
-    "every" in fault && fault.times === undefined && fault.until === undefined
-      ? { ...fault, times: recurrences }
-      : fault,
-  );
+  const faults = declared.faults.map((fault) => (isEndless(fault) ? { ...fault, times: recurrences } : fault));
   return { ...declared, faults, duration: ample, measure: { ...declared.measure, bin: Number.POSITIVE_INFINITY } };
 }
 

@@ -6,6 +6,7 @@ import { settingsOf } from "../../../report/run/record.ts";
 import {
   findBaseline,
   formatOutgrown,
+  hasOutgrown,
   inputsOf,
   type PlannedCheck,
   recordCommand,
@@ -76,7 +77,7 @@ function asRecorded(
   const recorded = recordedSettings(loaded.scenario, baseline);
   const all = [...overrides, ...recorded];
   const [pinned] = recorded.length === 0 ? [loaded] : loadScenarios([loaded.file], all, io).loaded;
-  if (pinned === undefined)
+  if (pinned === undefined || hasOutgrown(loaded.scenario, baseline))
     throw new UserError(`${loaded.file}: ${formatOutgrown(loaded.scenario, recorded)} with --update`);
   return { loaded: pinned, overrides: all };
 }
