@@ -11,6 +11,7 @@ import type { Stepper, StoppedRun } from "../runner/stepping/requests.ts";
 import { SteppedRun } from "../runner/stepping/stepped-run.ts";
 import { isCockroach, isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { autoValuesOf, isAuto } from "../scenario/timeline/auto-settings.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import { addressOf } from "../simulation/address.ts";
 import { standInApp } from "../simulation/driver.ts";
@@ -69,8 +70,12 @@ export class Simulation<Node = GossipNode> {
     const callTimeout = readSpan("callTimeout", options.callTimeout ?? "2 min");
     const needsApp = isCockroach(plain.protocol) && protocol === undefined && applicationOf(plain)?.module == null;
     const app = options.app ?? (needsApp ? standInApp : undefined);
+    const coded = withCode("Simulation.start", plain, { ...options, ...(app && { app }) });
+    const { warmup, "measure.from": from } = autoValuesOf(plain);
     const scenario = {
-      ...withCode("Simulation.start", plain, { ...options, ...(app && { app }) }),
+      ...coded,
+      // The test may write at any time, so the window cannot wait for the scenario's first update.
+      ...(isAuto(plain, "measure.from") && from > warmup && { measure: { ...coded.measure, from: warmup } }),
       seeds: [seed],
       stop: null,
     };

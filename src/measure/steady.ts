@@ -103,11 +103,12 @@ export class SteadyRates {
   underRecurringFaults(window: Span): SteadyState | null {
     const { faults, warmup, measure } = this.#scenario;
     const { endTime } = this.#run.phases;
-    const endless = faults.flatMap((fault) =>
-      fault.kind !== "churn" && fault.every && fault.times > 1 && fault.at + fault.times * fault.every >= endTime
-        ? { at: fault.at, every: fault.every }
-        : [],
-    );
+    const endless = faults.flatMap((fault) => {
+      const { at, every } = fault;
+      if (every === null) return [];
+      const until = fault.kind === "churn" ? fault.until : fault.times > 1 ? at + fault.times * every : at;
+      return until >= endTime && at < endTime ? { at, every } : [];
+    });
     if (warmup === undefined || endless.length === 0) return null;
     const until = Math.min(endTime, window.to);
     const to = Math.floor(until / measure.bin) * measure.bin;

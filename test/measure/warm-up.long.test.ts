@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { carefulAnswer, offBy, plainAnswer } from "../../bench/first-answers/answers.mjs";
 import { question } from "../../bench/first-answers/questions.mjs";
-import { defineScenario, simulate } from "../../src/index.ts";
+import { defineScenario, Simulation, simulate } from "../../src/index.ts";
 import { buildReport } from "../../src/report/run/report.ts";
 import { runHeading } from "../../src/report/run/rows.ts";
 import { runScorecard } from "../../src/report/run/run-scorecard.ts";
@@ -107,6 +107,44 @@ describe("a steady rate", () => {
       .value;
     expect(steady([fault]) / longRun).toBeCloseTo(1, 1);
     expect(steady([{ ...fault, times: 2 }]) / steady([])).toBeCloseTo(1, 1);
+  });
+
+  test("includes endless churn", () => {
+    const faults = [{ at: "10 s", churn: { every: "1 min", down: "2 s" } }];
+    const fields = { version: 2, cluster: { nodes: 3, overlay: "star" }, network: lan, workload: [blob], faults };
+    const { cells, metrics } = shown({ ...fields, duration: "6010 s", measure: { from: "10 s", bin: "10 s" } });
+    expect(metrics["steady.wirePerSecond"] / cells.rate.value).toBeCloseTo(1, 1);
+  });
+
+  test.each([
+    [[{ at: "10 s", every: "60 s", crash: 3, restart: "50 s" }]],
+    [
+      [
+        { at: "10 s", every: "60 s", pause: 3, for: "30 s" },
+        { at: "5 s", every: "17 s", pause: 2, for: "16 s" },
+      ],
+    ],
+  ])("is measured over whole cycles of long, endless faults: %j", (faults) => {
+    const scenario = defineScenario({
+      version: 2,
+      cluster: { nodes: 4, overlay: "ring" },
+      network: lan,
+      workload: [blob],
+      faults,
+    });
+    expect((scenario.duration / s - 10) % 60).toBe(0);
+    expect(simulate(scenario).measurements.bytes.steady.to).toBe(scenario.duration);
+  });
+
+  test.each([{}, { at: "20 s" }, { at: "50 s" }])("includes what a delayed group publishes: %j", (times) => {
+    const groups = [
+      { name: "early", nodes: 2 },
+      { name: "late", nodes: 2, startDelay: "40 s" },
+    ];
+    const workload = [{ key: "big:{node}", from: "all", every: "1 s", size: "10 KiB", ...times }];
+    const { metrics } = shown({ version: 2, cluster: { groups, overlay: "star" }, network: lan, workload });
+    // Each of four values crosses three links a second.
+    expect(metrics["steady.bytesPerSecond"] / (4 * 3 * 10 * KiB)).toBeCloseTo(1, 1);
   });
 
   test("begins with the workload", () => {
@@ -224,4 +262,40 @@ test("first answers are near those of a careful experiment", () => {
   const answers = [1, 2, 3, 4, 5, 6].map(question).map((asked) => plainAnswer(asked, carefulAnswer(asked)));
   expect(answers.filter((rows) => offBy(rows, 1.25).length > 0).length).toBeLessThanOrEqual(1);
   expect(offBy(answers.flat(), 2)).toEqual([]);
+});
+
+test("the window covers what a test or an app writes before the scenario's first update", async () => {
+  const workload = [{ key: "k", from: 2, at: "20 s", size: "1 B" }];
+  const fields = { version: 2, cluster: { nodes: 6, overlay: "star" }, network: lan, workload };
+  const value = "x".repeat(50_000);
+  const simulation = await Simulation.start(fields);
+  await simulation.advance("5 s");
+  await simulation.node(3).addInfo("big", value);
+  await simulation.advance("5 s");
+  const app = (node, host) => void host.after("5 s", () => node.id === 3 && node.addInfo("big", value));
+  for (const { metrics } of [await simulation.stop(), simulate(defineScenario(fields), { app })])
+    expect(metrics["bytes.total"]).toBeGreaterThan(5 * value.length);
+});
+
+test("a monthly figure names a fault that came too early for a healthy rate", () => {
+  const { cells } = shown({
+    version: 2,
+    cluster: { nodes: 10, overlay: "ring" },
+    network: { sites: { names: ["eu", "us"], latency: "40 ms" } },
+    workload: [{ key: "load:{node}", from: "all", every: "2 s", size: "100 B" }],
+    faults: [{ at: "5 s", crash: 5 }],
+  });
+  expect(Object.keys(cells)).toContain("across sites a month, with faults");
+});
+
+test("a new key a second is 60 a minute, whoever publishes it", () => {
+  const workload = [{ key: "news:{seq}", from: "random", every: "1 s", size: "10 B" }];
+  const { metrics } = shown({
+    version: 2,
+    duration: "60 s",
+    cluster: { nodes: 100, overlay: "star" },
+    network: lan,
+    workload,
+  });
+  expect(metrics["readable.growth"] / 60).toBeCloseTo(1, 1);
 });

@@ -7,7 +7,7 @@ import type { TracedInfo, TracedWrite } from "../../simulation/traced.ts";
 import { ByKey } from "../by-key.ts";
 import { clocksProbe } from "../clocks.ts";
 import { LivenessProbe } from "../liveness.ts";
-import type { KeyClasses } from "../measured-keys.ts";
+import { type KeyClasses, type KeyKind, kindOfTemplate } from "../measured-keys.ts";
 import { everything, type Part } from "../part.ts";
 import { growthByKind, KeyHistory } from "./growth.ts";
 
@@ -60,6 +60,8 @@ export class ReadableProbe extends LivenessProbe {
   readonly #readsClocks: boolean;
   readonly #classes: KeyClasses;
   readonly #part: Part;
+  /** Keys with random publishers. They are one series, so a node's first key is no part of its set-up. */
+  readonly #drawn: readonly KeyKind[];
   readonly #clocks = clocksProbe();
   /** Both hand out the same offsets. */
   readonly #expiries = new Slabs<Float64Array>(Float64Array);
@@ -83,6 +85,9 @@ export class ReadableProbe extends LivenessProbe {
     this.#readsClocks = hasOverlay;
     this.#classes = classes;
     this.#part = part;
+    this.#drawn = scenario.workload.flatMap((item) =>
+      "infos" in item && item.drawn !== undefined ? item.infos.map(({ key }) => kindOfTemplate(key, scenario)) : [],
+    );
     this.#byText = libraryNodesOf(scenario) === undefined ? null : new Map();
     this.#liveSince = new Float64Array(this.#nodes + 1);
     this.#live = new Uint8Array(this.#nodes + 1);
@@ -179,8 +184,9 @@ export class ReadableProbe extends LivenessProbe {
       histories: [],
     };
     this.#kinds.set(pattern, kind);
-    const firstWrite = kind.firstWrites.get(node) ?? time;
-    kind.firstWrites.set(node, firstWrite);
+    const source = this.#drawn.some(({ fits }) => fits(text)) ? 0 : node;
+    const firstWrite = kind.firstWrites.get(source) ?? time;
+    kind.firstWrites.set(source, firstWrite);
     // A publisher's first keys are awaited from the start, so that the phase of its timer does not matter.
     if (time - firstWrite < second) kind.pendingTime += this.#nodeTime + this.#liveCount * this.#elapsed(time);
     const at = this.#expiries.take(this.#nodes + 1);
@@ -188,7 +194,7 @@ export class ReadableProbe extends LivenessProbe {
     const expiries = this.#expiries.current.fill(unseen, at, at + this.#nodes + 1);
     const key = {
       kind,
-      history: new KeyHistory(time, node),
+      history: new KeyHistory(time, source),
       isWritten: false,
       wasDeleted: false,
       expiries,

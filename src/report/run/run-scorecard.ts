@@ -33,7 +33,12 @@ export function sideOf(report: Report): ScoredSide {
         metrics: { ...Object.fromEntries(decided), ...open },
       };
     });
-  return { name: "", runs, pricePerGB: report.scenario.network.pricePerGB };
+  return {
+    name: "",
+    runs,
+    pricePerGB: report.scenario.network.pricePerGB,
+    hasFaults: report.scenario.faults.length > 0,
+  };
 }
 
 /** The scorecard of one scenario. A row that shows trouble has the particulars beside it. */

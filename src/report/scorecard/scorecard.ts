@@ -108,7 +108,12 @@ function billOf(cells: readonly ScorecardCell[], sides: readonly ScoredSide[]): 
   const rates = sides.map(({ runs }, side) => ({
     value: isUnsteady(runs, crossSiteMetric) ? null : (cells[side]?.value ?? null),
   }));
-  const hasChanged = sides.some(({ runs }) => differ(runs, beforeFaultsMetric, crossSiteMetric));
+  // An early fault leaves no healthy rate to compare with.
+  const hasChanged = sides.some(
+    ({ runs, hasFaults }) =>
+      differ(runs, beforeFaultsMetric, crossSiteMetric) ||
+      (hasFaults && differ(runs, crossSiteMetric, beforeFaultsMetric)),
+  );
   return monthlyRows(rates, sides).map(([label, texts]) =>
     textRow(hasChanged ? `${label}, with faults` : label, texts),
   );

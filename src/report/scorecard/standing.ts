@@ -18,6 +18,7 @@ export interface ScoredSide {
   /** Whether it meets `expect`; absent where nothing is expected. */
   readonly meets?: boolean;
   readonly pricePerGB?: number | undefined;
+  readonly hasFaults?: boolean;
 }
 
 /** `loser` is worse than `winner` in a row, or in its job. */

@@ -39,7 +39,8 @@ describe("a serialized scenario", () => {
     };
     const { writtenFields: _, remarkCodes: __, gate: ___, oldDefaults: _____, ...sent } = scenario;
     const { remarkCodes: ____, ...network } = scenario.network;
-    expect(back).toStrictEqual({ ...sent, network, ...undecisive });
+    const remarks = network.remarks.filter((remark) => !remark.includes("latencies computed from distances"));
+    expect(back).toStrictEqual({ ...sent, network: { ...network, remarks }, ...undecisive });
     expect(runKeys(back)(7)).toBe(runKeys(scenario)(7));
     expect(encodeScenario(back).hash).toBe(encodeScenario(scenario).hash);
   });
