@@ -28,7 +28,7 @@ export interface KeyClasses {
 type Listing = Extract<Scenario["workload"][number], { infos: unknown }>;
 
 /** A key as the scenario writes it. */
-export interface KeyKind {
+interface KeyKind {
   readonly pattern: string;
   readonly fits: (key: string) => boolean;
 }

@@ -31,6 +31,9 @@ describe("compare", () => {
       "figures.json",
       "report.html",
       "summary.md",
+      "topology-edges.csv",
+      "topology.csv",
+      "topology.png",
     ]);
     const page = read(written, "summary.md");
     expect(page).toContain("](comparison.png)");
@@ -186,6 +189,9 @@ network: { sites: { latency: 5 ms } }
       "figures.json",
       "report.html",
       "summary.md",
+      "topology-edges.csv",
+      "topology.csv",
+      "topology.png",
     ]);
     const { format, sides, comparisons } = JSON.parse(read(written, "comparison.json"));
     expect(format).toBe("gossipsim-comparisons/1");

@@ -56,7 +56,7 @@ test("the verdict names a large saving across sites, unless that side delivered 
   expect(footnotes.join()).toContain("(assumed: size)");
   expect(against(side("zoned", 860)).best).toEqual([]);
   const split = against(side("split", 0, 0.5));
-  expect([split.best, winnersIn(split, "across sites")]).toEqual([[0], []]);
+  expect([split.best, winnersIn(split, "steady across sites")]).toEqual([[0], []]);
 });
 
 test("sides that deliver nothing win nothing", () => {

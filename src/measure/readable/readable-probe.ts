@@ -7,7 +7,7 @@ import type { TracedInfo, TracedWrite } from "../../simulation/traced.ts";
 import { ByKey } from "../by-key.ts";
 import { clocksProbe } from "../clocks.ts";
 import { LivenessProbe } from "../liveness.ts";
-import { type KeyClasses, type KeyKind, kindOfTemplate } from "../measured-keys.ts";
+import { type KeyClasses, kindOfTemplate } from "../measured-keys.ts";
 import { everything, type Part } from "../part.ts";
 import { growthByKind, KeyHistory } from "./growth.ts";
 
@@ -61,7 +61,7 @@ export class ReadableProbe extends LivenessProbe {
   readonly #classes: KeyClasses;
   readonly #part: Part;
   /** Keys with random publishers. They are one series, so a node's first key is no part of its set-up. */
-  readonly #drawn: readonly KeyKind[];
+  readonly #drawn: readonly ((key: string) => boolean)[];
   readonly #clocks = clocksProbe();
   /** Both hand out the same offsets. */
   readonly #expiries = new Slabs<Float64Array>(Float64Array);
@@ -86,7 +86,9 @@ export class ReadableProbe extends LivenessProbe {
     this.#classes = classes;
     this.#part = part;
     this.#drawn = scenario.workload.flatMap((item) =>
-      "infos" in item && item.drawn !== undefined ? item.infos.map(({ key }) => kindOfTemplate(key, scenario)) : [],
+      "infos" in item && item.drawn !== undefined
+        ? item.infos.map(({ key }) => kindOfTemplate(key, scenario).fits)
+        : [],
     );
     this.#byText = libraryNodesOf(scenario) === undefined ? null : new Map();
     this.#liveSince = new Float64Array(this.#nodes + 1);
@@ -184,7 +186,7 @@ export class ReadableProbe extends LivenessProbe {
       histories: [],
     };
     this.#kinds.set(pattern, kind);
-    const source = this.#drawn.some(({ fits }) => fits(text)) ? 0 : node;
+    const source = this.#drawn.some((fits) => fits(text)) ? 0 : node;
     const firstWrite = kind.firstWrites.get(source) ?? time;
     kind.firstWrites.set(source, firstWrite);
     // A publisher's first keys are awaited from the start, so that the phase of its timer does not matter.
