@@ -37,7 +37,7 @@ export function sideOf(report: Report): ScoredSide {
     name: "",
     runs,
     pricePerGB: report.scenario.network.pricePerGB,
-    hasFaults: report.scenario.faults.length > 0,
+    hasFaults: report.runs.some(({ measurements }) => measurements.faults.length > 0),
   };
 }
 
