@@ -7,7 +7,7 @@ import { countOf } from "./format.ts";
 
 type Runs = readonly { readonly metrics: MetricValues; readonly measurements?: Pick<Measurements, "neverDelivers"> }[];
 
-export const noDeliverCall = "the code never calls host.deliver";
+export const noDeliverCall = "no delivery was reported with host.deliver";
 
 /**
  * Whether `runs` delivered less than `others`, by their mean delivery ratio. Such runs must not be called faster or

@@ -27,6 +27,8 @@ export interface Trial {
   readonly censored?: readonly string[];
   /** Absent when the run crashed. */
   readonly events?: number;
+  /** The nodes reported their states, and these were compared. */
+  readonly comparesStates?: true;
   /** What happened in it; see coverage.ts. */
   readonly situations: readonly string[];
 }
@@ -70,6 +72,7 @@ export function* resumableTrial(
     strain: Math.max(0, ...verdicts.flatMap(({ bounds }) => bounds.map(strainOf))),
     ...runMetrics(measurements),
     events,
+    ...(measurements.comparesStates && { comparesStates: true }),
     situations: coverage.situations(),
   };
 }

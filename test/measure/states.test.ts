@@ -108,7 +108,7 @@ describe("invariants: converge", { tags: "slow" }, () => {
       "p.mjs": 'export default { name: "p", start: () => ({ publish() {} }) };',
     });
     const { out } = await gossipsim(folder, ["run", "s.yaml", "--allow-code", "--no-charts"]);
-    expect(out).toMatch(/never calls host\.deliver.*neither host\.state nor/s);
+    expect(out).toMatch(/delivery was reported with host\.deliver.*neither host\.state nor/s);
     expect(out).not.toMatch(/did not reach|never got/);
   });
 
@@ -132,15 +132,38 @@ describe("invariants: converge", { tags: "slow" }, () => {
         ...flags,
         name === "check" ? "--update" : "--no-charts",
       ]);
-      expect(out).toContain("never calls host.deliver");
+      expect(out).toContain("delivery was reported with host.deliver");
       expect(out).not.toContain("did not reach");
     },
   );
 
+  const flood = `export default { name: "p", start(host) {
+    const seen = new Set();
+    host["state"](() => seen);
+    return {
+      publish({ key }) { seen.add(key); for (const peer of [2, 3]) host.send(peer, key, 20); },
+      receive: (_, key) => void seen.add(key),
+    };
+  } };`;
+
+  test.each(["", "// No need for host.deliver."])("judges states whatever the source says: %j", async (comment) => {
+    const scenario = JSON.stringify({ ...fields, protocol: { module: "p.mjs" } });
+    const folder = folderWith({ "s.yaml": scenario, "p.mjs": `${comment}\n${flood}` });
+    await expect(assertScenario(`${folder}/s.yaml`, { allowCode: true })).resolves.toBeDefined();
+  });
+
+  test.each([
+    [[{ crash: 3, at: "1 s" }], true],
+    [[{ partition: [[1], [2, 3]], at: "1 s", for: "5 s" }], undefined],
+  ])("blames the code for missing deliveries only if a publisher was heard: %j", (faults, expected) => {
+    const protocol = { name: "p", start: (host) => ({ publish: ({ key }) => host.send(2, key, 20) }) };
+    expect(simulate(defineScenario({ ...fields, faults }), { protocol }).measurements.neverDelivers).toBe(expected);
+  });
+
   test("tells a protocol that is given as an object", () => {
     const protocol = { name: "p", start: () => ({ publish() {} }) };
     return expect(assertScenario(fields, { protocol })).rejects.toThrow(
-      /^(?!.*did not reach).*never calls host.deliver/s,
+      /^(?!.*did not reach).*delivery was reported with host.deliver/s,
     );
   });
 });

@@ -52,14 +52,13 @@ describe("invariants: converge", () => {
   });
 
   test("fails a protocol that sends nothing", () => {
-    expect(finding(push, "", { name: "mute", start: () => ({ publish() {} }) })).toMatch(
-      /calls neither host.state nor/,
-    );
+    expect(finding(push, "", { name: "mute", start: () => ({ publish() {} }) })).toMatch(/neither host.state nor/);
   });
 
-  test("is refused where nothing could show it", () => {
+  test("fails where nothing could show it", () => {
     const idle = text(push, "expect: { invariants: converge }").replace(/workload: .*/, "workload: []");
-    expect(() => withoutState(idle)).toThrow("cannot be converge: nothing is published");
+    const { invariants } = simulate(withoutState(idle), { allowCode: true }).measurements;
+    expect(invariants?.text).toContain("nothing shows it");
   });
 });
 

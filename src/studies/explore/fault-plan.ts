@@ -35,5 +35,5 @@ export function planFaults(scenario: Scenario, asked: readonly InventedKind[], r
 export function formatIdle(idle: readonly InventedKind[]): string {
   return idle.some((kind) => kind !== "clock")
     ? `${idle.join(", ")} cannot affect this one node`
-    : "clock cannot affect a protocol that never calls host.wallTime";
+    : "clock cannot affect this protocol, which has no wall clock";
 }

@@ -17,7 +17,7 @@ export interface SweepResult {
   readonly setUp?: SetUp;
   /** Warnings about settings that do not do what they seem to. */
   readonly remarks?: readonly string[];
-  /** Where nothing was delivered, it is the code that reports no delivery. */
+  /** Deliveries are known only if the user's code reports them. */
   readonly omitsDeliveries?: boolean;
   /** What the scenario guesses. */
   readonly assumed?: readonly string[] | undefined;
