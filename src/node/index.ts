@@ -18,7 +18,7 @@ export interface Gossip extends GossipNode {
   ready(options?: ReadyOptions): Promise<void>;
   /**
    * Replaces the certificates of a node that was started with `tls`. Open connections stay. Throws, and keeps the old
-   * ones, if the new ones cannot be used.
+   * ones, if the new ones cannot be used. An expired certificate is accepted with a warning.
    *
    * @example
    * node.setTls({ ca, cert: await readFile("node.crt"), key: await readFile("node.key") });

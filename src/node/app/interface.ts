@@ -234,6 +234,11 @@ export interface AppHost<Options = AppOptions> extends Gauging, StateReporting {
 
 /** Integers of 64 bits are texts; times are nanoseconds since 1970. */
 export interface InfoStatus {
+  /**
+   * Why the node is not ready or, on a real network, why it cannot reach its peers. Absent while all is well. The text
+   * is for people, and may change.
+   */
+  readonly problem?: string;
   readonly infos: Readonly<Record<string, InfoOfStatus>>;
   readonly client: {
     readonly connStatus: readonly { readonly connStatus: PeerStatus; readonly metrics: TrafficStatus }[];

@@ -20,7 +20,7 @@ import { defaultLimits, RpcServer, type ServerLimits } from "./rpc-server.ts";
 
 export interface NetworkNodeSettings {
   readonly listen: HostPort;
-  /** The advertised address; null: the listening address. */
+  /** The advertised address; null: the listening address. Port 0 stands for the listening port. */
   readonly advertise: HostPort | null;
   /** 0 while the cluster has not assigned one. */
   readonly nodeId: number;
@@ -56,6 +56,8 @@ export class NetworkNode {
   /** Where others find it. */
   readonly address: string;
   readonly listensAt: HostPort;
+  /** The same, with a host name resolved. */
+  readonly boundTo: HostPort;
   readonly environment: ProcessEnvironment;
   /** A library node sets this before it starts the core. */
   handshake: Handshake | undefined;
@@ -102,8 +104,10 @@ export class NetworkNode {
     const { nodeId, clusterId, credentials, compresses, locality, log, options, guard, silenceMs, onLimit } = settings;
     this.#credentials = credentials;
     this.#server = server;
-    this.listensAt = listening;
-    this.address = formatAddress({ ...listening, ...settings.advertise });
+    this.boundTo = listening;
+    this.listensAt = { ...settings.listen, port: listening.port };
+    const { host, port } = settings.advertise ?? settings.listen;
+    this.address = formatAddress({ host, port: port || listening.port });
     this.environment = new ProcessEnvironment({
       uniform: settings.uniform,
       dial: (address, handler) =>

@@ -13,3 +13,5 @@ export function withHint(reason: string): string {
 
 export const ownIdHint =
   "answered with this node's own id (to start alone behind a load balancer, add the node's own address to join)";
+
+export const reusedAddress = "the address now belongs to another cluster";

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import { networkInterfaces } from "node:os";
 import { notNull } from "../../kernel/assert.ts";
-import { formatAddress, type HostPort, isAnyHost, parseAddress } from "../grpc/address.ts";
+import { canonicalHost, formatAddress, type HostPort, isAnyHost, isLoopback, parseAddress } from "../grpc/address.ts";
 import { NameLookup } from "./name-lookup.ts";
 
 /** A node's join list, with every address of each name in it. */
@@ -12,12 +12,12 @@ export class JoinList {
   hasSelf = false;
   readonly #entries: readonly HostPort[];
   readonly #lookups = new Map<HostPort, NameLookup>();
-  readonly #own: { readonly address: string; readonly listensAt: HostPort };
+  readonly #own: { readonly address: string; readonly boundTo: HostPort };
 
   /** `lookedUp` is as `settled` of `NameLookup`, and is told whether the addresses have changed. */
   constructor(
     join: readonly string[],
-    own: { readonly address: string; readonly listensAt: HostPort },
+    own: { readonly address: string; readonly boundTo: HostPort },
     lookedUp: (hasChanged: boolean) => number,
   ) {
     this.#entries = join.map((address) => notNull(parseAddress(address)));
@@ -73,11 +73,14 @@ export class JoinList {
     return true;
   }
 
-  #isSelf({ host, port }: HostPort): boolean {
-    const { address, listensAt } = this.#own;
-    if (formatAddress({ host, port }) === address) return true;
-    if (port !== listensAt.port) return false;
-    if (!isAnyHost(listensAt)) return host === listensAt.host;
+  #isSelf(entry: HostPort): boolean {
+    const { address, boundTo } = this.#own;
+    const host = canonicalHost(entry.host);
+    const matches = (own: HostPort | null) => own?.port === entry.port && canonicalHost(own.host) === host;
+    if (matches(parseAddress(address)) || matches(boundTo)) return true;
+    if (entry.port !== boundTo.port || !isAnyHost(boundTo)) return false;
+    // Debian resolves a machine's own name to 127.0.1.1, which no interface lists.
+    if (isLoopback(host)) return true;
     return Object.values(networkInterfaces()).some((all) => all?.some((local) => local.address === host));
   }
 }

@@ -104,7 +104,8 @@ function placeOf(options: StartOptions, hasTls: boolean): Pick<RealNodeSettings,
 function hostPortOf(name: string, text: string, leastPort: number): HostPort {
   const address = typeof text === "string" ? parseAddress(text) : null;
   if (address !== null && address.port >= leastPort) return address;
-  throw new TypeError(`${name}: expected HOST:PORT, such as 127.0.0.1:7946, found ${quoted(text)}`);
+  const example = typeof text === "string" && /:[\da-f]*:/i.test(text) ? "[::1]:7946" : "127.0.0.1:7946";
+  throw new TypeError(`${name}: expected HOST:PORT, such as ${example}, found ${quoted(text)}`);
 }
 
 function localityOf(text: string): Tier[] {

@@ -27,6 +27,11 @@ export class IdGuard {
     this.#collided = collided;
   }
 
+  /** Why `isFree` waits; null if it has seen no other process with this id. */
+  get doubt(): string | null {
+    return this.#rival && `its id may still be in use at ${this.#rival.address}`;
+  }
+
   /** For a node that has published nothing yet. `isChallenged`: the record of its id has a challenge to answer. */
   isFree(isChallenged: boolean): boolean {
     const { platform, extension, roster } = this.#parts;
