@@ -10,11 +10,11 @@ import { visibleLine } from "./safe-text.ts";
 type Simulated = Scenario | ReportedScenario;
 
 /**
- * What was simulated: `cockroach-25.4, regional policy, self-organizing`. Where several scenarios differ, their values
- * stand side by side: `consul-lan / dskit, no overlay`. The field `except` is left out, for a table that shows it.
+ * What was simulated: `cockroach-25.4, regional policy, no fixed topology`. Where several scenarios differ, their values
+ * stand side by side: `consul-lan / dskit, ring topology`. The field `except` is left out, for a table that shows it.
  */
 export function formatSubject(scenarios: readonly Simulated[], except = ""): string {
-  const aspects = Object.entries({ preset: releasesOf, policy: policiesOf, overlay: overlayOf }).map(([field, of]) =>
+  const aspects = Object.entries({ protocol: releasesOf, policy: policiesOf, topology: overlayOf }).map(([field, of]) =>
     field === except ? [] : [...new Set(scenarios.flatMap(of))],
   );
   const [releases, policies, overlays] = aspects.map((values) =>
@@ -23,10 +23,10 @@ export function formatSubject(scenarios: readonly Simulated[], except = ""): str
   return visibleLine(
     [
       releases,
-      policies && `${policies} policy`,
-      overlays?.replace(/(?<!no) overlay(?= \/ )/g, ""),
+      policies && policies !== "default" && `${policies} policy`,
+      overlays?.replace(/(?<!fixed) topology(?= \/ )/g, ""),
       scenarios.some(({ cluster }) => cluster.overlay?.perSeed) && "a random graph per seed",
-      scenarios.length > 0 && scenarios.every(lacksDescriptors) && "no descriptors",
+      scenarios.length > 0 && scenarios.every(lacksDescriptors) && "no membership gossip",
     ]
       .filter(Boolean)
       .join(", "),
@@ -50,7 +50,7 @@ export function formatPatterns(patterns: readonly string[]): string | null {
 
 /** Appends the measured keys to what was simulated. */
 export function keysClause(keys: string | null): string {
-  return keys === null ? "" : `; keys ${keys}`;
+  return keys === null ? "" : `; updates of ${keys}`;
 }
 
 const maxValues = 4;
@@ -71,13 +71,13 @@ function policiesOf({ protocol, groupReleases, faults, cluster }: Simulated): st
   return [
     ...[protocol, ...groupReleases.map((group) => group.protocol)].map(({ policy }) => policy ?? "shipped"),
     ...upgrades,
-  ];
+  ].map((policy) => (policy === "shipped" ? "default" : policy));
 }
 
 function overlayOf(scenario: Simulated): string[] {
   const kind = scenario.cluster.overlay && shapeOf(scenario.cluster.overlay).kind;
-  if (kind === undefined) return [isCockroach(scenario.protocol) ? "self-organizing" : "no overlay"];
-  const words = kind === "file" ? "overlay from a file" : `${kind === "edges" ? "custom" : kind} overlay`;
+  if (kind === undefined) return ["no fixed topology"];
+  const words = kind === "file" ? "topology from a file" : `${kind === "edges" ? "custom" : kind} topology`;
   return [`${words}${joinsOnly(scenario) ? " for joins" : ""}`];
 }
 

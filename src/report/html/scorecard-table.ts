@@ -1,8 +1,7 @@
 import { codeSpans } from "../safe-text.ts";
-import { maxColumns, shownRows } from "../scorecard/layout.ts";
-import type { Scorecard, ScorecardRow } from "../scorecard/scorecard.ts";
+import { cellText, maxColumns, shownRows } from "../scorecard/layout.ts";
+import type { Scorecard, ScorecardCell, ScorecardRow } from "../scorecard/scorecard.ts";
 import { withUnitsTied } from "../text-layout.ts";
-import { transposed } from "../text-table.ts";
 import { html, type Markup } from "./markup.ts";
 
 /** The table, its footnotes and the verdict, with the other rows behind a click. `name` tells a page's tables apart. */
@@ -16,31 +15,53 @@ ${details.length === 0 ? null : html`<details><summary>More rows</summary>${tabl
 ${sentences.length === 0 ? null : html`<div class="verdict">${sentences.map((sentence) => html`<p>${withCode(sentence)}</p>`)}</div>`}`;
 }
 
-function table({ field, sides }: Scorecard, rows: readonly ScorecardRow[], name: string): Markup {
+function table(card: Scorecard, rows: readonly ScorecardRow[], name: string): Markup {
+  const content = card.sides.length > maxColumns ? sideways(card, rows) : upright(card, rows);
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="${name}"><table>\n${content}</table></div>`;
+}
+
+/** A column for each side. */
+function upright({ field, sides }: Scorecard, rows: readonly ScorecardRow[]): Markup {
   const hasNotes = rows.some(({ notes }) => notes);
-  const upright = [
-    [
-      field || "metric",
-      ...sides.map((side) => side || "value"),
-      ...(hasNotes ? [sides.length > 1 ? "change" : "note"] : []),
-    ].map((title) => html`${title}`),
-    ...rows.map(({ metric, label, cells, notes = [] }) => [
-      html`<span title="${metric}">${label}</span>`,
-      ...cells.map(({ text, isBest, isBad }) =>
-        isBest || isBad
-          ? html`<strong class="${isBad ? "worse" : "better"}">${isBest ? "* " : ""}${text}</strong>`
-          : html`${text}`,
-      ),
-      ...(hasNotes ? [html`${notes.join(" ")}`] : []),
-    ]),
-  ];
-  const [head = [], ...body] = sides.length > maxColumns ? transposed(upright) : upright;
-  const classOf = (column: number) => (column === 0 || (hasNotes && column > sides.length) ? "text" : "number");
-  const line = ([title = html``, ...cells]: readonly Markup[]) =>
-    html`<tr><th scope="row">${title}</th>${cells.map((cell, index) => html`<td class="${classOf(index + 1)}">${cell}</td>`)}</tr>\n`;
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="${name}"><table>
-<thead><tr>${head.map((title, column) => html`<th scope="col" class="${classOf(column)}">${title}</th>`)}</tr></thead>
-<tbody>${body.map(line)}</tbody></table></div>`;
+  const line = (row: ScorecardRow, index: number, { length }: readonly ScorecardRow[]) => {
+    const group = row.section
+      ? html`<th scope="rowgroup" rowspan="${length}">${row.section}</th>`
+      : html`<td rowspan="${length}"></td>`;
+    const note = hasNotes ? html`<td class="text">${withCode(row.notes?.join(" ") ?? "")}</td>` : null;
+    return html`<tr>${index === 0 ? group : null}<th scope="row">${labelOf(row)}</th>${row.cells.map(cellOf)}${note}</tr>\n`;
+  };
+  const titles = sides.map((side) => html`<th scope="col" class="number">${side || "value"}</th>`);
+  const last = hasNotes ? html`<th scope="col" class="text">${sides.length > 1 ? "change" : "note"}</th>` : null;
+  return html`<thead><tr><th scope="col" class="text" colspan="2">${field || "metric"}</th>${titles}${last}</tr></thead>
+${groupsOf(rows).map((group) => html`<tbody>${group.map(line)}</tbody>`)}`;
+}
+
+/** A line for each side. */
+function sideways({ field, sides }: Scorecard, rows: readonly ScorecardRow[]): Markup {
+  const groups = groupsOf(rows).map(({ length, 0: first }) =>
+    first?.section
+      ? html`<th scope="colgroup" colspan="${length}">${first.section}</th>`
+      : html`<td colspan="${length}"></td>`,
+  );
+  const line = (side: string, index: number) =>
+    html`<tr><th scope="row">${side}</th>${rows.flatMap(({ cells }) => cells[index] ?? []).map(cellOf)}</tr>\n`;
+  return html`<thead><tr><td></td>${groups}</tr>
+<tr><th scope="col" class="text">${field || "side"}</th>${rows.map((row) => html`<th scope="col" class="number">${labelOf(row)}</th>`)}</tr></thead>
+<tbody>${sides.map(line)}</tbody>`;
+}
+
+function groupsOf(rows: readonly ScorecardRow[]): ScorecardRow[][] {
+  return [...new Set(rows.map(({ section }) => section))].map((name) => rows.filter(({ section }) => section === name));
+}
+
+function labelOf({ metric, label }: ScorecardRow): Markup {
+  return html`<span title="${metric}">${label}</span>`;
+}
+
+function cellOf(cell: ScorecardCell): Markup {
+  const { isBest, isBad } = cell;
+  const text = `${isBest ? "* " : ""}${cellText(cell)}`;
+  return html`<td class="number">${isBest || isBad ? html`<strong class="${isBad ? "worse" : "better"}">${text}</strong>` : text}</td>`;
 }
 
 function withCode(text: string): Markup {
