@@ -14,8 +14,8 @@ type Simulated = Scenario | ReportedScenario;
  * stand side by side: `consul-lan / dskit, ring topology`. The field `except` is left out, for a table that shows it.
  */
 export function formatSubject(scenarios: readonly Simulated[], except = ""): string {
-  const aspects = Object.entries({ protocol: releasesOf, policy: policiesOf, topology: overlayOf }).map(([field, of]) =>
-    field === except ? [] : [...new Set(scenarios.flatMap(of))],
+  const aspects = Object.entries({ protocol: releasesOf, policy: policiesOf, topology: overlayOf }).map(
+    ([field, of]) => (field === except ? [] : [...new Set(scenarios.flatMap(of))]),
   );
   const [releases, policies, overlays] = aspects.map((values) =>
     [...values.slice(0, maxValues), ...(values.length > maxValues ? ["…"] : [])].join(" / "),

@@ -2,6 +2,7 @@ import { join, resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { maxLines } from "../../../report/charts/style.ts";
+import type { GivenName } from "../../../report/compare/side-names.ts";
 import { commonSeeds } from "../../../report/compare/sides.ts";
 import type { Report } from "../../../report/run/report.ts";
 import { type LoadedScenario, loadScenarios } from "../../../runner/files/load-scenarios.ts";
@@ -28,10 +29,10 @@ export interface SidesRequest {
 }
 
 /** One side of a comparison: a finished report, or a scenario to run. */
-export type ComparedSide = { readonly file: string; readonly name: string } & (
-  | { readonly kind: "report"; readonly path: string; readonly report: Report }
-  | { readonly kind: "scenario"; readonly loaded: LoadedScenario; readonly overrides: readonly string[] }
-);
+export type ComparedSide = GivenName & { readonly file: string } & (
+    | { readonly kind: "report"; readonly path: string; readonly report: Report }
+    | { readonly kind: "scenario"; readonly loaded: LoadedScenario; readonly overrides: readonly string[] }
+  );
 
 /**
  * The sides, with distinct names and at least one seed in common. A single scenario gives a side for each value of
@@ -55,11 +56,11 @@ export function readSides(request: SidesRequest, source: Source): ComparedSide[]
 /** The values become overrides, so that a replay command repeats the side. */
 function withValues(side: ComparedSide, values: AutoValues, source: Source): ComparedSide {
   if (side.kind === "report") return side;
-  const { file, name, loaded, overrides } = side;
+  const { file, name, settings, loaded, overrides } = side;
   const pinned = pinnedSettings(loaded.scenario, values);
   return pinned.length === 0
     ? side
-    : { ...readSide(file, [...overrides, ...pinned], loaded.scenario.seeds, source), name };
+    : { ...readSide(file, [...overrides, ...pinned], loaded.scenario.seeds, source), name, settings };
 }
 
 export function scenarioNameOf(side: ComparedSide): string {
@@ -79,7 +80,10 @@ function listedSides({ files, overrides, both, seeds }: SidesRequest, source: So
   ];
   const isDistinct = (naming: (typeof namings)[number]) => new Set(sides.map(naming)).size === sides.length;
   const naming = namings.find(isDistinct) ?? (({ file }, index) => `${file} (${index + 1})`);
-  return sides.map((side, index) => ({ ...side, name: naming(side, index) }));
+  return sides.map((side, index) => {
+    const name = naming(side, index);
+    return { ...side, name, ...(name === changed && { settings: overrides }) };
+  });
 }
 
 function variantsOf(file: string, request: SidesRequest, source: Source): ComparedSide[] {
@@ -91,11 +95,16 @@ function variantsOf(file: string, request: SidesRequest, source: Source): Compar
     vary?.values.map((value) => ({
       name: shortSetting(`${vary.path}=${value}`),
       settings: [`${vary.path}=${value}`],
+      isPlain: true,
     })) ?? sweepPoints(readSide(file, both, seeds, source));
-  return variants.map(({ name, settings }) => ({ ...readSide(file, [...both, ...settings], seeds, source), name }));
+  return variants.map(({ name, settings, isPlain }) => ({
+    ...readSide(file, [...both, ...settings], seeds, source),
+    name,
+    settings: isPlain ? settings : [],
+  }));
 }
 
-function sweepPoints(side: ComparedSide): { name: string; settings: string[] }[] {
+function sweepPoints(side: ComparedSide): { name: string; settings: string[]; isPlain: boolean }[] {
   const study = side.kind === "scenario" ? side.loaded.study : null;
   if (study === null) {
     throw new UserError(
@@ -111,7 +120,11 @@ function sweepPoints(side: ComparedSide): { name: string; settings: string[] }[]
   return points.map((levels, point) => {
     const settings = study.settingsAt(point);
     const isPlain = settings.length === levels.length && !study.sweep.axes.some(({ hasLabels }) => hasLabels);
-    return { name: isPlain ? settings.map(shortSetting).join(", ") : levelsLabel(study.sweep, levels), settings };
+    return {
+      name: isPlain ? settings.map(shortSetting).join(", ") : levelsLabel(study.sweep, levels),
+      settings,
+      isPlain,
+    };
   });
 }
 

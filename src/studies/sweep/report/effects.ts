@@ -5,10 +5,9 @@ import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { isJudged, rowLabel } from "../../../report/scorecard/rows.ts";
 import { setbackIn, usualThreshold } from "../../../report/scorecard/rule.ts";
-import { axisTitle } from "./axis-words.ts";
+import { valueTitle } from "../../../report/setting-words.ts";
 import { levelAt, linesAlong } from "./grid.ts";
-import { formatLevel } from "./level-words.ts";
-import { nameOf } from "./point-names.ts";
+import { axisHeading, nameOf } from "./point-names.ts";
 import type { PointStatistics, SweepStatistics } from "./statistics.ts";
 
 /** The row that changes most between the first level of an axis and another; null where there is no such pair. */
@@ -30,11 +29,11 @@ export function largestEffect({ sweep, points, rows }: SweepStatistics, axis: nu
   const largest =
     largestIn(sweep.asked ?? []) ??
     largestIn(rows.filter((row) => isJudged(row) && !row.isDetail).map(({ metric }) => metric));
-  const field = axisTitle(assertDefined(sweep.axes[axis]));
+  const field = axisHeading(assertDefined(sweep.axes[axis]));
   if (largest === undefined) return pairs.length === 0 ? null : `No time or cost clearly changes with ${field}.`;
 
   const { name, from, to, ahead } = largest;
-  const levelOf = ({ levels }: PointStatistics) => formatLevel(levelAt(sweep.axes, levels, axis).label);
+  const levelOf = ({ levels }: PointStatistics) => valueTitle(levelAt(sweep.axes, levels, axis).label);
   const [was, is] = [from, to].map(({ runs }) => meanValueOf(runs, metricNamed(name)).words);
   const where = nameOf(
     sweep,
@@ -44,5 +43,8 @@ export function largestEffect({ sweep, points, rows }: SweepStatistics, axis: nu
   const gap = deliveryGapOf(ahead.runs, behind.runs);
   const price = gap?.isLoss || (gap && ahead === to) ? `, but ${levelOf(ahead)} ${gapLabel(gap)}` : "";
   const cause = `${where ? `With ${where}, as` : "As"} ${field} goes from ${levelOf(from)} to ${levelOf(to)}`;
-  return `${cause}, ${rowLabel(name)} goes from ${was} to ${is}${formatAssumedFor(sweep, name)}${price}.`;
+  return `${cause}, ${rowLabel(
+    name,
+    points.flatMap(({ runs }) => runs),
+  )} goes from ${was} to ${is}${formatAssumedFor(sweep, name)}${price}.`;
 }

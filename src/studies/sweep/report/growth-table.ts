@@ -4,14 +4,14 @@ import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
+import { valueTitle } from "../../../report/setting-words.ts";
 import { foldedTable, transposed } from "../../../report/text-table.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { axisTitle } from "./axis-words.ts";
 import { levelAt, linesAlong, variedAxes } from "./grid.ts";
 import type { Growth } from "./growth.ts";
-import { formatLevel } from "./level-words.ts";
+import { axisHeading } from "./point-names.ts";
 import { formatExponent } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
@@ -44,9 +44,9 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
   const lines = linesAlong(sweep, along);
   if (lines.length === 0 || lines.length > maxColumns) return [];
   const others = variedAxes(sweep.axes).filter((axis) => axis !== along);
-  const by = others.map((axis) => axisTitle(assertDefined(sweep.axes[axis]))).join(" · ");
+  const by = others.map((axis) => axisHeading(assertDefined(sweep.axes[axis]))).join(" · ");
   const names = lines.map(([first = 0]) =>
-    others.map((axis) => formatLevel(levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label)).join(" · "),
+    others.map((axis) => valueTitle(levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label)).join(" · "),
   );
   const { levels, paths, name: axisName } = assertDefined(sweep.axes[along]);
   return [...new Set([...rankedMetrics(sweep), ...limitedMetrics(sweep)])].map((metric) => {
@@ -99,7 +99,7 @@ export function growthKey({ sweep, points, best }: SweepAnalysis, tables: readon
     seeds === 1 ? "one seed" : `means of ${formatSeedsPerPoint({ points })}`,
     hasCell("last step") && "last step: the exponent between the two largest levels",
     (seeds >= minSeedsForInterval || hasCell("exponent")) && "±: 95 % confidence interval",
-    hasCell("no fit") && "no fit: a value is missing or only a lower bound",
+    hasCell("no fit") && "no fit: a value is missing or unfinished",
     points.some(({ loss }) => loss !== null) && `† ${caveatsNote(points)}`,
     best !== null && "✓ meets expect, ✗ does not",
   ]

@@ -1,0 +1,102 @@
+// Settings in plain English, for the headings of sides and for sentences.
+
+import { parseDocument } from "yaml";
+import { andList } from "./format.ts";
+
+/** A field's title, and how a sentence says a number of it (`#`) where "a title of #" would not do. */
+const fields: readonly (readonly [path: RegExp, title: string, phrase?: string])[] = [
+  [/^(?:cluster\.)?nodes$/, "number of nodes", "# nodes"],
+  [/^(?:cluster\.)?overlay(?:\.kind|\.file)?$/, "topology"],
+  [/overlay\.within(?:\.kind)?$/, "topology within sites"],
+  [/overlay\.between(?:\.kind)?$/, "topology between sites"],
+  [/overlay\.rewired$/, "links rewired", "# of the links rewired"],
+  [/^cluster\.join$/, "join list"],
+  [/^cluster\.start\.within$/, "start window"],
+  [/^faults\.\d+\.for$/, "fault duration"],
+  [/^faults\.\d+\.at$/, "fault time", "the fault at #"],
+  [/^faults\.\d+\.(?:churn\.)?every$/, "fault interval", "a fault every #"],
+  [/^faults\.\d+\.restart$/, "downtime"],
+  [/\.crash$/, "crashed node", "node # crashed"],
+  [/\.crash\.random$/, "nodes crashed", "# of the nodes crashed"],
+  [/\.crash\.hubs$/, "hubs crashed", "the best-connected # of the nodes crashed"],
+  [/^(?:network\.)?loss$/, "packet loss", "# packet loss"],
+  [/^network\.sites\.latency$/, "one-way latency"],
+  [/^network\.sites\.within$/, "latency within sites"],
+  [/^network\.sites\.count$/, "number of sites", "# sites"],
+  [/host\.up$/, "uplink"],
+  [/host\.down$/, "downlink"],
+  [/^(?:protocol\.)?preset$/, "protocol"],
+  [/^protocol\.maxHops$/, "hop limit"],
+  [/^protocol\.minPeers$/, "minimum peers", "at least # peers"],
+  [/^workload\.0\.size$/, "value size"],
+  [/^workload\.0\.every$/, "update interval"],
+  [/^workload\.0\.at$/, "time of publishing", "publishing at #"],
+  [/^workload\.0\.from$/, "publisher", "publishing from node #"],
+];
+
+/** "batch delay" for `protocol.batchDelay`. */
+export function fieldTitle(path: string): string {
+  return (
+    fields.find(([pattern]) => pattern.test(path))?.[1] ??
+    path
+      .replace(
+        /^(?:cluster(?:\.overlay)?|network|faults\.0|workload\.\d+\.options|protocol(?:\.options)?)\.|\b0\./g,
+        "",
+      )
+      .replace(/Mult$/, "Multiplier")
+      .replace(/\.|(?<=[a-z])(?=[A-Z])/g, " ")
+      .toLowerCase()
+  );
+}
+
+/** A value in flow YAML: `{ kind: tree, children: 3 }` is "tree (3 children)", and `10ms` is "10 ms". */
+export function valueTitle(yaml: string): string {
+  if (!/^[{[]/.test(yaml)) return wordsOf(yaml);
+  const document = parseDocument(yaml, { schema: "failsafe", logLevel: "silent" });
+  // A label that only looks like YAML may have aliases, which would not resolve.
+  return document.errors.length > 0 || /[\s[{,]\*/.test(yaml) ? yaml : wordsOf(document.toJS());
+}
+
+/** The keys whose value names a whole mapping. */
+const namingKeys = ["name", "kind", "file", "preset", "module", "program", "key"];
+
+function wordsOf(value: unknown): string {
+  if (Array.isArray(value)) return value.map(wordsOf).join(" + ") || "none";
+  if (typeof value !== "object" || value === null)
+    return String(value ?? "").replace(/^([\d.]+)(%|[nuµm]?s|min|h|[kKMG]?i?(?:B|bit)(?:\/s)?)$/, "$1 $2") || "none";
+  const entries = Object.entries(value);
+  const head = entries.find(([key]) => namingKeys.includes(key));
+  const rest = entries
+    .filter((entry) => entry !== head)
+    .map(([key, inner]) => counted(fieldTitle(key), wordsOf(inner)) ?? `${fieldTitle(key)} ${wordsOf(inner)}`)
+    .join(", ");
+  return head ? wordsOf(head[1]) + (rest && ` (${rest})`) : rest || "defaults";
+}
+
+/** "16 children"; null unless the field counts something. */
+function counted(title: string, values: string): string | null {
+  if (!/(?:[^siu]s|children)$/.test(title) || !/^\d+(?:(?:, | and )\d+)*$/.test(values)) return null;
+  const noun = title.replace("number of ", "");
+  return `${values} ${values === "1" ? noun.replace(/ies$/, "y").replace(/(?:s|ren)$/, "") : noun}`;
+}
+
+/**
+ * How a sentence names one or more values of a field: "ring", "16 children", "an uplink of 10 Mbit/s", "no faults".
+ * A number or a switch means nothing without its field.
+ */
+export function settingName(path: string, yamls: readonly string[], title = fieldTitle(path)): string {
+  const values = yamls.map(valueTitle);
+  const list = andList(values);
+  if (values.every((value) => /^-?\d[\d.,]*(?: \S+)?$/.test(value)) && !yamls.some((yaml) => yaml.startsWith("{"))) {
+    const phrase = fields.find(([pattern]) => pattern.test(path))?.[2];
+    const article = /^(?!one|us[ae]|uni|udp)[aeiou]/.test(title) ? "an" : "a";
+    return phrase?.replace("#", () => list) ?? counted(title, list) ?? `${article} ${title} of ${list}`;
+  }
+  if (values.length > 1) return andList(yamls.map((yaml) => settingName(path, [yaml], title)));
+  if (list === "none" && title === "topology") return "no fixed topology";
+  // A field that is removed takes its default.
+  if (yamls[0] === "" && path.includes(".") && title !== "packet loss") return `the default ${title}`;
+  if (list === "none") return `no ${title}`;
+  if (list === "true" || list === "false") return `${title} ${list === "true" ? "on" : "off"}`;
+  return /^(?:on|off|all|auto|\d[\d +-]*)$/.test(list) ? `${title} ${list}` : list;
+}
