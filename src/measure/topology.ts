@@ -36,7 +36,12 @@ export function topologyOf(
 
 /** A program reports what it has received, but not from whom. */
 function withoutSenders(update: SampleUpdate): SampleUpdate {
-  return { ...update, arrivals: { ...update.arrivals, sender: update.arrivals.sender.map(() => 0) } };
+  const { arrivals, restarted } = update;
+  return {
+    ...update,
+    arrivals: { ...arrivals, sender: arrivals.sender.map(() => 0) },
+    ...(restarted && { restarted: { ...restarted, sender: restarted.sender.map(() => 0) } }),
+  };
 }
 
 export function linkPairs({ links }: TopologyMeasurement): [from: number, to: number][] {

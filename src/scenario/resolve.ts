@@ -26,6 +26,7 @@ import { isBilledMetric } from "./metrics/meaning.ts";
 import { resolveScorecard } from "./metrics/named.ts";
 import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
+import { numberedIndices } from "./overlay/file/node-ids.ts";
 import { resolveOverlay } from "./overlay/overlay.ts";
 import { Problems } from "./problems.ts";
 import { chooseProtocol, publishedKeys, rulesOf } from "./protocol/choice.ts";
@@ -142,6 +143,7 @@ function resolveTimed(
     ...(groupHosts.length === 0 ? {} : { groupHosts }),
     faults: resolveFaults(declared.faults, { count: nodes.length, names, network, context, readFileAt }),
     ...namedTargets(declared.faults, names, nodes),
+    ...(graph && ownNames(graph.ids, nodes.length)),
     measure: resolveMeasure(declared, names, context),
     expect: [],
     invariants: null,
@@ -268,4 +270,11 @@ function checkTimes({ duration, stop, cluster, measure }: Scenario, context: Con
       `the run has ${formatCount(bins)} bins of this width, at most ${formatCount(maxBins)} are allowed`,
     );
   }
+}
+
+function ownNames(ids: ReadonlyMap<string, number>, count: number): Pick<Scenario, "nodeNames"> {
+  // A file that counts from 0 would give each node two numbers.
+  if (numberedIndices([...ids.keys()], count) !== null) return {};
+  const byId = new Map([...ids].map(([name, id]) => [id, name]));
+  return { nodeNames: Array.from({ length: count }, (_, index) => byId.get(index + 1) ?? `${index + 1}`) };
 }

@@ -17,6 +17,7 @@ const inertFields = [
   "gate",
   "scorecard",
   "faultTargets",
+  "nodeNames",
   "remarks",
   "remarkCodes",
   "oldDefaults",

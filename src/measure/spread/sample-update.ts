@@ -12,7 +12,9 @@ export interface SampleUpdate {
     readonly delay: readonly Duration[];
     readonly sender: readonly number[];
   };
-  /** The nodes that were down at the publication, or went down without the update. */
+  /** The nodes that got it only after a restart. Their delay is that of their outage, so it is left out. */
+  readonly restarted?: { readonly node: readonly number[]; readonly sender: readonly number[] };
+  /** The nodes that have been down since the publication, and never got the update. */
   readonly down: readonly number[];
 }
 
@@ -24,7 +26,10 @@ export interface SampleUpdate {
 export class UpdateSampler {
   version: SpreadVersion | null = null;
   readonly #notBefore: Time;
-  readonly #arrivals = new Map<number, { readonly time: Time; sender: number }>();
+  readonly #arrivals = new Map<
+    number,
+    { readonly node: number; readonly time: Time; readonly wasDown: boolean; sender: number }
+  >();
   readonly #faults = new Set<object>();
   #faultsAtPublication = 0;
 
@@ -44,8 +49,8 @@ export class UpdateSampler {
     this.#arrivals.clear();
   }
 
-  reached(time: Time, node: number): void {
-    if (!this.#arrivals.has(node)) this.#arrivals.set(node, { time, sender: 0 });
+  reached(time: Time, node: number, wasDown: boolean): void {
+    if (!this.#arrivals.has(node)) this.#arrivals.set(node, { node, time, wasDown, sender: 0 });
   }
 
   /** The node has just stored a value of the sampled key. */
@@ -58,16 +63,20 @@ export class UpdateSampler {
   measurement(absent: readonly number[]): SampleUpdate | null {
     if (this.version === null) return null;
     const { key, origin, publishedAt } = this.version;
-    const arrivals = [...this.#arrivals.values()];
+    const all = [...this.#arrivals.values()];
+    const [arrivals, restarted] = [all.filter(({ wasDown }) => !wasDown), all.filter(({ wasDown }) => wasDown)];
     return {
       key,
       publisher: origin,
       publishedAt,
       arrivals: {
-        node: [...this.#arrivals.keys()],
+        node: arrivals.map(({ node }) => node),
         delay: arrivals.map(({ time }) => time - publishedAt),
         sender: arrivals.map(({ sender }) => sender),
       },
+      ...(restarted.length > 0 && {
+        restarted: { node: restarted.map(({ node }) => node), sender: restarted.map(({ sender }) => sender) },
+      }),
       down: absent.filter((node) => !this.#arrivals.has(node)),
     };
   }

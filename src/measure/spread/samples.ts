@@ -7,6 +7,7 @@ import { groupOf } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement, WorkloadMeasurement } from "../measurements.ts";
 import { Sample, type SampleCounts } from "../sample.ts";
 import { ratioOf } from "../statistics.ts";
+import { SlowestUpdates } from "./slowest-updates.ts";
 import {
   firstBlocked,
   type GroupSamples,
@@ -41,6 +42,7 @@ export class SpreadSamples {
   /** When the first timed update of the user's was published. */
   firstTimed: Time | null = null;
   readonly #groups = new Map<string, GroupSamples>();
+  readonly #slowest = new SlowestUpdates();
   readonly #counts = { complete: 0, incomplete: 0, overtaken: 0 };
 
   /** The samples of the keys that match a pattern. */
@@ -55,20 +57,24 @@ export class SpreadSamples {
 
   /** Once for each version. */
   add(version: SpreadVersion): void {
-    const { group, stage, times, wasAwaited, shortfall } = version;
+    const { group, stage, publishedAt, times, wasAwaited, shortfall } = version;
     if (group === null) return;
     const blockedFrom = firstBlocked(version);
     for (let threshold = 0; threshold < thresholds.length; threshold++) {
       const took = times[threshold];
       const samples = this.#samplesOf(threshold, group, stage);
+      const slowest = thresholds[threshold] === 990 ? this.#slowest : null;
       if (shortfall !== null && threshold >= blockedFrom) {
         // A limit on times must not pass because an update was lost in the warm-up.
         if (stage === "early") samples.push(...this.#samplesOf(threshold, group, "timed"));
-        for (const sample of samples) sample.addCensored(Math.max(shortfall.age, took ?? 0));
+        const age = Math.max(shortfall.age, took ?? 0);
+        for (const sample of samples) sample.addCensored(age);
+        slowest?.add({ publishedAt, took: age, censored: true });
       } else if (took === undefined) {
         if (shortfall !== null) for (const sample of samples) sample.addUnderWay(shortfall.age);
       } else if (wasAwaited || !isComplete(version)) {
         for (const sample of samples) sample.add(took);
+        if (stage === "timed") slowest?.add({ publishedAt, took });
       }
     }
     if (version.isMissed) this.#addIncomplete(version);
@@ -94,6 +100,7 @@ export class SpreadSamples {
       ...this.#byThreshold((sample) => sample.summary()),
       arrival: arrivals.summary(),
       cdf: arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
+      slowest: this.#slowest.list(),
       byKey: groups.map(({ times, early, byUser: _, ...counts }) => {
         const { t50, t99 } = times[shownStage({ ...counts, early })];
         return { ...counts, ...(early > 0 && { early }), t50: t50.summary(), t99: t99.summary() };

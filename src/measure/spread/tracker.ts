@@ -280,8 +280,8 @@ export class SpreadTracker {
     const { sampler } = this.#options;
     const sampled = sampler?.version;
     if (sampled?.sequence === sequence && before < sampled.index && sampled.index <= index) {
-      if (this.#standsIn(time, node, sampled, arrived) && !this.#audience.wasAbsent(node, sampled))
-        sampler?.reached(time, node);
+      if (this.#standsIn(time, node, sampled, arrived))
+        sampler?.reached(time, node, this.#audience.wasAbsent(node, sampled));
     }
     let isAnySettled = false;
     for (let position = first; position < open.length; position++) {

@@ -8,30 +8,38 @@ import { colours, font } from "./style.ts";
 type Context = Chart["ctx"];
 type Size = { readonly width: number; readonly height: number };
 
-/** Writes the ids of nodes and the names of sites, where there is room. The graph is in pixels. */
+type PlacedName = { readonly x: number; readonly y: number; readonly half: number };
+
+const maxNamedNodes = 60;
+
+/** Writes the ids of nodes, and the names of sites and nodes, where there is room. The graph is in pixels. */
 export function drawNames(ctx: Context, graph: Graph, scale: ArrivalScale | null, frame: Size): void {
   ctx.save();
   ctx.textAlign = "center";
   ctx.textBaseline = "middle";
   if (graph.nodeRadius >= 6 && graph.nodes.length < 100) drawIds(ctx, graph, scale);
-  if (graph.sites.length <= maxNamedSites) drawSiteNames(ctx, graph, frame);
+  const { sites, nodes, nodeRadius: radius } = graph;
+  // A node that has a site to itself is named through that.
+  const named = nodes.flatMap(({ name, x, y }) => (name && sites.length < nodes.length ? { name, x, y, radius } : []));
+  const taken: PlacedName[] = [];
+  if (sites.length <= maxNamedSites) drawBeside(ctx, sites, frame, taken);
+  if (named.length <= maxNamedNodes) drawBeside(ctx, named, frame, taken);
   ctx.restore();
 }
 
 function drawIds(ctx: Context, { nodes, nodeRadius }: Graph, scale: ArrivalScale | null): void {
   ctx.font = font(Math.round(1.1 * nodeRadius));
   for (const { id, x, y, state, arrival = 0 } of nodes) {
-    const isLight = state === "unreached" || (scale?.position(arrival) ?? 0) > 0.6;
+    const isLight = state === "unreached" || state === "restarted" || (scale?.position(arrival) ?? 0) > 0.6;
     ctx.fillStyle = isLight ? colours.ink : "#ffffff";
     if (state !== "down") ctx.fillText(String(id), x, y);
   }
 }
 
 /** On the first side of its circle where a name covers neither a site nor another name. A few sites try their outer side first. */
-function drawSiteNames(ctx: Context, { sites }: Graph, frame: Size): void {
+function drawBeside(ctx: Context, sites: Graph["sites"], frame: Size, taken: PlacedName[]): void {
   const size = sites.length > 8 ? 9 : 11;
   const middle = sites.reduce((total, { y }) => total + y, 0) / sites.length;
-  const taken: { x: number; y: number; half: number }[] = [];
   ctx.font = font(size);
   for (const site of sites) {
     const text = visibleLine(site.name, 24);

@@ -1,5 +1,6 @@
 import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
 import { assertDefined } from "../../kernel/assert.ts";
+import { sumBy } from "../../kernel/sum.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { wrap } from "../text-layout.ts";
 import { type ArrivalScale, rampColour } from "./arrival-scale.ts";
@@ -12,26 +13,39 @@ type Context = Chart["ctx"];
 export const nodeMarks = {
   publisher: { colour: "#e4431b", style: "rectRot", isHollow: false },
   unreached: { colour: colours.limit, style: "circle", isHollow: true },
+  restarted: { colour: colours.ink, style: "rect", isHollow: true },
   down: { colour: colours.ink, style: "crossRot", isHollow: false },
 } as const;
 
 export const linkColours = { path: "#39424e", other: "#86abd1" } as const;
 
-/** More links than this are a solid area. */
-const maxLinks = 5000;
+/** Links that cross the picture this many times in all are a haze, in which none can be followed. */
+const maxCrossings = 250;
 
-export function drawnLinks({ links }: Graph): readonly GraphLink[] {
-  return links.length > maxLinks ? [] : links;
+/** The links beside the update's path, unless they would hide it. A grid has many, but short ones. */
+export function drawnLinks(graph: Graph): readonly GraphLink[] {
+  const { links, width, height } = graph;
+  return lengthOf(graph, links) > maxCrossings * Math.max(width, height) ? [] : links;
+}
+
+function endsOf({ nodes }: Graph, links: readonly GraphLink[]) {
+  return links.map(([from, to]) => [assertDefined(nodes[from - 1]), assertDefined(nodes[to - 1])] as const);
+}
+
+function lengthOf(graph: Graph, links: readonly GraphLink[]): number {
+  return sumBy(endsOf(graph, links), ([from, to]) => Math.hypot(to.x - from.x, to.y - from.y));
 }
 
 /** The lines above a graph of this width. */
-function graphHeading(ctx: Context, { title, caption, links }: Graph, width: number) {
+function graphHeading(ctx: Context, graph: Graph, width: number) {
+  const { title, caption, links } = graph;
   const lines = (text: string, style: string, colour: string, height: number) => {
     ctx.font = style;
     const room = Math.floor((text.length * (width - 12)) / ctx.measureText(text).width);
     return text === "" ? [] : wrap(text, room).map((line) => ({ line, style, colour, height }));
   };
-  const omitted = links.length > maxLinks ? `${formatCount(links.length)} other links are too many to draw` : "";
+  const omitted =
+    links.length > drawnLinks(graph).length ? `${formatCount(links.length)} other links are too many to draw` : "";
   return [
     ...lines(title, font(14, "bold"), colours.ink, 17).slice(0, 3),
     ...[caption, omitted].flatMap((text) => lines(text, font(11), colours.guide, 14)),
@@ -53,7 +67,7 @@ interface Frame {
 /** A graph for Chart.js, as a scatter plot whose axes count pixels. Each point carries its node. */
 export function graphConfig(graph: Graph, scale: ArrivalScale | null, frame: Frame): ChartConfiguration {
   const placed = fitted(graph, frame);
-  const states = ["publisher", "down", "unreached", "reached", undefined] as const;
+  const states = ["publisher", "down", "restarted", "unreached", "reached", undefined] as const;
   return {
     type: "scatter",
     data: { datasets: states.map((state) => datasetOf(placed, state, scale)) },
@@ -88,7 +102,7 @@ export function graphConfig(graph: Graph, scale: ArrivalScale | null, frame: Fra
 
 /** The graph in pixels, as large as the frame allows. */
 function fitted(graph: Graph, { width, height, above }: Frame): Graph {
-  const margin = { x: 12, y: graph.nodes.some(({ site }) => site !== graph.nodes[0]?.site) ? 18 : 10 };
+  const margin = { x: 12, y: graph.nodes.some(({ site, name }) => name || site !== graph.nodes[0]?.site) ? 18 : 10 };
   const room = { x: width - 2 * margin.x, y: height - above - 2 * margin.y };
   const zoom = Math.max(0.01, Math.min(room.x / graph.width, room.y / graph.height, 14 / graph.nodeRadius));
   const [left, top] = [(width - zoom * graph.width) / 2, (above + height - zoom * graph.height) / 2];
@@ -114,7 +128,14 @@ function datasetOf({ nodes, nodeRadius }: Graph, state: DrawnNode["state"], scal
   return {
     data,
     pointStyle: style,
-    pointRadius: isPublisher ? Math.max(7, 1.5 * nodeRadius) : isHollow ? 0.9 * nodeRadius : Math.max(2.5, nodeRadius),
+    pointRadius:
+      state === "restarted"
+        ? 1.3 * nodeRadius
+        : isPublisher
+          ? Math.max(7, 1.5 * nodeRadius)
+          : isHollow
+            ? 0.9 * nodeRadius
+            : Math.max(2.5, nodeRadius),
     pointBackgroundColor: isHollow ? "#ffffff" : colour,
     pointBorderColor: isPublisher ? "#ffffff" : colour,
     pointBorderWidth: isPublisher ? 1.2 : Math.min(1.8, 0.3 + nodeRadius / 4),
@@ -141,14 +162,12 @@ function drawSites(ctx: Context, { sites }: Graph): void {
 
 /** Links fade as they crowd the picture. Each is stroked alone, so that bundles stand out. */
 function drawLinks(ctx: Context, graph: Graph, links: readonly GraphLink[], colour: string): void {
-  const nodeOf = (id: number) => assertDefined(graph.nodes[id - 1]);
-  const ends = links.map(([from, to]) => [nodeOf(from), nodeOf(to)] as const);
-  const length = ends.reduce((total, [from, to]) => total + Math.hypot(to.x - from.x, to.y - from.y), 1);
+  const length = 1 + lengthOf(graph, links);
   const lineWidth = Math.min(1.4, 0.3 + graph.nodeRadius / 7);
   ctx.strokeStyle = colour;
   ctx.lineWidth = lineWidth;
   ctx.globalAlpha = Math.max(0.05, Math.min(0.9, (0.09 * graph.width * graph.height) / (length * lineWidth)));
-  for (const [from, to] of ends) {
+  for (const [from, to] of endsOf(graph, links)) {
     ctx.beginPath();
     ctx.moveTo(from.x, from.y);
     const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];

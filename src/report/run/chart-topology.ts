@@ -17,10 +17,11 @@ export function topologyPicture(sides: readonly Side[], words: Pick<Picture, "he
   const measured = sides.map(({ runs }) => runs.find((run) => run.seed === seed)?.measurements.topology);
   const isTooLarge = ({ scenario }: Side) => scenario.cluster.nodes > maxTopologyNodes;
   if (!measured.some((one) => one?.update || one?.links.from.length) && !sides.some(isTooLarge)) return null;
-  const updates = measured.map((topology) => {
+  const updates = measured.map((topology, index) => {
     if (!topology?.update) return "";
     const { key, publisher, publishedAt } = topology.update;
-    return `${visibleLine(key, 40)} from node ${publisher} at ${formatDuration(publishedAt)}`;
+    const name = sides[index]?.scenario.nodeNames?.[publisher - 1] ?? `node ${publisher}`;
+    return `${visibleLine(key, 40)} from ${visibleLine(name, 40)} at ${formatDuration(publishedAt)}`;
   });
   const [first, ...others] = new Set(updates.filter(Boolean));
   const graphs = sides.map((side, index): Graph => {

@@ -19,7 +19,14 @@ export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeas
   const outcomeOf = outcomes(update);
   const nodes = nodeSite.map((site, index): DrawnNode => {
     const id = index + 1;
-    return { id, site: sites[site]?.name ?? "", ...moved(layout.x[id], layout.y[id]), ...outcomeOf(id) };
+    const name = scenario.nodeNames?.[index];
+    return {
+      id,
+      ...(name && { name }),
+      site: sites[site]?.name ?? "",
+      ...moved(layout.x[id], layout.y[id]),
+      ...outcomeOf(id),
+    };
   });
   const nodeRadius = rounded(layout.nodeRadius);
   const used = new Set(path.map(pairOf));
@@ -33,7 +40,7 @@ export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeas
     nodes,
     sites:
       sites.length === nodes.length
-        ? nodes.map(({ site, x, y }) => ({ name: site, x, y, radius: nodeRadius }))
+        ? nodes.map(({ site, name = site, x, y }) => ({ name, x, y, radius: nodeRadius }))
         : layout.sites.map(({ name, x, y, radius }) => ({ name, ...moved(x, y), radius: rounded(radius) })),
     path,
     links: others,
@@ -50,7 +57,8 @@ function distinct(links: readonly GraphLink[]): GraphLink[] {
 }
 
 function pathOf(update: SampleUpdate | null): GraphLink[] {
-  const { node = [], sender = [] } = update?.arrivals ?? {};
+  const parts = [update?.arrivals, update?.restarted].filter((part) => part !== undefined);
+  const [node, sender] = [parts.flatMap(({ node }) => node), parts.flatMap(({ sender }) => sender)];
   return distinct(node.flatMap((to, index): GraphLink[] => (sender[index] ? [[sender[index], to]] : [])));
 }
 
@@ -58,9 +66,10 @@ function outcomes(update: SampleUpdate | null): (id: number) => Pick<DrawnNode, 
   if (update === null) return () => ({});
   const { arrivals, publisher } = update;
   const delays = new Map(arrivals.node.map((id, index) => [id, arrivals.delay[index]]));
-  const down = new Set(update.down);
+  const [down, restarted] = [new Set(update.down), new Set(update.restarted?.node)];
   return (id) => {
     if (id === publisher) return { state: "publisher", arrival: 0 };
+    if (restarted.has(id)) return { state: "restarted" };
     const arrival = delays.get(id);
     return arrival === undefined ? { state: down.has(id) ? "down" : "unreached" } : { state: "reached", arrival };
   };

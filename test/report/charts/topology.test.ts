@@ -77,10 +77,12 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     expect(graph.caption).toBe("4 links, 3 unreached");
   });
 
-  test("a newer value counts after an outage, but not at the node that was down", () => {
+  test("a newer value counts after an outage, and the relay that came back is on the path, without a time", () => {
     const faults = "[{ at: 2.5 s, restart: 2 s, crash: 3 }]";
     const graph = graphOf(simulated("nodes: 4, overlay: line", { workload: repeated, faults }));
-    expect(statesOf(graph)).toBe("reached publisher down reached");
+    expect(statesOf(graph)).toBe("reached publisher restarted reached");
+    expect(graph.nodes[2]!.arrival).toBeUndefined();
+    expect(graph.path).toContainEqual([2, 3]);
     expect(graph.nodes[3]!.arrival).toBeGreaterThan(1500 * ms);
   });
 

@@ -60,6 +60,7 @@ export function sweepResult(
     description: scenario.description,
     axes: sweep.axes.map(({ written: _, ...axis }) => axis),
     points,
+    scenarioAt: study.scenarioAt,
     seeds,
     metrics,
     unranked,

@@ -4,6 +4,7 @@ import type { MetricValues, RunMetrics } from "../../../measure/metric-values.ts
 import type { SetUp } from "../../../report/scorecard/set-up.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import { type Metric, type MetricName, metrics, metricsNamed } from "../../../scenario/metrics/catalog.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 
 /** A sweep and its results so far. */
@@ -24,6 +25,8 @@ export interface SweepResult {
   readonly axes: readonly Axis[];
   /** Every point of the grid, or every sample, by its number from 0. */
   readonly points: readonly PointLevels[];
+  /** For the window and the faults in figures. */
+  readonly scenarioAt?: (point: number) => Scenario;
   /** The seeds, which all points share. */
   readonly seeds: readonly number[];
   /**

@@ -1,0 +1,41 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+
+/** How long one update took to reach 99 % of the nodes. */
+export interface UpdateTime {
+  readonly publishedAt: Time;
+  readonly took: Duration;
+  /** It never got there, and was followed for `took`. */
+  readonly censored?: true;
+}
+
+const maxBins = 128;
+
+/** The slowest update in each bin of publication time. Bins widen as they fill, so that a long run takes no more room. */
+export class SlowestUpdates {
+  readonly #byBin = new Map<number, UpdateTime>();
+  #width: Duration = 1;
+
+  add(update: UpdateTime): void {
+    this.#keep(update);
+    while (this.#byBin.size > maxBins) {
+      const kept = this.list();
+      this.#width *= 2;
+      this.#byBin.clear();
+      for (const one of kept) this.#keep(one);
+    }
+  }
+
+  /** In order of publication. */
+  list(): UpdateTime[] {
+    return [...this.#byBin.values()].sort((a, b) => a.publishedAt - b.publishedAt);
+  }
+
+  #keep(update: UpdateTime): void {
+    const bin = Math.floor(update.publishedAt / this.#width);
+    const other = this.#byBin.get(bin);
+    // An update that never arrived is slower than any that did.
+    const isSlower =
+      other === undefined || (other.censored === update.censored ? update.took > other.took : update.censored);
+    if (isSlower) this.#byBin.set(bin, update);
+  }
+}
