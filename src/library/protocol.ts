@@ -1,12 +1,14 @@
+import { exactDuration } from "../kernel/units.ts";
 import { checkedProtocol } from "../protocols/declarations.ts";
 import type { OptionValue } from "../protocols/options.ts";
 import type { Host, Node, Protocol } from "../protocols/protocol.ts";
 import { withRemarks } from "../scenario/coded-remark.ts";
 import { whyNotApplicable } from "../scenario/metrics/meaning.ts";
-import { remarksOn } from "../scenario/protocol/choice.ts";
+import { remarksOn, rulesOf } from "../scenario/protocol/choice.ts";
 import { cockroachOnlyIn, withHosted } from "../scenario/protocol/hosted.ts";
 import { writtenOptionsOf } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { ScenarioError } from "../scenario/scenario-error.ts";
 
 /** A `Protocol`, whatever the types of its options and messages. */
 export type AnyProtocol = Pick<Protocol, "name"> & { start(host: Host<never>, options: never): Pick<Node, "publish"> };
@@ -20,6 +22,15 @@ interface Given {
 export function withProtocol(caller: string, scenario: Scenario, given: Given): Scenario {
   if (given.protocol === undefined) {
     if (given.protocolOptions !== undefined) throw new Error(`${caller}: protocolOptions goes with protocol`);
+    const [problem] =
+      scenario.invariants === "converge"
+        ? rulesOf(scenario).convergenceProblems(scenario, exactDuration(scenario.duration))
+        : [];
+    if (problem !== undefined)
+      throw new ScenarioError(
+        { file: caller, line: 0, column: 0 },
+        `expect.invariants: cannot be converge: ${problem}`,
+      );
     return scenario;
   }
   const { name, membership = false } = checkedProtocol(given.protocol);

@@ -72,16 +72,22 @@ export interface Resolved {
   readonly charts: ChartSettings;
 }
 
+export interface ResolveOptions {
+  /** Without known sites, nothing is said of what refers to them. */
+  readonly hasKnownSites?: boolean;
+  /** A caller may yet pass a protocol as code, so the default one's limits are checked only when it runs. */
+  readonly mayGetProtocol?: boolean;
+}
+
 /**
  * Turns checked fields into a complete scenario: names become node ids and site indices, presets are filled in, and
- * fields that contradict each other are found. `tree` gives the places. Throws `ScenarioError`. Without known sites,
- * nothing is said of what refers to them.
+ * fields that contradict each other are found. `tree` gives the places. Throws `ScenarioError`.
  */
 export function resolve(
   written: Declared,
   tree: WrittenMapping,
   read: (path: string) => string,
-  { hasKnownSites }: { readonly hasKnownSites: boolean } = { hasKnownSites: true },
+  options: ResolveOptions = {},
 ): Resolved {
   const declared = withVersionDefaults(written, tree);
   const marks = autoMarks({
@@ -90,7 +96,7 @@ export function resolve(
     duration: declared.duration === Number.POSITIVE_INFINITY,
     "cluster.descriptors": declared.cluster.descriptors === "auto",
   });
-  const resolveWith = (timed: Timed) => resolveTimed(timed, tree, read, { hasKnownSites, marks });
+  const resolveWith = (timed: Timed) => resolveTimed(timed, tree, read, { ...options, marks });
   return resolveWith(withTimeline(declared, tree, (timed) => resolveWith(timed).scenario));
 }
 
@@ -98,7 +104,7 @@ function resolveTimed(
   written: Timed,
   tree: WrittenMapping,
   read: (path: string) => string,
-  { hasKnownSites, marks }: { readonly hasKnownSites: boolean; readonly marks: readonly string[] },
+  { hasKnownSites = true, mayGetProtocol = false, marks }: ResolveOptions & { readonly marks: readonly string[] },
 ): Resolved {
   const { warmup } = written;
   const problems = new Problems(tree);
@@ -166,7 +172,10 @@ function resolveTimed(
   }
   const { invariants = null, ...expectations } = declared.expect;
   const expect = resolveExpectations(expectations, scenario, names, context);
-  for (const problem of invariants === "converge" ? rules.convergenceProblems(scenario, context) : [])
+  const isOpen = mayGetProtocol && writtenAt(tree, ["protocol"]) === undefined;
+  for (const problem of invariants === "converge" && !isOpen
+    ? rules.convergenceProblems(scenario, context.written(["duration"]))
+    : [])
     problems.add(["expect", "invariants"], `cannot be converge: ${problem}`);
   const gate = resolveGate(declared, scenario, problems);
   const scorecard = resolveScorecard(declared.scorecard, problems);

@@ -160,6 +160,17 @@ describe("invariants: converge", { tags: "slow" }, () => {
     expect(simulate(defineScenario({ ...fields, faults }), { protocol }).measurements.neverDelivers).toBe(expected);
   });
 
+  test("applies CockroachDB's time limit only if its protocol runs", () => {
+    const short = defineScenario({ ...fields, duration: "10 s" });
+    expect(simulate(short, { protocol: withDisk([2, 3]) }).measurements.invariants).toBeNull();
+    expect(() => simulate(short)).toThrow("cannot be converge: the cluster may take until");
+  });
+
+  test.each(["wallTime", "now", "random", "after", "send"])("explains a call of %s without its host", (method) => {
+    const protocol = { name: "p", start: ({ [method]: detached }) => detached() };
+    expect(() => verdict({ protocol })).toThrow(`write host.${method}(…)`);
+  });
+
   test("tells a protocol that is given as an object", () => {
     const protocol = { name: "p", start: () => ({ publish() {} }) };
     return expect(assertScenario(fields, { protocol })).rejects.toThrow(

@@ -5,6 +5,7 @@ import { defaultScenario, defaultScenarioFile } from "../../scenario/default-sce
 import type { ScenarioSource } from "../../scenario/layers.ts";
 import { nearestName } from "../../scenario/nearest-name.ts";
 import { parseScenario } from "../../scenario/parse.ts";
+import type { ResolveOptions } from "../../scenario/resolve.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import { isCodeFile } from "../../scenario/workload/code-file.ts";
@@ -12,8 +13,13 @@ import { builtInNames, isName, scenarioNamed } from "./named-scenario.ts";
 import type { Source } from "./piped.ts";
 
 /** Reads and checks a scenario file. Throws `ScenarioError`, also when the file cannot be read. */
-export function readScenarioFile(file: string, overrides: readonly string[], source: Source): Scenario {
-  return parseScenario(readSource(file, overrides, source));
+export function readScenarioFile(
+  file: string,
+  overrides: readonly string[],
+  source: Source,
+  options?: ResolveOptions,
+): Scenario {
+  return parseScenario(readSource(file, overrides, source), options);
 }
 
 /**

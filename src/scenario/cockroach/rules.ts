@@ -74,7 +74,7 @@ function withUsableConnections(scenario: Scenario, { remarks }: Context): Scenar
   return { ...scenario, cluster: withoutInitialConnections(cluster) };
 }
 
-function convergenceProblems(scenario: Scenario, { written }: Context): string[] {
+function convergenceProblems(scenario: Scenario, end: string): string[] {
   const { cluster, duration } = scenario;
   const { from } = recoveryOf(scenario);
   const problems: string[] = [];
@@ -82,7 +82,7 @@ function convergenceProblems(scenario: Scenario, { written }: Context): string[]
   if (cluster.nodes.some(({ cluster }) => cluster > 1)) problems.push("there are several clusters");
   if (from === Number.POSITIVE_INFINITY) problems.push("a fault never ends");
   else if (from > duration)
-    problems.push(`the cluster may take until ${formatDuration(from)}, and the run ends at ${written(["duration"])}`);
+    problems.push(`the cluster may take until ${formatDuration(from)}, and the run ends at ${end}`);
   return problems;
 }
 

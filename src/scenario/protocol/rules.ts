@@ -34,8 +34,8 @@ export interface ScenarioRules {
   keys(scenario: Publishing): KeyForm[];
   /** Warnings about a scenario that runs, but probably does not do what its author wants. */
   remarks(scenario: Scenario): Remark[];
-  /** Why `invariants: converge` cannot be judged. */
-  convergenceProblems(scenario: Scenario, context: Context): string[];
+  /** Why `invariants: converge` cannot be judged. `end` is the duration as a message quotes it. */
+  convergenceProblems(scenario: Scenario, end: string): string[];
 }
 
 export interface ScenarioReading {
