@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { causesOf, whyUnconverged } from "../../src/report/run/causes.ts";
+import { livePartsOf } from "../../src/report/run/obstacles.ts";
 import { reportOf } from "../measure/support.ts";
 
 const sites = { latency: "5 ms" };
@@ -50,7 +51,7 @@ test.each([
     { cluster: { nodes: 4, start: together, join: { first: 3 } } },
   ],
   [
-    "no address that leads to the others; name more nodes in `cluster.join`",
+    "its join list has only node 1, so name more nodes in `cluster.join`",
     {
       duration: "90 s",
       network: { sites: { names: ["a", "b", "c"], ...sites } },
@@ -79,6 +80,45 @@ test.each([
     "`network.connectTimeout`",
     { network: { sites: { latency: "300 ms" }, connectTimeout: "500 ms" } },
     { network: { sites: { latency: "300 ms" } } },
+  ],
+  [
+    "the handshake's 2 round trips of up to 2.2 s exceed `network.connectTimeout` (4 s)",
+    { duration: "40 s", network: { sites: { latency: "1.1 s" }, connectTimeout: "4 s" } },
+    { network: { sites: { latency: "1.1 s" }, connectTimeout: "5 s" } },
+  ],
+  [
+    "for the remaining 1 min; its join list has only node 1",
+    {
+      duration: "100 s",
+      cluster: { nodes: 9 },
+      network: { sites: { names: ["a", "b", "c"], latency: "40 ms" } },
+      host: { persistAddresses: false },
+      workload: [{ key: "load:{node}", from: "all", every: "10 s", size: "64 B" }],
+      faults: [{ at: "20 s", crash: 1, restart: "20 s" }],
+    },
+    { cluster: { nodes: 9, join: { first: 3 } } },
+  ],
+  [
+    "its publisher, node 3, lost it in the crash of nodes 3–4, and did not publish it again",
+    {
+      duration: "30 s",
+      cluster: { nodes: 4, overlay: "line", start: together },
+      workload: [{ ...update, from: 3 }],
+      faults: [{ at: "8 s", crash: [3, 4], restart: "1 s" }],
+    },
+    { workload: [{ ...update, from: 3, every: "5 s" }] },
+  ],
+  [
+    'the pause of node 4 held up the update of "k" at 6 s until node 4 went down at 15 s',
+    {
+      duration: "30 s",
+      workload: [update],
+      faults: [
+        { at: "5 s", pause: 4, for: "10 s" },
+        { at: "15 s", crash: 4, restart: "1 s" },
+      ],
+    },
+    { faults: [{ at: "5 s", pause: 4, for: "10 s" }] },
   ],
   [
     "`cluster.autoSentinel: true`",
@@ -141,6 +181,26 @@ test.each([
   const mended = reportOf({ ...fields, ...remedy });
   expect(whyUnconverged(mended)).toBeNull();
   expect(causesOf(mended).join()).not.toContain(advice);
+});
+
+test.each([2, 3, 4])("of equal parts, that of publisher %i is not the one that is cut off", (from) => {
+  const { measurements } = reportOf({
+    duration: "12 s",
+    cluster: { nodes: 4, overlay: "star" },
+    workload: [{ ...update, from }],
+    faults: [{ at: "5 s", crash: 1 }],
+  });
+  expect(measurements.faults[0].impact.cutOff.atEnd).toEqual([2, 3, 4].filter((node) => node !== from));
+});
+
+test("a cluster that ends split is not called connected for the links that servers still hold", () => {
+  const report = reportOf({
+    duration: "8 s",
+    cluster: { nodes: 3, overlay: "line", start: together },
+    faults: [{ at: "7 s", powerOff: 2 }],
+  });
+  expect(report.measurements.isSplit).toBe(true);
+  expect(livePartsOf(report.measurements)).toBe(2);
 });
 
 test("a detection that the end cuts short names a duration that decides it", () => {

@@ -1,4 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
+import { sumBy } from "../../kernel/sum.ts";
 
 /** The connected components of a graph that changes edge by edge. Two nodes may have several edges. */
 export class Components {
@@ -25,6 +26,16 @@ export class Components {
   outsiders(): number[] {
     const largest = this.#findLargest();
     return [...this.#componentOf.keys()].filter((node) => !largest.has(node)).sort((a, b) => a - b);
+  }
+
+  /** Of several largest components, takes the one with the most weight for the largest, and then the lowest node. */
+  breakTie(weightOf: (node: number) => number): void {
+    const { size } = this.#findLargest();
+    const [best] = [...this.#all]
+      .filter((part) => part.size === size)
+      .map((part) => ({ part, weight: sumBy([...part], weightOf), lowest: [...part].reduce((a, b) => Math.min(a, b)) }))
+      .sort((a, b) => b.weight - a.weight || a.lowest - b.lowest);
+    this.#largest = best?.part ?? null;
   }
 
   has(node: number): boolean {

@@ -61,6 +61,20 @@ export type Join =
   | { readonly kind: "random"; readonly count: number }
   | { readonly kind: "lists"; readonly lists: readonly (readonly number[])[] };
 
+/** The join list of node `id` of `count`, where it is not left to chance. */
+export function fixedJoinList(join: Exclude<Join, { kind: "random" }>, id: number, count: number): readonly number[] {
+  switch (join.kind) {
+    case "nodes":
+      return join.nodes;
+    case "ring":
+      return [id === 1 ? count : id - 1];
+    case "line":
+      return id === 1 ? [] : [id - 1];
+    case "lists":
+      return join.lists[id - 1] ?? [];
+  }
+}
+
 export interface NodePlace {
   /** Group name; the empty string for a cluster without groups. */
   readonly group: string;

@@ -7,7 +7,7 @@ const scenario = clusterOf(5);
 
 /** A line in which each node has dialled the next. */
 function line(of = scenario) {
-  const watch = new OverlayWatch(of);
+  const watch = new OverlayWatch(of, new Map());
   const { probe } = watch;
   start(probe, ids(5));
   for (const node of ids(4)) connect(probe, 0, node, node + 1);
