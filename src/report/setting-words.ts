@@ -10,6 +10,7 @@ const fields: readonly (readonly [path: RegExp, title: string, phrase?: string])
   [/overlay\.within(?:\.kind)?$/, "topology within sites"],
   [/overlay\.between(?:\.kind)?$/, "topology between sites"],
   [/overlay\.rewired$/, "links rewired", "# of the links rewired"],
+  [/^cluster\.descriptors$/, "membership gossip"],
   [/^cluster\.join$/, "join list"],
   [/^cluster\.start\.within$/, "start window"],
   [/^faults\.\d+\.for$/, "fault duration"],
@@ -99,4 +100,9 @@ export function settingName(path: string, yamls: readonly string[], title = fiel
   if (list === "none") return `no ${title}`;
   if (list === "true" || list === "false") return `${title} ${list === "true" ? "on" : "off"}`;
   return /^(?:on|off|all|auto|\d[\d +-]*)$/.test(list) ? `${title} ${list}` : list;
+}
+
+/** One name for several settings. Joined by "and", they would read as several sides. */
+export function combinedName([first = "", ...others]: readonly string[]): string {
+  return others.length === 0 ? first : `${first} (${andList(others)})`;
 }

@@ -54,8 +54,8 @@ test("all sides of a comparison get descriptors if one needs them", async () => 
     await run("compare", ...vary, "--set", "cluster.descriptors=true"),
   ];
   expect(auto.out.split("report")[0]).toBe(full.out.split("report")[0]);
-  expect(auto.out).toMatch(/start-up +\d.* \d/);
-  expect((await run("compare", "--vary", "cluster.overlay=ring,star")).out).toMatch(/slow update.*\n +wire bytes/);
+  expect((await run("compare", ...vary, "--verbose")).out).toMatch(/start-up +\d.* \d/);
+  expect((await run("compare", "--vary", "cluster.overlay=ring,star")).out).toMatch(/no\smembership\sgossip/);
   expect((await run("compare", "--vary", "cluster.descriptors=auto,true")).out).toMatch(/start-up +– +\d/);
 });
 
@@ -116,9 +116,9 @@ test("an invented fault does not bring descriptors back, which would break a lim
 });
 
 test("the heading says that descriptors are left out, and on which sides", async () => {
-  expect((await run("run")).out).toContain("ring overlay, no descriptors");
+  expect((await run("run")).out).toContain("ring topology, no membership gossip");
   expect((await run("compare", "--set", "cluster.descriptors=true")).out).toMatch(
-    /Only descriptors=true has descriptors/,
+    /adds to the bytes only with membership gossip on/,
   );
 });
 

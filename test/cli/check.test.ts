@@ -25,7 +25,7 @@ describe("check", () => {
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^ok {2}tiny \(tiny\.yaml\): 1 seed, measured from 0 s to the end; cockroach-2.1, shipped policy, self-organizing\n\n +baseline +now\n.*wire bytes +([\d.]+ KiB) +\1\n.*\n\n {2}as recorded\n$/s,
+      /^ok {2}tiny \(tiny\.yaml\): 1 seed, measured from 0 s to the end; cockroach-2.1, no fixed topology\n\n +baseline +now\n.*wire bytes +([\d.]+ KiB) +\1\n.*\n\n {2}as recorded\n$/s,
     );
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["tiny.yaml"]);
   });
@@ -33,7 +33,7 @@ describe("check", () => {
   test("shows the scenario's own rows with and without a baseline", async () => {
     const folder = await recorded(`${tiny}scorecard: [hops.max]\n`);
     for (const flags of [[], ["--no-baselines"]])
-      expect((await gossipsim(folder, ["check", "tiny.yaml", ...flags])).out).toMatch(/\n {2}hops\.max +1/);
+      expect((await gossipsim(folder, ["check", "tiny.yaml", ...flags])).out).toMatch(/\n {2}other +hops\.max +1/);
   });
 
   test("exits with 1 on a change, and shows which metrics changed and where the runs diverge", async () => {
@@ -43,7 +43,7 @@ describe("check", () => {
     expect(code).toBe(1);
     expect(out).toMatch(/^FAILED +tiny /);
     expect(out).toContain("\n  changed since the baseline: settings (cluster)\n");
-    expect(out).toMatch(/\n {2}wire bytes .*B .*B +\+[\d.]+ % +worse\n/);
+    expect(out).toMatch(/\n {2}traffic +wire bytes .*B .*B +\+[\d.]+ % +worse\n/);
     expect(out).toMatch(/\n {2}worse: .*; most in \w+/);
     expect(out).toMatch(/\n {2}first difference: seed 1: /);
     expect(read(folder)).toBe(before);

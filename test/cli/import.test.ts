@@ -20,7 +20,7 @@ describe("import", () => {
     expect(out).toContain("2 nodes, 5 infos, 0 connections");
     expect(out).toContain("npx gossipsim run cluster.yaml");
     const run = await gossipsim(folder, ["run", "cluster.yaml", "--set", "duration=5 s", "--no-charts", "--no-html"]);
-    expect(run).toMatchObject({ code: 0, out: expect.stringMatching(/\n {2}start-up +\d/) });
+    expect(run).toMatchObject({ code: 0, out: expect.stringMatching(/\n +start-up +\d/) });
     const again = await gossipsim(folder, ["import", "gossip.json"]);
     expect(again).toMatchObject({ code: 2, err: "gossipsim: cluster.yaml exists already; --force overwrites it\n" });
     expect((await gossipsim(folder, ["import", "gossip.json", "--force"])).code).toBe(0);

@@ -94,9 +94,9 @@ describe("the user's keys", () => {
 
   test("are named as far as they are measured, and so are those that were never published", () => {
     const workload = [item("load:{node}", { from: "all" }), item("config")];
-    expect(summaryOf({ ...small, workload, measure: { keys: "load:2" } })).toContain("; keys load:2\n");
+    expect(summaryOf({ ...small, workload, measure: { keys: "load:2" } })).toContain("; updates of load:2\n");
     expect(summaryOf({ ...small, workload, faults: [{ crash: 1, at: "2.5 s" }] })).toMatch(
-      /; keys load:\*\n[\s\S]* not published in the measured time: config\n/,
+      /; updates of load:\*\n[\s\S]* not published in the measured time: config\n/,
     );
   });
 

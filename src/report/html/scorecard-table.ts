@@ -1,13 +1,13 @@
 import { codeSpans } from "../safe-text.ts";
-import { cellText, maxColumns, shownRows } from "../scorecard/layout.ts";
-import type { Scorecard, ScorecardCell, ScorecardRow } from "../scorecard/scorecard.ts";
+import { type GroupedRow, groupedRows, maxColumns, shownRows } from "../scorecard/layout.ts";
+import type { Scorecard, ScorecardCell } from "../scorecard/scorecard.ts";
 import { withUnitsTied } from "../text-layout.ts";
 import { html, type Markup } from "./markup.ts";
 
 /** The table, its footnotes and the verdict, with the other rows behind a click. `name` tells a page's tables apart. */
 export function scorecardBlock(card: Scorecard, name = "scorecard"): Markup {
-  const { rows, footnotes, sentences } = card;
-  const details = rows.filter(({ isDetail }) => isDetail);
+  const { footnotes, sentences } = card;
+  const details = groupedRows(card).filter(({ isDetail }) => isDetail);
   return html`<div class="scorecard">${table(card, shownRows(card), name)}
 ${footnotes.length === 0 ? null : html`<p class="note">${withCode(footnotes.join("; "))}</p>`}
 ${details.length === 0 ? null : html`<details><summary>More rows</summary>${table(card, details, `${name}, more rows`)}</details>`}
@@ -15,15 +15,15 @@ ${details.length === 0 ? null : html`<details><summary>More rows</summary>${tabl
 ${sentences.length === 0 ? null : html`<div class="verdict">${sentences.map((sentence) => html`<p>${withCode(sentence)}</p>`)}</div>`}`;
 }
 
-function table(card: Scorecard, rows: readonly ScorecardRow[], name: string): Markup {
+function table(card: Scorecard, rows: readonly GroupedRow[], name: string): Markup {
   const content = card.sides.length > maxColumns ? sideways(card, rows) : upright(card, rows);
   return html`<div class="scroll" tabindex="0" role="region" aria-label="${name}"><table>\n${content}</table></div>`;
 }
 
 /** A column for each side. */
-function upright({ field, sides }: Scorecard, rows: readonly ScorecardRow[]): Markup {
+function upright({ field, sides }: Scorecard, rows: readonly GroupedRow[]): Markup {
   const hasNotes = rows.some(({ notes }) => notes);
-  const line = (row: ScorecardRow, index: number, { length }: readonly ScorecardRow[]) => {
+  const line = (row: GroupedRow, index: number, { length }: readonly GroupedRow[]) => {
     const group = row.section
       ? html`<th scope="rowgroup" rowspan="${length}">${row.section}</th>`
       : html`<td rowspan="${length}"></td>`;
@@ -37,7 +37,7 @@ ${groupsOf(rows).map((group) => html`<tbody>${group.map(line)}</tbody>`)}`;
 }
 
 /** A line for each side. */
-function sideways({ field, sides }: Scorecard, rows: readonly ScorecardRow[]): Markup {
+function sideways({ field, sides }: Scorecard, rows: readonly GroupedRow[]): Markup {
   const groups = groupsOf(rows).map(({ length, 0: first }) =>
     first?.section
       ? html`<th scope="colgroup" colspan="${length}">${first.section}</th>`
@@ -50,17 +50,17 @@ function sideways({ field, sides }: Scorecard, rows: readonly ScorecardRow[]): M
 <tbody>${sides.map(line)}</tbody>`;
 }
 
-function groupsOf(rows: readonly ScorecardRow[]): ScorecardRow[][] {
+function groupsOf(rows: readonly GroupedRow[]): GroupedRow[][] {
   return [...new Set(rows.map(({ section }) => section))].map((name) => rows.filter(({ section }) => section === name));
 }
 
-function labelOf({ metric, label }: ScorecardRow): Markup {
+function labelOf({ metric, label }: GroupedRow): Markup {
   return html`<span title="${metric}">${label}</span>`;
 }
 
 function cellOf(cell: ScorecardCell): Markup {
   const { isBest, isBad } = cell;
-  const text = `${isBest ? "* " : ""}${cellText(cell)}`;
+  const text = `${isBest ? "* " : ""}${cell.text}`;
   return html`<td class="number">${isBest || isBad ? html`<strong class="${isBad ? "worse" : "better"}">${text}</strong>` : text}</td>`;
 }
 

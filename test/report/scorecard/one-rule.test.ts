@@ -212,11 +212,11 @@ describe("the rule", () => {
 });
 
 test.each([
-  [[3, 3, 1], "node 3"],
-  [[3, 3, 1, 2], "varies"],
+  [[3, 3, 1], "node 3: 9.77 KiB/s"],
+  [[3, 3, 1, 2], "9.77 KiB/s"],
 ])("the busiest of the nodes %j is: %s", (nodes, text) => {
   const side = nodes.map((node) => ({ "bytes.busiestNode": node }));
-  expect(cardOf({ a: side, b: side }).rows.find(({ label }) => label === "which node").cells[0].text).toBe(text);
+  expect(cardOf({ a: side, b: side }).rows.find(({ label }) => label === "busiest node").cells[0].text).toBe(text);
 });
 
 test.each([60, 100])("twelve sides stay within %i columns, and lose no value", (width) => {

@@ -89,8 +89,8 @@ describe("the scorecard", () => {
 
   it.each([
     [[50, 50, 50], "delta is best throughout."],
-    [[50, 50, 200], "delta is best with packet loss 0 % and 1 %; full is best with packet loss 5 %."],
-    [[50, 100, 100], "delta is best with packet loss 0 %."],
+    [[50, 50, 200], "delta is best with 0 % and 1 % packet loss; full is best with 5 % packet loss."],
+    [[50, 100, 100], "delta is best with 0 % packet loss."],
   ])("judges every environment: %j against 100", (bytes, sentence) => {
     const card = cardOf({ axes: [loss, stamps] }, ([at, kind]) => ({ "bytes.wire": kind === 0 ? 100 : bytes[at!]! }));
     expect(card.sentences[0]).toBe(sentence);
@@ -121,7 +121,7 @@ describe("the scorecard", () => {
     const card = cardOf({ axes: [loss], expect: { limits: [], judge } }, ([at]) => ({ "bytes.wire": 100 * (1 + at!) }));
     expect(card.best).toEqual([]);
     expect(card.sentences).toEqual([
-      "1 of 3 points meets expect; packet loss 1 % and 5 % fail on bytes.wire.",
+      "1 of 3 points meets expect; 1 % and 5 % packet loss fail on bytes.wire.",
       "As packet loss goes from 0 % to 5 %, wire bytes goes from 100 B to 300 B.",
     ]);
   });
