@@ -55,7 +55,7 @@ export function valueTitle(yaml: string): string {
   if (!/^[{[]/.test(yaml)) return wordsOf(yaml);
   const document = parseDocument(yaml, { schema: "failsafe", logLevel: "silent" });
   // A label that only looks like YAML may have aliases, which would not resolve.
-  return document.errors.length > 0 || /[\s[{,]\*/.test(yaml) ? yaml : wordsOf(document.toJS());
+  return document.errors.length > 0 || /(?:[\s[{,]|["'\]}]:)\*/.test(yaml) ? yaml : wordsOf(document.toJS());
 }
 
 /** The keys whose value names a whole mapping. */
@@ -85,7 +85,8 @@ function counted(title: string, values: string): string | null {
  * How a sentence names one or more values of a field: "ring", "16 children", "an uplink of 10 Mbit/s", "no faults".
  * A number or a switch means nothing without its field.
  */
-export function settingName(path: string, yamls: readonly string[], title = fieldTitle(path)): string {
+export function settingName(path: string, yamls: readonly string[]): string {
+  const title = fieldTitle(path);
   const values = yamls.map(valueTitle);
   const list = andList(values);
   if (values.every((value) => /^-?\d[\d.,]*(?: \S+)?$/.test(value)) && !yamls.some((yaml) => yaml.startsWith("{"))) {
@@ -93,7 +94,7 @@ export function settingName(path: string, yamls: readonly string[], title = fiel
     const article = /^(?!one|us[ae]|uni|udp)[aeiou]/.test(title) ? "an" : "a";
     return phrase?.replace("#", () => list) ?? counted(title, list) ?? `${article} ${title} of ${list}`;
   }
-  if (values.length > 1) return andList(yamls.map((yaml) => settingName(path, [yaml], title)));
+  if (values.length > 1) return andList(yamls.map((yaml) => settingName(path, [yaml])));
   if (list === "none" && title === "topology") return "no fixed topology";
   // A field that is removed takes its default.
   if (yamls[0] === "" && path.includes(".") && title !== "packet loss") return `the default ${title}`;

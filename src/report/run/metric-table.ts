@@ -1,15 +1,21 @@
 import { minSeedsForInterval } from "../../measure/statistics.ts";
 import type { Metric } from "../../scenario/metrics/catalog.ts";
 import { absentMetric, describeMetric, formatMetric, labelOf } from "../format.ts";
+import { rowLabel } from "../scorecard/rows.ts";
 import { isPending } from "./interrupted.ts";
 import { isKeyMetric, keyMetrics } from "./key-metrics.ts";
 import { metricNamed } from "./record.ts";
 import type { Replication, Report } from "./report.ts";
 
-/** The headings, and a row for each key metric. */
-export function keyMetricTable(report: Report): string[][] {
-  const metrics = [...keyMetrics].filter((name) => isKeyMetric(name, report.scenario)).map(metricNamed);
-  const rows = metrics.map((metric) => [labelOf(metric), ...metricCells(report, metric)]);
+/** The headings, and a row for each key metric that is not among the `shown`. */
+export function keyMetricTable(report: Report, shown: readonly (string | null)[] = []): string[][] {
+  const metrics = [...keyMetrics]
+    .filter((name) => isKeyMetric(name, report.scenario) && !shown.includes(name))
+    .map(metricNamed);
+  const rows = metrics.map((metric) => [
+    rowLabel(metric.name) === metric.name ? labelOf(metric) : rowLabel(metric.name),
+    ...metricCells(report, metric),
+  ]);
   return [
     ["", ...metricHeadings(report)],
     ...rows.filter(([, ...cells]) => cells.length > 1 || (cells[0] ?? "–") !== "–"),

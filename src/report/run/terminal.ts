@@ -31,15 +31,18 @@ import { rateWarnings } from "./unfinished.ts";
 
 /** Plain text of at most `width` columns, tables apart, that answers the scenario's question. Ends with a newline. */
 export function terminalSummary(report: Report, width: number, shownRemarks?: readonly string[]): string {
+  const card = runScorecard(report);
+  // Of several seeds, the scorecard has only the means.
+  const shown = report.runs.length > 1 ? [] : card.rows.map(({ metric }) => metric);
   const lines = [
     ...wrap(runHeading(report), width),
     ...aligned(warningRows(report), width),
     "",
-    ...scorecardLines(runScorecard(report), width, true),
+    ...scorecardLines(card, width, true),
     "",
     ...aligned(remarkRows(report, shownRemarks), width),
     ...verdictLines(report, width),
-    ...columns(keyMetricTable(report)),
+    ...columns(keyMetricTable(report, shown)),
     "",
     ...(report.runs.length > 1 ? [] : aligned(detailRows(report), width)),
     ...aligned([...eventRows(report), ...fingerprintRows(report)], width),

@@ -4,6 +4,7 @@ import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
+import { rowLabel } from "../../../report/scorecard/rows.ts";
 import { valueTitle } from "../../../report/setting-words.ts";
 import { foldedTable, transposed } from "../../../report/text-table.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
@@ -48,6 +49,7 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
   const names = lines.map(([first = 0]) =>
     others.map((axis) => valueTitle(levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label)).join(" · "),
   );
+  const runs = points.flatMap((point) => point.runs);
   const { levels, paths, name: axisName } = assertDefined(sweep.axes[along]);
   return [...new Set([...rankedMetrics(sweep), ...limitedMetrics(sweep)])].map((metric) => {
     const own = growths.filter((growth) => growth.metric === metric && growth.axis === along);
@@ -59,7 +61,7 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
     return {
       metric,
       isOverSizes,
-      title: `${wordingOf(metricNamed(metric))} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
+      title: `${rowLabel(metric) === metric ? wordingOf(metricNamed(metric)) : rowLabel(metric, runs)} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
       head: [isOverSizes && paths.length === 1 ? "nodes" : axisName, ...names.map((name) => name || "value")],
       rows: own.length === 0 ? means : [...means, ...fitRows(fits, metric)],
     };

@@ -1,0 +1,55 @@
+import { expect, test } from "vitest";
+import { readableNames, releasedSeriesNames } from "../../src/report/compare/side-names.ts";
+import { settingName } from "../../src/report/setting-words.ts";
+import fc from "../property.ts";
+
+const namesOf = (...sides) => readableNames(sides).names.map(({ name }) => name);
+const set = (...settings) => ({ name: settings.join(", "), settings });
+
+test.each([
+  ["cluster.overlay.children=16", "16 children"],
+  ["cluster.overlay.gateways=1", "1 gateway"],
+  ["network.host.up=10Mbit/s", "an uplink of 10 Mbit/s"],
+  ["network.sites.latency=5 ms", "a one-way latency of 5 ms"],
+  ["protocol.retransmitMult=3", "a retransmit multiplier of 3"],
+  ["protocol.compression=false", "compression off"],
+  ["protocol.batchDelay=", "the default batch delay"],
+  ["faults=[]", "no faults"],
+  ["cluster.overlay=", "no fixed topology"],
+  ["cluster.overlay={kind: tree, children: 3}", "tree (3 children)"],
+  ["cluster.overlay={ file: a.gml }", "a.gml"],
+  ["faults=[{ crash: [5, 15], at: 5s }]", "crash 5 + 15, at 5 s"],
+])("%s reads as %s", (setting, name) => {
+  expect(namesOf({ name: "mine" }, set(setting))).toEqual(["mine", name]);
+});
+
+test("several values name their field once, and several settings stay one name", () => {
+  expect(settingName("faults.0.crash.random", ["20 %", "40 %"])).toBe("20 % and 40 % of the nodes crashed");
+  const { field, names } = readableNames(
+    ["ring", "star"].map((kind) => set(`cluster.overlay=${kind}`, "network.loss=5%")),
+  );
+  expect([field, names[0]]).toEqual([
+    "topology · packet loss",
+    { name: "ring (5 % packet loss)", title: "ring · 5 %" },
+  ]);
+});
+
+test("files are named by the part in which their paths differ", () => {
+  expect(namesOf({ name: "runs/old/report.json" }, { name: "runs/new/report.json" })).toEqual(["old", "new"]);
+  expect(namesOf(set("cluster.overlay.file=g/a.csv"), set("cluster.overlay.file=g/b.csv"))).toEqual(["a.csv", "b.csv"]);
+});
+
+test("any distinct values give distinct names", () => {
+  const value = fc.string({ unit: fc.constantFrom(..."{}[]:,*&!\"'/.=a1%"), maxLength: 10 });
+  fc.assert(
+    fc.property(fc.uniqueArray(value, { minLength: 2, maxLength: 8 }), (values) => {
+      expect(new Set(namesOf(...values.map((one) => set(`a.b=${one}`)))).size).toBe(values.length);
+    }),
+    { numRuns: 200 },
+  );
+});
+
+test("figures keep the names that CSV files and `charts` know", () => {
+  expect(releasedSeriesNames([{ name: "loss=5%" }, { name: "loss=9%" }])[0]).toEqual({ label: "loss 5%", name: "5%" });
+  expect(releasedSeriesNames([{ name: "a" }, { name: "overlay=ring, loss=5%" }])[1].name).toBe("ring, loss 5%");
+});
