@@ -78,3 +78,21 @@ describe("explain", () => {
     expect(err.trim().split("\n")).toHaveLength(1);
   });
 });
+
+test.each([
+  [["--key", "k", "--node", "new york"], /k at node New York\n.* by node web\n.*web → db .*db → New York /s],
+  [["--key", "k", "--node", "7018"], /k at node 1 \("7018"\)/],
+  [["--connection", "db,New York"], /Nodes db and New York\n.*dials node db/s],
+  [["--metric", "dissemination.t100.max"], /reached node New York/],
+  [["--key", "k", "--node", "weeb"], /--node: expected the id or name of a node, found "weeb"; did you mean "web"/],
+])("explain knows a graph's names: %j", { tags: "slow" }, async (question, answer) => {
+  const folder = folderWith({
+    "g.csv": "from,to\nweb,db\ndb,New York\nweb,7018\n",
+    "g.yaml": `version: 2
+cluster: { overlay: { file: g.csv } }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: k, from: web, size: 9 B }]`,
+  });
+  const { out, err } = await gossipsim(folder, ["explain", "g.yaml", ...question]);
+  expect(out + err).toMatch(answer);
+});

@@ -190,7 +190,9 @@ describe("a broken cluster", () => {
     const scenario = scenarioOf(split({}));
     const { probes, decidingCase } = decidingCaseProbe(scenario, "dissemination.t99.max");
     run(scenario, { seed: 1, probes });
-    expect(decidingCaseText(decidingCase()!)).toMatch(/is > 2[45].* s: \S+, published at 5.*never reached node \d/);
+    expect(decidingCaseText(decidingCase()!, String)).toMatch(
+      /is > 2[45].* s: \S+, published at 5.*never reached node \d/,
+    );
   });
 
   test("is the worst that an exploration can find", () => {

@@ -1,25 +1,30 @@
 import type { ConnectionHistory, ConnectionSlots, PairEvent } from "../../measure/explain/connection-history.ts";
 import { columns } from "../text-layout.ts";
+import type { NodeLabel } from "./node-label.ts";
 import { exactTime } from "./spread-text.ts";
 
 /** Why two nodes are connected, or are not. Names the rules of docs/protocol.md. */
-export function connectionText([a, b]: readonly [number, number], { events, places }: ConnectionHistory): string {
+export function connectionText(
+  [a, b]: readonly [number, number],
+  { events, places }: ConnectionHistory,
+  label: NodeLabel,
+): string {
   const state = connectedSince([a, b], events);
   const isUp = places[0] !== null && places[1] !== null;
   const end = !isUp
-    ? `Not connected at the end: node ${places[0] === null ? a : b} is down.`
+    ? `Not connected at the end: node ${label(places[0] === null ? a : b)} is down.`
     : state !== null
-      ? `Connected since ${exactTime(state.time)}: node ${state.client} is the client, node ${state.server} the server.`
-      : `Not connected at the end. ${reasonFor([a, b], events)}`;
-  const full = [formatPlaces(a, places[0]), formatPlaces(b, places[1])].join(". ");
+      ? `Connected since ${exactTime(state.time)}: node ${label(state.client)} is the client, node ${label(state.server)} the server.`
+      : `Not connected at the end. ${reasonFor([a, b], events, label)}`;
+  const full = [formatPlaces(a, places[0], label), formatPlaces(b, places[1], label)].join(". ");
   const rows = events.map(({ time, node, event, places: then }) => [
     exactTime(time),
-    `node ${node}`,
-    formatEvent(event, [a, b], node),
+    `node ${label(node)}`,
+    formatEvent(event, [a, b], node, label),
     event.type === "up" || event.type === "down" ? "" : shortPlaces(then),
   ]);
   const table = rows.length === 0 ? [] : [...columns([["time", "", "", "in, out"], ...rows], "l"), "", ...legend, ""];
-  return `${[`Nodes ${a} and ${b}`, "", ...table, end, `${full}.`].join("\n")}\n`;
+  return `${[`Nodes ${label(a)} and ${label(b)}`, "", ...table, end, `${full}.`].join("\n")}\n`;
 }
 
 const legend = [
@@ -46,21 +51,21 @@ function connectedSince([a, b]: readonly [number, number], events: readonly Pair
   return current;
 }
 
-function reasonFor([a, b]: readonly [number, number], events: readonly PairEvent[]): string {
+function reasonFor([a, b]: readonly [number, number], events: readonly PairEvent[], label: NodeLabel): string {
   const last = events.findLast(
     ({ event }) => event.type === "refused" || event.type === "culled" || event.type === "hung-up",
   );
   if (last === undefined) {
     return (
       "Neither dialled the other: a node dials its join addresses (T1), a node that a full one names (M2), and the " +
-      `node farthest from it, if that is beyond maxHops (M3). What nodes ${a} and ${b} publish reaches them over others.`
+      `node farthest from it, if that is beyond maxHops (M3). What nodes ${label(a)} and ${label(b)} publish reaches them over others.`
     );
   }
   const { event, node } = last;
   if (event.type === "refused")
-    return `Node ${node} had no space for node ${event.peerId} and named node ${event.alternateId} instead (V4.1).`;
+    return `Node ${label(node)} had no space for node ${label(event.peerId)} and named node ${label(event.alternateId)} instead (V4.1).`;
   if (event.type === "culled")
-    return `Node ${node} closed the connection: fewest infos came over it (M4), or its policy had no use for it.`;
+    return `Node ${label(node)} closed the connection: fewest infos came over it (M4), or its policy had no use for it.`;
   return event.type === "hung-up" ? `The last connection ended: ${event.reason}.` : "";
 }
 
@@ -72,7 +77,12 @@ const dialCauses = {
   policy: "its neighbour in the fixed overlay, or a peer that its policy chose",
 } as const;
 
-function formatEvent(event: PairEvent["event"], [a, b]: readonly [number, number], node: number): string {
+function formatEvent(
+  event: PairEvent["event"],
+  [a, b]: readonly [number, number],
+  node: number,
+  label: NodeLabel,
+): string {
   const other = node === a ? b : a;
   switch (event.type) {
     case "up":
@@ -80,28 +90,28 @@ function formatEvent(event: PairEvent["event"], [a, b]: readonly [number, number
     case "down":
       return "is down";
     case "dialled":
-      return `dials node ${other}: ${dialCauses[event.cause]}`;
+      return `dials node ${label(other)}: ${dialCauses[event.cause]}`;
     case "accepted":
-      return `accepts node ${event.peerId} (V4.1)`;
+      return `accepts node ${label(event.peerId)} (V4.1)`;
     case "refused":
-      return `has no space for node ${event.peerId}, names node ${event.alternateId} (V4.1)`;
+      return `has no space for node ${label(event.peerId)}, names node ${label(event.alternateId)} (V4.1)`;
     case "duplicate":
-      return `refuses a second connection of node ${event.peerId} (V4.1)`;
+      return `refuses a second connection of node ${label(event.peerId)} (V4.1)`;
     case "left":
-      return `node ${event.peerId} has left`;
+      return `node ${label(event.peerId)} has left`;
     case "culled":
-      return `closes its connection to node ${event.peerId}, the least useful one (M4)`;
+      return `closes its connection to node ${label(event.peerId)}, the least useful one (M4)`;
     case "hung-up":
-      return `its connection to node ${other} has ended: ${event.reason}`;
+      return `its connection to node ${label(other)} has ended: ${event.reason}`;
     default:
       return event satisfies never;
   }
 }
 
-function formatPlaces(node: number, places: ConnectionSlots | null): string {
-  if (places === null) return `Node ${node} is down`;
+function formatPlaces(node: number, places: ConnectionSlots | null, label: NodeLabel): string {
+  if (places === null) return `Node ${label(node)} is down`;
   const { incoming, maxIncoming, outgoing, maxOutgoing } = places;
-  return `Node ${node} has ${incoming} of ${maxIncoming} incoming and ${outgoing} of ${maxOutgoing} outgoing connections`;
+  return `Node ${label(node)} has ${incoming} of ${maxIncoming} incoming and ${outgoing} of ${maxOutgoing} outgoing connections`;
 }
 
 function shortPlaces(places: ConnectionSlots | null): string {

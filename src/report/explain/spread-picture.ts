@@ -3,6 +3,7 @@ import type { Copy, Spread } from "../../measure/explain/spread.ts";
 import { namesAxis } from "../charts/axis.ts";
 import type { Curve, Picture } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
+import type { NodeLabel } from "./node-label.ts";
 import { pathFinder, pathTo } from "./paths.ts";
 import { exactTime } from "./spread-text.ts";
 
@@ -16,7 +17,7 @@ const maxDuplicates = 3;
  * `node`, it shows the path to that node and the next duplicates received there; otherwise the paths to the last nodes
  * that received it.
  */
-export function spreadPicture(spread: Spread, node: number | null): Picture {
+export function spreadPicture(spread: Spread, node: number | null, label: NodeLabel): Picture {
   const { key, publisher, publishedAt, arrivals, afterRestart } = spread;
   const ways = pathFinder(spread);
   const arrivedAt = new Map([[publisher, publishedAt], ...arrivals.map(({ node, time }) => [node, time] as const)]);
@@ -44,16 +45,21 @@ export function spreadPicture(spread: Spread, node: number | null): Picture {
       { x: receivedAt - publishedAt, y: end },
     ];
     return [
-      { ...looks[kind], kind: "line", points, label: kind === "main" ? `path to node ${target}` : looks[kind].label },
+      {
+        ...looks[kind],
+        kind: "line",
+        points,
+        label: kind === "main" ? `path to node ${label(target)}` : looks[kind].label,
+      },
     ];
   };
   const curves = spread.copies.flatMap(lineOf).sort((a, b) => (a.width ?? 0) - (b.width ?? 0));
   return {
     file: "spread",
     title: `how ${key} spread`,
-    heading: node === null ? `How ${key} spread` : `How ${key} reached node ${node}`,
+    heading: node === null ? `How ${key} spread` : `How ${key} reached node ${label(node)}`,
     notes: [
-      `published by node ${publisher} at ${exactTime(publishedAt)}; at node ${target} after ${formatDuration((arrivedAt.get(target) ?? publishedAt) - publishedAt)}`,
+      `published by node ${label(publisher)} at ${exactTime(publishedAt)}; at node ${label(target)} after ${formatDuration((arrivedAt.get(target) ?? publishedAt) - publishedAt)}`,
       ...(node === null && lanes.length <= arrivals.length
         ? [`${lanes.length} of ${arrivals.length + 1} nodes: the last to receive it, and the nodes on their paths`]
         : []),
@@ -61,7 +67,7 @@ export function spreadPicture(spread: Spread, node: number | null): Picture {
     panels: [
       {
         x: { title: "time since publication", quantity: "ns" },
-        y: namesAxis("", lanes.map((id) => `node ${id}`).reverse(), 1 - lanes.length),
+        y: namesAxis("", lanes.map((id) => `node ${label(id)}`).reverse(), 1 - lanes.length),
         curves,
       },
     ],

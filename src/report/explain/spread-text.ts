@@ -2,42 +2,43 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type DelayCause, type Delays, delayCauses, sumOfDelays } from "../../measure/explain/delays.ts";
 import type { Arrival, Spread } from "../../measure/explain/spread.ts";
-import { formatIds, type NodeWords } from "../../scenario/cluster/node-words.ts";
+import type { NodeWords } from "../../scenario/cluster/node-words.ts";
 import { countOf } from "../format.ts";
 import { visibleLine } from "../safe-text.ts";
 import { aligned, columns } from "../text-layout.ts";
+import type { NodeLabel } from "./node-label.ts";
 import { pathFinder, pathTo } from "./paths.ts";
 
 /** Why an info reached that node when it did. The node has it. */
-export function arrivalText(spread: Spread, node: number): string {
+export function arrivalText(spread: Spread, node: number, label: NodeLabel): string {
   const path = pathTo(spread, node);
   const last = path.at(-1);
   if (last === undefined) throw new RangeError(`node ${node} did not receive ${spread.key}`);
   const delay = last.time - spread.publishedAt;
   return lines([
-    `${visibleLine(spread.key)} at node ${node}`,
+    `${visibleLine(spread.key)} at node ${label(node)}`,
     ...aligned([
-      ["published", `at ${exactTime(spread.publishedAt)} by node ${spread.publisher}`],
+      ["published", `at ${exactTime(spread.publishedAt)} by node ${label(spread.publisher)}`],
       ["arrived", `at ${exactTime(last.time)}, ${formatDuration(delay)} later, over ${countOf(path.length, "hop")}`],
       ["shortest path", `${formatDuration(last.bound)} by mean latencies and least processing`],
     ]),
     "",
-    ...hopTable(spread, path),
+    ...hopTable(spread, path, label),
     "",
     ...aligned([
-      ["because", reasonsOf(path, delay).join("; ")],
+      ["because", reasonsOf(path, delay, label).join("; ")],
       ...connectionRow(path, delay),
-      ["other copies", otherCopies(spread, last)],
+      ["other copies", otherCopies(spread, last, label)],
       ...faultRows(spread, last.time),
     ]),
   ]);
 }
 
 /** How an info reached all nodes. */
-export function spreadText(spread: Spread, words: NodeWords): string {
+export function spreadText(spread: Spread, words: NodeWords, label: NodeLabel): string {
   const { key, publisher, publishedAt, arrivals, copies } = spread;
   const last = arrivals.at(-1);
-  const head = `${visibleLine(key)}, published at ${exactTime(publishedAt)} by node ${publisher}`;
+  const head = `${visibleLine(key)}, published at ${exactTime(publishedAt)} by node ${label(publisher)}`;
   if (last === undefined)
     return lines([head, ...aligned([["reached", "no other node"], ...missingRows(spread, words)])]);
   const path = pathTo(spread, last.node);
@@ -48,7 +49,7 @@ export function spreadText(spread: Spread, words: NodeWords): string {
     ...aligned([
       [
         "reached",
-        `${countOf(arrivals.length, "other node")}, the last one (node ${last.node}) after ${formatDuration(last.time - publishedAt)}`,
+        `${countOf(arrivals.length, "other node")}, the last one (node ${label(last.node)}) after ${formatDuration(last.time - publishedAt)}`,
       ],
       ["hops", hopCounts(arrivals)],
       [
@@ -60,12 +61,12 @@ export function spreadText(spread: Spread, words: NodeWords): string {
       ...faultRows(spread, last.time),
     ]),
     "",
-    `Slowest path, to node ${last.node}:`,
+    `Slowest path, to node ${label(last.node)}:`,
     "",
-    ...hopTable(spread, path),
+    ...hopTable(spread, path, label),
     "",
     ...aligned([
-      ["because", reasonsOf(path, last.time - publishedAt).join("; ")],
+      ["because", reasonsOf(path, last.time - publishedAt, label).join("; ")],
       ...connectionRow(path, last.time - publishedAt),
     ]),
   ]);
@@ -81,12 +82,12 @@ function lines(texts: readonly string[]): string {
 }
 
 /** A row for each hop and one for their sum, a column for each cause that there is. */
-function hopTable({ publishedAt }: Spread, path: readonly Arrival[]): string[] {
+function hopTable({ publishedAt }: Spread, path: readonly Arrival[], label: NodeLabel): string[] {
   const total = sumOfDelays(path.map(({ delays }) => delays));
   const causes = delayCauses.filter((cause) => total[cause] !== undefined);
   const cells = (delays: Delays) => causes.map((cause) => durationCell(delays[cause]));
   const rows = path.map(({ from, node, time, delays }) => [
-    `${from} → ${node}`,
+    `${label(from)} → ${label(node)}`,
     `+${formatDuration(time - publishedAt)}`,
     formatDuration(sumOf(delays)),
     ...cells(delays),
@@ -107,7 +108,7 @@ function sumOf(delays: Delays): number {
 }
 
 /** At most three causes that took at least a tenth of the time, ranked by their sums over all hops. */
-function reasonsOf(path: readonly Arrival[], delay: number): string[] {
+function reasonsOf(path: readonly Arrival[], delay: number, label: NodeLabel): string[] {
   const reasons = delayCauses.flatMap((cause) => {
     const of = ({ delays }: Arrival) => delays[cause] ?? 0;
     const [worst, ...others] = path.filter((hop) => of(hop) > 0).sort((a, b) => of(b) - of(a));
@@ -115,7 +116,7 @@ function reasonsOf(path: readonly Arrival[], delay: number): string[] {
     const also = others.length === 0 ? "" : `, as on ${countOf(others.length, "more hop")}`;
     return {
       duration: sumBy(path, of),
-      why: causeWords[cause].explain(`node ${worst.from}`, `node ${worst.node}`) + also,
+      why: causeWords[cause].explain(`node ${label(worst.from)}`, `node ${label(worst.node)}`) + also,
     };
   });
   const latency = sumBy(path, ({ delays }) => delays.latency ?? 0);
@@ -142,13 +143,13 @@ function connectionRow(path: readonly Arrival[], delay: number): [string, string
 }
 
 /** The copies that came later, or not at all. */
-function otherCopies({ copies }: Spread, { node, from, time }: Arrival): string {
+function otherCopies({ copies }: Spread, { node, from, time }: Arrival, label: NodeLabel): string {
   const isLater = ({ receivedAt }: { readonly receivedAt: number | null }) => (receivedAt ?? time) >= time;
   const others = copies.filter((copy) => copy.to === node && copy.isDuplicate && isLater(copy));
   const next = others.flatMap(({ from, receivedAt }) => (receivedAt === null ? [] : [{ from, receivedAt }]));
   const [first] = next.sort((a, b) => a.receivedAt - b.receivedAt);
-  if (first === undefined) return `none: nobody but node ${from} sent it to node ${node}`;
-  return `${countOf(others.length, "duplicate")}, the first at ${exactTime(first.receivedAt)} from node ${first.from}`;
+  if (first === undefined) return `none: nobody but node ${label(from)} sent it to node ${label(node)}`;
+  return `${countOf(others.length, "duplicate")}, the first at ${exactTime(first.receivedAt)} from node ${label(first.from)}`;
 }
 
 function hopCounts(arrivals: readonly Arrival[]): string {
@@ -180,9 +181,7 @@ function missingRows({ missing }: Spread, words: NodeWords): [string, string][] 
   const newer = missing.filter(({ newerAt }) => newerAt !== null).map(({ node }) => node);
   return [
     ...(never.length === 0 ? [] : [["never reached", words(never)] satisfies [string, string]]),
-    ...(newer.length === 0
-      ? []
-      : [["overtaken", `by a newer update at ${formatIds(newer)}`] satisfies [string, string]]),
+    ...(newer.length === 0 ? [] : [["skipped", `by ${words(newer)}, for a newer update`] satisfies [string, string]]),
   ];
 }
 

@@ -2,18 +2,19 @@ import { assertDefined } from "../../kernel/assert.ts";
 import type { ViewEvent, ViewHistory } from "../../measure/explain/view-history.ts";
 import { countOf } from "../format.ts";
 import { columns } from "../text-layout.ts";
+import type { NodeLabel } from "./node-label.ts";
 import { exactTime } from "./spread-text.ts";
 
 type Sighting = Extract<ViewEvent, { observer: number }>;
 
 /** How the others' views of `subject` changed, and that of `observer` in particular. */
-export function viewText(subject: number, observer: number, history: ViewHistory): string {
-  const rows = waves(history).map((wave) => rowOf(subject, wave));
+export function viewText(subject: number, observer: number, history: ViewHistory, label: NodeLabel): string {
+  const rows = waves(history).map((wave) => rowOf(subject, wave, label));
   const own = history.filter((event) => "observer" in event && event.observer === observer);
   const seen = own.slice(-maxOwn).map((event) => `${stateOf(event)} at ${exactTime(event.time)}`);
   const earlier = own.length > maxOwn ? `, after ${countOf(own.length - maxOwn, "earlier change")}` : "";
   const table = columns([["from", "to", ""], ...rows], "l");
-  return `${[`Views of node ${subject}`, "", ...table, "", `Node ${observer} saw it ${seen.join(", ")}${earlier}.`].join("\n")}\n`;
+  return `${[`Views of node ${label(subject)}`, "", ...table, "", `Node ${label(observer)} saw it ${seen.join(", ")}${earlier}.`].join("\n")}\n`;
 }
 
 const maxOwn = 6;
@@ -45,13 +46,13 @@ function waves(history: ViewHistory): ViewEvent[][] {
   return all;
 }
 
-function rowOf(subject: number, wave: readonly ViewEvent[]): string[] {
+function rowOf(subject: number, wave: readonly ViewEvent[], label: NodeLabel): string[] {
   const first = assertDefined(wave[0]);
   const from = exactTime(first.time);
   if (!("observer" in first))
-    return [from, "", `node ${subject} ${first.event === "resumed" ? "resumes" : `is ${first.event}`}`];
-  if (wave.length === 1) return [from, "", `node ${first.observer} sees it ${stateOf(first)}`];
+    return [from, "", `node ${label(subject)} ${first.event === "resumed" ? "resumes" : `is ${first.event}`}`];
+  if (wave.length === 1) return [from, "", `node ${label(first.observer)} sees it ${stateOf(first)}`];
   const last = wave.at(-1) as Sighting;
-  const who = `first node ${first.observer}, last node ${last.observer}`;
+  const who = `first node ${label(first.observer)}, last node ${label(last.observer)}`;
   return [from, exactTime(last.time), `${countOf(wave.length, "node")} see it ${stateOf(first)}: ${who}`];
 }

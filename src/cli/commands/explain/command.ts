@@ -17,7 +17,7 @@ export const explain: Command = {
   positional: { name: "file", describe: "A scenario file (default: a cluster of 20 nodes, which --set changes)" },
   options: {
     key: { type: "string", describe: "A key, such as node:7: how its update reached every node" },
-    node: { type: "string", describe: "With --key: how it reached this node, and why at that time" },
+    node: { type: "string", describe: "With --key: how it reached this node (an id or a name), and why at that time" },
     at: { type: "string", describe: "With --key: the update that was the newest at this time (default: the first)" },
     connection: { type: "string", describe: "Two nodes, such as 3,7: why they are connected, or are not" },
     metric: {
@@ -86,16 +86,16 @@ function readQuestion(given: Arguments): ExplainRequest["question"] {
     return {
       about: "key",
       key,
-      node: node === undefined ? null : nodeId(node, "--node"),
+      node: node ?? null,
       at: at === undefined ? null : readTime(at, "--at"),
     };
   }
   if (connection !== undefined) {
-    const [a, b, more] = connection.split(/[, ]+/);
-    if (a === undefined || b === undefined || more !== undefined || a === b) {
+    const [a, b, more] = connection.trim().split(connection.includes(",") ? /\s*,[\s,]*/ : / +/);
+    if (a === undefined || b === undefined || more !== undefined) {
       throw new UserError(`--connection: expected two nodes, such as 3,7, found ${JSON.stringify(connection)}`);
     }
-    return { about: "connection", nodes: [nodeId(a, "--connection"), nodeId(b, "--connection")] };
+    return { about: "connection", nodes: [a, b] };
   }
   return { about: "metric", metric: readMetric(metric ?? "") };
 }
@@ -112,10 +112,4 @@ function readMetric(text: string): MetricName {
   if (isExplainable(metric)) return metric as MetricName;
   const known = explainable.map((prefix) => prefix.replace(/\.$/, ""));
   throw new UserError(`--metric: ${metric} has no last or slowest case; these have: ${known.join(", ")}`);
-}
-
-function nodeId(text: string, option: string): number {
-  if (!/^\d{1,9}$/.test(text))
-    throw new UserError(`${option}: expected the id of a node, found ${JSON.stringify(text)}`);
-  return Number(text);
 }

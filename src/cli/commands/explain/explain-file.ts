@@ -4,6 +4,7 @@ import { UserError } from "../../../kernel/user-error.ts";
 import type { Spread } from "../../../measure/explain/spread.ts";
 import type { Picture } from "../../../report/charts/picture.ts";
 import { connectionText } from "../../../report/explain/connection-text.ts";
+import { type NodeLabel, nodeLabels, wordsForNodes } from "../../../report/explain/node-label.ts";
 import { spreadPicture } from "../../../report/explain/spread-picture.ts";
 import { arrivalText, exactTime, spreadText } from "../../../report/explain/spread-text.ts";
 import { undecidedText } from "../../../report/explain/undecided-text.ts";
@@ -18,12 +19,12 @@ import type { Io } from "../../../runner/io.ts";
 import { refuseIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import { createProgress } from "../../../runner/progress.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
-import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
 import { hasMemberLists } from "../../../scenario/cockroach/library-nodes.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { hasOverlay, isProgram } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { nameFinder } from "../../../scenario/spelling.ts";
 import { Remarks } from "../../remarks.ts";
 import { refuseCockroachOnly } from "../cockroach-only.ts";
 import { explainMetric } from "./explain-metric.ts";
@@ -36,8 +37,9 @@ export interface ExplainRequest {
   readonly seed: number | null;
   /** `node` is null for the way to all nodes, `at` (nanoseconds) for the first version of the key. */
   readonly question:
-    | { readonly about: "key"; readonly key: string; readonly at: number | null; readonly node: number | null }
-    | Extract<Question, { readonly about: "connection" | "metric" }>;
+    | { readonly about: "key"; readonly key: string; readonly at: number | null; readonly node: string | null }
+    | { readonly about: "connection"; readonly nodes: readonly [string, string] }
+    | Extract<Question, { readonly about: "metric" }>;
   readonly json: boolean;
   /** A PNG or SVG file for a space-time diagram; null for none. */
   readonly picture: string | null;
@@ -54,7 +56,7 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   if (first === undefined) throw new UserError(...problems);
   const { scenario } = first;
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
-  const nodes = question.about === "connection" ? question.nodes : "node" in question ? [question.node] : [];
+  const label = nodeLabels(scenario);
   refuseCockroachOnly(scenario, { "--connection": question.about === "connection" });
   if (
     isProgram(scenario.protocol) &&
@@ -62,7 +64,6 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   )
     throw new UserError("explain: a program's messages are opaque, so the way that a value took cannot be known");
   if (question.about === "metric") checkMetric(question.metric, scenario, picture !== null);
-  for (const node of nodes) if (node !== null) checkNode(node, scenario);
   if (question.about === "key" && question.at !== null && question.at > scenario.duration) {
     throw new UserError(`explain: the run ends at ${formatDuration(scenario.duration)}, before --at`);
   }
@@ -86,17 +87,21 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
     io.out(json ? `${JSON.stringify(data, null, 2)}\n` : visibleText(`${conditions}\n${text}`));
 
   if (question.about === "connection") {
-    const history = await ask(question);
-    print(connectionText(question.nodes, history), { nodes: question.nodes, ...history });
+    const nodes = findPair(question.nodes, scenario);
+    const history = await ask({ about: "connection", nodes });
+    print(connectionText(nodes, history, label), { nodes, ...history });
     return exitCode.ok;
   }
   if (question.about === "key") {
+    const node = question.node === null ? null : findNode(question.node, "--node", scenario);
     const { spread, keys } = await ask({ about: "key", key: question.key, at: question.at });
     if (spread === null) throw new UserError(`explain: ${missingKey(question, keys)}`);
-    const { node } = question;
-    if (node !== null) checkArrival(spread, node);
-    print(node === null ? spreadText(spread, wordsOf(scenario)) : arrivalText(spread, node), spread);
-    if (picture !== null) await draw(labelled(spreadPicture(spread, node)), picture, io);
+    if (node !== null) checkArrival(spread, node, label);
+    print(
+      node === null ? spreadText(spread, wordsForNodes(scenario), label) : arrivalText(spread, node, label),
+      spread,
+    );
+    if (picture !== null) await draw(labelled(spreadPicture(spread, node, label)), picture, io);
     return exitCode.ok;
   }
   const explained = await explainMetric(scenario, question.metric, ask);
@@ -113,13 +118,9 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   print(text, { ...decided, ...(views !== undefined ? { views } : spread === null ? { history } : { spread }) });
   if (picture !== null && arrived !== null && what.type === "arrival") {
     const isOnWay = arrived.arrivals.some(({ node }) => node === what.node);
-    await draw(labelled(spreadPicture(arrived, isOnWay ? what.node : null)), picture, io);
+    await draw(labelled(spreadPicture(arrived, isOnWay ? what.node : null, label)), picture, io);
   }
   return exitCode.ok;
-}
-
-function wordsOf({ cluster, network }: Scenario) {
-  return nodeWords(nodeSitesOf(cluster.nodes, network.sites));
 }
 
 function checkMetric(metric: string, scenario: Scenario, isDrawn: boolean): void {
@@ -134,9 +135,24 @@ function checkMetric(metric: string, scenario: Scenario, isDrawn: boolean): void
   if (isDrawn && isOfViews) throw new UserError("--picture shows how an info spread: it does not go with views");
 }
 
-function checkNode(node: number, { cluster }: Scenario): void {
+/** An id, or a name from the overlay's file. */
+function findNode(text: string, option: string, { cluster, nodeNames = [] }: Scenario): number {
   const count = cluster.nodes.length;
-  if (node < 1 || node > count) throw new UserError(`explain: there is no node ${node}; ids are 1 to ${count}`);
+  const isNumber = /^\d{1,9}$/.test(text);
+  const id = isNumber && Number(text) >= 1 && Number(text) <= count ? Number(text) : nameFinder(nodeNames)(text) + 1;
+  if (id > 0) return id;
+  if (isNumber) throw new UserError(`explain: there is no node ${text}; ids are 1 to ${count}`);
+  const expected = nodeNames.length > 0 ? "the id or name" : "the id";
+  throw new UserError(
+    `${option}: expected ${expected} of a node, found ${JSON.stringify(text)}${suggestion(text, nodeNames)}`,
+  );
+}
+
+function findPair([one, other]: readonly [string, string], scenario: Scenario): [number, number] {
+  const [a, b] = [findNode(one, "--connection", scenario), findNode(other, "--connection", scenario)];
+  if (a === b)
+    throw new UserError(`--connection: expected two nodes, such as 3,7, found ${JSON.stringify(`${one},${other}`)}`);
+  return [a, b];
 }
 
 function missingKey(
@@ -147,16 +163,20 @@ function missingKey(
   return `nobody published ${JSON.stringify(key)}${suggestion(key, keys)}`;
 }
 
-function checkArrival({ key, publisher, publishedAt, arrivals, missing }: Spread, node: number): void {
+function checkArrival(
+  { key, publisher, publishedAt, arrivals, missing }: Spread,
+  node: number,
+  label: NodeLabel,
+): void {
   if (arrivals.some((arrival) => arrival.node === node)) return;
   if (node === publisher)
-    throw new UserError(`explain: node ${node} published ${key} itself, at ${exactTime(publishedAt)}`);
+    throw new UserError(`explain: node ${label(node)} published ${key} itself, at ${exactTime(publishedAt)}`);
   const newerAt = missing.find((other) => other.node === node)?.newerAt ?? null;
   const version = `the update of ${key} from ${exactTime(publishedAt)}`;
   throw new UserError(
     newerAt === null
-      ? `explain: node ${node} never had ${version}`
-      : `explain: node ${node} never had ${version}, but a newer one at ${exactTime(newerAt)}; name a later time with --at`,
+      ? `explain: node ${label(node)} never had ${version}`
+      : `explain: node ${label(node)} never had ${version}, but a newer one at ${exactTime(newerAt)}; name a later time with --at`,
   );
 }
 

@@ -5,11 +5,11 @@ import type { Spread } from "../../../measure/explain/spread.ts";
 import type { ViewHistory } from "../../../measure/explain/view-history.ts";
 import { connectionText } from "../../../report/explain/connection-text.ts";
 import { decidingCaseText } from "../../../report/explain/deciding-case-text.ts";
+import { nodeLabels, wordsForNodes } from "../../../report/explain/node-label.ts";
 import { arrivalText, spreadText } from "../../../report/explain/spread-text.ts";
 import { viewText } from "../../../report/explain/view-text.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import type { Answer, Question } from "../../../runner/explain.ts";
-import { nodeSitesOf, nodeWords } from "../../../scenario/cluster/node-words.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 
@@ -29,21 +29,28 @@ export interface ExplainedMetric {
 
 /** Explains the value of a metric that `isExplainable`. Null when no single case decided it. */
 export async function explainMetric(
-  { cluster, network }: Scenario,
+  scenario: Scenario,
   metric: MetricName,
   ask: <Asked extends Question>(question: Asked) => Promise<Answer<Asked>>,
 ): Promise<ExplainedMetric | null> {
   const decided = await ask({ about: "metric", metric });
   if (decided === null) return null;
-  const head = visibleLine(decidingCaseText(decided));
+  const label = nodeLabels(scenario);
+  const head = visibleLine(decidingCaseText(decided, label));
   const { what } = decided.case;
   if (what.type === "connection") {
     const history = await ask({ about: "connection", nodes: what.nodes });
-    return { decided, spread: null, arrived: null, history, text: `${head}\n\n${connectionText(what.nodes, history)}` };
+    return {
+      decided,
+      spread: null,
+      arrived: null,
+      history,
+      text: `${head}\n\n${connectionText(what.nodes, history, label)}`,
+    };
   }
   if (what.type === "view") {
     const views = await ask({ about: "views", subject: what.peer });
-    const text = `${head}\n\n${viewText(what.peer, what.node, views)}`;
+    const text = `${head}\n\n${viewText(what.peer, what.node, views, label)}`;
     return { decided, spread: null, arrived: null, history: null, views, text };
   }
   const { key, node, publishedAt, newerFrom } = what;
@@ -53,9 +60,11 @@ export async function explainMetric(
     return spread;
   };
   const spread = await follow(publishedAt);
-  const words = nodeWords(nodeSitesOf(cluster.nodes, network.sites));
+  const words = wordsForNodes(scenario);
   const textOf = (spread: Spread) =>
-    spread.arrivals.some((arrival) => arrival.node === node) ? arrivalText(spread, node) : spreadText(spread, words);
+    spread.arrivals.some((arrival) => arrival.node === node)
+      ? arrivalText(spread, node, label)
+      : spreadText(spread, words, label);
   const arrived = newerFrom === null ? spread : await follow(newerFrom);
   const texts = [head, textOf(spread), ...(arrived === spread ? [] : [textOf(arrived)])];
   return { decided, spread, arrived, history: null, text: texts.join("\n\n").replace(/\n{3,}/g, "\n\n") };
