@@ -1,26 +1,36 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every edge, many times.
 import { sumBy } from "../kernel/sum.ts";
 
-/** Up to this many nodes the diameter is exact; beyond that, computing it would take longer than the run. */
-export const exactUpTo = 10_000;
+/** One search starts from as many nodes as a word has bits. */
+const maxSources = 32;
+/** A fixed number of searches keeps the work linear in the size of the graph. */
+const maxSearches = 64;
+/** Up to this many nodes, those searches can start from every node. */
+export const exactUpTo = maxSearches * maxSources;
+/** Beyond this many nodes they would take longer than the run, and a few narrow ones must do. */
+const manyNodes = 10_000;
 /**
  * So many searches, each from the node that was farthest in the one before, find a bound from below that is nearly
  * always the diameter.
  */
 const sweeps = 32;
-/** One search starts from as many nodes as a word has bits. */
-const maxSources = 32;
 
-/**
- * Longest shortest path between nodes 1 to `nodes`, in hops; null when some node cannot be reached. Of more than
- * `exactUpTo` nodes it is the longest that was found, so it may be longer in truth.
- */
-export function diameterOf(nodes: number, edges: readonly (readonly [number, number])[]): number | null {
+/** In hops. Equal where the diameter is known exactly, as it is up to `exactUpTo` nodes. */
+export interface DiameterBounds {
+  readonly least: number;
+  readonly most: number;
+}
+
+/** Bounds the longest shortest path between nodes 1 to `nodes`; null when some node cannot be reached. */
+export function diameterOf(nodes: number, edges: readonly (readonly [number, number])[]): DiameterBounds | null {
   const graph = new Graph(nodes, edges);
   if (sumBy(graph.search([1]), (level) => level.nodes.length) < nodes) return null;
   // All nodes of a ring are equally central, so no search would rule out another.
-  if (graph.isRing()) return nodes >> 1;
-  return nodes > exactUpTo ? longestFound(graph) : longest(graph, nodes);
+  if (graph.isRing()) return { least: nodes >> 1, most: nodes >> 1 };
+  const found = nodes > exactUpTo ? longestFound(graph) : 0;
+  // In a tree, the second sweep already runs along a longest path.
+  if (found > 0 && edges.length === nodes - 1) return { least: found, most: found };
+  return narrowed(graph, nodes, found);
 }
 
 function longestFound(graph: Graph): number {
@@ -38,18 +48,31 @@ function longestFound(graph: Graph): number {
  * A search bounds the eccentricity of every other node, which is the distance to its own farthest one. A node whose
  * upper bound is not above the longest path so far needs no search, and that is most of them (Takes and Kosters 2011).
  */
-function longest(graph: Graph, nodes: number): number {
-  const atMost = new Int32Array(nodes + 1).fill(nodes);
+function narrowed(graph: Graph, nodes: number, found: number): DiameterBounds {
+  const [searches, sources] = nodes > manyNodes ? [4, 2] : [maxSearches, maxSources];
+  const atMost = new Int32Array(nodes + 1).fill(nodes - 1);
   let candidates = Array.from({ length: nodes }, (_, index) => index + 1);
-  let diameter = 0;
-  while (candidates.length > 0) {
+  let least = found;
+  for (let count = 0; count < searches && candidates.length > 0; count++) {
     // The most central ones rule out most others, and those farthest out may find a longer path.
-    const levels = graph.search(candidates.toSpliced(maxSources / 2, candidates.length - maxSources));
-    diameter = Math.max(diameter, levels.length - 1);
+    const levels = graph.search(candidates.toSpliced(sources / 2, candidates.length - sources));
+    least = Math.max(least, levels.length - 1);
     lowerBounds(atMost, levels);
-    candidates = candidates.filter((node) => atMost[node]! > diameter).sort((a, b) => atMost[a]! - atMost[b]!);
+    candidates = sortedAbove(least, candidates, atMost);
   }
-  return diameter;
+  return { least, most: candidates.length === 0 ? least : atMost[candidates.at(-1)!]! };
+}
+
+/** A bucket sort of the nodes whose bound is above `least`. */
+function sortedAbove(least: number, nodes: readonly number[], atMost: Int32Array): number[] {
+  const buckets: number[][] = [];
+  for (const node of nodes) {
+    const excess = atMost[node]! - least;
+    if (excess <= 0) continue;
+    buckets[excess] ??= [];
+    buckets[excess].push(node);
+  }
+  return buckets.flat();
 }
 
 /** No node is farther from anything than its distance from a source plus the eccentricity of that source. */

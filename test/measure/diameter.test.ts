@@ -1,3 +1,5 @@
+import Graph from "graphology";
+import { undirectedSingleSourceLength } from "graphology-shortest-path/unweighted.js";
 import { describe, expect, it } from "vitest";
 import { diameterOf, exactUpTo } from "../../src/measure/diameter.ts";
 import fc from "../property.ts";
@@ -33,7 +35,7 @@ describe("the diameter of the overlay", () => {
     });
     fc.assert(
       fc.property(graph, ([nodes, edges]) => {
-        expect(diameterOf(nodes, edges)).toBe(byFloyd(nodes, edges));
+        expect(exactDiameter(nodes, edges)).toBe(byFloyd(nodes, edges));
       }),
       { seed: 1 },
     );
@@ -50,7 +52,7 @@ describe("the diameter of the overlay", () => {
     fc.assert(
       fc.property(tree, ([nodes, parents, more]) => {
         const edges = [...parents.map((parent, index) => [index + 2, parent] as const), ...more];
-        expect(diameterOf(nodes, edges)).toBe(byFloyd(nodes, edges));
+        expect(exactDiameter(nodes, edges)).toBe(byFloyd(nodes, edges));
       }),
       { seed: 1 },
     );
@@ -58,7 +60,7 @@ describe("the diameter of the overlay", () => {
 
   it("is exact when every node needs a search, and these take several rounds", () => {
     // The repeated edge keeps it from being recognized as a ring.
-    expect(diameterOf(101, [...line(101), [101, 1], [1, 2]])).toBe(50);
+    expect(exactDiameter(101, [...line(101), [101, 1], [1, 2]])).toBe(50);
   });
 
   it("is found from the ends of a graph that is too large to search from every node", () => {
@@ -66,18 +68,18 @@ describe("the diameter of the overlay", () => {
     // From the middle, where the search begins, it is half as far to either end.
     const renamed = (node: number) => ((node + nodes / 2 - 1.5) % nodes) + 1;
     const edges = line(nodes).map(([a, b]) => [renamed(a), renamed(b)] as const);
-    expect(diameterOf(nodes, edges)).toBe(nodes - 1);
+    expect(exactDiameter(nodes, edges)).toBe(nodes - 1);
   });
 
   it("is null if a node of a large graph cannot be reached", () => {
-    expect(diameterOf(exactUpTo + 2, line(exactUpTo + 1))).toBeNull();
+    expect(exactDiameter(exactUpTo + 2, line(exactUpTo + 1))).toBeNull();
   });
 });
 
 it("the diameter is found wherever its ends lie among the ids", () => {
   for (let shift = 0; shift < 80; shift++)
     expect(
-      diameterOf(
+      exactDiameter(
         80,
         line(80).map((edge) => edge.map((node) => 1 + ((node + shift) % 80))),
       ),
@@ -91,5 +93,30 @@ it.each([
   [10_000, 5000],
 ])("a ring of %i nodes has the diameter %i, unless it is cut", (nodes, diameter) => {
   const ring = Array.from({ length: nodes }, (_, index) => [index + 1, ((index + 1) % nodes) + 1] as const);
-  expect([diameterOf(nodes, ring), diameterOf(nodes, ring.slice(1))]).toEqual([diameter, nodes - 1]);
+  expect([exactDiameter(nodes, ring), exactDiameter(nodes, ring.slice(1))]).toEqual([diameter, nodes - 1]);
 });
+
+function exactDiameter(nodes, edges) {
+  const bounds = diameterOf(nodes, edges);
+  expect(bounds?.most).toBe(bounds?.least);
+  return bounds?.least ?? null;
+}
+
+// All nodes of a circulant graph are alike: the worst case for the bounds, and one search gives the truth.
+it.each([exactUpTo, 4000, 10_001])(
+  "the bounds for %i nodes enclose what graphology finds",
+  { tags: "slow" },
+  (nodes) => {
+    const edges = [1, 17, 301].flatMap((step) =>
+      Array.from({ length: nodes }, (_, at) => [at + 1, ((at + step) % nodes) + 1]),
+    );
+    const graph = new Graph({ type: "undirected" });
+    for (const [a, b] of edges) graph.mergeEdge(a, b);
+    const truth = Math.max(...Object.values(undirectedSingleSourceLength(graph, 1)));
+    const { least, most } = diameterOf(nodes, edges);
+    expect(least).toBe(truth);
+    // Closing the gap would take a search from every node.
+    expect(Math.sign(most - truth)).toBe(Number(nodes > exactUpTo));
+    expect(most).toBeLessThanOrEqual(2 * truth);
+  },
+);

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatCount } from "../../kernel/units.ts";
-import { diameterOf, exactUpTo } from "../../measure/diameter.ts";
+import { type DiameterBounds, diameterOf, exactUpTo } from "../../measure/diameter.ts";
 import { worstCrash } from "../../measure/worst-crash.ts";
 import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import { formatShape } from "../../scenario/overlay/overlay-words.ts";
@@ -20,14 +20,19 @@ export function formatOverlayFacts(scenario: Scenario | ReportedScenario): strin
   if (overlay === undefined) return null;
   const count = typeof nodes === "number" ? nodes : nodes.length;
   const links = `${overlay.perSeed ? `in seed ${seeds[0]} with ` : ""}${countOf(overlay.connections.length, "link")}`;
-  const facts = `fixed overlay: ${formatShape(overlay)}, ${links}, ${formatDiameter(diameterOf(count, overlay.connections), count)}`;
+  const facts = `fixed overlay: ${formatShape(overlay)}, ${links}, ${formatBounds(diameterOf(count, overlay.connections))}`;
   // memberlist only joins along the overlay, and then talks to any node.
   if (!isCockroach(protocol) && shippedWith(protocol.preset) !== undefined) return facts;
   const { node, cutOff } = worstCrash(count, overlay.connections);
   return `${facts}; ${cutOff === 0 ? "no single crash splits it" : `a crash of node ${node} cuts off ${countOf(cutOff, "node")}`}`;
 }
 
-/** The diameter of a very large graph is not known exactly. */
+function formatBounds(bounds: DiameterBounds | null): string {
+  if (bounds === null) return "not connected";
+  return `diameter ${[...new Set([bounds.least, bounds.most])].map((hops) => formatCount(hops)).join(" to ")}`;
+}
+
+/** Of a large graph, a run keeps only the lower bound. */
 export function formatDiameter(diameter: number | null, nodes: number): string {
   return diameter === null
     ? "not connected"
