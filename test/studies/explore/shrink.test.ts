@@ -42,6 +42,13 @@ describe("shrinking", () => {
     expect(shrunk.needed).toEqual([]);
   });
 
+  test.each(["ring", "torus"])("keeps the topology %s", { tags: "slow" }, async (overlay) => {
+    const tree = readLayers({ file: "large.yaml", text, read, overrides: [`cluster.overlay=${overlay}`] });
+    const shrunk = await shrink(tree, { shows: async () => true, read, maxRuns: 200 });
+    expect(plainValue(shrunk.tree)).toMatchObject({ cluster: { overlay } });
+    expect(plainValue(shrunk.tree)).not.toHaveProperty("faults");
+  });
+
   test("keeps only what is needed, and lists it", { tags: "slow" }, async () => {
     const { text, needed, isMinimal, runs } = await smallest(
       ({ faults, network }) => faults.some(({ kind }) => kind === "crash") && network.loss > 0,
