@@ -140,6 +140,7 @@ export const defaultsByVersion = {
     descriptors: defaults.descriptors,
     locality: undefined,
     partialMatch: "remark",
+    nodeOrder: "appearance",
     isNamedByFile: false,
     duration: undefined,
   },
@@ -158,6 +159,8 @@ export const defaultsByVersion = {
     locality: "region={site}",
     /** If most nodes of a graph are named after sites, the rest are typos, unless `cluster.placement` is written. */
     partialMatch: "error",
+    /** Of the nodes of a graph whose names say nothing of their ids or places. */
+    nodeOrder: "alphabetical",
     isNamedByFile: true,
     /** Long enough for the updates, the faults and a steady rate. */
     duration: "auto",

@@ -87,7 +87,9 @@ export function resolveNodes(declared: DeclaredCluster, sites: readonly string[]
 function writtenNodes(declared: DeclaredCluster, sites: readonly string[], problems: Problems): NodePlace[] {
   const { nodes: count, groups, placement = "even" } = declared;
   if (groups === undefined) {
-    if (count === undefined) problems.add(["cluster"], 'expected either "nodes" or "groups"');
+    const hint =
+      declared.overlay === "self-organizing" ? "" : "; unlike a graph file, a shape has no size, so set cluster.nodes";
+    if (count === undefined) problems.add(["cluster"], `expected either "nodes" or "groups"${hint}`);
     return placeNodes("", count ?? 1, placement, ["cluster", "placement"], sites, problems);
   }
   if (declared.placement !== undefined) {

@@ -29,8 +29,16 @@ export function nodeOrder(graph: NamedGraph, byIds = true): number[] {
   return [...keys.entries()].sort(([, a], [, b]) => (a < b ? -1 : 1)).map(([node]) => node);
 }
 
-/** `joined` are the indices that names have decided. Null if the graph does not have `count` nodes. */
-export function mapNodes(graph: NamedGraph, count: number, joined?: readonly number[]): NodeMapping | null {
+/**
+ * `joined` are the indices that names have decided, and `order` numbers the nodes if nothing else does. Null if the
+ * graph does not have `count` nodes.
+ */
+export function mapNodes(
+  graph: NamedGraph,
+  count: number,
+  joined?: readonly number[],
+  order: "alphabetical" | "appearance" = "appearance",
+): NodeMapping | null {
   const { names } = graph;
   const shown = shownNames(graph);
   const hasLabels = shown !== names;
@@ -42,15 +50,22 @@ export function mapNodes(graph: NamedGraph, count: number, joined?: readonly num
   }
   const byId = numberedIndices(names, count);
   if (byId === null && names.length !== count) return null;
-  const indices = joined ?? byId ?? [...names.keys()];
+  const indices = joined ?? byId ?? (order === "alphabetical" ? ranksIn(nodeOrder(graph)) : [...names.keys()]);
   const describe = (max: number) => {
     const nodes = indices.map((index, at) => ({ id: index + 1, name: shown[at] })).sort((a, b) => a.id - b.id);
     const listed = nodes.slice(0, max).map(({ id, name }) => `${show(name)} is ${id}`);
     const rest = nodes.length > max ? ", … (validate lists all)" : "";
-    const rule = joined ? "as follows" : byId ? "by their ids" : "in order of appearance";
+    const otherwise = order === "alphabetical" ? "alphabetically" : "in order of appearance";
+    const rule = joined ? "as follows" : byId ? "by their ids" : otherwise;
     return `nodes are numbered ${rule}: ${listed.join(", ")}${rest}`;
   };
   return { indices, describe };
+}
+
+function ranksIn(order: readonly number[]): number[] {
+  const ranks = [...order];
+  for (const [rank, node] of order.entries()) ranks[node] = rank;
+  return ranks;
 }
 
 /** The number in `7`, `n7` or `node-7`; NaN for any other name. */
