@@ -7,7 +7,9 @@ import { placeOf, type Written } from "./written.ts";
 const ofReplay = "updates membership traffic messages connections hops age processors backlog".split(" ");
 
 const fixedNames = [
-  ..."topology dissemination convergence overview tail detection membership bytes bandwidth".split(" "),
+  ..."topology updates busiest-node dissemination convergence overview tail detection membership bytes bandwidth".split(
+    " ",
+  ),
   ..."bandwidth-steady bytes-per-node hops components comparison time-and-bytes".split(" "),
   ...ofReplay.map((name) => `replay.${name}`),
 ];
@@ -15,7 +17,7 @@ const fixedNames = [
 /** Whether any command can draw it. Only a run tells the names of gauges and of panels. */
 export function isFigureName(name: string): boolean {
   const parent = name.slice(0, Math.max(0, name.lastIndexOf(".")));
-  const isPanel = ["topology", "time-and-bytes"].includes(parent) || metricByName.has(parent);
+  const isPanel = ["topology", "bytes-per-node", "time-and-bytes"].includes(parent) || metricByName.has(parent);
   return fixedNames.includes(name) || metricByName.has(name) || isPanel || /^gauge\../.test(name);
 }
 

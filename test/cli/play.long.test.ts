@@ -99,7 +99,7 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     });
     expect(await yaml()).toContain("{ crash: 1, at: 2 s }");
     await expectReproduced(folder);
-    const rows = await page.locator(".pins tbody tr").allInnerTexts();
+    const rows = await page.locator(".pins thead .number").allInnerTexts();
     expect(rows).toEqual([
       expect.stringContaining("no faults"),
       expect.stringContaining("crash 1 at 2 s (incomplete)"),
@@ -118,6 +118,30 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
       expect(await yaml()).toContain(part);
     await page.reload();
     expect(await page.locator("#fingerprint").innerText()).toBe(fingerprint);
+  });
+
+  test("pinned results share their `auto` values, and the table is never clipped", async () => {
+    const text = `version: 2
+name: small
+cluster: { nodes: 6, overlay: star }
+network: { sites: { names: [a, b], latency: 2 ms } }
+workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, every: 1 s }]
+`;
+    const folder = folderWith({ "s.yaml": text });
+    await open(folder);
+    const published = () => page.locator('.pins tr:has(th:text-is("updates published")) td').allInnerTexts();
+    const [alone] = await published();
+    for (let pins = 1; pins <= 7; pins++) {
+      await button("Pin result").click();
+      await page.locator("#yaml").fill(`${text}faults: [{ at: ${30 - pins} s, crash: 3, restart: 1 s }]\n`);
+      expect(await state()).toBe("done");
+      const counts = await published();
+      expect(counts).toEqual(Array(pins + 1).fill(counts[0]));
+      expect(Number(counts[0])).toBeGreaterThan(Number(alone));
+      for (const selector of ["html", ".pins"])
+        expect(await page.locator(selector).evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    }
+    await expectReproduced(folder);
   });
 
   test("works by keyboard at 390 px, with the files that the scenario names", async () => {

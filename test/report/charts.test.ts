@@ -86,8 +86,8 @@ describe("the charts of a run", () => {
       comparisonPicture({ report: reportOf(made), label: "a" }, { report: reportOf(made), label: "b" }).panels[0]!
         .bands,
     ).toEqual(expected);
-    // One that only some seeds have is no mark for all of them.
-    expect(pictureOf(reportOf(made, { ...made, faults: [fault] }), "bandwidth").panels[0]!.bands).toHaveLength(1);
+    const { bands } = pictureOf(reportOf(made, { ...made, faults: [fault] }), "bandwidth").panels[0]!;
+    expect(bands!.map(({ label }) => label.endsWith(", in some runs"))).toEqual([false, true]);
   });
 });
 
@@ -129,8 +129,8 @@ describe("the median of several seeds", () => {
   ])("%s is the same in label, curve and table", (_, runs, expected) => {
     const report = reportOf(...runs);
     const { marks, curves } = pictureOf(report, "convergence").panels[0]!;
-    expect(marks![0]!.label).toContain(`complete ${expected} (median`);
-    expect(curves.at(-1)!.points.find(({ y }) => y === 1)!.x).toBe(marks![0]!.x);
+    expect(marks![0]!.label).toContain(`start-up ${expected} (median`);
+    expect(curves.find(({ label }) => label.endsWith("median"))!.points.find(({ y }) => y === 1)!.x).toBe(marks![0]!.x);
     const row = terminalSummary(report, 100).match(/^ {2}membership complete +(\S+ \S+)/m);
     expect(row![1]).toBe(expected);
   });

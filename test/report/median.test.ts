@@ -29,7 +29,7 @@ test.each([4, 5])("the table, the label and the curve of %s seeds have the same 
     .find((line) => line.includes("membership complete"));
   expect(row).toMatch(new RegExp(`membership complete +${formatDuration(median)} `));
   const [panel] = membershipPicture(report)!.panels;
-  expect(panel!.marks!.map(({ label }) => label)).toContain(`membership complete ${formatDuration(median)} (median)`);
+  expect(panel!.marks!.map(({ label }) => label)).toContain(`start-up ${formatDuration(median)} (median)`);
   const curve = panel!.curves.find(({ label }) => label.includes("median"))!;
   expect(curve.points.find(({ y }) => y === 1)!.x).toBe(median);
 });

@@ -26,7 +26,8 @@ function withScale(axis: ChartAxis, { scale }: AxisSettings, values: readonly nu
   const { min: _, ...open } = axis;
   if (scale === "linear") {
     const [least, most] = rangeOf(values);
-    return { ...open, logarithmic: false, from: Math.min(0, least), to: Math.min(axis.to ?? most, 1.04 * most) };
+    const to = axis.quantity === "share" && axis.to === 1 ? 1 : Math.min(axis.to ?? most, 1.04 * most);
+    return { ...open, logarithmic: false, from: Math.min(0, least), to };
   }
   const positive = values.filter((value) => value > 0);
   if (positive.length === 0) {

@@ -53,7 +53,9 @@ export function extentOf(axis: ChartAxis, values: readonly number[]): Extent {
   const { quantity, logarithmic, from, to, ticks } = axis;
   const finite = values.filter((value) => Number.isFinite(value) && !(logarithmic && value <= 0));
   const min = axis.min ?? finite.reduce((a, b) => Math.min(a, b), from ?? finite[0] ?? 0);
-  const max = axis.max ?? finite.reduce((a, b) => Math.max(a, b), to ?? finite[0] ?? 1);
+  // Room above the points must not take a share beyond the whole.
+  const end = Math.min(to ?? finite[0] ?? 1, quantity === "share" && ticks === undefined ? 1 : Infinity);
+  const max = axis.max ?? finite.reduce((a, b) => Math.max(a, b), end);
   const typical = logarithmic ? Math.sqrt(min * max) : Math.max(-min, max);
   // Ticks with labels of their own need no unit.
   const unit = ticks === undefined ? (axis.unit ?? unitOf(quantity, typical)) : { name: "", size: 1 };
@@ -61,8 +63,10 @@ export function extentOf(axis: ChartAxis, values: readonly number[]): Extent {
 }
 
 function titleOf({ title, ownTitle, logarithmic }: ChartAxis, unit: string): string {
-  if (ownTitle === "" || ownTitle?.endsWith(`(${unit})`) || ownTitle?.endsWith(`[${unit}]`)) return ownTitle;
-  const notes = [unit, logarithmic && ownTitle === undefined ? "log scale" : ""].filter(Boolean).join(", ");
+  const hasUnit = ownTitle === "" || ownTitle?.endsWith(`(${unit})`) || ownTitle?.endsWith(`[${unit}]`);
+  const saysLog = /\blog(?:arithmic|[ -]scale|\))/i.test(ownTitle ?? "");
+  const notes = [!hasUnit && unit, logarithmic && !saysLog && "log scale"].filter(Boolean).join(", ");
+  if (hasUnit) return [ownTitle, notes].filter(Boolean).join(", ");
   return `${ownTitle ?? title}${notes && ` (${notes})`}`;
 }
 
@@ -82,11 +86,12 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
   const ticks = axis.ticks?.filter(({ value }) => value >= min && value <= max);
   // A number that is skipped can be inferred, but a name cannot.
   const hasWords = ticks?.some(({ name }) => name !== undefined && !/^\d+$/.test(name)) ?? false;
+  const isWhole = axis.quantity === "share" && extent.max === 1;
   const isExact = logarithmic || !isUpright || ticks !== undefined;
   return {
     type: logarithmic ? "logarithmic" : "linear",
     ...(isExact || axis.min !== undefined ? { min } : { suggestedMin: (from ?? 0) / size }),
-    ...(isExact || axis.max !== undefined ? { max } : { suggestedMax: (to ?? 0) / size }),
+    ...(isExact || isWhole || axis.max !== undefined ? { max } : { suggestedMax: (to ?? 0) / size }),
     title: {
       display: text !== "",
       text: fittedTitle(text, isUpright),
@@ -117,7 +122,9 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
         scale.ticks = fittingLogTicks(
           min,
           max,
-          isUpright ? (scale.chart.height - 70) / 26 : (scale.chart.width - 100) / 48,
+          isUpright
+            ? (scale.chart.height - 70) / 26
+            : (scale.chart.width - 100) / (16 + 8.5 * Math.max(4, formatTick(Math.round(max)).length)),
         ).map((value) => ({ value }));
     },
     // Chart.js overestimates the room of each name, as if the outer ones stood at the ends of the axis.

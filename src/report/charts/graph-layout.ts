@@ -28,12 +28,25 @@ export function graphLayout(graph: UnplacedGraph, width: number, height: number)
     const steps = links.map(([node, from]) => ({ node, from })).sort((a, b) => a.node - b.node);
     return { ...pathLayout(steps, nodeSite.length, height, height), nodeRadius };
   }
+  const shaped = byShape(graph);
+  if (shaped === null && nodeSite.length > maxDisc && isBushy(graph)) {
+    const steps = graph.path.map(([from, node]) => ({ node, from }));
+    return { ...pathLayout(steps, nodeSite.length, height, height), nodeRadius: 0.7 * nodeRadius };
+  }
   const ids = nodeSite.map((_, index) => index + 1);
-  const places = byShape(graph) ?? discPlaces(ids, guidingLinks(graph));
+  const places = shaped ?? discPlaces(ids, guidingLinks(graph));
   const span = (axis: "x" | "y") =>
     Math.max(...places.map((at) => at[axis])) - Math.min(...places.map((at) => at[axis]));
   const isWide = span("x") > 1.3 * span("y");
   return { ...fitPlaces(places, isWide ? width : height, height), nodeRadius };
+}
+
+/** In a larger disc, the links of the path cross each other into a haze. A radial tree has no crossings. */
+const maxDisc = 300;
+
+/** Whether the path reaches most nodes, through many relays. The leaves of a few hubs would cover each other. */
+function isBushy({ nodeSite: { length }, path }: UnplacedGraph): boolean {
+  return path.length > 0.8 * length && new Set(path.map(([from]) => from)).size > length / 5;
 }
 
 /** The leaves of a larger tree need a circle to find room. */

@@ -1,4 +1,5 @@
 import type { Chart } from "chart.js";
+import { visibleLine } from "../safe-text.ts";
 import type { Curve, Panel, Point } from "./picture.ts";
 import { colours, font } from "./style.ts";
 
@@ -44,10 +45,19 @@ export interface MarkLabel {
  * highest free row from left to right and the others from right to left, so that no line crosses another's label on its
  * way down.
  */
-export function markLabels(
+export function markLabels(ctx: Context, panel: Panel, scales: Pick<PanelScales, "x" | "area">): MarkLabel[] {
+  const width = scales.area.right - scales.area.left;
+  // The labels of bands are cut rather than stacked so high that they squeeze the curves.
+  const attempts = [1, 0.6, 0.4, 0.25].map((share) => labelsWithin(ctx, panel, scales, share * width));
+  const rowsOf = (labels: MarkLabel[]) => Math.max(3, ...labels.map(({ row }) => row + 1));
+  return attempts.reduce((best, other) => (rowsOf(other) < rowsOf(best) ? other : best));
+}
+
+function labelsWithin(
   ctx: Context,
   { marks = [], bands = [] }: Panel,
   { x, area }: Pick<PanelScales, "x" | "area">,
+  bandWidth: number,
 ): MarkLabel[] {
   ctx.font = font(14);
   const named = [
@@ -56,10 +66,15 @@ export function markLabels(
   ].filter(({ label }) => label !== "");
   const boxes = named.map(({ x: value, label, kind, colour }) => {
     const place = Math.max(area.left, x(value));
-    const text = `${kind === "cross" ? "× " : ""}${label}${place > area.right + 1 ? " →" : ""}`;
+    const whole = area.right - area.left;
+    const room = kind === "band" ? Math.min(bandWidth, Math.max(area.right - place, Math.min(whole, 200))) : whole;
+    const shown = cutToWidth(ctx, label, kind === "band", room - 2 * padding);
+    const text = `${kind === "cross" ? "× " : ""}${shown}${place > area.right + 1 ? " →" : ""}`;
     const width = Math.ceil(ctx.measureText(text).width) + 2 * padding;
     const fits = place + width <= area.right;
-    const left = fits ? place : Math.max(area.left, Math.min(place, area.right) - width);
+    // A label that ended where its band begins would name the time before it.
+    const end = kind === "band" ? area.right : Math.min(place, area.right);
+    const left = fits ? place : Math.max(area.left, end - width);
     return { kind, text, colour, value, place, fits, left, right: left + width };
   });
   const starting = boxes.filter(({ fits }) => fits).sort((a, b) => a.place - b.place);
@@ -72,6 +87,14 @@ export function markLabels(
     labels.push({ ...box, row });
   }
   return labels;
+}
+
+/** A band's label begins with the kind of fault, and a mark's ends with its value. */
+function cutToWidth(ctx: Context, text: string, isBand: boolean, width: number): string {
+  const share = width / ctx.measureText(text).width;
+  const length = Math.max(9, Math.floor(share * text.length) - 2);
+  if (share >= 1 || length >= text.length) return text;
+  return isBand ? `${text.slice(0, length).trimEnd()}…` : visibleLine(text, length);
 }
 
 /** Labels are laid out before the width of the axes is known. */

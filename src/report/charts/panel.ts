@@ -1,4 +1,5 @@
 import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
+import { wrap } from "../text-layout.ts";
 import { type Extent, extentOf, scaleOf } from "./axis.ts";
 import { alignedLabel, drawMarkLabels, drawPointLabels, markLabels, type PanelScales, rowHeight } from "./labels.ts";
 import { drawBarMarkers, drawLineMarkers } from "./markers.ts";
@@ -18,7 +19,8 @@ export function layOut(ctx: Chart["ctx"], panel: Panel, width: number) {
     area.left + ((area.right - area.left) * (at(value) - at(x.min))) / (at(x.max) - at(x.min));
   const labels = markLabels(ctx, panel, { x: across, area });
   const above = rowHeight * labels.reduce((rows, { row }) => Math.max(rows, row + 1), 0);
-  return { panel, x, y, labels, above };
+  // A bold letter is about 9.5 pixels wide.
+  return { panel, x, y, labels, above, titleLines: wrap(panel.title ?? "", Math.max(12, Math.floor(width / 9.5))) };
 }
 
 export function valuesOn({ curves }: Pick<Panel, "curves">, axis: "x" | "y"): number[] {
@@ -53,10 +55,14 @@ function withZerosAtEdge(curve: Curve, panel: Panel, extents: Record<"x" | "y", 
 }
 
 /** The panel for Chart.js, with `above` pixels for labels between title and chart. */
-export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, above: number) {
+export function panelConfig({ panel, x, y, labels, titleLines }: ReturnType<typeof layOut>, above: number) {
   const { title = "" } = panel;
   const curves = panel.curves.map((curve) =>
-    withZerosAtEdge({ ...curve, points: heldUntil(curve, x.max) }, panel, { x, y }),
+    withZerosAtEdge(
+      { ...curve, points: heldUntil(curve, x.max).map((point) => (point.isOffScale ? { ...point, y: y.max } : point)) },
+      panel,
+      { x, y },
+    ),
   );
   const draw = (task: (ctx: Chart["ctx"], places: PanelScales, chart: Chart) => void) => (chart: Chart) => {
     const place =
@@ -79,7 +85,7 @@ export function panelConfig({ panel, x, y, labels }: ReturnType<typeof layOut>, 
         legend: { display: false },
         title: {
           display: title !== "",
-          text: title,
+          text: titleLines,
           color: colours.ink,
           font: { family: fontStack, size: 15, weight: "bold" },
           padding: { top: 2, bottom: above + 8 },

@@ -49,6 +49,7 @@ export const colours = {
   grid: "#e4e4e4",
   band: "rgba(190, 60, 60, 0.13)",
   bandLabel: "#f6e6e6",
+  unmeasured: "#999999",
   limit: "#c23b1e",
   first: "#173f5f",
   second: "#d1603d",

@@ -70,8 +70,10 @@ function runBlocks(
 }
 
 function alternative(pair: ComparedPair, name: string): Markup {
-  const { comparison, headline } = pair;
-  const words = comparison.verdict === "same" ? "nothing differs" : headline;
+  const { comparison } = pair;
+  // A verdict on each pair would name several winners.
+  const words =
+    comparison.verdict === "same" ? "nothing differs" : countOf(comparison.changes.length, "changed metric");
   return html`<details class="alternative"><summary><strong>${name}</strong>: ${withUnitsTied(words)}</summary>
 ${settingsChanged(pair)}${changeTable("changes", comparison.changes)}</details>`;
 }

@@ -20,7 +20,10 @@ const [start, end] = ["<!--figures-->", "<!--/figures-->"];
 /** A page's figures with their data, in one piece that `view` can replace. */
 export function figuresBlock({ figures = [], pictures }: PageFigures): Markup {
   const shown = figures
-    .map((figure) => ({ ...figure, panels: figure.panels.filter(hasPoints).map(({ undrawn: _, ...panel }) => panel) }))
+    .map(({ undrawn: _, ...figure }) => ({
+      ...figure,
+      panels: figure.panels.filter(hasPoints).map(({ undrawn: _, ...panel }) => panel),
+    }))
     .filter(hasContent);
   const stills = pictures.map(
     ({ title, png }) =>

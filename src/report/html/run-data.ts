@@ -1,6 +1,8 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import type { FixedOverlay } from "../../scenario/overlay/settings.ts";
+import { unmeasuredBands } from "../charts/bands.ts";
+import type { Band } from "../charts/picture.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
 import { formatMeasuredSpan } from "../run/rows.ts";
 import { packData } from "./page.ts";
@@ -21,6 +23,7 @@ export interface RunData {
   readonly bin: Duration;
   /** What the bytes by node cover, in words. */
   readonly measuredSpan: string;
+  readonly unmeasured: readonly Band[];
   /** Patterns of the keys that dissemination covers; null for all keys. */
   readonly keys: readonly string[] | null;
   readonly overlay: FixedOverlay | null;
@@ -44,6 +47,7 @@ export function packRunData(name: string, { seed, measurements }: ReportedRun, r
     settledTime: measurements.protocol?.views === null ? null : settled.time,
     bin,
     measuredSpan: formatMeasuredSpan(report),
+    unmeasured: unmeasuredBands([scenario], endTime),
     keys: measurements.dissemination.keys ?? null,
     overlay: scenarioOfSeed(scenario, seed).cluster.overlay ?? null,
   };

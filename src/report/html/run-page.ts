@@ -17,7 +17,9 @@ import { accountRows, formatWindow } from "../run/rows.ts";
 import { runScorecard } from "../run/run-scorecard.ts";
 import { formatSettings } from "../run/settings.ts";
 import { codeSpans } from "../safe-text.ts";
+import type { Scorecard } from "../scorecard/scorecard.ts";
 import { formatSubject, keysClause } from "../subject.ts";
+import { withUnitsTied } from "../text-layout.ts";
 import { commandBlock } from "./command-block.ts";
 import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
@@ -61,16 +63,17 @@ export function runPage(report: Report, options: RunPageOptions): Page {
 <header class="intro">
 ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}">${sweep.name}: sweep</a> › ${sweep.point}</p>`}
 <h1>${scenario.name} <small>${conditions(report, first)} · ${formatSubject([scenario])}${keysClause(formatKeys(runs))}</small></h1>
-${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
 </header>
-<div class="opening"><div class="intro">
-${scorecardBlock(runScorecard(report))}
+<div class="run"><div class="intro">
+${scorecardBlock(withNotesBelow(runScorecard(report)))}
 ${noticeRows(report).map(([label, text]) => html`<p class="warning" role="note"><strong>${label}:</strong> ${codeInText(text)}.</p>`)}
 ${olderNote(report)}
 ${faultList(report)}
 ${expectationList(report)}
-</div>${figuresBlock({ figures, pictures })}</div>
+${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
+</div><div class="views">${figuresBlock({ figures, pictures })}
 ${recording === null ? noRecording(report) : html`<h2 class="unseen">Replay of the run</h2><div id="viewer"></div>`}
+</div><div id="more-figures"></div></div>
 <div class="columns">
 ${metricTable(report)}
 <div>
@@ -88,6 +91,12 @@ ${report.interrupted?.isCutShort ? null : lag === null ? html`<p>Fingerprint <co
 </div>
 </div>`,
   };
+}
+
+/** Beside the values, notes would stretch the rows of a narrow table beyond the screen. */
+function withNotesBelow(card: Scorecard): Scorecard {
+  const notes = card.rows.flatMap(({ label, notes = [] }) => notes.map((note) => `${label}: ${note}`));
+  return { ...card, rows: card.rows.map(({ notes: _, ...row }) => row), footnotes: [...card.footnotes, ...notes] };
 }
 
 function conditions({ runs, scenario }: Report, { seed, measurements }: ReportedRun): string {
@@ -129,7 +138,7 @@ function faultList(report: Report): Markup | null {
   const [lines, occurrences] = [faultLines(report), occurrenceLines(report)];
   if (lines.length === 0) return null;
   const item = ({ what, effects, isLasting }: FaultLine) =>
-    html`<li${isLasting ? html` class="lasting"` : null}><strong>${what}</strong> ${effects.map((effect) => html`<span>${effect}</span> `)}</li>\n`;
+    html`<li${isLasting ? html` class="lasting"` : null}><strong>${what}</strong> ${effects.map((effect) => html`<span>${withUnitsTied(effect)}</span> `)}</li>\n`;
   const seed = report.runs.length > 1 ? `, seed ${report.runs[0]?.seed}` : "";
   return html`<section class="faults" aria-label="faults"><ul>${lines.map(item)}</ul>
 ${occurrences.length === 0 ? null : html`<details><summary>All faults${seed}</summary><ul>${occurrences.map(item)}</ul></details>`}

@@ -1,12 +1,12 @@
 import { sum } from "../../kernel/sum.ts";
-import { formatBytes, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
+import { timeBands } from "../charts/bands.ts";
 import type { Curve, Panel, Picture, Point } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
 import { type ByteRates, byteRates, peakOf, protobufRates, stepWidth } from "./byte-rates.ts";
 import { timeAxis } from "./chart-membership.ts";
-import { faultBands, headingOf, markAt, measurementsOf, runConditions } from "./chart-parts.ts";
+import { headingOf, measurementsOf, runConditions, tableValues } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
 
 /**
@@ -25,9 +25,8 @@ export function bandwidthPictures(report: Report): Picture[] {
     const onWire = wire.filter(isShown);
     const notes = [
       ...(runs.length > 1 ? [`mean of ${runs.length} seeds`] : []),
-      `bins of ${formatDuration(width)}`,
-      `payload peak ${formatBytes(peakOf(protobuf))}/s, all nodes together`,
-      ...(onWire.some(({ y }, index) => y < (protobuf[index]?.y ?? 0)) ? [whyLess(report)] : []),
+      ...tableValues(report, from > 0 ? "steady.wirePerSecond" : "bytes.wireRate"),
+      `areas: payload${onWire.some(({ y }, index) => y < (protobuf[index]?.y ?? 0)) ? whyLess(report) : ""}`,
     ];
     const panel: Panel = {
       x: timeAxis,
@@ -36,22 +35,20 @@ export function bandwidthPictures(report: Report): Picture[] {
         ...curve,
         points: curve.points.filter(isShown),
       })),
-      bands: faultBands(runs).flatMap((band) => (band.to < from ? [] : { ...band, from: Math.max(band.from, from) })),
-      marks: (runs.length > 1 || from > 0 ? [] : runs).flatMap(({ membership, settled, protocol }) => [
-        ...markAt([membership.time], "membership complete"),
-        ...markAt([protocol?.views === null ? null : settled.time], "settled"),
-      ]),
+      bands: timeBands([report]).flatMap((band) =>
+        band.to <= from && band.from < from ? [] : { ...band, from: Math.max(band.from, from) },
+      ),
     };
     const heading = headingOf(report, title);
     return { file, title, heading, notes: [runConditions(report), notes.join(" · ")], panels: [panel] };
   };
-  const whole = draw("bandwidth", "bytes per second by component", 0);
+  const whole = draw("bandwidth", "wire bytes per second", 0);
   const from = Math.max(
     ...runs.map(({ bytes, settled }) => (settled.time === null ? Number.POSITIVE_INFINITY : (bytes.steady?.from ?? 0))),
   );
   const later = wire.filter(({ x }) => x >= from);
   const isDwarfed = from > 0 && later.length >= 6 && peakOf(later) > 0 && peakOf(wire) > 10 * peakOf(later);
-  return isDwarfed ? [whole, draw("bandwidth-steady", "bytes per second once settled", from)] : [whole];
+  return isDwarfed ? [whole, draw("bandwidth-steady", "wire bytes per second once settled", from)] : [whole];
 }
 
 /**
@@ -62,7 +59,7 @@ function whyLess(report: Report): string {
   const mayCompress = measurementsOf(report).some(
     ({ bytes }) => bytes.wire.compression < 0 || bytes.total < sumOfPayload(bytes.perSecond),
   );
-  return `less on the wire: ${mayCompress ? "payload counts before compression and queueing" : "messages were queued, or never left"}`;
+  return mayCompress ? ", before compression and queueing" : ", some of it queued or never sent";
 }
 
 function sumOfPayload({ infos, stamps, identity, envelope }: BytesMeasurement["perSecond"]): number {
@@ -85,8 +82,8 @@ function curvesOf({ wire, infos, stamps, identity, envelope }: ByteRates, hasSta
       label: "total on the wire",
       points: wire,
       kind: "steps",
-      look: { ...look, dash: wire.length > 100 ? [] : [7, 4] },
-      width: 1.5,
+      look,
+      width: wire.length > 100 ? 1.5 : 2.5,
     },
   ];
 }

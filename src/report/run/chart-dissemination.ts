@@ -1,12 +1,12 @@
-import { sumBy } from "../../kernel/sum.ts";
-import { formatCount } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import type { ChartAxis, Picture, Point } from "../charts/picture.ts";
+import type { ChartAxis, Mark, Picture, Point } from "../charts/picture.ts";
+import { shownRows } from "../scorecard/layout.ts";
 import { keysClause } from "../subject.ts";
 import { shareAxis } from "./chart-membership.ts";
-import { headingOf, markAt, measurementsOf, runConditions, seedCurves } from "./chart-parts.ts";
+import { headingOf, measurementsOf, runConditions, seedCurves, tableValues, withMean } from "./chart-parts.ts";
 import { formatKeys } from "./key-kinds.ts";
 import type { Report } from "./report.ts";
+import { runScorecard } from "./run-scorecard.ts";
 
 /** How long infos take to arrive: share of all arrivals within a time of the publication. Null without any arrival. */
 export function disseminationPicture(report: Report): Picture | null {
@@ -18,34 +18,44 @@ export function disseminationPicture(report: Report): Picture | null {
   if (runs.length === 0) return null;
   const x = delayAxis(runs);
   const title = "update delivery latency";
-  const sum = (of: "published" | "complete" | "incomplete" | "overtaken") =>
-    formatCount(sumBy(runs, ({ dissemination }) => dissemination[of] ?? 0));
+  const curves = seedCurves(
+    runs.map((run) => arrivalCurve(run, x)),
+    "deliveries",
+    arrived,
+  ).map((curve, index) => ({ ...curve, until: knownUntil(runs[index] ? [runs[index]] : runs) }));
+  const marks = updateMarks(report);
   return {
     file: "dissemination",
     title,
     heading: headingOf(report, title),
     notes: [
       runConditions(report) + keysClause(formatKeys(report.runs)),
-      `${sum("published")} updates published, ${sum("complete")} reached every node, ${sum("incomplete") === "0" ? "" : `${sum("incomplete")} did not, `}${sum("overtaken")} overtaken on the way`,
-    ],
+      [...tableValues(report, "dissemination.delivered"), ...(marks.length > 0 ? [aboutUpdateTimes] : [])].join(" · "),
+    ].filter(Boolean),
     panels: [
       {
         x: { ...x, to: 1.08 * x.to },
         y: shareAxis("deliveries made"),
-        curves: seedCurves(
-          runs.map((run) => arrivalCurve(run, x)),
-          "deliveries",
-          arrived,
-        ).map((curve, index) => ({ ...curve, until: knownUntil(runs[index] ? [runs[index]] : runs) })),
-        marks: [0.5, 0.99].flatMap((share) =>
-          markAt(
-            runs.map((run) => arrivalTime(run, share)),
-            `${share * 100} % within`,
-          ),
-        ),
+        curves: withMean(curves, arrivalCurves(measurementsOf(report), x)),
+        marks,
       },
     ],
   };
+}
+
+export const aboutUpdateTimes = "an update is timed until 99 % of the nodes have it";
+
+/** More labels than this would leave the curve no room. */
+const maxMarks = 3;
+
+/** The scorecard's times of updates, under its names. */
+export function updateMarks(report: Report): Mark[] {
+  const marks = shownRows(runScorecard(report)).flatMap(({ metric, label, cells: [cell] }): Mark[] =>
+    metric?.startsWith("dissemination.t99.p") && cell?.value && !cell.isBad
+      ? [{ x: cell.value, label: `${label} ${cell.text}`, kind: "line" }]
+      : [],
+  );
+  return marks.slice(0, maxMarks);
 }
 
 /** From a publication on. Logarithmic if a few slow arrivals would otherwise compress all others at the left edge. */
@@ -69,6 +79,13 @@ function arrivalTime({ dissemination: { cdf } }: Measurements, share: number): n
 export function arrivalCurve(run: Measurements, { from, to }: ReturnType<typeof delayAxis>): Point[] {
   const points = run.dissemination.cdf.map(({ time, share }) => ({ x: Math.max(from, time), y: share }));
   return [{ x: from, y: 0 }, ...points, { x: Math.min(to, knownUntil([run])), y: points.at(-1)?.y ?? 0 }];
+}
+
+/** The curves of all runs that owed deliveries, also of those that made none. */
+export function arrivalCurves(runs: readonly Measurements[], axis: ReturnType<typeof delayAxis>) {
+  return runs
+    .filter(({ dissemination: { cdf, undelivered } }) => cdf.length + undelivered > 0)
+    .map((run) => arrivalCurve(run, axis));
 }
 
 /** A complete curve stays so. Any other ends at the age up to which a missing update was followed. */

@@ -1,24 +1,25 @@
 import type { GaugeMeasurement } from "../../measure/gauges/gauge.ts";
 import { formatGaugeTolerance } from "../../measure/gauges/gauge-words.ts";
+import { timeBands } from "../charts/bands.ts";
 import type { Curve, Look, Panel, Picture } from "../charts/picture.ts";
 import { categoryLooks, colours } from "../charts/style.ts";
 import { timeAxis } from "./chart-membership.ts";
-import { faultBands, markAt } from "./chart-parts.ts";
+import { markAt } from "./chart-parts.ts";
 import { gaugeNamesOf, gaugeOf } from "./gauge-rows.ts";
-import type { ReportedRun } from "./report.ts";
+import type { Report, ReportedRun } from "./report.ts";
 
 /** A picture for each gauge, with a panel for the first run of each side. All panels have the same axes. */
 export function gaugePictures(
-  sides: readonly { readonly label: string; readonly name?: string; readonly runs: readonly ReportedRun[] }[],
+  sides: readonly (Pick<Report, "scenario" | "runs"> & { readonly label: string; readonly name?: string })[],
   subject: string,
 ): Picture[] {
-  const firsts = sides.flatMap(({ label, name, runs: [run] }) =>
-    run ? { side: label, series: name ?? subject, run } : [],
+  const firsts = sides.flatMap(({ label, name, scenario, runs: [run] }) =>
+    run ? { side: label, series: name ?? subject, scenario, run } : [],
   );
   return gaugeNamesOf(firsts.map(({ run }) => run)).flatMap((name) => {
     const shown = firsts.flatMap(({ run, ...names }) => {
       const gauge = gaugeOf(run, name);
-      return gauge?.series.length ? { ...names, gauge, ...run } : [];
+      return gauge?.series.length ? { ...names, gauge, run, ...run } : [];
     });
     if (shown.length === 0) return [];
     const end = Math.max(...shown.map(({ gauge, measurements }) => endOfChange(gauge, measurements)));
@@ -27,12 +28,12 @@ export function gaugePictures(
       .filter((value) => value !== null);
     const range = { from: values.reduce((a, b) => Math.min(a, b)), to: values.reduce((a, b) => Math.max(a, b)) };
     const panels = shown.map(
-      ({ side, gauge, measurements }): Panel => ({
+      ({ side, gauge, scenario, run, measurements }): Panel => ({
         title: side,
         x: { ...timeAxis, from: 0, max: end },
         y: { title: name, quantity: "count", ...range },
         curves: curvesOf(gauge, measurements.endTime),
-        bands: faultBands([measurements], end),
+        bands: timeBands([{ scenario, runs: [run] }], end),
         marks: markAt([gauge.time], "converged at"),
       }),
     );

@@ -1,5 +1,5 @@
 import { sum, sumBy } from "../../kernel/sum.ts";
-import { formatCount, formatPercent } from "../../kernel/units.ts";
+import { formatCount } from "../../kernel/units.ts";
 import { namesAxis } from "../charts/axis.ts";
 import type { Picture } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
@@ -27,7 +27,7 @@ export function hopsPicture(report: Report): Picture | null {
       {
         x: namesAxis(
           "hops",
-          points.map(({ x, y }) => (length > 10 ? `${x}` : [`${x}`, formatPercent(y)])),
+          points.map(({ x }) => `${x}`),
         ),
         y: {
           title: "share of deliveries",

@@ -1,7 +1,9 @@
 import { formatDuration } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import { timeBands } from "../charts/bands.ts";
 import type { ChartAxis, Mark, Picture, Point } from "../charts/picture.ts";
-import { faultBands, headingOf, markAt, measurementsOf, runConditions, seedCurves } from "./chart-parts.ts";
+import { rowLabel } from "../scorecard/rows.ts";
+import { headingOf, markAt, measurementsOf, runConditions, seedCurves, withMean } from "./chart-parts.ts";
 import type { Report } from "./report.ts";
 
 /** Share of membership known over time; several seeds behind their median. */
@@ -9,6 +11,7 @@ export function membershipPicture(report: Report): Picture | null {
   const runs = measurementsOf(report);
   if (runs.every(({ membership }) => membership.series.length === 0)) return null;
   const end = Math.max(...runs.map(endOfInterest));
+  const bySeed = runs.map((run) => membershipCurve(run, Math.min(end, run.endTime)));
   const title = "membership known over time";
   const notes = [
     ...(end < Math.max(...runs.map(({ endTime }) => endTime))
@@ -19,7 +22,7 @@ export function membershipPicture(report: Report): Picture | null {
       : []),
   ];
   return {
-    file: "convergence",
+    file: "membership",
     title,
     heading: headingOf(report, title),
     notes: [runConditions(report), ...(notes.length === 0 ? [] : [notes.join(" · ")])],
@@ -27,12 +30,11 @@ export function membershipPicture(report: Report): Picture | null {
       {
         x: timeAxis,
         y: shareAxis("membership known"),
-        curves: seedCurves(
-          runs.map((run) => membershipCurve(run, Math.min(end, run.endTime))),
-          "share known",
-          report,
-        ).map((curve) => ({ ...curve, until: Math.max(...runs.map(({ endTime }) => endTime)) })),
-        bands: faultBands(runs, end),
+        curves: withMean(seedCurves(bySeed, "share known", report), bySeed).map((curve) => ({
+          ...curve,
+          until: Math.max(...runs.map(({ endTime }) => endTime)),
+        })),
+        bands: timeBands([report], end),
         marks: marksOf(runs),
       },
     ],
@@ -69,7 +71,7 @@ function marksOf(runs: readonly Measurements[]): Mark[] {
   return [
     ...markAt(
       runs.map(({ membership }) => membership.time),
-      "membership complete",
+      rowLabel("membership.time"),
     ),
     ...(changes.length > 4
       ? []

@@ -1,12 +1,17 @@
+import { mean } from "../../kernel/sum.ts";
 import { formatDuration } from "../../kernel/units.ts";
+import type { CurvePoint } from "../../measure/convergence-curves.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { median, quantile } from "../../measure/statistics.ts";
-import type { Band, Curve, Look, Mark, Point } from "../charts/picture.ts";
+import type { Curve, Look, Mark, Point } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
+import { endApart, overSeeds } from "../compare/curve-panels.ts";
+import { meanValueOf } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
-import { visibleLine } from "../safe-text.ts";
+import { rowLabel } from "../scorecard/rows.ts";
 import { formatSubject } from "../subject.ts";
 import { formatClock } from "./real-time.ts";
+import { metricNamed } from "./record.ts";
 import { countSeeds, type Report } from "./report.ts";
 
 export function measurementsOf({ runs }: Pick<Report, "runs">): readonly Measurements[] {
@@ -51,6 +56,22 @@ export function seedCurves(
   ];
 }
 
+/** Where seeds end at different shares, it is their mean that ends at the scorecard's, and so it leads. */
+export function withMean(curves: readonly Curve[], bySeed: readonly (readonly Point[])[]): readonly Curve[] {
+  const steps = bySeed.map(stepsOf);
+  if (!endApart(steps)) return curves;
+  const { points, kind } = overSeeds(steps, "steps", mean);
+  const until = curves.at(-1)?.until ?? 0;
+  return [
+    ...curves.map((curve) => ({ ...curve, width: 1 })),
+    { label: "mean", points, kind, look: { colour: colours.second }, width: 3, until },
+  ];
+}
+
+export function stepsOf(points: readonly Point[]): CurvePoint[] {
+  return points.map(({ x, y }) => [x, y]);
+}
+
 /**
  * The median curve of several runs, for growing shares: at each change of any run (thinned to about a thousand points),
  * the share that half of the runs have reached. So it reaches each share at the median of the runs' times.
@@ -89,34 +110,10 @@ export function markAt(times: readonly (number | null)[], what: string, look: Pa
   return [{ x: time, label: `${what} ${formatDuration(time)}${among}`, kind: "line", ...look }];
 }
 
-/** More than these are named together. */
-const maxNamed = 4;
-
-/** The faults that hit every run alike; one that never ended reaches to `end`. */
-export function faultBands([first, ...others]: readonly Measurements[], end = first?.endTime ?? 0): Band[] {
-  const shared = (first?.faults ?? []).filter(({ from, words }) =>
-    others.every(({ faults }) => faults.some((fault) => fault.from === from && fault.words === words)),
-  );
-  return shared.map(({ from, to, words }, index) => ({
-    from,
-    to: to ?? Math.max(from, end),
-    label:
-      shared.length > maxNamed ? (index === 0 ? `${shared.length} faults, first: ${words}` : "") : nameOf(words, to),
-  }));
-}
-
-function nameOf(words: string, to: number | null): string {
-  const short = withShortNames(words, 70);
-  return to === null ? `${short}, for good` : short;
-}
-
-/** Long names lose as much of their middle as they must, so that each can still be told from the others. */
-function withShortNames(words: string, maxLength: number): string {
-  const fitting = [32, 24, 20, 16, 12].map((room) =>
-    words.replace(/[^\s,:]+/g, (name) =>
-      name.length <= room ? name : `${name.slice(0, room / 2)}…${name.slice(1 - room / 2)}`,
-    ),
-  );
-  const text = [words, ...fitting].find(({ length }) => length <= maxLength);
-  return text ?? visibleLine(fitting.at(-1) ?? words, maxLength);
+/** "busiest node 4.61 KiB/s": rows of the scorecard, for a figure's notes. */
+export function tableValues({ runs }: Report, ...metrics: string[]): string[] {
+  return metrics.flatMap((metric) => {
+    const { value, words } = meanValueOf(runs, metricNamed(metric));
+    return value === null ? [] : `${rowLabel(metric)} ${words}`;
+  });
 }

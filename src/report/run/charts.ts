@@ -1,14 +1,18 @@
-import { convergenceCurves, fineCurvePoints } from "../../measure/convergence-curves.ts";
-import type { Picture } from "../charts/picture.ts";
+import { timeBands } from "../charts/bands.ts";
+import type { Panel, Picture } from "../charts/picture.ts";
 import { curvePictures } from "../compare/chart-convergence.ts";
+import { drawnRuns } from "../compare/drawn-runs.ts";
+import { keysClause } from "../subject.ts";
 import { bandwidthPictures } from "./chart-bandwidth.ts";
-import { bytesPerNodePicture } from "./chart-bytes-per-node.ts";
-import { disseminationPicture } from "./chart-dissemination.ts";
+import { bytesPerNodePictures } from "./chart-bytes-per-node.ts";
+import { aboutUpdateTimes, disseminationPicture, updateMarks } from "./chart-dissemination.ts";
 import { gaugePictures } from "./chart-gauges.ts";
 import { hopsPicture } from "./chart-hops.ts";
 import { membershipPicture } from "./chart-membership.ts";
-import { faultBands, headingOf, measurementsOf, runConditions } from "./chart-parts.ts";
+import { headingOf, measurementsOf, runConditions, tableValues } from "./chart-parts.ts";
 import { topologyPicture } from "./chart-topology.ts";
+import { updatesPicture } from "./chart-updates.ts";
+import { formatKeys } from "./key-kinds.ts";
 import type { Report } from "./report.ts";
 
 /** The pictures for which the report has anything to show, in the order of reading. */
@@ -19,33 +23,64 @@ export function runPictures(report: Report, hasReplay = false): Picture[] {
   const offPage = (picture: Picture | null) => picture && { ...picture, isOffPage: true };
   const inReplay = (picture: Picture | null) => (hasReplay ? offPage(picture) : picture);
   const dissemination = disseminationPicture(report);
+  const side = { runs, scenario, label: "", name: scenario.name };
+  const updates = updatesPicture([side], { heading: scenario.name, notes: [runConditions(report)] });
+  const deliveries = curves.find(({ file }) => file === "dissemination");
+  const hasKeys = measurementsOf(report).some(({ dissemination }) => dissemination.keys);
+  const convergence =
+    deliveries && (hasKeys || membership === null)
+      ? keysPicture(report, { deliveries, updates, membership })
+      : membership && { ...membership, file: "convergence" };
   return [
-    ...gaugePictures([{ label: "", runs }], scenario.name),
-    dissemination ? inReplay(membership) : membership,
-    ...bandwidthPictures(report).map(inReplay),
-    dissemination,
+    ...gaugePictures([side], scenario.name),
+    // The first file gets `charts.title`. The page shows the panels of `convergence` one by one.
+    offPage(convergence),
+    dissemination ?? deliveries ?? null,
+    updates,
+    membership && { ...membership, isOptional: true, isOffPage: hasReplay && hasKeys && deliveries !== undefined },
+    ...bandwidthPictures(report),
     ...curves
       .filter(({ file }) => file === "tail" || file === "detection")
-      .map((picture) => ({ ...picture, isOptional: picture.isOffPage === true })),
-    topologyPicture([{ ...report, label: "", name: scenario.name }], {
+      .map((picture) => ({ ...picture, isOptional: picture.file === "tail" && picture.isOffPage === true })),
+    topologyPicture([side], {
       heading: headingOf(report, "topology"),
       notes: [runConditions(report)],
     }),
-    inReplay(bytesPerNodePicture(report)),
+    ...bytesPerNodePictures(report).map(inReplay),
     inReplay(hopsPicture(report)),
-    // Under the names that they have in a comparison.
-    offPage(membership && { ...membership, file: "membership", isOptional: true }),
-    ...curves
-      .filter(({ file }) => file === "dissemination" && membership === null)
-      .map((picture) => offPage({ ...picture, file: "convergence", hasSvg: true, isOptional: false })),
     ...curves.filter(({ file }) => file === "bytes").map(offPage),
   ].filter((picture) => picture !== null);
 }
 
+/** `convergence` of the user's keys. Membership is drawn only if it fell or stayed incomplete. */
+function keysPicture(
+  report: Report,
+  { deliveries, updates, membership }: { deliveries: Picture; updates: Picture | null; membership: Picture | null },
+): Picture {
+  const runs = measurementsOf(report);
+  const isSpare = runs.every(({ membership }) => membership.complete && membership.changes.length === 0);
+  // In released CSV files, the rows of the figure `convergence` are those of membership, where there is any.
+  const name = membership ? "dissemination" : "convergence";
+  const panels: Panel[] = [
+    ...deliveries.panels.map((panel) => ({ ...panel, name, marks: updateMarks(report) })),
+    ...(updates?.isOffPage === false ? updates.panels : []).map((panel) => ({ ...panel, name: "updates" })),
+    ...(membership?.panels ?? []).map((panel) => ({ ...panel, name: "convergence", isSpare })),
+  ];
+  const [conditions = "", ...rest] = deliveries.notes;
+  const facts = [...tableValues(report, "dissemination.delivered"), aboutUpdateTimes].join(" · ");
+  return {
+    file: "convergence",
+    hasSvg: membership === null,
+    title: "convergence",
+    heading: headingOf(report, "convergence"),
+    notes: [conditions + keysClause(formatKeys(report.runs)), ...rest, facts],
+    panels,
+  };
+}
+
 function runCurves(report: Report): Picture[] {
   const { name } = report.scenario;
-  const measured = measurementsOf(report);
-  const runs = measured.map((run) => convergenceCurves(run, fineCurvePoints));
+  const runs = drawnRuns(report);
   const series = {
     label: "",
     name,
@@ -54,5 +89,5 @@ function runCurves(report: Report): Picture[] {
     loss: null,
     isCutShort: report.interrupted?.isCutShort === true,
   };
-  return curvePictures([series], { heading: name, notes: [runConditions(report)], faults: faultBands(measured) });
+  return curvePictures([series], { heading: name, notes: [runConditions(report)], bands: timeBands([report]) });
 }

@@ -56,13 +56,16 @@ export class PanelChart {
       make(
         "figcaption",
         { title: panel.about },
-        panel.title,
+        panel.look === "points" ? `${panel.title} (log scale)` : panel.title,
         downloadButtons(panel.title, () => replayPicture(panel, faults, this.#view)),
       ),
       make(
         "ul",
         { class: "legend" },
         ...panel.series.map((series, index) => this.#legendEntry(index, series)),
+        ...(panel.unmeasured ?? []).map(({ label }) =>
+          make("li", { class: "fault-key unmeasured" }, make("span", { class: "swatch" }), label),
+        ),
         faults.length === 0 ? null : make("li", { class: "fault-key" }, make("span", { class: "swatch" }), "fault"),
       ),
       make("div", { class: "plot" }, this.#canvas, this.#cursor),
@@ -128,8 +131,11 @@ export class PanelChart {
         { id: "cursor", afterRender: (chart) => this.#placeCursor(chart) },
         {
           id: "faults",
-          afterDatasetsDraw: ({ ctx, scales, chartArea }) =>
-            drawFaults(ctx, this.#faults, (time) => scales.x?.getPixelForValue(time) ?? 0, chartArea),
+          afterDatasetsDraw: ({ ctx, scales, chartArea }) => {
+            const x = (time: Time) => scales.x?.getPixelForValue(time) ?? 0;
+            drawFaults(ctx, panel.unmeasured ?? [], x, chartArea, theme().muted);
+            drawFaults(ctx, this.#faults, x, chartArea);
+          },
         },
       ],
       data: {

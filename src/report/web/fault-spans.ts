@@ -23,6 +23,7 @@ export function drawFaults(
   faults: readonly FaultSpan[],
   x: (time: Time) => number,
   { left, right, top, bottom }: Area,
+  colour = theme().refused,
 ): void {
   const [spans, beginnings] = [new Path2D(), new Path2D()];
   for (const { from, to } of faults) {
@@ -32,7 +33,7 @@ export function drawFaults(
     if (x(from) >= left) beginnings.rect(start, top, 1, bottom - top);
   }
   context.save();
-  context.fillStyle = theme().refused;
+  context.fillStyle = colour;
   context.globalAlpha = 0.1;
   context.fill(spans);
   context.globalAlpha = faults.length > 20 ? 0.25 : 0.8;

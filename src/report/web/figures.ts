@@ -67,7 +67,13 @@ function figureOf(picture: Picture, signal: AbortSignal | undefined): HTMLElemen
     ofGraphs,
     make("div", { class: "curves" }, ...plots),
     make("ul", { class: "legend curve-legend" }, legendTitle ? make("li", {}, `${legendTitle}:`) : null, ...entries),
-    notes.length === 0 ? null : make("p", { class: "note" }, notes.join(" · ")),
+    notes.length === 0
+      ? null
+      : make(
+          "p",
+          { class: "note" },
+          ...notes.map((note, index) => make("span", {}, index < notes.length - 1 ? `${note} · ` : note)),
+        ),
   );
 }
 
@@ -99,8 +105,11 @@ function drawPanel(plot: HTMLElement, panel: Panel): Chart {
   };
   const callbacks = {
     title: ([item]: TooltipItem<"line">[]) => (item ? valueOn("x", item) : ""),
-    label: (item: TooltipItem<"line">) =>
-      `${panel.curves[item.datasetIndex]?.label || panel.y.title}: ${valueOn("y", item)}`,
+    label: (item: TooltipItem<"line">) => {
+      const curve = panel.curves[item.datasetIndex];
+      const point = curve?.points[item.dataIndex];
+      return `${curve?.label || panel.y.title}: ${point?.isOffScale ? point.caveat : valueOn("y", item)}`;
+    },
   };
   return new Chart(canvas, {
     ...config,

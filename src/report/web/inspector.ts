@@ -51,7 +51,7 @@ export class Inspector {
     this.#store = store;
     this.#title = isNamed ? make("p", { class: "run-name" }, model.name) : null;
     this.#membership = membershipSeries(model);
-    this.#traffic = trafficSeries(model);
+    this.#traffic = trafficSeries(model, ["wire"]);
     this.#events = eventsOf(model.run.links);
     this.#eventTimes = this.#events.map(({ time }) => time);
   }
@@ -92,7 +92,7 @@ export class Inspector {
           ? [["membership known", formatPercent(valueAt(this.#membership, time) ?? 0)] as const]
           : []),
         ...(run.hasOverlay ? [["connections open", formatCount(open)] as const] : []),
-        ["traffic", `${formatBytes(bytes)}/s`],
+        ["wire bytes", `${formatBytes(bytes)}/s`],
         ...faults.map(({ words }) => ["fault", words] as const),
       ]),
       ...(run.hasOverlay ? [make("h4", {}, "Latest connection events"), this.#latestEvents(time, to - from)] : []),

@@ -21,8 +21,8 @@ function start(): void {
   const marks =
     difference === null ? [] : [{ time: difference, label: "first difference", kind: "difference" as const }];
   startViewer(viewer, models, { marks });
-  // A link to a moment is a link to the replay, which stands below the scorecard.
-  if (location.hash !== "") viewer.scrollIntoView();
+  // A link to a moment is a link to the replay, which may stand below the scorecard.
+  if (location.hash !== "" && viewer.getBoundingClientRect().top > innerHeight / 2) viewer.scrollIntoView();
 }
 
 function readModel(suffix: string): ReportedModel | null {

@@ -34,7 +34,7 @@ export function membershipSeries({ data }: ReportedModel): Points {
 }
 
 /**
- * Payload bytes per second of these components, by the bins of series.csv. As there, the moment at which a bin ends
+ * Bytes per second in these columns, by the bins of series.csv. As there, the moment at which a bin ends
  * belongs to it.
  */
 export function trafficSeries({ data }: ReportedModel, names: readonly RunDataColumn[] = components): Points {

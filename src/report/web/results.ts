@@ -1,4 +1,5 @@
 import "./results.css";
+import "./run.css";
 import { withGaps } from "../charts/figures.ts";
 import type { Picture } from "../charts/picture.ts";
 import type { SweepData } from "../html/sweep-data.ts";
@@ -12,8 +13,20 @@ export function startResults(): void {
   const [scenarios, figures, plane] = ["scenarios", "figures", "plane"].map((id) => document.getElementById(id));
   const [pictures, sweep] = [readBlock<{ figures: Picture[] }>("figures-data"), readBlock<SweepData>("sweep")];
   if (scenarios) filterScenarios(scenarios);
-  if (figures && pictures !== null) showFigures(figures, pictures.header.figures.map(withGaps));
+  if (figures && pictures !== null) placeFigures(figures, pictures.header.figures.map(withGaps));
   if (plane && sweep !== null) startPlane(plane, sweep.header);
+}
+
+/** A run's page has room for two panels above its replay. Its other figures follow the scorecard. */
+function placeFigures(root: HTMLElement, pictures: readonly Picture[]): void {
+  const more = document.getElementById("viewer") && document.getElementById("more-figures");
+  const leading = more ? pictures.filter(({ panels }) => panels.length === 1).slice(0, 2) : pictures;
+  showFigures(root, leading);
+  if (more)
+    showFigures(
+      more,
+      pictures.filter((picture) => !leading.includes(picture)),
+    );
 }
 
 /** Lets the list of a check be narrowed by result and by name. */

@@ -137,13 +137,13 @@ function planePicture(data: SweepData, choice: PlaneChoice): Picture {
   const axisOf = (on: "x" | "y") => {
     const { label = "", unit = "count" } = data.metrics[choice[on]] ?? {};
     const values = shown.map((point) => point[on]);
-    const logarithmic = isWide(values);
+    const logarithmic = unit !== "share" && isWide(values);
     return {
       title: label,
       quantity: unit,
       logarithmic,
       from: logarithmic ? Math.min(...values) / 1.2 : 0,
-      to: 1.05 * Math.max(0, ...values),
+      to: unit === "share" ? 1 : 1.05 * Math.max(0, ...values),
     };
   };
   const levels = data.axes[choice.colour]?.levels ?? [""];
@@ -255,13 +255,14 @@ function frontsOf({ axes }: SweepData, shown: readonly Shown[], { x, y }: PlaneC
 function scaleOf({ metrics }: SweepData, metric: number, values: readonly number[]) {
   const { muted, line } = theme();
   const { label = "", unit = "count" } = metrics[metric] ?? {};
-  const isLogarithmic = isWide(values);
+  const isLogarithmic = unit !== "share" && isWide(values);
   const isInBytes = unit === "B" || unit === "B/s";
   const ofBytes = isLogarithmic ? logarithmicBinaryTicks : binaryTicks;
   return {
     type: isLogarithmic ? ("logarithmic" as const) : ("linear" as const),
     ...(isLogarithmic ? {} : { min: 0 }),
-    title: { display: true, text: label, color: muted },
+    ...(unit === "share" && { max: Math.max(1, ...values) }),
+    title: { display: true, text: isLogarithmic ? `${label} (log scale)` : label, color: muted },
     ticks: {
       color: muted,
       maxTicksLimit: 8,

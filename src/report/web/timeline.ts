@@ -27,7 +27,7 @@ export class Timeline {
 
   constructor(models: readonly ReportedModel[], marks: readonly TimelineMark[], store: ViewStore) {
     this.#runs = models.map(({ run }) => run);
-    this.#traffic = models.map((model) => trafficSeries(model));
+    this.#traffic = models.map((model) => trafficSeries(model, ["wire"]));
     this.#store = store;
     this.#marks = marks;
     this.#end = Math.max(...this.#runs.map(({ header }) => header.endTime));

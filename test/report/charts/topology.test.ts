@@ -44,7 +44,7 @@ describe("the figure `topology`", { tags: "slow" }, () => {
   test("a node's arrival time is its distance from the publisher", () => {
     const picture = pictureOf({ ring: simulated("nodes: 5, overlay: ring") });
     const [nodes, edges] = figureTables(picture).map(({ text }) => text().trim().split("\n"));
-    expect(nodes![0]).toBe("figure,series,node,site,state,arrival_ns,x,y");
+    expect(nodes![0]).toBe("figure,series,node,site,state,arrival_ns,x,y,name");
     expect(nodes!.slice(1).map((row) => Math.round(Number(row.split(",")[5]) / (50 * ms)))).toEqual([1, 0, 1, 2, 2]);
     expect(edges!.sort()).toEqual([
       "figure,series,source,target,on_path",

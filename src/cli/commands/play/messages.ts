@@ -1,7 +1,9 @@
 // What the command, the page and its worker tell each other.
 
-import type { Band } from "../../../report/charts/picture.ts";
+import type { NamedFault } from "../../../report/charts/bands.ts";
 import type { ConvergenceSeries } from "../../../report/compare/curve-panels.ts";
+import type { ScorecardRow } from "../../../report/scorecard/scorecard.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Mistake } from "../../../scenario/scenario-error.ts";
 
 /** The name of the edited scenario in error messages. */
@@ -25,6 +27,8 @@ export interface PlayRequest extends PlayScenario {
   readonly fields: readonly string[];
   /** The visitor has agreed to long runs of up to this many nodes. */
   readonly approvedNodes: number;
+  /** The pinned scenarios, with the `overrides` of their results. */
+  readonly pinned?: readonly { readonly text: string; readonly overrides: readonly string[] }[];
 }
 
 /** A valid scenario, before it runs. */
@@ -39,15 +43,22 @@ export interface PlayOutline {
 
 export interface PlayResult {
   readonly heading: string;
-  /** The headline metrics, as label and value. */
-  readonly figures: readonly { readonly label: string; readonly text: string; readonly isDetail: boolean }[];
+  /** The `--set` assignments that make its `auto` values those of the scenarios beside it. */
+  readonly overrides: readonly string[];
+  /** The rows of the scorecard. */
+  readonly figures: readonly (Pick<ScorecardRow, "label" | "isDetail"> & {
+    readonly section: string;
+    readonly text: string;
+  })[];
   /** The rows of the command line's summary. */
   readonly rows: readonly (readonly [string, string])[];
   /** What did not arrive or complete, and why; null if all is well. */
   readonly warning: string | null;
   readonly remarks: readonly string[];
   readonly series: Omit<ConvergenceSeries, "label">;
-  readonly faults: readonly Band[];
+  readonly timeline: Pick<Scenario, "measure" | "warmup" | "duration"> & {
+    readonly faults: readonly (readonly NamedFault[])[];
+  };
   /** This and the rest describe the first seed. */
   readonly fingerprint: string;
   readonly runData: Uint8Array;
@@ -57,6 +68,11 @@ export interface PlayResult {
 export type PlayReply =
   | { readonly kind: "valid"; readonly outline: PlayOutline }
   | { readonly kind: "progress"; readonly share: number }
-  | { readonly kind: "done"; readonly result: PlayResult }
+  | {
+      readonly kind: "done";
+      readonly result: PlayResult;
+      /** By text, all that were run: also the pinned scenarios whose `auto` values changed. */
+      readonly repeated: ReadonlyMap<string, PlayResult>;
+    }
   | { readonly kind: "invalid"; readonly mistakes: readonly Mistake[] }
   | { readonly kind: "large" | "failed"; readonly reason: string };

@@ -4,14 +4,14 @@ import { colours } from "../../../report/charts/style.ts";
 import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
-import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { axisTitle } from "./axis-words.ts";
 import { meanAt } from "./chart-bounds.ts";
 import { columnsFor, maxPanels } from "./chart-layout.ts";
 import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf } from "./chart-marks.ts";
-import { formatAbsent, sweepHeading, sweepNotes } from "./chart-words.ts";
+import { formatAbsent, metricAxis, sweepHeading, sweepNotes } from "./chart-words.ts";
+import { axisHeading } from "./point-names.ts";
 import type { SweepStatistics } from "./statistics.ts";
 
 /** A metric of random points against each of the axes, a panel each. Null where no run has a value. */
@@ -24,8 +24,8 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
   const shown = varied.slice(0, maxPanels);
   const columns = columnsFor(shown.length);
   const absent = points.filter(({ metrics }) => (metrics.get(name)?.missing.length ?? 0) > 0);
-  const y: ChartAxis = { title: wordingOf(metric), quantity: metric.unit, logarithmic: isWide(means) };
-  const title = `${wordingOf(metric)} of random points`;
+  const y = { ...metricAxis(statistics, metric), logarithmic: metric.unit !== "share" && isWide(means) };
+  const title = `${y.ownTitle} of random points`;
   return {
     file: name,
     title,
@@ -67,5 +67,10 @@ function marksAt(places: readonly number[]): Mark[] {
 /** Round numbers, since the levels are not. */
 function xAxis(along: Axis, columns: number): ChartAxis {
   if (along.scale === "names") return levelAxis(along, columns);
-  return { title: axisTitle(along), quantity: along.unit, logarithmic: isLogarithmic(along) };
+  return {
+    title: axisTitle(along),
+    ownTitle: axisHeading(along),
+    quantity: along.unit,
+    logarithmic: isLogarithmic(along),
+  };
 }

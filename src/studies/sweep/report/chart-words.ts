@@ -1,5 +1,8 @@
+import type { ChartAxis } from "../../../report/charts/picture.ts";
 import { absentMetric } from "../../../report/format.ts";
-import type { MetricName } from "../../../scenario/metrics/catalog.ts";
+import { rowLabel } from "../../../report/scorecard/rows.ts";
+import type { Metric, MetricName } from "../../../scenario/metrics/catalog.ts";
+import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import { runCounts } from "./analysis.ts";
 import type { SweepStatistics } from "./statistics.ts";
 import { formatIncomplete, formatSeedsPerPoint } from "./words.ts";
@@ -38,4 +41,22 @@ export function shortened(text: string, max: number): string {
   if (text.length <= max) return text;
   const end = Math.floor((max - 1) / 2);
   return `${text.slice(0, max - 1 - end).trimEnd()}…${text.slice(text.length - end).trimStart()}`;
+}
+
+/** An axis under the scorecard's name for the metric, if it has one. The catalogue's name heads the column of the CSV. */
+export function metricAxis(
+  { sweep }: SweepStatistics,
+  metric: Pick<Metric, "name" | "label" | "unit">,
+): ChartAxis & { readonly ownTitle: string } {
+  const title = wordingOf(metric);
+  const runs = [0, sweep.points.length - 1].flatMap((point) => sweep.runsOf(point));
+  const label = rowLabel(metric.name, runs);
+  // In the scorecard, "all nodes" and the like stand in the group "traffic".
+  const group = metric.unit === "B/s" ? "traffic, " : "";
+  return {
+    title,
+    ownTitle: label === metric.name ? title : group + label,
+    quantity: metric.unit,
+    ...(metric.unit === "share" && { from: 0, to: 1 }),
+  };
 }

@@ -1,13 +1,13 @@
 import type { Picture } from "../../../report/charts/picture.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { axisTitle } from "./axis-words.ts";
 import { pointsPictures } from "./chart-convergence.ts";
 import { linesPicture } from "./chart-lines.ts";
 import { planePicture } from "./chart-plane.ts";
 import { scatterPicture } from "./chart-scatter.ts";
 import { isGrid } from "./grid.ts";
+import { axisHeading } from "./point-names.ts";
 import { sizeAxisOf } from "./size-axis.ts";
-import { shownMetrics } from "./sweep.ts";
+import { limitedMetrics, rankedMetrics, shownMetrics } from "./sweep.ts";
 
 /**
  * The figures of a sweep: each of its metrics against the parameters, the convergence curves of its points, then its
@@ -16,8 +16,13 @@ import { shownMetrics } from "./sweep.ts";
 export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   const draw = isGrid(analysis.sweep) ? linesPicture : scatterPicture;
   const shown = shownMetrics(analysis.sweep);
-  const axes = analysis.sweep.axes.map((axis) => ({ ...axis, name: axisTitle(axis) }));
-  const ofMetrics = shown.map((name) => draw(analysis, name));
+  const axes = analysis.sweep.axes.map((axis) => ({ ...axis, name: axisHeading(axis) }));
+  const ofMetrics = shown.map((name) => {
+    const picture = draw(analysis, name);
+    // Scripts may rely on the files of unranked metrics, but the page keeps to what the scorecard ranks.
+    const isRanked = [...rankedMetrics(analysis.sweep), ...limitedMetrics(analysis.sweep)].includes(name);
+    return picture && { ...picture, isOffPage: !isRanked };
+  });
   const [overview = null, ...curves] = pointsPictures(analysis);
   return [
     // The first file gets `charts.title`. The overview is not on the page, which always opens on a metric.

@@ -96,6 +96,7 @@ function presentCurve({ present: usual, objectives }: TuningResult, point: Point
 /** Logarithmic where poor candidates would squeeze the good ones. */
 function axisOf({ objectives }: TuningResult, objective: number, curves: readonly Curve[], on: "x" | "y"): ChartAxis {
   const { metric: title, unit: quantity } = assertDefined(objectives[objective]);
+  if (quantity === "share") return { title, quantity, from: 0, to: 1 };
   const values = curves.flatMap(({ points }) => points.map((point) => point[on]));
   const [min, max] = [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
   if (min > 0 && max > 8 * min) return { title, quantity, logarithmic: true, from: min / 1.15, to: max * 1.15 };

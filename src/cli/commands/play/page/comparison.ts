@@ -1,8 +1,10 @@
+import { faultBands, unmeasuredBands } from "../../../../report/charts/bands.ts";
 import { categoryLooks } from "../../../../report/charts/style.ts";
 import { curvePictures } from "../../../../report/compare/chart-convergence.ts";
+import { withUnitsTied } from "../../../../report/text-layout.ts";
 import { button, make } from "../../../../report/web/dom.ts";
 import { showFigures } from "../../../../report/web/figures.ts";
-import type { PlayOutline, PlayResult } from "../messages.ts";
+import type { PlayOutline, PlayRequest, PlayResult } from "../messages.ts";
 import { playSettings } from "./settings.ts";
 
 /** A result with the scenario that gave it. */
@@ -19,18 +21,25 @@ const maxPins = 7;
 export class PinBoard {
   readonly #table = make("div", { class: "scroll pins", tabindex: 0, role: "region", "aria-label": "results" });
   readonly #curves = make("div");
-  readonly element = make("div", {}, this.#table, this.#curves);
+  readonly element = make("div", { class: "board" }, this.#table, this.#curves);
   readonly pin = button("Pin result", "keep this result, to compare the next ones with it", () => this.#pinLatest());
   readonly #restore: (text: string) => void;
+  readonly #rerun: () => void;
   #pinned: PlayedRun[] = [];
   #latest: PlayedRun | null = null;
   #drawing = new AbortController();
 
-  constructor(restore: (text: string) => void) {
+  constructor(restore: (text: string) => void, rerun: () => void) {
+    this.#rerun = rerun;
     this.#restore = restore;
   }
 
-  show(run: PlayedRun): void {
+  pinned(): NonNullable<PlayRequest["pinned"]> {
+    return this.#pinned.map(({ text, result }) => ({ text, overrides: result.overrides }));
+  }
+
+  show(run: PlayedRun, repeated: ReadonlyMap<string, PlayResult>): void {
+    this.#pinned = this.#pinned.map((pin) => ({ ...pin, result: repeated.get(pin.text) ?? pin.result }));
     this.#latest = run;
     this.#draw();
   }
@@ -51,36 +60,23 @@ export class PinBoard {
     const runs = this.#runs();
     const labels = labelsOf(runs);
     const looks = categoryLooks(runs.length);
-    const all = runs.flatMap(({ result }) => result.figures);
-    const columns = [...new Set(all.map(({ label }) => label))].filter((label) =>
-      all.some((one) => one.label === label && !one.isDetail),
-    );
-    const heads = ["run", ...columns];
-    this.#table.replaceChildren(
-      make(
-        "table",
-        {},
-        make(
-          "thead",
-          {},
-          make(
-            "tr",
-            {},
-            ...heads.map((head, index) => make("th", { scope: "col", class: index > 0 && "number" }, head)),
-          ),
-        ),
-        make(
-          "tbody",
-          {},
-          ...runs.map((run, index) => this.#row(run, columns, labels[index] ?? "", looks[index]?.colour ?? "")),
-        ),
-      ),
-    );
+    const heads = runs.map((run, index) => this.#head(run, labels[index] ?? "", looks[index]?.colour ?? ""));
+    const head = make("tr", {}, make("th", { scope: "col", colspan: 2 }, "run"), ...heads);
+    this.#table.replaceChildren(make("table", {}, make("thead", {}, head), ...groupsOf(runs)));
+    this.element.style.setProperty("--runs", `${runs.length}`);
+    const timelines = runs.map(({ result }) => result.timeline);
+    const end = Math.max(...timelines.map(({ duration }) => duration));
     const series = runs.map(({ result }, index) => ({ ...result.series, label: labels[index] ?? "" }));
     const pictures = curvePictures(series, {
       heading: "",
       notes: [],
-      faults: (this.#latest?.result.faults ?? []).map((fault) => ({ ...fault, label: "" })),
+      bands: [
+        ...unmeasuredBands(timelines, end),
+        ...faultBands(
+          timelines.flatMap(({ faults }) => faults),
+          end,
+        ),
+      ],
     });
     this.#drawing.abort();
     this.#drawing = new AbortController();
@@ -91,31 +87,42 @@ export class PinBoard {
     );
   }
 
-  #row(run: PlayedRun, columns: readonly string[], label: string, colour: string): HTMLElement {
+  #head(run: PlayedRun, label: string, colour: string): HTMLElement {
     const restore = button(label, "go back to this scenario", () => this.#restore(run.text));
     const unpin = button("unpin", `unpin ${label}`, () => {
       this.#pinned = this.#pinned.filter((other) => other !== run);
       this.#draw();
       this.pin.focus();
+      // The others may have followed its `auto` values.
+      if (this.#runs().some(({ result }) => result.overrides.length > 0) || this.pin.disabled) this.#rerun();
     });
     restore.className = "plain";
     unpin.className = "unpin";
-    const { figures, series } = run.result;
     return make(
-      "tr",
-      { class: run.text === this.#latest?.text && "latest" },
-      make(
-        "th",
-        { scope: "row" },
-        make("span", { class: "key", style: `background: ${colour}` }),
-        ...(this.#pinned.includes(run) ? [restore, unpin] : [label]),
-        series.loss ? make("span", { class: "worse" }, " (incomplete)") : null,
-      ),
-      ...columns.map((column) =>
-        make("td", { class: "number", "data-label": column }, figures.find((one) => one.label === column)?.text ?? "–"),
-      ),
+      "th",
+      { scope: "col", class: run.text === this.#latest?.text ? "number latest" : "number" },
+      make("span", { class: "key", style: `background: ${colour}` }),
+      ...(this.#pinned.includes(run) ? [restore, unpin] : [label]),
+      run.result.series.loss ? make("span", { class: "worse" }, " (incomplete)") : null,
     );
   }
+}
+
+/** The rows that any of the runs shows, in the groups of the scorecard. */
+function groupsOf(runs: readonly PlayedRun[]): HTMLElement[] {
+  const shown = runs.flatMap(({ result }) => result.figures).filter(({ isDetail }) => !isDetail);
+  const cellsOf = (label: string) =>
+    runs.map(({ result }) =>
+      make("td", { class: "number" }, withUnitsTied(result.figures.find((one) => one.label === label)?.text ?? "–")),
+    );
+  return [...new Set(shown.map(({ section }) => section))].map((section) => {
+    const labels = [...new Set(shown.filter((row) => row.section === section).map(({ label }) => label))];
+    const group = make("th", { scope: "rowgroup", rowspan: labels.length }, section);
+    const rows = labels.map((label, index) =>
+      make("tr", {}, index === 0 ? group : null, make("th", { scope: "row" }, label), ...cellsOf(label)),
+    );
+    return make("tbody", {}, ...rows);
+  });
 }
 
 /** Names each run by what sets it apart from the others. */
@@ -124,7 +131,9 @@ function labelsOf(runs: readonly PlayedRun[]): string[] {
     new Set(runs.flatMap((run) => of(run) ?? [])).size > 1;
   const varied = playSettings.filter(({ field }) => differs(({ outline }) => outline.values[field]));
   const labels = runs.map(({ outline: { values, name }, faults }) => {
-    const settings = (varied.length === 0 ? playSettings.slice(0, 2) : varied).flatMap(({ field, label }) =>
+    const settings = (
+      varied.length === 0 && !differs((run) => run.faults.join()) ? playSettings.slice(0, 2) : varied
+    ).flatMap(({ field, label }) =>
       values[field] === undefined ? [] : /preset|overlay/.test(field) ? values[field] : `${label} ${values[field]}`,
     );
     const ofFaults = faults.length === 1 ? faults : [`${faults.length || "no"} faults`];

@@ -38,7 +38,9 @@ export function takeAway({ text, outline, result }: PlayedRun, files: PlayScenar
   return [
     make("h2", {}, "Reproduce"),
     ...downloads.flatMap((download) => [download, make("span", {}, " ")]),
-    copyableCommand(`npx gossipsim run ${name} --verbose`),
+    copyableCommand(
+      `npx gossipsim run ${name}${result.overrides.map((setting) => ` --set ${setting}`).join("")} --verbose`,
+    ),
     make(
       "p",
       { class: "note" },

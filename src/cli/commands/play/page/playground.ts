@@ -2,7 +2,7 @@ import { notNull } from "../../../../kernel/assert.ts";
 import { button, make } from "../../../../report/web/dom.ts";
 import { editedText, listedFaults, type ScenarioEdit } from "../edits.ts";
 import { linkedScenario, linkTo } from "../link.ts";
-import type { PlaygroundData, PlayOutline, PlayReply, PlayResult } from "../messages.ts";
+import type { PlaygroundData, PlayOutline, PlayReply } from "../messages.ts";
 import { PinBoard } from "./comparison.ts";
 import { ScenarioEditor } from "./editor.ts";
 import type { PlayEngine } from "./engine.ts";
@@ -26,7 +26,10 @@ export class Playground {
   readonly #settings: PlayPanel;
   readonly #editor = new ScenarioEditor(() => this.#schedule(delays.typing));
   readonly #faults = makeFaults((edit) => this.#edit(edit));
-  readonly #board = new PinBoard((text) => this.#load(text));
+  readonly #board = new PinBoard(
+    (text) => this.#load(text),
+    () => this.#schedule(0),
+  );
   readonly #status = make("p", { role: "status" });
   readonly #progress = make("progress", { "aria-label": "progress of the run" });
   readonly #action = button("Stop", "", () => this.#stopOrApprove());
@@ -101,6 +104,7 @@ export class Playground {
       files: this.#data.files,
       fields: playSettings.map(({ field }) => field),
       approvedNodes: this.#approvedNodes,
+      pinned: this.#board.pinned(),
     };
     const faults = listedFaults(text);
     this.#faults.list(faults);
@@ -109,7 +113,7 @@ export class Playground {
 
   #receive(reply: PlayReply, faults: readonly string[]): void {
     if (reply.kind === "progress") this.#progress.value = reply.share;
-    else if (reply.kind === "done") this.#show(reply.result, faults);
+    else if (reply.kind === "done") this.#show(reply, faults);
     else if (reply.kind === "valid") {
       this.#outline = reply.outline;
       for (const panel of [this.#settings, this.#faults]) panel.show(reply.outline);
@@ -121,10 +125,10 @@ export class Playground {
     else this.#enter("failed", `The run failed: ${reply.reason}`);
   }
 
-  #show(result: PlayResult, faults: readonly string[]): void {
+  #show({ result, repeated }: Extract<PlayReply, { kind: "done" }>, faults: readonly string[]): void {
     const played = { text: this.#editor.text, outline: notNull(this.#outline), faults, result };
     this.#notices.replaceChildren(...noticesOf(result));
-    this.#board.show(played);
+    this.#board.show(played, repeated);
     this.#shown.abort();
     this.#shown = new AbortController();
     showPlayed(this.#viewer, result, this.#shown.signal);

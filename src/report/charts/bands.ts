@@ -1,0 +1,98 @@
+import type { Time } from "../../kernel/time.ts";
+import type { FaultMeasurement } from "../../measure/measurements.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { countOf } from "../format.ts";
+import type { Report } from "../run/report.ts";
+import { visibleLine } from "../safe-text.ts";
+import type { Band } from "./picture.ts";
+import { colours } from "./style.ts";
+
+type Timed = Pick<Scenario, "measure" | "warmup">;
+
+export type NamedFault = Pick<FaultMeasurement, "from" | "to" | "words">;
+
+/** The warm-up and the faults of some reports, for an axis of virtual time that ends at `end`, or with the runs. */
+export function timeBands(sides: readonly Pick<Report, "scenario" | "runs">[], end?: Time): Band[] {
+  const runs = sides.flatMap(({ runs }) => runs.map(({ measurements }) => measurements));
+  const until = end ?? runs.reduce((last, { endTime }) => Math.max(last, endTime), 0);
+  const [scenarios, faults] = [sides.map(({ scenario }) => scenario), runs.map(({ faults }) => faults)];
+  return [...unmeasuredBands(scenarios, until), ...faultBands(faults, until)];
+}
+
+/** The time that no scenario's scorecard covers. */
+export function unmeasuredBands(scenarios: readonly Timed[], end: Time): Band[] {
+  if (scenarios.length === 0) return [];
+  const opens = Math.min(...scenarios.map(({ measure }) => measure.from ?? 0));
+  const closes = Math.max(...scenarios.map(({ measure }) => measure.to ?? end));
+  const spans = [
+    { from: 0, to: opens, label: scenarios.every(({ warmup }) => warmup) ? "warm-up" : "not measured" },
+    { from: closes, to: end, label: "not measured" },
+  ];
+  return spans
+    .filter(({ from, to }) => to > from)
+    .map((span) => ({ ...span, colour: colours.unmeasured, isUnmeasured: true }));
+}
+
+/** More than these are named together. */
+const maxNamed = 4;
+
+/** A band for each moment at which faults begin in any of the runs. A fault that never ended reaches to `end`. */
+export function faultBands(runs: readonly (readonly NamedFault[])[], end: Time): Band[] {
+  const byStart = new Map<Time, (NamedFault & { run: number })[]>();
+  for (const [run, faults] of runs.entries())
+    for (const fault of faults) {
+      const together = byStart.get(fault.from) ?? [];
+      byStart.set(fault.from, together);
+      together.push({ ...fault, run });
+    }
+  const bands = [...byStart]
+    .sort(([a], [b]) => a - b)
+    .map(([from, faults]) => ({
+      from,
+      to: faults.reduce((last, { to }) => Math.max(last, to ?? end), from),
+      label: labelOf(faults, runs.length),
+    }));
+  if (bands.length <= maxNamed) return bands;
+  const counts = runs.map(({ length }) => length);
+  const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
+  const isScattered = bands.length > most;
+  const label = `${fewest < most ? "up to " : ""}${countOf(most, "fault")}${isScattered ? " at varying times" : `, first: ${bands[0]?.label}`}`;
+  return merged(bands).map((band, index) => ({ ...band, label: index === 0 ? label : "" }));
+}
+
+/** Many overlapping bands would add up to a solid colour. */
+function merged(bands: readonly Band[]): Band[] {
+  const spans: Band[] = [];
+  for (const band of bands) {
+    const last = spans.at(-1);
+    if (last === undefined || band.from > last.to) spans.push(band);
+    else spans.splice(-1, 1, { ...last, to: Math.max(last.to, band.to) });
+  }
+  return spans;
+}
+
+function labelOf(faults: readonly (NamedFault & { run: number })[], runs: number): string {
+  const distinct = <Value>(of: (fault: (typeof faults)[number]) => Value) => [...new Set(faults.map(of))];
+  const [names, ends] = [distinct(({ words }) => words), distinct(({ to }) => to)];
+  // Where the victims differ, as they do between seeds, the kind of fault remains.
+  const kinds =
+    names.length === 1 ? names : distinct(({ words }) => /^(?:power off|link down|UDP outage|\S+)/.exec(words)?.[0]);
+  return [
+    withShortNames(kinds.join(" and "), 70),
+    ends.length > 1 ? "of varying length" : ends[0] === null && "for good",
+    distinct(({ run }) => run).length < runs && "in some runs",
+  ]
+    .filter(Boolean)
+    .join(", ");
+}
+
+/** Long names lose as much of their middle as they must, so that each can still be told from the others. */
+function withShortNames(words: string, maxLength: number): string {
+  const fitting = [32, 24, 20, 16, 12].map((room) =>
+    words.replace(/[^\s,:]+/g, (name) =>
+      name.length <= room ? name : `${name.slice(0, room / 2)}…${name.slice(1 - room / 2)}`,
+    ),
+  );
+  const text = [words, ...fitting].find(({ length }) => length <= maxLength);
+  return text ?? visibleLine(fitting.at(-1) ?? words, maxLength);
+}

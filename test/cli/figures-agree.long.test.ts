@@ -1,0 +1,178 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import Papa from "papaparse";
+import { expect, test } from "vitest";
+import { runScorecard } from "../../src/report/run/run-scorecard.ts";
+import type { Scorecard } from "../../src/report/scorecard/scorecard.ts";
+import fc from "../property.ts";
+import { isRelease, sampleSeed } from "../tier.ts";
+import { folderWith, gossipsim } from "./support.ts";
+
+const overlays = ["ring", "star"];
+
+const faults = [
+  "[{ at: 8 s, for: 3 s, partition: [[eu], [us]] }]",
+  "[{ at: 6.5 s, crash: { random: 2, of: 3-8 } }]",
+  "[]",
+  "[{ at: 8 s, crash: 1, restart: 2 s }]",
+];
+
+const windows = [
+  "version: 2\nwarmup: 4 s",
+  "version: 2\nwarmup: 4 s\nmeasure: { to: 12 s }",
+  "measure: { from: 5 s }",
+  "",
+];
+
+const drawn = fc.record({
+  preset: fc.constantFrom("cockroach-25.4", "cockroach-2.1", "memberlist-lan"),
+  nodes: fc.integer({ min: 8, max: 12 }),
+  latency: fc.integer({ min: 2, max: 60 }),
+  size: fc.integer({ min: 10, max: 600 }),
+  key: fc.constantFrom('"k:{node}", from: all, every: 2 s', '"k:{seq}", from: 2, every: 700 ms', "k, from: 2, at: 9 s"),
+  seed: fc.integer({ min: 1, max: 1000 }),
+});
+
+// Faults and windows take turns, so that a small sample has each of them.
+const scenarios = fc.sample(drawn, { seed: sampleSeed, numRuns: isRelease ? 32 : 4 }).map(
+  ({ preset, nodes, latency, size, key, seed }, index) => `name: s
+${windows[(index + (index >> 2)) % 4]}
+duration: 15 s
+seeds: [${seed}, ${seed + 1}, ${seed + 2}]
+protocol: { preset: ${preset} }
+cluster: { nodes: ${nodes}, overlay: ring }
+network: { sites: { names: [eu, us], latency: ${latency} ms, within: 1 ms } }
+workload: [{ key: ${key}, size: ${size} B }]
+faults: ${faults[index % 4]}
+sweep: { cluster.overlay: [${overlays}] }
+charts: { width: 700 }
+`,
+);
+
+async function written(text: string, command: string, folder: string, ...flags: string[]) {
+  const cwd = folderWith({ "s.yaml": text });
+  const { code, err } = await gossipsim(cwd, [command, "s.yaml", "-q", "--no-html", ...flags]);
+  expect(code, err).toBeLessThan(2);
+  const path = (file: string) => join(cwd, "reports", folder, file);
+  const rows = (figure: string) =>
+    Papa.parse(readFileSync(path(`${figure}.csv`), "utf8").trim(), { header: true, dynamicTyping: true }).data;
+  return {
+    rows,
+    json: (file: string) => JSON.parse(readFileSync(path(`${file}.json`), "utf8")),
+    /** The rows of one series that have a value in the column. */
+    curve: (figure: string, series: string, column: string) =>
+      rows(figure).filter((row) => row.series === series && row[column] != null),
+  };
+}
+
+const cellsOf = (card: Scorecard, side: number) => (metric: string) =>
+  card.rows.find((row) => row.metric === metric)?.cells[side]?.value;
+
+type Written = Awaited<ReturnType<typeof written>>;
+type Cells = ReturnType<typeof cellsOf>;
+
+function expectShares({ curve }: Written, series: string, cell: Cells): void {
+  const last = curve("convergence", series, "deliveries_made_share").at(-1);
+  expect(last.mean_deliveries_made_share ?? last.deliveries_made_share).toBeCloseTo(cell("dissemination.delivered"), 3);
+}
+
+/** The area below a curve of steps, within the window. */
+function bytesIn(steps: Record<string, number>[], column: string, { from = 0, to = Infinity }): number {
+  const timeOf = (index: number) => Math.max(from, Math.min(to, steps[index].virtual_time_ns));
+  return steps
+    .slice(0, -1)
+    .reduce((sum, step, index) => sum + (step[column] * (timeOf(index + 1) - timeOf(index))) / 1e9, 0);
+}
+
+test.each(scenarios)("the default figures say what the scorecard says: scenario %#", async (text) => {
+  const run = await written(text, "run", "s");
+  const report = run.json("report");
+  const [own, window] = [cellsOf(runScorecard(report), 0), report.scenario.measure];
+  expectShares(run, "s", own);
+  const sent = "sent_bytes_per_second";
+  expect(bytesIn(run.curve("bandwidth", "total on the wire", sent), sent, window)).toBeCloseTo(own("bytes.wire"), 0);
+  const rate = "wire_bytes_sent_bytes_per_second";
+  const rates = run.curve("bytes-per-node", "wire", rate).map((row) => row[rate]);
+  expect(Math.max(...rates)).toBeCloseTo(own("bytes.wirePerSecondPerNode.max"), 3);
+
+  const compared = await written(text, "compare", "s-compared");
+  const swept = await written(text, "sweep", "s-sweep");
+  for (const [side, series] of overlays.entries()) {
+    const [ofCompare, ofSweep] = [compared.json("comparison"), swept.json("sweep")].map(({ scorecard }) =>
+      cellsOf(scorecard, side),
+    );
+    for (const [files, cell] of [
+      [compared, ofCompare],
+      [swept, ofSweep],
+    ] as const) {
+      expectShares(files, series, cell);
+      const bytes = files.curve("convergence", series, "measured_wire_bytes");
+      expect(bytes.at(-1).measured_wire_bytes).toBeCloseTo(cell("bytes.wire"), 3);
+      expect(bytes.findLast((row) => row.virtual_time_ns <= (window.from ?? 0)).measured_wire_bytes).toBe(0);
+    }
+    const steps = compared.curve("comparison", series, rate);
+    expect(bytesIn(steps, rate, window)).toBeCloseTo(ofCompare("bytes.wire"), 0);
+    expect(bytesIn(steps, "payload_sent_bytes_per_second", window)).toBeCloseTo(ofCompare("bytes.total"), 0);
+    const busiest = "busiest_node_bytes_per_second";
+    expect(compared.curve("overview", series, busiest)[0][busiest]).toBeCloseTo(
+      ofCompare("bytes.wirePerSecondPerNode.max"),
+      3,
+    );
+    for (const metric of ["bytes.wire", "dissemination.t99.p50"]) {
+      const [, , , value] = swept
+        .rows(metric)
+        .map(Object.values)
+        .find(([, name, level]) => name === metric && level === series);
+      expect(value / ofSweep(metric)).toBeCloseTo(1, 6);
+    }
+  }
+});
+
+const regions = `version: 2
+name: s
+duration: 20 s
+cluster: { nodes: 6 }
+network: { sites: { names: [eu, us], latency: 40 ms, within: 1 ms } }
+workload: [{ key: "k:{seq}", from: 1, every: 50 ms, size: 10 B }]
+faults: [{ at: 10 s, for: 4 s, partition: [[eu], [us]] }]
+`;
+
+test("a run's `convergence` shows a partition on the user's keys, and keeps membership in its CSV", async () => {
+  const run = await written(regions, "run", "s");
+  const updates = run.curve("convergence", "s", "update_time_ns");
+  const during = updates.filter(({ time_of_publication_ns: at }) => at >= 10e9 && at < 14e9);
+  expect(during.length).toBeGreaterThan(10);
+  expect(updates.length).toBeLessThanOrEqual(128);
+  for (const row of during) expect(row.time_of_publication_ns + row.update_time_ns).toBeGreaterThan(14e9);
+  expect(Math.max(...updates.map((row) => row.update_time_ns))).toBe(
+    run.json("report").runs[0].metrics["dissemination.t99.max"],
+  );
+  expect(Object.keys(run.rows("convergence")[0]).slice(2, 4)).toEqual(["virtual_time_ns", "membership_known_share"]);
+});
+
+test("a sweep draws every alternative, says what it leaves out, and keeps shares linear", async () => {
+  const text = `version: 2
+name: s
+cluster: { nodes: 12 }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: k, from: 1, at: 7 s, size: 10 B }]
+faults: [{ at: 6 s, crash: { random: 10 %, of: 2-12 } }]
+sweep:
+  faults.0.crash.random: [5 %, 10 %, 20 %, 40 %, 80 %]
+  cluster.overlay: [ring, grid, random]
+  metrics: [dissemination.delivered]
+charts: { figures: [bytes] }
+`;
+  const { pictures } = (await written(text, "sweep", "s-sweep")).json("figures");
+  const [curves, shares] = ["convergence", "dissemination.delivered"].map((name) =>
+    pictures.find(({ file }) => file === name),
+  );
+  const bytes = curves.panels.find(({ name }) => name === "bytes");
+  expect(bytes.curves.map(({ label }) => label)).toEqual(
+    [5, 20, 80].flatMap((share) => ["ring", "grid", "random"].map((shape) => `${share} % · ${shape}`)),
+  );
+  expect(curves.notes[0]).toMatch(/9 of 15 points are drawn, without .* 10 %, 40 %/);
+  expect(bytes.bands.map(({ label }) => label)).toEqual(["warm-up", "crash, for good"]);
+  expect(shares.panels[0]).toMatchObject({ x: { logarithmic: false }, y: { from: 0, to: 1 } });
+  expect(shares.panels[0].y.logarithmic).toBeUndefined();
+});

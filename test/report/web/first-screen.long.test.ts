@@ -1,0 +1,114 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { launchChromium } from "../../../scripts/chromium.mjs";
+import { folderWith, gossipsim } from "../../cli/support.ts";
+import { lacksTool } from "../../machine.ts";
+
+const long = (name: string) => `${name}-with-a-name-that-goes-on-and-on`;
+
+const scenarios = {
+  healthy: `cluster: { nodes: 30, overlay: ring }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: config, from: 1, size: 1 KiB }]`,
+  "without keys": `duration: 10 s
+protocol: { preset: memberlist-lan }
+cluster: { nodes: 8 }
+network: { sites: { latency: 5 ms } }`,
+  "nothing delivered": `duration: 15 s
+protocol: { preset: memberlist-lan }
+cluster: { nodes: 4 }
+network: { sites: { latency: 1 ms } }
+faults: [{ at: 7 s, partition: [[1], [rest]] }]
+workload: [{ key: news, from: 1, at: 8 s, size: 10 KiB }]`,
+  "broken, with long names": `name: ${long("scenario")}
+description: ${"A long question. ".repeat(40)}
+duration: 20 s
+seeds: 2
+cluster: { nodes: 10 }
+network: { sites: { names: [${long("west")}, ${long("east")}], latency: 40 ms, within: 1 ms } }
+workload: [${["a", "b", "c", "d"].map((key) => `{ key: "${long(key)}:{node}", from: all, every: 3 s, size: 9 B }`)}]
+faults:
+  - { at: 7 s, crash: { random: 2 }, restart: 2 s }
+  - { at: 9 s, pause: 4, for: 2 s }
+  - { at: 12 s, powerOff: 5 }
+  - { at: 16 s, partition: [[${long("west")}], [${long("east")}]] }
+expect: { dissemination.t99.p50: { max: 1 ms } }`,
+};
+
+describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
+  let browser: Browser;
+  let page: Page;
+  beforeAll(async () => {
+    browser = await launchChromium();
+    page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
+  });
+  afterAll(() => browser.close());
+
+  async function open(text: string, command: string, ...flags: string[]): Promise<string> {
+    const cwd = folderWith({ "s.yaml": `version: 2\n${text}\n` });
+    const { code, err } = await gossipsim(cwd, [command, "s.yaml", "--format", "svg", ...flags]);
+    expect(code, err).toBeLessThan(2);
+    const out = join(cwd, "reports", readdirSync(join(cwd, "reports")).find((name) => !name.startsWith("."))!);
+    await page.goto(`file://${out}/report.html`);
+    await page.locator(".chart canvas").first().waitFor();
+    return out;
+  }
+
+  /** Slanted labels have overlapping boxes without touching, so only level ones are compared. */
+  async function expectNoCollisions(out: string): Promise<void> {
+    for (const file of readdirSync(out).filter((name) => name.endsWith(".svg"))) {
+      await page.goto(`file://${out}/${file}`);
+      const texts = await page
+        .locator("text")
+        .evaluateAll((all) =>
+          all
+            .filter((text) => text.getCTM().b === 0)
+            .map((text) => ({ ...text.getBoundingClientRect().toJSON(), text: text.textContent })),
+        );
+      const overlap = (a, b) => a.left < b.right && b.left < a.right && Math.abs(a.top - b.top) < 0.6 * a.height;
+      const pairs = texts.flatMap((a, index) =>
+        texts.slice(0, index).flatMap((b) => (overlap(a, b) ? `${a.text} | ${b.text}` : [])),
+      );
+      expect(texts.length).toBeGreaterThan(3);
+      expect(pairs, file).toEqual([]);
+    }
+  }
+
+  test.each(Object.entries(scenarios))("a run's page shows table, curve and replay: %s", async (_, text) => {
+    const out = await open(text, "run");
+    const curve = text.includes("workload") ? "dissemination" : "membership";
+    const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
+    for (const selector of [".scorecard table", `[data-figure=${curve}] .plot`, ".play", ".stage", ".strip"]) {
+      const { x, y, width, height } = await boxOf(selector);
+      expect(x + width, selector).toBeLessThanOrEqual(1400);
+      expect(y + height, selector).toBeLessThanOrEqual(900);
+    }
+    const stage = await boxOf(".stage canvas");
+    expect(stage.height).toBeGreaterThanOrEqual(300);
+    // The slider sticks to the bottom of the window, where it could cover the nodes.
+    expect(stage.y + stage.height).toBeLessThanOrEqual((await boxOf(".dock")).y);
+    for (const selector of ["html", ".scorecard .scroll"])
+      expect(
+        await page
+          .locator(selector)
+          .first()
+          .evaluate((one) => one.scrollWidth - one.clientWidth),
+      ).toBe(0);
+    await expectNoCollisions(out);
+  });
+
+  test("a comparison names one winner, although several sides beat the first", async () => {
+    const out = await open(
+      scenarios.healthy,
+      "compare",
+      "--vary",
+      "protocol.batchDelay=80ms,40ms,20ms,1ms",
+      "--seeds",
+      "5",
+    );
+    expect((await page.locator("main").textContent())!.match(/ (?:is|are) best/g)).toHaveLength(1);
+    await expectNoCollisions(out);
+  });
+});
