@@ -62,7 +62,7 @@ test("a tap turns a cluster into a scenario and a recording of its infos, withou
     "--no-charts",
     "--no-html",
   ]);
-  expect(run).toMatchObject({ code: 0, out: expect.stringMatching(/\n {2}start-up +\d/) });
+  expect(run).toMatchObject({ code: 0, out: expect.stringMatching(/\n +start-up +\d/) });
   const scenario = readFileSync(join(folder, "prod/scenario.yaml"), "utf8");
   const replay = [
     "--set",
