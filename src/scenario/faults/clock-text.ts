@@ -6,12 +6,31 @@ export function secondsOnClock(text: string): number | undefined {
   return found === undefined ? undefined : 3600 * Number(hours) + 60 * Number(minutes) + Number(seconds);
 }
 
+const months = ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+
+/** What spreadsheets make of a date. `3/4/2026` is not among them, since it may be in March or in April. */
+const dateForms = [
+  /^(?<year>\d{4})[/.](?<month>\d\d?)[/.](?<day>\d\d?),?(?= )/,
+  /^(?<day>\d\d?)\.(?<month>\d\d?)\.(?<year>\d{4}),?(?= )/,
+  /^(?<day>\d\d?)[ -](?<month>[a-z]{3})[a-z]*[ -](?<year>\d{4}),?(?= )/i,
+  /^(?<month>[a-z]{3})[a-z]* (?<day>\d\d?),? (?<year>\d{4}),?(?= )/i,
+];
+
+/** Rewrites an unambiguous date at the start of a timestamp as ISO 8601. */
+export function withIsoDate(text: string): string {
+  const form = dateForms.find((one) => one.test(text));
+  if (form === undefined) return text;
+  const { year, month = "", day = "" } = form.exec(text)?.groups ?? {};
+  const number = Number(month) || months.indexOf(month.toLowerCase()) + 1;
+  return text.replace(form, `${year}-${String(number).padStart(2, "0")}-${day.padStart(2, "0")}`);
+}
+
 const timestamp =
   /^(\d{4})-(\d\d)-(\d\d)[T ]([01]?\d|2[0-3]):([0-5]\d)(?::([0-5]\d(?:\.\d+)?))? ?(?:Z|UTC|([+-])(\d\d)(?::?(\d\d))?)?$/i;
 
-/** The microseconds since 1970 of an ISO 8601 timestamp, in UTC unless it has an offset; undefined for any other text. */
+/** The microseconds since 1970 of a timestamp, in UTC unless it has an offset; undefined for any other text. */
 export function microsecondsOfDate(text: string): number | undefined {
-  const match = timestamp.exec(text);
+  const match = timestamp.exec(withIsoDate(text));
   if (match === null) return undefined;
   const part = (group: number) => Number(match[group] ?? 0);
   const [year, month, day] = [part(1), part(2), part(3)];

@@ -1,6 +1,7 @@
 import { type Duration, hour, millisecond, minute, second, type Time } from "../../kernel/time.ts";
 import { exactDuration, formatCount, formatDuration, parseDuration, QuantityError } from "../../kernel/units.ts";
 import { type Remark, remark } from "../coded-remark.ts";
+import { withIsoDate } from "../faults/clock-text.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
 import { readAll } from "../scenario-error.ts";
@@ -160,7 +161,15 @@ class ChangeReader {
   #time(row: TableRow): Time {
     const text = this.#table.number(row, "time", this.#timeUnit === 1);
     const time = readLatency(text, this.#timeUnit ?? unitOfStamp(Number(text))) ?? clockTime(text) ?? durationIn(text);
-    return time === undefined ? this.#wrong(row, "time", 'expected a time such as "12.5 s"') : Math.round(time);
+    if (time !== undefined) return Math.round(time);
+    const isDate = /^\d+[/.-]\d+[/.-]\d/.test(text);
+    return this.#wrong(
+      row,
+      "time",
+      isDate
+        ? 'expected a date with the year first, such as "2026-03-14 10:00:00"'
+        : 'expected a time such as "12.5 s"',
+    );
   }
 
   /** 0 for no value. */
@@ -219,7 +228,7 @@ const pattern =
  * for other text.
  */
 function clockTime(text: string): Time | undefined {
-  const found = pattern.exec(text);
+  const found = pattern.exec(withIsoDate(text));
   if (found === null) return undefined;
   const part = (index: number) => Number(found[index]?.replace(",", ".") ?? 0);
   const days = found[1] === undefined ? 0 : daysSince1970(part(1), part(2), part(3));
