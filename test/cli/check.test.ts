@@ -77,7 +77,7 @@ describe("check", () => {
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({ code: 0 });
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "cluster.nodes=3"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/\n {2}payload .*B .*B +\+[\d.]+ % +worse\n/);
+    expect(out).toMatch(/\n {2}traffic +payload .*B .*B +\+[\d.]+ % +worse\n/);
     edit(folder, (text) => `${text}<<<<<<< HEAD\n`, table);
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({
       code: 2,

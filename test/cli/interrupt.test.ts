@@ -95,7 +95,7 @@ test("a comparison shows its cached sides, and names those without results", { t
   const folder = folderWith({ "a.yaml": small });
   await cached(folder, run);
   const { out, err } = await cached(folder, ["compare", "a.yaml", "--no-charts", "--vary", "cluster.nodes=6,5,4"], 1);
-  expect(out).toMatch(/\n {2}nodes +6 \(partial\) +4\n/);
+  expect(out).toMatch(/\n {2}number of nodes +6 \(partial\) +4\n/);
   expect(err).toContain("no results yet of nodes=5");
 });
 

@@ -12,18 +12,17 @@ test("a healthy run answers in a few lines", { tags: "slow" }, () => {
   const expectations = "expect: { membership.time: { max: 5 s }, bytes.total: { max: 1 KiB } }";
   const text = briefSummary(reportOf(`${quiet}\ncluster: { nodes: 4 }\n${expectations}`), 100, [["report", "a.html"]]);
   expect(text.trimEnd().split("\n")).toEqual([
-    "small: 4 nodes, seed 1, 12 s of virtual time; cockroach-2.1, shipped policy, self-organizing",
+    "small: 4 nodes, seed 1, 12 s of virtual time; cockroach-2.1, no fixed topology",
     "",
-    expect.stringMatching(/^ {2}delivered +100 %$/),
-    expect.stringMatching(/^ {2}median update +[\d.]+ ms$/),
-    expect.stringMatching(/^ {2}slow update \(p99\) +[\d.]+ m?s$/),
-    expect.stringMatching(/^ {2}start-up +[\d.]+ m?s$/),
-    expect.stringMatching(/^ {2}wire bytes +[\d.]+ KiB$/),
-    expect.stringMatching(/^ {2}rate +[\d.]+ KiB\/s$/),
-    expect.stringMatching(/^ {2}busiest node +[\d.]+ KiB\/s$/),
-    expect.stringMatching(/^ {2}which node +node 1$/),
-    expect.stringMatching(/^ {2}mean per node +[\d.]+ (Ki)?B\/s$/),
-    expect.stringMatching(/^ {2}steady rate +[\d.]+ KiB\/s$/),
+    expect.stringMatching(/^ {2}delivery +delivered +100 %$/),
+    expect.stringMatching(/^ {2}time +median update +[\d.]+ ms {2}to 99 % of the nodes$/),
+    expect.stringMatching(/^ {12}slow update \(p99\) +[\d.]+ m?s$/),
+    expect.stringMatching(/^ {12}start-up +[\d.]+ m?s$/),
+    expect.stringMatching(/^ {2}traffic +wire bytes +[\d.]+ KiB$/),
+    expect.stringMatching(/^ {12}all nodes +[\d.]+ KiB\/s$/),
+    expect.stringMatching(/^ {12}busiest node +node 1: [\d.]+ KiB\/s$/),
+    expect.stringMatching(/^ {12}mean per node +[\d.]+ (Ki)?B\/s$/),
+    expect.stringMatching(/^ {12}steady rate +[\d.]+ KiB\/s$/),
     "",
     expect.stringMatching(/^ {2}✓ membership.time: /),
     expect.stringMatching(/^ {2}✗ bytes.total: /),
@@ -36,7 +35,7 @@ test("`scorecard` adds a row, keeps the others, and changes no event", { tags: "
     reportOf(`${quiet}\ncluster: { nodes: 4, overlay: line }\n${more}`),
   );
   const [before, after] = [usual, added].map((report) => briefSummary(report, 100, []));
-  expect(after).toMatch(/\n {2}hops.max +3\n/);
+  expect(after).toMatch(/\n {2}other +hops.max +3\n/);
   expect(after.replace(/.*hops.max.*\n/, "")).toBe(before);
   expect(added.runs[0].fingerprint).toBe(usual.runs[0].fingerprint);
 });

@@ -61,6 +61,7 @@ test("a tap turns a cluster into a scenario and a recording of its infos, withou
     "duration=5 s",
     "--no-charts",
     "--no-html",
+    "--verbose",
   ]);
   expect(run).toMatchObject({ code: 0, out: expect.stringMatching(/\n +start-up +\d/) });
   const scenario = readFileSync(join(folder, "prod/scenario.yaml"), "utf8");
