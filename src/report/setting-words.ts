@@ -30,6 +30,7 @@ const fields: readonly (readonly [path: RegExp, title: string, phrase?: string])
   [/^protocol\.maxHops$/, "hop limit"],
   [/^protocol\.minPeers$/, "minimum peers", "at least # peers"],
   [/^workload\.0\.size$/, "value size"],
+  [/^workload\.0\.ttl$/, "TTL"],
   [/^workload\.0\.every$/, "update interval"],
   [/^workload\.0\.at$/, "time of publishing", "publishing at #"],
   [/^workload\.0\.from$/, "publisher", "publishing from node #"],
@@ -44,6 +45,7 @@ export function fieldTitle(path: string): string {
         /^(?:cluster(?:\.overlay)?|network|faults\.0|workload\.\d+\.options|protocol(?:\.options)?)\.|\b0\./g,
         "",
       )
+      .replace(/(?<=^|\.)every$/, "interval")
       .replace(/Mult$/, "Multiplier")
       .replace(/\.|(?<=[a-z])(?=[A-Z])/g, " ")
       .toLowerCase()
@@ -92,7 +94,9 @@ export function settingName(path: string, yamls: readonly string[]): string {
   if (values.every((value) => /^-?\d[\d.,]*(?: \S+)?$/.test(value)) && !yamls.some((yaml) => yaml.startsWith("{"))) {
     const phrase = fields.find(([pattern]) => pattern.test(path))?.[2];
     const article = /^(?!one|us[ae]|uni|udp)[aeiou]/.test(title) ? "an" : "a";
-    return phrase?.replace("#", () => list) ?? counted(title, list) ?? `${article} ${title} of ${list}`;
+    if (phrase !== undefined) return phrase.replace("#", () => list);
+    if (/\b(?:at|for|from|to|within|after|until)$/.test(title)) return `${title} ${list}`;
+    return counted(title, list) ?? `${article} ${title} of ${list}`;
   }
   if (values.length > 1) return andList(yamls.map((yaml) => settingName(path, [yaml])));
   if (list === "none" && title === "topology") return "no fixed topology";

@@ -60,7 +60,9 @@ describe("compare", () => {
     ];
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
-    expect(out).toMatch(/^tiny: 2 nodes, 5 seeds, measured from 0 s to the end; .*\n\n +tiny +latency=2ms\n/);
+    expect(out).toMatch(
+      /^tiny: 2 nodes, 5 seeds, measured from 0 s to the end; .*\n\n +tiny +a one-way latency of 2 ms\n/,
+    );
     expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n(?:.*\n)* {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
     const [written = ""] = readdirSync(join(folder, "reports"));
     expect(written).toMatch(/^tiny-vs-\w/);

@@ -40,7 +40,7 @@ test("a ring is slower than a cluster that has organized itself, in one window",
     "cluster.overlay=ring,self-organizing",
     ...quick,
   ]);
-  const [, ring, own] = /median update +([\d.]+) ms +([\d.]+) ms\*/.exec(out);
+  const [, ring, own] = /update time +([\d.]+) ms +([\d.]+) ms\*/.exec(out);
   expect(ring / own).toBeGreaterThan(2.5);
   expect(ring / own).toBeLessThan(3.7);
   expect(out).toMatch(/measured from \d+ s to \d+ s;/);
@@ -53,7 +53,7 @@ test("a longer batch delay fails the gate, at the baseline's warm-up and duratio
     const { code, out } = await gossipsim(folder, ["check", "new.yaml", "--set", `protocol.batchDelay=${delay}`]);
     expect(code).toBe(1);
     expect(out).toContain(window);
-    expect(out).toMatch(/median update.*worse/);
+    expect(out).toMatch(/update time.*worse/);
     expect(out).toContain("changed since the baseline: settings (protocol)\n");
   }
   const [file, baseline] = [join(folder, "new.yaml"), join(folder, "reports/baselines/new.yaml")];

@@ -19,7 +19,8 @@ function shown(fields: object, options = {}) {
   const cells = Object.fromEntries(
     rows.filter(({ isDetail }) => !isDetail).map(({ label, cells }) => [label, cells[0]]),
   );
-  return { ...run, cells, sentences, heading: runHeading(report), verdicts: report.verdicts };
+  const all = Object.fromEntries(rows.map(({ label, cells }) => [label, cells[0]]));
+  return { ...run, cells, all, sentences, heading: runHeading(report), verdicts: report.verdicts };
 }
 
 test("the table adds up over the window in its heading, and the warm-up has the other bytes", () => {
@@ -37,7 +38,7 @@ test("the table adds up over the window in its heading, and the warm-up has the 
     faults: fc.constantFrom([], [{ at: "500 ms", crash: 2 }], [{ at: "8 s", crash: 3, restart: "1 s" }]),
   });
   const property = fc.property(worlds, ({ version, nodes, preset, overlay, links, item, faults }) => {
-    const { cells, heading, measurements } = shown({
+    const { all, heading, measurements } = shown({
       ...{ ...version, faults, protocol: { preset }, cluster: { nodes, overlay } },
       network: { sites: { names: ["a", "b"], latency: "5 ms" }, ...links },
       workload: [{ key: "k:{node}", size: "100 B", ...item }],
@@ -50,11 +51,11 @@ test("the table adds up over the window in its heading, and the warm-up has the 
         (sum, [, number, unit]) => sum + number * { ms: 0.001, s: 1, min: 60 }[unit],
         0,
       );
-    const value = (label: string) => cells[label]?.value ?? 0;
-    expect(value("wire bytes") / (seconds(to) - seconds(from))).toBeCloseTo(value("rate"), 3);
-    expect(value("rate") / nodes).toBeCloseTo(value("mean per node"), 0);
+    const value = (label: string) => all[label]?.value ?? 0;
+    expect(value("wire bytes") / (seconds(to) - seconds(from))).toBeCloseTo(value("all nodes"), 3);
+    expect(value("all nodes") / nodes).toBeCloseTo(value("mean per node"), 0);
     expect(value("mean per node")).toBeLessThanOrEqual(value("busiest node") + 1e-6);
-    expect(value("across sites")).toBeLessThanOrEqual(value("rate") + 1e-6);
+    expect(value("across sites")).toBeLessThanOrEqual(value("all nodes") + 1e-6);
     expect(value("start-up bytes") + value("wire bytes")).toBeCloseTo(
       measurements.bytes.perSecond.wire.reduce((a, b) => a + b),
       -1,
@@ -70,7 +71,7 @@ test("silence before the workload does not lower the busiest node", () => {
     expect: { "bytes.wirePerSecondPerNode.max": { max: "20 KiB/s" } },
   });
   expect(cells["busiest node"].value / KiB).toBeCloseTo(30.2, 0);
-  expect(cells.published.value).toBe(12 * 20);
+  expect(cells["updates published"].value).toBe(12 * 20);
   expect([cells["steady rate"], cells["readable keys"], verdicts[0].met]).toEqual([undefined, undefined, false]);
 });
 
@@ -87,11 +88,11 @@ describe("a steady rate", () => {
     { cluster: { nodes: 16, overlay: "random" } },
     { workload: [blob, { ...blob, key: "small", at: "1 s", size: "1 B" }], measure: { keys: "small" } },
   ])("after one transfer is that of an idle cluster, with %j", (change) => {
-    const { cells } = shown({ ...transfer, ...change });
+    const { cells, metrics } = shown({ ...transfer, ...change });
     const idle = shown({ ...transfer, ...change, duration: "20 s", workload: [], measure: { from: "10 s" } }).cells;
-    expect(cells["steady rate"].value / idle.rate.value).toBeCloseTo(1, 1);
+    expect(cells["steady rate"].value / idle["all nodes"].value).toBeCloseTo(1, 1);
     expect(cells["across sites a month"].text).toBe(idle["across sites a month"].text);
-    expect(cells.late).toBeUndefined();
+    expect(metrics["dissemination.late"]).toBe(0);
   });
 
   test("that a transfer has not left time for is marked, and gives no monthly figure", () => {
@@ -103,8 +104,9 @@ describe("a steady rate", () => {
     const fault = { at: "20 s", every: "30 s", crash: 2, restart: "2 s" };
     const fields = { version: 2, cluster: { nodes: 3, overlay: "star" }, network: lan, workload: [blob] };
     const steady = (faults: object[]) => shown({ ...fields, faults }).metrics["steady.wirePerSecond"];
-    const longRun = shown({ ...fields, faults: [fault], duration: "620 s", measure: { from: "20 s" } }).cells.rate
-      .value;
+    const longRun = shown({ ...fields, faults: [fault], duration: "620 s", measure: { from: "20 s" } }).cells[
+      "all nodes"
+    ].value;
     expect(steady([fault]) / longRun).toBeCloseTo(1, 1);
     expect(steady([{ ...fault, times: 2 }]) / steady([])).toBeCloseTo(1, 1);
   });
@@ -113,7 +115,7 @@ describe("a steady rate", () => {
     const faults = [{ at: "10 s", churn: { every: "1 min", down: "2 s" } }];
     const fields = { version: 2, cluster: { nodes: 3, overlay: "star" }, network: lan, workload: [blob], faults };
     const { cells, metrics } = shown({ ...fields, duration: "6010 s", measure: { from: "10 s", bin: "10 s" } });
-    expect(metrics["steady.wirePerSecond"] / cells.rate.value).toBeCloseTo(1, 1);
+    expect(metrics["steady.wirePerSecond"] / cells["all nodes"].value).toBeCloseTo(1, 1);
   });
 
   test.each([
@@ -170,8 +172,8 @@ describe("a steady rate", () => {
       workload: [{ key: "load:{node}", from: "all", every: "10 s", phase: "random", size: "64 B" }],
     };
     const healthy = shown(bill).metrics["steady.crossSiteWirePerSecond"];
-    const { cells } = shown({ ...bill, faults: [{ partition: [["eu"], ["us"]], at: "20 s", for: "10 s" }] });
-    expect(cells["across sites before faults"].value / healthy).toBeCloseTo(1, 0);
+    const { cells, all } = shown({ ...bill, faults: [{ partition: [["eu"], ["us"]], at: "20 s", for: "10 s" }] });
+    expect(all["across sites before faults"].value / healthy).toBeCloseTo(1, 0);
     expect(cells).toHaveProperty(["across sites a month, with faults"]);
     expect(shown({ ...bill, version: 2 }).metrics["steady.crossSiteWirePerSecond"]).toBeLessThan(healthy / 4);
   });
@@ -196,7 +198,7 @@ describe("the warm-up", () => {
   test("gives the times of an application that writes only at its start, and labels them", () => {
     const { cells } = shown(plain, { app: (node) => void node.addInfo(`hello:${node.id}`, 1) });
     expect(cells["median update at start-up"].value).toBeGreaterThan(0);
-    expect([cells.published.value, cells.delivered.value]).toEqual([6, 1]);
+    expect([cells["updates published"].value, cells.delivered.value]).toEqual([6, 1]);
   });
 
   test("keeps first writes out of the times of later ones", () => {

@@ -62,7 +62,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     const mixed = "run second.yaml --set";
     const { text } = await said(mixed, "workload=[{ use: cockroach-25.4 }]");
     expect(text).toMatch(
-      /^second: .*; cockroach-2.1, shipped policy, self-organizing\n[\s\S]*\nremark: .*`protocol.preset: cockroach-25.4`/,
+      /^second: .*; cockroach-2.1, no fixed topology\n[\s\S]*\nremark: .*`protocol.preset: cockroach-25.4`/,
     );
     expect(
       (await said(mixed, "workload=[{ use: cockroach-25.4 }]", "--set", "protocol.preset=cockroach-25.4")).text,
@@ -137,8 +137,8 @@ test("a module without timers gets no rounds to make up for what it lost", async
 
 test("a side that is mostly under way says so, and does not win with the bytes that it has not sent yet", async () => {
   const { text } = await said("compare slow-rounds.yaml --vary protocol.options.interval=2s,100ms --seeds 5");
-  expect(text).toMatch(/interval 2s delivered less: .* came after the end/);
-  expect(text).not.toMatch(/2s is best|wire bytes +[\d.]+ \w+\*/);
+  expect(text).toMatch(/An interval of 2 s delivered less: .* came after the end/);
+  expect(text).not.toMatch(/2 s is best|wire bytes +[\d.]+ \w+\*/);
 });
 
 test("a dense random overlay is drawn", async () => {

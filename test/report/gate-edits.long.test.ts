@@ -26,7 +26,9 @@ test("no command prefers an application that publishes less without saying so", 
   const output = async (line: string) =>
     (await run(folder, "node", [join(repository, "dist/bundle/gossipsim.js"), ...line.split(" "), "--allow-code"])).out;
   const compared = await output(`compare s.yaml --set ${every}=8s`);
-  expect(compared).toContain("every=8s published less: 4 updates were published instead of 16");
+  expect(compared.replace(/\s+/g, " ")).toContain(
+    "interval of 8 s published less: 4 updates were published instead of 16",
+  );
   expect(compared).toMatch(/^ {2}s is best/m);
   expect(await output("sweep s.yaml --no-charts")).toMatch(/2 s is best.*8 s published less/s);
   const { points } = JSON.parse(readFileSync(join(folder, "reports/s-sweep/sweep.json"), "utf8"));

@@ -15,7 +15,12 @@ async function ask(line, folder = folderWith(files)) {
   const row = (label) =>
     out
       .split("\n")
-      .map((text) => text.trim().split(/ {2,}/))
+      .map((text) =>
+        text
+          .replace(/^ {2}(?:delivery|time|traffic|other) /, "")
+          .trim()
+          .split(/ {2,}/),
+      )
       .find(([first]) => first === label)
       ?.slice(1);
   return { code, out, err, row, words: out.replace(/\s+/g, " ") };
@@ -33,9 +38,13 @@ describe("compare", () => {
     // The line with the chart's path is left out here.
     expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(23);
     expect(out).not.toMatch(/.{101}|[~>] |remark|--seeds/);
-    expect([err, row("overlay"), row("which node")[1]]).toEqual(["", ["ring", "star", "tree", "random"], "node 1"]);
+    expect([err, row("topology"), row("busiest node")[1]]).toEqual([
+      "",
+      ["ring", "star", "tree", "random"],
+      expect.stringMatching(/^n(?:ode )?1: /),
+    ]);
     // A hundred hops of 5 ms, each after 10 ms of batching.
-    expect(row("median update")[0]).toBe("1.50 s");
+    expect(row("update time")[0]).toBe("1.50 s");
   });
 
   test("shows the slow updates of a partition, and does not call it best", async () => {
@@ -46,7 +55,7 @@ describe("compare", () => {
 
   test("shows what loss does to the tail, and any other metric on request", async () => {
     const { row, words } = await ask("compare tail.yaml --vary network.loss=0%,5% --seeds 3 --metric hops.max");
-    expect(words).toMatch(/slow updates take [\d.]+ × as long with loss 5%/);
+    expect(words).toMatch(/slow updates take [\d.]+ × as long with 5 % packet loss/);
     expect(row("hops.max")).toEqual(["9", "9"]);
     expect(await ask("compare tail.yaml --set duration=9s --metric hops")).toMatchObject({
       code: 2,
@@ -56,7 +65,7 @@ describe("compare", () => {
 
   test("names the hub of a star", async () => {
     const { row, words } = await ask("compare hub.yaml --vary cluster.overlay=star,tree --seeds 3");
-    expect(row("which node")[0]).toBe("node 1");
+    expect(row("busiest node")[0]).toMatch(/^node 1: /);
     expect(words).toMatch(/the busiest node sends 1\d × as much with star/);
   });
 
@@ -80,7 +89,7 @@ describe("compare", () => {
 
   test("gives the reason where only a job row decides", async () => {
     const { words } = await ask("compare tail.yaml --set-both workload.0.every=2s --set workload.0.ttl=1s --seeds 3");
-    expect(words).toContain("is best: ttl=1s held fewer keys");
+    expect(words).toContain("is best: a TTL of 1 s held fewer keys");
   });
 
   test("shows the updates that a thin link skips", async () => {
@@ -90,15 +99,15 @@ describe("compare", () => {
 
   test("shows when start-up decides the bytes, and keeps them apart after a warm-up", async () => {
     const line = "compare tail.yaml --vary cluster.overlay=ring,tree --set cluster.nodes=40 --set duration=8s";
-    expect((await ask(line)).row("workload's share")).toHaveLength(2);
-    const { row, words } = await ask(`${line} --set warmup=auto`);
-    expect(row("start-up bytes")).toHaveLength(2);
-    expect(words).not.toContain("workload's share");
+    expect((await ask(line)).row("your keys' share")).toHaveLength(2);
+    const { words } = await ask(`${line} --set warmup=auto`);
+    expect((await ask(`${line} --set warmup=auto --verbose`)).row("start-up bytes")).toHaveLength(2);
+    expect(words).not.toContain("your keys' share");
   });
 
   test("says first that a protocol without repair is much slower", async () => {
     const { words } = await ask("compare repair.yaml --set protocol.module=repair-once.mjs --seeds 10");
-    expect(words).toMatch(/(?:trade-off|repair is best): slow updates take [\w. ]+ × as long with module=repair-once/);
+    expect(words).toMatch(/(?:trade-off|repair is best): slow updates take [\w. ]+ × as long with repair-once/);
   });
 });
 
@@ -110,7 +119,7 @@ describe("sweep", () => {
 
   test("shows what fan-out does to the user's updates", async () => {
     const { words } = await ask("sweep fanout.yaml --set sweep.protocol.gossipNodes=[1,6]");
-    expect(words).toMatch(/updates? takes? [\d.]+ × as long with gossip nodes 1/);
+    expect(words).toMatch(/updates? takes? [\d.]+ × as long with 1 gossip node/);
   });
 });
 

@@ -43,8 +43,6 @@ export function largestEffect({ sweep, points, rows }: SweepStatistics, axis: nu
   const gap = deliveryGapOf(ahead.runs, behind.runs);
   const price = gap?.isLoss || (gap && ahead === to) ? `, but ${levelOf(ahead)} ${gapLabel(gap)}` : "";
   const cause = `${where ? `With ${where}, as` : "As"} ${field} goes from ${levelOf(from)} to ${levelOf(to)}`;
-  return `${cause}, ${rowLabel(
-    name,
-    points.flatMap(({ runs }) => runs),
-  )} goes from ${was} to ${is}${formatAssumedFor(sweep, name)}${price}.`;
+  const runs = points.flatMap((point) => point.runs);
+  return `${cause}, ${rowLabel(name, runs)} goes from ${was} to ${is}${formatAssumedFor(sweep, name)}${price}.`;
 }
