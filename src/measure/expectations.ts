@@ -101,7 +101,7 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
       return { probes: [within(part, bytes), within(part, counts)], read };
     },
     views() {
-      const probe = new ViewsProbe(places.length, includingWarmUp(part, scenario));
+      const probe = new ViewsProbe(places.length, includingWarmUp(part, scenario), conditions);
       return {
         probes: [probe],
         read: () => ({ metrics: { ...viewValues(probe.counts()), ...accusedValues(probe.accused()) } }),

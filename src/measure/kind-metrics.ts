@@ -10,7 +10,9 @@ const maxPatternLength = 72;
 /** Null for a metric that is not of one kind. */
 export function kindIn(name: string): { readonly metric: string; readonly pattern: string } | null {
   const [, metric, pattern] =
-    /^(dissemination\.t99\.p(?:50|99)|readable\.\w+|(?:workload|warmup)\.updates)\.(.+)$/s.exec(name) ?? [];
+    /^(dissemination\.(?:t99\.(?:p50|p99|mean)|delivered)|readable\.\w+|(?:workload|warmup)\.updates)\.(.+)$/s.exec(
+      name,
+    ) ?? [];
   return metric === undefined || pattern === undefined ? null : { metric, pattern };
 }
 
@@ -19,11 +21,17 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
   const { dissemination, readable = [] } = run.measurements;
   const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
   for (const { pattern, t99 } of firstKinds(dissemination.byKey))
-    for (const statistic of ["p50", "p99"] as const) {
+    for (const statistic of ["p50", "p99", "mean"] as const) {
       const name = `dissemination.t99.${statistic}.${pattern}`;
       metrics[name] = t99[statistic];
       if (t99.censored?.includes(statistic)) censored.add(name);
     }
+  // `expect` can allow the loss of some kinds only.
+  const lossy = dissemination.byKey.flatMap(({ key, pattern = `${key}*`, deliveries }) =>
+    deliveries?.missed ? { pattern: pattern.slice(0, maxPatternLength), ...deliveries } : [],
+  );
+  for (const { pattern, done, missed } of firstKinds(lossy))
+    metrics[`dissemination.delivered.${pattern}`] = done / (done + missed);
   for (const kind of firstKinds(readable)) {
     for (const name of ["keys", "pending", "growth"] as const) metrics[`readable.${name}.${kind.pattern}`] = kind[name];
     const { published, early = 0 } = dissemination.byKey.find(({ pattern }) => pattern === kind.pattern) ?? {};
@@ -50,4 +58,13 @@ export function kindsWith(metric: string, runs: readonly RunMetrics[]): string[]
     .map((name) => name.slice(prefix.length))
     .sort()
     .slice(0, maxKinds);
+}
+
+/** The kinds that have their own times, if there are several, all runs have the same, and they cover every update. */
+export function sharedKinds(runs: readonly RunMetrics[]): string[] {
+  const kinds = kindsWith("dissemination.t99.p50", runs);
+  const hasAll = ({ metrics }: RunMetrics) =>
+    (metrics["workload.kinds"] ?? 0) <= kinds.length &&
+    kinds.every((pattern) => metrics[`dissemination.t99.p50.${pattern}`] != null);
+  return runs.every(hasAll) ? kinds : [];
 }

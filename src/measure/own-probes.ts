@@ -1,9 +1,9 @@
 import { hasMemberLists, isLibraryCluster } from "../scenario/cockroach/library-nodes.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
-import type { AccountDeadlines } from "../scenario/timeline/deadlines.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { AlarmKind } from "./alarms.ts";
+import type { Conditions } from "./conditions.ts";
 import { detectionProbe } from "./detection.ts";
 import { type DetectionTimes, detectionAccount, detectionTimes, type Waits } from "./detection-account.ts";
 import type { Measurements } from "./measurements.ts";
@@ -21,9 +21,9 @@ export interface OwnProbes {
   times(form: keyof DetectionTimes): Record<keyof Waits | AlarmKind, Summary<number>>;
 }
 
-export function ownProbes(driver: Driver, window: Part, deadlines: AccountDeadlines): OwnProbes {
+export function ownProbes(driver: Driver, window: Part, { deadlines, isOutOfReach }: Conditions): OwnProbes {
   const { nodes, descriptors } = driver.scenario.cluster;
-  const views = new ViewsProbe(nodes.length, includingWarmUp(window, driver.scenario));
+  const views = new ViewsProbe(nodes.length, includingWarmUp(window, driver.scenario), { isOutOfReach });
   const detector = driver.hasOverlay ? detectionProbe() : views;
   // Library nodes have connections, but an application learns of a failure from `members()`.
   const hasLists = hasMemberLists(driver.scenario);

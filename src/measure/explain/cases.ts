@@ -168,8 +168,10 @@ function viewCases({ scenario: { measure } }: Driver, add: (found: Case) => void
 function noticedCases(ofReturns: boolean): CaseProbe {
   return ({ scenario: { cluster } }, add) => {
     let change: Case | null = null;
-    const views = new ViewsProbe(cluster.nodes.length, everything, (_, took) => {
-      if (change?.what.type === "view" && isMemberState(change.what.state) === ofReturns) add({ ...change, took });
+    const views = new ViewsProbe(cluster.nodes.length, everything, {
+      onNoticed(_, took) {
+        if (change?.what.type === "view" && isMemberState(change.what.state) === ofReturns) add({ ...change, took });
+      },
     });
     const viewChanged = (time: Time, node: number, peer: number, state: PeerState, formerLife?: number) => {
       change = { time, took: null, what: { type: "view", node, peer, state } };

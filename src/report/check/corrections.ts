@@ -245,6 +245,12 @@ const corrections: readonly Correction[] = [
     changes: "events",
     affects: ({ remarkCodes }) => remarkCodes?.some(({ code }) => code === "joinedByName") ?? false,
   },
+  {
+    since: "0.6.0",
+    reason: "suspecting a peer that a fault has cut off, or declaring it dead, is no false alarm",
+    changes: /^membership\.false/,
+    affects: ({ faults }) => faults.length > 0,
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {

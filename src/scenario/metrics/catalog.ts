@@ -201,8 +201,10 @@ const list = [
   metric("recovery.connections", "ns", "settled after a fault, longest"),
   metric("recovery.dissemination", "ns", "infos as fast as before a fault, longest"),
   metric("recovery.bytes", "ratio", "steady traffic after the faults over that before"),
+  ...always([metric("recovery.split", "ns", "time for which a split outlasted the faults")]),
 
   ...always([metric("connected", "share", "runs that ended with all live nodes connected", { worse: "lower" })]),
+  ...always([metric("running", "count", "nodes running at the end", { worse: "neither" })]),
   ...always([metric("overlay.edges", "count", "connections open at the end", { worse: "neither" })]),
   metric("overlay.diameter", "count", "diameter of the overlay"),
   ...always([metric("overlay.degree.max", "count", "connections of one node, max")]),
