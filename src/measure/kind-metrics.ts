@@ -16,7 +16,10 @@ export function kindIn(name: string): { readonly metric: string; readonly patter
   return metric === undefined || pattern === undefined ? null : { metric, pattern };
 }
 
-/** The run with the metrics of its kinds of key. */
+/** What the user's code did, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
+export const codeFacts = ["comparesStates", "neverDelivers"] as const;
+
+/** The run with the metrics of its kinds of key, and its `codeFacts`. */
 export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {
   const { dissemination, readable = [] } = run.measurements;
   const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
@@ -38,6 +41,7 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
     if (dissemination.early) metrics[`warmup.updates.${kind.pattern}`] = early;
     if (published && metrics["workload.updates"]) metrics[`workload.updates.${kind.pattern}`] = published;
   }
+  for (const fact of codeFacts) if (run.measurements[fact]) metrics[fact] = 1;
   return { ...run, metrics, ...(censored.size > 0 && { censored: [...censored] }) };
 }
 

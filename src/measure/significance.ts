@@ -72,12 +72,16 @@ function effectSize(differences: readonly number[]): number {
 
 /**
  * The t test is fooled by values with two modes, such as times a redial apart: one side gets the lower and the other
- * the higher in a quarter of the seeds. Three seeds make that rare for one pair; anything but a sum of bytes needs
- * another seed for each fourfold of pairs.
+ * the higher in a quarter of the seeds. With this many seeds, that happens in all of them for under 5 % of the
+ * comparisons, up to seven sides.
  */
+export function seedsToRank(pairs: number): number {
+  return pairs <= 1 ? 3 : pairs <= 6 ? 4 : 5;
+}
+
+/** A sum of bytes has no such modes, so a check can fail it with few seeds. */
 function minSeeds({ metric, tests }: Hypothesis): number {
-  const isSum = /^(?:bytes|wire|steady)\./.test(metric);
-  return !isSum && tests > 1 ? 1 + minSeeds({ metric, tests: tests / 4 }) : 3;
+  return seedsToRank(/^(?:bytes|wire|steady)\./.test(metric) ? 1 : tests);
 }
 
 function wouldShow(effect: number, seeds: number, hypothesis: Hypothesis): boolean {

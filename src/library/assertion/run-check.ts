@@ -27,7 +27,7 @@ export async function runCheck(
   folder: BaselineFolder | null,
   options: AssertScenarioOptions,
 ): Promise<TestResult> {
-  const { update = false, strict = true, signal = new AbortController().signal } = options;
+  const { update = false, strict = true, allowEmpty = false, signal = new AbortController().signal } = options;
   const given = givenCode(options);
   // A function cannot be sent to another thread.
   const jobs = given === undefined ? (options.jobs ?? availableParallelism()) : 1;
@@ -48,7 +48,7 @@ export async function runCheck(
   try {
     const { results } = await runChecks([check], {
       ...{ folder, io, hasGivenCode: given !== undefined },
-      request: { jobs, update, strict, quiet: true, yes: true },
+      request: { jobs, update, strict, allowEmpty, quiet: true, yes: true },
       simulator: { ...inner, simulate },
       cache: new RunCache(io, { quiet: true }),
       reproduction: () => "run the test again",

@@ -59,7 +59,9 @@ function titleWord(checked: CheckedScenario, recording: Recording): string {
 function levelOf(checked: CheckedScenario, recording: Recording): Level {
   const outcome = outcomeOf(checked);
   if (failsCheck(checked, recording)) return "error";
-  return (recording === "none" ? outcome === "undecided" : isTooNoisy(checked)) ? "warning" : "notice";
+  return (recording === "none" ? outcome === "undecided" : isTooNoisy(checked) || checked.defects?.length)
+    ? "warning"
+    : "notice";
 }
 
 type Level = "error" | "warning" | "notice";

@@ -8,6 +8,7 @@ import { visibleLine, visibleText } from "../safe-text.ts";
 import { type CheckedScenario, failingMetrics, failsCheck, outcomeOf, type Recording } from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { formatChange, headline } from "./headline.ts";
+import { formatDoubt } from "./health.ts";
 import { detailLines } from "./text.ts";
 import type { GateResult } from "./threshold/gate.ts";
 import { formatNoise, formatResult } from "./threshold/text.ts";
@@ -107,11 +108,14 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
   const { comparison } = checked;
   if (comparison === null) {
     const message = recording === "none" ? "not compared with a baseline" : "there was no baseline to compare with";
-    return baselineNames.map((name) => ({ "@name": name, skipped: { "@message": message } }));
+    const skipped = baselineNames.map((name) => ({ "@name": name, skipped: { "@message": message } }));
+    if (recording !== "none" || outcomeOf(checked) !== "changed") return skipped;
+    return [{ "@name": "health", failure: { "@type": "health", "@message": headline(checked) } }, ...skipped];
   }
-  if (comparison.empty !== undefined) {
+  const doubt = formatDoubt(comparison);
+  if (doubt !== null) {
     const names = comparison.gate?.metrics.map(({ metric }) => `threshold: ${metric.name}`) ?? baselineNames;
-    const result = { [failsCheck(checked, recording) ? "failure" : "skipped"]: { "@message": comparison.empty } };
+    const result = { [failsCheck(checked, recording) ? "failure" : "skipped"]: { "@message": doubt } };
     return names.map((name) => ({ "@name": name, ...result }));
   }
   if (comparison.gate !== undefined) return gateCases(comparison.gate, checked, recording);

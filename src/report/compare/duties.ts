@@ -4,9 +4,12 @@ import { mean, meanBy, sampleVariance } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
 import { kindIn, kindsWith } from "../../measure/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
+import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { studentTails } from "../../measure/significance.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
+import { formatShare } from "../delivery.ts";
 import { formatMean } from "../format.ts";
+import type { SeededRun } from "../scorecard/rule.ts";
 
 /** A duty in which one side clearly fell short of another. */
 export interface Lapse {
@@ -20,6 +23,8 @@ interface Duty extends Pick<Lapse, "metric" | "duty"> {
   readonly scoreOf?: (run: RunMetrics) => number | null;
   /** The relative drop that is too small to matter. */
   readonly slack: number;
+  /** A smaller drop of the mean score is only suspect. */
+  readonly minDrop?: number;
   /** Describes the mean scores. */
   readonly format: (is: number, was: number) => string;
 }
@@ -90,13 +95,6 @@ const duties: readonly Duty[] = [
     format: () => "live nodes are declared dead",
   },
   {
-    metric: "app.errors",
-    duty: "converged",
-    scoreOf: ({ metrics: { "app.errors": count = null } }) => (count === null ? null : Number(count === 0)),
-    slack: 0.5,
-    format: () => "the application's callbacks have unhandled errors",
-  },
-  {
     metric: "detection.undetected",
     duty: "detected",
     scoreOf: ({ metrics: { "detection.undetected": count = null } }) => count && -count,
@@ -124,9 +122,6 @@ const duties: readonly Duty[] = [
   },
 ];
 
-/** A key that is written three times in a run can lose one update merely because its timer shifts. */
-const slackOfKind = 0.35;
-
 /** The updates of one kind of key or, without a pattern, of all. */
 function updateDuty(pattern: string | null, runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty {
   const seenIn = (side: readonly RunMetrics[]) => 1 - meanBy(side, ({ metrics }) => metrics["workload.overtaken"] ?? 0);
@@ -135,9 +130,11 @@ function updateDuty(pattern: string | null, runs: readonly RunMetrics[], others:
   return {
     metric: pattern === null ? "workload.updates" : `workload.updates.${pattern}`,
     duty: "published",
-    slack: 1 - needed + needed * (pattern === null ? usualSlack : slackOfKind),
+    slack: 1 - needed + needed * usualSlack,
+    // A shifted timer loses the last update of a rare key in some seeds.
+    ...(pattern !== null && { minDrop: 1 }),
     format(is, was) {
-      const [now, before] = [is, was].map((count) => formatCount(Math.round(count)));
+      const [now, before] = [is, was].map((count) => (count < 10 ? formatMean(count) : formatCount(Math.round(count))));
       return pattern === null
         ? `${now} updates were published instead of ${before}`
         : `the updates of ${pattern} fell from ${before} to ${now}`;
@@ -196,20 +193,38 @@ export function dutySlack(name: string): number {
 
 /** The duties in which `runs` fell short of `others`, by more than chance explains. */
 export function lapsesOf(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
-  return findLapses(runs, others, isClearlyLess);
+  return findLapses(
+    runs,
+    others,
+    (is, was, { slack, minDrop = 0 }) => mean(was) - mean(is) >= minDrop && isClearlyLess(is, was, slack),
+  );
 }
 
 /** Large drops in what was published or can be read, which must not pass for "ok" even where the seeds cannot prove them. */
 export function suspectedLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Lapse[] {
-  const found = findLapses(
-    runs,
-    others,
-    (is, was, slack) => mean(is) < (1 - Math.max(slack, 2 * usualSlack)) * mean(was),
-  );
-  return found.filter(({ duty, metric }) => (duty === "published" && !kindIn(metric)) || metric === "readable.keys");
+  return findLapses(runs, others, (is, was, { duty, metric, slack }) => {
+    if (duty !== "published" && metric !== "readable.keys") return false;
+    // Among many rare kinds, some drop by chance.
+    if (kindIn(metric)) return isClearlyLess(is, was, slack);
+    return mean(is) < (1 - Math.max(slack, 2 * usualSlack)) * mean(was);
+  });
 }
 
-function findLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[], isLess: typeof isClearlyLess): Lapse[] {
+/** Whether every seed published fewer updates, of all keys or of one kind, by however little. */
+export function publishesLess(runs: readonly SeededRun[], others: readonly SeededRun[]): boolean {
+  const names = [
+    "workload.updates",
+    ...kindsWith("workload.updates", others).map((kind) => `workload.updates.${kind}`),
+  ];
+  const pairs = pairBySeed(runs, others);
+  return names.some((name) => pairs.every(([is, was]) => (is.metrics[name] ?? Infinity) < (was.metrics[name] ?? 0)));
+}
+
+function findLapses(
+  runs: readonly RunMetrics[],
+  others: readonly RunMetrics[],
+  isLess: (is: readonly number[], was: readonly number[], duty: Duty) => boolean,
+): Lapse[] {
   const kinds = [...kindsWith("readable.keys", [...runs.slice(0, 1), ...others.slice(0, 1)]), null];
   const all = [
     ...deliveryDuties,
@@ -218,9 +233,10 @@ function findLapses(runs: readonly RunMetrics[], others: readonly RunMetrics[], 
     ...gaugeDuties(runs, others),
     ...kinds.flatMap((pattern) => storeDuties(pattern, runs, others)),
   ];
-  return all.flatMap(({ metric, duty, scoreOf = ({ metrics }) => metrics[metric] ?? null, slack, format }) => {
+  return all.flatMap((one) => {
+    const { metric, duty, scoreOf = ({ metrics }) => metrics[metric] ?? null, format } = one;
     const [is = [], was = []] = [runs, others].map((side) => side.flatMap((run) => scoreOf(run) ?? []));
-    return is.length > 0 && was.length > 0 && isLess(is, was, slack)
+    return is.length > 0 && was.length > 0 && isLess(is, was, one)
       ? { metric, duty, words: format(mean(is), mean(was)) }
       : [];
   });
@@ -236,9 +252,4 @@ function isClearlyLess(is: readonly number[], was: readonly number[], slack: num
   if (seeds >= 5 && is.every((score) => score < least - Math.max(slack, usualSlack) * Math.abs(least))) return true;
   const error = seeds === 1 ? 0 : Math.sqrt(sampleVariance(is) / is.length + sampleVariance(was) / was.length);
   return error === 0 || studentTails(drop / error, 2 * seeds - 2) / 2 < falseAlarms;
-}
-
-/** Rounded down: one missing delivery of a large cluster must not read as 100 %. */
-export function formatShare(share: number): string {
-  return formatPercent(share < 1 ? Math.min(share, 0.999) : share);
 }

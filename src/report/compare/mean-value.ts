@@ -1,8 +1,8 @@
 import { mean } from "../../kernel/sum.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import type { Metric } from "../../scenario/metrics/catalog.ts";
+import { formatShare } from "../delivery.ts";
 import { absentMetric, describeMetric, isMilestone } from "../format.ts";
-import { formatShare } from "./duties.ts";
 
 /** One metric over the runs of one side. */
 export interface MeanValue {

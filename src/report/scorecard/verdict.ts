@@ -12,6 +12,7 @@ import {
 import { meanValueOf } from "../compare/mean-value.ts";
 import { noDeliverCall } from "../delivery.ts";
 import { andList, countOf } from "../format.ts";
+import { allowanceAdvice } from "../health/defect.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Verdict } from "../run/verdicts.ts";
 import { cutOffMetric } from "./rows.ts";
@@ -30,6 +31,7 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
   const advice = seeds < enoughSeeds ? ` (try ${seedsFlag} ${enoughSeeds})` : "";
   const [largest] = defeats;
   if (sides.every(({ runs }) => deliveredNothing(runs))) return "No side delivered any update.";
+  if (sides.every(({ defects }) => defects?.length)) return "No ranking: no side has a working cluster.";
   if (largest === undefined)
     return seeds === 1
       ? `No row differs by more than ${exactPercent(strictness.threshold)} in this seed.`
@@ -83,9 +85,13 @@ export function formatLosses<Of extends ScoredSide>(
   const loss = first && lossIn(first);
   const also =
     others.length > 0 ? `; ${others.length > 2 ? `${others.length} others` : formatNames(others)} also fell short` : "";
-  if (loss) return `${first.name} ${formatDeliveryGap(loss)}${also}.`;
+  const defects = sides.flatMap((side) => side.defects ?? []);
+  const advice = defects.length > 0 ? `; ${allowanceAdvice(defects)}` : "";
+  if (sides.length > 0 && sides.every(({ runs }) => runs.every(({ metrics }) => metrics.neverDelivers)))
+    return `On every side, ${noDeliverCall}.`;
+  if (loss) return `${first.name} ${formatDeliveryGap(loss)}${also}${advice}.`;
   const lost = formatLoss(sides.flatMap(({ runs }) => runs));
-  return lost && `${lost === noDeliverCall ? "On every side" : "In all"}, ${lost}.`;
+  return lost && `In all, ${lost}.`;
 }
 
 export function formatNames(sides: readonly Pick<ScoredSide, "name">[]): string {

@@ -1,3 +1,4 @@
+import { kindIn } from "../../../measure/kind-metrics.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import type { RecordedMetric, RecordedRun } from "../../run/record.ts";
 import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
@@ -67,9 +68,9 @@ function limitOf(
   return slowest > seen.worst ? beyond(slowest, 0.5) : Number.POSITIVE_INFINITY;
 }
 
-/** For a median, the name of the same distribution's maximum; any other name as it is. */
+/** For a median, the name of the maximum over all kinds of key; any other name as it is. */
 export function maximumOf(name: string): string {
-  return name.replace(/\.p50$/, ".max");
+  return (kindIn(name)?.metric ?? name).replace(/\.p50$/, ".max");
 }
 
 export function valuesOf(runs: readonly RecordedRun[], name: string): number[] {

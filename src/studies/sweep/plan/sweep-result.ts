@@ -8,11 +8,10 @@ import { overlayFileRemarks } from "../../../scenario/compat/released-remarks.ts
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isGaugeTime } from "../../../scenario/metrics/gauge-settings.ts";
 import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
-import { isUsersProtocol } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { sizeAxisOf } from "../report/size-axis.ts";
 import type { FailedSweepRun, SweepResult, SweepRun } from "../report/sweep.ts";
-import { judgePoint } from "./judge-point.ts";
+import { judgePoint, pointDefects } from "./judge-point.ts";
 import type { Plan, PlannedRun } from "./plan.ts";
 
 /** What a journal holds of a run. */
@@ -54,7 +53,7 @@ export function sweepResult(
     name: scenario.name,
     subject: `${formatWindows(kindsOfPoints(study, ofWindow))}; ${formatSubjectAndKeys(kinds)}`,
     setUp: { warmup: kinds[0]?.warmup ?? 0, oldDefaults: kinds.flatMap(({ oldDefaults = [] }) => oldDefaults) },
-    omitsDeliveries: kinds.every(({ protocol }) => isUsersProtocol(protocol)),
+    defectsAt: (point, runs) => pointDefects(study, point, runs),
     remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep, isOfStartUp)))].slice(0, 2),
     assumed: scenario.assumed,
     description: scenario.description,

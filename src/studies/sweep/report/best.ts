@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { deliveredNothing, deliveryGapOf, isSlight } from "../../../report/compare/delivery-gap.ts";
+import { deliveredNothing, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
 import { pairsAmong } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -63,7 +63,8 @@ export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Co
 }
 
 /** A dead cluster meets any limit on bytes, so meeting `expect` is not enough. */
-export function isRecommended(best: Best | null, { point, runs }: PointStatistics): boolean {
+export function isRecommended(best: Best | null, { point, runs, defects = [] }: PointStatistics): boolean {
+  if (defects.length > 0) return false;
   return (best?.groups ?? []).some((group) => group.meets && group.point === point) && !deliveredNothing(runs);
 }
 
@@ -92,7 +93,7 @@ function bestAmong(points: readonly PointStatistics[], objectives: readonly Metr
 
 function tiesOf(best: PointStatistics, points: readonly PointStatistics[], objectives: readonly MetricName[]) {
   const tests = pairsAmong(points.length);
-  const hasLost = ({ runs }: PointStatistics) => deliveryGapOf(runs, best.runs)?.isLoss && !isSlight(runs, best.runs);
+  const hasLost = (point: PointStatistics) => point.defects?.length || deliveryGapOf(point, best)?.isLoss;
   const ties = points
     .filter((point) => point !== best && meetsExpect(point))
     .flatMap((point) => {

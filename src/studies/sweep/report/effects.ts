@@ -40,7 +40,7 @@ export function largestEffect({ sweep, points, rows }: SweepStatistics, axis: nu
     to.levels.map((level, index) => (index === axis ? null : level)),
   );
   const behind = ahead === to ? from : to;
-  const gap = deliveryGapOf(ahead.runs, behind.runs);
+  const gap = deliveryGapOf(ahead, behind);
   const price = gap?.isLoss || (gap && ahead === to) ? `, but ${levelOf(ahead)} ${gapLabel(gap)}` : "";
   const cause = `${where ? `With ${where}, as` : "As"} ${field} goes from ${levelOf(from)} to ${levelOf(to)}`;
   const runs = points.flatMap((point) => point.runs);

@@ -1,6 +1,7 @@
 import type { ConvergenceCurves } from "../../../measure/convergence-curves.ts";
 import type { ExpectedValue } from "../../../measure/measurements.ts";
 import type { MetricValues, RunMetrics } from "../../../measure/metric-values.ts";
+import type { Defect } from "../../../report/health/defect.ts";
 import type { SetUp } from "../../../report/scorecard/set-up.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import { type Metric, type MetricName, metrics, metricsNamed } from "../../../scenario/metrics/catalog.ts";
@@ -18,8 +19,8 @@ export interface SweepResult {
   readonly setUp?: SetUp;
   /** Warnings about settings that do not do what they seem to. */
   readonly remarks?: readonly string[];
-  /** Deliveries are known only if the user's code reports them. */
-  readonly omitsDeliveries?: boolean;
+  /** How the finished runs of a point fail to do their job. */
+  readonly defectsAt?: (point: number, runs: readonly SweepRun[]) => readonly Defect[];
   /** What the scenario guesses. */
   readonly assumed?: readonly string[] | undefined;
   readonly axes: readonly Axis[];

@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { formatShare } from "../../../report/compare/duties.ts";
+import { formatShare } from "../../../report/delivery.ts";
 import { absentMetric, countOf, describeMetric } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";

@@ -1,12 +1,13 @@
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { formatMean } from "../../../report/format.ts";
+import { allowanceAdvice, defectsOf } from "../../../report/health/defect.ts";
 import { percentDown } from "../../../report/run/tally.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
 
-// The cheapest cluster says nothing. So what `expect` leaves open about a working cluster may not get worse than it is
+// The cheapest cluster says nothing. So a candidate must work, and what `expect` leaves open may not get worse than it is
 // with the present settings.
 
 interface Safeguard {
@@ -23,11 +24,7 @@ interface Safeguard {
 /** Runs of one cluster with the same seeds and other settings lose about the same, not exactly. */
 const noise = 1.1;
 
-/** Where `expect` says nothing of a working cluster, the present settings may be broken too. */
-const mostLost = 0.01;
-
 const times = /^dissemination\.t\d/;
-const losses = /^dissemination\.(?:delivered|(?:in)?complete)/;
 
 /** An expectation on some keys or nodes says nothing of the others. */
 function isGeneral({ scope }: Expectation): boolean {
@@ -37,29 +34,15 @@ function isGeneral({ scope }: Expectation): boolean {
 function safeguardsOf({ expect }: Scenario): Safeguard[] {
   const general = expect.filter(isGeneral);
   const limits = (names: RegExp) => general.some(({ metric }) => names.test(metric));
-  const isSilent = !expect.some(
-    ({ metric }) => times.test(metric) || losses.test(metric) || metric === "membership.share",
-  );
-  const most = isSilent ? mostLost : 1;
   const replaceable = [
-    // A limit on a quantile tolerates stragglers, but not a cluster that loses whatever lies beyond it.
-    ...(limits(losses) || general.some(countsLosses)
-      ? []
-      : [share("dissemination.delivered", limits(times) ? mostLost : 0, most)]),
-    share("membership.share", 0.001, most),
+    share("membership.share", 0.001, 1),
     share("gauges.converged", 0, 1),
     count("membership.falseDeaths"),
     count("detection.undetected"),
-    count("app.errors"),
-    silence,
     // Bytes after the end of the run are not counted, so mere slowness would look like a saving.
     ...(limits(times) ? [] : [share("dissemination.beforeEnd", 0.05, 0.9999)]),
   ];
   return replaceable.filter(({ subject }) => !general.some(({ metric }) => metric === subject));
-}
-
-function countsLosses({ metric, share }: Expectation): boolean {
-  return share !== undefined && metric.startsWith("dissemination.t100");
 }
 
 const unlessExpected = "required unless expect has a limit for it";
@@ -78,15 +61,6 @@ function share(metric: string, least: number, most: number): Safeguard {
   };
 }
 
-/** Fewer updates may be what is being tuned, and get a warning. None at all are no answer. */
-const silence: Safeguard = {
-  subject: "workload.kinds",
-  lossIn: (runs) => Number(meanIn(runs, "workload.kinds") === 0),
-  allowed: (usual) => usual,
-  unit: 1,
-  finding: (loss) => (loss > 0 ? "none of your keys is published" : "your keys are published"),
-};
-
 function count(metric: string): Safeguard {
   return {
     subject: metric,
@@ -97,12 +71,25 @@ function count(metric: string): Safeguard {
   };
 }
 
+export function judgeHealth(scenario: Scenario, runs: readonly SweepRun[]): Judged[] {
+  const defects = defectsOf(runs, scenario);
+  return defects.slice(0, 1).map(({ metric, words, severity }) => ({
+    subject: metric,
+    met: false,
+    finding: `${words}; ${allowanceAdvice(defects)}`,
+    // Settings that lose little lead the search towards those that lose nothing.
+    excess: severity < 1 ? logRatio(1000 * severity, 0) / 3 : far,
+    isRefuted: true,
+    isImplied: true,
+  }));
+}
+
 /** `usual`: the runs of the present settings on all seeds of the stage, of which `runs` are the first. */
 export function judgeSafeguards(scenario: Scenario, runs: readonly SweepRun[], usual: readonly SweepRun[]): Judged[] {
   return safeguardsOf(scenario).flatMap(({ subject, lossIn, allowed: allowedBy, unit, finding }) => {
     const inAll = lossIn(usual);
     // There is nothing to lose, or `cluster.nodes: 1` has nobody to tell.
-    if (inAll === null || (subject === silence.subject && inAll > 0)) return [];
+    if (inAll === null) return [];
     const [loss, allowed] = [lossIn(runs) ?? 1, allowedBy(lossIn(usual.slice(0, runs.length)) ?? inAll)];
     const met = loss <= allowed;
     return {

@@ -1,0 +1,85 @@
+// What a scenario's `expect` says that its cluster may leave undone.
+
+import { kindIn } from "../../measure/kind-metrics.ts";
+import type { MetricValues } from "../../measure/metric-values.ts";
+import type { Expectation } from "../../scenario/expect/settings.ts";
+import { measureWindow } from "../../scenario/measure-window.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { wildcard } from "../../scenario/wildcard.ts";
+
+/** What health depends on, of a scenario or of its form in a report. */
+export interface HealthRules extends Pick<Scenario, "expect" | "measure" | "duration" | "faults"> {
+  readonly cluster: { readonly nodes: number | readonly unknown[] };
+  /** The option of `assertScenario`. */
+  readonly allowEmpty?: boolean;
+}
+
+/** Whether all of a run's missed deliveries are of keys whose losses `expect` limits itself. */
+export function allowsLoss(metrics: MetricValues, rules: HealthRules): boolean {
+  // Under faults, correct code misses deliveries too, and it is the states that show a lasting loss.
+  if (metrics.comparesStates && rules.faults.length > 0) return true;
+  const limited = generalLimits(rules)
+    .filter((limit) => admitsLoss(limit, metrics))
+    .map(({ scope }) => scope.keys ?? "*");
+  const lossy = Object.entries(metrics).flatMap(([name, value]) => {
+    const kind = value === null ? null : kindIn(name);
+    return kind?.metric === "dissemination.delivered" ? kind.pattern : [];
+  });
+  return (
+    limited.length > 0 &&
+    lossy.every((pattern) => limited.some((keys) => wildcard(keys)(pattern) || wildcard(pattern)(keys)))
+  );
+}
+
+export function isJudgedByValues(metrics: MetricValues, { expect }: HealthRules): boolean {
+  const limitsGauge = expect.some(({ metric }) => metric.startsWith("gauge."));
+  return Boolean(metrics.comparesStates || (metrics.neverDelivers && limitsGauge));
+}
+
+/** Whether `expect` names 0 as a bound of one of these metrics. */
+export function allowsNone(rules: HealthRules, ...names: string[]): boolean {
+  return generalLimits(rules).some(
+    ({ metric, min, max, scope }) => names.includes(metric) && (min === 0 || max === 0) && scope.keys === null,
+  );
+}
+
+export function allowsSplit({ expect }: HealthRules): boolean {
+  return expect.some((limit) =>
+    limit.metric === "recovery.split"
+      ? limit.max !== 0
+      : ["connected", "membership.share"].includes(limit.metric) && admitsLessThanAll(limit),
+  );
+}
+
+/** The limits that cover all nodes and all of the measured time. */
+function generalLimits(rules: HealthRules): Expectation[] {
+  const { from, to } = measureWindow(rules);
+  return rules.expect.filter(
+    ({ scope }) => scope.nodes === null && scope.from <= from && scope.to >= Math.min(to, rules.duration),
+  );
+}
+
+function admitsLoss(limit: Expectation, metrics: MetricValues): boolean {
+  const { metric, min, max, share, over, scope } = limit;
+  // A baseline may have been recorded before the limit was set.
+  const isBelow = over === "worst" && scope.keys === null && (metrics[metric] ?? 1) < (min ?? 0);
+  switch (metric) {
+    case "dissemination.delivered":
+    case "dissemination.completeShare":
+      return admitsLessThanAll(limit) && !isBelow;
+    case "dissemination.incomplete":
+      return max !== 0 || sparesSeeds(limit);
+    case "dissemination.deliveries":
+      return max === 0 || min === 0;
+    default:
+      return share !== undefined && admitsLessThanAll({ ...limit, min: share });
+  }
+}
+
+function admitsLessThanAll(limit: Expectation): boolean {
+  return (limit.min ?? limit.max ?? 1) < 1 || sparesSeeds(limit);
+}
+
+function sparesSeeds({ over }: Expectation): boolean {
+  return over === "median" || over === "p95";
+}
