@@ -1,0 +1,27 @@
+# yaml-language-server: $schema=../../schema/scenario.schema.json
+# Does the core still spread updates as quickly and cheaply as it did, with the newest preset?
+#
+# `npm run gate` answers that. The graph is fixed, so that few seeds decide, and has cycles, so that duplicates arrive.
+# Keys are renewed, contested and large; one node restarts, and the sites lose each other for a while.
+
+version: 2
+name: gate-newest
+description: Does the core still spread updates as quickly and cheaply as it did, with the newest preset?
+duration: 24 s
+seeds: 6
+
+protocol: { preset: cockroach-25.4 }
+cluster: { nodes: 6, overlay: grid }
+network: { sites: { names: [east, west], latency: 10 ms, within: 1 ms } }
+
+workload:
+  - { key: "load:{node}", from: all, every: 2 s, size: 100 B, ttl: 10 s }
+  - { key: leader, from: all, at: 4 s, size: 16 B }
+  - { key: schema, from: 2, at: 5 s, size: 4 KiB }
+
+faults:
+  - { at: 7 s, crash: 6, restart: 1 s }
+  - { at: 11 s, for: 1 s, partition: [[east], [west]] }
+
+expect: { invariants: hold }
+baseline: { threshold: 5 % }
