@@ -6,5 +6,6 @@
 extends: newest.yaml
 name: gate-oldest
 description: Does the core still spread updates as quickly and cheaply as it did, with the oldest preset?
+seeds: 12
 
 protocol: { preset: cockroach-1.0 }

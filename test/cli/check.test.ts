@@ -41,10 +41,10 @@ describe("check", () => {
     const before = read(folder);
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "cluster.nodes=3"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/^FAILED +tiny /);
+    expect(out).toMatch(/^CHANGED +tiny /);
     expect(out).toContain("\n  changed since the baseline: settings (cluster)\n");
-    expect(out).toMatch(/\n {2}traffic +wire bytes .*B .*B +\+[\d.]+ % +worse\n/);
-    expect(out).toMatch(/\n {2}worse: .*; most in \w+/);
+    expect(out).toMatch(/\n {2}traffic +wire bytes .*B .*B +\+[\d.]+ %\n/);
+    expect(out).toMatch(/\n {2}different: .*; most in \w+/);
     expect(out).toMatch(/\n {2}first difference: seed 1: /);
     expect(read(folder)).toBe(before);
   });
@@ -77,7 +77,7 @@ describe("check", () => {
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({ code: 0 });
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml", "--set", "cluster.nodes=3"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/\n {2}traffic +payload .*B .*B +\+[\d.]+ % +worse\n/);
+    expect(out).toMatch(/\n {2}traffic +payload .*B .*B +\+[\d.]+ %\n/);
     edit(folder, (text) => `${text}<<<<<<< HEAD\n`, table);
     expect(await gossipsim(folder, ["check", "tiny.yaml"])).toMatchObject({
       code: 2,

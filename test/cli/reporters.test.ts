@@ -36,7 +36,7 @@ describe("destinations", () => {
     expect(filesIn(folder)).toEqual([...before, ...made].sort());
     expect(read(folder, "out/a/table.txt")).toBe(plain.out);
     expect(XMLValidator.validate(read(folder, "out/report.xml"))).toBe(true);
-    expect(read(folder, "out/comment.md")).toContain("1 failed");
+    expect(read(folder, "out/comment.md")).toContain("1 changed");
     expect(JSON.parse(read(folder, "check.json"))).toMatchObject({ counts: { changed: 1 } });
   });
 
@@ -62,10 +62,10 @@ describe("destinations", () => {
     expect(out.startsWith(table.out)).toBe(true);
     const root = folder.slice(folder.lastIndexOf("/") + 1);
     expect(out.slice(table.out.length)).toMatch(
-      new RegExp(`^::error file=${root}/tiny\\.yaml,title=gossipsim%3A tiny failed::[^\\n]+\\n$`),
+      new RegExp(`^::error file=${root}/tiny\\.yaml,title=gossipsim%3A tiny changed::[^\\n]+\\n$`),
     );
     expect(read(folder, "summary.md")).toMatch(
-      /^## before\n<!-- gossipsim-check -->\n### ❌ gossipsim check failed: 1 failed/,
+      /^## before\n<!-- gossipsim-check -->\n### ❌ gossipsim check failed: 1 changed/,
     );
   });
 

@@ -7,7 +7,7 @@ import { clusterOf, degrade, partition, s, startAcquainted } from "./rig.ts";
 
 function cluster(nodes = 3, part = everything) {
   const noticed: number[][] = [];
-  const probe = new ViewsProbe(nodes, part, (...event) => noticed.push(event));
+  const probe = new ViewsProbe(nodes, part, { onNoticed: (...event) => noticed.push(event) });
   startAcquainted(probe, nodes);
   const waits = (kind: string) => probe.waits()[kind].map(({ time, end }) => `${time} ${end}`);
   return { probe, noticed, waits };

@@ -52,7 +52,7 @@ test.each([
 });
 
 test("fewer updates are a loss only against a side with the same task", () => {
-  const side = (updates: number, task: string) => [{ metrics: { "workload.updates": updates }, task }];
+  const side = (updates: number, task: string) => ({ runs: [{ metrics: { "workload.updates": updates }, task }] });
   expect(deliveryGapOf(side(10, "small"), side(40, "large"))).toMatchObject({ isLoss: false, isLighter: true });
   expect(lossesAmong([side(40, "large"), side(1, "small"), side(10, "small")]).map(Boolean)).toEqual([
     false,
@@ -62,7 +62,7 @@ test("fewer updates are a loss only against a side with the same task", () => {
 });
 
 test("a side whose fault puts off its deliveries until after the end is kept out of a ranking", () => {
-  const side = (share: number, task: string) => [{ metrics: { "dissemination.beforeEnd": share }, task }];
+  const side = (share: number, task: string) => ({ runs: [{ metrics: { "dissemination.beforeEnd": share }, task }] });
   expect(lossesAmong([side(0.6, "paused"), side(1, "healthy"), side(0.9, "larger")])).toEqual([
     expect.objectContaining({ words: expect.stringContaining("40 % of its deliveries came after the end") }),
     null,
@@ -71,7 +71,7 @@ test("a side whose fault puts off its deliveries until after the end is kept out
 });
 
 test("skipped values are named, but keep no side out of a ranking", () => {
-  const side = (share: number) => [{ metrics: { "workload.overtaken": share }, task: "" }];
+  const side = (share: number) => ({ runs: [{ metrics: { "workload.overtaken": share }, task: "" }] });
   expect(deliveryGapOf(side(0.5), side(0))).toMatchObject({
     isLoss: false,
     words: expect.stringContaining("skipped 50 %"),
@@ -162,7 +162,7 @@ describe("the default gate fails", { tags: "slow" }, () => {
       /across sites \+[34]\d\d %/,
     ],
     ["a busier hub", zones, { cluster: { ...zones.cluster, overlay: "star" } }, /busiest node \+(?:19|2\d)\d %/],
-    ["a slower key", uplink("80 Mbit/s"), uplink("40 Mbit/s"), /median update \+/],
+    ["a slower key", uplink("80 Mbit/s"), uplink("40 Mbit/s"), /update time \+/],
     ["an unnoticed power-off", outage("powerOff"), app({ failureTimeout: "10 min" }), /^detected less/],
     ["a crashed node that stays a member", outage("crash"), app({ failureTimeout: "10 min" }), /^detected less/],
   ])("%s", (_, fields, change, words) => {

@@ -49,10 +49,10 @@ describe("that were recorded instead of compared", () => {
 describe("the summary line", () => {
   test.each([
     ["ok", "as recorded"],
-    ["tolerated", "within tolerance: worse: payload +0.1 %"],
+    ["tolerated", "within tolerance: different: payload +0.1 %"],
     ["beyond-tolerance", "different: hops.max +25 %"],
-    ["better", "better: wire bytes -14.3 %; most in stamps"],
-    ["worse", "worse: start-up 1.32 s → never"],
+    ["better", "different: wire bytes -14.3 %; most in stamps"],
+    ["worse", "different: start-up 1.32 s → never"],
     ["violated-expectation", "violates bytes.total at most 500 KB; different: redundancy +24 %"],
     ["failed-run", "1 of 3 runs failed"],
     ["several-seeds", "worse: start-up 1.32 s → never (1 of 3 seeds)"],
@@ -64,7 +64,7 @@ describe("the summary line", () => {
 
   test("is in every report for people", () => {
     const all = [madeChecks.better!()];
-    const words = "better: wire bytes -14.3 %";
+    const words = "different: wire bytes -14.3 %";
     expect(checkedText(all, "none")).toContain(words);
     expect(checkedMarkdown(all, "none")).toContain(words);
     expect(checkedGithub(all, "none")).toContain(words.replace("%", "%25"));
@@ -78,11 +78,11 @@ describe("the overview", () => {
       .trimEnd()
       .split("\n");
     const rows = lines.slice(1, 6).map((line) => line.split(/ +/).slice(0, 2).join(" "));
-    expect(rows).toEqual(["FAILED grown-3", "FAILED grown-2", "FAILED grown-1", "CHANGED better", "ok ok"]);
+    expect(rows).toEqual(["CHANGED grown-3", "CHANGED grown-2", "CHANGED grown-1", "CHANGED better", "ok ok"]);
     expect(lines[1]).toMatch(/ 310 ms +390 ms +1\.38 MiB \+3 % +11\.7 KiB\/s$/);
     expect(lines.filter((line) => line.includes("(scenarios/"))).toEqual(["grown-3 (scenarios/grown-3.yaml)"]);
     expect(lines.slice(-2)).toEqual([
-      "5 scenarios: 3 failed, 1 changed, 1 ok (--verbose: details of 3 more)",
+      "5 scenarios: 4 changed, 1 ok (--verbose: details of 3 more)",
       "bandwidth: 6.68 MiB → 6.57 MiB on the wire (-1.66 %); up in 3 and down in 1 of 5 scenarios",
     ]);
   });
@@ -214,7 +214,7 @@ describe("annotations", () => {
     const lines = checkedGithub(many, "none").trimEnd().split("\n");
     expect(lines).toHaveLength(10);
     expect(lines[9]).toBe("::error title=gossipsim%3A 3 more scenarios::s9, s10, s11");
-    expect(checkedGithub(many.slice(0, 10), "none").trimEnd().split("\n")[9]).toContain("s9 failed");
+    expect(checkedGithub(many.slice(0, 10), "none").trimEnd().split("\n")[9]).toContain("s9 changed");
   });
 });
 

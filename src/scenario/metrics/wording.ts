@@ -16,7 +16,7 @@ const standardTerms = [
   ["wait of infos for slow callbacks", "callback queueing delay"],
   ["longest work without a pause", "longest busy period"],
   ["dead node missed by all its peers", "dead node disconnected by all peers"],
-  ["deliveries that only a newer value made", "deliveries overtaken by a newer update"],
+  ["deliveries that only a newer value made", "deliveries skipped for a newer update"],
   ["infos as fast as before a fault", "latency recovered after a fault"],
   ["steady traffic after the faults over that before", "steady traffic after faults, relative to before"],
   ["time over the shortest possible", "time relative to the bound"],

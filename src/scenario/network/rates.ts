@@ -9,6 +9,6 @@ export function lowestRate({ network, groupHosts = [] }: Scenario): number {
 }
 
 /** Whether any path loses packets, apart from faults. */
-export function isLossy(network: Scenario["network"]): boolean {
+export function isLossy(network: Pick<Scenario["network"], "loss" | "limits" | "links">): boolean {
   return [network, ...network.limits, ...(network.links ?? [])].some((link) => "loss" in link && link.loss);
 }

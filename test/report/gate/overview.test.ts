@@ -53,8 +53,8 @@ test.each([
 test.each([
   [{ [bytes]: 120 }, /^$/],
   [{ [bytes]: 80 }, /^$/],
-  [{ "bytes.total": 80 }, /^better: payload -20 %$/],
-  [{ "bytes.total": 120, [time]: 50 }, /^a trade-off: payload \+20 %/],
+  [{ "bytes.total": 80 }, /^different: payload -20 %$/],
+  [{ "bytes.total": 120, [time]: 50 }, /^different: payload \+20 %/],
 ])("the note on %j says only what the cells hide", (values, note) => expect(rowOf(changed(values)).note).toMatch(note));
 
 test.each([

@@ -130,12 +130,17 @@ describe("the headline", () => {
     ],
     ["other events, with the same metrics", "different", { ...payload(101), changes: [] }],
     ["the same events as recorded", "different", checks.redefined.comparison],
-    ["better: wire bytes -20 %", "better", exact({ [bytes]: [100] }, { [bytes]: [80] })],
-    ["better: start-up never → 1 ns", "better", exact({ "membership.time": [null] }, { "membership.time": [1] })],
+    ["better: wire bytes -20 %", "better", exact({ [bytes]: [100, 100] }, { [bytes]: [80, 80] })],
+    ["different: wire bytes +20 %", "different", exact({ [bytes]: [100] }, { [bytes]: [120] })],
+    [
+      "better: start-up never → 1 ns",
+      "better",
+      exact({ "membership.time": [null, null] }, { "membership.time": [1, 1] }),
+    ],
     [
       "a trade-off: payload +20 %, median update -50 %",
       "a trade-off",
-      exact({ "bytes.total": [100], [time]: [2] }, { "bytes.total": [120], [time]: [1] }),
+      exact({ "bytes.total": [100, 100], [time]: [2, 2] }, { "bytes.total": [120, 120], [time]: [1, 1] }),
     ],
   ])("%s", (text, overall, comparison) =>
     expect([headline(checkedWith(comparison)), overallOf(comparison)]).toEqual([text, overall]),
@@ -326,7 +331,7 @@ test("a repair is named beside the bytes that it costs, before any larger gain",
     { [delivered]: [0.625], [bytes]: [100], [time]: [100] },
     { [delivered]: [1], [bytes]: [150], [time]: [1] },
   );
-  expect(headline(checkedWith(comparison))).toBe("a trade-off: wire bytes +50 %, delivered +60 %");
+  expect(headline(checkedWith(comparison))).toBe("different: wire bytes +50 %, delivered +60 %");
 });
 
 test("a baseline without today's rows passes, asks to be recorded again, and is then updated", () => {
@@ -342,7 +347,7 @@ test("a baseline without today's rows passes, asks to be recorded again, and is 
 });
 
 test("the short table has the row that the headline names", () =>
-  expect(checkedText([checkedWith(payload(120))], "none")).toMatch(/payload +100 B +120 B +\+20 % +worse\n/));
+  expect(checkedText([checkedWith(payload(120))], "none")).toMatch(/payload +100 B +120 B +\+20 %\n/));
 
 test("outliers do not hide which key grew", () => {
   const columns = (...first) =>

@@ -1,10 +1,12 @@
 import { compareReports } from "../../../src/library/comparisons.ts";
 import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
+import { healthOf } from "../../../src/report/check/health.ts";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
+import { defectsOf } from "../../../src/report/health/defect.ts";
 import { recordOf } from "../../../src/report/run/record.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
-import { judgeKeys, judgeSafeguards } from "../../../src/studies/tune/plan/safeguards.ts";
+import { judgeHealth, judgeKeys, judgeSafeguards } from "../../../src/studies/tune/plan/safeguards.ts";
 import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
 import { reportOf } from "../../measure/support.ts";
 
@@ -63,6 +65,7 @@ export function verdictsOn(old, changed) {
     metrics: [median, wire],
     measured: Object.keys(healthy),
     runsOf: (point) => reports[point].runs,
+    defectsAt: (_, runs) => defectsOf(runs, scenario),
     failed: [],
     expect: { limits: [], judge: () => [{ met: true, miss: 0 }] },
   });
@@ -73,11 +76,14 @@ export function verdictsOn(old, changed) {
     values: [],
     meets: true,
   }));
-  const guards = [judgeSafeguards, judgeKeys].flatMap((judge) => judge(scenario, after.runs, before.runs));
+  const guards = [judgeHealth, judgeSafeguards, judgeKeys].flatMap((judge) => judge(scenario, after.runs, before.runs));
   return {
     compare: cardOf({ before: old, after: changed }),
     library: compareReports(before, after),
-    check: compareToBaseline(recordOf(before), recordOf(after), scenario).gate,
+    check: compareToBaseline(recordOf(before), recordOf(after), {
+      ...scenario,
+      health: healthOf(recordOf(before), after.runs, scenario),
+    }).gate,
     sweep: { ...sweepScorecard(sweep), front: sweep.front.points, recommended: sweep.best.groups[0].point },
     tune: {
       ...tuningScorecard({ scenario, space: { axes: [] }, objectives: [] }, tuned),

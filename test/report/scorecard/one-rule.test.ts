@@ -77,6 +77,14 @@ test.each([
   [{ "membership.share": 0.5 }, "knew fewer members", { savings: false, tune: false }],
   [{ connected: 0 }, "ended split", { savings: false, tune: false }],
   [{ "membership.falseDeaths": 9 }, "had false deaths", { savings: false, tune: false }],
+  [
+    { "membership.falseDeaths": 9, "membership.falseDeathsOfHealthy": 0 },
+    "had false deaths",
+    { savings: true, tune: false },
+  ],
+  [{ "recovery.split": 4e10 }, "ended split", { savings: false, tune: false }],
+  [{ running: 0 }, "stopped", { savings: false, tune: false }],
+  [{ "dissemination.delivered": 0.9999 }, "delivered less", { savings: false, tune: false }],
   [{ "gauges.converged": 0 }, "converged less", { savings: false, tune: false }],
   [{ "app.errors": 3 }, "threw errors", { savings: false, tune: false }],
   [{ "workload.sources": 2 }, "published less", { savings: false, tune: false }],
@@ -121,7 +129,7 @@ describe("the rule", () => {
   const rare = { ...kinds({ a: 7, b: 1 }), "workload.updates.a": 97, "workload.updates.b": 3 };
   const twice = { "workload.updates": 200, "workload.overtaken": 0.5 };
   test.each([
-    ["a rare kind that loses one update of three", rare, { "workload.updates.b": 2 }, [], "ok"],
+    ["a rare kind that loses one update of three", rare, { "workload.updates.b": 2 }, [0], "worse"],
     ["a rare kind that loses two", rare, { "workload.updates.b": 1 }, [0], "worse"],
     ["writing each value twice", {}, twice, [0], "worse"],
     ["no longer writing each value twice", twice, { "workload.updates": 100, "workload.overtaken": 0 }, [1], "ok"],
@@ -133,12 +141,18 @@ describe("the rule", () => {
       [],
       "undecided",
     ],
-    ["a similar rate that no longer settles", {}, { "steady.wirePerSecond": 1.2e5, "steady.needs": null }, [], "ok"],
+    ["a similar rate that no longer settles", {}, { "steady.wirePerSecond": 1.09e5, "steady.needs": null }, [], "ok"],
     ["a higher rate that never settled", { "steady.needs": null }, { "steady.wirePerSecond": 9e5 }, [], "ok"],
     ["a rise of the threshold", {}, { [busiest]: 10_500 }, [], "ok"],
     ["a rise just beyond it", {}, { [busiest]: 10_501 }, [0], "worse"],
     ["a slower start-up beside the user's keys", {}, { "membership.time": 9e9 }, [], "ok"],
-    ["a slower start-up without any", { "workload.kinds": 0 }, { "membership.time": 9e9 }, [0], "worse"],
+    [
+      "a slower start-up without any",
+      { "workload.kinds": 0, "readable.keys": null },
+      { "membership.time": 9e9 },
+      [0],
+      "worse",
+    ],
     ["a higher rate that is not steady", {}, { "steady.wirePerSecond": 9e5, "steady.needs": 6e10 }, [], "ok"],
     ["a lower rate that is not steady", {}, { "steady.wirePerSecond": 9, "steady.needs": null }, [], "ok"],
     ["a lower bound below the other value", {}, { [tail]: 1, censored: [tail] }, [0], "worse"],
@@ -196,18 +210,68 @@ describe("the rule", () => {
     expect(cardOf({ a: times(5), b: times(5, { "membership.time": 9e9 }) }, ["membership.time"]).best).toEqual([0]);
   });
 
-  test("lets a noisy tail neither fail a check, nor leave it undecided, nor pass as improved", () => {
+  test("leaves a check undecided for a noisy tail, whatever it saves", () => {
     expect(
       verdictsOn(
         times(3),
         [4e8, 9e8, 5e9].map((time) => ({ [tail]: time, [wire]: 5e5 })),
       ).check.result,
-    ).toBe("ok");
+    ).toBe("undecided");
+  });
+
+  test.each([2, 3, 4, 5, 8])("among %i sides, a time and a cost get their stars from the same seed on", (count) => {
+    const starred = [2, 3, 4, 5].map((seeds) => {
+      const sides = times(count).map((_, side) => [side, times(seeds, side ? {} : { [wire]: 1e5, [median]: 1e7 })]);
+      const card = cardOf(Object.fromEntries(sides));
+      return [wire, median].map((name) => rowIn(card, name).cells[0].isBest);
+    });
+    expect(starred.every(([cost, time]) => cost === time)).toBe(true);
+    expect([starred[0][0], starred[3][0]]).toEqual([false, true]);
+  });
+
+  test("names no winner among broken sides, and a check of them passes nothing", () => {
+    const broken = { "dissemination.delivered": 0.999 };
+    const { compare, check, sweep, tune } = verdictsOn(times(5, broken), times(5, { ...broken, [wire]: 5e5 }));
+    expect([compare.best, sweep.best, sweep.front, tune.isAllowed, check.result]).toEqual([
+      [],
+      [],
+      [],
+      false,
+      "undecided",
+    ]);
+    expect(compare.rows.some(({ cells }) => cells.some(({ isBest }) => isBest))).toBe(false);
+  });
+
+  test.each([
+    ["every seed", times(5, { "workload.updates": 99 }), "ok"],
+    ["all seeds but one", [{}, ...times(4, { "workload.updates": 99 })], "better"],
+  ])("judges a saving with one update less in %s", (_, seeds, result) =>
+    expect(
+      verdictsOn(
+        times(5),
+        seeds.map((seed) => ({ ...seed, [wire]: 5e5 })),
+      ).check.result,
+    ).toBe(result),
+  );
+
+  test("doubts a rare kind that loses an update in most seeds", () => {
+    const after = [...times(15, { ...rare, "workload.updates.b": 2 }), ...times(5, rare)];
+    expect(verdictsOn(times(20, rare), after).check.result).toBe("undecided");
+  });
+
+  test.each([
+    ["no kind", {}, [], "ok"],
+    ["the frequent kind", { [`${median}.a`]: 2e8 }, [0], "worse"],
+    ["the rare kind", { [`${median}.b`]: 4e8 }, [0], "worse"],
+  ])("judges a doubled pooled median where %s is slower", (_, slower, best, result) => {
+    const both = { ...rare, [`${median}.a`]: 1e8, [`${median}.b`]: 2e8 };
+    const { compare, check } = verdictsOn(times(5, both), times(5, { ...both, [median]: 2e8, ...slower }));
+    expect([compare.best, check.result]).toEqual([best, result]);
   });
 
   test("calls no side best for its bytes where the seeds are too few to rank its time", () => {
     const { best, sentences } = cardOf({ a: times(3), b: times(3), c: times(3, { [wire]: 5e5, [median]: 4e8 }) });
-    expect([best, sentences[0]]).toEqual([[], expect.stringMatching(/^Probably a trade-off .* 4 × as long with c/)]);
+    expect([best, sentences[0]]).toEqual([[], expect.stringMatching(/^No ranking from 3 seeds .* 4 × as long with c/)]);
   });
 });
 

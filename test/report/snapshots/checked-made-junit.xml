@@ -19,7 +19,7 @@ bytes.infos    600,000 B  →    601,000 B  +1,000 B  +0.167 %  tolerated
     <testcase classname="tolerated" name="baseline: overlay"/>
     <testcase classname="tolerated" name="baseline: other metrics"/>
     <testcase classname="tolerated" name="baseline: course">
-      <system-out>within tolerance: worse: payload +0.1 %
+      <system-out>within tolerance: different: payload +0.1 %
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 payload bytes: infos +1,000 B
 </system-out>
@@ -58,7 +58,7 @@ bytes.stamps    300,000 B  →  100,000 B  -195 KiB  -66.7 %  better
     <testcase classname="better" name="baseline: overlay"/>
     <testcase classname="better" name="baseline: other metrics"/>
     <testcase classname="better" name="baseline: course">
-      <failure type="baseline" message="better: wire bytes -14.3 %; most in stamps">better: wire bytes -14.3 %; most in stamps
+      <failure type="baseline" message="different: wire bytes -14.3 %; most in stamps">different: wire bytes -14.3 %; most in stamps
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 payload bytes: stamps -195 KiB
 </failure>
@@ -78,7 +78,7 @@ bytes.infos    600,000 B  →    600,001 B  +1 B  +0.000167 %  worse
     <testcase classname="worse" name="baseline: overlay"/>
     <testcase classname="worse" name="baseline: other metrics"/>
     <testcase classname="worse" name="baseline: course">
-      <failure type="baseline" message="worse: start-up 1.32 s → never">worse: start-up 1.32 s → never
+      <failure type="baseline" message="different: start-up 1.32 s → never">different: start-up 1.32 s → never
 first difference: seed 1: the first 2 events of 3 are the same; event 3 is the first that differs
 payload bytes: infos +1 B
 time: membership.time gone

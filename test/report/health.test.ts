@@ -1,0 +1,129 @@
+import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
+import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
+import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts";
+import { healthOf } from "../../src/report/check/health.ts";
+import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
+import { recordOf } from "../../src/report/run/record.ts";
+import { reportOf } from "../measure/support.ts";
+import { reportWith, times, wire } from "./scorecard/commands.ts";
+
+const defectsIn = ({ runs, scenario }) => defectsOf(runs.map(withKindMetrics), scenario);
+const metricsOf = (fields) => defectsIn(reportOf(fields)).map(({ metric }) => metric);
+
+const halves = [
+  [1, 2],
+  [3, 4],
+];
+const once = (key, at, from = 1) => ({ key, from, at, size: "10 B" });
+const line = { duration: "8 s", cluster: { nodes: 4, overlay: "line" }, workload: [once("config", "5 s")] };
+const cut = { ...line, faults: [{ at: "4 s", crash: 3 }] };
+// Each half forgets the other after 30 s, and memberlist never dials an address again.
+const forgotten = {
+  duration: "120 s",
+  protocol: { preset: "memberlist-lan" },
+  cluster: { nodes: 4 },
+  workload: [],
+  faults: [{ at: "10 s", for: "70 s", partition: halves }],
+};
+// Node 1 is the only address that the others know.
+const stranded = {
+  duration: "60 s",
+  cluster: { nodes: 3, join: { nodes: [1] }, start: { ids: "at-start" } },
+  workload: [],
+  faults: [{ at: "0 s", crash: 1 }],
+};
+
+test.each([
+  ["a cut line", cut, "dissemination.delivered"],
+  ["a lost publisher", { ...line, faults: [{ at: "4 s", crash: 1 }] }, "workload.kinds"],
+  ["an isolated publisher", { ...line, faults: [{ at: "4 s", crash: 2 }] }, "dissemination.delivered"],
+  ["a dead cluster", { ...line, faults: [{ at: "7 s", crash: "all" }] }, "running"],
+  ["halves that forgot each other", forgotten, "recovery.split"],
+  ["nodes that never met", stranded, "recovery.split"],
+])("%s is broken, until the advised line is pasted", { tags: "slow" }, (_, fields, metric) => {
+  const defects = defectsIn(reportOf(fields));
+  expect(defects.map(({ metric }) => metric)).toContain(metric);
+  const allowed = reportOf({ ...fields, ...parse(allowanceAdvice(defects).split("`")[1]) });
+  expect([defectsIn(allowed), allowed.verdicts.filter(({ met }) => !met)]).toEqual([[], []]);
+});
+
+test.each([
+  ["it heals", { protocol: { preset: "memberlist-lan", rejoinInterval: "10 s" } }],
+  ["the partition has only just ended", { duration: "81 s" }],
+  ["the partition never ends", { faults: [{ at: "10 s", partition: halves }] }],
+  [
+    "the fixed overlay has no other path",
+    { ...line, duration: "60 s", protocol: {}, faults: [{ at: "6 s", crash: 2 }] },
+  ],
+])("a split is no defect if %s", { tags: "slow" }, (_, fields) =>
+  expect(metricsOf({ ...forgotten, ...fields })).toEqual([]),
+);
+
+test("a lasting split is timed from the end of the last fault", { tags: "slow" }, () =>
+  expect(reportOf(forgotten).runs[0].metrics["recovery.split"]).toBe(40e9),
+);
+
+test.each([
+  [{ "dissemination.delivered": { min: "10 %" } }, true],
+  [{ "dissemination.delivered": { min: "10 %", keys: "late" } }, true],
+  [{ "dissemination.incomplete": { max: 1 } }, true],
+  [{ "dissemination.t100": { max: "1 s", share: "50 %" } }, true],
+  [{ "dissemination.delivered": { min: "100 %" } }, false],
+  [{ "dissemination.delivered": { min: "10 %", keys: "early" } }, false],
+  [{ "dissemination.delivered": { min: "10 %", nodes: 2 } }, false],
+  [{ "dissemination.delivered": { min: "10 %", to: "4 s" } }, false],
+  [{ "dissemination.t50": { max: "1 s" } }, false],
+])("%j allows the loss of one key: %s", (limits, isAllowed) =>
+  expect(metricsOf({ ...cut, workload: [once("early", "3 s"), once("late", "5 s")], expect: limits })).toEqual(
+    isAllowed ? [] : ["dissemination.delivered"],
+  ),
+);
+
+test("a loss in only some seeds is a defect, and names the worst first", () => {
+  const report = reportWith([1, 0.9999, 1, 0.9].map((share) => ({ "dissemination.delivered": share })));
+  expect(defectsIn(report)).toMatchObject([{ seeds: [4, 2], words: expect.stringContaining("2 of 4 seeds") }]);
+});
+
+describe("a check", () => {
+  const lossy = (share, more = {}) => ({ "dissemination.delivered": share, ...more });
+  const inSeeds = (count) => [...times(count, lossy(0.9999)), ...times(20 - count)];
+  const dear = { [wire]: 2e6 };
+  const verdictOn = (old, changed, rules = {}) => {
+    const [before, after] = [old, changed].map(reportWith);
+    const scenario = { ...after.scenario, ...rules };
+    const health = healthOf(recordOf(before), after.runs, scenario);
+    return compareToBaseline(recordOf(before), recordOf(after), { ...scenario, health }).verdict;
+  };
+
+  test.each([
+    ["a first loss", {}, lossy(0.9999), "changed"],
+    ["the same loss", lossy(0.6), lossy(0.6), "undecided"],
+    ["the same loss at twice the cost", lossy(0.6), lossy(0.6, dear), "changed"],
+    ["a larger loss", lossy(0.6), lossy(0.4), "changed"],
+    ["a dear repair", lossy(0.6), dear, "undecided"],
+    ["half a repair", lossy(0.6), lossy(0.8, dear), "undecided"],
+    ["a repair that publishes less", lossy(0.6), { "workload.updates": 50 }, "changed"],
+    ["a repair that splits the cluster", lossy(0.6), { "recovery.split": 4e10 }, "changed"],
+  ])("judges %s, with a threshold and without", (_, before, after, verdict) => {
+    for (const rules of [{}, { gate: undefined }])
+      expect(verdictOn(times(5, before), times(5, after), rules)).toBe(verdict);
+  });
+
+  test.each([
+    [1, [], "changed"],
+    [4, [{ kind: "crash" }], "undecided"],
+    [5, [{ kind: "crash" }], "changed"],
+  ])("judges a loss in %i of 20 seeds with the faults %j", (count, faults, verdict) =>
+    expect(verdictOn(times(20), inSeeds(count), { faults })).toBe(verdict),
+  );
+});
+
+test.each([
+  ["a partition", { partition: halves }, 0],
+  ["a pause", { pause: 4 }, 3],
+])("noticing %s counts as so many false deaths", { tags: "slow" }, (_, fault, count) => {
+  const fields = { duration: "40 s", protocol: { preset: "gossipsim", failureTimeout: "5 s" }, cluster: { nodes: 4 } };
+  const [{ metrics }] = reportOf({ ...fields, workload: [], faults: [{ at: "5 s", for: "15 s", ...fault }] }).runs;
+  expect([metrics["membership.lost"] > 0, metrics["membership.falseDeaths"]]).toEqual([true, count]);
+});
