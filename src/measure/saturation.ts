@@ -28,10 +28,10 @@ export const maxBusyShare = 0.8;
  * take (or half the run).
  */
 export function saturationProbe(
-  { scenario, timing }: Driver,
+  pace: Pick<Driver, "scenario" | "timing">,
   table: StateTable,
 ): Probe & { measurement(): Saturation[] } {
-  const limit = Math.max(2 * second, Math.min(derivedDeadlines(scenario, timing).delivery, scenario.duration / 2));
+  let limit = 0;
   const found = new Map<Saturation["kind"], Saturation>();
   const note = (end: Time, kind: Saturation["kind"], ends: readonly number[], load: ProcessorLoad | QueueLoad) => {
     const busyShare = Math.min(1, load.busy / end);
@@ -43,6 +43,8 @@ export function saturationProbe(
   };
   return {
     queues(time, queues) {
+      const { scenario, timing } = pace;
+      limit = Math.max(2 * second, Math.min(derivedDeadlines(scenario, timing).delivery, scenario.duration / 2));
       for (const { kind, ends, queue } of queues) note(time, kind, ends, queue.loadAt(time));
       for (const node of table.started) note(time, "processor", [node], table.loadOf(node));
     },

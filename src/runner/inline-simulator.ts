@@ -16,7 +16,7 @@ export function createInlineSimulator(): Simulator {
       return finishNow((await prepareJob(job, onProgress))());
     },
     async summarize(job, onProgress) {
-      const { summarizeRun } = await import("./simulate.ts");
+      const { summarizeRun } = await import("./run-summary.ts");
       return summarizeRun(job, onProgress);
     },
     async estimate(job, timeoutMs) {

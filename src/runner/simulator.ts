@@ -79,6 +79,8 @@ export interface RunSummary extends RunMetrics {
   readonly curves?: ConvergenceCurves;
   /** The values of the scenario's expectations, by `expectationId`. */
   readonly expected?: Readonly<Record<string, ExpectedValue>>;
+  /** Why it lost updates or was slow; absent for no known cause. */
+  readonly causes?: readonly string[];
   /** Digest of everything that happened. */
   readonly fingerprint: string;
   /** Every metric, by name; null also for an infinite value. */

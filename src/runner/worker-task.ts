@@ -1,7 +1,6 @@
 import type { Resumable } from "../kernel/resumable.ts";
 import type { ReplayJob } from "../measure/event-window.ts";
 import type { ExplainJob } from "./explain.ts";
-import { resumableSummary } from "./simulate.ts";
 import { prepareJob } from "./simulate-job.ts";
 import type { OnProgress, SimulationJob } from "./simulator.ts";
 
@@ -18,8 +17,10 @@ export async function prepareTask(task: WorkerTask, onProgress: OnProgress): Pro
   switch (task.kind) {
     case "simulate":
       return prepareJob(task.job, onProgress);
-    case "summarize":
+    case "summarize": {
+      const { resumableSummary } = await import("./run-summary.ts");
       return () => resumableSummary(task.job, onProgress);
+    }
     case "estimate": {
       const { estimate } = await import("./cost-trial.ts");
       return () => estimate(task.job, task.timeoutMs);

@@ -1,7 +1,7 @@
 import { kindsOf } from "../protocols/declarations.ts";
 import type { Protocol } from "../protocols/protocol.ts";
 import type { Timing } from "../protocols/timing.ts";
-import { protocolTiming } from "../scenario/protocol/timing.ts";
+import { protocolTiming, timingWithoutTimers } from "../scenario/protocol/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { InvariantWatch, ProtocolCode } from "./code.ts";
 import { declaredInvariants } from "./invariants.ts";
@@ -12,6 +12,7 @@ export interface Driver
   readonly scenario: Scenario;
   readonly code: ProtocolCode;
   readonly timing: Timing;
+  readonly timingWithoutTimers?: Timing | undefined;
   /** A test drives the run, and may add to `scenario.faults` at any time. */
   readonly isStepped?: true;
   /** The application is `standInApp`, so it is no mistake if nothing is published. */
@@ -29,6 +30,7 @@ export function createDriver(scenario: Scenario, code: ProtocolCode): Driver {
     parts: protocol.parts ?? [],
     metrics: protocol.metrics ?? {},
     timing: protocolTiming(scenario, code),
+    timingWithoutTimers: timingWithoutTimers(scenario, code),
     hasOverlay: code.hasOverlay ?? false,
     invariants: () => code.watch?.() ?? declaredInvariants(scenario),
   };

@@ -8,6 +8,7 @@ import {
   formatConditions,
   onlyPair,
 } from "../compare/comparison-report.ts";
+import { causesOnSides } from "../compare/side-causes.ts";
 import { remarksOnSides } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
@@ -15,6 +16,7 @@ import { changeTable } from "./change-table.ts";
 import { commandBlock } from "./command-block.ts";
 import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
+import { notice } from "./notice.ts";
 import type { Page } from "./page.ts";
 import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
@@ -44,6 +46,7 @@ export function comparePage(
 <header class="intro">
 <h1>${comparisonName(compared)} <small>${formatConditions(table)}</small></h1>
 ${scorecardBlock(table.scorecard)}
+${causesOnSides(table).map((cause) => notice("cause", cause))}
 ${remarksOnSides(table).map(warning)}
 </header>
 ${pair === null ? null : settingsChanged(pair)}

@@ -16,13 +16,13 @@ import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
 import { accountRows, formatWindow } from "../run/rows.ts";
 import { runScorecard } from "../run/run-scorecard.ts";
 import { formatSettings } from "../run/settings.ts";
-import { codeSpans } from "../safe-text.ts";
 import type { Scorecard } from "../scorecard/scorecard.ts";
 import { formatSubject, keysClause } from "../subject.ts";
 import { withUnitsTied } from "../text-layout.ts";
 import { commandBlock } from "./command-block.ts";
 import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
+import { notice, unbroken } from "./notice.ts";
 import type { Page } from "./page.ts";
 import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
@@ -66,7 +66,7 @@ ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}"
 </header>
 <div class="run"><div class="intro">
 ${scorecardBlock(withNotesBelow(runScorecard(report)))}
-${noticeRows(report).map(([label, text]) => html`<p class="warning" role="note"><strong>${label}:</strong> ${codeInText(text)}.</p>`)}
+${noticeRows(report).map(([label, text]) => notice(label, `${text}.`))}
 ${olderNote(report)}
 ${faultList(report)}
 ${expectationList(report)}
@@ -104,17 +104,6 @@ function conditions({ runs, scenario }: Report, { seed, measurements }: Reported
   const seeds = runs.length === 1 ? `seed ${seed}` : `means of ${runs.length} seeds, replay of seed ${seed}`;
   const window = formatWindow(scenario);
   return `${nodes}, ${formatDuration(measurements.endTime)} of ${formatClock({ runs })}, ${seeds}${window === null ? "" : `, measured ${window}`}`;
-}
-
-/** Text in which backticks enclose code. */
-function codeInText(text: string): Markup {
-  return html`${codeSpans(text).map((part, index) => (index % 2 === 0 ? unbroken(part) : html`<code>${part}</code>`))}`;
-}
-
-/** Text in which no line breaks between a number and its unit. */
-function unbroken(text: string): Markup {
-  const parts = text.split(/((?:> )?\d[\d.,]{0,30} (?:[%×]|(?:[nµm]?s|min|h|(?:[KMGT]i)?B(?:\/s)?)\b))/);
-  return html`${parts.map((part, index) => (index % 2 === 0 ? part : html`<span class="quantity">${part}</span>`))}`;
 }
 
 function olderNote({ format, scenario }: Report): Markup | null {

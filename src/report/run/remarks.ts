@@ -21,9 +21,25 @@ export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">
   return [
     ...settingRemarks(scenario),
     ...(isIgnored ? [ignored] : []),
+    ...idleSettings(all, scenario),
     ...unfiredTimers({ scenario, runs }),
     ...all.flatMap((run) => formatOversized(run, scenario) ?? []).slice(0, 1),
     ...all.flatMap((run) => formatQueueOverload(run, scenario) ?? []).slice(0, 1),
+  ];
+}
+
+/** Only a run shows whether a user's protocol reads its clock, or has a state to compare. */
+function idleSettings(runs: readonly Measurements[], { protocol, workload, cluster }: ReportedScenario): string[] {
+  if (isCockroach(protocol) || protocol.module === undefined) return [];
+  const isIdle = ({ dissemination, comparesStates, gauges }: Measurements) =>
+    dissemination.published === 0 && !comparesStates && !gauges;
+  return [
+    ...(runs.every(({ ignoredClock }) => ignoredClock)
+      ? ["the `clock` fault had no effect: no node called `host.wallTime`"]
+      : []),
+    ...(workload.length === 0 && !cluster.descriptors && runs.every(isIdle)
+      ? ["nothing is published: `workload` is empty"]
+      : []),
   ];
 }
 

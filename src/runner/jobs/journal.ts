@@ -16,8 +16,8 @@ import { newerFormat } from "../../report/migrations/formats.ts";
 export interface JournalFormat<Entry extends Keyed> {
   /** The first line of the file. */
   readonly name: string;
-  /** An earlier version that is read and appended to in the same way. */
-  readonly earlier?: string;
+  /** Earlier versions that are read and appended to in the same way. */
+  readonly earlier?: readonly string[];
   /** What a line says, as JSON. */
   readonly write: (entry: Entry) => unknown;
   /** The entry again; null for anything else. */
@@ -264,7 +264,7 @@ function checkFormat(
   shown: string,
   { name, earlier }: Pick<JournalFormat<Keyed>, "name" | "earlier">,
 ): void {
-  if (found === name || found === earlier) return;
+  if (found === name || earlier?.includes(found)) return;
   throw new UserError(`${shown}: ${newerFormat(found, name) ?? `not a journal of this command (${name})`}`);
 }
 

@@ -16,6 +16,7 @@ const expectedValue = z.union([
  */
 export const runDetails = {
   censored: z.array(z.string().max(100)).readonly().exactOptional(),
+  causes: z.array(z.string()).max(10).readonly().exactOptional(),
   curves: z
     .object({
       membership: curve,

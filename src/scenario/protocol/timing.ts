@@ -6,7 +6,7 @@ import { overlayDepth, overlayNeighbours } from "../overlay/graph.ts";
 import type { Scenario } from "../scenario.ts";
 import { volumesOf } from "../workload/volume.ts";
 import { shippedIn } from "./registry.ts";
-import { type HostedSettings, isCockroach, isProgram } from "./settings.ts";
+import { isCockroach, isProgram, isUsersProtocol } from "./settings.ts";
 
 interface LoadedModule {
   readonly protocol: ProtocolDeclarations;
@@ -20,15 +20,19 @@ export function protocolTiming(scenario: Scenario, loaded?: LoadedModule): Timin
   const updates = volumesOf(workload).flatMap(({ every, ...rest }) => (every === null ? [] : { every, ...rest }));
   const shipped = shippedIn(scenario)?.timing?.(protocol.options, { nodes: cluster.nodes.length, updates });
   if (shipped !== undefined) return shipped;
-  const round = (loaded && roundOf(loaded)) || (maySetTimers(protocol) ? second : 0);
-  const periodic = [{ name: "the protocol's rounds", period: round }];
-  return { hops: pushRounds(cluster), round, join: 0, detection: 10 * round, warmUp: round, periodic };
+  return timingOfRounds(cluster, (loaded && roundOf(loaded)) || second);
 }
 
-/** A module whose text never asks for `host.after` only reacts to messages, so what it has not sent at once is lost. */
-function maySetTimers(protocol: HostedSettings): boolean {
-  const asks = /\.after\b|\bafter\s*[(,}:]|(?:from|require\()\s*["'](?!\.|gossipsim)/;
-  return isProgram(protocol) || (protocol.module?.files.some(({ text }) => asks.test(text)) ?? true);
+/** The periods of a user's module for as long as it sets no timer. Undefined for other protocols, or if it has a period. */
+export function timingWithoutTimers({ protocol, cluster }: Scenario, loaded: LoadedModule): Timing | undefined {
+  return isUsersProtocol(protocol) && !isProgram(protocol) && roundOf(loaded) === 0
+    ? timingOfRounds(cluster, 0)
+    : undefined;
+}
+
+function timingOfRounds(cluster: Scenario["cluster"], round: Duration): Timing {
+  const periodic = [{ name: "the protocol's rounds", period: round }];
+  return { hops: pushRounds(cluster), round, join: 0, detection: 10 * round, warmUp: round, periodic };
 }
 
 /** 0 for a module that says nothing of its rounds. */

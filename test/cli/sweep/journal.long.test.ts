@@ -114,11 +114,11 @@ describe("a journal", () => {
   });
 
   test.each([
-    ["something else", "name: tiny\n", "not a journal of this command (gossipsim-journal/3)"],
+    ["something else", "name: tiny\n", "not a journal of this command (gossipsim-journal/4)"],
     [
       "of a newer format",
-      "gossipsim-journal/4\n",
-      "its format gossipsim-journal/4 was written by a newer gossipsim; this one reads gossipsim-journal/3",
+      "gossipsim-journal/5\n",
+      "its format gossipsim-journal/5 was written by a newer gossipsim; this one reads gossipsim-journal/4",
     ],
   ])("%s is refused, and left as it is", async (_, text, problem) => {
     const path = join(folderWith({ "x.journal": text }), "x.journal");

@@ -288,7 +288,7 @@ describe("mistakes", () => {
     ["sweep merge", "sweep merge: expected a scenario file with a sweep, found none"],
     ["sweep merge tiny.yaml", "sweep merge: expected journals after the scenario file"],
     ["sweep merge tiny.yaml none.journal", "cannot read none.journal: no such file or folder"],
-    ["sweep merge tiny.yaml tiny.yaml", "tiny.yaml: not a journal of this command (gossipsim-journal/3)"],
+    ["sweep merge tiny.yaml tiny.yaml", "tiny.yaml: not a journal of this command (gossipsim-journal/4)"],
     [
       "sweep merge tiny.yaml x.journal --shard 1/2",
       "sweep merge: --shard has no effect, as the runs are in the journals",

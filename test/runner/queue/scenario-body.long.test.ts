@@ -6,7 +6,7 @@ import { millisecond } from "../../../src/kernel/time.ts";
 import { measuredExpectations } from "../../../src/runner/jobs/run-expectations.ts";
 import { runKeys } from "../../../src/runner/jobs/run-key.ts";
 import { encodeScenario, readScenario } from "../../../src/runner/queue/scenario-body.ts";
-import { summarizeRun } from "../../../src/runner/simulate.ts";
+import { summarizeRun } from "../../../src/runner/run-summary.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { repository, tiny } from "../../cli/support.ts";

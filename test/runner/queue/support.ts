@@ -8,7 +8,7 @@ import { engineDigest } from "../../../scripts/sources.mjs";
 import { hour } from "../../../src/kernel/time.ts";
 import type { SweepRunner } from "../../../src/runner/jobs/sweep-runner.ts";
 import { Signer } from "../../../src/runner/queue/signature.ts";
-import { summarizeRun } from "../../../src/runner/simulate.ts";
+import { summarizeRun } from "../../../src/runner/run-summary.ts";
 import type { RunSummary } from "../../../src/runner/simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";

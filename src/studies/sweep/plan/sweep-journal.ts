@@ -33,9 +33,9 @@ const entrySchema = z.object({
 });
 
 export const sweepFormat: JournalFormat<JournalEntry> = {
-  name: "gossipsim-journal/3",
-  // Its lines only lack some curves.
-  earlier: "gossipsim-journal/2",
+  name: "gossipsim-journal/4",
+  // Their lines only lack the causes, and some curves.
+  earlier: ["gossipsim-journal/2", "gossipsim-journal/3"],
   write: (entry) => ({ ...entry, milliseconds: Math.round(entry.milliseconds) }),
   read: (data) => entrySchema.safeParse(data).data ?? null,
 };

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { andMore, describeMetric } from "../../../report/format.ts";
 import { markdownTable } from "../../../report/markdown-table.ts";
-import { code, codeBlock, plain, visibleLine } from "../../../report/safe-text.ts";
+import { code, codeBlock, plain, prose, visibleLine } from "../../../report/safe-text.ts";
 import { scorecardMarkdown } from "../../../report/scorecard/layout.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -9,6 +9,7 @@ import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { recommendations, type SetLine } from "./best.ts";
 import { growthKey, growthTables } from "./growth-table.ts";
+import { causesAtPoints } from "./statistics.ts";
 import { sweepScorecard } from "./sweep-scorecard.ts";
 import { formatIncomplete, formatLevels, formatPoint, formatSize } from "./words.ts";
 
@@ -30,6 +31,7 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
     sweep.description.trim() === "" ? "" : `> ${plain(sweep.description.trim())}`,
     incomplete(analysis),
     ...scorecardMarkdown(sweepScorecard(analysis, maxPoints)),
+    ...causesAtPoints(analysis).map((cause) => `**Cause:** ${prose(cause)}`),
     ...(sweep.remarks ?? []).map((remark) => `**Remark:** ${plain(remark)}.`),
     ...recommendations(analysis, options.setLine).flatMap(({ label, line }) => [
       `**${plain(label)}:**`,

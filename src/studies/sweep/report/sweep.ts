@@ -95,6 +95,7 @@ export interface SweepRun extends RunMetrics {
   readonly curves?: ConvergenceCurves;
   /** The values of the expectations that are not among the metrics, for `judge`. */
   readonly expected?: Readonly<Record<string, ExpectedValue>>;
+  readonly causes?: readonly string[];
   /** All of the list, by name. */
   readonly metrics: MetricValues;
 }
