@@ -139,7 +139,8 @@ function checkBounds(
     wrong("min", `expected at most "max", ${written([...path, "max"])}`);
   if (share === 0) wrong("share", "expected more than 0 %, which no run can be below");
   if (share !== undefined && min !== undefined) wrong("min", 'expected only "max" beside "share"');
-  if (min === 0 && always && name !== mayBeNegative) wrong("min", "expected more than 0, which no run can be below");
+  if (min === 0 && always && name !== mayBeNegative && !waivable.includes(name))
+    wrong("min", "expected more than 0, which no run can be below");
   if (max !== undefined && max >= 1 && unit === "share" && always)
     wrong("max", "expected less than 100 %, which no run can be above");
   if (max !== undefined && max < 1 && name.startsWith("hops."))
@@ -152,3 +153,6 @@ function checkBounds(
 
 /** What compression adds. */
 const mayBeNegative = "wire.compression";
+
+/** A working cluster has more than 0 of these, so `min: 0` says something: that this one need not. */
+const waivable = ["running", "connected", "dissemination.published", "dissemination.deliveries"];
