@@ -187,3 +187,18 @@ test("validate refuses a figure that no command draws", async () => {
     err: expect.stringContaining('s.yaml:6:54: charts.figures: no figure is named "overlay"; did you mean "topology"?'),
   });
 });
+
+test("`topology` calls nodes by their names in the user's graph", async () => {
+  const folder = folderWith({
+    "g.csv": "source,target\nada,bo\nbo,cy\n",
+    "g.yaml": `version: 2
+cluster: { overlay: { file: g.csv } }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: k, from: cy, size: 10 B }]
+charts: { figures: [topology] }`,
+  });
+  await gossipsim(folder, ["run", "g.yaml", "--format", "svg", "--no-html"]);
+  const nodes = rowsOf(folder, "reports/g/topology.csv").sort((a, b) => a.arrival_ns - b.arrival_ns);
+  expect(nodes.map(({ name }) => name)).toEqual(["cy", "bo", "ada"]);
+  for (const text of [">ada", ">bo", "k from cy"]) expect(read(folder, "reports/g/topology.svg")).toContain(text);
+});

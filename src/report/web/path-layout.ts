@@ -50,7 +50,8 @@ interface Branch {
  */
 function radialPlaces(steps: readonly Step[]): Map<number, NodePoint> {
   const neighbours = new Map<number, number[]>([[steps[0]?.from ?? 0, []]]);
-  for (const { node, from } of steps) neighbours.set(node, [from]).get(from)?.push(node);
+  for (const { node, from } of steps) neighbours.set(node, [from]);
+  for (const { node, from } of steps) neighbours.get(from)?.push(node);
   const fromOrigin = rootedAt(steps[0]?.from ?? 0, neighbours);
   const half = (fromOrigin[0]?.[1].leaves ?? 0) / 2;
   const tree = rootedAt(fromOrigin.findLast(([, { leaves }]) => leaves > half)?.[0] ?? 0, neighbours);

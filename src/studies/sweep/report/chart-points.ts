@@ -54,7 +54,7 @@ export function formatLeftOut({ sweep }: SweepAnalysis, drawn: readonly number[]
       levels.map(({ label }) => formatLevel(label)),
       4,
     );
-    return levels.length > 0 && (isNamed(axis) || isGrid(sweep)) ? `${axisHeading(axis)} ${list}` : [];
+    return levels.length > 0 && (isNamed(axis) || isGrid(sweep)) ? `${list} (${axisHeading(axis)})` : [];
   });
   return `${drawn.length} of ${sweep.points.length} points are drawn${absent.length > 0 ? `, without ${absent.join("; ")}` : ""}`;
 }

@@ -45,11 +45,12 @@ export function shortened(text: string, max: number): string {
 
 /** An axis under the scorecard's name for the metric, if it has one. The catalogue's name heads the column of the CSV. */
 export function metricAxis(
-  { sweep }: SweepStatistics,
+  { sweep }: Pick<SweepStatistics, "sweep">,
   metric: Pick<Metric, "name" | "label" | "unit">,
 ): ChartAxis & { readonly ownTitle: string } {
   const title = wordingOf(metric);
-  const runs = [0, sweep.points.length - 1].flatMap((point) => sweep.runsOf(point));
+  const runs =
+    rowLabel(metric.name) === metric.name ? [] : [0, sweep.points.length - 1].flatMap((point) => sweep.runsOf(point));
   const label = rowLabel(metric.name, runs);
   // In the scorecard, "all nodes" and the like stand in the group "traffic".
   const group = metric.unit === "B/s" ? "traffic, " : "";
