@@ -7,7 +7,7 @@ version: 2
 name: gate-joining
 description: Do nodes that choose their own peers still form a cluster, and keep it, as cheaply as they did?
 duration: 70 s
-seeds: 12
+seeds: 20
 
 protocol: { preset: cockroach-25.4 }
 cluster: { nodes: 8 }

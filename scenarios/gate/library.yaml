@@ -7,7 +7,7 @@ version: 2
 name: gate-library
 description: Do the library's nodes still spread updates, and notice an outage, as quickly and cheaply as they did?
 duration: 30 s
-seeds: 8
+seeds: 20
 
 protocol: { preset: gossipsim }
 cluster: { nodes: 5 }

@@ -8,7 +8,7 @@ version: 2
 name: gate-newest
 description: Does the core still spread updates as quickly and cheaply as it did, with the newest preset?
 duration: 24 s
-seeds: 6
+seeds: 20
 
 protocol: { preset: cockroach-25.4 }
 cluster: { nodes: 6, overlay: grid }

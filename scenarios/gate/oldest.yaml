@@ -6,6 +6,5 @@
 extends: newest.yaml
 name: gate-oldest
 description: Does the core still spread updates as quickly and cheaply as it did, with the oldest preset?
-seeds: 12
 
 protocol: { preset: cockroach-1.0 }

@@ -69,6 +69,6 @@ export function sharedKinds(runs: readonly RunMetrics[]): string[] {
   const kinds = kindsWith("dissemination.t99.p50", runs);
   const hasAll = ({ metrics }: RunMetrics) =>
     (metrics["workload.kinds"] ?? 0) <= kinds.length &&
-    kinds.every((pattern) => metrics[`dissemination.t99.p50.${pattern}`] != null);
+    kinds.every((pattern) => metrics[`dissemination.t99.p50.${pattern}`] !== undefined);
   return runs.every(hasAll) ? kinds : [];
 }
