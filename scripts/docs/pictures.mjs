@@ -44,7 +44,7 @@ export function screenshot() {
     await gossipsim(["run", "scenarios/partition.yaml", "--no-charts", "--out", out]);
     const browser = await launchChromium();
     try {
-      const page = await browser.newPage({ viewport: { width: 1280, height: 900 } });
+      const page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
       await page.goto(`${pathToFileURL(join(out, "partition/report.html"))}#t=30.25s&key=setting`);
       await page.getByText("Cluster at 30.25 s").waitFor();
       return [

@@ -127,17 +127,21 @@ cluster: { nodes: 6, overlay: star }
 network: { sites: { names: [a, b], latency: 2 ms } }
 workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, every: 1 s }]
 `;
-    const folder = folderWith({ "s.yaml": text });
+    const withCrash = (at: number) => `${text}faults: [{ at: ${at} s, crash: 3, restart: 1 s }]\n`;
+    const folder = folderWith({ "s.yaml": text, "crash.yaml": withCrash(29) });
+    const { out } = await gossipsim(folder, ["compare", "s.yaml", "crash.yaml", "--no-charts", "--no-html"]);
+    const compared = /wire bytes .*/.exec(out)![0].match(/[\d.]+ \w*B/g);
     await open(folder);
-    const published = () => page.locator('.pins tr:has(th:text-is("updates published")) td').allInnerTexts();
-    const [alone] = await published();
+    const bytes = async () =>
+      (await page.locator('.pins tr:has(th:text-is("wire bytes")) td').allInnerTexts()).map((cell) =>
+        cell.replace(/\s/g, " "),
+      );
+    expect(await bytes()).not.toContain(compared![0]);
     for (let pins = 1; pins <= 7; pins++) {
       await button("Pin result").click();
-      await page.locator("#yaml").fill(`${text}faults: [{ at: ${30 - pins} s, crash: 3, restart: 1 s }]\n`);
+      await page.locator("#yaml").fill(withCrash(30 - pins));
       expect(await state()).toBe("done");
-      const counts = await published();
-      expect(counts).toEqual(Array(pins + 1).fill(counts[0]));
-      expect(Number(counts[0])).toBeGreaterThan(Number(alone));
+      expect((await bytes()).slice(0, 2)).toEqual(compared);
       for (const selector of ["html", ".pins"])
         expect(await page.locator(selector).evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
     }

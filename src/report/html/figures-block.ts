@@ -20,7 +20,7 @@ const [start, end] = ["<!--figures-->", "<!--/figures-->"];
 /** A page's figures with their data, in one piece that `view` can replace. */
 export function figuresBlock({ figures = [], pictures }: PageFigures): Markup {
   const shown = figures
-    .map(({ undrawn: _, ...figure }) => ({
+    .map((figure) => ({
       ...figure,
       panels: figure.panels.filter(hasPoints).map(({ undrawn: _, ...panel }) => panel),
     }))

@@ -18,7 +18,6 @@ import { runScorecard } from "../run/run-scorecard.ts";
 import { formatSettings } from "../run/settings.ts";
 import type { Scorecard } from "../scorecard/scorecard.ts";
 import { formatSubject, keysClause } from "../subject.ts";
-import { withUnitsTied } from "../text-layout.ts";
 import { commandBlock } from "./command-block.ts";
 import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
@@ -127,7 +126,7 @@ function faultList(report: Report): Markup | null {
   const [lines, occurrences] = [faultLines(report), occurrenceLines(report)];
   if (lines.length === 0) return null;
   const item = ({ what, effects, isLasting }: FaultLine) =>
-    html`<li${isLasting ? html` class="lasting"` : null}><strong>${what}</strong> ${effects.map((effect) => html`<span>${withUnitsTied(effect)}</span> `)}</li>\n`;
+    html`<li${isLasting ? html` class="lasting"` : null}><strong>${what}</strong> ${effects.map((effect) => html`<span>${effect}</span> `)}</li>\n`;
   const seed = report.runs.length > 1 ? `, seed ${report.runs[0]?.seed}` : "";
   return html`<section class="faults" aria-label="faults"><ul>${lines.map(item)}</ul>
 ${occurrences.length === 0 ? null : html`<details><summary>All faults${seed}</summary><ul>${occurrences.map(item)}</ul></details>`}

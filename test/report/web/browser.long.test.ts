@@ -143,17 +143,17 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
       page.locator(`.panel:has(figcaption:text-is("${title}")) .value`).first().textContent();
     const shown = () =>
       Promise.all([
-        ...["membership known", "traffic", "connections open"].map((term) => shownValue(page, term)),
-        ...["Membership", "Traffic by component", "Connections"].map(legend),
+        ...["membership known", "wire bytes", "connections open"].map((term) => shownValue(page, term)),
+        ...["Membership", "Payload by component", "Connections"].map(legend),
         page.locator(".phase-open .value").textContent(),
       ]);
     for (const second of [6, 7, 15, 18, 19, 24, 26, 35, 40]) {
-      const [, , infos = 0, stamps = 0, identity = 0, envelope = 0, , share = 0, connections] = rows[second - 1]!;
-      const [known, all, open] = [formatPercent(share), infos + stamps + identity + envelope, String(connections)];
+      const [, , infos = 0, , , , wire = 0, share = 0, connections] = rows[second - 1]!;
+      const [known, open] = [formatPercent(share), String(connections)];
       await page.evaluate(`location.replace("#t=${second}s")`);
       await expect
         .poll(shown, { message: `at ${second} s` })
-        .toEqual([known, `${formatBytes(all)}/s`, open, known, `${formatBytes(infos)}/s`, open, open]);
+        .toEqual([known, `${formatBytes(wire)}/s`, open, known, `${formatBytes(infos)}/s`, open, open]);
     }
     expect(rows.at(-1)?.slice(7, 9)).toEqual([metrics["membership.share"], metrics["overlay.edges"]]);
     const terminal = out.replace(/\s+/g, " ");
