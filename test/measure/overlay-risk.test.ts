@@ -44,7 +44,7 @@ describe("the worst single crash", { tags: "slow" }, () => {
     ["ring", 200, "200 links, diameter 100; no single crash splits it"],
     ["random", 200, "400 links, diameter 7; no single crash splits it"],
     ["scale-free", 200, "396 links, diameter 6; no single crash splits it"],
-    ["line", 20_001, "20,000 links, diameter at least 20,000; a crash of node 10001 cuts off 10,000 nodes"],
+    ["line", 20_001, "20,000 links, diameter 20,000; a crash of node 10001 cuts off 10,000 nodes"],
   ])("of a %s of %d nodes", (overlay, nodes, facts) => {
     expect(formatOverlayFacts(scenarioOf(fieldsOf(overlay, nodes)))).toContain(facts);
   });
