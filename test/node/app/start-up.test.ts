@@ -52,6 +52,7 @@ describe("introductions", () => {
       {
         ...addresses,
         gossip,
+        reachability: { served() {}, failed() {} },
         elapsed: () => 0,
         timing: { ping: 2 },
         probeHangUp: async () => null,
