@@ -23,6 +23,8 @@ export interface Neighbour {
   readonly since: number;
   /** From then to its next message; infinite before that. For a peer that dialled, about a round trip. */
   readonly responseTime: number;
+  /** For a link that this node dialled: from the dial to the first message, about three round trips. Else infinite. */
+  readonly dialTime: number;
   /** The highest stamp of this node that the peer has reported. */
   readonly confirmed: Stamp;
   /** Whether infos that waited when the node entered its present phase are still unsent or unconfirmed. */
@@ -61,6 +63,8 @@ export interface ExtensionHooks {
   hasSentinel(): boolean | null;
   /** Whether the bootstrap loop must leave the dialling to the library. */
   findsOwnPeers(): boolean;
+  /** For a leaving node: whether its neighbours still depend on it for the sentinel. */
+  relaysSentinel(): boolean;
   /** Whether other members are attached to that one. */
   hasChildren(id: number): boolean;
   /** The peer's first message has come, or the first since `Neighbour.ping`. */

@@ -76,6 +76,15 @@ export class PeerViews implements MessageSender {
       stampMaps.ratchet(view, messages.changedNodeAt(message, place), messages.changedStampAt(message, place));
   }
 
+  /** Learns from the infos of a message: their sender has their stamps. */
+  infer(view: PeerView, message: MessageId): void {
+    const { messages, infos, stampMaps } = this.#records;
+    for (let place = messages.infoCountOf(message) - 1; place >= 0; place--) {
+      const info = messages.infoAt(message, place);
+      stampMaps.ratchet(view, infos.originOf(info), infos.originStampOf(info));
+    }
+  }
+
   /** The infos that the peer lacks; the first delta of a stream also carries the markers (V3, L4). */
   nextDelta(view: PeerView): Delta {
     const store = this.#store;
@@ -114,6 +123,12 @@ export class PeerViews implements MessageSender {
     const changed = this.highWater.changedSince(stampMaps.stampVersionOf(view));
     stampMaps.setStampVersion(view, this.highWater.version);
     return Array.from(changed.values(), (nodeId) => [nodeId, this.highWater.get(nodeId)]);
+  }
+
+  /** Like `untold`, without the stamps that have crossed this link already. The peer's own confirms its writes. */
+  notImplied(view: PeerView, peerId: number): StampEntries {
+    const { stampMaps } = this.#records;
+    return this.untold(view).filter(([id, stamp]) => id === peerId || stampMaps.get(view, id) !== stamp);
   }
 
   countAsKnown(view: PeerView, delta: Delta): void {

@@ -143,16 +143,12 @@ export class PolicyLink implements Loops {
   }
 
   heard(message: MessageId): void {
-    const { messages, infos, stampMaps } = this.#node.records;
     this.facts.heardAt = this.#node.environment.elapsed();
     if (!this.#hasHeard) this.facts.isShared = this.#announces(message);
     this.#hasHeard = true;
     if (!this.facts.isShared) return;
-    for (let place = messages.infoCountOf(message) - 1; place >= 0; place--) {
-      const info = messages.infoAt(message, place);
-      stampMaps.ratchet(this.#view, infos.originOf(info), infos.originStampOf(info));
-      stampMaps.ratchet(this.#implied, infos.originOf(info), infos.originStampOf(info));
-    }
+    this.#node.views.infer(this.#view, message);
+    this.#node.views.infer(this.#implied, message);
   }
 
   #announces(message: MessageId): boolean {

@@ -5,7 +5,7 @@ import { admitWhenFull, Forwards } from "../../../src/gossip/extension/forwardin
 function targets(times: number[]) {
   const peers = times.map((time, index) => ({ peerId: index + 1, address: "", responseTime: time * 1e6 }));
   const answers = [0, 0.3, 0.6, 0.99].map((uniform) =>
-    admitWhenFull({ peers, limit: 3, links: peers as never }, uniform),
+    admitWhenFull({ peers, limit: 3, links: peers as never, now: 0 }, uniform),
   );
   return [...new Set(answers.map((answer) => (typeof answer === "string" ? answer : answer.forwardTo.peerId)))];
 }
@@ -23,6 +23,20 @@ test.each([
   ],
 ])("with peers at %j ms, callers go to %j", (times, expected) => {
   expect(targets(times)).toEqual(expected);
+});
+
+test.each([
+  { dialMs: 3, waitedMs: 20, callers: 15 },
+  { dialMs: 3, waitedMs: 1, callers: 6 },
+  { dialMs: 240, waitedMs: 20, callers: 6 },
+])("$dialMs ms from its parent, a server takes $callers callers that are silent for $waitedMs ms", (given) => {
+  const accepts = (length: number) => {
+    const caller = { address: "", dialled: null, since: 0, responseTime: Infinity };
+    const peers = Array.from({ length }, (_, index) => ({ ...caller, peerId: index + 1 }));
+    const links = [...peers, { dialled: "parent", dialTime: given.dialMs * 1e6 }] as never;
+    return admitWhenFull({ peers, limit: 3, links, now: given.waitedMs * 1e6 }, 0) === "accept";
+  };
+  expect([given.callers - 1, given.callers].map(accepts)).toEqual([true, false]);
 });
 
 test("a forward has failed if one of the last 1,000 callers returns late, with the same stamp", () => {

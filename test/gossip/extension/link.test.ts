@@ -1,13 +1,18 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { flagId, flags, keyCountId } from "../../../src/gossip/extension/flags.ts";
+import { flagId, flags, infersId, keyCountId } from "../../../src/gossip/extension/flags.ts";
 import { Reassembly } from "../../../src/gossip/extension/fragments.ts";
 import type { Info } from "../../../src/gossip/info.ts";
+import type { GossipOptions } from "../../../src/gossip/releases/options.ts";
 import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
-import { makeResponse } from "../../../src/gossip/wire/messages.ts";
-import { addressOf, info, madeAt, second, TestNode } from "../support.ts";
+import { makeResponse, type Request, type Response } from "../../../src/gossip/wire/messages.ts";
+import { addressOf, info, madeAt, quiet, second, TestNode } from "../support.ts";
 
-function libraryNode(nodeId: number) {
-  const node = new TestNode({ nodeId, extension: { life: nodeId, isRetained: () => false } });
+function libraryNode(nodeId: number, options: Partial<GossipOptions> = {}) {
+  const node = new TestNode({
+    nodeId,
+    options: { ...quiet, ...options },
+    extension: { life: nodeId, isRetained: () => false },
+  });
   const extension = node.gossip.extension!;
   const hooks = new Proxy({} as Record<string, ReturnType<typeof vi.fn>>, {
     get: (made, name: string) => (made[name] ??= vi.fn()),
@@ -24,8 +29,8 @@ function libraryNode(nodeId: number) {
 const large = Uint8Array.from({ length: 40_000 }, (_, index) => index % 251);
 
 /** A client joins a server that holds one value. Messages move only in `exchange`. */
-function setUp(value = large) {
-  const [server, client] = [libraryNode(1), libraryNode(2)];
+function setUp(value = large, options: Partial<GossipOptions> = {}) {
+  const [server, client] = [libraryNode(1, options), libraryNode(2, options)];
   server.extension.phase = "complete";
   server.write("large", value);
   client.gossip.connect(addressOf(1));
@@ -40,7 +45,7 @@ function setUp(value = large) {
       server.environment.advance(1e6);
     }
   };
-  return { server, client, down, exchange };
+  return { server, client, up, down, exchange };
 }
 
 test("a transfer waits for receipts, and the joiner is complete only at its end", () => {
@@ -249,4 +254,52 @@ test("a receipt gives a slow peer another 30 s, even if it makes no room", () =>
   server.environment.advance(29 * second);
   server.write("more");
   expect([down.sent.flatMap(({ delta }) => delta).length, down.isClosed]).toEqual([2, false]);
+});
+
+test("a caller's response time does not include its batch delay", () => {
+  const { server, exchange } = setUp(new Uint8Array(1), { batchDelay: second });
+  exchange(2);
+  expect(server.link().responseTime).toBeLessThan(2e6);
+});
+
+test.each([true, false])(
+  "a leaving node takes in other infos, and the sentinel only if it relays that (%s)",
+  (relays) => {
+    const { server, client, exchange } = setUp(new Uint8Array(1));
+    client.extension.phase = "leaving";
+    client.hooks.relaysSentinel!.mockReturnValue(relays);
+    for (const key of ["sentinel", "other"]) server.write(key);
+    exchange(3);
+    expect(["sentinel", "other"].map((key) => client.gossip.getInfo(key) !== undefined)).toEqual([relays, true]);
+  },
+);
+
+describe("inferred stamps", () => {
+  const options = { resend: "ratchet", highWaterStamps: "delta" } as const;
+  const idsIn = (sent: readonly (Request | Response)[]) =>
+    sent.flatMap(({ stamps }) => stamps.entries().map(([id]) => id));
+
+  test("an info travels without its stamp, is not sent back, and is confirmed to its writer", () => {
+    const { server, client, up, down, exchange } = setUp(new Uint8Array(1), options);
+    exchange(4);
+    client.write("own");
+    expect([up.sent.length, idsIn(up.sent)]).toEqual([1, []]);
+    exchange();
+    expect([down.sent.flatMap(({ delta }) => delta), idsIn(down.sent)]).toEqual([[], [2]]);
+    expect(server.gossip.getInfo("own")).toBeDefined();
+  });
+
+  test.each([
+    ["CockroachDB", [], 0],
+    ["a library node of 0.5", [[flagId, flags.paces]], 1],
+  ] as const)("%s, which infers none, gets every stamp, and an offer only if it paces", (_, stamps, offers) => {
+    const node = libraryNode(2, options);
+    node.gossip.connect(addressOf(1));
+    const { handler, sent } = node.lastDialled;
+    handler.opened();
+    handler.received(makeResponse({ kind: "response-first", nodeId: 1, stamps: new StampList(stamps) }));
+    for (const key of ["a", "b", "c"]) node.write(key);
+    expect(idsIn(sent).filter((id) => id === infersId)).toHaveLength(offers);
+    expect(idsIn(sent.slice(-1))).toEqual([2]);
+  });
 });

@@ -8,7 +8,8 @@ import { isRelease } from "../../tier.ts";
 import { until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 
-const release = "53107137";
+/** 0.5.0 and, before a release, 0.4.0. */
+const releases = isRelease ? ["e7d10cdc", "53107137"] : ["e7d10cdc"];
 const slots = [0, 1, 2, 3, 4, 5];
 /** Milliseconds in which any silence becomes a failure: twice the default timeout. */
 const detectionTime = 24_000;
@@ -73,7 +74,7 @@ class MixedCluster {
   }
 }
 
-describe.runIf(isRelease || hasCommit(release))(`with real nodes of ${release} (needs the git history)`, () => {
+describe.runIf(isRelease || releases.every(hasCommit)).each(releases)("with real nodes of %s (from git)", (release) => {
   let old: Awaited<ReturnType<typeof releasedLibrary>>;
   beforeAll(async () => {
     old = await releasedLibrary(release);

@@ -42,7 +42,7 @@ export const histories = fc.record({
   seeds: fc.integer({ min: 1, max: 3 }),
   lateStart: time,
   // Without slack a server takes three callers and forwards the rest, so even these few nodes form a deep tree.
-  incomingSlack: fc.constantFrom(16, 0),
+  incomingSlack: fc.constantFrom(16, 4, 0),
   endsWithRollingRestart: fc.boolean(),
   writes: fc.array(write, { maxLength: 25, size: "max" }),
   faults: fc.array(fault, { maxLength: 7, size: "max" }),

@@ -43,7 +43,7 @@ export const outageHistories = fc.record({
   policy: fc.constantFrom("shipped", "shipped", "shipped", "regional"),
   latency: fc.constantFrom("1 ms", "20 ms", "60 ms"),
   hasLocality: fc.boolean(),
-  incomingSlack: fc.constantFrom(16, 2),
+  incomingSlack: fc.constantFrom(16, 4, 2),
   steps: fc.array(
     fc.record({
       outage: fc.constantFrom(...(Object.keys(outages) as (keyof typeof outages)[])),

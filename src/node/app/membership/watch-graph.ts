@@ -1,3 +1,5 @@
+export type Edge = readonly [child: number, parent: number];
+
 /**
  * Who watches whom. Each member's record names one neighbour as its parent, and either end of that link suspects the
  * other when it breaks. While these edges connect all members, any set of dead ones has a live neighbour to report it.
@@ -14,8 +16,23 @@ export class WatchGraph {
   }
 
   get isConnected(): boolean {
-    const [first = 0] = this.#parents.keys();
-    return this.isKnown && this.distancesFrom(first).size >= this.#parents.size;
+    return this.isConnectedWith([]);
+  }
+
+  /** The further edges may lead through former members. */
+  isConnectedWith(edges: readonly Edge[]): boolean {
+    const members = [...this.#parents.keys()];
+    const neighbours = this.#neighbours(edges);
+    const reached = new Set(members.slice(0, 1));
+    for (const id of reached) for (const next of neighbours.get(id) ?? []) reached.add(next);
+    return this.isKnown && members.every((id) => reached.has(id));
+  }
+
+  edgesOf(id: number): Edge[] {
+    const edges: Edge[] = [];
+    for (const [child, parent] of this.#parents)
+      if (parent && (child === id || parent === id)) edges.push([child, parent]);
+    return edges;
   }
 
   /** 0 for none. */
@@ -79,10 +96,10 @@ export class WatchGraph {
     return [...this.#parents.keys()].sort((a, b) => depth(a) - depth(b) || degree(b) - degree(a) || a - b);
   }
 
-  #neighbours(): Map<number, number[]> {
+  #neighbours(further: readonly Edge[] = []): Map<number, number[]> {
     const neighbours = new Map<number, number[]>();
-    for (const id of this.#parents.keys()) neighbours.set(id, []);
-    for (const [id, parent] of this.#parents) {
+    for (const id of [...this.#parents.keys(), ...further.flat()]) neighbours.set(id, []);
+    for (const [id, parent] of [...this.#parents, ...further]) {
       if (parent === null || !neighbours.has(parent)) continue;
       neighbours.get(id)?.push(parent);
       neighbours.get(parent)?.push(id);

@@ -26,3 +26,34 @@ test.each([
   new RollCall(rig).requestIfUnwatched(time);
   expect(rig.wait(2) ?? rig.published()).toEqual(keys);
 });
+
+test("members that know the same records make the same call, whatever their ids and clocks", () => {
+  const times = [1, 3].map((id) => {
+    const rig = new Rig(id).withMembers({ 2: id });
+    rig.clockOffset = 10 * id;
+    rig.receiveRecord(2, {}, { time: 70 });
+    const call = new RollCall(rig);
+    call.request();
+    rig.wait(3);
+    return call.time;
+  });
+  expect(times).toEqual([71, 71]);
+});
+
+test.each([
+  ["no roll call if all children move in time", 0, -1],
+  ["a roll call two seconds after a child is left behind", 12, 3],
+])("overlapping departures cause %s", (_, stuck, calledAtStep) => {
+  const hubs = [2, 3, 4, 5, 6, 7, 8, 9];
+  const rig = new Rig();
+  for (const hub of hubs) rig.withMembers({ [hub]: 1, [hub + 10]: hub });
+  const call = new RollCall(rig);
+  const isCalled = hubs.map((hub) => {
+    call.departing(hub, rig.now, true);
+    rig.roster.remove(hub, "left");
+    if (hub + 10 !== stuck) rig.timers.after(1.2e9, () => rig.roster.graph.set(hub + 10, 1));
+    rig.wait(0.5);
+    return rig.published().includes(rollCallKey);
+  });
+  expect(isCalled.indexOf(true)).toBe(calledAtStep);
+});

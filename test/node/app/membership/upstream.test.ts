@@ -66,10 +66,32 @@ test("a server whose forward leads nowhere is asked once more", () => {
 test("a parent's goodbye moves the node before the link closes", () => {
   const { rig, upstream } = setUp();
   rig.receive(memberKey(2), empty);
-  upstream.lost(2);
+  upstream.left(2);
   upstream.heardFrom(2);
   rig.wait(0);
   expect(rig.dialled).toEqual([1]);
+});
+
+test("the end of a link after its goodbye does not cut the next dial short", () => {
+  const { rig, upstream, close } = setUp();
+  rig.receive(memberKey(2), empty);
+  upstream.left(2);
+  rig.wait(0.1);
+  close();
+  expect(rig.dialled).toEqual([1]);
+});
+
+test("when the new parent leaves before the next sentinel, the search starts over from the present ranks", () => {
+  const { rig, upstream, close, answer } = setUp();
+  close();
+  for (const id of [1, 2]) close(rig.linkTo(id));
+  answer(3);
+  // The next candidate of the first search is now a child.
+  rig.roster.graph.set(4, 9);
+  rig.receive(memberKey(3), empty);
+  upstream.left(3);
+  rig.wait(10);
+  expect(rig.dialled).toEqual([1, 2, 3, 1, 2, 5, 6]);
 });
 
 test("the named parent changes only if that connects the graph", () => {

@@ -59,3 +59,16 @@ test.each([
   rig.wait(1);
   expect(new Lifespans(rig).mergedWith([])).toEqual([{ origin: 2, from: 0, to, life }]);
 });
+
+test("a failed member that is back gets no marker until it really ends", () => {
+  const rig = new Rig();
+  const lifespans = new Lifespans(rig);
+  rig.onArrival = (arrived) => lifespans.arrived(arrived);
+  rig.receiveRecord(2);
+  lifespans.ended(2);
+  rig.withMembers({ 2: 1 });
+  expect(rig.wait(1) ?? rig.published()).toEqual([]);
+  rig.roster.remove(2, "failed");
+  lifespans.ended(2);
+  expect(rig.wait(1) ?? rig.published()).toHaveLength(1);
+});
