@@ -474,3 +474,17 @@ test.each([0.25, 0.75])("the first tick comes a whole period and a random share 
   onTestFinished(() => tick.mockRestore());
   expect([0.99 + draw, 0.02, 1].map((seconds) => rig.wait(seconds) ?? tick.mock.calls.length)).toEqual([0, 1, 2]);
 });
+
+test.each([
+  [false, false, false],
+  [true, false, true],
+  [false, true, true],
+])(
+  "a leaving node that is still sending (%s), or keeps no tree (%s), relays the sentinel: %s",
+  (isSending, hasFixedOverlay, relays) => {
+    const { rig, node, hooks } = setUp({ hasFixedOverlay });
+    rig.link(2, { isSending });
+    node.leave();
+    expect(hooks.relaysSentinel()).toBe(relays);
+  },
+);
