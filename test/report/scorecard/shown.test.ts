@@ -109,3 +109,8 @@ test.each([2, 12])("each format names the groups of %i sides", (count) => {
   for (const text of [scorecardLines(card, 100), scorecardMarkdown(card), scorecardBlock(card)])
     expect(JSON.stringify(text)).toMatch(/\bdelivery\b.*\btime\b.*\btraffic\b/);
 });
+
+test("a wide table folds between its groups", () => {
+  const card = cardOf(Object.fromEntries(times(12).map((_, index) => [`a rather long name ${index}`, times(1)])));
+  expect(scorecardLines(card, 90).join("\n")).toMatch(/time:\n(?:.+\n)+\n +traffic:\n/);
+});
