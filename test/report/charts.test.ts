@@ -131,7 +131,7 @@ describe("the median of several seeds", () => {
     const { marks, curves } = pictureOf(report, "convergence").panels[0]!;
     expect(marks![0]!.label).toContain(`start-up ${expected} (median`);
     expect(curves.find(({ label }) => label.endsWith("median"))!.points.find(({ y }) => y === 1)!.x).toBe(marks![0]!.x);
-    const row = terminalSummary(report, 100).match(/^ {2}membership complete +(\S+ \S+)/m);
+    const row = terminalSummary(report, 100).match(/^ {2}start-up +(\S+ \S+)/m);
     expect(row![1]).toBe(expected);
   });
 });

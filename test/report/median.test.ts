@@ -26,8 +26,8 @@ test.each([4, 5])("the table, the label and the curve of %s seeds have the same 
 
   const row = terminalSummary(report, 100)
     .split("\n")
-    .find((line) => line.includes("membership complete"));
-  expect(row).toMatch(new RegExp(`membership complete +${formatDuration(median)} `));
+    .find((line) => line.startsWith("  start-up "));
+  expect(row).toMatch(new RegExp(`start-up +${formatDuration(median)} `));
   const [panel] = membershipPicture(report)!.panels;
   expect(panel!.marks!.map(({ label }) => label)).toContain(`start-up ${formatDuration(median)} (median)`);
   const curve = panel!.curves.find(({ label }) => label.includes("median"))!;

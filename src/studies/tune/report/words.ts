@@ -1,13 +1,14 @@
 import { formatPercent } from "../../../kernel/units.ts";
 import { countOf, describeMetric, formatMetric } from "../../../report/format.ts";
+import { rowLabel } from "../../../report/scorecard/rows.ts";
 import type { ComparedMetric, TuningResult } from "./result.ts";
 
-/** `least membership.time against least bytes.wire`. */
+/** `lowest start-up against lowest wire bytes`. */
 export function formatAim(
   objectives: readonly Pick<TuningResult["objectives"][number], "metric" | "direction">[],
 ): string {
   const aims = objectives.map(
-    ({ metric, direction }) => `${direction === "minimize" ? "least" : "greatest"} ${metric}`,
+    ({ metric, direction }) => `${direction === "minimize" ? "lowest" : "highest"} ${rowLabel(metric)}`,
   );
   return aims.join(" against ");
 }
