@@ -110,7 +110,7 @@ charts: { labels: { 2: "<img src=x>" } }
 `;
 
   test.each([
-    ["run", "outage", "convergence"],
+    ["run", "outage", "membership"],
     ["compare", "outage-compared", "detection"],
     ["sweep", "outage-sweep", "detection.dead.max"],
   ])("of %s has points, and offers them and its picture", { timeout: 300_000 }, async (command, written, first) => {
