@@ -14,7 +14,8 @@ export class TreePlacement {
   readonly #parts: NodeParts;
   readonly #adopt: (parent: number) => void;
   readonly #dials: Dials;
-  #move: { readonly root: number; readonly from: number; readonly to: number } | null = null;
+  /** `to` is null while the core follows a forward. */
+  #move: { readonly root: number; readonly from: number; to: number | null } | null = null;
   /** Since the node was last in its place. */
   #attempts = 0;
   /** As `Platform.elapsed`. */
@@ -37,9 +38,15 @@ export class TreePlacement {
       this.#begin(root, parent, this.#attempts % 2 === 0 ? planned : this.#substitute(root, parent, planned));
   }
 
+  /** The move goes on to the server's child. A spare link there would hold up the next attempt until it is pruned. */
+  forwardedBy(id: number): void {
+    if (this.#move?.to === id) this.#move.to = null;
+  }
+
   answered(link: Neighbour): void {
     const { extension } = this.#parts;
     const move = this.#move;
+    if (move?.to === null && link.dialled !== null && this.#isNearer(link.peerId, move.from)) move.to = link.peerId;
     if (move?.to !== link.peerId) return;
     // A refusal is a server's second message at the latest.
     if (!Number.isFinite(link.responseTime)) {
@@ -98,9 +105,12 @@ export class TreePlacement {
   /** The planned parent may be the only one that is out of reach. */
   #substitute(root: number, parent: number, planned: number): number {
     const parts = this.#parts;
-    const shared = sharedTiers(parts, parent);
-    const nearer = possibleParents(parts, root).filter((id) => id !== planned && sharedTiers(parts, id) > shared);
+    const nearer = possibleParents(parts, root).filter((id) => id !== planned && this.#isNearer(id, parent));
     return nearer[Math.floor(parts.platform.random() * nearer.length)] ?? planned;
+  }
+
+  #isNearer(id: number, than: number): boolean {
+    return sharedTiers(this.#parts, id) > sharedTiers(this.#parts, than);
   }
 
   /** The tree may have changed during a slow dial. */

@@ -30,6 +30,17 @@ test("a node leaves its parent only once the gateway has accepted it", () => {
   expect(adopt).toHaveBeenCalledExactlyOnceWith(2);
 });
 
+test.each([
+  ["its own region", 3, true],
+  ["no region", 5, false],
+])("a forward to a member in %s (node %i) completes the move: %s", (_, id, isMoved) => {
+  const { rig, placement, adopt } = setUp();
+  rig.withMembers({ 5: 2 });
+  placement.forwardedBy(2);
+  placement.answered(rig.link(id, { dialled: addressOf(id), responseTime: 1 }));
+  expect([adopt.mock.calls, rig.extension.isLinked(1)]).toEqual([isMoved ? [[id]] : [], !isMoved]);
+});
+
 test("it stays if the gateway has become its child meanwhile", () => {
   const { rig, answer } = setUp();
   rig.roster.graph.set(2, 4);

@@ -185,3 +185,11 @@ test("a node that prunes the neighbour that it took for its parent follows the f
   rig.wait(0);
   expect([rig.extension.isLinked(3), sentinel.upstream.bypasses(3)]).toEqual([false, true]);
 });
+
+test("in a cluster that fills the upper levels, a node may be two hops deeper", () => {
+  const { rig, hear } = setUp();
+  const { options, server } = rig.platform.gossip;
+  for (let index = 0; index < server.incoming.maxSize ** 2; index++) rig.withMembers({ [100 + index]: 2 });
+  const dials = [1, 2, 3].map((beyond) => hear(true, Math.floor(options.maxHops / 2) + beyond) && rig.dialled.length);
+  expect(dials).toEqual([0, 0, 1]);
+});
