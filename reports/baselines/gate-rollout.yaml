@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one row per seed.
-# Recorded by: npx gossipsim check scenarios/gate/rollout.yaml --update
+# Recorded by: npx gossipsim check scenarios/gate/rollout.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: gate-rollout
-settings: "054cd0f6"
+settings: "c2bea6d7"
 inputs:
   gossipsim: "0.6.0"
-  settings: { duration: "a17b0096", stop: "0e7c22ea", network: "919a44bb", host: "55519c26", faults: "20755817", measure: "c11d4777", cluster: "b7db778b", protocol: "9893b054", workload: "6dfb3b7d" }
+  settings: { duration: "a17b0096", stop: "0e7c22ea", network: "919a44bb", host: "55519c26", faults: "20755817", measure: "c11d4777", cluster: "b7db778b", protocol: "672a3a6b", workload: "6dfb3b7d" }
   auto: { warmup: 0, duration: 14000000000, cluster.descriptors: 1 }
 means:
   bytes.wire: 527077 # 515 KiB
@@ -90,4 +90,4 @@ rows:
   - [   4, "92b567bae9385c21",  10417,     550372,      373486,             156288000,                       1,      1350773220,                1,      286772893.7185185,            1754860514,                  0,  1055436514,          163378,            144007,  39312.28571428572,       15383.92857142857,               2620.819047619048,             10595.357142857143,                 1,         null,        null,           null,             null,            0,           80415,                  9188,              13821.5,                        4820.5,                                null,  40000000000, 1.1125060357315306,                  60000000,                    1,                 1,      0.9931439764936337,                0,                0,               null,           null,              0,          null,             null,            null,              0,         1,      15,            14,                4,           null,   60128000,                      0,       ">500000000",                               0,            1856616514]
   - [   5, "17f96c47bc704464",   9953,     522844,      351213,             156020000,                       1,      1332564448,                1,     207496310.02362204,             487432000,                  0,   360584000,          150145,            132932,              37346,       14029.07142857143,               2489.733333333333,              9985.142857142857,                 1,         null,        null,           null,             null,            0,           79153,                7288.5,                10168,                          3829,                                null,  40000000000, 1.0909090909090908,                  60000000,                    0,                 0,      0.9927272727272727,                0,                0,               null,           null,              0,          null,             null,            null,              0,         1,      15,            14,                4,           null,   60128000,                      0,                  0,                               0,             487432000]
   - [   6, "24002058b9e4b626",   9234,     491086,      331874,             156216000,                       1,      1328443159,                1,     233743829.78688523,             552008068,                  0,   360552000,          146495,            131754,  35077.57142857143,      13799.642857142857,              2338.5047619047623,              9440.285714285714,                 1,         null,        null,           null,             null,            0,           75957,                7150.5,                10143,                        3769.5,                                null,  40000000000, 1.0941752857920524,                  60000000,                    0,                 0,       0.992399565689468,                0,                0,               null,           null,              0,          null,             null,            null,              0,         1,      15,            14,                4,           null,   60128000,                      0,                  0,                               0,             552008068]
-digest: "aff3809b"
+digest: "a7d92104"

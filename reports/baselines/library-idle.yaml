@@ -2,10 +2,10 @@
 # Recorded by: npx gossipsim check scenarios/library/idle.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: library-idle
-settings: "311482df"
+settings: "08ac5c0e"
 inputs:
   gossipsim: "0.6.0"
-  settings: { duration: "42717161", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "6dfb3b7d", measure: "c11d4777", cluster: "544f2c52", protocol: "9893b054", workload: "6dfb3b7d" }
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "6dfb3b7d", measure: "c11d4777", cluster: "544f2c52", protocol: "672a3a6b", workload: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1064888352]
@@ -260,4 +260,4 @@ metrics:
   infos.sent.sentinel: [1160]
 runs:
   - { seed: 1, fingerprint: "3e518ef54ffb5457", events: 14327, marks: "BxpsG7LdH8U3HUCdZa-qmJtzuOb7v9Tb7B-3R-1hm1dD3TrRfxAccJlP0WkMwWKekaDQ62LsKPVeK1WyCkrLHwdxGkTy7z0OEd7FmczcIL4QDAkYulEtSzFPLasz4zLE8COcgqkRyP-9xJTlPpLe0Fu6BNM6fuMbi5C3O6xhIEO_WxthD8N1NdL2XzC-QT6rcuXjfcmTF_orMDyLWPIxQXQBrGdPrvjLGV5H7yMQeVll7tMICC__Z8RJufDqCsSZm_WiXfSxqEd_x0Bp6x28pmDtbANZZ1uy4a91BqTUDyXB53dTI70Z3EVDz16Rwk4jP1FG96nc-NhEQDncAyPItP2sJ1zwCUenFazl5LzHKb_Baj2Z8AR5QEsq_WaAFSCJX3Gj_Xyb7d2JsQLPrssKXiz517Y" }
-digest: "d09d3883"
+digest: "4c766ee9"

@@ -2,10 +2,10 @@
 # Recorded by: npx gossipsim check scenarios/library/rolling-restart.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: library-rolling-restart
-settings: "f17bbde8"
+settings: "6509fb65"
 inputs:
   gossipsim: "0.6.0"
-  settings: { duration: "1351eb4b", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "60e78924", measure: "c11d4777", cluster: "5e809feb", protocol: "9893b054", workload: "f9707a54" }
+  settings: { duration: "1351eb4b", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "60e78924", measure: "c11d4777", cluster: "5e809feb", protocol: "672a3a6b", workload: "f9707a54" }
 seeds: [1]
 metrics:
   membership.time: [1060104672]
@@ -270,4 +270,4 @@ metrics:
   infos.sent.sentinel: [2350]
 runs:
   - { seed: 1, fingerprint: "9e07ca581afd1050", events: 45096, marks: "BxpsG7LdH8U3HUCo2v-SXnOrXJ8S2IqWKtAkHJQAzXX1iS3fB542XGccBpr2hNHTHONhBBQIlotHalIdld7QUk7bUXGpbsBPB98ecJW5zD7A84dYG44nsL332pS-WoQ8iqEyoTWgLmnrTyL1GkR0QRu6R7kvYJsRf4t5vo7ZNr0fDYn_-DfykImGVxK8bnffkmrJXTRIkZYvL2P0SuORAQ30EN7tQSOe2p4klRBl6MBgIkVjl1FcwjbWzHQvPgMdFmiZugHHECKutL_UcLPajGjMiOjzYYvrHdHQAw25qWLi6C81LnF0yIJYFL8VAiblA1Nppy8CDKfcS2vQr7FaSCJbGrZ1AkKmYiUT86eeDM_knvXf32uHzVeCkTq-kd5T71DsxS4tXup6HSLGI5rxRpUstUmbNC39SItj-9jgI9pZENm8bbIPWCMzDnarEJCHohMYGcwc4gDxD4RxpYp8" }
-digest: "f62118d4"
+digest: "c871b5d8"

@@ -2,10 +2,10 @@
 # Recorded by: npx gossipsim check scenarios/library/slow-transfer.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: library-slow-transfer
-settings: "2a84dcd1"
+settings: "b9e9a8a0"
 inputs:
   gossipsim: "0.6.0"
-  settings: { duration: "42717161", stop: "0e7c22ea", network: "f82f1885", host: "55519c26", faults: "f6b149bd", measure: "c11d4777", cluster: "7ab9d092", protocol: "9893b054", workload: "c2d83386" }
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "f82f1885", host: "55519c26", faults: "f6b149bd", measure: "c11d4777", cluster: "7ab9d092", protocol: "672a3a6b", workload: "c2d83386" }
 seeds: [1]
 metrics:
   membership.time: [1058303251]
@@ -270,4 +270,4 @@ metrics:
   infos.sent.sentinel: [170]
 runs:
   - { seed: 1, fingerprint: "4ce11ee75ba6bcd7", events: 5786, marks: "BxpsG7LdH3Wdr9A1aeMTTlq0S7U2GWxoNH7K6q5A-FhhZ1RMR2IGs3f-tXUsNwKfJ6prJmuDF8rHstLRh_MSXA6sMk-ChBfGlkHolzUTNVf99XuUq_BgcUswT776lPPEdaoV6NpeWSMlh9OWsgXWHKjm6b-Zf8vKwMBDT24bWq84WwlnQpVWnxC52dmUfK555Bv3OwiW6_Lhf4gUpSaoGegxagiZdhfaLZjaLGELDD6mkfaZO5iiX4C7CYc5PF1nIGLgF7GfyBciJeXETwYQKa91V2MQA1O_52cSTGk5YkgNvhdlYUmzJxxzB2OQU9ClFgxiPjLbZISI1cn7lo860AJIBYAz1BrAFWKFe-z9dVfn7R" }
-digest: "232877d1"
+digest: "efe238b5"
