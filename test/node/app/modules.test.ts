@@ -93,7 +93,7 @@ test("a baseline notices that the application sends more, and a report has none 
   writeFileSync(join(folder, "lib.ts"), library.replace("padEnd(size", "padEnd(100 * size"));
   expect(await gossipsim(folder, check)).toMatchObject({
     code: 1,
-    out: expect.stringMatching(/worse: .*; most in infos \(name\)/),
+    out: expect.stringMatching(/different: .*; most in infos \(name\)/),
   });
   await gossipsim(folder, ["run", "s.yaml", "--allow-code", "--no-charts", "--no-html"]);
   const report = readFileSync(join(folder, "reports/coded/report.json"), "utf8");
