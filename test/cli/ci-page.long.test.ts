@@ -105,7 +105,7 @@ test("plain shell", async () => {
   const folder = await regressed();
   expect(bash(folder, blocks("Anywhere else", "sh")[0]!).code).toBe(1);
   const [{ name, headline }] = JSON.parse(read(folder, "out/gossip.json")).scenarios;
-  expect(`${name}: ${headline}`).toMatch(/^tiny: a trade-off: .* \+.*, .* -/);
+  expect(`${name}: ${headline}`).toMatch(/^tiny: different: .* \+.*, .* -/);
   expect(readdirSync(join(folder, "out")).sort()).toEqual(["gossip.json", "gossip.xml"]);
 });
 

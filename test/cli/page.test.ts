@@ -14,7 +14,7 @@ describe("check writes its results as an HTML page", () => {
     expect(code).toBe(1);
     expect(err).toBe("report: reports/report.html\n");
     const text = readFileSync(join(folder, page), "utf8");
-    expect(text).toContain("<h1>Check failed. 1 scenario: 1 failed</h1>");
+    expect(text).toContain("<h1>Check failed. 1 scenario: 1 changed</h1>");
     expect(text).toContain("npx gossipsim run tiny.yaml --seed 1 --set cluster.nodes=3 --open</pre>");
   });
 

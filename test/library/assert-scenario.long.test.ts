@@ -64,7 +64,7 @@ describe("without a baseline", () => {
     ["bytes.wire", app, ["expect.bytes.wire.max=1KiB"], "expect.bytes.wire.max=1MiB"],
     ["app.errors", throwing, [], "expect.app.errors.max=1000"],
     ["none of your keys", () => {}, [], "expect.workload.updates.max=0"],
-    ["were missed", app, [partition], "expect.dissemination.delivered.min=10%"],
+    ["did not reach every node", app, [partition], "expect.dissemination.delivered.min=10%"],
     ["nothing reached", app, ["faults=[{ at: 0.5 s, crash: [2, 3] }]"], "expect.dissemination.deliveries.max=0"],
   ])("fails with '%s', unless expect allows it", async (reason, app, set, allowance) => {
     expect((await failureOf("a.yaml", { app, set })).message.split("\n")[0]).toContain(reason);
@@ -79,14 +79,14 @@ describe("without a baseline", () => {
 
   test("a cluster that is paused for good fails", async () => {
     const set = ["faults=[{ at: 3.5 s, pause: all }]"];
-    expect((await failureOf("a.yaml", { app, set })).message).toMatch(/^a: every node is paused/);
+    expect((await failureOf("a.yaml", { app, set })).message).toMatch(/^a: every node is down or paused/);
   });
 
   test.each(["min: 100 %, to: 2.5 s", "min: 10 %, nodes: [1]", "max: 100 %"])(
     "a limit of { %s } allows no loss elsewhere",
     async (limit) => {
       const set = [partition, `expect.dissemination.delivered={ ${limit} }`];
-      expect((await failureOf("a.yaml", { app, set })).message).toMatch(/^a: \d+ deliveries were missed/);
+      expect((await failureOf("a.yaml", { app, set })).message).toMatch(/^a: \d+ of 45 updates did not reach/);
     },
   );
 
@@ -99,7 +99,7 @@ describe("without a baseline", () => {
     await assertScenario("a.yaml", { app: publishing("1 s"), set });
     // Node 3 misses two updates, and two nodes miss its own.
     expect((await failureOf("a.yaml", { app: publishing("4 s"), set })).message).toMatch(
-      /^a: 4 deliveries were missed/,
+      /^a: \d+ of 54 updates did not reach/,
     );
   });
 

@@ -251,6 +251,19 @@ const corrections: readonly Correction[] = [
     changes: /^membership\.false/,
     affects: ({ faults }) => faults.length > 0,
   },
+  {
+    since: "0.6.0",
+    reason:
+      "library nodes form a narrower tree (`incomingSlack: 16` restores it), send fewer stamps, and call the roll less often",
+    changes: "events",
+    affects: (scenario) => libraryNodesOf(scenario) !== undefined,
+  },
+  {
+    since: "0.6.0",
+    reason: "above 2,048 nodes, the diameter is the longest shortest path found",
+    changes: /^overlay\.diameter$/,
+    affects: ({ cluster }) => cluster.nodes.length > 2048,
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {

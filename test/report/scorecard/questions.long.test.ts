@@ -181,7 +181,7 @@ describe("check", () => {
       const check = await recorded("dead.yaml", { "dead.yaml": dead });
       expect(await check("--strict")).toMatchObject({
         code: 1,
-        out: expect.stringMatching(/^UNDECIDED.*no delivery/s),
+        out: expect.stringMatching(/^UNDECIDED.*every node is down/s),
       });
       const expected = await recorded("dead.yaml", {
         "dead.yaml": `${dead}expect: { dissemination.deliveries: { max: 0 } }\n`,

@@ -96,7 +96,7 @@ describe("tune", () => {
       "tune.protocol.options.reach=",
     );
     expect(broken).toMatchObject({ code: 1, outcome: "infeasible", recommended: [] });
-    expect(broken.nearest.requirements[0].finding).toContain("50 %, at least 99 % required");
+    expect(broken.nearest.requirements[0].finding).toContain("2 of 2 updates did not reach every node");
   });
 
   test("a limit on bytes alone does not allow that either, but a limit on delivery does, with a warning", async () => {
