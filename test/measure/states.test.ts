@@ -91,7 +91,9 @@ describe("invariants: converge", { tags: "slow" }, () => {
 
   test("does not excuse a lost update without faults", async () => {
     const agree = (host) => host.state(() => null);
-    await expect(assertScenario(fields, { protocol: withDisk([2], agree) })).rejects.toThrow(/1 of 1 update did not reach/);
+    await expect(assertScenario(fields, { protocol: withDisk([2], agree) })).rejects.toThrow(
+      /1 of 1 update did not reach/,
+    );
     await assertScenario(fields, { protocol: withDisk([2, 3], agree) });
   });
 

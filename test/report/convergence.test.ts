@@ -68,7 +68,7 @@ test("a split that never heals is not better than one that does", { tags: "slow"
   expect(formatChange(comparison)).toMatch(/^delivered less: \d+ of \d+ updates did not reach every node$/);
   expect(change("bytes.total")).toMatchObject({ direction: "neither", isFromLoss: true });
   expect(changeCells(change("dissemination.t99.max"))[1]).toMatch(/^> 2\d(\.\d)? s$/);
-  expect(formatChange(compareRecords(recordOf(split), recordOf(healed)))).toMatch(/^a trade-off: .*, delivered \+/);
+  expect(formatChange(compareRecords(recordOf(split), recordOf(healed)))).toMatch(/^different: .*, delivered \+/);
 
   const { scorecard, standing } = sideBySide([
     { name: "healed", report: healed },
@@ -99,7 +99,7 @@ describe("a comparison", () => {
     const usual = { "bytes.total": 1000, "bytes.infos": 1000, "dissemination.deliveries": 100 };
     const halved = { "bytes.total": 500, "bytes.infos": 500 };
     expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 50 }))).toMatch(
-      /^better: payload -50 %; most in infos; had less to deliver: 50 % fewer deliveries/,
+      /^different: payload -50 %; most in infos; had less to deliver: 50 % fewer deliveries/,
     );
     expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 94 }))).toBe(
       "better: payload -50 %; most in infos",

@@ -36,6 +36,7 @@ const stranded = {
 
 test.each([
   ["a cut line", cut, "dissemination.delivered"],
+  ["one lost key of two", { ...cut, workload: [once("early", "3 s"), once("late", "5 s")] }, "dissemination.delivered"],
   ["a lost publisher", { ...line, faults: [{ at: "4 s", crash: 1 }] }, "workload.kinds"],
   ["an isolated publisher", { ...line, faults: [{ at: "4 s", crash: 2 }] }, "dissemination.delivered"],
   ["a dead cluster", { ...line, faults: [{ at: "7 s", crash: "all" }] }, "running"],
@@ -61,7 +62,7 @@ test.each([
 );
 
 test("a lasting split is timed from the end of the last fault", { tags: "slow" }, () =>
-  expect(reportOf(forgotten).runs[0].metrics["recovery.split"]).toBe(40e9),
+  expect(reportOf(forgotten).runs[0].metrics).toMatchObject({ "recovery.split": 40e9, connected: 0 }),
 );
 
 test.each([

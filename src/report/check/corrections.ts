@@ -264,6 +264,12 @@ const corrections: readonly Correction[] = [
     changes: /^overlay\.diameter$/,
     affects: ({ cluster }) => cluster.nodes.length > 2048,
   },
+  {
+    since: "0.6.0",
+    reason: "nodes whose views stay split are not connected",
+    changes: /^connected$/,
+    affects: ({ protocol }) => !isCockroach(protocol),
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {

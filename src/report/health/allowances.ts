@@ -21,14 +21,15 @@ export function allowsLoss(metrics: MetricValues, rules: HealthRules): boolean {
   const limited = generalLimits(rules)
     .filter((limit) => admitsLoss(limit, metrics))
     .map(({ scope }) => scope.keys ?? "*");
-  const lossy = Object.entries(metrics).flatMap(([name, value]) => {
-    const kind = value === null ? null : kindIn(name);
-    return kind?.metric === "dissemination.delivered" ? kind.pattern : [];
+  const isLimited = (pattern: string) => limited.some((keys) => wildcard(keys)(pattern) || wildcard(pattern)(keys));
+  return limited.length > 0 && lossyKinds(metrics).every(({ pattern }) => isLimited(pattern));
+}
+
+export function lossyKinds(metrics: MetricValues): { readonly pattern: string; readonly delivered: number }[] {
+  return Object.entries(metrics).flatMap(([name, delivered]) => {
+    const kind = kindIn(name);
+    return kind?.metric === "dissemination.delivered" && delivered !== null ? { pattern: kind.pattern, delivered } : [];
   });
-  return (
-    limited.length > 0 &&
-    lossy.every((pattern) => limited.some((keys) => wildcard(keys)(pattern) || wildcard(pattern)(keys)))
-  );
 }
 
 export function isJudgedByValues(metrics: MetricValues, { expect }: HealthRules): boolean {

@@ -85,7 +85,8 @@ export function formatLosses<Of extends ScoredSide>(
   const loss = first && lossIn(first);
   const also =
     others.length > 0 ? `; ${others.length > 2 ? `${others.length} others` : formatNames(others)} also fell short` : "";
-  const defects = sides.flatMap((side) => side.defects ?? []);
+  // The line must not allow more than the sentence names.
+  const defects = sides.flatMap((side) => side.defects ?? []).filter(({ metric }) => metric === loss?.metric);
   const advice = defects.length > 0 ? `; ${allowanceAdvice(defects)}` : "";
   if (sides.length > 0 && sides.every(({ runs }) => runs.every(({ metrics }) => metrics.neverDelivers)))
     return `On every side, ${noDeliverCall}.`;

@@ -1,4 +1,4 @@
-export type Edge = readonly [child: number, parent: number];
+export type WatchEdge = readonly [child: number, parent: number];
 
 /**
  * Who watches whom. Each member's record names one neighbour as its parent, and either end of that link suspects the
@@ -20,7 +20,7 @@ export class WatchGraph {
   }
 
   /** The further edges may lead through former members. */
-  isConnectedWith(edges: readonly Edge[]): boolean {
+  isConnectedWith(edges: readonly WatchEdge[]): boolean {
     const members = [...this.#parents.keys()];
     const neighbours = this.#neighbours(edges);
     const reached = new Set(members.slice(0, 1));
@@ -28,8 +28,8 @@ export class WatchGraph {
     return this.isKnown && members.every((id) => reached.has(id));
   }
 
-  edgesOf(id: number): Edge[] {
-    const edges: Edge[] = [];
+  edgesOf(id: number): WatchEdge[] {
+    const edges: WatchEdge[] = [];
     for (const [child, parent] of this.#parents)
       if (parent && (child === id || parent === id)) edges.push([child, parent]);
     return edges;
@@ -96,7 +96,7 @@ export class WatchGraph {
     return [...this.#parents.keys()].sort((a, b) => depth(a) - depth(b) || degree(b) - degree(a) || a - b);
   }
 
-  #neighbours(further: readonly Edge[] = []): Map<number, number[]> {
+  #neighbours(further: readonly WatchEdge[] = []): Map<number, number[]> {
     const neighbours = new Map<number, number[]>();
     for (const id of [...this.#parents.keys(), ...further.flat()]) neighbours.set(id, []);
     for (const [id, parent] of [...this.#parents, ...further]) {
