@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { maxExactValues, Sample } from "../../src/measure/sample.ts";
 import { replicate } from "../../src/measure/statistics.ts";
-import { deliveredLess, formatShortfall } from "../../src/report/delivery.ts";
+import { formatShortfall } from "../../src/report/delivery.ts";
 import { decidingCaseText } from "../../src/report/explain/deciding-case-text.ts";
+import { defectsOf } from "../../src/report/health/defect.ts";
 import { verdictsOn } from "../../src/report/run/verdicts.ts";
 import { tryScenario } from "../../src/runner/trial.ts";
 import { metricByName, metrics } from "../../src/scenario/metrics/catalog.ts";
@@ -181,7 +182,7 @@ describe("a broken cluster", () => {
     const [forGood, short] = [reportOf(split({})), reportOf(split({ for: "10 s" }))];
     expect(findings(forGood)).toEqual([[false, expect.stringMatching(/^> 2[45]/)]]);
     expect(findings(short)).toEqual([[false, expect.stringMatching(/^9\.\d+ s/)]]);
-    expect([deliveredLess([forGood], [short]), deliveredLess([short], [forGood])]).toEqual([true, false]);
+    expect([forGood, short].map(({ runs, scenario }) => defectsOf(runs, scenario).length > 0)).toEqual([true, false]);
     expect(formatShortfall([forGood])).toMatch(/^\d+ of \d+ updates did not reach every node$/);
     expect([formatShortfall([short]), forGood.metrics["settled.time"]]).toEqual([null, null]);
   });

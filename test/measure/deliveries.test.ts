@@ -21,7 +21,8 @@ const line = (workload: object[], more = {}) =>
     modules,
   );
 const accountOf = ({ measurements }) => measurements.dissemination.account;
-const row = (report, label: string) => new RegExp(`^ {2}${label} +(.*)`, "m").exec(briefSummary(report, 1000, []))?.[1];
+const row = (report, label: string) =>
+  new RegExp(`^ +(?:delivery +)?${label} +(.*)`, "m").exec(briefSummary(report, 1000, []))?.[1];
 const app = (options: object, more = {}) =>
   reportOf(
     { duration: "7 s", cluster: { nodes: 4, overlay: "star" }, workload: [{ module: "./app.mjs", options }], ...more },

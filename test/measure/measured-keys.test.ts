@@ -139,16 +139,16 @@ describe("the headline", () => {
   const frequent = item("app:load:{node}", { at: "2 s", every: "200 ms" });
 
   test("ranks a tree above a star whose hub must send 15 copies", { tags: "slow" }, () => {
-    expect(winnerIn(compared({ star: push("star"), tree: push("tree") }), "median update")).toBe("tree");
+    expect(winnerIn(compared({ star: push("star"), tree: push("tree") }), "update time")).toBe("tree");
   });
 
   test("has a row for each kind, so that a frequent one cannot hide a slow one", { tags: "slow" }, () => {
     // 15 × 200 KiB at 20 Mbit/s take 1.23 s, without headers.
     expect(summaryOf(push("star", frequent))).toMatch(
-      /median update, app:config +1\.[23]\d s\n +median update, app:load:\* +[\d.]+ ms\n/,
+      /update time, app:config +1\.[23]\d s.*\n +median update, app:load:\* +[\d.]+ ms\n/,
     );
     const card = compared({ star: push("star", frequent), tree: push("tree", frequent) });
-    expect(winnerIn(card, "median update, app:config")).toBe("tree");
+    expect(winnerIn(card, "update time, app:config")).toBe("tree");
     expect(winnerIn(card, "median update, app:load:*")).toBe("star");
     expect(card.best).toEqual([]);
   });
@@ -160,7 +160,7 @@ describe("the headline", () => {
       cluster: { nodes: 6 },
       workload: [item("status:{node}", { from: "all" })],
     });
-    const [a, b] = ["cockroach-2.1", "memberlist-lan"].map((preset) => reportOf(side(preset)).runs);
+    const [a, b] = ["cockroach-2.1", "memberlist-lan"].map((preset) => reportOf(side(preset)));
     expect([deliveryGapOf(a, b), deliveryGapOf(b, a)]).toEqual([null, null]);
   });
 });

@@ -43,7 +43,8 @@ test.for([
   ["wire.tls", 99, 3],
   ["age.max", 1, 3],
   ["age.max", 4, 4],
-  ["protocol.bytes.ping", 5, 5],
+  ["age.max", 6, 4],
+  ["protocol.bytes.ping", 7, 5],
 ])("a constant difference of %s in %i tests takes %i seeds", ([metric, tests, seeds]) => {
   const samples = [Array(seeds - 1).fill(1), Array(seeds).fill(1), Array(seeds).fill(0)];
   expect(samples.map((sample) => isSignificant(sample, { metric, tests }))).toEqual([false, true, false]);

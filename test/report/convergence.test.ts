@@ -5,8 +5,9 @@ import { formatChange } from "../../src/report/check/headline.ts";
 import { convergencePictures } from "../../src/report/compare/chart-convergence.ts";
 import { compareRecords } from "../../src/report/compare/comparison.ts";
 import { changeCells } from "../../src/report/compare/comparison-text.ts";
-import { deliveryGapOf } from "../../src/report/compare/delivery-gap.ts";
+import { lossesAmong } from "../../src/report/compare/delivery-gap.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
+import { defectsOf } from "../../src/report/health/defect.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { buildReport } from "../../src/report/run/report.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
@@ -102,27 +103,17 @@ describe("a comparison", () => {
       /^different: payload -50 %; most in infos; had less to deliver: 50 % fewer deliveries/,
     );
     expect(formatChange(compared(usual, { ...halved, "dissemination.deliveries": 94 }))).toBe(
-      "better: payload -50 %; most in infos",
+      "different: payload -50 %; most in infos",
     );
   });
 });
 
-test("one more stray miss than the other side is no loss, but many more are, and so is any against none", () => {
-  const missing = (count: number) => [
-    {
-      metrics: {
-        "dissemination.published": 500,
-        "dissemination.incomplete": count,
-        "dissemination.delivered": 1 - count / 30_000,
-      },
-    },
-  ];
-  const isLoss = ([a, b]) => deliveryGapOf(missing(a), missing(b))?.isLoss ?? false;
-  expect(
-    [
-      [2, 1],
-      [20, 1],
-      [1, 0],
-    ].map(isLoss),
-  ).toEqual([false, true, true]);
+test("any miss is a loss, whatever the other side missed", () => {
+  const rules = { expect: [], faults: [], measure: {}, cluster: { nodes: 61 } };
+  const missing = (count: number) => {
+    const runs = [{ seed: 1, metrics: { "dissemination.delivered": 1 - count / 30_000 } }];
+    return { runs, defects: defectsOf(runs, rules) };
+  };
+  expect(lossesAmong([20, 2, 1].map(missing)).map(Boolean)).toEqual([true, true, true]);
+  expect(lossesAmong([1, 0].map(missing)).map(Boolean)).toEqual([true, false]);
 });

@@ -92,7 +92,7 @@ describe("advice", () => {
     ["a redefinition", checks.redefined, ["accept: RECORD"]],
     ["an old baseline", checkedWith(outdated), ["lacks rows.*--update"]],
     ["a small change", afterEdit("a"), ["only noise"]],
-    ["a small change that the settings explain", afterEdit("b"), []],
+    ["a small change that the settings explain", afterEdit("b"), ["^this check is exact; .*threshold"]],
     ["a large change", checkedWith(payload(130)), []],
   ])("on %s", (_, checked, patterns) => {
     expect(adviceOf(checked, "none")).toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
