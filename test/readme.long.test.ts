@@ -23,7 +23,9 @@ test("its scenario meets its expectation, and shows what the text describes", as
   const folder = folderWith({ "two-regions.yaml": /^```yaml\n([\s\S]*?)^```$/m.exec(readme)![1]! });
   const { code, out } = await gossipsim(folder, ["run", "two-regions.yaml"]);
   expect(code).toBe(0);
-  expect(out.replace(/\s+/g, " ")).toMatch(/after the deadline.* cut off .*traffic stayed higher.*✓ dissemination/);
+  expect(out.replace(/\s+/g, " ")).toMatch(
+    /slow update \(p99\) [\d.]+ s .* cut off .*traffic stayed higher.*✓ dissemination/,
+  );
 });
 
 test.runIf(isRelease)("its scenario passes with each of twenty seeds, with and without its fault", async () => {

@@ -81,6 +81,12 @@ test.each([
   ),
 );
 
+test("a limit on one key does not allow the rest of its kind to lose more", () => {
+  const workload = [once("k:{node}", "3 s", 1), once("k:{node}", "5 s", 2)];
+  const limits = { "dissemination.delivered": { min: "90 %", keys: "k:1" } };
+  expect(metricsOf({ ...cut, workload, expect: limits })).toEqual(["dissemination.delivered"]);
+});
+
 test("a loss in only some seeds is a defect, and names the worst first", () => {
   const report = reportWith([1, 0.9999, 1, 0.9].map((share) => ({ "dissemination.delivered": share })));
   expect(defectsIn(report)).toMatchObject([{ seeds: [4, 2], words: expect.stringContaining("2 of 4 seeds") }]);

@@ -18,14 +18,23 @@ export interface HealthRules extends Pick<Scenario, "expect" | "measure" | "dura
 export function allowsLoss(metrics: MetricValues, rules: HealthRules): boolean {
   // Under faults, correct code misses deliveries too, and it is the states that show a lasting loss.
   if (metrics.comparesStates && rules.faults.length > 0) return true;
-  const limited = generalLimits(rules)
-    .filter((limit) => admitsLoss(limit, metrics))
-    .map(({ scope }) => scope.keys ?? "*");
-  const isLimited = (pattern: string) => limited.some((keys) => wildcard(keys)(pattern) || wildcard(pattern)(keys));
-  return limited.length > 0 && lossyKinds(metrics).every(({ pattern }) => isLimited(pattern));
+  const limits = generalLimits(rules).filter((limit) => admitsLoss(limit, metrics));
+  return limits.length > 0 && lossyKinds(metrics).every((kind) => limits.some((limit) => covers(limit, kind)));
 }
 
-export function lossyKinds(metrics: MetricValues): { readonly pattern: string; readonly delivered: number }[] {
+interface LossyKind {
+  readonly pattern: string;
+  readonly delivered: number;
+}
+
+/** Losses are counted by kind, so a limit on some of its keys stands for the kind, which must then meet it too. */
+function covers({ metric, min, scope }: Expectation, { pattern, delivered }: LossyKind): boolean {
+  const keys = scope.keys ?? "*";
+  if (wildcard(keys)(pattern)) return true;
+  return wildcard(pattern)(keys) && (metric !== "dissemination.delivered" || delivered >= (min ?? 0));
+}
+
+export function lossyKinds(metrics: MetricValues): LossyKind[] {
   return Object.entries(metrics).flatMap(([name, delivered]) => {
     const kind = kindIn(name);
     return kind?.metric === "dissemination.delivered" && delivered !== null ? { pattern: kind.pattern, delivered } : [];
