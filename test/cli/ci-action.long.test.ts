@@ -101,8 +101,8 @@ describe("the GitHub Action", () => {
     const folder = await regressed();
     const { code, out, uploaded } = runAction(folder, { comment: "true" });
     expect(code).toBe(1);
-    expect(out).toContain("::error file=scenarios/tiny.yaml,title=gossipsim%3A tiny failed::");
-    expect(read(folder, "step-summary.md")).toContain("gossipsim check failed: 1 failed");
+    expect(out).toContain("::error file=scenarios/tiny.yaml,title=gossipsim%3A tiny changed::");
+    expect(read(folder, "step-summary.md")).toContain("gossipsim check failed: 1 changed");
     expect(uploaded).toEqual([join(folder, "temp/gossipsim")]);
     expect(JSON.parse(read(folder, "temp/gossipsim/check.json"))).toMatchObject({ scenarios: [{ name: "tiny" }] });
     expect(XMLValidator.validate(read(folder, "temp/gossipsim/check.xml"))).toBe(true);

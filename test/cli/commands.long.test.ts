@@ -193,7 +193,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
     const { code, out } = await gossipsim(folder, ["sweep", "mine.yaml", ...small]);
     expect(code).toBe(0);
     for (const overlay of ["ring", "star", "tree", "random"]) expect(out).toContain(overlay);
-    expect(out).toMatch(/no\sdescriptors/);
+    expect(out).toMatch(/no\smembership\sgossip/);
   });
 
   test("lists its templates, all of which are tested", async () => {
