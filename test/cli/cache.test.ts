@@ -173,7 +173,11 @@ describe("no result is stale", () => {
 
   test("users' code always runs, and verify keeps nothing", { tags: "slow" }, async () => {
     const app = small.replace(/workload.*/, "workload: [{ module: app.mjs }]");
-    const folder = folderWith({ "a.yaml": small, "b.yaml": app, "app.mjs": "export default () => {};" });
+    const folder = folderWith({
+      "a.yaml": small,
+      "b.yaml": app,
+      "app.mjs": 'export default (node) => void node.addInfo("k:" + node.id, 1);',
+    });
     const check = ["check", "b.yaml", "--no-baselines", "--allow-code"];
     for (const _ of [1, 2]) expect(await cached(folder, check)).toMatchObject({ code: 0, simulated: [1] });
     expect((await cached(folder, ["verify", "a.yaml"])).code).toBe(0);

@@ -22,7 +22,8 @@ test.each([
 });
 
 const searches = [
-  "tune --minimize bytes.wire --runs 20 --seeds 2 --confirm 2 --no-charts",
+  // With random phases, so short a run would publish nothing, which no setting can repair.
+  "tune --minimize bytes.wire --runs 20 --seeds 2 --confirm 2 --no-charts --set workload.0.phase=fixed",
   "explore --runs 2 --shrink 0 --no-charts",
   "explain --metric membership.time",
   "verify",
