@@ -98,7 +98,7 @@ sweep: { protocol.options.k: [1, 3], metrics: [protocol.messages.rumour] }`;
     expect((await check()).code).toBe(0);
     expect(await check("--set", "protocol.options.k=5")).toMatchObject({
       code: 1,
-      out: expect.stringContaining("FAILED"),
+      out: expect.stringContaining("CHANGED"),
     });
   });
 

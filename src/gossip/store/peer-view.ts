@@ -80,8 +80,8 @@ export class PeerViews implements MessageSender {
   infer(view: PeerView, message: MessageId): void {
     const { messages, infos, stampMaps } = this.#records;
     for (let place = messages.infoCountOf(message) - 1; place >= 0; place--) {
-      const info = messages.infoAt(message, place);
-      stampMaps.ratchet(view, infos.originOf(info), infos.originStampOf(info));
+      const received = messages.infoAt(message, place);
+      stampMaps.ratchet(view, infos.originOf(received), infos.originStampOf(received));
     }
   }
 

@@ -34,9 +34,9 @@ faults:
   test("blames compression, not a link, for a wire below the payload, also outside the measured window", () => {
     const notes = (protocol: string, more = "") =>
       bandwidthPictures(cluster(protocol, `duration: 8 s\n${more}`))[0]!.notes.join();
-    expect(notes("compression: true")).toContain("payload counts before compression");
-    expect(notes("compression: true", "measure: { from: 7 s }")).toContain("payload counts before compression");
-    expect(notes("compression: false")).not.toContain("less on the wire");
+    expect(notes("compression: true")).toContain("payload, before compression");
+    expect(notes("compression: true", "measure: { from: 7 s }")).toContain("payload, before compression");
+    expect(notes("compression: false")).not.toContain("before compression");
   });
 });
 
