@@ -22,8 +22,7 @@ test.each([
 });
 
 const searches = [
-  // With random phases, so short a run would publish nothing, which no setting can repair.
-  "tune --minimize bytes.wire --runs 20 --seeds 2 --confirm 2 --no-charts --set workload.0.phase=fixed",
+  "tune --minimize bytes.wire --runs 20 --seeds 2 --confirm 2 --no-charts",
   "explore --runs 2 --shrink 0 --no-charts",
   "explain --metric membership.time",
   "verify",
@@ -31,7 +30,9 @@ const searches = [
 ];
 
 test.each(searches)("%s runs without a file", { tags: "slow" }, async (command) => {
-  const { code, out, err } = await run(`${command} ${small}`);
+  // With random phases, so short a run would publish nothing, which no setting can repair.
+  const phase = command.startsWith("tune") ? " --set workload.0.phase=fixed" : "";
+  const { code, out, err } = await run(`${command} ${small}${phase}`);
   expect({ code, err }).toEqual({ code: 0, err: expect.stringContaining("no scenario file; the defaults are") });
   expect(out).not.toContain("(defaults)");
 });
