@@ -50,11 +50,9 @@ export function updatesPicture(
 function pointsOf(side: Side): Point[] {
   const slowest = new SlowestUpdates();
   for (const { dissemination } of measurementsOf(side)) for (const one of dissemination.slowest ?? []) slowest.add(one);
-  return slowest
-    .list()
-    .map(({ publishedAt, took, censored }) => ({
-      x: publishedAt,
-      y: took,
-      ...(censored && { caveat: "unfinished", isOffScale: true }),
-    }));
+  return slowest.list().map(({ publishedAt, took, censored }) => ({
+    x: publishedAt,
+    y: took,
+    ...(censored && { caveat: "unfinished", isOffScale: true }),
+  }));
 }
