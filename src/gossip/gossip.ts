@@ -242,6 +242,11 @@ export class Gossip {
     return longestWaitOf(this.#node.policy);
   }
 
+  /** The addresses that the bootstrap loop dials in turn (T2). */
+  get resolvers(): readonly string[] {
+    return this.#node.bootstrap.resolvers;
+  }
+
   get store(): InfoStore {
     return this.#node.store;
   }
