@@ -67,7 +67,7 @@ export interface Node<Message = unknown, Published = Item> {
   publish(item: Published): void;
   /** A datagram has arrived. */
   receive?(from: number, message: Message): void;
-  /** A peer has connected, and its first message follows. */
+  /** A peer has connected. Either end may send first. */
   accept?(stream: Stream<Message>): StreamListener<Message>;
   /** A `stop` fault begins. The node runs on for that fault's `drain`, or until it calls `exit`. */
   leave?(): void;

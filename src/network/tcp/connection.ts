@@ -10,6 +10,8 @@ import { ControlPacket } from "./packet.ts";
 import { other, type Side, Stream, type StreamConnection, type StreamEnd, type StreamHandler } from "./stream.ts";
 import type { Transport } from "./transport.ts";
 
+const free: PacketCost = { content: 0, tls: 0, headers: 0 };
+
 /**
  * A TCP connection from one host to another with the streams on it: handshake, heartbeats from the side that dialled,
  * and the keepalive timeout, which each side detects by itself. It outlives its streams, as the original's connections
@@ -245,6 +247,14 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   settle(): void {
     this.#forward.settle();
     this.#reverse.settle();
+  }
+
+  /** News that travels in an acknowledgement, whose bytes are counted already. */
+  notify(side: Side, onArrival: () => void): void {
+    const carrier = this.from(side);
+    const packet = new ControlPacket({ carrier, cost: free, component: "handshake", onArrival });
+    packet.isPiggybacked = true;
+    if (carrier.isAlive) carrier.launch(packet);
   }
 
   /** Sends a packet that opens or ends something. */

@@ -1,13 +1,10 @@
 import type { Endpoint } from "../endpoint.ts";
 import { Connection } from "./connection.ts";
 import type { ConnectionFailure } from "./failure.ts";
-import type { PacketCost } from "./overhead.ts";
 import { ControlPacket } from "./packet.ts";
 import { SocketBuffer } from "./socket-buffer.ts";
 import type { Side, StreamEnd } from "./stream.ts";
 import type { Transport } from "./transport.ts";
-
-const free: PacketCost = { content: 0, tls: 0, headers: 0 };
 
 /** A TCP connection between two sockets of programs: a closed port refuses it, and each direction ends by itself. */
 export class SocketConnection extends Connection {
@@ -48,18 +45,10 @@ export class SocketConnection extends Connection {
     this.from(side).sendQueue?.flush();
   }
 
-  /** News that travels in an acknowledgement, whose bytes are counted already. */
-  notify(side: Side, onArrival: () => void): void {
-    const carrier = this.from(side);
-    const packet = new ControlPacket({ carrier, cost: free, component: "handshake", onArrival });
-    packet.isPiggybacked = true;
-    if (carrier.isAlive) carrier.launch(packet);
-  }
-
   /** A keepalive probe, or its answer. */
   probe(side: Side, onArrival: () => void): void {
     const carrier = this.from(side);
-    const cost = { ...free, content: this.#network.overhead.acknowledgement };
+    const cost = { content: this.#network.overhead.acknowledgement, tls: 0, headers: 0 };
     if (carrier.isAlive) carrier.transmit(new ControlPacket({ carrier, cost, component: "heartbeat", onArrival }));
   }
 

@@ -44,6 +44,8 @@ export interface StreamConnection {
   from(side: Side): StreamCarrier;
   /** Tells the other end that this one has closed. */
   sendEnd(end: StreamEnd, reason: string | null): void;
+  /** Sends news that costs no bytes. */
+  notify(side: Side, onArrival: () => void): void;
   /** Both ends are closed. */
   streamEnded(stream: Stream): void;
   /** Looks again, after `delay`, whether the end takes another message. */
@@ -81,7 +83,7 @@ export class StreamEnd implements MessageEnd {
   readonly carrier: StreamCarrier;
   peer!: StreamEnd;
   handler: StreamHandler | null = null;
-  /** True until the side that dialled has sent its first message. */
+  /** True until the side that dialled has sent its first message, or called `introduce`. */
   isOpening: boolean;
   #open = true;
   #sent = 0;
@@ -166,6 +168,16 @@ export class StreamEnd implements MessageEnd {
       throw new InvariantError(`message ${packet.number} of a stream arrived where ${number} was due`);
     this.handler.received(packet.message, packet);
     return true;
+  }
+
+  /** Has the other side accept the stream when the handshake's last segment arrives, not with the first message. */
+  introduce(): void {
+    const { peer } = this;
+    const { connection } = this.stream;
+    this.isOpening = false;
+    connection.notify(this.side, () => {
+      if (peer.#open) peer.handler ??= connection.accept(peer);
+    });
   }
 
   announceOpen(): void {

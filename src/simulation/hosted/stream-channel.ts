@@ -8,6 +8,8 @@ import { HostedStream } from "./stream.ts";
 
 export interface StreamProcess extends CodeProcess {
   readonly node: Node | null;
+  /** The dialler always sends first, so accepting can wait for that message, which saves an event. */
+  readonly defersAccept: boolean;
   sendOver(channel: Channel, to: number, payload: unknown, size: Size | number): void;
   /** What to throw for an error in the protocol's code. */
   failure(error: unknown): unknown;
@@ -132,6 +134,7 @@ export class StreamChannel implements Stream, Channel, StreamHandler {
   opened(): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
+    if (!this.host.defersAccept) this.#end.introduce();
     for (const action of waiting) action();
     this.#inTurn("opened", null);
   }
