@@ -207,6 +207,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
       "starter",
       "annotated",
       "bandwidth-gate",
+      "gossipsub",
       "large",
       "least-bandwidth",
       "multi-region",

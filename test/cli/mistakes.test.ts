@@ -83,7 +83,7 @@ const mistakes: readonly (readonly [string, string])[] = [
   ["init --template multi-regoin", 'init: no template is called "multi-regoin"; did you mean "multi-region"?'],
   [
     "init --template x",
-    'init: no template is called "x"; known: starter, annotated, bandwidth-gate, large, least-bandwidth, multi-region, partition, program, protocol, restarts, study, topologies',
+    'init: no template is called "x"; known: starter, annotated, bandwidth-gate, gossipsub, large, least-bandwidth, multi-region, partition, program, protocol, restarts, study, topologies',
   ],
   ["init tiny.yaml/x.yaml", "cannot write to tiny.yaml/x.yaml: a part of the path is a file, not a folder"],
   ["init folder --force", "cannot write to folder: it is a folder, expected a file"],

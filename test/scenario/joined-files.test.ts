@@ -194,7 +194,9 @@ test("a random placement is uniform, and the same in all seeds", () => {
 });
 
 test("gossipsub is not taken for a misspelt preset", () => {
-  expect(() => alone(weighted, "protocol.preset=gossipsub")).toThrow("examples/gossipsub");
+  expect(() => alone(weighted, "protocol.preset=gossipsub")).toThrow(
+    /examples\/protocols\/gossipsub.mjs.*--template gossipsub/,
+  );
 });
 
 describe("commands", { tags: "slow" }, () => {
