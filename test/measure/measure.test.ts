@@ -3,9 +3,7 @@ import { summarize } from "../../src/measure/statistics.ts";
 import { measure, run } from "../running.ts";
 import { measured, type Recorded, smallWorld } from "./support.ts";
 
-const world = smallWorld('measure: { keys: "*" }');
-// Only one replica crashes. Two that restart together publish cluster ids of the same time, which the replay cannot order.
-const scenario = { ...world, faults: world.faults.map((fault) => ({ ...fault, nodes: [5, 7] })) };
+const scenario = smallWorld('measure: { keys: "*" }');
 const { recorded, measurements } = measured(scenario);
 const nodes = scenario.cluster.nodes.length;
 const end = measurements.endTime;
@@ -207,7 +205,9 @@ function replayDissemination({ stored: measured, storedLater, life }: Recorded) 
     if (!Number.isFinite(t100)) continue;
     result.t100.push(t100);
     result.complete++;
-    if (throughout.some(({ first }) => first!.info.value.time > info.value.time)) result.overtaken++;
+    // Replicas that restart together publish the cluster id at the same instant.
+    const isOther = ({ value, nodeId }: typeof info) => value.time > info.value.time || nodeId !== info.nodeId;
+    if (throughout.some(({ first }) => isOther(first!.info))) result.overtaken++;
   }
   return result;
 }

@@ -14,7 +14,7 @@ export function hasVersion(node: number, { sequence, index }: SpreadVersion): bo
   return heldIndex(sequence, node) >= index;
 }
 
-/** The version with this value, if any node can still be owed it. Of several with one time, it is the first. */
+/** The version with this value, if any node can still be owed it. Values of one time differ by their writers. */
 export function versionWith(key: TrackedKey, writer: number, valueTime: ClockTime): SpreadVersion | undefined {
   const sequence = sequenceOf(key, writer);
   if (sequence === undefined) return undefined;
@@ -22,10 +22,22 @@ export function versionWith(key: TrackedKey, writer: number, valueTime: ClockTim
   // Nearly always one of the newest arrives.
   let position = valueTimes.length - 1;
   while (position >= 0 && valueTimes[position] !== valueTime) position--;
-  while (position > 0 && valueTimes[position - 1] === valueTime) position--;
+  for (let tied = position - 1; tied >= 0 && valueTimes[tied] === valueTime; tied--) {
+    if (open[tied]?.origin === writer || open[position]?.origin !== writer) position = tied;
+  }
   if (position >= 0) return open[position];
   if (last !== null && valueTime >= last.valueTime) return last;
   return key.latest?.sequence === sequence && valueTime >= key.latest.valueTime ? key.latest : undefined;
+}
+
+/**
+ * The open versions just before a new one that other writers published at the same instant, with the same time. None of
+ * them is newer than another, so a node that holds one is owed no other.
+ */
+export function tiedWith({ sequence: { open }, origin, publishedAt, valueTime }: SpreadVersion): SpreadVersion[] {
+  const isTied = (other: SpreadVersion) =>
+    other.valueTime === valueTime && other.publishedAt === publishedAt && other.origin !== origin;
+  return open.slice(open.findLastIndex((other) => !isTied(other)) + 1);
 }
 
 /** The position of the first open version after `index`. */

@@ -12,7 +12,7 @@ import { CatchUps } from "./catch-up.ts";
 import { type Closing, Deliveries, type OwedDelivery } from "./deliveries.ts";
 import type { SampleUpdate, UpdateSampler } from "./sample-update.ts";
 import { SpreadSamples } from "./samples.ts";
-import { hasVersion, heldIndex, positionAfter, sequenceOf } from "./sequence.ts";
+import { hasVersion, heldIndex, positionAfter, sequenceOf, tiedWith } from "./sequence.ts";
 import {
   crosses,
   firstBlocked,
@@ -97,9 +97,11 @@ export class SpreadTracker {
     const isNewest = newest === null || write.time > newest.valueTime;
     const { part, untimedUntil } = this.#options;
     const isEarly = this.#endTime === null && time < part.from && part.from === untimedUntil;
+    const index = (sequence.last?.index ?? 0) + 1;
     const version: SpreadVersion = {
       sequence,
-      index: (sequence.last?.index ?? 0) + 1,
+      index,
+      coversUpTo: index,
       replaces: null,
       key: key.text,
       origin,
@@ -145,6 +147,7 @@ export class SpreadTracker {
       if (latest !== null && isSettled(latest)) this.#finish(time, latest);
       key.latest = version;
     }
+    const tied = isNewest ? [] : tiedWith(version);
     sequence.last = version;
     this.#cross(time, version);
     if (!isSettled(version)) {
@@ -153,16 +156,20 @@ export class SpreadTracker {
       this.#open.add(sequence);
     }
     this.arrive(time, origin, version);
+    for (const other of tied) {
+      other.coversUpTo = index;
+      if (hasVersion(other.origin, other)) this.#advance(time, other.origin, sequence, index, other);
+    }
     return version;
   }
 
   /** Returns whether the version was news to the node, and still spreading. */
   arrive(time: Time, node: number, version: SpreadVersion): boolean {
-    const { sequence, index } = version;
+    const { sequence, coversUpTo } = version;
     if (hasVersion(node, version) || this.deliveries.isExpired(time, node, version)) return false;
     const wasOpen = !isSettled(version);
     if (!wasOpen && this.#audience.isLateFor(node, version)) version.reachedLateNode = true;
-    this.#advance(time, node, sequence, index, version);
+    this.#advance(time, node, sequence, coversUpTo, version);
     if (sequence.key.sequences.length > 1) this.#replaceOthers(time, node, version);
     return wasOpen;
   }

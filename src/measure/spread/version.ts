@@ -30,6 +30,8 @@ export interface SpreadVersion {
   readonly sequence: Sequence;
   /** Position in its sequence, from 1. */
   readonly index: number;
+  /** The last index that it stands in for: its own, or that of a later version that ties with it. */
+  coversUpTo: number;
   /** With several writers, a version vector: for each of the key's sequences, the last index that this replaces. */
   replaces: number[] | null;
   readonly key: string;

@@ -277,3 +277,10 @@ test("a restarted node that gets its own update back neither publishes it again 
   probe.stored(31, 1, relayed(version("k", 1, 10), 2));
   expect(end(999)).toMatchObject({ published: 1, account: { owed: 1, done: 1 } });
 });
+
+test.for([0, 1, 2])("of three tied values of housekeeping, number %i stands in for the others", (arriving) => {
+  const keys = { isUsers: () => false, isMeasured: () => true, selection: "some", kindOf: String, prefixOf: String };
+  const { publish, end } = tracking(4, { keys });
+  [1, 2, 3].map((origin) => publish(10, { origin }))[arriving](30, 4);
+  expect(end(999)).toMatchObject({ complete: 3, overtaken: 3, account: { owed: 9, done: 9 }, t100: { min: 20 } });
+});
