@@ -28,6 +28,8 @@ export interface TracedGossip extends OverlayNode {
   readonly longestWait: number;
   /** Whether its policy decides when infos leave. */
   readonly pacesLinks: boolean;
+  /** The addresses at which it looks for the cluster. */
+  readonly resolvers: readonly string[];
   readonly server: {
     readonly incoming: PeerSlots;
     connectedNodes(): readonly { readonly peerId: number; readonly address: string }[];

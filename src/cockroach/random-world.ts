@@ -7,6 +7,7 @@ import { shapes } from "../scenario/overlay/shapes.ts";
 import { parseScenario } from "../scenario/parse.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
+import { stranded } from "./invariants/convergence.ts";
 import { localityOf, noMix, regionalMix } from "./random-policies.ts";
 import { WorldRng } from "./world-rng.ts";
 
@@ -37,15 +38,13 @@ interface Parts {
  */
 const leaseDuration = 6_000;
 const maxFault = 25_000;
-/** In milliseconds after the last start, with one redial. */
-const timeToForm = 4_000;
 
 /** After the cluster must have converged: it may be culled apart at that very moment. */
 const margin: Duration = 10 * second;
 
 /**
- * The world of a seed. It must converge, except for one in ten that may fall apart for good. With `regional`, some or
- * all nodes run that policy, some or all of the time.
+ * The world of a seed. It must converge unless it strands nodes (`isDefect`), except for one in ten that may fall apart
+ * for good. With `regional`, some or all nodes run that policy, some or all of the time.
  */
 export function randomWorld(seed: number, policy?: "regional"): RandomWorld {
   const random = new Random(`world ${seed}`);
@@ -63,6 +62,11 @@ export function randomWorld(seed: number, policy?: "regional"): RandomWorld {
   if (!rng("fate").chance(0.1)) return { text: textOf(healed, { name, duration, expected: "converge" }), wire };
   const lost = withoutIdleFaults(forlorn(healed, nodes, rng("forlorn")), name);
   return { text: textOf(lost, { name, duration, expected: "hold" }), wire };
+}
+
+/** Whether a world's failure counts. The protocol does not promise that stranded nodes find the others again. */
+export function isDefect({ text }: { readonly text: string }): boolean {
+  return !text.includes(stranded);
 }
 
 function healing(
@@ -99,7 +103,6 @@ function healing(
   const locality = isRegional ? localityOf(rng("locality"), { nodes, groups, hasSites: network.hasSites }) : "";
   const stalled = sentinel.exists ? "" : ", autoSentinel: false";
   const faults = [...faultsOf(rng("faults"), { nodes, groups, mortal, after: 500, maxCrash }), ...upgrades];
-  const mayStrand = nodes > 1 && sentinel.moves && strands(faults, { persist, start });
   return {
     nodes,
     overlay,
@@ -109,26 +112,14 @@ function healing(
     cluster: groups
       ? `groups: [{ name: a, nodes: ${first}${site} }, { name: b, nodes: ${nodes - first}${site}${own} }]${locality}${stalled}`
       : `nodes: ${nodes}${locality}${stalled}`,
-    join: mayStrand ? `{ random: ${nodes - 1} }` : join,
+    join,
     start: `{ within: ${start} ms, ids: at-start, dialSelf: true }`,
     network: network.options,
-    host: [...hostOf(rng("host"), persist && !mayStrand), ...coresOf(rng("cores")), ...refusalsOf(rng("refusals"))],
+    host: [...hostOf(rng("host"), persist), ...coresOf(rng("cores")), ...refusalsOf(rng("refusals"))],
     protocol: [...protocolOf(rng("protocol"), software, nodes), ...policies.ofCluster],
     workload: [...sentinel.items, ...workloadOf(rng("workload"), nodes)],
     faults,
   };
-}
-
-/**
- * Whether a node may be left without an address that leads to the new lease holder, which looks for nobody. A node that
- * has just started or restarted knows only its join list. With `persist` it knows more, but during a cut it may clean up
- * the addresses of the nodes that it has not heard of. Such a world needs join lists that name all nodes, and no cleanup.
- */
-function strands(faults: readonly string[], { persist, start }: { persist: boolean; start: number }): boolean {
-  const restarts = faults.some((fault) => /restart:|churn:/.test(fault));
-  const cuts = faults.filter((fault) => /partition:|linkDown:|loss:/.test(fault));
-  const isEarly = (cut: string) => Number(/ at: \D*(\d+)/.exec(cut)?.[1]) < start + timeToForm;
-  return cuts.some(isEarly) || (restarts && (!persist || cuts.length > 0));
 }
 
 /** A tree needs some nodes to have a shape; with heartbeats, many take long to simulate. */

@@ -1,13 +1,17 @@
+import { sentinelKey } from "../../gossip/keys.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { isRetained } from "../../node/app/store/retention.ts";
 import { type RecoveryDeadline, spread } from "../../scenario/cockroach/recovery.ts";
+import { addressOf } from "../../simulation/address.ts";
 import type { CockroachProbe } from "../probe.ts";
 import type { Ledger, LedgerEntry, NodeRecord, StreamDirection } from "./ledger.ts";
 import { isLeftOut } from "./store-checks.ts";
 import { Violation } from "./violation.ts";
 
 const pause = 500_000_000;
+
+export const stranded = "no cut-off node has an address that leads to the leaseholder";
 
 /**
  * Demands that at some moment from `from` on everything is as it should be: streams connect all live nodes, each of
@@ -16,7 +20,11 @@ const pause = 500_000_000;
  * within `wayBack` (M4, #133381). Another policy may part it at any time and for good, so there the run must not end
  * apart for longer than that.
  */
-export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline): CockroachProbe {
+export function convergence(
+  ledger: Ledger,
+  { from, wayBack }: RecoveryDeadline,
+  isFixedOverlay = false,
+): CockroachProbe {
   const culls: { readonly time: number; readonly from: number; readonly to: number }[] = [];
   let next = from;
   let missing: string | null = "nothing happened";
@@ -48,11 +56,30 @@ export function convergence(ledger: Ledger, { from, wayBack }: RecoveryDeadline)
     ended(time) {
       next = time;
       look(time);
-      if (missing !== null && !isJustCulled(time)) throw new Violation("convergence", missing);
+      if (missing !== null && !isJustCulled(time))
+        throw new Violation(
+          "convergence",
+          !isFixedOverlay && isStranded(ledger, time) ? `${missing}; ${stranded}` : missing,
+        );
       if (missing === null && time - togetherAt > wayBack)
         throw new Violation("convergence", `${whatIsMissing(ledger, time)} since ${formatDuration(togetherAt)}`);
     },
   };
+}
+
+/**
+ * Whether the lease has moved to a part of the cluster that the other nodes cannot dial. That part has the sentinel, so
+ * it looks for nobody (Q1). A node that ever held a descriptor should still have its address (D3).
+ */
+function isStranded(ledger: Ledger, time: number): boolean {
+  const sentinels = ledger.versions.get(sentinelKey) ?? [];
+  const holder = sentinels.at(-1)?.origin ?? 0;
+  const part = connectedParts(ledger).find((members) => members.includes(holder));
+  if (part === undefined || sentinels.every(({ origin }) => origin === 1)) return false;
+  const cutOff = [...ledger.nodes.values()].filter(({ id }) => !part.includes(id));
+  const knowsWay = ({ state, described }: NodeRecord) =>
+    part.some((id) => described.has(id) || state.resolvers.includes(addressOf(id)));
+  return cutOff.length > 0 && cutOff.every((node) => node.held(sentinelKey, time) === null && !knowsWay(node));
 }
 
 function hasOtherPolicy({ nodes }: Ledger): boolean {

@@ -45,7 +45,9 @@ export function invariantsProbe(scenario: Scenario): {
     ...(invariants === "converge" && libraryNodesOf(scenario) !== undefined
       ? [agreement(ledger, isLibraryCluster(scenario))]
       : []),
-    ...(invariants === "converge" && !isLibraryCluster(scenario) ? [convergence(ledger, recoveryOf(scenario))] : []),
+    ...(invariants === "converge" && !isLibraryCluster(scenario)
+      ? [convergence(ledger, recoveryOf(scenario), fixed !== null)]
+      : []),
   ];
   return { probes: probes.map(guarded), broken: () => broken };
 }

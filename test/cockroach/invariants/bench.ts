@@ -26,6 +26,7 @@ interface Places {
 
 /** A node as the checker sees it; a test sets it to what it shall see. */
 export class FakeNode implements TracedGossip {
+  resolvers: string[] = [];
   readonly nodeId: number;
   readonly options: GossipOptions;
   readonly out: Places = { ids: [], more: 0, maxSize: 3 };

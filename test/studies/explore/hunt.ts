@@ -1,4 +1,4 @@
-import { randomWorld } from "../../../src/cockroach/random-world.ts";
+import { isDefect, randomWorld } from "../../../src/cockroach/random-world.ts";
 import { tryScenario } from "../../../src/runner/trial.ts";
 import { readLayers } from "../../../src/scenario/layers.ts";
 import { completeScenario, parseScenario } from "../../../src/scenario/parse.ts";
@@ -23,7 +23,9 @@ export async function hunt(worlds: readonly number[]): Promise<Trophy | null> {
     const { text, wire } = randomWorld(world);
     const source = { file: "world", text, read };
     const failuresOf = (scenario: ReturnType<typeof parseScenario>) =>
-      tryScenario(scenario, { seed: 1, wire }).failures.map(({ name }) => name);
+      tryScenario(scenario, { seed: 1, wire })
+        .failures.filter(isDefect)
+        .map(({ name }) => name);
     const [shownBy] = failuresOf(parseScenario(source));
     if (shownBy === undefined) continue;
     const shows = async (scenario: ReturnType<typeof parseScenario>) => failuresOf(scenario).includes(shownBy);

@@ -1,4 +1,4 @@
-import { type RandomWorld, randomWorld } from "../../../src/cockroach/random-world.ts";
+import { isDefect, type RandomWorld, randomWorld } from "../../../src/cockroach/random-world.ts";
 import { tryScenario } from "../../../src/runner/trial.ts";
 import { readLayers } from "../../../src/scenario/layers.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
@@ -22,11 +22,11 @@ export async function runWorld(seed: number, policy?: "regional"): Promise<void>
 
 export async function runText(name: string, { text, wire }: RandomWorld): Promise<void> {
   const source = { file: name, text, read };
-  const [failure] = tryScenario(parseScenario(source), { seed: 1, wire }).failures;
+  const [failure] = tryScenario(parseScenario(source), { seed: 1, wire }).failures.filter(isDefect);
   if (failure === undefined) return;
   const { tree, runs } = await shrink(readLayers(source), {
     shows: async (scenario) =>
-      tryScenario(scenario, { seed: 1, wire }).failures.some(({ name }) => name === failure.name),
+      tryScenario(scenario, { seed: 1, wire }).failures.some((one) => one.name === failure.name && isDefect(one)),
     read,
     maxRuns,
   });

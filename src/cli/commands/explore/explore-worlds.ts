@@ -1,4 +1,4 @@
-import { type RandomWorld, randomWorld } from "../../../cockroach/random-world.ts";
+import { isDefect, type RandomWorld, randomWorld } from "../../../cockroach/random-world.ts";
 import { exitCode } from "../../../runner/exit-code.ts";
 import type { Io } from "../../../runner/io.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
@@ -7,6 +7,7 @@ import { parseScenario } from "../../../scenario/parse.ts";
 import type { ExploredRun } from "../../../studies/explore/found.ts";
 import { kindsOfFault } from "../../../studies/explore/tried-faults.ts";
 import { type ExploreRequest, folderFor } from "./request.ts";
+import type { Trials } from "./run-trials.ts";
 import { shrinkWorst } from "./shrink-worst.ts";
 import { withTrials } from "./with-trials.ts";
 import { checkSaveFile, writeExploration } from "./write-exploration.ts";
@@ -23,7 +24,8 @@ export async function exploreWorlds(request: ExploreRequest, simulator: Simulato
   const folder = folderFor(request, "worlds");
   checkSaveFile(request, io);
   const until = request.timeoutMs === null ? Number.POSITIVE_INFINITY : io.now() + request.timeoutMs;
-  return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (trials) => {
+  return withTrials({ ...request, folder, total: request.runs }, simulator, io, async (all) => {
+    const trials = withDefectsOnly(all);
     const runs: ExploredRun[] = [];
     const tried: Record<string, number> = {};
     const seen = new Set<string>();
@@ -68,6 +70,14 @@ export async function exploreWorlds(request: ExploreRequest, simulator: Simulato
     );
     return worst === null ? exitCode.ok : exitCode.violated;
   });
+}
+
+/** Also for the shrinker, which could otherwise turn a defect into a split that is excused. */
+function withDefectsOnly(trials: Trials): Trials {
+  return {
+    run: async (jobs) =>
+      (await trials.run(jobs)).map((trial) => ({ ...trial, failures: trial.failures.filter(isDefect) })),
+  };
 }
 
 function isFailure({ failures }: ExploredRun): boolean {
