@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { FirstRange } from "../../src/cockroach/range/first-range.ts";
 import { spreadReplicas } from "../../src/cockroach/range/placement.ts";
 import { defineScenario } from "../../src/index.ts";
 import { type Recorder, record, second } from "../simulation/support.ts";
@@ -23,6 +24,47 @@ describe("replicas", () => {
   test("count a missing tier as a difference", () => {
     expect(spread(["a1", "a1", "a", ""], 3)).toEqual([1, 4, 3]);
   });
+});
+
+test.for([
+  ["a", 1],
+  ["aa", 1],
+  ["ab", undefined],
+  ["aab", 1],
+  ["abb", 2],
+  ["abc", undefined],
+  ["aaab-", 1],
+  ["aabb-", undefined],
+  ["abbb-", 2],
+  ["aaabb", 1],
+  ["aabbb", 3],
+  ["aabbc", undefined],
+] as const)("with replicas on the sides %s (- never started), the lease goes to %s", ([sides, holder]) => {
+  const members = [...sides].map((_, index) => index + 1);
+  const scheduler = { now: 0 };
+  const hasStarted = (node: number) => sides[node - 1] !== "-";
+  const range = new FirstRange(
+    {
+      scheduler,
+      reaches: (from, to) => sides[from - 1] === sides[to - 1],
+      silentSince: (node) => (hasStarted(node) ? null : 0),
+      hasStarted,
+      leaseDuration: () => 6,
+    },
+    {
+      members,
+      initial: members,
+      wantedReplicas: 5,
+      positionOf: () => ({ locality: [], site: [] }),
+      isOneSite: false,
+      anyNodeInherits: false,
+    },
+  );
+  const holdersAt = (now: number) => {
+    scheduler.now = now;
+    return members.filter((node) => range.holdsLease(node));
+  };
+  expect([holdersAt(5), holdersAt(6)]).toEqual([[1], holder === undefined ? [] : [holder]]);
 });
 
 /** Nodes 1–3, 4–6 and 7–9 are the regions, so the replicas are 1, 4, 7, 2 and 5. A lease lasts 6 s. */

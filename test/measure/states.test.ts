@@ -27,6 +27,17 @@ test.each([
   expect(formatDisagreement(states.map((state, index) => [index + 1, snapshotOf(state)]))).toEqual(text);
 });
 
+test("a view of a buffer is compared by its own bytes", () => {
+  const bytes = Uint8Array.of(1, 2, 3, 4, 5, 6);
+  const views = [
+    bytes.subarray(0, 2),
+    bytes.subarray(2, 4),
+    new DataView(bytes.buffer, 3, 1),
+    new Uint16Array(bytes.buffer, 4),
+  ];
+  expect(views.map((view) => snapshotOf(view).text)).toEqual(["0x0102", "0x0304", "0x04", "0x0506"]);
+});
+
 test.each([undefined, Promise.resolve(1), new WeakMap(), new (class Opaque {})(), () => 1])(
   "refuses %o, which would always agree",
   (state) => {

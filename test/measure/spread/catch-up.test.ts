@@ -69,3 +69,13 @@ test("a node that keeps its memory is owed only what changed, deletions included
   deletion(57, 2);
   expect(end(1000)).toMatchObject({ catchUp: { count: 1, max: 7 }, account: { owed: 3, done: 3 } });
 });
+
+test("an older value does not end a catch-up", () => {
+  const { probe, publish, end } = tracking(3, { up: [1, 2] });
+  const [older, current] = [publish(10), publish(11)];
+  older(12, 2);
+  probe.nodeUp(50, 3);
+  older(56, 3);
+  current(90, 3);
+  expect(end(1000).catchUp).toMatchObject({ count: 1, max: 40 });
+});
