@@ -69,9 +69,16 @@ export function ofSilentApplication(
 
 /**
  * Describes a lasting outage of all nodes that an expectation on delivery, age or detection covers; null without one.
- * Such nodes miss nothing, so their figures look perfect and must not count, unless no delivery is what is expected.
+ * Such nodes miss nothing, so their figures look perfect and must not count, unless that is what is expected.
  */
-export function totalOutage({ metric, scope, max }: Expectation, lastRunning: Time, endTime: Time): string | null {
+export function totalOutage(
+  { metric, scope, max }: Expectation,
+  lastRunning: Time,
+  endTime: Time,
+  all: readonly Expectation[],
+): string | null {
+  if (scope.nodes === null && all.some((one) => one.metric === "running" && (one.min === 0 || one.max === 0)))
+    return null;
   if (metric === "dissemination.deliveries" && max === 0) return null;
   if (!/^(?:dissemination\.(?!published)|detection\.|age\.|bound\.stretch)/.test(metric)) return null;
   if (lastRunning >= Math.min(scope.to, endTime)) return null;

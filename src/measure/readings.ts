@@ -107,7 +107,8 @@ export function expectedValues(
     const ofSilence = ofSilentApplication(expectation, found, evidence);
     if (ofSilence !== null) return ofSilence;
     const doubt =
-      totalOutage(expectation, reading.lastRunning, whole.endTime) ?? leftUndecided(expectation, reading.spread);
+      totalOutage(expectation, reading.lastRunning, whole.endTime, scenario.expect) ??
+      leftUndecided(expectation, reading.spread);
     if (found.value !== null && doubt !== null) return { value: null, why: "never", note: doubt };
     const note = noteOn(expectation, found, evidence);
     return note === null ? found : { ...found, note };

@@ -361,11 +361,11 @@ const worlds: [string, object, Known][] = [
     { warmup: "5 s", workload: [publish("sentinel", 1, "0.5 s", { every: "1 s" })] },
     { "warmup.updates": 5, "warmup.recurring": 5 / 15 },
   ],
-  // Nodes 2 and 3 know only the address of node 1, which dies at 0.1 s, before it has answered.
+  // Nodes 2 and 3 know only the address of node 1, which dies at 0.1 s, before it has answered. So they never meet.
   [
     "a lost seed",
     { duration: "60 s", cluster: cluster({ nodes: 3, join: { nodes: [1] } }), faults: [{ at: "0.1 s", crash: 1 }] },
-    { running: 2, "recovery.split": 59_900 * ms },
+    { running: 2, "recovery.split": 60_000 * ms },
   ],
   ["an update before the join", { workload: [sentinel, publish("z", 1, "0.1 s")] }, { "warmup.needs": admitted }],
   // A whole period after the first publication ends at 62 s; the advice adds a bin, and rounds up to 5 s.

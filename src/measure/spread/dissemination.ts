@@ -17,7 +17,7 @@ import type { TrackedKey } from "./version.ts";
 
 export interface DisseminationOptions
   extends TrackerOptions,
-    Pick<Conditions, "keys" | "closing" | "partitioned" | "isColdStart"> {}
+    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart"> {}
 
 /**
  * How fast the versions of the measured keys spread. When limited to part of a run, it follows the versions of that
@@ -204,7 +204,7 @@ export class DisseminationProbe extends LivenessProbe {
       const rest = this.#tracker.unmade(time);
       this.#unmade = { next: rest.next(), rest };
     }
-    const isPartitioned = this.#options.partitioned();
+    const isPartitioned = this.#options.reach.partitioned();
     for (const unmade = this.#unmade; !unmade.next.done; unmade.next = unmade.rest.next()) {
       const { node, version } = unmade.next.value;
       // An older version may have crossed before the partition began.

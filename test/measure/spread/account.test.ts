@@ -186,7 +186,7 @@ describe("after the end", () => {
     [30, { faultsOverSince: 10 }, false],
     [30, { faultsOverSince: 11 }, true],
   ])("a delivery across a partition at %i with %j is awaited: %s", ([time, moment, waits, account]) => {
-    const { publish, probe, isWaiting } = tracking(2, { partitioned: () => () => true });
+    const { publish, probe, isWaiting } = tracking(2, { reach: { partitioned: () => () => true } });
     const deliver = publish(10);
     probe.ended(20);
     expect([isWaiting(time, moment), isWaiting(time)]).toEqual([waits, waits]);

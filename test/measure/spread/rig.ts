@@ -21,7 +21,7 @@ export function tracking(
     wallTime: (_, time) => time,
     keys: { isUsers, isMeasured: isUsers, selection, kindOf: String, prefixOf: groupOf },
     closing: (time, reason) => ({ time, reason, isCutOff: () => false, isSaturated: false, ...closing }),
-    partitioned: () => () => false,
+    reach: { partitioned: () => () => false },
     isColdStart: (time) => time === 0,
     ...more,
   });
