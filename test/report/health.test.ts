@@ -5,8 +5,9 @@ import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts
 import { healthOf } from "../../src/report/check/health.ts";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { recordOf } from "../../src/report/run/record.ts";
+import { judgeHealth } from "../../src/studies/tune/plan/safeguards.ts";
 import { reportOf } from "../measure/support.ts";
-import { reportWith, times, wire } from "./scorecard/commands.ts";
+import { reportWith, tail, times, verdictsOn, wire } from "./scorecard/commands.ts";
 
 const defectsIn = ({ runs, scenario }) => defectsOf(runs.map(withKindMetrics), scenario);
 const metricsOf = (fields) => defectsIn(reportOf(fields)).map(({ metric }) => metric);
@@ -33,6 +34,12 @@ const stranded = {
   workload: [],
   faults: [{ at: "0 s", crash: 1 }],
 };
+const hubless = {
+  ...line,
+  duration: "60 s",
+  cluster: { nodes: 4, overlay: "star" },
+  faults: [{ at: "6 s", crash: 1 }],
+};
 
 test.each([
   ["a cut line", cut, "dissemination.delivered"],
@@ -40,6 +47,12 @@ test.each([
   ["a lost publisher", { ...line, faults: [{ at: "4 s", crash: 1 }] }, "workload.kinds"],
   ["an isolated publisher", { ...line, faults: [{ at: "4 s", crash: 2 }] }, "dissemination.delivered"],
   ["a dead cluster", { ...line, faults: [{ at: "7 s", crash: "all" }] }, "running"],
+  [
+    "a cluster that dies with an update in flight",
+    { ...line, workload: [once("k", "3 s"), once("k", "7 s")], faults: [{ at: "7000001 us", crash: "all" }] },
+    "running",
+  ],
+  ["a star without its hub", hubless, "recovery.split"],
   ["halves that forgot each other", forgotten, "recovery.split"],
   ["nodes that never met", stranded, "recovery.split"],
 ])("%s is broken, until the advised line is pasted", { tags: "slow" }, (_, fields, metric) => {
@@ -53,17 +66,41 @@ test.each([
   ["it heals", { protocol: { preset: "memberlist-lan", rejoinInterval: "10 s" } }],
   ["the partition has only just ended", { duration: "81 s" }],
   ["the partition never ends", { faults: [{ at: "10 s", partition: halves }] }],
-  [
-    "the fixed overlay has no other path",
-    { ...line, duration: "60 s", protocol: {}, faults: [{ at: "6 s", crash: 2 }] },
-  ],
+  ["a pause never ends", { faults: [{ at: "10 s", pause: 4 }] }],
+  ["a node has only just returned", { faults: [{ at: "10 s", crash: 4, restart: "109999 ms" }] }],
+  ["the hub has only just failed", { ...hubless, faults: [{ at: "59 s", powerOff: 1 }] }],
+  ["the hub has only just returned", { ...hubless, faults: [{ at: "6 s", crash: 1, restart: "53999 ms" }] }],
 ])("a split is no defect if %s", { tags: "slow" }, (_, fields) =>
   expect(metricsOf({ ...forgotten, ...fields })).toEqual([]),
 );
 
-test("a lasting split is timed from the end of the last fault", { tags: "slow" }, () =>
-  expect(reportOf(forgotten).runs[0].metrics).toMatchObject({ "recovery.split": 40e9, connected: 0 }),
+test.each([
+  [[], 40],
+  [[{ at: "115 s", for: "1 s", pause: 2 }], 39],
+  [[{ at: "119 s", pause: 2 }], 39],
+  [[{ at: "5 s", every: "10 s", for: "50 ms", pause: 2 }], 39.8],
+  [
+    [
+      { at: "117 s", for: "1 s", partition: halves },
+      { at: "117.5 s", crash: 2, restart: "1 s" },
+    ],
+    38.5,
+  ],
+  [[{ at: "119 s", crash: 4 }], 40],
+])("with the further faults %j, a split has lasted for %d fault-free seconds", { tags: "slow" }, (more, seconds) =>
+  expect(reportOf({ ...forgotten, faults: [...forgotten.faults, ...more] }).runs[0].metrics).toMatchObject({
+    "recovery.split": seconds * 1e9,
+    connected: 0,
+  }),
 );
+
+test.each(["cockroach-25.4", "gossipsim"])("a late fault hides no split of %s", { tags: "slow" }, (preset) => {
+  const faults = [...hubless.faults, { at: "88 s", crash: 2, restart: "1 s" }];
+  const [{ metrics }] = reportOf({ ...hubless, duration: "90 s", protocol: { preset }, faults }).runs;
+  // The library's nodes take each other for members until their failure timeout.
+  expect(metrics["recovery.split"]).toBeGreaterThan(50e9);
+  expect(metrics["recovery.split"]).toBeLessThanOrEqual(83e9);
+});
 
 test.each([
   [{ "dissemination.delivered": { min: "10 %" } }, true],
@@ -118,6 +155,23 @@ describe("a check", () => {
   });
 
   test.each([
+    [[], 1, "undecided"],
+    [[{ kind: "crash" }], 0, "undecided"],
+    [[{ kind: "crash" }], 1, "tolerated"],
+  ])("judges one very slow seed with the faults %j, if the others move by %i B", (faults, shift, verdict) => {
+    const others = times(19, shift ? { [wire]: 1e6 + shift } : {});
+    expect(verdictOn(times(20), [{ [tail]: 9e9 }, ...others], { faults })).toBe(verdict);
+  });
+
+  test.each([
+    [3, "tolerated"],
+    [1, "changed"],
+  ])("judges a renamed kind that has %i of its 3 updates", (count, verdict) => {
+    const kinds = (name, count) => times(5, { "workload.updates.load": 97, [`workload.updates.${name}`]: count });
+    expect(verdictOn(kinds("cfg", 3), kinds("config", count))).toBe(verdict);
+  });
+
+  test.each([
     [1, [], "changed"],
     [4, [{ kind: "crash" }], "undecided"],
     [5, [{ kind: "crash" }], "changed"],
@@ -133,4 +187,23 @@ test.each([
   const fields = { duration: "40 s", protocol: { preset: "gossipsim", failureTimeout: "5 s" }, cluster: { nodes: 4 } };
   const [{ metrics }] = reportOf({ ...fields, workload: [], faults: [{ at: "5 s", for: "15 s", ...fault }] }).runs;
   expect([metrics["membership.lost"] > 0, metrics["membership.falseDeaths"]]).toEqual([true, count]);
+});
+
+test.each([
+  [[100, 100, 75, 88, 75], false],
+  [[99, 99, 99, 99, 99], false],
+  [[101, 99, 100, 100, 99], true],
+])("a cheaper side that publishes %j of 100 updates is best: %s", (counts, isBest) => {
+  const cheaper = counts.map((count) => ({ "workload.updates": count, [wire]: 5e5 }));
+  const { compare, sweep, check } = verdictsOn(times(5), cheaper);
+  expect([compare.best.includes(1), sweep.recommended === 1, check.result === "better"]).toEqual(times(3, isBest));
+  expect(compare.sentences.join(" ").includes("published less")).toBe(!isBest);
+});
+
+test("to tune, a split with a loss is no nearer to working than a split alone", () => {
+  const [split, both] = [1, 0.99].map((share) => {
+    const { scenario, runs } = reportWith(times(2, { "recovery.split": 4e10, "dissemination.delivered": share }));
+    return judgeHealth(scenario, runs)[0].excess;
+  });
+  expect(both).toBeGreaterThanOrEqual(split);
 });

@@ -1,6 +1,6 @@
 // The job rows of the scorecard: whether runs publish, deliver, hold, know, detect and converge no less than others.
 
-import { mean, meanBy, sampleVariance } from "../../kernel/sum.ts";
+import { mean, meanBy, sampleVariance, sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
 import { kindIn, kindsWith } from "../../measure/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
@@ -8,7 +8,7 @@ import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { studentTails } from "../../measure/significance.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { formatShare } from "../delivery.ts";
-import { formatMean } from "../format.ts";
+import { formatMean, shortList } from "../format.ts";
 import type { SeededRun } from "../scorecard/rule.ts";
 
 /** A duty in which one side clearly fell short of another. */
@@ -142,6 +142,20 @@ function updateDuty(pattern: string | null, runs: readonly RunMetrics[], others:
   };
 }
 
+/** Kinds that only one side has are taken for renamed, and their updates are compared in sum. */
+function renamedDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
+  const [is, was] = [kindsWith("workload.updates", runs), kindsWith("workload.updates", others)];
+  const [added, gone] = [is.filter((kind) => !was.includes(kind)), was.filter((kind) => !is.includes(kind))];
+  if (added.length === 0 || gone.length === 0) return [];
+  return [
+    {
+      ...updateDuty(`${shortList(gone, 3)} (now ${shortList(added, 3)})`, runs, others),
+      metric: `workload.updates.${gone[0]}`,
+      scoreOf: ({ metrics }) => sumBy([...added, ...gone], (kind) => metrics[`workload.updates.${kind}`] ?? 0),
+    },
+  ];
+}
+
 /** What nodes hold of one kind of key or, without a pattern, of all. A renamed kind only counts among all. */
 function storeDuties(pattern: string | null, runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
   const nameOf = (name: string) => `readable.${name}${pattern === null ? "" : `.${pattern}`}`;
@@ -154,6 +168,7 @@ function storeDuties(pattern: string | null, runs: readonly RunMetrics[], others
     slack: 0.5,
     format: () => `each node gains ${formatMean(growthOf(runs))} ${keys} a minute, without end`,
   };
+  const [is = 0, was = 0] = [runs, others].map((side) => meanBy(side, ({ metrics }) => metrics[nameOf("keys")] ?? 0));
   const readable: Duty = {
     metric: nameOf("keys"),
     duty: "knew",
@@ -162,15 +177,10 @@ function storeDuties(pattern: string | null, runs: readonly RunMetrics[], others
       count === null ? null : count + (pending ?? 0),
     // In a store that grows, the mean changes twice as fast as the number of updates.
     slack: growthOf(others) > 0 ? 2 * usualSlack : usualSlack,
-    format: () => {
-      const [is, was] = [runs, others].map((side) =>
-        formatMean(meanBy(side, ({ metrics }) => metrics[nameOf("keys")] ?? 0)),
-      );
-      return `a node can read ${is} ${keys} on average instead of ${was}`;
-    },
+    format: () => `a node can read ${formatMean(is)} ${keys} on average instead of ${formatMean(was)}`,
   };
-  // A store that leaks sets no standard.
-  return growthOf(others) > 0 && growthOf(runs) === 0 ? [bounded] : [bounded, readable];
+  // A store that leaks sets no standard, and waiting for fewer keys is no loss.
+  return (growthOf(others) > 0 && growthOf(runs) === 0) || is >= was ? [bounded] : [bounded, readable];
 }
 
 /** The share of gauges that converged stays whole when one of several vanishes. A renamed gauge keeps their number. */
@@ -210,14 +220,16 @@ export function suspectedLapses(runs: readonly RunMetrics[], others: readonly Ru
   });
 }
 
-/** Whether every seed published fewer updates, of all keys or of one kind, by however little. */
-export function publishesLess(runs: readonly SeededRun[], others: readonly SeededRun[]): boolean {
-  const names = [
-    "workload.updates",
-    ...kindsWith("workload.updates", others).map((kind) => `workload.updates.${kind}`),
-  ];
+/** A drop that fails nothing, but leaves no credit for a saving: a suspected one, or fewer updates in every seed. */
+export function lesserOutput(runs: readonly SeededRun[], others: readonly SeededRun[]): Lapse | undefined {
   const pairs = pairBySeed(runs, others);
-  return names.some((name) => pairs.every(([is, was]) => (is.metrics[name] ?? Infinity) < (was.metrics[name] ?? 0)));
+  const inEverySeed = findLapses(
+    pairs.map(([is]) => is),
+    pairs.map(([, was]) => was),
+    (is, was, { metric }) =>
+      metric.startsWith("workload.updates") && pairs.every((_, index) => (is[index] ?? Infinity) < (was[index] ?? 0)),
+  );
+  return suspectedLapses(runs, others)[0] ?? inEverySeed[0];
 }
 
 function findLapses(
@@ -229,6 +241,7 @@ function findLapses(
   const all = [
     ...deliveryDuties,
     ...kinds.toReversed().map((pattern) => updateDuty(pattern, runs, others)),
+    ...renamedDuties(runs, others),
     ...duties,
     ...gaugeDuties(runs, others),
     ...kinds.flatMap((pattern) => storeDuties(pattern, runs, others)),

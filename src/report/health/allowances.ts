@@ -18,6 +18,8 @@ export interface HealthRules extends Pick<Scenario, "expect" | "measure" | "dura
 export function allowsLoss(metrics: MetricValues, rules: HealthRules): boolean {
   // Under faults, correct code misses deliveries too, and it is the states that show a lasting loss.
   if (metrics.comparesStates && rules.faults.length > 0) return true;
+  // Updates are in flight when the last node goes down.
+  if (rules.allowEmpty && metrics.running === 0) return true;
   const limits = generalLimits(rules).filter((limit) => admitsLoss(limit, metrics));
   return limits.length > 0 && lossyKinds(metrics).every((kind) => limits.some((limit) => covers(limit, kind)));
 }

@@ -159,6 +159,13 @@ describe("the rule", () => {
     ["a slower mean alone", { "dissemination.t99.mean": 1e8 }, { "dissemination.t99.mean": 2e8 }, [0], "worse"],
     ["a side with nobody to catch up", {}, { "catchUp.max": null }, [], "ok"],
     ["keys that only arrive later", {}, { "readable.keys": 5, "readable.pending": 3 }, [], "ok"],
+    [
+      "more keys, with fewer on their way",
+      { "readable.pending": 12 },
+      { "readable.keys": 11, "readable.pending": 7 },
+      [],
+      "ok",
+    ],
     ["4 % fewer keys", {}, { "readable.keys": 7.68 }, [], "ok"],
     ["6 % fewer keys", {}, { "readable.keys": 7.52 }, [0], "worse"],
     ["a rare kind that is lost", kinds({ a: 7.9, b: 0.1 }), kinds({ b: 0.01 }), [0], "worse"],

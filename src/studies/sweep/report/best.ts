@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { deliveredNothing, deliveryGapOf } from "../../../report/compare/delivery-gap.ts";
+import { deliveredNothing, deliveryGapOf, doubtfulGap, meanOfMetric } from "../../../report/compare/delivery-gap.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
 import { pairsAmong } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -77,10 +77,13 @@ function objectivesOf(sweep: SweepResult): MetricName[] {
 
 function bestAmong(points: readonly PointStatistics[], objectives: readonly MetricName[]): PointStatistics {
   const whole = new Set(withoutLosers(points));
+  const updatesOf = ({ runs }: PointStatistics): number => meanOfMetric(runs, "workload.updates") ?? 0;
+  const [busiest] = [...whole].filter(meetsExpect).sort((a, b) => updatesOf(b) - updatesOf(a));
   const costsOf = (point: PointStatistics) => [
     Number(!meetsExpect(point)),
     Number(!whole.has(point)),
     Math.max(0, ...point.verdicts.map(({ miss }) => miss)),
+    Number(busiest !== undefined && doubtfulGap(point.runs, busiest.runs) !== null),
     ...objectives.map((name) => {
       const mean = exactMean(metricAt(point, name));
       return mean === null ? Number.MAX_VALUE : metricByName.get(name)?.worse === "lower" ? -mean : mean;

@@ -73,7 +73,8 @@ function count(metric: string): Safeguard {
 
 export function judgeHealth(scenario: Scenario, runs: readonly SweepRun[]): Judged[] {
   const defects = defectsOf(runs, scenario);
-  return defects.slice(0, 1).map(({ metric, words, severity }) => ({
+  const severity = Math.max(...defects.map((defect) => defect.severity));
+  return defects.slice(0, 1).map(({ metric, words }) => ({
     subject: metric,
     met: false,
     finding: `${words}; ${allowanceAdvice(defects)}`,

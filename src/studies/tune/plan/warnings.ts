@@ -6,6 +6,7 @@ import { shippedIn } from "../../../scenario/protocol/registry.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { notSteady } from "../report/words.ts";
 import type { TuningPlan } from "./plan.ts";
+import { meanIn } from "./requirements.ts";
 
 /** Settings whose worth shows only when something fails, and the metrics that would show it. */
 const insurances = [
@@ -31,6 +32,8 @@ export function warningsOn(
   usual: readonly SweepRun[],
 ): string[] {
   const judged = [...objectives.map(({ metric }) => metric.name), ...scenario.expect.map(({ metric }) => metric)];
+  // A lasting split rules a candidate out, and the present settings show that this scenario can cause one.
+  if (meanIn(usual, "recovery.split") && meanIn(runs, "recovery.split") === 0) judged.push("recovery.split");
   // Nothing says which options of a user's membership protocol its failure detection depends on.
   const isOpaque = scenario.cluster.descriptors && shippedIn(scenario) === undefined;
   const untested = insurances.flatMap(({ settings: names, metrics, purpose, test }, index) => {
