@@ -1,3 +1,4 @@
+import type { Extension } from "../gossip/extension/extension.ts";
 import type { Info } from "../gossip/info.ts";
 import type { GossipOptions } from "../gossip/releases/options.ts";
 import type { Resumption } from "../gossip/settings.ts";
@@ -35,7 +36,7 @@ export interface TracedGossip extends OverlayNode {
     connectedNodes(): readonly { readonly peerId: number; readonly address: string }[];
   };
   /** Null unless an application runs on the node. */
-  readonly extension: object | null;
+  readonly extension: Pick<Extension, "links"> | null;
   readonly store: {
     readonly highWater: { get(nodeId: number): Stamp };
     peek(key: string, now: Stamp): Info | undefined;
