@@ -207,3 +207,8 @@ test("to tune, a split with a loss is no nearer to working than a split alone", 
   });
   expect(both).toBeGreaterThanOrEqual(split);
 });
+
+test("a working side does not fall short of a broken one", () => {
+  const broken = { "dissemination.delivered": 0.7, "readable.keys": 3 };
+  expect(verdictsOn(times(5, { "readable.growth": 120 }), times(5, broken)).compare.best).toEqual([0]);
+});

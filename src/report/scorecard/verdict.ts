@@ -16,7 +16,7 @@ import { allowanceAdvice } from "../health/defect.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Verdict } from "../run/verdicts.ts";
 import { cutOffMetric } from "./rows.ts";
-import { type Defeat, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
+import { type Defeat, largestDifference, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
 
 export const maxSentences = 3;
 
@@ -32,6 +32,9 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
   const [largest] = defeats;
   if (sides.every(({ runs }) => deliveredNothing(runs))) return "No side delivered any update.";
   if (sides.every(({ defects }) => defects?.length)) return "No ranking: no side has a working cluster.";
+  const unproven = largest === undefined ? largestDifference(standing) : undefined;
+  if (unproven !== undefined)
+    return `No row clearly differs: ${format(unproven)}, but that may be noise (try ${seedsFlag} ${4 * seeds}).`;
   if (largest === undefined)
     return seeds === 1
       ? `No row differs by more than ${exactPercent(strictness.threshold)} in this seed.`

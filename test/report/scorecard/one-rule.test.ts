@@ -298,3 +298,21 @@ test.each([60, 100])("twelve sides stay within %i columns, and lose no value", (
   expect(lines.filter(({ length }) => length > width)).toEqual([]);
   for (let index = 0; index < 12; index++) expect(lines.join("\n")).toContain(`${201 + index} ms`);
 });
+
+test("a large difference that the seeds do not prove is named", () => {
+  const { compare } = verdictsOn(
+    times(4),
+    [1, 1, 1, 2.2].map((factor) => ({ [median]: factor * 1e8 })),
+  );
+  expect([compare.best, compare.sentences[0]]).toEqual([[], expect.stringMatching(/1\.3 ×.*after.*noise.*--seeds 16/)]);
+});
+
+test.each([
+  [1e5, {}, []],
+  [1.5e5, {}, [0]],
+  [1e5, { "workload.updates": null }, [0]],
+])("three times the bytes, at a rate of %d against 1e5 and with %j, make %j best", (rate, both, best) => {
+  const short = { ...both, "bytes.wireRate": 1e5 };
+  const long = { ...both, [wire]: 3e6, "bytes.wireRate": rate };
+  expect(verdictsOn(times(5, short), times(5, long)).compare.best).toEqual(best);
+});

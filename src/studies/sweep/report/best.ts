@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { deliveredNothing, deliveryGapOf, doubtfulGap, meanOfMetric } from "../../../report/compare/delivery-gap.ts";
+import { deliveredNothing, deliveryGapOf, doubtfulGap, updatesIn } from "../../../report/compare/delivery-gap.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
 import { pairsAmong } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
@@ -77,8 +77,7 @@ function objectivesOf(sweep: SweepResult): MetricName[] {
 
 function bestAmong(points: readonly PointStatistics[], objectives: readonly MetricName[]): PointStatistics {
   const whole = new Set(withoutLosers(points));
-  const updatesOf = ({ runs }: PointStatistics): number => meanOfMetric(runs, "workload.updates") ?? 0;
-  const [busiest] = [...whole].filter(meetsExpect).sort((a, b) => updatesOf(b) - updatesOf(a));
+  const [busiest] = [...whole].filter(meetsExpect).sort((a, b) => updatesIn(b.runs) - updatesIn(a.runs));
   const costsOf = (point: PointStatistics) => [
     Number(!meetsExpect(point)),
     Number(!whole.has(point)),
