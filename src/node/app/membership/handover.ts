@@ -28,7 +28,7 @@ export function handOver(
   let candidates = [...shuffled(roster.others(), { uniform: () => platform.random() })];
   let dials = 0;
   let widenedAt = began;
-  let seeds: { readonly addresses: readonly (string | null)[]; readonly until: number } | undefined;
+  let seedsDialledAt: number | undefined;
   let confirmedAfter = Number.POSITIVE_INFINITY;
 
   const dialAnother = (): boolean => {
@@ -43,15 +43,17 @@ export function handOver(
     widenedAt = now;
     for (let count = dials + 1; count > 0 && dialAnother(); ) count--;
   };
-  // In a quick rolling restart, all the members that it knows may have left, and be back already.
-  const triesSeeds = (now: number): boolean => {
-    if (seeds === undefined) {
-      const addresses = platform.join.filter((address) => address !== platform.address).slice(0, attempts);
-      seeds = { addresses, until: now + Math.min(platform.timing.tick, second) };
-      for (const address of addresses) platform.dial(address);
+  // In a quick rolling restart, all the members that it knows may have left, and be back already. A caller can be ready
+  // before its record has arrived here, so every link counts.
+  const triesNonMembers = (now: number): boolean => {
+    if (seedsDialledAt === undefined) {
+      seedsDialledAt = now;
+      const seeds = platform.join.filter((address) => address !== platform.address);
+      for (const address of seeds.slice(0, attempts)) platform.dial(address);
     }
-    const { addresses, until } = seeds;
-    return now < until && [...extension.links].some((link) => addresses.includes(link.dialled) && !hasAll(link));
+    const isPending = (link: Neighbour) =>
+      link.peerId === 0 ? link.dialled !== null : link.peerId !== platform.id && !hasAll(link);
+    return now - seedsDialledAt < Math.min(platform.timing.tick, second) && [...extension.links].some(isPending);
   };
   const poll = (): void => {
     catchUp();
@@ -67,7 +69,7 @@ export function handOver(
     // Once one neighbour has it all, the others can get it from there.
     if (isConfirmed && (links.every(hasAll) || waited > confirmedAfter + 20 * pollInterval)) done(false);
     else if (!mayWait || waited > longestWait) done(!isConfirmed);
-    else if (links.length > 0 || dialAnother() || triesSeeds(now)) platform.after(pollInterval, poll);
+    else if (links.length > 0 || dialAnother() || triesNonMembers(now)) platform.after(pollInterval, poll);
     else done(false);
   };
   platform.after(platform.gossip.options.batchDelay + pollInterval, poll);

@@ -113,3 +113,19 @@ test.each([false, true])(
     expect(rig.dialled).not.toContain(2);
   },
 );
+
+test.each([[[addressOf(2)]], [[]]])(
+  "a node waits for a restarted caller whose record is still to come (join: %j)",
+  (join) => {
+    const [rig, done] = [new Rig(), vi.fn()];
+    // A connected peer is not dialled again.
+    Object.assign(rig.platform, { join, dial() {} });
+    rig.receive(memberKey(2), empty);
+    rig.replica.write(memberKey(1), empty, second);
+    const link = rig.link(2, { confirmed: 0 });
+    handOver(rig, done);
+    expect(rig.wait(0.5) ?? done.mock.calls).toEqual([]);
+    link.confirmed = rig.platform.gossip.store.highWater.get(1);
+    expect(rig.wait(0.02) ?? done.mock.calls).toEqual([[false]]);
+  },
+);
