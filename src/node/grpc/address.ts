@@ -22,14 +22,16 @@ export function formatAddress({ host, port }: HostPort): string {
   return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
 }
 
-/** One spelling for each host: names in lower case, and IPv6 addresses in their shortest form. */
+/** One spelling for each host: names in lower case, IPv6 in its shortest form, and IPv4-mapped addresses as IPv4. */
 export function canonicalHost(host: string): string {
-  return isIP(host) === 6 ? new SocketAddress({ address: host, family: "ipv6" }).address : host.toLowerCase();
+  if (isIP(host) !== 6) return host.toLowerCase();
+  return new SocketAddress({ address: host, family: "ipv6" }).address.replace(/^::ffff:(?=\d+\.)/, "");
 }
 
 /** Whether the host can be reached from this machine only. */
 export function isLoopback(host: string): boolean {
-  return ["localhost", "::1"].includes(canonicalHost(host)) || (isIP(host) === 4 && host.startsWith("127."));
+  const canonical = canonicalHost(host);
+  return ["localhost", "::1"].includes(canonical) || (isIP(canonical) === 4 && canonical.startsWith("127."));
 }
 
 /** Whether the address stands for all of a machine's, so that nobody can dial it. */

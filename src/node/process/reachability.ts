@@ -13,8 +13,8 @@ interface Failure {
   readonly refusedSince: number;
 }
 
-/** In ticks. A failure outlasts the longest pause between redials, and a goodbye the redials of its address. */
-const keptFor = { failure: 90, goodbye: 660 };
+/** In ticks. A failure outlasts the pause until the next redial, and a goodbye all redials of its address. */
+const keptFor = { newRefusal: 12, failure: 90, goodbye: 660 };
 
 /**
  * Says why a ready node cannot reach its peers, from the dials that it makes anyway. A dead member is no such problem
@@ -40,9 +40,12 @@ export class Reachability {
 
   get problem(): string | null {
     const refusal = this.#refusal();
-    if (this.#haveAllLeft || [...this.#links].some(({ peerId }) => peerId !== 0 && peerId !== this.#platform.id))
+    const { id, founds, join } = this.#platform;
+    // The last node of a cluster is fine as long as new nodes will find it, so only if it is a seed.
+    if ((this.#haveAllLeft && founds) || [...this.#links].some(({ peerId }) => peerId !== 0 && peerId !== id))
       return refusal === undefined ? null : `the node cannot connect to ${refusal.text}`;
-    const failure = refusal ?? [...this.#failures.values()].at(-1);
+    const failure =
+      refusal ?? [...this.#failures].findLast(([address]) => !this.#haveAllLeft || join.includes(address))?.[1];
     return failure === undefined ? null : `the node cannot reach any peer: ${failure.text}`;
   }
 
@@ -91,9 +94,16 @@ export class Reachability {
     this.#platform.advise?.(problem);
   }
 
-  /** A server that is shutting down also refuses callers, but only for a moment. */
+  /**
+   * A server that is shutting down also refuses callers, but only for a moment. And a refusal that is not repeated says
+   * nothing of the present: most nodes stop dialling once they have a link, while the others only back off.
+   */
   #refusal(): Failure | undefined {
     const { tick } = this.#platform.timing;
-    return [...this.#failures.values()].findLast(({ at, refusedSince }) => at - refusedSince >= tick);
+    const now = this.#platform.elapsed();
+    return [...this.#failures.values()].findLast(({ at, refusedSince }) => {
+      const lasted = at - refusedSince;
+      return lasted >= tick && now - at < lasted + keptFor.newRefusal * tick;
+    });
   }
 }

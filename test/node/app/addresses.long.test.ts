@@ -39,6 +39,9 @@ test.runIf(hasIpv6).each([
   ["::1", "::1"],
   ["[::1]", "[0:0:0:0:0:0:0:1]"],
   ["0:0:0:0:0:0:0:0001", "[::1]"],
+  ["[::1]", "0:0:0:0:0:0:0:1"],
+  ["127.0.0.1", "[::ffff:127.0.0.1]"],
+  ["[::ffff:7f00:1]", "127.0.0.1"],
 ])("a node on %s founds a cluster at %s, which another joins", async (host, spelling) => {
   const port = await freePort();
   const join = [`${spelling}:${port}`];

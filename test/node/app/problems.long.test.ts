@@ -55,6 +55,20 @@ test("a node whose peers have all crashed says why it is alone", async () => {
   expect(nodes[1].status().problem).toContain("cannot reach any peer");
 });
 
+test("a node that is no seed says why it is alone after its seed's goodbye", async () => {
+  const { seed, nodes } = await star({});
+  await nodes[0].stop();
+  await seed.stop();
+  await until(() => warnings.some((text) => text.includes("cannot reach any peer")));
+  expect(nodes[1].status().problem).toContain("cannot reach any peer");
+});
+
+test("ready() names the node's own expired certificate", async () => {
+  const seed = await start({ tls: tlsOf("node") });
+  const node = await start({ tls: tlsOf("expired"), join: [seed.address] });
+  await expect(node.ready({ timeout: "200 ms" })).rejects.toThrow(expired);
+});
+
 test("an expired certificate is reported at the start and by setTls, and neither throws", async () => {
   const node = await start({ tls: tlsOf("expired") });
   await node.ready();

@@ -19,7 +19,7 @@ function setUp(isLinked: boolean) {
     }
     return warned;
   };
-  return { reachability, pass };
+  return { rig, reachability, pass };
 }
 
 test("a node without links warns after the failure timeout, and then ever more rarely", () => {
@@ -47,10 +47,38 @@ test.each([
   expect(setUp(true).pass(30, contact, reason)).toEqual([]);
 });
 
-test.each(["none", "replied"] as const)("a node whose peers have all left is content (contact: %s)", (contact) => {
-  const { reachability, pass } = setUp(false);
+test.each(["none", "replied"] as const)("a seed whose peers have all left is content (contact: %s)", (contact) => {
+  const { rig, reachability, pass } = setUp(false);
+  Object.assign(rig.platform, { founds: true });
   reachability.saidGoodbye("a:1", true);
   expect(pass(30, contact)).toEqual([]);
   reachability.joined("a:1");
   expect(pass(30, contact)).toHaveLength(1);
+});
+
+test.each([
+  ["a:1", [12]],
+  ["balancer:1", []],
+])("any other last node warns if its join address fails (join: %s)", (address, warned) => {
+  const { rig, reachability, pass } = setUp(false);
+  Object.assign(rig.platform, { founds: false, join: [address] });
+  reachability.saidGoodbye("a:1", true);
+  expect(pass(30, "none")).toEqual(warned);
+});
+
+test("a brief refusal is soon forgotten once the node has stopped dialling", () => {
+  const { reachability, pass } = setUp(true);
+  expect(pass(3, "replied")).toEqual([1]);
+  pass(13);
+  expect([reachability.problem, pass(100)]).toEqual([null, []]);
+});
+
+test("a lasting refusal is reported without a gap while the redials back off", () => {
+  const { reachability, pass } = setUp(true);
+  pass(2, "replied");
+  for (const pause of [10, 20, 40, 60, 60]) {
+    pass(pause);
+    expect(reachability.problem).toBe("the node cannot connect to a:1: why");
+    pass(1, "replied");
+  }
 });
