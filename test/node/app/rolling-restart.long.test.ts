@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { Simulation } from "../../../src/index.ts";
 import type { App, GossipNode } from "../../../src/node/app/interface.ts";
 import { driverOf } from "../../../src/runner/drivers.ts";
 import { begin } from "../../../src/simulation/run.ts";
@@ -55,4 +56,26 @@ test("in a rolling restart over slow links, each node has every key when it is r
     }
   });
   fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (isRelease ? 100 : 10)) });
+});
+
+test("quick graceful restarts in any order split nothing, and fail nobody", async () => {
+  const orders = fc.array(fc.noBias(fc.integer({ min: 1, max: 5 })), { minLength: 40, maxLength: 40 });
+  const property = fc.asyncProperty(orders, async (order) => {
+    const [nodes, reasons] = [new Map<number, GossipNode>(), new Set<string>()];
+    const app: App = (node) => {
+      nodes.set(node.id, node);
+      node.on("leave", (_, reason) => reasons.add(reason));
+    };
+    const scenario = { cluster: { nodes: 5, join: { nodes: [4, 5] } }, network: { sites: { latency: "2 ms" } } };
+    const sim = await Simulation.start(scenario, { app });
+    await sim.advance("5 s");
+    for (const id of order) {
+      await sim.fault({ stop: [id], drain: "50 ms", restart: "100 ms" });
+      await sim.advance("600 ms");
+      for (const node of nodes.values()) expect(node.members()).toEqual(nodes.get(id)!.members());
+    }
+    await sim.stop();
+    expect([...reasons]).toEqual(["left"]);
+  });
+  await fc.assert(property, { numRuns: isRelease ? 50 : 5 });
 });

@@ -1,4 +1,5 @@
 import { expect, test, vi } from "vitest";
+import { stampOfLife } from "../../../../src/gossip/extension/life.ts";
 import { memberKey, rollCallKey, suspectKey } from "../../../../src/node/app/keys.ts";
 import { FailureDetector } from "../../../../src/node/app/membership/failure-detector.ts";
 import { addressOf, info, second } from "../../../gossip/support.ts";
@@ -272,4 +273,17 @@ test("a record with the very time of a suspicion does not refute it", () => {
   rig.receive(suspectKey(2), empty, { time: 500 * second });
   rig.receiveRecord(2, { parent: 1 }, { time: 500 * second });
   expect(detector.isChallenged(2)).toBe(true);
+});
+
+test.each([
+  ["the process itself", "left", { nodeId: 2, life: 5, started: 0 }],
+  ["its successor", "failed", { nodeId: 2, life: 6, started: 0 }],
+  ["another node", "failed", { nodeId: 3, life: 5, started: 0 }],
+  ["an earlier process", "failed", { nodeId: 2, life: 5, started: -9 }],
+])("a member that is back without a goodbye, and has a marker from %s, has %s", (_, reason, marker) => {
+  const { rig } = setUp();
+  const { nodeId, life, started } = marker;
+  rig.receive(`gossip-lifespan:2:${unixTimeAt(started)}:5`, empty, { nodeId, originStamp: stampOfLife(rig.now, life) });
+  rig.receiveRecord(2, { startedAt: unixTimeAt(100) });
+  expect(rig.leaves).toEqual([`2 ${reason}`]);
 });

@@ -488,3 +488,13 @@ test.each([
     expect(hooks.relaysSentinel()).toBe(relays);
   },
 );
+
+test("a node that succeeds the root stops naming it as its parent, with one new record", () => {
+  const { rig, parent, renews } = setUp();
+  rig.link(2);
+  rig.receiveRecord(2);
+  rig.receive("sentinel", new Uint8Array(16));
+  expect(parent()).toBe(2);
+  rig.receive(memberKey(2), empty);
+  expect([rig.wait(0.1) ?? parent(), renews(() => rig.wait(10))]).toEqual([0, false]);
+});
