@@ -4,7 +4,7 @@ import type { Neighbour } from "./extension.ts";
 
 // Nanoseconds.
 /** A peer that responds within this counts as local. */
-const localResponse = 10_000_000;
+export const localResponse = 10_000_000;
 /** Shorter response times differ by chance rather than by distance. */
 const leastResponse = 5_000_000;
 

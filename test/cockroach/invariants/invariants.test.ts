@@ -585,3 +585,16 @@ describe("exceptions from the prefix property", () => {
     hears(b, old, b.publish(2, "b"));
   });
 });
+
+it.each([
+  { dialMs: 3, responseMs: 80, callers: 5 },
+  { dialMs: 3, responseMs: 1, callers: 2 },
+  { dialMs: 240, responseMs: 80, callers: 2 },
+])("a library node with one place, $dialMs ms from its parent, may admit $callers at $responseMs ms", (given) => {
+  const b = new Bench();
+  const links = [{ dialTime: given.dialMs * 1e6 }, { peerId: 10, responseTime: given.responseMs * 1e6 }];
+  Object.assign(b.node(1), { extension: { links } });
+  b.show(1, { in: { maxSize: 1 } });
+  for (let index = 0; index < given.callers; index++) accept(b, 1, 10 + index);
+  expect(() => accept(b, 1, 2)).toThrow("admits only with free space");
+});
