@@ -489,12 +489,14 @@ test.each([
   },
 );
 
-test("a node that succeeds the root stops naming it as its parent, with one new record", () => {
+test("a node that succeeds the root stops naming it as its parent, once, ahead of its sentinel", () => {
   const { rig, parent, renews } = setUp();
   rig.link(2);
   rig.receiveRecord(2);
   rig.receive("sentinel", new Uint8Array(16));
   expect(parent()).toBe(2);
   rig.receive(memberKey(2), empty);
-  expect([rig.wait(0.1) ?? parent(), renews(() => rig.wait(10))]).toEqual([0, false]);
+  rig.wait(0.1);
+  expect(rig.replica.stored(memberKey(1))!.originStamp).toBeLessThan(rig.replica.stored("sentinel")!.originStamp);
+  expect([parent(), renews(() => rig.wait(10))]).toEqual([0, false]);
 });
