@@ -219,15 +219,18 @@ test("advance copies leave together, in the order of their keys", () => {
 });
 
 test.each([
-  ["a library node", paces, [false, true, false, true]],
-  ["another program", 0, [false, false, false, false]],
-])("only a link between library nodes becomes quiet, after two batch delays: %s", (_, peerFlags, expected) => {
-  const { sender, environment, write } = setUp(peerFlags);
-  const isQuietAt = (time: number) => {
-    environment.elapsed = () => time;
-    return sender.isQuiet(5);
-  };
-  const whenNew = [10, 11].map(isQuietAt);
-  write(["a"]);
-  expect([...whenNew, ...[21, 22].map(isQuietAt)]).toEqual(expected);
-});
+  ["a library node", paces, [5, 1, 0, 5, 3, 0]],
+  ["another program", 0, [5, 5, 5, 5, 5, 5]],
+])(
+  "only between library nodes, a batch waits no longer than two batch delays after the last: %s",
+  (_, peerFlags, expected) => {
+    const { sender, environment, write } = setUp(peerFlags);
+    const waitAt = (time: number) => {
+      environment.elapsed = () => time;
+      return sender.batchWait(5);
+    };
+    const whenNew = [0, 9, 11].map(waitAt);
+    write(["a"]);
+    expect([...whenNew, ...[16, 18, 21].map(waitAt)]).toEqual(expected);
+  },
+);
