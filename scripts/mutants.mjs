@@ -1,18 +1,17 @@
-// Changes the core in small ways and checks that the tests notice: `npm run mutants -- --help`.
+// Changes the code in small ways and checks that the tests notice: `npm run mutants -- --help`.
 //
 // StrykerJS makes the changes and runs the tests that cover each: first the fast ones of the parts, then whole clusters for what has survived. It mutates a
 // sample of the lines, since all of them would take hours.
 
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, relative } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join, relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { parse } from "yaml";
+import { changedSinceRelease, sampleLines } from "./mutants/sample.mjs";
+import { root, sourceFiles } from "./sources.mjs";
 
-const root = fileURLToPath(new URL("../", import.meta.url));
 const tool = join(root, "scripts/mutants");
 const minShare = 0.9;
 
@@ -21,14 +20,20 @@ const { values, positionals } = parseArgs({
   options: {
     lines: { type: "string", default: "100" },
     seed: { type: "string", default: "1" },
+    list: { type: "boolean", default: false },
     help: { type: "boolean", default: false },
   },
 });
 if (values.help) {
-  console.log(`npm run mutants -- [--lines N] [--seed K] [FOLDER OR FILE…]
+  console.log(`npm run mutants -- [--lines N] [--seed K] [--list] [FOLDER OR FILE…]
 
-Mutates N lines (100) of src/gossip, src/network and src/kernel, or of what is named; another seed (1) chooses others.
+Mutates N lines (100) of src, or of what is named; another seed (1) chooses others, and --list only prints them.
+The rooms take turns, and each begins with the files that have changed since the last release.
 Fails when fewer than ${100 * minShare} % of the mutants are noticed, or when one survives that scripts/mutants/survivors.yaml does not explain.`);
+  process.exit(0);
+}
+if (values.list) {
+  console.log(sample().join("\n"));
   process.exit(0);
 }
 
@@ -59,34 +64,21 @@ console.log(
 );
 process.exitCode = noticed < minShare * inParts.length || unexplained.length > 0 ? 1 : 0;
 
-/** Some of the lines that have code, as Stryker's ranges. A line keeps its turn when others change. */
 function sample() {
-  const places = positionals.length > 0 ? positionals : ["src/gossip", "src/network", "src/kernel"];
-  const files = places.flatMap((place) =>
-    place.endsWith(".ts")
-      ? [place]
-      : readdirSync(join(root, place), { recursive: true, encoding: "utf8" }).map((file) => join(place, file)),
-  );
-  const lines = files
-    .filter((file) => file.endsWith(".ts") && !file.endsWith(".generated.ts"))
-    .sort()
-    .flatMap((file) =>
-      readFileSync(join(root, file), "utf8")
-        .split("\n")
-        .flatMap((text, index) =>
-          /^\s*(?:$|\/|\*|import|export (?:interface|type)|readonly|\})/.test(text)
-            ? []
-            : [{ range: `${file}:${index + 1}-${index + 1}`, turn: turnOf(`${file} ${text}`) }],
-        ),
-    );
-  return lines
-    .sort((a, b) => (a.turn < b.turn ? -1 : 1))
-    .slice(0, Number(values.lines))
-    .map(({ range }) => range);
+  const places = positionals.length > 0 ? positionals.map((place) => relative(root, resolve(root, place))) : ["src"];
+  const files = places.flatMap((place) => {
+    const found = sourceFiles().filter((file) => `${file}/`.startsWith(`${place}/`) && isMutable(file));
+    if (found.length > 0) return found;
+    console.error(`${place}: nothing to mutate`);
+    return process.exit(2);
+  });
+  const sources = new Map(files.map((file) => [file, readFileSync(join(root, file), "utf8")]));
+  return sampleLines(sources, { count: Number(values.lines), seed: values.seed, changed: changedSinceRelease() });
 }
 
-function turnOf(text) {
-  return createHash("sha256").update(`${values.seed} ${text}`).digest("hex");
+/** The pages run in a browser, where Stryker cannot switch a mutant on. */
+function isMutable(file) {
+  return /^src\/.+\/.+(?<!\.generated|\.d)\.ts$/.test(file) && !/\/(?:report\/web|play\/page)\//.test(file);
 }
 
 /**
@@ -109,7 +101,7 @@ function mutate(ranges, vitestConfig, { ignoreStatic = true } = {}) {
       // It would be rewritten with an interface that TypeScript 7 does not have, and nothing here reads it.
       tsconfigFile: "none",
       disableTypeChecks: false,
-      ignorePatterns: ["reports", "docs", "scripts/mutants/node_modules"],
+      ignorePatterns: ["/reports/*", "!/reports/baselines", "scripts/mutants/node_modules"],
       tempDirName: join(scratch, "tree"),
       concurrency: 1,
       reporters: ["json", "progress-append-only"],

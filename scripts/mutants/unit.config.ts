@@ -7,10 +7,7 @@ const fast = { tags: [{ name: "slow" }], tagsFilter: ["!slow"] };
 export default defineConfig({
   test: {
     ...fast,
-    include: [
-      "test/{gossip,kernel,network,measure,node/app,report/gate,report/scorecard,runner/programs}/**/*.test.ts",
-      "test/report/{baseline,brief,duties,reporters,threshold,verdicts}.test.ts",
-    ],
+    include: ["test/!(compat|package)/**/*.test.ts"],
     // These two take seconds, but nothing else tests the same.
     exclude: ["test/**/!(distributions|endless-loop).long.test.ts"],
     testTimeout: 600_000,
