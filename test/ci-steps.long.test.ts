@@ -18,7 +18,7 @@ function checkout() {
   const cwd = folderWith({ source: "" });
   cpSync(join(repository, ".ci"), join(cwd, ".ci"), { recursive: true });
   appendFileSync(join(cwd, ".ci/steps.sh"), "install_tools() { :; }\n");
-  cpSync(join(bin, "fake"), join(cwd, "test/node-versions.sh"));
+  for (const name of ["node-versions", "other-runtimes"]) cpSync(join(bin, "fake"), join(cwd, `test/${name}.sh`));
   mkdirSync(join(cwd, "scenarios"));
   for (const name of "abc") writeFileSync(join(cwd, `scenarios/${name}.yaml`), `name: ${name}\n`);
   const env = { PATH: `${bin}:${process.env.PATH}`, LOG: join(bin, "log") };
