@@ -55,14 +55,15 @@ describe("the tarball", () => {
       "SECURITY.md",
       "action.yml",
       "package.json",
+      "scripts/gossipsim.mjs",
     ];
     expect(filesUnder(root)).toEqual([...built, ...folders, ...pages].sort());
   });
 
-  test("contains every file linked from the README", () => {
-    const readme = readFileSync(join(root, "README.md"), "utf8");
-    const links = [...readme.matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, link]) => link!);
-    expect(links.length).toBeGreaterThan(5);
+  test.each(["README.md", "CONTRIBUTING.md"])("contains every file linked from %s", (name) => {
+    const text = readFileSync(join(root, name), "utf8");
+    const links = [...text.matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, link]) => link!);
+    expect(links.length).toBeGreaterThan(name === "README.md" ? 5 : 3);
     expect(links.filter((link) => !existsSync(join(root, link)))).toEqual([]);
   });
 
