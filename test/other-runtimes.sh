@@ -14,12 +14,21 @@ bun=$work/node_modules/@oven/bun-linux-x64/bin/bun
 deno=$work/node_modules/@deno/linux-x64-glibc/deno
 chmod +x "$bun" "$deno"
 
+# Bun's zlib compresses differently, so the recording is compared inflated, and taken out of the page that embeds it.
+inflate_recording() {
+  (cd "$1" && node -e '
+    const packed = fs.readFileSync("recording.bin");
+    fs.writeFileSync("recording.bin", zlib.inflateSync(packed));
+    fs.writeFileSync("report.html", fs.readFileSync("report.html", "utf8").replace(packed.toString("base64"), ""));')
+}
+
 # write_reports FOLDER RUNTIME...
 write_reports() {
   local gossipsim=("${@:2}" scripts/gossipsim.mjs) options=(--quiet --jobs 1 --out "$work/$1")
   "$2" --version
   "${gossipsim[@]}" run quickstart "${options[@]}"
   "${gossipsim[@]}" compare scenarios/regions.yaml --seed 1 "${options[@]}"
+  inflate_recording "$work/$1/quickstart"
 }
 
 write_reports node node

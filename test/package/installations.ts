@@ -63,6 +63,8 @@ export function describeInstallations(folder: string, tarball: () => string): vo
         expect.arrayContaining(["own/bandwidth.png", "quickstart/report.html"]),
       );
       expect(readFileSync(join(project, "reports/own/bandwidth.png")).toString("latin1", 1, 4)).toBe("PNG");
+      const jobs = ["compare scenario.yaml --seed 1 --vary cluster.overlay=ring,star", "check --update", "check"];
+      for (const job of isRelease ? jobs : []) await succeeds(project, [...gossipsim, ...job.split(" ")]);
 
       const compilerOptions = { strict: true, skipLibCheck: false, module: "nodenext", target: "es2023", types: [] };
       writeFileSync(join(project, "program.ts"), program);
