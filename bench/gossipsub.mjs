@@ -1,5 +1,5 @@
 // @ts-check
-// npm run bench -- gossipsub [--meshes narrow,default] [--seeds 3] [--keep FOLDER] [--check]
+// npm run bench -- gossipsub [--meshes narrow,default] [--seeds 3] [--emulate none] [--keep FOLDER] [--check]
 // The gossipsub module against js-libp2p (examples/gossipsub), on the same connections, network and workload.
 // `--keep` stores the library and its runs, which take nearly all the time. `--check` fails beyond 15 %.
 import { execFileSync } from "node:child_process";
@@ -44,12 +44,13 @@ const { values } = parseArgs({
   options: {
     meshes: { type: "string", default: Object.keys(meshes).join() },
     seeds: { type: "string", default: "3" },
+    emulate: { type: "string", default: "js-libp2p" },
     keep: { type: "string" },
     check: { type: "boolean", default: false },
   },
 });
 const seeds = wholeNumber("seeds", values.seeds);
-const cases = words("meshes", values.meshes, Object.keys(meshes)).flatMap((mesh) =>
+const cases = words("meshes", values.meshes, Object.keys(meshes)).flatMap((/** @type {string} */ mesh) =>
   [20, 30].flatMap((nodes) => loads.map((load) => ({ mesh, nodes, ...load }))),
 );
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
@@ -121,7 +122,8 @@ async function runLibrary(one, seed) {
 
 /** @type {(one: Case, edges: number[][], seed: number) => Metrics} */
 function runModule(one, edges, seed) {
-  const protocol = { module: here("../examples/protocols/gossipsub.mjs"), options: meshes[one.mesh]?.module };
+  const options = { ...meshes[one.mesh]?.module, emulate: values.emulate };
+  const protocol = { module: here("../examples/protocols/gossipsub.mjs"), options };
   const cluster = { nodes: one.nodes, overlay: { edges } };
   return simulate(defineScenario({ ...scenarioOf(one), cluster, protocol }), { seed, allowCode: true }).metrics;
 }

@@ -76,6 +76,13 @@ describe("a message", () => {
     expect(forwards).toEqual([[4, 5], [], [4, 5]]);
   });
 
+  test("of the node's former life is neither forwarded nor asked for again", () => {
+    const { hear, receivers } = rig();
+    hear(2, message(1, 100, 1));
+    hear(9, { kind: "ihave", ids: [1] });
+    expect(["publish", "iwant"].flatMap(receivers)).toEqual([]);
+  });
+
   test("is held back during validation, and then skips those who have sent it meanwhile", () => {
     const { hear, advance, receivers, delivered } = rig({ validation_delay: "2 s" });
     hear(2, message(1));
@@ -145,6 +152,23 @@ describe("IDONTWANT", () => {
     advance(1);
     expect([receivers("publish"), counted.suppressed]).toEqual([[5], 2]);
   });
+});
+
+test("as js-libp2p, it ignores IDONTWANT, and writes what the library does for 200 B, an RPC and a ping", () => {
+  const { hear, advance, take } = rig({ emulate: "js-libp2p" }, { inbound: [2, 3], mesh: [2, 3] });
+  const written = (kind: string) => take(kind).map(({ to, size }) => `${size.bytes} B to ${to}`);
+  hear(3, { kind: "idontwant", ids: [1] });
+  take("upkeep");
+  hear(2, message(1, 200));
+  expect(["publish", "upkeep"].flatMap(written)).toEqual(["398 B to 3", "30 B to 2"]);
+  advance(20);
+  const pings = take("upkeep");
+  expect(pings.map(({ to }) => to)).toEqual([2, 2, 3, 3]);
+  hear(2, pings[0]!.rpc);
+  const pong = take("upkeep")[0]!;
+  expect(pings[0]!.size.bytes + pong.size.bytes).toBe(302);
+  hear(2, pong.rpc);
+  expect(take("upkeep")).toEqual([]);
 });
 
 test("the wait between failed dials doubles up to 16 s, and starts anew after a connection", () => {
