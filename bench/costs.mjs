@@ -46,6 +46,11 @@ const cases = [
   { name: "hundreds", what: "300 nodes of 2.1, a cold start", args: "scenarios/hundreds.yaml" },
   { name: "ten-thousand", what: "10,000 nodes of 2.1, one key", args: "scenarios/ten-thousand.yaml" },
   { name: "push", what: "100,000 nodes of push gossip, 12 s", args: "bench/protocols/push.yaml --allow-code" },
+  {
+    name: "gossipsub",
+    what: "1,000 nodes of gossipsub, 3 messages of 100 kB",
+    args: "scenarios/gossipsub-delays.yaml --allow-code",
+  },
   { name: "memberlist-256", what: "256 nodes of memberlist, 230 s", args: "bench/protocols/memberlist-256.yaml" },
   { name: "memberlist-2000", what: "2,000 nodes of memberlist, 61 s", args: "bench/protocols/memberlist-2000.yaml" },
 ];
@@ -88,7 +93,7 @@ function measure(program) {
       const all = [...args.split(" "), ...(isDrawn ? [] : ["--no-charts", "--no-html"])];
       models.push({ cost: modelCost(program) });
       ours.push(wholeRun(all, { command }));
-      if (hasOther && args.startsWith("scenarios/"))
+      if (hasOther && args.startsWith("scenarios/") && !args.includes("--allow-code"))
         others.push(wholeRun(all, { checkout: options.against, node: options.node }));
       const times = [ours, others].flatMap((runs) => runs.at(-1)?.cpu.toFixed(1) ?? []);
       console.error(`round ${round} of ${rounds}, ${name}: ${times.join(" s against ")} s`);

@@ -18,4 +18,5 @@ workload:                             # with {seq}, no message replaces an earli
   - { key: "message:{seq}", size: 10 kB, from: 1, every: 3 s }
 
 expect:
+  invariants: hold                    # not `converge`: a node that was away never gets what it missed
   dissemination.delivered: { min: 100 % }
