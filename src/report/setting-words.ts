@@ -68,12 +68,28 @@ function wordsOf(value: unknown): string {
   if (typeof value !== "object" || value === null)
     return String(value ?? "").replace(/^([\d.]+)(%|[nuµm]?s|min|h|[kKMG]?i?(?:B|bit)(?:\/s)?)$/, "$1 $2") || "none";
   const entries = Object.entries(value);
+  const fault = entries.find(([key]) => "at" in value && /^(?:crash|stop|powerOff|pause|partition)$/.test(key));
+  if (fault)
+    return faultWords(
+      fault,
+      entries.filter((entry) => entry !== fault),
+    );
   const head = entries.find(([key]) => namingKeys.includes(key));
   const rest = entries
     .filter((entry) => entry !== head)
     .map(([key, inner]) => counted(fieldTitle(key), wordsOf(inner)) ?? `${fieldTitle(key)} ${wordsOf(inner)}`)
     .join(", ");
   return head ? wordsOf(head[1]) + (rest && ` (${rest})`) : rest || "defaults";
+}
+
+type Entry = readonly [key: string, value: unknown];
+
+/** "crash of node 3 at 10 s", in whichever order its fields were written. */
+function faultWords([kind, target]: Entry, rest: readonly Entry[]): string {
+  const who = kind === "partition" && Array.isArray(target) ? target.map(wordsOf).join(" from ") : wordsOf(target);
+  const noun = /^\d+$/.test(who) ? "node " : /^\d/.test(who) ? "nodes " : "";
+  const details = rest.map(([key, value]) => `${/^(?:at|for|every)$/.test(key) ? "" : ","} ${key} ${wordsOf(value)}`);
+  return `${fieldTitle(kind)} of ${noun}${who}${details.join("")}`;
 }
 
 /** "16 children"; null unless the field counts something. */

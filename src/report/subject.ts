@@ -33,6 +33,11 @@ export function formatSubject(scenarios: readonly Simulated[], except = ""): str
   );
 }
 
+/** The title of a scenario's variants. Alone, a name such as "ring" would pass for one of them. */
+export function variedName(scenario: string, field: string): string {
+  return `scenario "${scenario}" by ${field}`;
+}
+
 export function lacksDescriptors({ protocol, cluster }: Simulated): boolean {
   return isCockroach(protocol) && !cluster.descriptors;
 }

@@ -1,3 +1,4 @@
+import { codeSpans } from "./safe-text.ts";
 import { padCells } from "./text-table.ts";
 
 /** The width of texts if that of the terminal is unknown. */
@@ -34,6 +35,17 @@ export function columns(rows: readonly (readonly string[])[], rest: "l" | "r" = 
 const breaks =
   /(?<!\d(?= [\p{L}%×])|(?:[>±]|`[\w.]{1,30}:|\bnodes?|\bseed)(?= \d)|\d (?:min|h|d)(?= \d)) (?!::|\{|[^{}]{0,40}\})/u;
 
+/** The parts of a text that stay on one line. A mapping in backticks is one, since people paste it. */
+function wordsOf(text: string): string[] {
+  const words = [""];
+  for (const [index, part] of text.split(/(`[\w.]+: \{[^`]*`)/).entries()) {
+    const [first = "", ...rest] = index % 2 === 0 ? part.split(breaks) : [part];
+    words.push(words.pop() + first);
+    for (const word of rest) words.push(word);
+  }
+  return words;
+}
+
 /**
  * Broken at spaces, never between a number and its unit; a word that is longer than the line stays whole. The text's
  * own line breaks become spaces.
@@ -41,7 +53,7 @@ const breaks =
 export function wrap(text: string, room: number): string[] {
   const lines: string[] = [];
   let line = "";
-  for (const word of text.replace(/[^\S ]+/g, " ").split(breaks)) {
+  for (const word of wordsOf(text.replace(/[^\S ]+/g, " "))) {
     if (line !== "" && line.length + 1 + word.length > room) {
       lines.push(line);
       line = word;
@@ -50,10 +62,10 @@ export function wrap(text: string, room: number): string[] {
   return [...lines, line];
 }
 
-/** For a browser, which wraps by itself: a number and its unit are tied by a no-break space. */
+/** For a browser: a number and its unit are tied by a no-break space, except in code, which people paste. */
 export function withUnitsTied(text: string): string {
-  return text
-    .split(breaks)
-    .map((word) => word.replaceAll(" ", "\u00A0"))
-    .join(" ");
+  const tied = (prose: string) => prose.split(breaks).map((word) => word.replaceAll(" ", "\u00A0"));
+  return codeSpans(text)
+    .map((part, index) => (index % 2 === 0 ? tied(part).join(" ") : `\`${part}\``))
+    .join("");
 }

@@ -216,7 +216,9 @@ network: { sites: { latency: 5 ms } }
     ]);
     const startUp = varied.scorecard.rows.find(({ metric }) => metric === "membership.time");
     expect(startUp.cells.map(({ isBest }) => isBest)).toEqual([false, true, false]);
-    expect(varied.ranking[0]).toMatch(/^A trade-off: .*the busiest node sends [\d.]+ × as much with star/);
+    expect(varied.ranking[0]).toMatch(
+      /^A trade-off: with star instead of \w+, the busiest node sends [\d.]+ × as much/,
+    );
     expect((await figures("swept.yaml")).sides).toEqual(varied.sides);
   });
 });

@@ -130,7 +130,7 @@ describe("a cheaper side with a single point of failure", () => {
 
   test.each([0, null])("is a trade-off against one with %s", (cutOff) => {
     expect(formatVerdict(against({ "overlay.cutOff": cutOff }))).toBe(
-      "A trade-off: one crash can cut off 48 nodes with star, but the cluster sends 2 × as much with other.",
+      "A trade-off: with star, one crash can cut off 48 nodes, but the cluster sends 50 % less.",
     );
   });
 

@@ -39,6 +39,6 @@ describe("waits for TCP's window", { tags: "slow" }, () => {
       { key: "load:{node}", from: "all", every: "200 ms", size: "9 B" },
       { ...large, at: "8 s" },
     ]);
-    expect(gravestCauses(report).join()).toContain('(`network.congestionWindow`) held up "block" for about');
+    expect(gravestCauses(report).join()).toContain('held up the updates of "block" (`network.congestionWindow`)');
   });
 });

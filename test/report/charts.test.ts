@@ -146,7 +146,7 @@ describe("the chart of a comparison", () => {
       ]);
     });
     const picture = comparisonPicture({ report: a!, label: "a.yaml" }, { report: b!, label: "b.yaml" });
-    expect(picture.heading).toBe("made-up\nprotocol.highWaterStamps: full against delta");
+    expect(picture.heading).toBe("made-up\nhigh water stamps: full against delta");
     expect(picture.panels[1]!.curves.map(({ label }) => label)).toEqual(["a.yaml", "b.yaml"]);
     expect(comparisonPicture({ report: a!, label: "a.yaml" }, { report: a!, label: "b.yaml" }).heading).toBe(
       "a.yaml against b.yaml",

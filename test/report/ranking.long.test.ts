@@ -37,9 +37,7 @@ test("compare says first that total and steady bytes disagree, and only if they 
   };
   const before = side("before", "100 kB", "100 B");
   const verdict = (size) => cardOf([before, side("after", size, "1 kB")]).sentences[0];
-  expect(verdict("70 kB")).toMatch(
-    /^A trade-off: the settled cluster sends [\d.]+ × as much with after, but .* with before\.$/,
-  );
+  expect(verdict("70 kB")).toMatch(/^A trade-off: with after, the settled cluster sends [\d.]+ × as much, but .*\.$/);
   expect(verdict("200 kB")).toMatch(/^before is best/);
 });
 
@@ -52,11 +50,11 @@ test("the verdict names a large saving across sites, unless that side delivered 
   };
   const against = (other) => cardOf([side("flat", 900), other]);
   const { sentences, footnotes } = against(side("zoned", 300));
-  expect(sentences[0]).toBe("zoned is best: sites exchange 3 × as much with flat.");
+  expect(sentences[0]).toBe("zoned is best: in the long run sites exchange 3 × as much with flat.");
   expect(footnotes.join()).toContain("(assumed: size)");
   expect(against(side("zoned", 860)).best).toEqual([]);
   const split = against(side("split", 0, 0.5));
-  expect([split.best, winnersIn(split, "steady across sites")]).toEqual([[0], []]);
+  expect([split.best, winnersIn(split, "steady rate across sites")]).toEqual([[0], []]);
 });
 
 test("sides that deliver nothing win nothing", () => {

@@ -22,7 +22,8 @@ test.each([
   ["cluster.overlay=", "no fixed topology"],
   ["cluster.overlay={kind: tree, children: 3}", "tree (3 children)"],
   ["cluster.overlay={ file: a.gml }", "a.gml"],
-  ["faults=[{ crash: [5, 15], at: 5s }]", "crash 5 + 15, at 5 s"],
+  ["faults=[{ crash: [5, 15], at: 5s }]", "crash of nodes 5 + 15 at 5 s"],
+  ["faults=[{ at: 5s, for: 2s, partition: [[eu], [us]] }]", "partition of eu from us at 5 s for 2 s"],
 ])("%s reads as %s", (setting, name) => {
   expect(namesOf({ name: "mine" }, set(setting))).toEqual(["mine", name]);
 });

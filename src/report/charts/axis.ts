@@ -105,13 +105,15 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
       autoSkipPadding: 6,
       maxRotation: hasWords ? 60 : 0,
       ...(ticks === undefined && !logarithmic && { maxTicksLimit: 8 }),
+      // Where every other tick is skipped, 100 % remains.
+      ...(isWhole && !logarithmic && axis.min === undefined && { stepSize: max / 4 }),
       color: colours.ink,
       font: { family: fontStack, size: 14 },
       padding: 5,
       ...(logarithmic ? { callback: formatTick } : {}),
       ...(ticks === undefined ? {} : { callback: (at: number) => ticks.find(({ value }) => value === at)?.label }),
     },
-    afterBuildTicks(scale: { ticks: { value: number }[]; chart: { width: number; height: number } }) {
+    afterBuildTicks(scale: { ticks: { value: number }[]; height: number; chart: { width: number; height: number } }) {
       const at = logarithmic ? Math.log : (value: number) => value;
       const pixelOf = (value: number) => ((scale.chart.width - 100) * at(value)) / (at(max) - at(min));
       if (ticks !== undefined)
@@ -123,7 +125,7 @@ export function scaleOf(axis: ChartAxis, extent: Extent, isUpright: boolean) {
           min,
           max,
           isUpright
-            ? (scale.chart.height - 70) / 26
+            ? Math.min(scale.height, scale.chart.height - 70) / 26
             : (scale.chart.width - 100) / (16 + 8.5 * Math.max(4, formatTick(Math.round(max)).length)),
         ).map((value) => ({ value }));
     },

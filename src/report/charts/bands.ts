@@ -33,11 +33,33 @@ export function unmeasuredBands(scenarios: readonly Timed[], end: Time): Band[] 
     .map((span) => ({ ...span, colour: colours.unmeasured, isUnmeasured: true }));
 }
 
-/** More than these are named together. */
+/** More than these are named by kind. */
 const maxNamed = 4;
 
-/** A band for each moment at which faults begin in any of the runs. A fault that never ended reaches to `end`. */
+/** Labelled bands for the faults of some runs. A fault that never ended reaches to `end`. */
 export function faultBands(runs: readonly (readonly NamedFault[])[], end: Time): Band[] {
+  const all = bandsByStart(runs, end);
+  if (all.length <= maxNamed) return all;
+  // One partition must not get lost among many crashes.
+  return [...new Set(runs.flat().map(kindOf))]
+    .flatMap((kind) => {
+      const ofKind = runs.map((faults) => faults.filter((fault) => kindOf(fault) === kind));
+      const bands = bandsByStart(ofKind, end);
+      const counts = ofKind.map(({ length }) => length);
+      const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
+      const times = most > 1 ? `, ${fewest < most ? "up to " : ""}${countOf(most, "time")}` : "";
+      const label = kind + (times || (bands.length > 1 ? " at varying times" : ""));
+      return merged(bands).map((band, index) => ({ ...band, label: index === 0 ? label : "" }));
+    })
+    .sort((a, b) => a.from - b.from);
+}
+
+function kindOf({ words }: NamedFault): string {
+  return /^(?:power off|link down|UDP outage|\S+)/.exec(words)?.[0] ?? "fault";
+}
+
+/** A band for each moment at which faults begin in any of the runs. */
+function bandsByStart(runs: readonly (readonly NamedFault[])[], end: Time): Band[] {
   const byStart = new Map<Time, (NamedFault & { run: number })[]>();
   for (const [run, faults] of runs.entries())
     for (const fault of faults) {
@@ -45,19 +67,13 @@ export function faultBands(runs: readonly (readonly NamedFault[])[], end: Time):
       byStart.set(fault.from, together);
       together.push({ ...fault, run });
     }
-  const bands = [...byStart]
+  return [...byStart]
     .sort(([a], [b]) => a - b)
     .map(([from, faults]) => ({
       from,
       to: faults.reduce((last, { to }) => Math.max(last, to ?? end), from),
       label: labelOf(faults, runs.length),
     }));
-  if (bands.length <= maxNamed) return bands;
-  const counts = runs.map(({ length }) => length);
-  const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
-  const isScattered = bands.length > most;
-  const label = `${fewest < most ? "up to " : ""}${countOf(most, "fault")}${isScattered ? " at varying times" : `, first: ${bands[0]?.label}`}`;
-  return merged(bands).map((band, index) => ({ ...band, label: index === 0 ? label : "" }));
 }
 
 /** Many overlapping bands would add up to a solid colour. */
@@ -75,8 +91,7 @@ function labelOf(faults: readonly (NamedFault & { run: number })[], runs: number
   const distinct = <Value>(of: (fault: (typeof faults)[number]) => Value) => [...new Set(faults.map(of))];
   const [names, ends] = [distinct(({ words }) => words), distinct(({ to }) => to)];
   // Where the victims differ, as they do between seeds, the kind of fault remains.
-  const kinds =
-    names.length === 1 ? names : distinct(({ words }) => /^(?:power off|link down|UDP outage|\S+)/.exec(words)?.[0]);
+  const kinds = names.length === 1 ? names : distinct(kindOf);
   return [
     withShortNames(kinds.join(" and "), 70),
     ends.length > 1 ? "of varying length" : ends[0] === null && "for good",

@@ -222,7 +222,11 @@ export function placeLabels(
     const beside = clearest(fitting(0));
     const box = beside ?? clearest(lengths.flatMap(fitting).filter(isReachable));
     if (box === undefined) return null;
-    taken.push(box, ...(beside ? [] : leaderTo(box, label)));
+    // Two labels side by side would read as one.
+    taken.push(
+      { ...box, left: box.left - clearance, right: box.right + clearance },
+      ...(beside ? [] : leaderTo(box, label)),
+    );
     return { ...box, hasLeader: beside === undefined };
   };
   // Leader lines cut through the room beside other points, so all but that of the first label wait.

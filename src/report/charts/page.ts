@@ -37,7 +37,7 @@ function drawScaled(chart: Chart, picture: Picture): void {
   };
   // At the default size, every picture fits as well as it can.
   const max = Math.max(pictureSize.width / width, pictureSize.height / height);
-  const isDense = picture.panels.some(({ labels = [], y }) => labels.length > 12 || y.ticks !== undefined);
+  const isDense = picture.panels.some(({ labels = [], y }) => labels.length > 8 || y.ticks !== undefined);
   const usual = picture.graphs ? graphLayoutWidth : layoutWidth + 100 * ((picture.columns ?? 1) - 1);
   let zoom = Math.min(1, (isDense ? pictureSize.width : usual) / width);
   while (zoom < max && !hasRoomAt(zoom)) zoom *= 1.1;
@@ -114,9 +114,18 @@ function fitted(lines: readonly string[], style: string): string[] {
     ctx.font = style;
     const rooms = lines.map((line) => Math.floor((line.length * (width - 40)) / (ctx.measureText(line).width || 1)));
     ctx.restore();
-    return lines.flatMap((line, index) => ((rooms[index] ?? 0) >= line.length ? line : wrap(line, rooms[index] ?? 0)));
+    return lines.flatMap((line, index) =>
+      (rooms[index] ?? 0) >= line.length ? line : balanced(line, rooms[index] ?? 0),
+    );
   };
   return broken as unknown as string[];
+}
+
+/** Lines of about equal length, so that no word is left alone on the last. */
+function balanced(text: string, room: number): string[] {
+  const lines = wrap(text, room);
+  const even = wrap(text, Math.min(room, text.length / lines.length + 10));
+  return even.length > lines.length ? lines : even;
 }
 
 /** An entry without a symbol: on a line of its own, the title would pass for that of the axis above it. */

@@ -118,6 +118,7 @@ export function panelConfig({ panel, x, y, labels, titleLines }: ReturnType<type
         }),
         afterDatasetsDraw: draw((ctx, places, chart) => {
           drawBarMarkers(chart, curves);
+          for (const curve of curves) drawLowerBounds(ctx, places, curve);
           drawLineMarkers(
             ctx,
             places,
@@ -214,6 +215,20 @@ function drawIntervals(
   ctx.strokeStyle = look.colour;
   ctx.lineWidth = 1.2;
   ctx.stroke();
+}
+
+function drawLowerBounds(ctx: Chart["ctx"], { x, y, area }: PanelScales, { points, look, radius = 0 }: Curve): void {
+  for (const point of points.filter(({ isLowerBound }) => isLowerBound)) {
+    const [across, up] = [x(point.x), y(point.y)];
+    if (!(across >= area.left && across <= area.right && up >= area.top && up <= area.bottom)) continue;
+    const tip = [across, up - radius - 14] as const;
+    ctx.beginPath();
+    line(ctx, [across, up - radius], tip);
+    arrow(ctx, tip, [0, 1]);
+    ctx.strokeStyle = point.colour ?? look.colour;
+    ctx.lineWidth = 1.5;
+    ctx.stroke();
+  }
 }
 
 function line(ctx: Chart["ctx"], from: readonly [number, number], to: readonly [number, number]): void {

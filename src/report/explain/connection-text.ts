@@ -74,7 +74,7 @@ const dialCauses = {
   forward: "named by a node that had no space (M2)",
   tighten: "the most distant node (M3)",
   call: "an initial connection, or a call of the program",
-  policy: "its neighbour in the fixed overlay, or a peer that its policy chose",
+  policy: "its neighbour in the fixed topology, or a peer that its policy chose",
 } as const;
 
 function formatEvent(

@@ -85,7 +85,7 @@ function pairSections({ before, comparison, divergence }: ComparedPair, isRecord
   // When the shown runs part, in nanoseconds, where that is known exactly.
   const parting = divergence?.seed === before.report.runs[0]?.seed ? (divergence?.time ?? null) : null;
   const viewer = html`<h2>Both runs on one clock</h2>
-${parting === null ? null : html`<p class="note">The runs are the same up to ${formatDuration(parting)}, where the replay starts.</p>`}
+${parting === null ? null : html`<p class="note">The runs are the same up to ${formatDuration(parting)}.</p>`}
 <div id="viewer" data-difference="${parting}"></div>`;
   return html`${isRecorded ? viewer : html`<p class="note">Both runs in motion need two recordings: compare scenarios, or reports with their recording.bin.</p>`}
 ${comparison.changes.length === 0 ? null : html`<section><h2 id="changes">Metrics</h2>${changeTable("changes", comparison.changes)}</section>`}

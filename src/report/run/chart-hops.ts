@@ -25,10 +25,13 @@ export function hopsPicture(report: Report): Picture | null {
     notes: [runConditions(report), `${formatCount(arrivals)} deliveries${together}${omitted}`],
     panels: [
       {
-        x: namesAxis(
-          "hops",
-          points.map(({ x }) => `${x}`),
-        ),
+        x: {
+          ...namesAxis(
+            "hops",
+            points.map(({ x }) => `${x}`),
+          ),
+          ...(hops[0] === 0 && { min: 0.5 }),
+        },
         y: {
           title: "share of deliveries",
           quantity: "share",

@@ -10,19 +10,22 @@ import type { Report } from "./report.ts";
 type Side = Pick<Report, "scenario" | "runs"> & { readonly label: string; readonly name: string };
 
 /**
- * How long updates took, by their time of publication: where a fault shows on the user's keys. Null unless these were
- * published at different times. It is on the page only if there were faults.
+ * How long updates took, by their time of publication: where a fault shows on the user's keys. Without faults it is
+ * off the page, and null for a single update.
  */
 export function updatesPicture(
   sides: readonly Side[],
   { heading, notes }: Pick<Picture, "heading" | "notes">,
 ): Picture | null {
   const runs = sides.flatMap(measurementsOf);
-  if (!runs.some(({ dissemination: { keys, slowest = [] } }) => keys && slowest.length > 1)) return null;
+  const hasFaults = runs.some(({ faults }) => faults.length > 0);
+  if (!runs.some(({ dissemination: { keys, slowest = [] } }) => keys && slowest.length > (hasFaults ? 0 : 1)))
+    return null;
   const looks = categoryLooks(sides.length);
   const curves = sides.map((side, index): Curve => {
     const { label, name } = side;
-    return { label, name, points: pointsOf(side), kind: "dots", radius: 2.5, look: looks[index] as Look };
+    const points = pointsOf(side);
+    return { label, name, points, kind: "dots", radius: points.length > 3 ? 2.5 : 5, look: looks[index] as Look };
   });
   const times = valuesOn({ curves }, "y");
   const [least, most] = [Math.min(...times), Math.max(...times)];
@@ -37,13 +40,18 @@ export function updatesPicture(
     panels: [
       {
         x: { title: "time of publication", quantity: "ns", from: 0, to: end },
-        y: { title: "update time", quantity: "ns", ...scale },
+        y: {
+          title: "update time",
+          quantity: "ns",
+          ...scale,
+          ...(runs.length > sides.length && { ownTitle: "update time, worst seed" }),
+        },
         curves,
         bands: timeBands(sides),
       },
     ],
     isOptional: true,
-    isOffPage: runs.every(({ faults }) => faults.length === 0),
+    isOffPage: !hasFaults,
   };
 }
 

@@ -1,7 +1,9 @@
+import type { Measurements } from "../../measure/measurements.ts";
 import { timeBands } from "../charts/bands.ts";
 import type { Panel, Picture } from "../charts/picture.ts";
 import { curvePictures } from "../compare/chart-convergence.ts";
 import { drawnRuns } from "../compare/drawn-runs.ts";
+import { faultsClause } from "../planned-faults.ts";
 import { keysClause } from "../subject.ts";
 import { bandwidthPictures } from "./chart-bandwidth.ts";
 import { bytesPerNodePictures } from "./chart-bytes-per-node.ts";
@@ -44,7 +46,7 @@ export function runPictures(report: Report, hasReplay = false): Picture[] {
       .map((picture) => ({ ...picture, isOptional: picture.file === "tail" && picture.isOffPage === true })),
     topologyPicture([side], {
       heading: headingOf(report, "topology"),
-      notes: [runConditions(report)],
+      notes: [runConditions(report) + faultsClause([scenario])],
     }),
     ...bytesPerNodePictures(report).map(inReplay),
     inReplay(hopsPicture(report)),
@@ -58,16 +60,22 @@ function keysPicture(
   { deliveries, updates, membership }: { deliveries: Picture; updates: Picture | null; membership: Picture | null },
 ): Picture {
   const runs = measurementsOf(report);
-  const isSpare = runs.every(({ membership }) => membership.complete && membership.changes.length === 0);
+  const isSpare = runs.every(staysComplete);
   // In released CSV files, the rows of the figure `convergence` are those of membership, where there is any.
   const name = membership ? "dissemination" : "convergence";
+  // So are the axes in released scenarios, none of which has a warm-up.
+  const ownsAxes = membership !== null && !report.scenario.warmup;
+  const marks = updateMarks(report);
   const panels: Panel[] = [
-    ...deliveries.panels.map((panel) => ({ ...panel, name, marks: updateMarks(report) })),
+    ...deliveries.panels.map((panel) => ({ ...panel, name, marks, ownsAxes: !ownsAxes })),
     ...(updates?.isOffPage === false ? updates.panels : []).map((panel) => ({ ...panel, name: "updates" })),
-    ...(membership?.panels ?? []).map((panel) => ({ ...panel, name: "convergence", isSpare })),
+    ...(membership?.panels ?? []).map((panel) => ({ ...panel, name: "convergence", isSpare, ownsAxes })),
   ];
   const [conditions = "", ...rest] = deliveries.notes;
-  const facts = [...tableValues(report, "dissemination.delivered"), aboutUpdateTimes].join(" · ");
+  const facts = [
+    ...tableValues(report, "dissemination.delivered"),
+    ...(marks.length > 0 ? [aboutUpdateTimes] : []),
+  ].join(" · ");
   return {
     file: "convergence",
     hasSvg: membership === null,
@@ -76,6 +84,12 @@ function keysPicture(
     notes: [conditions + keysClause(formatKeys(report.runs)), ...rest, facts],
     panels,
   };
+}
+
+/** A restarted node is unknown for a moment, which a curve over the whole run cannot show. */
+function staysComplete({ membership: { complete, changes }, endTime }: Measurements): boolean {
+  const lengthOf = (time: number, index: number) => (changes[index + 1]?.time ?? endTime) - time;
+  return complete && changes.every(({ time, complete }, index) => complete || lengthOf(time, index) < endTime / 200);
 }
 
 function runCurves(report: Report): Picture[] {

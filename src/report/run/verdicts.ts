@@ -223,7 +223,7 @@ function formatAbsence(metric: string, scope: Scope, { expected, endTime }: Foun
 /** By how names of metrics begin. */
 const neverText: readonly (readonly [string, string])[] = [
   ["coldStart.", "membership was never complete"],
-  ["overlay.diameter", "the overlay is not connected"],
+  ["overlay.diameter", "the topology is not connected"],
   ["dissemination.delivered", "no update was due at another node"],
   ["dissemination.completeShare", "no update was due at another node"],
   ["dissemination.late", "no update reached another node"],
@@ -239,7 +239,7 @@ const neverText: readonly (readonly [string, string])[] = [
 
 const nothingText: readonly (readonly [string, string])[] = [
   ["readable.", "none of your keys is measured"],
-  ["overlay.cutOff", "the nodes do not keep to a fixed overlay"],
+  ["overlay.cutOff", "the nodes do not keep to a fixed topology"],
   ["infos.copies", "no update reached another node"],
   ["workload.overtaken", "none of your keys was delivered"],
   ["workload.share", "no message is known to have carried your keys"],

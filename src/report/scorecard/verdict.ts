@@ -1,22 +1,19 @@
 // The sentences below the scorecard.
 
-import { exactPercent, formatCount, formatPercent } from "../../kernel/units.ts";
+import { exactPercent, formatPercent } from "../../kernel/units.ts";
 import {
   type DeliveryGap,
   deliveredNothing,
   formatDeliveryGap,
   formatLoss,
-  gapLabel,
   meanOfMetric,
 } from "../compare/delivery-gap.ts";
-import { meanValueOf } from "../compare/mean-value.ts";
 import { noDeliverCall } from "../delivery.ts";
 import { andList, countOf } from "../format.ts";
 import { allowanceAdvice } from "../health/defect.ts";
-import { metricNamed } from "../run/record.ts";
 import type { Verdict } from "../run/verdicts.ts";
-import { cutOffMetric } from "./rows.ts";
-import { type Defeat, largestDifference, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
+import { formatDefeat, formatTradeOff } from "./defeat-words.ts";
+import { largestDifference, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
 
 export const maxSentences = 3;
 
@@ -26,7 +23,6 @@ const enoughSeeds = 10;
 /** Who is best, or what the trade-off is. */
 export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string {
   const { sides, defeats, best, strictness } = standing;
-  const format = (defeat: Defeat) => formatDefeat(defeat, sides.length > 2);
   const seeds = Math.min(...sides.map(({ runs }) => runs.length));
   const advice = seeds < enoughSeeds ? ` (try ${seedsFlag} ${enoughSeeds})` : "";
   const [largest] = defeats;
@@ -34,7 +30,7 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
   if (sides.every(({ defects }) => defects?.length)) return "No ranking: no side has a working cluster.";
   const unproven = largest === undefined ? largestDifference(standing) : undefined;
   if (unproven !== undefined)
-    return `No row clearly differs: ${format(unproven)}, but that may be noise (try ${seedsFlag} ${4 * seeds}).`;
+    return `No row clearly differs: ${formatDefeat(unproven, sides.length > 2)}, but that may be noise (try ${seedsFlag} ${4 * seeds}).`;
   if (largest === undefined)
     return seeds === 1
       ? `No row differs by more than ${exactPercent(strictness.threshold)} in this seed.`
@@ -52,30 +48,14 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
   }
   // A loss has its own sentence, and an unlucky seed must not hide the largest difference.
   const tradeOff = tradeOffIn(standing);
-  const named = tradeOff === null || tradeOff.some(({ gap }) => gap?.isLoss) ? [largest] : tradeOff;
-  const differences = named[0]?.gap?.isLoss ? "" : `: ${named.map(format).join(", but ")}`;
+  const named = tradeOff?.some(({ gap }) => gap?.isLoss) ? null : tradeOff;
+  const words = named ? formatTradeOff(named, standing) : formatDefeat(largest, sides.length > 2);
+  const differences = named === null && largest.gap?.isLoss ? "" : `: ${words}`;
   if (seeds === 1 || !defeats.some(({ isClear }) => isClear))
     return `No ranking from ${countOf(seeds, "seed")}${advice}${differences}.`;
-  if (named.length === 1) return `No side is clearly best${advice}${differences}.`;
+  if (named === null) return `No side is clearly best${advice}${differences}.`;
   const isProven = named.every((one) => defeats.some(({ loser, isClear }) => isClear && loser === one.loser));
   return `${isProven ? "A trade-off" : `Probably a trade-off${advice}`}${differences}.`;
-}
-
-/** `slow updates take 30 × as long with ring`. */
-export function formatDefeat({ row, gap, loser, winner, factor }: Defeat, namesWinner: boolean): string {
-  if (gap !== undefined)
-    return `${loser.name} ${gapLabel(gap)}${gap.isLoss ? "" : ` (${gap.words.replace(/ \((against .*)\)$/, ", $1")})`}`;
-  const metric = metricNamed(row.metric);
-  const [lost, won] = [meanValueOf(loser.runs, metric), meanValueOf(winner.runs, metric)];
-  if (row.metric === cutOffMetric) {
-    const against = won.value ? ` against ${won.words} with ${winner.name}` : "";
-    return `one crash can cut off ${lost.words} node${lost.value === 1 ? "" : "s"} with ${loser.name}${against}`;
-  }
-  if (row.subject === undefined || !Number.isFinite(factor) || lost.value === null || won.isCensored)
-    return `${row.label} is ${lost.words} with ${loser.name} against ${won.words}${namesWinner ? ` with ${winner.name}` : ""}`;
-  const times = factor >= 10 ? formatCount(factor) : Number(factor.toFixed(factor < 1.2 ? 2 : 1));
-  const size = `${lost.isCensored ? "over " : ""}${times} × as ${metric.unit === "ns" ? "long" : "much"}`;
-  return `${row.subject} ${size} with ${loser.name}${namesWinner ? ` as with ${winner.name}` : ""}`;
 }
 
 /** The sides that did not do their job, the worst first; null for none. */

@@ -7,7 +7,11 @@ import type { View } from "./view.ts";
  * A moment at which an update of a measured key has reached most nodes but not all: the first update from `after` on, or
  * else one that spread widely once the cluster had formed. Null if there is none.
  */
-export function spreadingUpdate(model: ReportedModel, after?: Time): Pick<View, "key" | "time"> | null {
+export function spreadingUpdate(
+  model: ReportedModel,
+  after?: Time,
+  preferredKey?: string | null,
+): Pick<View, "key" | "time"> | null {
   const { run, data } = model;
   const reachOf = ({ firstArrival, endArrival }: Version) => endArrival - firstArrival;
   const measured = new Set(measuredKeysOf(model));
@@ -17,6 +21,7 @@ export function spreadingUpdate(model: ReportedModel, after?: Time): Pick<View, 
   );
   const widest = candidates.reduce((most, version) => Math.max(most, reachOf(version)), 0);
   const wishes: ((version: Version) => boolean)[] = [
+    ({ key }) => run.header.keys[key] === preferredKey,
     ({ time }) => time >= (after ?? 0),
     (version) => reachOf(version) > 1,
     ({ key }) => run.header.keys[key] !== "sentinel",
@@ -31,6 +36,14 @@ export function spreadingUpdate(model: ReportedModel, after?: Time): Pick<View, 
   const times = spreadTimes(run, version);
   const time = times[Math.min(times.length - 1, Math.floor(0.75 * run.header.nodes))] ?? version.time;
   return { key: run.header.keys[version.key] ?? null, time };
+}
+
+/** The same for runs on one clock. They may publish at different times, so it waits for the last. */
+export function spreadingInAll([first, ...others]: readonly ReportedModel[], after?: Time): Partial<View> {
+  const opening = first && spreadingUpdate(first, after);
+  if (!opening) return {};
+  const same = others.map((model) => spreadingUpdate(model, after, opening.key));
+  return { ...opening, time: Math.max(opening.time, ...same.map((one) => (one?.key === opening.key ? one.time : 0))) };
 }
 
 /** When a version arrived at each node that was live, up to the next version or the end of a fault that held it back. */

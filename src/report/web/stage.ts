@@ -50,7 +50,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
   const ofLines = make(
     "ul",
     { class: "phases" },
-    run.fixedOverlay && line("open", "fixed overlay"),
+    run.fixedOverlay && line("open", "fixed topology"),
     messages,
     run.header.faults.length === 0 ? null : line("cut", "cut"),
   );

@@ -169,7 +169,10 @@ function planePicture(data: SweepData, choice: PlaneChoice): Picture {
 }
 
 function caveatIn({ points }: SweepData): string {
-  return points.some(({ meets }) => meets !== null) ? "violates expect or delivered less" : "delivered less";
+  const flaws = points
+    .flatMap(({ warnings }) => warnings)
+    .map((warning) => (warning.startsWith("violates ") ? "violates expect" : warning.replace(/:.*/s, "")));
+  return [...new Set(flaws)].join(" or ");
 }
 
 function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): Shown[] {

@@ -8,7 +8,7 @@ import { Inspector } from "./inspector.ts";
 import { marksOf, type TimelineMark } from "./marks.ts";
 import type { Movement } from "./movement.ts";
 import { makeMovement } from "./movement.ts";
-import { spreadingUpdate } from "./opening.ts";
+import { spreadingInAll, spreadingUpdate } from "./opening.ts";
 import { panelsOf } from "./panels.ts";
 import { needsPathLayout } from "./path-layout.ts";
 import type { ReportedModel } from "./reported-series.ts";
@@ -109,15 +109,15 @@ export function startViewer(
   return store;
 }
 
-/** What the address names, or else a spreading update. With connections to look at, a difference wins. */
+/** What the address names, or else a spreading update. */
 function openingOf(models: readonly ReportedModel[], differs: boolean, end: Time): Partial<View> {
   const model = models.find(({ run }) => !run.hasOverlay) ?? assertDefined(models[0]);
   const named = within(viewOfAddress(location.hash), assertDefined(models[0]), end);
-  if (Object.keys(named).length > 0 || (differs && model.run.hasOverlay)) return named;
+  if (Object.keys(named).length > 0) return named;
   const fault = model.run.header.faults[0]?.from;
-  if (model.data.header.keys !== null) return spreadingUpdate(model, fault) ?? {};
-  // A fault matters more than the protocol's own keys.
-  return fault !== undefined && model.run.hasOverlay ? {} : (spreadingUpdate(model) ?? {});
+  if (model.data.header.keys !== null) return spreadingInAll(models, fault);
+  // A difference or a fault matters more than the protocol's own keys.
+  return (differs || fault !== undefined) && model.run.hasOverlay ? {} : (spreadingUpdate(model) ?? {});
 }
 
 /** Leaves out what an address names and the run does not have. */

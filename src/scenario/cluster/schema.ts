@@ -110,7 +110,7 @@ export const clusterSchema = mapping({
   overlay: overlaySchema
     .prefault(defaults.overlay)
     .describe(
-      "The gossip connections: self-organizing, a fixed shape, `{ kind: random, degree: 3 }` or `{ file: edges.csv }`. A fixed overlay ignores `join` (guide.md#topologies).",
+      "The gossip connections: self-organizing, a fixed shape, `{ kind: random, degree: 3 }` or `{ file: edges.csv }`. A fixed topology ignores `join` (topologies.md).",
     ),
   join: joinSchema
     .prefault(defaults.join)

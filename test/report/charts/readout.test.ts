@@ -3,7 +3,9 @@ import { faultBands } from "../../../src/report/charts/bands.ts";
 import type { Panel } from "../../../src/report/charts/picture.ts";
 import { renderSvg } from "../../../src/report/charts/render.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
+import { runPictures } from "../../../src/report/run/charts.ts";
 import type { FigureSettings } from "../../../src/scenario/charts.ts";
+import { reportOf } from "../simulated-report.ts";
 
 function panelOf(y: Panel["y"], top: number): Panel {
   const points = [0.001, 1].map((share, x) => ({ x, y: share * top }));
@@ -47,6 +49,24 @@ test("settings for a figure's former panel or label still apply", () => {
   expect(styled(panels, { y: { max: "1 s" } }).warnings).toHaveLength(1);
 });
 
+test("an optional curve is left to the CSV unless a setting names it", () => {
+  const panel = panelOf({ title: "y", quantity: "count" }, 5);
+  const panels = [{ ...panel, curves: [{ ...panel.curves[0], isOptional: true }] }];
+  expect(styled(panels, {}).figure.panels).toMatchObject([{ curves: [], undrawn: [{ label: "new" }] }]);
+  expect(styled(panels, { labels: { old: "mine" } }).figure.panels).toMatchObject([{ curves: [{ label: "mine" }] }]);
+});
+
+test.for([
+  ["", ["deliveries made", "update time", "mine"]],
+  ["warmup: 2 s", ["mine", "update time"]],
+])("the axes of a run's convergence are those of one panel: %s", { tags: "slow" }, ([warmup, titles]) => {
+  const report = reportOf(`duration: 6 s\nnetwork: { sites: { latency: 1 ms } }\n${warmup}\ncluster: { nodes: 3 }
+workload: [{ key: k, from: 1, at: 3 s, size: 9 B }]\nfaults: [{ at: 2.5 s, for: 1 s, partition: [[1], [2, 3]] }]`);
+  const [{ panels }] = withSettings(runPictures(report), { figures: { convergence: { y: { title: "mine" } } } }).files;
+  expect(panels.map(({ y }) => y.ownTitle ?? y.title)).toEqual(titles);
+  expect(panels[1].bands.at(-1).label).toMatch(/^partition/);
+});
+
 test("faults get a band although runs differ in their victims, lengths or times", () => {
   const crash = (node: number, from: number, to: number | null) => ({ from, to, words: `crash of node ${node}` });
   expect(faultBands([[crash(1, 2, null)], [crash(5, 2, null)]], 9)).toEqual([
@@ -56,5 +76,10 @@ test("faults get a band although runs differ in their victims, lengths or times"
     { from: 2, to: 4, label: "crash of node 1, of varying length" },
   ]);
   const scattered = [1, 2, 3, 4, 5].map((from) => [crash(1, from, from + 2)]);
-  expect(faultBands(scattered, 9)).toEqual([{ from: 1, to: 7, label: "1 fault at varying times" }]);
+  expect(faultBands(scattered, 9)).toEqual([{ from: 1, to: 7, label: "crash at varying times" }]);
+  const churn = [1, 2, 3, 4, 5].map((from) => crash(from, from, from + 1));
+  expect(faultBands([[...churn, { from: 3, to: 4, words: "partition of a from b" }]], 9)).toEqual([
+    { from: 1, to: 6, label: "crash, 5 times" },
+    { from: 3, to: 4, label: "partition" },
+  ]);
 });

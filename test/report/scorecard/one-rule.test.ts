@@ -278,7 +278,10 @@ describe("the rule", () => {
 
   test("calls no side best for its bytes where the seeds are too few to rank its time", () => {
     const { best, sentences } = cardOf({ a: times(3), b: times(3), c: times(3, { [wire]: 5e5, [median]: 4e8 }) });
-    expect([best, sentences[0]]).toEqual([[], expect.stringMatching(/^No ranking from 3 seeds .* 4 × as long with c/)]);
+    expect([best, sentences[0]]).toEqual([
+      [],
+      expect.stringMatching(/^No ranking from 3 seeds .* with c instead of a, .* 4 × as long/),
+    ]);
   });
 });
 

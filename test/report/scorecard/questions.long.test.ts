@@ -50,7 +50,9 @@ describe("compare", () => {
   test("shows the slow updates of a partition, and does not call it best", async () => {
     const { row, words } = await ask("compare two-regions.yaml --set faults= --seeds 10");
     expect(row("slow update (p99)")).toEqual([expect.stringMatching(/^[\d.]+ s$/), expect.stringMatching(/ ms\*$/)]);
-    expect(words).toMatch(/trade-off: slow updates take \d\d × as long with two-regions, but the median update/);
+    expect(words).toMatch(
+      /trade-off: with no faults, slow updates take \d+ ms against [\d.]+ s, but the median update/,
+    );
   });
 
   test("shows what loss does to the tail, and any other metric on request", async () => {
@@ -66,7 +68,7 @@ describe("compare", () => {
   test("names the hub of a star", async () => {
     const { row, words } = await ask("compare hub.yaml --vary cluster.overlay=star,tree --seeds 3");
     expect(row("busiest node")[0]).toMatch(/^node 1: /);
-    expect(words).toMatch(/the busiest node sends 1\d × as much with star/);
+    expect(words).toMatch(/with tree, the busiest node sends [\d.]+ KiB\/s against \d+ KiB\/s/);
   });
 
   test("calls no side best for having lost nodes", async () => {
@@ -107,7 +109,7 @@ describe("compare", () => {
 
   test("says first that a protocol without repair is much slower", async () => {
     const { words } = await ask("compare repair.yaml --set protocol.module=repair-once.mjs --seeds 10");
-    expect(words).toMatch(/(?:trade-off|repair is best): slow updates take [\w. ]+ × as long with repair-once/);
+    expect(words).toMatch(/(?:trade-off: with repair-once.mjs,|repair is best:) slow updates take [\w. ]+ × as long/);
   });
 });
 
@@ -119,7 +121,7 @@ describe("sweep", () => {
 
   test("shows what fan-out does to the user's updates", async () => {
     const { words } = await ask("sweep fanout.yaml --set sweep.protocol.gossipNodes=[1,6]");
-    expect(words).toMatch(/updates? takes? [\d.]+ × as long with 1 gossip node/);
+    expect(words).toMatch(/with 6 gossip nodes, .*updates? takes? \d+ % less time/);
   });
 });
 

@@ -90,7 +90,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
     // It opens on the scenario's own key, as that spreads.
     expect(await page.getByLabel("follow a key").inputValue()).toBe("hello:1");
     expect(await page.locator(".clock").inputValue()).toMatch(/^2\.0\d\d s$/);
-    expect(await page.locator(".panel").first().textContent()).toContain("Dissemination of hello:1");
+    expect(await page.locator(".panel").first().textContent()).toContain("Update times of hello:1");
     for (const isByPath of [true, false]) {
       await page.getByLabel("arrange by path").setChecked(isByPath);
       await expect.poll(() => page.locator(".publisher").isVisible()).toBe(isByPath);

@@ -22,7 +22,7 @@ test("the scorecard says what a saving costs in another row", () => {
   });
   const sides = [side("present", 1e9, 200), side("tuned", 4e9, 100)];
   expect(tuningScorecard({ scenario, space: { axes: [] }, objectives: [] }, sides).sentences).toEqual([
-    "A trade-off: start-up takes 4 × as long with tuned, but the cluster sends 2 × as much with present.",
+    "A trade-off: with tuned, start-up takes 4 × as long, but the cluster sends 50 % less.",
   ]);
 });
 

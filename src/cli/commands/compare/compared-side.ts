@@ -68,11 +68,12 @@ export function scenarioNameOf(side: ComparedSide): string {
 }
 
 /** They have the scenarios' names; when those are equal, the names of the files or the replaced values. */
-function listedSides({ files, overrides, both, seeds }: SidesRequest, source: Source): ComparedSide[] {
+function listedSides({ files, overrides, both, seeds, isReal }: SidesRequest, source: Source): ComparedSide[] {
   const sides = (files.length === 1 ? [...files, ...files] : files).map((file, index) =>
     readSide(file, index === 0 ? both : [...both, ...overrides], seeds, source),
   );
-  const changed = overrides.length === 0 ? "real" : overrides.map(shortSetting).join(", ");
+  const changed =
+    overrides.length === 0 ? (isReal ? "real" : "the same again") : overrides.map(shortSetting).join(", ");
   const namings: ((side: ComparedSide, index: number) => string)[] = [
     ({ name }) => name,
     ({ file }) => file,

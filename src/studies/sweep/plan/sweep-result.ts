@@ -1,5 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
+import { faultsClause } from "../../../report/planned-faults.ts";
 import { guessRemarks, settingRemarks } from "../../../report/run/remarks.ts";
 import { formatSubjectAndKeys } from "../../../report/subject.ts";
 import { formatWindows } from "../../../report/window.ts";
@@ -51,7 +52,7 @@ export function sweepResult(
   const isOfStartUp = metrics.includes("membership.time") && !unranked.some((name) => name === "membership.time");
   return {
     name: scenario.name,
-    subject: `${formatWindows(kindsOfPoints(study, ofWindow))}; ${formatSubjectAndKeys(kinds)}`,
+    subject: `${formatWindows(kindsOfPoints(study, ofWindow))}; ${formatSubjectAndKeys(kinds)}${faultsClause(kindsOfPoints(study, /^faults\b/))}`,
     setUp: { warmup: kinds[0]?.warmup ?? 0, oldDefaults: kinds.flatMap(({ oldDefaults = [] }) => oldDefaults) },
     defectsAt: (point, runs) => pointDefects(study, point, runs),
     remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep, isOfStartUp)))].slice(0, 2),

@@ -1,7 +1,7 @@
 import { maxLines } from "../../../report/charts/style.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
-import { axisTitle } from "./axis-words.ts";
 import { formatLevel } from "./level-words.ts";
+import { axisHeading } from "./point-names.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import type { PointStatistics } from "./statistics.ts";
 
@@ -74,9 +74,9 @@ export function groupsBy(points: readonly PointStatistics[], axes: readonly Numb
   });
 }
 
-/** "version v2.1 · network.loss 2 %": where points are on some of the axes. */
-export function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[]): string {
+/** "version v2.1 · packet loss 2 %": where points are on some of the axes. */
+export function titleOf([point]: readonly PointStatistics[], axes: readonly Numbered[], nameOf = axisHeading): string {
   return axes
-    .map(({ axis, index }) => `${axisTitle(axis)} ${formatLevel(axis.levels[point?.levels[index] ?? 0]?.label ?? "")}`)
+    .map(({ axis, index }) => `${nameOf(axis)} ${formatLevel(axis.levels[point?.levels[index] ?? 0]?.label ?? "")}`)
     .join(" · ");
 }

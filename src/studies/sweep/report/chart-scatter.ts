@@ -5,13 +5,11 @@ import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
-import { axisTitle } from "./axis-words.ts";
 import { meanAt } from "./chart-bounds.ts";
 import { columnsFor, maxPanels } from "./chart-layout.ts";
-import { isLogarithmic, levelAxis, levelPosition } from "./chart-levels.ts";
+import { levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf } from "./chart-marks.ts";
 import { formatAbsent, metricAxis, sweepHeading, sweepNotes } from "./chart-words.ts";
-import { axisHeading } from "./point-names.ts";
 import type { SweepStatistics } from "./statistics.ts";
 
 /** A metric of random points against each of the axes, a panel each. Null where no run has a value. */
@@ -25,14 +23,13 @@ export function scatterPicture(statistics: SweepStatistics, name: MetricName): P
   const columns = columnsFor(shown.length);
   const absent = points.filter(({ metrics }) => (metrics.get(name)?.missing.length ?? 0) > 0);
   const y = { ...metricAxis(statistics, metric), logarithmic: metric.unit !== "share" && isWide(means) };
-  const title = `${y.ownTitle} of random points`;
+  const title = `${y.ownTitle} of ${countOf(points.length, "random point")}`;
   return {
     file: name,
     title,
     heading: sweepHeading(statistics, title),
     notes: sweepNotes(statistics, [
       ...assumedNotes(sweep, name),
-      countOf(points.length, "point"),
       absent.length === 0 ? null : `×: ${formatAbsent(name)} with some seed of ${countOf(absent.length, "point")}`,
       shown.length < varied.length ? `${shown.length} of ${varied.length} axes are drawn` : null,
     ]),
@@ -66,11 +63,6 @@ function marksAt(places: readonly number[]): Mark[] {
 
 /** Round numbers, since the levels are not. */
 function xAxis(along: Axis, columns: number): ChartAxis {
-  if (along.scale === "names") return levelAxis(along, columns);
-  return {
-    title: axisTitle(along),
-    ownTitle: axisHeading(along),
-    quantity: along.unit,
-    logarithmic: isLogarithmic(along),
-  };
+  const { ticks: _, ...numeric } = levelAxis(along, columns);
+  return along.scale === "names" ? levelAxis(along, columns) : numeric;
 }

@@ -1,3 +1,4 @@
+import { kindsWith } from "../../../measure/kind-metrics.ts";
 import type { ChartAxis } from "../../../report/charts/picture.ts";
 import { absentMetric } from "../../../report/format.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
@@ -13,23 +14,20 @@ export function sweepHeading({ sweep }: SweepStatistics, shows: string): string 
   return `${shortened(sweep.name, 82 - what.length)}: ${what}`;
 }
 
-/** How many seeds, the remarks, and what did not finish: in as few lines as they fit into, longer ones cut. */
+/** A line on the conditions, and one with the remarks and what did not finish. */
 export function sweepNotes(statistics: SweepStatistics, remarks: readonly (string | null)[]): string[] {
   const { seeds, subject = null } = statistics.sweep;
   const perPoint = seeds.length === 1 ? `seed ${seeds[0]}` : `mean of ${formatSeedsPerPoint(statistics)}`;
-  const lines: string[] = [];
-  for (const remark of [perPoint, subject, ...remarks, formatIncomplete({ runs: runCounts(statistics) })]) {
-    if (remark === null) continue;
-    const text = shortened(remark, maxChars);
-    const joined = `${lines.at(-1) ?? ""}${lines.length === 0 ? "" : " · "}${text}`;
-    if (joined.length <= maxChars) lines.splice(-1, 1, joined);
-    else lines.push(text);
-  }
-  return lines;
+  return [
+    [perPoint, subject],
+    [...remarks, formatIncomplete({ runs: runCounts(statistics) })],
+  ]
+    .map((parts) => parts.flatMap((part) => (part === null ? [] : shortened(part, maxChars))).join(" · "))
+    .filter(Boolean);
 }
 
-/** How many characters fit on one line below the heading. */
-const maxChars = 132;
+/** About two lines below the heading. */
+const maxChars = 200;
 
 /** What a run without a value of the metric did: "never", "no value". */
 export function formatAbsent(name: MetricName): string {
@@ -54,9 +52,11 @@ export function metricAxis(
   const label = rowLabel(metric.name, runs);
   // In the scorecard, "all nodes" and the like stand in the group "traffic".
   const group = metric.unit === "B/s" ? "traffic, " : "";
+  // The scorecard has a row for each kind of key.
+  const pooled = kindsWith(metric.name, runs).length > 1 ? ", all keys together" : "";
   return {
     title,
-    ownTitle: label === metric.name ? title : group + label,
+    ownTitle: label === metric.name ? title : group + label + pooled,
     quantity: metric.unit,
     ...(metric.unit === "share" && { from: 0, to: 1 }),
   };

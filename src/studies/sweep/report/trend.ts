@@ -126,6 +126,7 @@ function square(value: number): number {
 
 /** For a table or a legend: `logarithmic`, `n^1.50`. */
 export function formatTrend({ shape, direction }: Pick<Trend, "shape" | "direction">, power: PowerLaw | null): string {
+  if (shape === "linear" && Math.abs(power?.exponent ?? 1) < 0.05) return "nearly constant";
   if (shape === "power") return `n^${formatExponent(power?.exponent ?? 0)}`;
   if (shape === "irregular") return assertDefined(["falling", "up and down", "rising"][direction + 1]);
   return shape === "unclear" ? "no clear trend" : shape;

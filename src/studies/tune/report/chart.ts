@@ -3,6 +3,7 @@ import type { ChartAxis, Curve, Picture, Point } from "../../../report/charts/pi
 import { colours } from "../../../report/charts/style.ts";
 import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
+import { rowLabel } from "../../../report/scorecard/rows.ts";
 import type { TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
 import { formatAim } from "./words.ts";
 
@@ -22,8 +23,8 @@ function frontPicture(result: TuningResult): Picture {
     { label: "Pareto front", points: front, kind: "line", look: { colour: colours.first }, radius: 7 },
     presentCurve(result, spot(result.present)),
   ];
-  const labels = front.map((point, index) => ({ ...point, text: `${index + 1}`, radius: 7, isMain: true }));
-  return picture(result, "pareto", "numbers as in the summary", {
+  const labels = front.map((point, index) => ({ ...point, text: `option ${index + 1}`, radius: 10, isMain: true }));
+  return picture(result, "pareto", {
     x: axisOf(result, 0, curves, "x"),
     y: axisOf(result, 1, curves, "y"),
     curves,
@@ -39,25 +40,21 @@ function coursePicture(result: TuningResult): Picture {
     presentCurve(result, spot(result.present)),
     { label: "tuned", points: result.recommended.map(spot), kind: "dots", look: { colour: colours.first }, radius: 9 },
   ];
-  return picture(result, "search", null, {
-    x: { title: "runs", quantity: "count", from: 0, to: 1.03 * x },
+  return picture(result, "search", {
+    x: { title: "runs", ownTitle: "runs of the search so far", quantity: "count", from: 0, to: 1.03 * x },
     y: axisOf(result, 0, curves, "y"),
     curves,
   });
 }
 
-function picture(result: TuningResult, file: string, note: string | null, panel: Picture["panels"][number]): Picture {
+function picture(result: TuningResult, file: string, panel: Picture["panels"][number]): Picture {
   const { name, objectives, seeds, nearest } = result;
   const title = formatAim(objectives);
   const large =
     nearest === null
       ? `large marks: means of ${countOf(seeds.confirmation.length, "new seed")}`
       : "nothing meets the requirements";
-  const notes = [
-    `small marks: candidates, on up to ${countOf(seeds.search.length, "seed")}`,
-    large,
-    ...(note === null ? [] : [note]),
-  ];
+  const notes = [`small marks: candidates, on up to ${countOf(seeds.search.length, "seed")}`, large];
   const curves = panel.curves.filter(({ points }) => points.length > 0);
   return {
     file,
@@ -96,10 +93,11 @@ function presentCurve({ present: usual, objectives }: TuningResult, point: Point
 /** Logarithmic where poor candidates would squeeze the good ones. */
 function axisOf({ objectives }: TuningResult, objective: number, curves: readonly Curve[], on: "x" | "y"): ChartAxis {
   const { metric: title, unit: quantity } = assertDefined(objectives[objective]);
-  if (quantity === "share") return { title, quantity, from: 0, to: 1 };
+  const named = { title, ownTitle: rowLabel(title), quantity };
+  if (quantity === "share") return { ...named, from: 0, to: 1 };
   const values = curves.flatMap(({ points }) => points.map((point) => point[on]));
   const [min, max] = [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
-  if (min > 0 && max > 8 * min) return { title, quantity, logarithmic: true, from: min / 1.15, to: max * 1.15 };
+  if (min > 0 && max > 8 * min) return { ...named, logarithmic: true, from: min / 1.15, to: max * 1.15 };
   const room = (max - min || max || 1) / 15;
-  return { title, quantity, from: Math.max(0, min - room), to: max + room };
+  return { ...named, from: Math.max(0, min - room), to: max + room };
 }

@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { faultsClause } from "../../src/report/planned-faults.ts";
+import { causesInRun } from "../../src/report/run/causes.ts";
+import { withUnitsTied, wrap } from "../../src/report/text-layout.ts";
+import { parseScenario } from "../../src/scenario/parse.ts";
+import { cardOf, median, times, wire } from "./scorecard/commands.ts";
+import { reportOf } from "./simulated-report.ts";
+
+test("a line to paste stays as it is, in a terminal of any width and on a page", () => {
+  const line = "`expect: { dissemination.delivered: { min: 3 % }, dissemination.deliveries: { min: 0 } }`";
+  const text = `after 5 s, add ${line}. Then run it again`;
+  for (let width = 10; width < 140; width++) {
+    expect(wrap(text, width).join("\n")).toContain(line);
+    expect(wrap(text, width).join(" ")).toBe(text);
+  }
+  expect(withUnitsTied(text)).toBe(text.replace("5 s", "5\u00A0s"));
+});
+
+test("a trade-off gives the gain and the price of the later side, the larger first", () => {
+  const [fast, cheap] = [times(6, { [median]: 1e8, [wire]: 4e6 }), times(6, { [median]: 2e8, [wire]: 1e6 })];
+  expect([cardOf({ fast, cheap }).sentences[0], cardOf({ cheap, fast }).sentences[0]]).toEqual([
+    "A trade-off: with cheap, the cluster sends 75 % less, but the median update takes 2 × as long.",
+    "A trade-off: with fast, the cluster sends 4 × as much, but the median update takes 50 % less time.",
+  ]);
+});
+
+test.each([
+  [["", ""], ""],
+  [["{ at: 2 s, for: 3 s, partition: [[1], [2]] }"], "; partition from 2 s to 5 s"],
+  [["{ at: 2 s, crash: 1 }", "{ at: 3 s, crash: 1 }"], "; faults: crash"],
+  [["", "{ at: 3 s, crash: 1 }"], "; faults on some sides: crash"],
+])("a heading names the faults %j", (sides, clause) => {
+  const texts = sides.map(
+    (fault) => `version: 2\nnetwork: { sites: { latency: 1 ms } }\ncluster: { nodes: 2 }\nfaults: [${fault}]`,
+  );
+  expect(faultsClause(texts.map((text) => parseScenario({ file: "a.yaml", text })))).toBe(clause);
+});
+
+test.for([
+  [
+    "cluster: { nodes: 6, overlay: { edges: [[1, 2], [2, 3], [3, b]] } }\nfaults: [{ at: 3 s, crash: 3 }]",
+    /^all of b stayed cut off/,
+  ],
+  [
+    "protocol: { preset: memberlist-lan }\ncluster: { nodes: 6 }\nfaults: [{ at: 4 s, for: 25990 ms, partition: [[a], [b]] }]",
+    /^nodes dropped each other during the partition of a from b, and some were still missing 10 ms after it$/,
+  ],
+])("a side's cause reads alone: %s", { tags: "slow" }, ([fields, cause]) => {
+  const { runs, scenario } = reportOf(
+    `duration: 30 s\nnetwork: { sites: { names: [a, b], latency: 20 ms } }\n${fields}`,
+  );
+  expect(causesInRun(runs[0].measurements, scenario)).toContainEqual(expect.stringMatching(cause));
+});
