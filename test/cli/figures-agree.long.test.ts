@@ -171,7 +171,7 @@ charts: { figures: [bytes] }
   expect(bytes.curves.map(({ label }) => label)).toEqual(
     [5, 20, 80].flatMap((share) => ["ring", "grid", "random"].map((shape) => `${share} % · ${shape}`)),
   );
-  expect(curves.notes[0]).toMatch(/9 of 15 points are drawn, without 10 %, 40 %/);
+  expect(curves.notes[1]).toMatch(/9 of 15 points are drawn, without 10 %, 40 %/);
   expect(bytes.bands.map(({ label }) => label)).toEqual(["warm-up", "crash, for good"]);
   expect(shares.panels[0]).toMatchObject({ x: { logarithmic: false }, y: { from: 0, to: 1 } });
   expect(shares.panels[0].y.logarithmic).toBeUndefined();
