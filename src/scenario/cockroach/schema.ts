@@ -132,7 +132,7 @@ const options = {
     .describe(
       "Circuit breaker after a failed dial: back off (`true`), fail until a `probe` connects, or none (protocol.md#l1).",
     ),
-} satisfies { readonly [Name in keyof ProtocolOptions]: z.ZodType<ProtocolOptions[Name]> };
+} satisfies { readonly [Name in keyof ProtocolOptions]-?: z.ZodType<ProtocolOptions[Name]> };
 
 /** `protocol` of a group; its preset is that of the cluster unless it names one. */
 export const groupProtocolSchema = mapping({
