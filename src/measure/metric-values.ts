@@ -136,6 +136,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "membership.lost": m.membership.changes.filter(({ complete, planned }) => !complete && !planned).length,
     "settled.time": m.settled.time,
     ...disseminationValues(m.dissemination),
+    "dissemination.undecided": m.dissemination.account?.obstacle ? m.dissemination.account.underWay : 0,
     "dissemination.beforeEnd": shareBeforeEnd(m),
     ...perUpdateValues({ messages: m.bytes.messages, infos: m.infos.sent }, m.nodes * timedUpdates(m.dissemination)),
     ...named("workload", m.workload ?? { updates: null, kinds: null, sources: null, overtaken: null }),

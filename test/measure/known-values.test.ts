@@ -370,6 +370,15 @@ const worlds: [string, object, Known][] = [
   ["an update before the join", { workload: [sentinel, publish("z", 1, "0.1 s")] }, { "warmup.needs": admitted }],
   // A whole period after the first publication ends at 62 s; the advice adds a bin, and rounds up to 5 s.
   [
+    "a loss that outlasts the extra time",
+    {
+      workload: [publish("z", 1, "5 s")],
+      faults: [{ at: "4 s", degrade: { nodes: 2, loss: "99.9 %" } }],
+      measure: { deadline: "2 h" },
+    },
+    { "dissemination.undecided": 1 },
+  ],
+  [
     "a period that outlasts the run",
     { workload: [sentinel, publish("z", 1, "2 s", { every: "60 s" })] },
     { "steady.needs": 65e9 },

@@ -1,11 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { defineScenario, simulate } from "../../src/index.ts";
 import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
 import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts";
 import { healthOf } from "../../src/report/check/health.ts";
+import { sideBySide } from "../../src/report/compare/sides.ts";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { recordOf } from "../../src/report/run/record.ts";
-import { judgeHealth } from "../../src/studies/tune/plan/safeguards.ts";
+import { judgeHealth, judgeKeys } from "../../src/studies/tune/plan/safeguards.ts";
 import { reportOf } from "../measure/support.ts";
 import { reportWith, tail, times, verdictsOn, wire } from "./scorecard/commands.ts";
 
@@ -51,6 +53,16 @@ test.each([
     "a cluster that dies with an update in flight",
     { ...line, workload: [once("k", "3 s"), once("k", "7 s")], faults: [{ at: "7000001 us", crash: "all" }] },
     "running",
+  ],
+  [
+    "a star without its hub and a spare link",
+    { ...hubless, faults: [...hubless.faults, { at: "6 s", linkDown: { between: [[3], [4]] } }] },
+    "recovery.split",
+  ],
+  [
+    "a node that is awaited in vain",
+    { ...line, faults: [{ at: "4 s", degrade: { nodes: 4, loss: "99.9 %" } }], measure: { deadline: "2 h" } },
+    "dissemination.undecided",
   ],
   ["a star without its hub", hubless, "recovery.split"],
   ["halves that forgot each other", forgotten, "recovery.split"],
@@ -155,6 +167,21 @@ describe("a check", () => {
   });
 
   test.each([
+    [5, dear, "undecided"],
+    [1, dear, "changed"],
+    [5, lossy(0.95, dear), "changed"],
+    [5, {}, "tolerated"],
+  ])("after an allowed loss in %i of 5 seeds, judges %j", (count, after, verdict) => {
+    const { scenario } = reportOf({
+      duration: "1 s",
+      cluster: { nodes: 2 },
+      expect: { "dissemination.delivered": { min: "80 %" } },
+    });
+    const before = [...times(count, lossy(0.9)), ...times(5 - count)];
+    expect(verdictOn(before, times(5, after), { expect: scenario.expect })).toBe(verdict);
+  });
+
+  test.each([
     [[], 1, "undecided"],
     [[{ kind: "crash" }], 0, "undecided"],
     [[{ kind: "crash" }], 1, "tolerated"],
@@ -211,4 +238,41 @@ test("to tune, a split with a loss is no nearer to working than a split alone", 
 test("a working side does not fall short of a broken one", () => {
   const broken = { "dissemination.delivered": 0.7, "readable.keys": 3 };
   expect(verdictsOn(times(5, { "readable.growth": 120 }), times(5, broken)).compare.best).toEqual([0]);
+});
+
+test.each([{ pause: 3 }, { partition: halves }])(
+  "%j in every round loses nothing in the last",
+  { tags: "slow" },
+  (fault) => {
+    const workload = [{ key: "k:{seq}", from: 1, at: "3 s", every: "1 s", size: "10 B" }];
+    const faults = [{ at: "5 s", every: "10 s", for: "4 s", ...fault }];
+    for (const duration of ["26 s", "28 s", "29.1 s"])
+      expect(metricsOf({ ...line, version: 2, duration, workload, faults })).toEqual([]);
+  },
+);
+
+test("a protocol without connections or views is not split by a late fault", { tags: "slow" }, async () => {
+  const protocol = { name: "mute", start: () => ({ publish() {}, receive() {} }) };
+  const fields = { name: "x", duration: "60 s", cluster: { nodes: 4 }, network: { sites: { latency: "1 ms" } } };
+  const { metrics } = await simulate(defineScenario({ ...fields, faults: [{ at: "59 s", pause: 3 }] }), { protocol });
+  expect(metrics).toMatchObject({ connected: 0, "recovery.split": 0 });
+});
+
+test("a side that breaks an invariant wins nothing", () => {
+  const verdicts = [{ subject: "invariants", met: false, finding: "the nodes differ" }];
+  const { scorecard } = sideBySide([
+    { name: "right", report: reportWith(times(5)) },
+    { name: "wrong", report: { ...reportWith(times(5, { [wire]: 5e5 })), verdicts } },
+  ]);
+  expect([scorecard.best, scorecard.rows.some(({ cells }) => cells[1].isBest)]).toEqual([[0], false]);
+});
+
+test.each([
+  [5, true],
+  [1, false],
+])("tune allows that %i of 8 keys have arrived on average: %s", (keys, isAllowed) => {
+  const [usual, late] = [8, keys].map((count) =>
+    reportWith(times(5, { "readable.keys": count, "readable.pending": 8 - count })),
+  );
+  expect(judgeKeys(usual.scenario, late.runs, usual.runs).length === 0).toBe(isAllowed);
 });

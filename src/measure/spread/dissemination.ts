@@ -17,7 +17,7 @@ import type { TrackedKey } from "./version.ts";
 
 export interface DisseminationOptions
   extends TrackerOptions,
-    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart"> {}
+    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart" | "isHeldUp"> {}
 
 /**
  * How fast the versions of the measured keys spread. When limited to part of a run, it follows the versions of that
@@ -210,7 +210,8 @@ export class DisseminationProbe extends LivenessProbe {
       // An older version may have crossed before the partition began.
       const isFinal = faultsOverSince !== null && faultsOverSince <= version.publishedAt;
       if (isFinal && isPartitioned(version.origin, node)) continue;
-      if (this.#tracker.deliveries.isUndecided(time, node, version)) return true;
+      const asOf = this.#options.isHeldUp(time) ? version.publishedAt : time;
+      if (this.#tracker.deliveries.isUndecided(asOf, node, version)) return true;
     }
     return this.#tracker.catchUps.isUndecided(time);
   }

@@ -4,9 +4,10 @@ import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
 import { outlivesDescriptors } from "../../scenario/cockroach/descriptor-traffic.ts";
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import { hasFirstRange, isCut } from "../../scenario/cockroach/range-layout.ts";
+import { faultOverrun } from "../../scenario/faults/overrun.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
-import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
+import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { Baseline } from "./baseline.ts";
@@ -266,9 +267,21 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.6.0",
+    reason: "a run waits for the deliveries that a recurring fault holds up at its end",
+    changes: /^(?:dissemination\.|catchUp\.|hops\.|bound\.|workload\.overtaken|recovery\.dissemination)/,
+    affects: (scenario) => faultOverrun(scenario) > 0,
+  },
+  {
+    since: "0.6.0",
     reason: "nodes whose views stay split are not connected",
     changes: /^connected$/,
     affects: ({ protocol }) => !isCockroach(protocol),
+  },
+  {
+    since: "0.6.0",
+    reason: "a module's `accept` is called when a peer has connected, not with its first message",
+    changes: "events",
+    affects: ({ protocol }) => isUsersProtocol(protocol) && !isProgram(protocol),
   },
 ];
 

@@ -55,6 +55,11 @@ export function allowsNone(rules: HealthRules, ...names: string[]): boolean {
   );
 }
 
+/** Whether `expect` has its own limit for a count that should be 0. */
+export function allowsSome({ expect }: HealthRules, name: string): boolean {
+  return expect.some(({ metric, max }) => metric === name && max !== 0);
+}
+
 export function allowsSplit({ expect }: HealthRules): boolean {
   return expect.some((limit) =>
     limit.metric === "recovery.split"

@@ -32,7 +32,9 @@ function withOpenDeliveries(run: Run): Run {
 export function isPending(metric: string, { interrupted, runs: [run] }: Report): boolean {
   if (!interrupted?.isCutShort || run === undefined) return false;
   const { done, owed } = run.measurements.dissemination.account ?? {};
-  return metric === "dissemination.delivered" ? done !== owed : run.metrics[metric] === null;
+  return ["dissemination.delivered", "dissemination.undecided"].includes(metric)
+    ? done !== owed
+    : run.metrics[metric] === null;
 }
 
 /** What the figures of an interrupted report cover; null for any other. */

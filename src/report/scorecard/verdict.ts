@@ -28,6 +28,7 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
   const [largest] = defeats;
   if (sides.every(({ runs }) => deliveredNothing(runs))) return "No side delivered any update.";
   if (sides.every(({ defects }) => defects?.length)) return "No ranking: no side has a working cluster.";
+  if (largest === undefined && best.length > 0) return `Only ${formatNames(best)} kept the invariants.`;
   const unproven = largest === undefined ? largestDifference(standing) : undefined;
   if (unproven !== undefined)
     return `No row clearly differs: ${formatDefeat(unproven, sides.length > 2)}, but that may be noise (try ${seedsFlag} ${4 * seeds}).`;

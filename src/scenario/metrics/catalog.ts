@@ -182,6 +182,7 @@ const list = [
     }),
   ]),
   metric("dissemination.beforeEnd", "share", "deliveries made before the end of the run", { worse: "lower" }),
+  ...always([metric("dissemination.undecided", "count", "deliveries still awaited when the extra time ran out")]),
   metric("messages.perNodeAndUpdate", "count", "messages per node and update", { qualifiers: ["window"] }),
   metric("infos.perNodeAndUpdate", "count", "infos sent per node and update", { qualifiers: ["window"] }),
   metric("workload.updates", "count", "updates of the workload's keys", { worse: "lower" }),

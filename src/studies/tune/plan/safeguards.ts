@@ -119,7 +119,12 @@ export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual
   // Keys that never arrived are left to the limit on delivery.
   const isUndelivered = (metric: string) =>
     metric.startsWith("readable.keys") && delivered < 1 && noise * kept(metric) >= delivered;
-  return lapsesOf(runs, before)
+  // Keys on their way count as readable, but not if most of them are on their way.
+  const arrived = (side: readonly SweepRun[]): readonly SweepRun[] =>
+    kept("readable.keys") < 0.5
+      ? side.map((run) => ({ ...run, metrics: { ...run.metrics, "readable.pending": 0 } }))
+      : side;
+  return lapsesOf(arrived(runs), arrived(before))
     .filter(({ metric }) => !isUndelivered(metric))
     .filter(
       ({ metric }) =>
