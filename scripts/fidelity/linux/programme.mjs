@@ -134,12 +134,12 @@ function runWrites(library, conditions, seed) {
  * @type {Library["simulate"]}
  */
 function simulateAsRecorded(scenario, options) {
-  const { isQuiet } = PacedSender.prototype;
-  PacedSender.prototype.isQuiet = () => false;
+  const { batchWait } = PacedSender.prototype;
+  PacedSender.prototype.batchWait = (batchDelay) => batchDelay;
   try {
     return simulate(scenario, options);
   } finally {
-    PacedSender.prototype.isQuiet = isQuiet;
+    PacedSender.prototype.batchWait = batchWait;
   }
 }
 
