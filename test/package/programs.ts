@@ -20,6 +20,12 @@ export function describePrograms(project: string): void {
       expect([await codeWith(), await codeWith({ GOSSIPSIM_UPDATE: "1" }), await codeWith()]).toEqual([1, 0, 0]);
     });
 
+    test("a built-in scenario finds the gossipsub module, which still needs permission", async () => {
+      const args = "gossipsim run gossipsub-mesh --set cluster.nodes=8 --seeds 1 --no-charts --no-html".split(" ");
+      expect(await run(project, "npx", args)).toMatchObject({ code: 2, err: expect.stringContaining("--allow-code") });
+      expect(await run(project, "npx", [...args, "--allow-code"])).toMatchObject({ code: 0 });
+    });
+
     test.runIf(isRelease)("the gate catches a larger D in js-libp2p's gossipsub", async () => {
       const example = join(project, "gossipsub");
       cpSync(join(project, "node_modules/gossipsim/examples/gossipsub"), example, { recursive: true });

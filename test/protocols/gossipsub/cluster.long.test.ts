@@ -75,6 +75,18 @@ function builtIn(name: string, set: string[]) {
   return simulate(loadScenario(file, { set }), { allowCode: true }).metrics;
 }
 
+test("IDONTWANT and a smaller mesh both save bytes, and only the mesh costs time", () => {
+  const [plain, told, small] = [
+    "idontwant: false",
+    "idontwant: true",
+    "idontwant: false, D: 3, D_low: 2, D_high: 6",
+  ].map((options) => builtIn("gossipsub-mesh", [`protocol.options={ ${options} }`]));
+  const ratio = (other: typeof plain, metric: string) => other![metric]! / plain![metric]!;
+  for (const other of [told, small]) expect(ratio(other, "bytes.wire")).toBeLessThan(0.8);
+  expect(ratio(told, "dissemination.arrival.mean")).toBeCloseTo(1, 1);
+  expect(ratio(small, "dissemination.arrival.mean")).toBeGreaterThan(1.05);
+});
+
 const secondNetwork = [
   "network.sites.latency=150ms",
   "network.host={ up: 100 Mbit/s, down: 100 Mbit/s }",
