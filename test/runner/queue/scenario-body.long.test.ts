@@ -37,7 +37,7 @@ describe("a serialized scenario", () => {
       tolerances: [],
       remarks: [],
     };
-    const { writtenFields: _, remarkCodes: __, gate: ___, oldDefaults: _____, ...sent } = scenario;
+    const { writtenFields: _, remarkCodes: __, gate: ___, oldDefaults: _____, scorecard: _rows, ...sent } = scenario;
     const { remarkCodes: ____, ...network } = scenario.network;
     const remarks = network.remarks.filter((remark) => !remark.includes("latencies computed from distances"));
     expect(back).toStrictEqual({ ...sent, network: { ...network, remarks }, ...undecisive });
