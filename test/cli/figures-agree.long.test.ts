@@ -176,3 +176,23 @@ charts: { figures: [bytes] }
   expect(shares.panels[0]).toMatchObject({ x: { logarithmic: false }, y: { from: 0, to: 1 } });
   expect(shares.panels[0].y.logarithmic).toBeUndefined();
 });
+
+test("a sweep draws the time of each kind of key that its table has", async () => {
+  const text = `version: 2
+cluster: { nodes: 4, overlay: line }
+network: { sites: { latency: 20 ms } }
+workload: [{ key: "beat:{node}", from: all, every: 1 s, size: 9 B }, { key: big, from: 1, every: 3 s, size: 50 kB }]
+sweep: { network.host.up: [5 Mbit/s, 50 Mbit/s] }
+charts: { figures: [dissemination.t99.p50] }
+`;
+  const swept = await written(text, "sweep", "s-sweep");
+  const median = "dissemination.t99.p50";
+  for (const [panel, kind] of [
+    ["beat", "beat:*"],
+    ["big", "big"],
+  ]) {
+    const { cells } = swept.json("sweep").scorecard.rows.find(({ metric }) => metric === `${median}.${kind}`);
+    const drawn = swept.rows(median).filter(({ figure }) => figure === `${median}.${panel}`);
+    expect(drawn.map((row) => row.time_by_kind_ns)).toEqual(cells.map(({ value }) => value));
+  }
+});

@@ -41,7 +41,7 @@ export function faultBands(runs: readonly (readonly NamedFault[])[], end: Time):
   const all = bandsByStart(runs, end);
   if (all.length <= maxNamed) return all;
   // One partition must not get lost among many crashes.
-  return [...new Set(runs.flat().map(kindOf))]
+  const byKind = [...new Set(runs.flat().map(kindOf))]
     .flatMap((kind) => {
       const ofKind = runs.map((faults) => faults.filter((fault) => kindOf(fault) === kind));
       const bands = bandsByStart(ofKind, end);
@@ -52,6 +52,18 @@ export function faultBands(runs: readonly (readonly NamedFault[])[], end: Time):
       return merged(bands).map((band, index) => ({ ...band, label: index === 0 ? label : "" }));
     })
     .sort((a, b) => a.from - b.from);
+  return withSharedLabels(byKind, end / 20);
+}
+
+/** Bands that begin within `reach` share a label, since a stack of labels would squeeze the curves. */
+function withSharedLabels(bands: readonly Band[], reach: Time): Band[] {
+  const all = bands.map((band) => ({ ...band }));
+  let first: (typeof all)[number] | undefined;
+  for (const band of all.filter(({ label }) => label)) {
+    if (first === undefined || band.from - first.from > reach) first = band;
+    else [first.label, band.label] = [`${first.label} + ${band.label}`, ""];
+  }
+  return all;
 }
 
 function kindOf({ words }: NamedFault): string {

@@ -82,4 +82,6 @@ test("faults get a band although runs differ in their victims, lengths or times"
     { from: 1, to: 6, label: "crash, 5 times" },
     { from: 3, to: 4, label: "partition" },
   ]);
+  const close = faultBands([[...churn, { from: 3, to: 4, words: "pause of node 1" }]], 900);
+  expect(close.map(({ label }) => label)).toEqual(["crash, 5 times + pause", ""]);
 });

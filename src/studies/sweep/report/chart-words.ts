@@ -41,6 +41,8 @@ export function shortened(text: string, max: number): string {
   return `${text.slice(0, max - 1 - end).trimEnd()}…${text.slice(text.length - end).trimStart()}`;
 }
 
+export const allKeys = "all keys";
+
 /** An axis under the scorecard's name for the metric, if it has one. The catalogue's name heads the column of the CSV. */
 export function metricAxis(
   { sweep }: Pick<SweepStatistics, "sweep">,
@@ -53,7 +55,7 @@ export function metricAxis(
   // In the scorecard, "all nodes" and the like stand in the group "traffic".
   const group = metric.unit === "B/s" ? "traffic, " : "";
   // The scorecard has a row for each kind of key.
-  const pooled = kindsWith(metric.name, runs).length > 1 ? ", all keys together" : "";
+  const pooled = kindsWith(metric.name, runs).length > 1 ? `, ${allKeys}` : "";
   return {
     title,
     ownTitle: label === metric.name ? title : group + label + pooled,

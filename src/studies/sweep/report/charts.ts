@@ -1,6 +1,7 @@
 import type { Picture } from "../../../report/charts/picture.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { pointsPictures } from "./chart-convergence.ts";
+import { linesByKind } from "./chart-kinds.ts";
 import { linesPicture } from "./chart-lines.ts";
 import { planePicture } from "./chart-plane.ts";
 import { scatterPicture } from "./chart-scatter.ts";
@@ -14,7 +15,7 @@ import { limitedMetrics, rankedMetrics, shownMetrics } from "./sweep.ts";
  * time against its bytes. Those for which no run has a value are left out.
  */
 export function sweepPictures(analysis: SweepAnalysis): Picture[] {
-  const draw = isGrid(analysis.sweep) ? linesPicture : scatterPicture;
+  const draw = isGrid(analysis.sweep) ? linesByKind : scatterPicture;
   const shown = shownMetrics(analysis.sweep);
   const axes = analysis.sweep.axes.map((axis) => ({ ...axis, name: axisHeading(axis) }));
   const ofMetrics = shown.map((name) => {

@@ -1,0 +1,40 @@
+import { kindIn } from "../../../measure/kind-metrics.ts";
+import type { Panel, Picture } from "../../../report/charts/picture.ts";
+import { visibleLine } from "../../../report/safe-text.ts";
+import { rowLabel } from "../../../report/scorecard/rows.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { SweepAnalysis } from "./analysis.ts";
+import { linesPicture } from "./chart-lines.ts";
+import { allKeys } from "./chart-words.ts";
+import { metricStatistics } from "./statistics.ts";
+
+/**
+ * `linesPicture` with a panel for each kind of key, where the scorecard has a row for each. The value for all keys, in
+ * which a frequent kind hides a slow one, is then left to the CSV.
+ */
+export function linesByKind(analysis: SweepAnalysis, name: MetricName): Picture | null {
+  const pooled = linesPicture(analysis, name);
+  const ofAll = metricByName.get(name);
+  const rows = analysis.rows.filter(({ isDetail }) => !isDetail);
+  if (ofAll?.unit !== "ns" || pooled?.panels.length !== 1 || rows.some(({ metric }) => metric === name)) return pooled;
+  const panels = rows.flatMap(({ metric }): Panel[] => {
+    const kind = kindIn(metric);
+    if (kind?.metric !== name) return [];
+    const points = analysis.points.map((point) => ({
+      ...point,
+      metrics: new Map(point.metrics).set(name, metricStatistics(point.runs, { ...ofAll, name: metric })),
+    }));
+    return (linesPicture({ ...analysis, points }, name)?.panels ?? []).map((panel) => ({
+      ...panel,
+      title: visibleLine(kind.pattern, 32),
+      y: { ...panel.y, title: "time by kind", ownTitle: rowLabel(name) },
+    }));
+  });
+  if (panels.length === 0) return pooled;
+  return {
+    ...pooled,
+    title: pooled.title.replace(` (${allKeys})`, ""),
+    heading: pooled.heading.replace(` (${allKeys})`, ""),
+    panels: [...panels, ...pooled.panels.map((panel) => ({ ...panel, name, isSpare: true }))],
+  };
+}
