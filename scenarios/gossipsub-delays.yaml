@@ -15,11 +15,12 @@
 version: 2
 name: gossipsub-delays
 description: How long does a message take to reach 1,000 gossipsub nodes, by its size?
-duration: 23 s
+duration: 29 s
 
 protocol:
   module: ../examples/protocols/gossipsub.mjs
   options:
+    dials: 25 # theirs for the second network; assumed for the first, where they asked for 50
     D_high: 8 # assumed, from nwaku's source; the other options keep their defaults
     # Making and checking a proof. Their sum is fitted to each network's earliest arrival, and the split is assumed.
     publish_delay: 150 ms
@@ -27,7 +28,6 @@ protocol:
 
 cluster:
   nodes: 1000
-  overlay: { kind: random, degree: 50 } # assumed for both networks; their nodes dial 25 or 50 others
 
 network:
   sites: { latency: 100 ms }
@@ -35,7 +35,7 @@ network:
   congestionWindow: none # fitted: TCP's window stays open after the first message, unlike Linux's by default
 
 workload:
-  - { key: "message:{seq}", size: 100 kB, from: 1, at: 5 s, burst: { count: 3, spacing: 6 s } }
+  - { key: "message:{seq}", size: 100 kB, from: 1, at: 5 s, burst: { count: 3, spacing: 8 s } }
 
 scorecard: [dissemination.arrival.mean]
 
