@@ -38,8 +38,8 @@ test.each([
 
 test.for([
   [
-    "cluster: { nodes: 6, overlay: { edges: [[1, 2], [2, 3], [3, b]] } }\nfaults: [{ at: 3 s, crash: 3 }]",
-    /^all of b stayed cut off/,
+    "cluster: { nodes: 6, overlay: { edges: [[1, 2], [2, 3], [3, b]] } }\nfaults: [{ at: 3 s, crash: 3 }, { at: 9 s, pause: 2, for: 50 ms }]",
+    /^all of b stayed cut off after the crash/,
   ],
   [
     "protocol: { preset: memberlist-lan }\ncluster: { nodes: 6 }\nfaults: [{ at: 4 s, for: 25990 ms, partition: [[a], [b]] }]",
