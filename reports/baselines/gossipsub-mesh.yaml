@@ -143,6 +143,7 @@ metrics:
   processor.backlog.p99: [784000, 620000, 784000, 744000, 784000]
   processor.backlog.max: [784000, 744000, 904000, 744000, 784000]
   dissemination.beforeEnd: [1, 1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [27.5625, 27.055, 27.365, 26.76, 27.475]
   infos.perNodeAndUpdate: [4.0525, 3.87, 3.9425, 3.735, 3.9025]
   workload.updates: [4, 4, 4, 4, 4]
@@ -152,7 +153,7 @@ metrics:
   workload.kinds: [1, 1, 1, 1, 1]
   readable.keys: [2.402927461915833, 2.405951715991667, 2.4055395293016666, 2.406809781515, 2.406352319253333]
   readable.pending: [0.09707253808416667, 0.09404828400833333, 0.09446047069833333, 0.093190218485, 0.09364768074666667]
-  readable.growth: [13.399999999999999, 13.399999999999999, 13.399999999999999, 13.399999999999999, 13.399999999999999]
+  readable.growth: [20, 20, 20, 20, 20]
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
   recovery.split: [0, 0, 0, 0, 0]
@@ -193,4 +194,4 @@ runs:
   - { seed: 3, fingerprint: "e205c880a6a77a8f", events: 127604, marks: "xaiBo1vS-1vEFxzNMmuv-scrLbV-itc9SnriTDiVxBEKbcOCpLmEE9-CNf34pM45QfV46a_8WsssUmu_wfdy-lxKgwRr68AZGw6YFDxOqjQ_5RJCdEXOAlFcVbOSjRY4zTOJOfKoXMuSu6U4ZcoOoIPKWBlB065Mme5_1yUE75qPiPuU3o5XEDnhPTEo-hPY4iRdnSioB45OrUT4Ih4m_Fe7qZe9u2dVbXTXQIQ_bcDGyupKVkLAbQiEiwfUp1J4JyDMBBNSMNipYLxIewWQAdUgKgumIC4Zl5mszDL1_2salnyw4PHUN7eoTjZweZJqVMbYSziNZrbKSnomZcge0UHoHg0lxGeJzG0XNpBa6GBlwhBHxaEEwt8sQrtOU0I6P8Q6X-so-cJGUdgP5aAtudV_uMh6WCXDhtEcAEOunHC-eYt_RsOSL7CIpP95EI6dB9e34zGVoDILeHhb0MfSU6-e2LMzG33h0mG3sc3SUi1rMxBsliV2qMvezewiKSq7hP2VAic" }
   - { seed: 4, fingerprint: "b29de476fe554d2e", events: 123051, marks: "Jw9Pdid1qYlxefyzcRcO-YaROmPhm_MRLT_tkCa6SerKW_4B4ml-A5dh33NQWc4YW3Ywzv4pQb3zIakV-kNxsYCGt5WxYKCscCd1gB9goL1DzsZ8mK-sz6FFwpkRVrNfpYuZUs3C02DCG6szD5pF06HsDuef5OHxgZXHVLZUPNtrRxcWxGFOJtH6HNqEXtSu4RD9jiZK5GoO__8cEj4hz1RL3IFtOnGWri8lB-EFqV_v8ehOBvZao2Pv-Qry_QBClVt6qukwoS-k88HhqgWR719IBv-i-S6wzbL6L4vt5gIWgnVKjo4zG0iIirYTlJgQHE7JQyMdl7iiEOVG1nViAX_6EfRpWVQ4rNOM9idmFdn0qRAoWLeReCDOIMADUfF7ykCcNTChxpOccaojP0NCwdTM0HB8pUCIV_KbtG41WysJaSfPYyRo6fHRmyNwCsk7hI2-dHT4Ojh4UjNC9kfgxPmrybsjPQGWTQHgPssfq5hUW0fe2qzSNd7r8hqzvYS0pDYM2Re" }
   - { seed: 5, fingerprint: "abab916c55e47e76", events: 127029, marks: "By4_bmxU5Uekkq_ZxdZ4mGLh27ryMYLPBQj_YmwYgx1-Rz-7tFRuVDIibvdCk_hYRxUoa9scEQE0hdkAaVEpbN2NxLFpBb_UnkjuoafQeMjhKOmwYtDV5Q3637CUkpYQL3wT5348Z8J9qIuDk7Pc3_7xZoRhm54yW8OALHPWInSDUaqgUgFhlRKja3oHT3B_rJQ-TNt-6SB11HEA77NkiyNejSElcNk-eSF75JEzjslBuk3W2MVn7EuTSa7tMUHNe4Y3zjWFkxwYRuvnWydCde0JAZ0S95CJgZUQ1D8c4mQXuqw8vWLjfOjAkNZnBlFQCjO3BEQpSN4-uWarSWdlBJPXuZfJDohWJwSuER52T6eBWaMC211UKaBv0_BR2qN7DIVQ785C5IdEh4EtseEy5xUaWMMAC5kmCUzOz6v9vxt50gQB1xo3f-4KXYNeRzr_DtAqyga8PNHgJuPS9Y65kt28nNfvOIXe1w2GsCFgE9O636StrKGn9vl_TQGchA71cbmtsF5" }
-digest: "9b885471"
+digest: "66b04276"

@@ -1,5 +1,6 @@
-import { sumBy } from "../../kernel/sum.ts";
+import { meanBy, sum, sumBy } from "../../kernel/sum.ts";
 import { type Duration, minute, type Time } from "../../kernel/time.ts";
+import { median } from "../statistics.ts";
 
 /** The writes of one key, wherever they were made. Deliveries play no part, so catching up never looks like growth. */
 export class KeyHistory {
@@ -82,7 +83,16 @@ function sustainedRate(keys: readonly KeyHistory[], from: Time, to: Time): numbe
   if (first === 0 || second === 0 || 2 * last < first) return 0;
   const gap = longest(within, ({ createdAt }, at) => createdAt - (within[at - 1]?.createdAt ?? createdAt));
   if (to - (within.at(-1)?.createdAt ?? from) > 2 * gap) return 0;
-  return (sumBy(within, ({ readers }) => readers) * minute) / (to - from);
+  // The newest keys may still be on their way.
+  return (median(within.map(({ readers }) => readers)) ?? 0) * perMinute(within);
+}
+
+/** The least-squares slope of their count. Unlike a count over a span, it does not depend on where the span ends. */
+function perMinute(keys: readonly KeyHistory[]): number {
+  const middle = meanBy(keys, ({ createdAt }) => createdAt);
+  const offsets = keys.map(({ createdAt }) => createdAt - middle);
+  const slope = sum(offsets.map((offset, count) => offset * count)) / sumBy(offsets, (offset) => offset * offset);
+  return Number((slope * minute).toPrecision(9));
 }
 
 function longest(keys: readonly KeyHistory[], of: (key: KeyHistory, at: number) => Duration): Duration {

@@ -273,6 +273,17 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.6.0",
+    reason: "the growth of a store is the slope of its number of keys, which a short run no longer understates",
+    changes: /^readable\.growth/,
+  },
+  {
+    since: "0.6.0",
+    reason: "housekeeping values that several nodes publish at one instant stand in for each other",
+    changes: ofSpread,
+    affects: (scenario) => isCockroach(scenario.protocol) && scenario.faults.length > 0,
+  },
+  {
+    since: "0.6.0",
     reason: "nodes whose views stay split are not connected",
     changes: /^connected$/,
     affects: ({ protocol }) => !isCockroach(protocol),

@@ -68,3 +68,10 @@ test("stores that fluctuate at random do not grow, and random leaks do", () => {
   for (const size of [10, 30]) expect(growing(() => fromPool(size))).toBeLessThan(0.02);
   expect(growing(() => keysAt(arrivals()))).toBeGreaterThan(0.95);
 });
+
+test.each([11, 15.2, 30])("two keys a second are 120 a minute, in a run of %d s that begins with a warm-up", (end) => {
+  const keys = [];
+  for (let at = 5; at <= end; at += 0.5)
+    keys.push(Object.assign(new KeyHistory(at * 1e9, 1), { readers: at < end ? 1 : 0.05 }));
+  expect(growthByKind([keys], end * 1e9)).toEqual([120]);
+});
