@@ -1,6 +1,8 @@
 import type { Timing } from "../protocols/timing.ts";
+import { isUsersProtocol } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AccountDeadlines, deadlinesOf } from "../scenario/timeline/deadlines.ts";
+import { longestDrain } from "../simulation/drain.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { HostMember, Probe } from "../simulation/trace.ts";
 
@@ -18,12 +20,26 @@ export class Pace implements Probe {
     this.scenario = scenario;
     this.timing = timingWithoutTimers;
     this.#withTimers = timing;
-    this.deadlines = deadlinesOf(this);
+    this.deadlines = decidableDeadlines(this);
   }
 
   hostUsed(member: HostMember): void {
     if (member !== "after" || this.timing === this.#withTimers) return;
     this.timing = this.#withTimers;
-    Object.assign(this.deadlines, deadlinesOf(this));
+    Object.assign(this.deadlines, decidableDeadlines(this));
   }
+}
+
+/** For a user's protocol they are a guess, which must not outlast the wait, or lost updates would never count as lost. */
+function decidableDeadlines(pace: Pace): AccountDeadlines {
+  const deadlines = deadlinesOf(pace);
+  const { protocol, duration } = pace.scenario;
+  const { join, delivery, isStrict } = deadlines;
+  const wait = longestDrain(duration);
+  if (isStrict || !isUsersProtocol(protocol) || join + delivery < wait) return deadlines;
+  return {
+    ...deadlines,
+    join: Math.min(join, Math.floor(wait / 4)),
+    delivery: Math.min(delivery, Math.floor(wait / 2)),
+  };
 }

@@ -59,6 +59,6 @@ function mostEvents(ofRun: number, nodes: number): number {
 }
 
 /** A deadline can be hours away, and a short run must not turn into one of that length. */
-function longestDrain(length: Duration): Duration {
+export function longestDrain(length: Duration): Duration {
   return Math.max(10 * length, 2 * minute);
 }

@@ -255,7 +255,7 @@ const corrections: readonly Correction[] = [
   {
     since: "0.6.0",
     reason:
-      "library nodes form a narrower tree (`incomingSlack: 16` restores it), send fewer stamps, and call the roll less often",
+      "library nodes form a narrower tree (`incomingSlack: 16` restores it), send fewer stamps, batch for less time, and call the roll less often",
     changes: "events",
     affects: (scenario) => libraryNodesOf(scenario) !== undefined,
   },
@@ -275,6 +275,13 @@ const corrections: readonly Correction[] = [
     since: "0.6.0",
     reason: "the growth of a store is the slope of its number of keys, which a short run no longer understates",
     changes: /^readable\.growth/,
+    affects: (scenario) => namedPatterns(scenario).length > 0 || applicationOf(scenario) !== undefined,
+  },
+  {
+    since: "0.6.0",
+    reason: "the estimated deadline of your own protocol ends before the run gives up waiting",
+    changes: /^(?:dissemination\.|catchUp\.|bound\.)/,
+    affects: ({ protocol }) => isUsersProtocol(protocol),
   },
   {
     since: "0.6.0",
