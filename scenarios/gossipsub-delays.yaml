@@ -32,7 +32,9 @@ cluster:
 network:
   sites: { latency: 100 ms }
   host: { up: 38 Mbit/s, down: 83 Mbit/s }
-  congestionWindow: none # fitted: TCP's window stays open after the first message, unlike Linux's by default
+  # Fitted: no slow start, and copies leave one after another. With Linux's default they share the uplink, and large
+  # messages take several times as long.
+  congestionWindow: none
 
 workload:
   - { key: "message:{seq}", size: 100 kB, from: 1, at: 5 s, burst: { count: 3, spacing: 8 s } }

@@ -23,10 +23,12 @@ cluster: { nodes: 100 }
 network:
   sites: { latency: 25 ms }
   host: { up: 50 Mbit/s, down: 50 Mbit/s }
-  congestionWindow: none # as on connections that other topics keep busy
+  congestionWindow: none # no slow start, and copies leave one after another instead of sharing the uplink
 
 workload:
   - { key: "block:{seq}", size: 128 KiB, from: random, at: 6 s, every: 3 s }
+
+scorecard: [infos.copies]
 
 expect:
   dissemination.delivered: { min: 100 % }
@@ -39,7 +41,7 @@ sweep:
       protocol.options.D_low: [2, 3, 4, 6, 8]
       protocol.options.D_high: [6, 8, 12, 16, 24]
     - label: IDONTWANT
-      labels: [without, with]
+      labels: ["off", "on"]
       protocol.options.idontwant: [false, true]
   metrics: [dissemination.arrival.mean, bytes.wire]
 

@@ -16,6 +16,9 @@ network:
 
 workload:                             # with {seq}, no message replaces an earlier one
   - { key: "message:{seq}", size: 10 kB, from: 1, every: 3 s }
+                                      # with restarts, add `ttl: 3 s`, or a returning node is owed all old messages
+
+scorecard: [infos.copies]
 
 expect:
   invariants: hold                    # not `converge`: a node that was away never gets what it missed

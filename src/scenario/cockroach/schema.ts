@@ -38,7 +38,7 @@ const gossipPreset = (allPresets: readonly string[]) =>
 function unknownPreset(value: unknown, names: readonly string[]): string {
   if (typeof value !== "string" || /^(?:c[a-z]*[- ]?)?v?\d/i.test(value)) return unknownRelease(value);
   const known = `known: ${names.join(", ")}`;
-  if (/gossip.?sub|libp2p/i.test(value))
+  if (/gossip.?sub/i.test(value))
     return `${show(value)} is not a preset but a module, examples/protocols/gossipsub.mjs; start with "gossipsim init --template gossipsub"`;
   const nearest = nearestName(value, names);
   const hint = nearest === undefined ? known : `did you mean ${show(nearest)}?`;
