@@ -4,6 +4,7 @@ import { formatCount, formatPercent } from "../kernel/units.ts";
 import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metric-values.ts";
 import { countOf } from "./format.ts";
+import { percentDown } from "./run/tally.ts";
 
 type Runs = readonly { readonly metrics: MetricValues; readonly measurements?: Pick<Measurements, "neverDelivers"> }[];
 
@@ -24,5 +25,5 @@ export function formatShortfall(runs: Runs, deadline?: Duration): string | null 
 
 /** Rounded down: one missing delivery of a large cluster must not read as 100 %. */
 export function formatShare(share: number): string {
-  return formatPercent(share < 1 ? Math.min(share, 0.999) : share);
+  return share > 0.999 && share < 1 ? percentDown(share) : formatPercent(share);
 }

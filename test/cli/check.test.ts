@@ -33,7 +33,9 @@ describe("check", () => {
   test("shows the scenario's own rows with and without a baseline", async () => {
     const folder = await recorded(`${tiny}scorecard: [hops.max]\n`);
     for (const flags of [[], ["--no-baselines"]])
-      expect((await gossipsim(folder, ["check", "tiny.yaml", ...flags])).out).toMatch(/\n {2}other +hops\.max +1/);
+      expect((await gossipsim(folder, ["check", "tiny.yaml", ...flags])).out).toMatch(
+        /\n {2}other +hops at arrival, max +1/,
+      );
   });
 
   test("exits with 1 on a change, and shows which metrics changed and where the runs diverge", async () => {

@@ -1,3 +1,4 @@
+import { timedUpdates } from "../../measure/metric-values.ts";
 import { SlowestUpdates } from "../../measure/spread/slowest-updates.ts";
 import { isWide } from "../charts/axis.ts";
 import { timeBands } from "../charts/bands.ts";
@@ -31,6 +32,9 @@ export function updatesPicture(
   const [least, most] = [Math.min(...times), Math.max(...times)];
   const scale = isWide(times) ? { logarithmic: true, from: least / 1.5, to: 1.5 * most } : { max: 1.15 * most };
   const end = Math.max(...runs.map(({ endTime }) => endTime));
+  const isThinned = runs.some(
+    ({ dissemination }) => (dissemination.slowest?.length ?? 0) < timedUpdates(dissemination),
+  );
   const title = "update times over the run";
   return {
     file: "updates",
@@ -44,6 +48,7 @@ export function updatesPicture(
           title: "update time",
           quantity: "ns",
           ...scale,
+          ...(isThinned && { ownTitle: "slowest update time" }),
           ...(runs.length > sides.length && { ownTitle: "update time, worst seed" }),
         },
         curves,

@@ -2,10 +2,9 @@ import type { RunMetrics } from "../../measure/metric-values.ts";
 import { meanOfMetric } from "../compare/delivery-gap.ts";
 import type { RowDefinition } from "./rows.ts";
 import { isUnsteady } from "./rule.ts";
-import type { Defeat } from "./standing.ts";
 
 /** Rates over different spans are this far apart by chance. */
-const sameRate = 1.1;
+export const sameRate = 1.1;
 
 /** Whether a row says nothing that another does not, on any side. */
 export function isRepeated(
@@ -13,12 +12,6 @@ export function isRepeated(
   sides: readonly { readonly runs: readonly RunMetrics[] }[],
 ): boolean {
   return repeats !== undefined && !sides.some(({ runs }) => isUnsteady(runs, metric) || differ(runs, metric, repeats));
-}
-
-/** Whether two sides differ about as much in the row that the defeat's row `repeats`. */
-export function isRestated({ row, loser, winner, factor }: Defeat, all: readonly Defeat[]): boolean {
-  const isAlike = (one: Defeat) => one.loser === loser && one.winner === winner && factor < sameRate * one.factor;
-  return row?.repeats !== undefined && all.some((one) => one.row?.metric === row.repeats && isAlike(one));
 }
 
 /** Whether the runs have a `rate` that the `other` does not match. */

@@ -112,7 +112,7 @@ describe("the scorecard", () => {
     const shown = narrowScorecard(sweepScorecard(analysis), analysis)
       .rows.filter(({ isDetail }) => !isDetail)
       .map(({ label }) => label);
-    expect(shown).toEqual(expect.arrayContaining(["delivered", "start-up", "wire bytes", "hops.max"]));
+    expect(shown).toEqual(expect.arrayContaining(["delivered", "start-up", "wire bytes", "hops at arrival, max"]));
     expect(shown).not.toContain("median update");
   });
 

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { deliveredNothing, deliveryGapOf, doubtfulGap, updatesIn } from "../../../report/compare/delivery-gap.ts";
-import { rowLabel } from "../../../report/scorecard/rows.ts";
+import { metricTitle } from "../../../report/scorecard/rows.ts";
 import { pairsAmong } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
@@ -131,7 +131,7 @@ export function recommendations(
   const lead =
     objective === null
       ? "meets expect"
-      : `${metricByName.get(objective)?.worse === "lower" ? "highest" : "lowest"} ${rowLabel(objective)}`;
+      : `${metricByName.get(objective)?.worse === "lower" ? "highest" : "lowest"} ${metricTitle(objective)}`;
   return groups
     .filter(({ point }) => isRecommended(best, assertDefined(points[point])))
     .slice(0, maxGroups)

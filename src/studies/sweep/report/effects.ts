@@ -3,7 +3,7 @@ import { deliveryGapOf, gapLabel } from "../../../report/compare/delivery-gap.ts
 import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { metricNamed } from "../../../report/run/record.ts";
-import { isJudged, rowLabel } from "../../../report/scorecard/rows.ts";
+import { isJudged, metricTitle } from "../../../report/scorecard/rows.ts";
 import { setbackIn, usualThreshold } from "../../../report/scorecard/rule.ts";
 import { valueTitle } from "../../../report/setting-words.ts";
 import { levelAt, linesAlong } from "./grid.ts";
@@ -44,5 +44,5 @@ export function largestEffect({ sweep, points, rows }: SweepStatistics, axis: nu
   const price = gap?.isLoss || (gap && ahead === to) ? `, but ${levelOf(ahead)} ${gapLabel(gap)}` : "";
   const cause = `${where ? `With ${where}, as` : "As"} ${field} goes from ${levelOf(from)} to ${levelOf(to)}`;
   const runs = points.flatMap((point) => point.runs);
-  return `${cause}, ${rowLabel(name, runs)} goes from ${was} to ${is}${formatAssumedFor(sweep, name)}${price}.`;
+  return `${cause}, ${metricTitle(name, runs)} goes from ${was} to ${is}${formatAssumedFor(sweep, name)}${price}.`;
 }

@@ -3,7 +3,7 @@ import type { ChartAxis, Curve, Picture, Point } from "../../../report/charts/pi
 import { colours } from "../../../report/charts/style.ts";
 import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
-import { rowLabel } from "../../../report/scorecard/rows.ts";
+import { metricTitle } from "../../../report/scorecard/rows.ts";
 import type { TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
 import { formatAim } from "./words.ts";
 
@@ -93,7 +93,7 @@ function presentCurve({ present: usual, objectives }: TuningResult, point: Point
 /** Logarithmic where poor candidates would squeeze the good ones. */
 function axisOf({ objectives }: TuningResult, objective: number, curves: readonly Curve[], on: "x" | "y"): ChartAxis {
   const { metric: title, unit: quantity } = assertDefined(objectives[objective]);
-  const named = { title, ownTitle: rowLabel(title), quantity };
+  const named = { title, ownTitle: metricTitle(title), quantity };
   if (quantity === "share") return { ...named, from: 0, to: 1 };
   const values = curves.flatMap(({ points }) => points.map((point) => point[on]));
   const [min, max] = [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatCount } from "../../../kernel/units.ts";
 import { countOf } from "../../../report/format.ts";
-import { rowLabel } from "../../../report/scorecard/rows.ts";
+import { metricTitle } from "../../../report/scorecard/rows.ts";
 import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
 import { formatViolations, maxSentences } from "../../../report/scorecard/verdict.ts";
 import type { Requirement, TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
@@ -40,7 +40,7 @@ function formatOutcome({ outcome, objectives, recommended: [best], present: usua
     return "NOT CONFIRMED: nothing that met expect in the search did so on new seeds (try more --seeds and --runs)";
   if (best === undefined) return `Keep the present settings: nothing better was confirmed on ${newSeeds(usual)}`;
   const objective = assertDefined(best.metrics[0]);
-  const change = `${rowLabel(objective.name)} ${formatInterval(objective)}`.trimEnd();
+  const change = `${metricTitle(objective.name)} ${formatInterval(objective)}`.trimEnd();
   // Where the present settings fail, the winner need not be better than they are.
   const gain = usual.meets ? `Tuned: ${change}` : `With ${change}, tuned meets the requirements`;
   return `${objectives.length > 1 ? "The options lie on the Pareto front" : gain}, confirmed on ${newSeeds(best)}`;
