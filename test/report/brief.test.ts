@@ -36,7 +36,7 @@ test("`scorecard` adds a row, keeps the others, and changes no event", { tags: "
   );
   const [before, after] = [usual, added].map((report) => briefSummary(report, 100, []));
   expect(after).toMatch(/\n {2}other +hops at arrival, max +3\n/);
-  expect(after.replace(/.*hops.max.*\n/, "")).toBe(before);
+  expect(after.replace(/.*hops at arrival.*\n/, "")).toBe(before);
   expect(added.runs[0].fingerprint).toBe(usual.runs[0].fingerprint);
 });
 

@@ -33,7 +33,9 @@ test("no command prefers an application that publishes less without saying so", 
   expect(await output("sweep s.yaml --no-charts")).toMatch(/2 s is best.*8 s published less/s);
   const { points } = JSON.parse(readFileSync(join(folder, "reports/s-sweep/sweep.json"), "utf8"));
   expect(points.map(({ deliveredLess }) => deliveredLess !== null)).toEqual([false, true]);
-  const tuned = await output("tune s.yaml");
+  // For most of so short a run, the slower application has published nothing.
+  expect(await output("tune s.yaml")).toMatch(/readable\.keys.*Keep the present settings/s);
+  const tuned = await output("tune s.yaml --set duration=20s");
   expect(tuned).toContain("published less");
   expect(tuned).toMatch(/--set \S*every=8 ?s/);
 });

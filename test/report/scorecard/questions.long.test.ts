@@ -58,7 +58,7 @@ describe("compare", () => {
   test("shows what loss does to the tail, and any other metric on request", async () => {
     const { row, words } = await ask("compare tail.yaml --vary network.loss=0%,5% --seeds 3 --metric hops.max");
     expect(words).toMatch(/slow updates take [\d.]+ × as long with 5 % packet loss/);
-    expect(row("hops.max")).toEqual(["9", "9"]);
+    expect(row("hops at arrival, max")).toEqual(["9", "9"]);
     expect(await ask("compare tail.yaml --set duration=9s --metric hops")).toMatchObject({
       code: 2,
       err: expect.stringContaining("hops.p50"),
