@@ -19,11 +19,11 @@ const { defineScenario, simulate, Simulation } = await import(new URL("../dist/b
 /**
  * The same options under the library's names and the module's: the example's own mesh, and the specification's.
  *
- * @type {Record<string, { library: object, module: object }>}
+ * @type {Record<string, { jsLibp2p: object, module: object }>}
  */
 const meshes = {
-  narrow: { library: { D: 4 }, module: { D: 4, D_low: 3, D_high: 5, D_lazy: 6, FloodPublish: false } },
-  default: { library: { D: 6, Dlo: 4, Dhi: 12, Dscore: 4, Dout: 2, floodPublish: true }, module: {} },
+  narrow: { jsLibp2p: { D: 4 }, module: { D: 4, D_low: 3, D_high: 5, D_lazy: 6, FloodPublish: false } },
+  default: { jsLibp2p: { D: 6, Dlo: 4, Dhi: 12, Dscore: 4, Dout: 2, floodPublish: true }, module: {} },
 };
 const loads = [
   { bytes: 200, messages: 20 },
@@ -107,7 +107,7 @@ function scenarioOf({ nodes, bytes, messages }) {
 /** @type {(one: Case, seed: number) => Promise<{ metrics: Metrics, edges: number[][] }>} */
 async function runLibrary(one, seed) {
   console.error(`js-libp2p, ${one.mesh} mesh, ${one.nodes} nodes, ${one.bytes} B, seed ${seed}`);
-  const protocol = { program: join(folder, "observed.mjs"), options: meshes[one.mesh]?.library };
+  const protocol = { program: join(folder, "observed.mjs"), options: meshes[one.mesh]?.jsLibp2p };
   const simulation = await Simulation.start({ ...scenarioOf(one), protocol }, { seed, allowCode: true });
   await simulation.advance("16.99 s");
   const edges = [];
