@@ -30,7 +30,7 @@ export class Pace implements Probe {
   }
 }
 
-/** For a user's protocol they are a guess, which must not outlast the wait, or lost updates would never count as lost. */
+/** Caps the estimated deadlines of a user's protocol. If they outlasted the drain, no update would count as lost. */
 function decidableDeadlines(pace: Pace): AccountDeadlines {
   const deadlines = deadlinesOf(pace);
   const { protocol, duration } = pace.scenario;

@@ -142,7 +142,7 @@ function updateDuty(pattern: string | null, runs: readonly RunMetrics[], others:
   };
 }
 
-/** Kinds that only one side has are taken for renamed, and their updates are compared in sum. */
+/** Kinds that only one side has are assumed to be renamed, so their total updates are compared. */
 function renamedDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[]): Duty[] {
   const [is, was] = [kindsWith("workload.updates", runs), kindsWith("workload.updates", others)];
   const [added, gone] = [is.filter((kind) => !was.includes(kind)), was.filter((kind) => !is.includes(kind))];
@@ -220,7 +220,7 @@ export function suspectedLapses(runs: readonly RunMetrics[], others: readonly Ru
   });
 }
 
-/** A drop that fails nothing, but leaves no credit for a saving: a suspected one, or fewer updates in every seed. */
+/** A suspected lapse, or fewer updates in every seed. Neither fails a check, but savings do not count beside them. */
 export function lesserOutput(runs: readonly SeededRun[], others: readonly SeededRun[]): Lapse | undefined {
   const pairs = pairBySeed(runs, others);
   const inEverySeed = findLapses(
