@@ -39,7 +39,7 @@ export const scenarioSchema = mapping({
   version: z
     .literal([1, 2], { error: ({ input }) => `expected 2, or 1 for the original defaults, found ${show(input)}` })
     .exactOptional()
-    .describe("Selects the defaults: write 2. Without it, the original ones apply (guide.md#versions)."),
+    .describe("Selects the defaults; write 2 (guide.md#versions)."),
   name: pattern(
     'a name of lower-case letters, digits and hyphens such as "thirteen-regions"',
     /^[a-z0-9][a-z0-9-]{0,99}$/,
@@ -54,9 +54,7 @@ export const scenarioSchema = mapping({
   description: text("text").prefault("").describe("What question the scenario answers."),
   assumed: listOf(text("a word such as size"), "a list such as [size, rings]")
     .exactOptional()
-    .describe(
-      "What `import` had to guess, such as `[size, rings]`. Cost estimates repeat this list; delete each entry once you have checked it.",
-    ),
+    .describe("What `import` had to guess (import.md#guesses)."),
   seed: seedNumber()
     .exactOptional()
     .describe(`Seed of the run (default ${defaults.seed}). Set either this or \`seeds\`.`),
@@ -68,19 +66,21 @@ export const scenarioSchema = mapping({
         : { expected: `a number of seeds or a list of them${likeWritten(value)}` },
   )
     .exactOptional()
-    .describe("Runs once per seed. A number N means seeds 1 to N; a list names the seeds."),
+    .describe("Runs once per seed; a number N means 1 to N."),
   duration: positiveDurationOr("auto").describe(
-    "Length of a run in simulated time, including the warm-up. `auto`, the default in version 2, covers the updates, the faults and a steady rate.",
+    "Simulated time, including the warm-up. `auto`, the default in version 2, covers the updates, the faults and a steady rate.",
   ),
   warmup: oneOf({ auto: enumOf("auto"), time: duration() }, (value) =>
     value === "auto" ? "auto" : /^\W*\d/.test(show(value)) ? "time" : { expected: 'auto or a duration such as "5 s"' },
   )
     .exactOptional()
     .describe(
-      "Time for the cluster to start, and the default of a key's `at` and of `measure.from`. `auto`, the default in version 2, follows the protocol's timing (metrics.md#the-warm-up).",
+      "Time for the cluster to start before updates and measurements begin. `auto`, the default in version 2, follows the protocol's timing (metrics.md#the-warm-up).",
     ),
   stop: mapping({
-    when: enumOf("membership").describe("Stops once every live node knows every other and all faults are over."),
+    when: enumOf("membership").describe(
+      "Ends the run early, once every live node knows every other and all faults are over.",
+    ),
     settle: duration().prefault(defaults.settle).describe("How long the run continues after that."),
   })
     .exactOptional()
@@ -95,7 +95,7 @@ export const scenarioSchema = mapping({
   workload: listOf(workloadSchema, "a list of what is published")
     .exactOptional()
     .describe(
-      "The updates that nodes publish; by default, the release's background traffic (`use`). `[]` does not silence the cluster. CockroachDB's nodes still publish their descriptors, the sentinel, the cluster id and, from 2.1 to 22.2, their `gossip-clients` keys. Library nodes still publish descriptors, membership records and the sentinel. memberlist publishes no keys, but keeps probing and exchanging state.",
+      "The updates that nodes publish; by default, the release's background traffic (`use`). `[]` does not silence the cluster. CockroachDB still publishes descriptors, the sentinel, the cluster id and, from 2.1 to 22.2, `gossip-clients` keys; the library publishes descriptors, the sentinel and membership records. memberlist keeps probing and exchanging state.",
     ),
   faults: listOf(faultSchema, "a list of faults").prefault([]).describe("What goes wrong, and when."),
   measure: mapping({
@@ -124,9 +124,7 @@ export const scenarioSchema = mapping({
   })
     .prefault({})
     .describe("How the run is measured."),
-  expect: expectationFields()
-    .prefault({})
-    .describe("Limits on metrics. A run whose metric is above `max` or below `min` violates the expectation."),
+  expect: expectationFields().prefault({}).describe("Limits on metrics, as `min` and `max`."),
   baseline: mapping({
     threshold: share()
       .exactOptional()
@@ -147,11 +145,9 @@ export const scenarioSchema = mapping({
     (value) => (Array.isArray(value) ? "several" : "one"),
   )
     .exactOptional()
-    .describe("Metrics to add to the scorecard as rows, such as `[hops.max]` (guide.md#the-scorecard)."),
+    .describe("Extra scorecard rows, such as `[hops.max]` (guide.md#the-scorecard)."),
   charts: chartsSchema.exactOptional().describe("What `run`, `compare` and `sweep` draw, and how."),
-  sweep: sweepSchema
-    .exactOptional()
-    .describe("What `gossipsim sweep` varies: it runs every point of this grid with every seed."),
+  sweep: sweepSchema.exactOptional().describe("The grid that `gossipsim sweep` runs with every seed."),
   explore: exploreSchema.exactOptional().describe("What `gossipsim explore` searches for, and what it varies."),
   tune: tuneSchema.exactOptional().describe("What `gossipsim tune` optimizes, and what it varies."),
 });

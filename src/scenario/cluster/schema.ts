@@ -34,7 +34,7 @@ const joinSchema = oneOf(
       dns: oneOf({ word: enumOf("all"), count: whole(1, maxNodes) }, (value) =>
         value === "all" ? "word" : typeof value === "number" ? "count" : { expected: "all or a number of nodes" },
       ).describe(
-        "Nodes join through a DNS name that resolves to `all` running nodes, or to at most N random ones. With CockroachDB's protocol, this behaves like `first`.",
+        "A DNS name that resolves to `all` running nodes, or to at most N random ones. CockroachDB treats it like `first`.",
       ),
     }),
     nodes: mapping({ nodes: listOf(nodeId(), "a list of node ids", 1).describe("Every node knows the listed nodes.") }),
@@ -83,9 +83,7 @@ const groupSchema = mapping({
   use: useField().exactOptional().describe("Overrides the group's background traffic."),
   cluster: text("the name of a cluster")
     .exactOptional()
-    .describe(
-      "The cluster that the group belongs to; set it on all groups or on none. Different clusters refuse each other's connections.",
-    ),
+    .describe("The group's cluster; set it on all groups or none. Different clusters refuse each other's connections."),
 });
 
 export const clusterSchema = mapping({
@@ -110,7 +108,7 @@ export const clusterSchema = mapping({
   overlay: overlaySchema
     .prefault(defaults.overlay)
     .describe(
-      "The gossip connections: self-organizing, a fixed shape, `{ kind: random, degree: 3 }` or `{ file: edges.csv }`. A fixed topology ignores `join` (topologies.md).",
+      "The gossip connections, such as `ring` or `{ kind: random, degree: 3 }`. A fixed topology ignores `join` (topologies.md).",
     ),
   join: joinSchema
     .prefault(defaults.join)
@@ -131,7 +129,7 @@ export const clusterSchema = mapping({
     connections: anyKeys(nodeNameList(), "a mapping such as { 2: [1], 3: [1, 2] }")
       .exactOptional()
       .describe(
-        "The connections that CockroachDB's nodes open at time 0 and then manage as usual, from client to servers: `{ 2: [1], 3: [1, 2] }`. Implies `ids: at-start` and `listen: early`. Other nodes, and late groups, use `join`.",
+        "CockroachDB's initial connections, from client to servers: `{ 2: [1], 3: [1, 2] }`. Implies `ids: at-start` and `listen: early`. Other nodes, and late groups, use `join`.",
       ),
     replicas: nodeNameList()
       .exactOptional()
@@ -154,12 +152,12 @@ export const clusterSchema = mapping({
   descriptors: booleanOr("auto")
     .prefault(defaults.descriptors)
     .describe(
-      "Whether nodes publish their descriptors (their addresses). Without them a run is far quicker, and membership is not measured. `auto` leaves them out only where they do not matter (performance.md#leaving-out-descriptors).",
+      "Whether nodes publish their addresses. `auto`, the default in version 2, saves that work where it does not matter (performance.md#leaving-out-descriptors).",
     ),
   autoSentinel: boolean()
     .prefault(defaults.autoSentinel)
     .describe(
-      "Whether CockroachDB's nodes publish the sentinel when the workload does not. Without a sentinel they assume that they are cut off, and keep dialling.",
+      "Whether CockroachDB's nodes publish the sentinel when the workload does not (model.md#workload). Without one they keep dialling.",
     ),
   locality: text('tiers such as "region={site},zone={group}"')
     .exactOptional()

@@ -82,14 +82,14 @@ const options = {
     .describe("Nodes more than this many hops away are dialled directly."),
   minPeers: whole(...optionRanges.minPeers)
     .exactOptional()
-    .describe("Minimum of the connection limit, which applies to incoming and outgoing connections separately."),
+    .describe("Minimum of the connection limit, which applies to each direction."),
   peersRoot: whole(...optionRanges.peersRoot)
     .exactOptional()
     .describe("The connection limit grows as this root of the cluster size: 3 means the cube root."),
   resend: enumOf("ratchet", "replace")
     .exactOptional()
     .describe(
-      "Whether a sender remembers what it has sent (`ratchet`), or relies on the last high-water stamps that its peer sent (`replace`).",
+      "Whether a sender remembers what it has sent (`ratchet`), or relies on its peer's last high-water stamps (`replace`).",
     ),
   highWaterStamps: enumOf("full", "delta")
     .exactOptional()
@@ -104,7 +104,7 @@ const options = {
     .describe("Whether a server answers a new stream even if it has no updates to send."),
   clientsInterval: positiveDurationOr("off")
     .exactOptional()
-    .describe("How often a node publishes its list of connections (`gossip-clients`), or `off`."),
+    .describe("How often a node publishes its list of connections (`gossip-clients`)."),
   clientsTtl: positiveDuration().exactOptional().describe("Time to live of the `gossip-clients` key."),
   stallInterval: positiveDuration().exactOptional().describe("How often a node checks whether it is cut off."),
   bootstrapInterval: positiveDuration().exactOptional().describe("Delay between a stalled node's dials."),
@@ -160,9 +160,7 @@ export const releaseSchema = (allPresets: readonly string[]) =>
       ...options,
       failureTimeout: positiveDuration()
         .exactOptional()
-        .describe(
-          "With the preset `gossipsim`: how long until a silent node is dropped, as in `Gossip.start` (default: 12 s).",
-        ),
+        .describe("With the preset `gossipsim`: how long until a silent node is dropped (default: 12 s)."),
       policy: policyField,
       ...regionalFields,
     },

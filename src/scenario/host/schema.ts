@@ -10,7 +10,7 @@ const callback = mapping({
     duration: positiveDuration().describe("How long the call takes for a late update."),
   })
     .exactOptional()
-    .describe("Slower calls for updates that arrive late, such as a late liveness record that revives a node."),
+    .describe("Another `duration` for updates older than `after`, such as a late liveness record that revives a node."),
 });
 
 /** `host` of a group. */

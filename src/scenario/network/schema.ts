@@ -70,7 +70,7 @@ export const networkSchema = mapping({
   sites: sitesSchema
     .exactOptional()
     .describe(
-      "Sites and their latencies: inline (`{ latency: 0.5 ms }`), from `rtt`, `table`, `graph` or `graphml`, or generated (`{ generate: ring, count: 9, latency: 5 ms }`). Optional if the overlay's file has weights.",
+      "Sites and their latencies: inline (`{ latency: 0.5 ms }`), from a file, or generated. Optional if the overlay's file has weights.",
     ),
   loopback: duration().prefault(defaults.loopback).describe("One-way latency of a host to itself."),
   jitter: jitterSchema
@@ -105,9 +105,7 @@ export const networkSchema = mapping({
     .describe("Capacity of each host's access link."),
   buffer: bufferSchema
     .exactOptional()
-    .describe(
-      "Buffer of each rate-limited link, uplink and downlink, as a size or as a time at the link's rate. Overflow drops packets. The default is `unlimited` (model.md#queues).",
-    ),
+    .describe("Buffer of each rate-limited link, `unlimited` by default. Overflow drops packets (model.md#queues)."),
   transport: transportSchema
     .prefault(defaults.transport)
     .describe("The transport whose overhead is simulated; `none` counts only payload."),
@@ -119,14 +117,12 @@ export const networkSchema = mapping({
   keepalive: mapping({
     heartbeat: positiveDuration()
       .exactOptional()
-      .describe("The client's heartbeat interval. The default follows the preset: 3 s, or 1 s from 23.1."),
+      .describe("The client's heartbeat interval (default: 1 s; before 23.1, 3 s)."),
     silence: positiveDuration().prefault(defaults.silence).describe("Silence after which a connection counts as dead."),
   })
     .prefault({})
     .describe("How a dead connection is noticed."),
-  connectTimeout: positiveDuration()
-    .exactOptional()
-    .describe("Dial timeout. The default follows the preset: 6 s, or 4 s from 23.1."),
+  connectTimeout: positiveDuration().exactOptional().describe("Dial timeout (default: 4 s; before 23.1, 6 s)."),
   writeQuota: size(1, maxWriteQuota).prefault(defaults.writeQuota).describe("Send buffer of each stream."),
 });
 

@@ -53,7 +53,7 @@ const moduleSchema = mapping(
     options: moduleOptions().exactOptional().describe("The module's options."),
     membership: boolean()
       .exactOptional()
-      .describe("Measures membership and failure detection, which the module must report. By default false."),
+      .describe("Measures membership and failure detection, which your code must report. By default false."),
   },
   new Map([["preset", 'expected either "preset" or "module", found both; an empty "preset:" removes that of a base']]),
 );
@@ -69,7 +69,7 @@ const programSchema = mapping(
       .describe("The program's `host.options`; `{node}`, `{group}` and `{site}` are substituted."),
     membership: boolean()
       .exactOptional()
-      .describe("Measures membership and failure detection, which the program must report. By default false."),
+      .describe("Measures membership and failure detection, which your code must report. By default false."),
   },
   new Map(
     ["preset", "module"].map((key) => [

@@ -53,7 +53,7 @@ const graphmlSchema = mapping({
     .describe(
       "For nodes without coordinates: place them between their `neighbours`, or give their links this one-way latency.",
     ),
-  rate: rate().prefault(defaults.bandwidth).describe("Capacity, in each direction, of links without a stated speed."),
+  rate: rate().prefault(defaults.bandwidth).describe("Capacity in each direction of links without a stated speed."),
   weightUnit: enumOf("ms", "us", "ns", "s", "km")
     .exactOptional()
     .describe("Reads edges' `weight`, `distance` or `length` in this unit; otherwise they are ignored."),
@@ -77,7 +77,7 @@ const drawnShapes = oneKind({
     "watts-strogatz": mapping({
       neighbours: siteCount().describe("Degree of the initial ring, an even number."),
       rewired: share().describe("Share of links rewired at random."),
-    }).describe("A small-world graph."),
+    }).describe("A ring lattice of even degree `neighbours`, with a percentage of links `rewired` at random."),
   }),
   "barabasi-albert": mapping({
     "barabasi-albert": siteCount().describe("Links per new site, by preferential attachment."),
@@ -95,12 +95,10 @@ const drawnShapes = oneKind({
 const tableFields = () => ({
   values: enumOf("round-trip", "one-way")
     .exactOptional()
-    .describe(
-      "Whether the table holds round-trip or one-way times. By default the header decides, and otherwise they are round trips.",
-    ),
+    .describe("What the table holds (default: as its header says, or else round trips)."),
   unit: enumOf("ms", "us", "ns", "s")
     .exactOptional()
-    .describe("Unit of numbers that have none. By default it comes from the header or title, and is otherwise `ms`."),
+    .describe("Unit of plain numbers (default: from the header or title, or else `ms`)."),
   decimal: enumOf("point", "comma").exactOptional().describe("The decimal mark, if ambiguous."),
   layout: enumOf("matrix", "pairs").exactOptional().describe("Layout of a table without a header."),
   within: duration()
@@ -112,9 +110,7 @@ const tableFields = () => ({
   column: text("the name of a column")
     .exactOptional()
     .describe("In a list of pairs, the column that holds the latency."),
-  propagation: speed()
-    .exactOptional()
-    .describe(`Signal speed for a list of coordinates (default ${defaults.propagation}).`),
+  propagation: speed().exactOptional().describe("Signal speed between coordinates."),
 });
 
 const generatedSchema = mapping({
@@ -123,7 +119,7 @@ const generatedSchema = mapping({
   ).describe("Shape of the graph: a name, or a mapping such as `{ random-regular: 3 }`."),
   count: siteCount().describe("Number of sites, named like `site-1` or `region-1-site-1`."),
   latency: latencyOrRange("a link"),
-  rate: rate().prefault(defaults.bandwidth).describe("Capacity of a link, in each direction."),
+  rate: rate().prefault(defaults.bandwidth).describe("Capacity in each direction of links without a stated speed."),
   within: within(),
   seed: seedNumber()
     .exactOptional()
@@ -151,7 +147,7 @@ export const sitesSchema = oneOf(
     inline: mapping({
       latency: duration().describe("One-way latency between hosts; with `within`, between sites."),
       within: duration().exactOptional().describe("One-way latency within a site; needs several `names`."),
-      names: siteNameList().exactOptional().describe("Names of the sites; without it there is one, called `site`."),
+      names: siteNameList().exactOptional().describe("Site names (default: one, called `site`)."),
     }),
   },
   (value) => {

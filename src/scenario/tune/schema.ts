@@ -22,8 +22,10 @@ export const tuneSchema = mappingAndMore(
   {
     minimize: metrics()
       .exactOptional()
-      .describe("The metric whose mean over the seeds is minimized. Two objectives give a Pareto front."),
-    maximize: metrics().exactOptional().describe("The metric whose mean over the seeds is maximized."),
+      .describe("The metric whose mean over the seeds is optimized. Two objectives give a Pareto front."),
+    maximize: metrics()
+      .exactOptional()
+      .describe("The metric whose mean over the seeds is optimized. Two objectives give a Pareto front."),
     runs: whole(1, 1_000_000)
       .exactOptional()
       .describe("Maximum number of runs, including confirmation (default: 300 for each metric, more with many seeds)."),

@@ -24,7 +24,7 @@ import { maxValueSize } from "./settings.ts";
 
 const published = {
   key: text("the key of an info").describe(
-    "The key to update. `{node}`, `{group}` and `{site}` are replaced with the publisher's. `{seq}` counts the updates from 1, so that each has its own key and none replaces another.",
+    "The key to update. `{node}`, `{group}` and `{site}` are replaced with the publisher's. `{seq}` counts the updates from 1, so that none replaces another.",
   ),
   size: drawn(() => size(0, maxValueSize), "64 B").describe(
     "Size of the value, or a distribution whose `kind` is `uniform`, `exponential` or `lognormal`. `0 B` is a tombstone, which deletes the key.",
@@ -85,15 +85,13 @@ const application = {
     .describe("The application's `host.options`; `{node}`, `{group}` and `{site}` are substituted."),
   failureTimeout: positiveDuration()
     .exactOptional()
-    .describe("How long until a silent node is dropped, as in `Gossip.start` (default: 12 s)."),
+    .describe("How long until a silent node is dropped (default: 12 s)."),
 };
 
 /** The publications of a workload. Each kind has a key of its own. */
 export const workloadSchema = oneKind({
   use: mapping({
-    use: useField().describe(
-      "A release's background traffic: `cockroach-25.4`, or `{ version: cockroach-25.4, storesPerNode: 10 }`.",
-    ),
+    use: useField().describe("A release's background traffic (releases.md)."),
   }),
   key: mapping({ ...published, ...publishing }),
   infos: mapping({

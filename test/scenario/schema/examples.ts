@@ -18,7 +18,7 @@ export const examples: Readonly<Record<string, string>> = {
   transport: { kind: grpc-tls, heartbeats: false }
 `,
   workload: `workload:
-  - use: cockroach-2.1
+  - use: cockroach-25.4
   - { key: "load:{node}", from: all, every: 10 s, jitter: 10 %, size: 64 B, ttl: 30 s }
   - { key: settings, from: 1, at: 20 s, size: 4 KiB }
   - key: "job:{group}:{node}"

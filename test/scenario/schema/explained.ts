@@ -24,6 +24,12 @@ export function defaultOf({ default: value, description }: Outline, path: string
 const versions = (Object.keys(releases).reverse() as Release[]).filter((name) => name !== "greatdb");
 const presets = versions.map(presetOptions);
 
+/** An option's value in one release; empty if it is no option of releases. */
+export function presetDefault(release: Release, option: string): string {
+  const value = presetOptions(release).get(option);
+  return value === undefined ? "" : code(value);
+}
+
 /** An option of the protocol has that of its version. */
 function byVersion(path: string): string {
   const [section, option] = path.split(".");

@@ -15,16 +15,20 @@ import { writtenOptions } from "../../../src/scenario/protocol/written-options.t
 /** Options that follow from a release and that no scenario sets, so that the scenario reference does not explain them. */
 const rules: Readonly<Record<string, string>> = {
   dialect: "encoding of timestamps",
-  deletesOnGet: "S3",
-  ownMayBeDistant: "S9",
-  ratchetsClock: "S5",
-  stallsAlone: "Q1",
-  redrawsIntervals: "M1",
   descriptorTtl: "of node descriptors",
   addressReuse: "D4",
   dialsUnresolved: "T2, L2",
   heartbeat: "`network.keepalive`",
   connectTimeout: "`network`",
+};
+
+/** Switches whose two behaviours a rule of docs/protocol.md describes. Those with equal evidence share a row. */
+const switches: Readonly<Record<string, string>> = {
+  deletesOnGet: "S3",
+  ownMayBeDistant: "S9",
+  ratchetsClock: "S5",
+  stallsAlone: "Q1",
+  redrawsIntervals: "M1",
 };
 
 const names = releaseNames.filter((name) => name !== "greatdb").reverse();
@@ -54,12 +58,24 @@ function coversOf(name: Release): string {
 function changesOf(name: Release, index: number): string[][] {
   const [before, now] = [valuesOf(names[index]!), valuesOf(name)];
   const { protocol = {}, background = {}, connections = {} } = stepOf(name);
-  return Object.entries({ ...protocol, ...connections, ...background }).map(([option, [, sure, source]], row) => [
-    row === 0 ? name.replace("cockroach-", "") : "",
-    `\`${option}\`${option in rules ? ` (${rules[option]})` : ""}`,
-    `${shown(option, before)} → ${shown(option, now)}`,
-    source === `code of ${name.replace("cockroach-", "")}` ? sure : `${sure}: ${source}`,
-  ]);
+  const release = name.replace("cockroach-", "");
+  const changes = Object.entries({ ...protocol, ...connections, ...background }).map(([option, [, sure, source]]) => ({
+    option,
+    evidence: source === `code of ${release}` ? sure : `${sure}: ${source}`,
+  }));
+  const options = changes
+    .filter(({ option }) => !(option in switches))
+    .map(({ option, evidence }) => [
+      `\`${option}\`${option in rules ? ` (${rules[option]})` : ""}`,
+      `${shown(option, before)} → ${shown(option, now)}`,
+      evidence,
+    ]);
+  const switched = changes.filter(({ option }) => option in switches);
+  const ruleRows = [...new Set(switched.map(({ evidence }) => evidence))].map((evidence) => {
+    const numbers = switched.filter((one) => one.evidence === evidence).map(({ option }) => switches[option]);
+    return [`rules ${numbers.sort().join(", ")}`, "see [protocol](protocol.md)", evidence];
+  });
+  return [...options, ...ruleRows].map((cells, row) => [row === 0 ? release : "", ...cells]);
 }
 
 /** Options as a scenario writes them, and the others as they are. */

@@ -1,15 +1,16 @@
 import { table } from "../../../scripts/docs/blocks.mjs";
+import { defaultsByVersion } from "../../../src/scenario/defaults.ts";
 import { listedMetrics as metrics } from "../../../src/scenario/metrics/catalog.ts";
 import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
 import { examples } from "./examples.ts";
-import { defaultOf } from "./explained.ts";
+import { defaultOf, presetDefault } from "./explained.ts";
 import { typeOf } from "./type-words.ts";
 
 /** `docs/scenario-reference.md`: every field of a scenario, as the schema has it. A field that occurs in several places is explained once. */
 export function reference(): string {
   const fields = partsOf(scenarioOutline()).map(([key, outline]) => fieldAt(key, key, outline));
-  const sections = fields.filter(({ within }) => within.length > 0);
-  const plain = fields.filter(({ within }) => within.length === 0);
+  const sections = fields.filter(({ key, within }) => within.length > 0 && key !== "stop");
+  const plain = fields.filter((field) => !sections.includes(field));
   const rowsOf = rowWriter(fields);
   const parts = sections.flatMap((field) => section(field, rowsOf));
   return `${[head, "## Top level", tableOf(rowsOf(plain)), ...parts].join("\n\n")}\n`;
@@ -19,7 +20,7 @@ const head = `# Scenario reference
 
 <!-- \`npm run schema\` writes this page from the schema. -->
 
-A scenario needs only three fields. The defaults in the tables are the original ones, of which [version 2 replaces a few](guide.md#versions).
+A scenario needs only three fields. The tables give the defaults of version 2; [a few differ](guide.md#versions) in files without it.
 
 \`\`\`yaml
 version: 2
@@ -27,7 +28,7 @@ cluster: { nodes: 5 }
 network: { sites: { latency: 1 ms } }
 \`\`\`
 
-\`npx gossipsim validate FILE --print\` shows a scenario with every default filled in. For completion in an editor, install a YAML language server and begin the file with \`# yaml-language-server: $schema=…\`, as \`init\` does; \`npx gossipsim schema\` prints that schema, which also gives the reason for each default.
+\`npx gossipsim validate FILE --print\` shows a scenario with every default filled in. For completion in an editor, install a YAML language server and begin the file with \`# yaml-language-server: $schema=…\`, as \`init\` does. \`npx gossipsim schema\` prints that schema, with the reason for each default.
 
 | type | written as |
 | --- | --- |
@@ -35,11 +36,15 @@ network: { sites: { latency: 1 ms } }
 | size | \`B\`, \`kB\`, \`MB\`, \`GB\`, \`KiB\`, \`MiB\`, \`GiB\` |
 | rate | \`bit/s\`, \`kbit/s\`, \`Mbit/s\`, \`Gbit/s\`, or a size and \`/s\` |
 | percentage | \`%\` |
+| 1–100 | an integer in that range |
 | nodes | a node id, a range such as \`1-100\`, a group, a site, a region, or a list of these |
+| targets | nodes, or a mapping with the fields of \`faults[].crash\` |
+| shape | a [topology](topologies.md#shapes), such as \`ring\`; \`two-level\` cannot be nested |
 | release | a [preset](releases.md#the-presets), such as \`cockroach-25.4\` |
 | path | relative to the file in which it is written |
+| code | the path of a JavaScript or TypeScript file, which runs only with \`--allow-code\` |
 
-\`[]\` stands for an item of a list. Where a field has several forms, *required* applies within a form, and parentheses name the forms that a row applies to. Each item of \`workload\` and \`faults\` has one of the bold keys, which names its form.`;
+\`[]\` stands for an item of a list. Where a field has several forms, one bold key selects the form, *required* applies within it, and parentheses name the forms that a row applies to.`;
 
 interface Field {
   readonly key: string;
@@ -53,7 +58,27 @@ interface Field {
 type Row = readonly [path: string, type: string, byDefault: string, says: string];
 type RowsOf = (fields: readonly Field[]) => Row[];
 
-const tableOf = (rows: readonly Row[]) => table("llll", ["field", "type", "default", "meaning"], rows);
+/** Without the column of defaults, if it would be empty. */
+function tableOf(rows: readonly Row[]): string {
+  if (rows.some(([, , byDefault]) => byDefault !== ""))
+    return table("llll", ["field", "type", "default", "meaning"], rows);
+  const cells = rows.map(([path, type, , says]) => [path, type, says]);
+  return table("lll", ["field", "type", "meaning"], cells);
+}
+
+const subsections: Readonly<Record<string, string>> = { module: "module or program", program: "module or program" };
+
+/** The keys that select a form of this field, as `file` does in `{ file: edges.csv }`. */
+function formKeys({ kind }: Outline): string[] {
+  if (kind.type === "list") return formKeys(kind.item);
+  if (kind.type !== "forms") return [];
+  return [...kind.forms].flatMap(([name, form]) =>
+    form.kind.type === "mapping" && form.kind.fields.get(name)?.required ? [name] : formKeys(form),
+  );
+}
+
+/** Keys that select a form which has another name. */
+const otherFormKeys = new Set(["faults[].degrade.between", "faults[].degrade.from"]);
 
 function fieldAt(key: string, path: string, outline: Outline, form = ""): Field {
   const { kind } = outline;
@@ -61,7 +86,9 @@ function fieldAt(key: string, path: string, outline: Outline, form = ""): Field 
   const children = (of: Outline, form: string) =>
     (key === path ? sectionParts(of) : partsOf(of)).map(([key, child]) => fieldAt(key, `${inner}.${key}`, child, form));
   const hasKinds = path === "protocol" && kind.type === "forms";
-  const within = hasKinds ? [...kind.forms].flatMap(([name, one]) => children(one, name)) : children(outline, form);
+  const within = hasKinds
+    ? [...kind.forms].flatMap(([name, one]) => children(one, subsections[name] ?? name))
+    : children(outline, form);
   return { key, path, outline, form, within: path === "expect" ? within.filter((one) => !isMetric(one)) : within };
 }
 
@@ -84,11 +111,44 @@ const guides: Readonly<Record<string, string>> = {
   tune: "sweeps.md#tuning",
 };
 
+const latest = defaultsByVersion[2];
+const releaseHead = "Older presets have [other defaults](releases.md#the-presets).";
+const useHead = ["### Background traffic"];
+const isUseOption = ([path]: Row) => /^`workload\[\]\.use\.(?!version`)/.test(path);
+
+/** Where version 2 differs from the schema, which fills in the defaults of version 1. */
+const latestDefaults: Readonly<Record<string, string>> = {
+  name: "the file's name",
+  duration: `\`${latest.duration}\``,
+  warmup: `\`${latest.warmup}\``,
+  "cluster.overlay.seed": `\`${latest.overlaySeed}\``,
+  "cluster.descriptors": `\`${latest.descriptors}\``,
+  "cluster.locality": `\`${latest.locality}\` with several sites`,
+  "workload[].at": "the warm-up's end",
+  "workload[].phase": `\`${latest.sharedPhase}\` with several publishers and no \`at\`, else \`fixed\``,
+};
+
+function defaultCell({ key, path, outline, form }: Field): string {
+  const ofRelease = key === "preset" ? `\`${latest.preset}\`` : presetDefault(latest.preset, key);
+  const value = (form === "release" && path === `protocol.${key}` && ofRelease) || defaultOf(outline, path);
+  // The description of an unset option says what holds instead.
+  const short = value.replace(/^unset$/, "").replace("; consul-lan, consul-wan", "; consul");
+  const isRequired = outline.required && key !== "*" && path !== "stop.when";
+  return latestDefaults[path] ?? (short || (isRequired ? "required" : ""));
+}
+
+/** What a description tells an editor's user, and the page says in its head or in another column. */
+const saidElsewhere =
+  /, relative to this (?:one|file),?|, the default in version 2,| \(default 1\)(?=; with `run`)| \(version 2\)| In version 2, [^.]* by default\.| It runs only with `--allow-code`\./g;
+
 function section({ key, outline, within }: Field, rowsOf: RowsOf): string[] {
   const example = examples[key];
   const tables = [...new Set(within.map(({ form }) => form))].flatMap((name) => {
     const rows = rowsOf(within.filter(({ form }) => form === name));
-    return [...(name === "" ? [] : [`### ${name}`]), tableOf(key === "expect" ? [anyMetric, ...rows] : rows)];
+    if (key === "workload")
+      return [tableOf(rows.filter((row) => !isUseOption(row))), ...useHead, tableOf(rows.filter(isUseOption))];
+    const heading = name === "" ? [] : [`### ${name}`, ...(name === "release" ? [releaseHead] : [])];
+    return [...heading, tableOf(key === "expect" ? [anyMetric, ...rows] : rows)];
   });
   const shown = example === undefined ? [] : [`\`\`\`yaml\n${example.trimEnd()}\n\`\`\``];
   const more = key in guides ? ` See [examples](${guides[key]}).` : "";
@@ -102,31 +162,57 @@ const selfExplanatory = new Set([
   "workload[].every",
   "workload[].burst",
   "faults[].churn.down",
+  "faults[].at",
+  "host.callbacks[].late",
+  "network.sites.generate.watts-strogatz",
   "sweep.sample",
 ]);
+
+/** Mappings that get no row, since those of their fields say it all. */
+const containers = new Set(["stop", "cluster.start", "network.host", "network.keepalive", "host.processing"]);
 
 /** Explains each field where it is nested least, and only names it elsewhere. */
 function rowWriter(top: readonly Field[]): RowsOf {
   const all = top.flatMap(withDescendants).toSorted((a, b) => depthOf(a) - depthOf(b));
   const homeOf = (field: Field) => all.find((other) => isSame(other, field))!;
-  const row = ({ key, path, outline }: Field): Row => {
-    const byDefault = defaultOf(outline, path) || (outline.required ? "required" : "");
-    // Editors show a description alone, but here the page's head says what paths are relative to.
-    const says = outline.description.replace(/, relative to this (?:one|file),?/, "");
-    const section = top.find((one) => path === `${one.key}[].${key}`);
-    const isForm = section !== undefined && itemForms(section.outline).has(key);
-    return [isForm ? `**\`${path}\`**` : `\`${path}\``, typeOf(outline), isForm ? "" : byDefault, withLinks(says)];
+  const parentOf = (field: Field) => all.find(({ within }) => within.includes(field));
+  const keysOf = ({ within }: Field) => within.map(({ key }) => key).join();
+  const crash = all.find(({ path }) => path === "faults[].crash")!;
+  const row = (field: Field): Row => {
+    const { key, path, outline } = field;
+    const parent = parentOf(field);
+    const isForm = parent !== undefined && (formKeys(parent.outline).includes(key) || otherFormKeys.has(path));
+    const type = outline.description.includes("`--allow-code`") ? "code" : typeOf(outline);
+    const says = withLinks(outline.description.replaceAll(saidElsewhere, ""));
+    return isForm ? [`**\`${path}\`**`, type, "", says] : [`\`${path}\``, type, defaultCell(field), says];
   };
+  /** Where these fields are explained: `` `up`, `down` as in `network.host` ``. */
+  const references = (homes: readonly Field[]) =>
+    [...new Set(homes.map((home) => parentOf(home)!))]
+      .map(({ path, within, outline }) => {
+        const keys = homes.filter((home) => within.includes(home)).map(({ key }) => `\`${key}\``);
+        const place = `\`${path}${outline.kind.type === "list" ? "[]" : ""}\``;
+        const isWhole = keys.length > 6 || (keys.length > 2 && keys.length === within.length);
+        return isWhole ? `the options of ${place}` : `${keys.join(", ")} as in ${place}`;
+      })
+      .join("; ");
   const rowsOf: RowsOf = (fields) =>
     fields.flatMap((field): Row[] => {
       const [path, type, byDefault, says] = row(field);
-      if (selfExplanatory.has(field.path) && field.within.length > 0)
-        return [
-          [path, type, byDefault, `${says} Its fields are ${field.within.map(({ key }) => `\`${key}\``).join(", ")}.`],
-        ];
+      if (containers.has(field.path)) return rowsOf(field.within);
+      if (field !== crash && keysOf(field) === keysOf(crash)) return [[path, "targets", byDefault, says]];
+      if (selfExplanatory.has(field.path)) {
+        const unnamed = field.within.filter(
+          ({ key }) => !says.includes(`${key}: `) && !says.includes(`\`${key}\``) && !says.includes("as for"),
+        );
+        const keys =
+          unnamed.length === 0 ? "" : ` Its fields are ${unnamed.map(({ key }) => `\`${key}\``).join(", ")}.`;
+        return [[path, type, byDefault, says + keys]];
+      }
       const own = field.within.filter((one) => homeOf(one) === one);
       const repeated = field.within.filter((one) => homeOf(one) !== one);
-      const takes = repeated.length === 0 ? "" : ` Takes ${references(repeated.map(homeOf))}.`;
+      const isOverride = own.length === 0 && /^Overrides `[\w.]+`\.$/.test(says);
+      const takes = repeated.length === 0 || isOverride ? "" : ` Takes ${references(repeated.map(homeOf))}.`;
       return [[path, type, byDefault, says + takes], ...rowsOf(own)];
     });
   return (fields) => mergeEqualRows(rowsOf(fields));
@@ -135,27 +221,16 @@ function rowWriter(top: readonly Field[]): RowsOf {
 /** Descriptions cite pages as plain text, because editors show them too. */
 const withLinks = (text: string) => text.replaceAll(/\((([a-z-]+)\.md(?:#[\w-]+)?)\)/g, "([$2]($1))");
 
-/** Adjacent fields that differ only in name share a row. */
+/** Adjacent fields that differ only in name share a row, and so do equal fields of several forms. */
 function mergeEqualRows(rows: readonly Row[]): Row[] {
   const merged: Row[] = [];
-  for (const [path, ...cells] of rows) {
+  const distinct = rows.filter((row, index) => rows.findLastIndex((other) => other.join() === row.join()) === index);
+  for (const [path, ...cells] of distinct) {
     const last = merged.at(-1);
     if (last?.slice(1).join() === cells.join()) merged[merged.length - 1] = [`${last[0]}, ${path}`, ...cells];
     else merged.push([path, ...cells]);
   }
   return merged;
-}
-
-/** Where these fields are explained: `` `up`, `down` as in `network.host` ``. */
-function references(homes: readonly Field[]): string {
-  const parentOf = ({ path, key }: Field) => path.slice(0, -key.length - 1);
-  return [...new Set(homes.map(parentOf))]
-    .map((parent) => {
-      const keys = homes.filter((home) => parentOf(home) === parent).map(({ key }) => `\`${key}\``);
-      // Only whole sets of options are this long.
-      return keys.length > 6 ? `the options of \`${parent}\`` : `${keys.join(", ")} as in \`${parent}\``;
-    })
-    .join("; ");
 }
 
 const withDescendants = (field: Field): Field[] => [field, ...field.within.flatMap(withDescendants)];

@@ -7,6 +7,8 @@ export function typeOf(outline: Outline): string {
     .replaceAll(/integer 1–\d+ or text or list of integer 1–\d+ or text/g, "nodes")
     .replaceAll(/list of integer 1–\d+ or text/g, "node lists")
     .replaceAll("list of value of that field", "list")
+    .replaceAll("text or list of text", "text or list")
+    .replaceAll(/(?<!of )integer (?=\d+–)/g, "")
     .replaceAll("text or number or boolean", "scalar");
 }
 
@@ -31,6 +33,7 @@ function valueType({ notation, schema }: OutlineKind & { type: "value" }): strin
   }
   const { type, title, enum: words, minimum, maximum } = schema;
   if (Array.isArray(words)) {
+    if (words.includes("scale-free")) return "shape";
     return releaseNames.every((name) => words.includes(name))
       ? "release"
       : words.map((word) => `\`${word}\``).join(", ");
