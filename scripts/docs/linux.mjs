@@ -38,10 +38,10 @@ async function trafficTable() {
   const rows = claims.map((claim) => {
     const ratios = comparisons
       .filter((comparison) => comparison.claim === claim)
-      .map(({ name, recording, figure, real }) => {
+      .map(({ recording, figure, real }) => {
         const ratioOf = (suffix = "") => Number(simulated.get(recording.id)?.[figure + suffix]) / real;
         return {
-          text: `${name}: ${ratioOf().toFixed(2)}`,
+          ratio: ratioOf(),
           isBlind: recording.isBlind === true,
           isWithin: Math.abs(ratioOf() - 1) <= claim.tolerance,
           mayBeChance: ratioOf(".low") <= 1 + claim.tolerance && ratioOf(".high") >= 1 - claim.tolerance,
@@ -50,12 +50,19 @@ async function trafficTable() {
     const counts = [false, true]
       .map((isBlind) => ratios.filter((ratio) => ratio.isBlind === isBlind))
       .map((some) => (some.length === 0 ? "" : `${some.filter(({ isWithin }) => isWithin).length} of ${some.length}`));
-    const misses = ratios
-      .filter(({ isWithin }) => !isWithin)
-      .map(({ text, mayBeChance }) => (mayBeChance ? `${text}†` : text));
-    return [claim.title, `${Math.round(100 * claim.tolerance)} %`, ...counts, misses.join("; ")];
+    const misses = ratios.filter(({ isWithin }) => !isWithin);
+    return [claim.title, `${Math.round(100 * claim.tolerance)} %`, ...counts, rangeOf(misses)];
   });
   return table("lrrrl", ["figures", "tolerance", "within it", "blind cases", "misses, simulated ÷ recorded"], rows);
+}
+
+/** @type {(misses: { ratio: number, mayBeChance: boolean }[]) => string} */
+function rangeOf(misses) {
+  if (misses.length === 0) return "";
+  const ratios = misses.map(({ ratio }) => ratio);
+  const ends = new Set([Math.min(...ratios), Math.max(...ratios)].map((ratio) => ratio.toFixed(2)));
+  const byChance = misses.filter(({ mayBeChance }) => mayBeChance).length;
+  return [...ends].join(" to ") + (byChance === 0 ? "" : ` (${byChance} may be chance)`);
 }
 
 function memberlistTable() {
