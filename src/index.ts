@@ -65,6 +65,7 @@ export type { Tunable } from "./protocols/tunable.ts";
 export { BaselineError } from "./report/check/baseline.ts";
 export { formatMetric } from "./report/format.ts";
 export { type Replication, serializeReport } from "./report/run/report.ts";
-export { type Metric, type MetricName, type MetricUnit, metrics } from "./scenario/metrics/catalog.ts";
+export { type MetricName, metrics } from "./scenario/metrics/catalog.ts";
+export type { Metric, MetricUnit } from "./scenario/metrics/metric.ts";
 export { ScenarioError } from "./scenario/scenario-error.ts";
 export type { TuningResult } from "./studies/tune/report/result.ts";

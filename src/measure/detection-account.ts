@@ -1,5 +1,5 @@
 import type { Duration } from "../kernel/time.ts";
-import { statistics } from "../scenario/metrics/catalog.ts";
+import { statistics } from "../scenario/metrics/metric.ts";
 import type { AccountDeadlines } from "../scenario/timeline/deadlines.ts";
 import type { Account } from "./account.ts";
 import { Sample } from "./sample.ts";

@@ -1,6 +1,7 @@
 import { second, type Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
 import type { Expectation } from "../scenario/expect/settings.ts";
+import { isOf, traitsOf } from "../scenario/metrics/catalog.ts";
 import { gaugeIn } from "../scenario/metrics/gauge-settings.ts";
 import { suggestion } from "../scenario/nearest-name.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -35,16 +36,17 @@ export function noteOn(
   }
   const before = metric === "recovery.bytes" ? whole.bytes.unsteadyBeforeFaults : undefined;
   if (before !== undefined) return `no steady rate before the fault: ${formatUnsteady(before, scenario, "fault")}`;
-  if (metric.startsWith("steady.") || (metric === "recovery.bytes" && whole.bytes.steadyBeforeFaults !== null)) {
+  if (isOf(metric, "steady") || (metric === "recovery.bytes" && whole.bytes.steadyBeforeFaults !== null)) {
     const window = metric === "recovery.bytes" ? everything : scope;
     return unsteady === undefined ? null : `not steady: ${formatUnsteady(unsteady, scenario, window.to)}`;
   }
-  if (metric.startsWith("age.") && scope.keys === null && max !== null && (found.value ?? 0) > max)
+  if (isOf(metric, "age") && scope.keys === null && max !== null && (found.value ?? 0) > max)
     return "of all keys, even those that are never renewed; select some with `keys`";
-  if (metric.startsWith("detection.") && found.value === null) return whyUnnoticed(whole);
-  if (!metric.startsWith("dissemination.") || spread?.account === undefined) return null;
+  if (isOf(metric, "detection") && found.value === null) return whyUnnoticed(whole);
+  if (!isOf(metric, "dissemination") || spread?.account === undefined) return null;
   if (found.value === null) return whyUntimed(spread);
-  if (metric.startsWith("dissemination.arrival.") && spread.undelivered > 0) return "of the nodes reached";
+  if (traitsOf(metric).distribution === "dissemination.arrival" && spread.undelivered > 0)
+    return "of the nodes reached";
   return "censored" in found ? null : formatUndecided([spread.account]);
 }
 
@@ -61,9 +63,8 @@ export function ofSilentApplication(
   if ("why" in found && found.why === "ended") return null;
   const isOfAll = scope.keys === null && scenario.measure.keys === undefined;
   const note = `the application published nothing${isOfAll ? "" : " under the measured keys"}`;
-  if (/^(?:dissemination\.(?:published|deliveries)|readable\.keys|workload\.)/.test(metric))
-    return found.value === null || found.value < (min ?? 0) ? { ...found, note } : found;
-  const isOfUpdates = /^(?:dissemination\.|catchUp\.|hops\.|bound\.|recovery\.dissemination)/.test(metric);
+  const { showsSilence, isOfUpdates } = traitsOf(metric);
+  if (showsSilence) return found.value === null || found.value < (min ?? 0) ? { ...found, note } : found;
   return isOfUpdates ? { value: null, why: "nothing", note } : null;
 }
 
@@ -80,7 +81,7 @@ export function totalOutage(
   if (scope.nodes === null && all.some((one) => one.metric === "running" && (one.min === 0 || one.max === 0)))
     return null;
   if (metric === "dissemination.deliveries" && max === 0) return null;
-  if (!/^(?:dissemination\.(?!published)|detection\.|age\.|bound\.stretch)/.test(metric)) return null;
+  if (!traitsOf(metric).isFlatteredByOutage) return null;
   if (lastRunning >= Math.min(scope.to, endTime)) return null;
   return `${scope.nodes === null ? "no node" : "none of these nodes"} was running after ${formatDuration(lastRunning)}`;
 }
@@ -90,7 +91,7 @@ export function totalOutage(
  * limit on delivery.
  */
 export function leftUndecided({ metric }: Expectation, spread: DisseminationMeasurement | undefined): string | null {
-  const isOfLosses = /^dissemination\.(?:delivered|incomplete|completeShare)$/.test(metric);
+  const { isOfLosses } = traitsOf(metric);
   return isOfLosses && spread?.account?.obstacle !== undefined ? formatUndecided([spread.account]) : null;
 }
 

@@ -33,7 +33,7 @@ import { everything, includingWarmUp, type Part, partOf, within } from "./part.t
 import type { Span } from "./phases.ts";
 import { protocolCountsProbe } from "./protocol-counts.ts";
 import { ReadableProbe } from "./readable/readable-probe.ts";
-import { type InstrumentName, ownReadingOf, type PartReading, type Readings } from "./readings.ts";
+import { ownReadingOf, type PartReading, type ReadingName, type Readings } from "./readings.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
 import type { SteadyState } from "./steady.ts";
 import type { Uptime } from "./uptime.ts";
@@ -81,7 +81,7 @@ interface Instrument {
 }
 
 /** What measures metrics over a part of a run. */
-function instruments(driver: Driver, conditions: Conditions, part: Part): Record<InstrumentName, () => Instrument> {
+function instruments(driver: Driver, conditions: Conditions, part: Part): Record<ReadingName, () => Instrument> {
   const { scenario, kinds } = driver;
   const places = scenario.cluster.nodes;
   const clusters = places.map(({ cluster }) => cluster);

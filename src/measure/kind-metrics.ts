@@ -1,4 +1,4 @@
-// Metrics of one kind of key are named after the metric of all keys, as in `dissemination.t99.p50.load:*`.
+// The values of the metrics that runs have for each kind of key (`isByKind` in the catalogue).
 
 import type { Measurements } from "./measurements.ts";
 import type { RunMetrics } from "./metric-values.ts";
@@ -6,15 +6,6 @@ import type { RunMetrics } from "./metric-values.ts";
 /** Each kind takes columns of a baseline, and room in a line of a journal. */
 const maxKinds = 32;
 const maxPatternLength = 72;
-
-/** Null for a metric that is not of one kind. */
-export function kindIn(name: string): { readonly metric: string; readonly pattern: string } | null {
-  const [, metric, pattern] =
-    /^(dissemination\.(?:t99\.(?:p50|p99|mean)|delivered)|readable\.\w+|(?:workload|warmup)\.updates)\.(.+)$/s.exec(
-      name,
-    ) ?? [];
-  return metric === undefined || pattern === undefined ? null : { metric, pattern };
-}
 
 /** What the user's code did, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
 export const codeFacts = ["comparesStates", "neverDelivers"] as const;

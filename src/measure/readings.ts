@@ -2,7 +2,8 @@ import { assertDefined, notNull } from "../kernel/assert.ts";
 import type { Duration, Time } from "../kernel/time.ts";
 import type { Expectation, Scope } from "../scenario/expect/settings.ts";
 import { measureWindow } from "../scenario/measure-window.ts";
-import { metricByName } from "../scenario/metrics/catalog.ts";
+import { isOf, metricByName, needs, traitsOf } from "../scenario/metrics/catalog.ts";
+import type { InstrumentName } from "../scenario/metrics/metric.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { leftUndecided, noteOn, ofSilentApplication, totalOutage } from "./expectation-notes.ts";
 import type { ExpectedValue, Measurements, Unsteady } from "./measurements.ts";
@@ -37,35 +38,19 @@ export interface PartReading extends RunMetrics {
   readonly unsteady?: Unsteady | undefined;
 }
 
-/** The prefixes of the metrics that each instrument measures. The first match counts. */
-const prefixes = [
-  ["spread", ["messages.perNodeAndUpdate", "infos.perNodeAndUpdate"]],
-  ["infos", ["bytes.infos", "infos.sent", "infos.fresh"]],
-  ["copies", ["infos.copies"]],
-  ["bytes", ["bytes.", "messages.", "wire."]],
-  ["protocol", ["protocol."]],
-  ["views", ["membership."]],
-  ["counts", ["infos.", "redundancy", "callbacks"]],
-  ["callbackQueues", ["callbackQueue."]],
-  ["connections", ["connections."]],
-  ["steady", ["steady."]],
-  ["spread", ["dissemination.", "catchUp.", "hops.", "bound."]],
-  ["age", ["age."]],
-  ["readable", ["readable."]],
-] as const;
-
-export type InstrumentName = (typeof prefixes)[number][0] | "times";
+/** `times` keeps the time of every update, for a limit with a `share`. */
+export type ReadingName = InstrumentName | "times";
 
 /** The reading that an expectation needs; null if every run measures it anyway. */
 export function ownReadingOf(
   { metric, scope, share }: Expectation,
   scenario: Scenario,
-): { readonly id: string; readonly instrument: InstrumentName } | null {
-  const of = (instrument: InstrumentName) => ({ id: `${instrument} ${idOf(scope)}`, instrument });
+): { readonly id: string; readonly instrument: ReadingName } | null {
+  const of = (instrument: ReadingName) => ({ id: `${instrument} ${idOf(scope)}`, instrument });
   if (share !== undefined) return of("times");
   const isUsual = idOf(scope) === idOf({ keys: null, nodes: null, ...measureWindow(scenario) });
   if (isUsual || !metricByName.get(metric)?.qualifiers.length) return null;
-  return of(assertDefined(prefixes.find(([, all]) => all.some((prefix) => metric.startsWith(prefix))))[0]);
+  return of(assertDefined(traitsOf(metric).instrument));
 }
 
 function idOf({ keys, nodes, from, to }: Scope): string {
@@ -96,7 +81,7 @@ export function expectedValues(
   const readingFor = (expectation: Expectation): PartReading => {
     const own = ownReadingOf(expectation, scenario);
     if (own !== null) return assertDefined(parts[own.id]);
-    if (expectation.metric.startsWith("detection."))
+    if (isOf(expectation.metric, "detection"))
       return { ...usual, ...detection, metrics: { ...usual.metrics, ...detection.metrics } };
     return expectation.metric === "recovery.bytes" ? { ...usual, unsteady } : usual;
   };
@@ -123,7 +108,7 @@ function expectedValue(
   if (scope.from > 0 && whole.endTime <= scope.from) return { value: null, why: "ended" };
   if (share !== undefined) return shareInTime(metric, notNull(max), assertDefined(reading.times));
   // Which gauges exist is known only now.
-  const value = metric.startsWith("gauge") ? (reading.metrics[metric] ?? null) : reading.metrics[metric];
+  const value = needs(metric, "gauges") ? (reading.metrics[metric] ?? null) : reading.metrics[metric];
   if (value === undefined) throw new Error(`nobody measures ${metric} over a part of a run`);
   if (value !== null && isCensored(reading, metric)) return { value, censored: true };
   // What is under way counts only once it has outlived the limit.
@@ -132,9 +117,8 @@ function expectedValue(
   return value === null ? { value, why: reasonFor(metric, reading.metrics, whole) } : { value };
 }
 
-/** `metric` is such as `dissemination.t99.9.max`. */
 function shareInTime(metric: string, limit: Duration, times: NonNullable<PartReading["times"]>): ExpectedValue {
-  const percent = Number(metric.slice("dissemination.t".length, -".max".length));
+  const percent = assertDefined(traitsOf(metric).reach);
   const { within, count } = countWithin(assertDefined(times[Math.round(10 * percent)]), limit);
   return count === 0 ? { value: null, why: "nothing" } : { value: within / count, count };
 }
@@ -145,15 +129,12 @@ function reasonFor(
   values: MetricValues,
   { faults, isSplit }: Pick<Measurements, "faults" | "isSplit">,
 ): "nothing" | "never" {
-  if (metric === "recovery.bytes" || metric.startsWith("detection.paused")) return "nothing";
-  if (metric.startsWith("recovery.")) {
-    return faults.some(({ recovery }) => isSplit || recovery !== null) ? "never" : "nothing";
-  }
-  if (metric.startsWith("detection.")) return values["detection.undetected"] === 0 ? "nothing" : "never";
-  if (metric.startsWith("dissemination.") || metric.startsWith("bound.")) {
-    return values["dissemination.published"] === 0 ? "nothing" : "never";
-  }
-  return happensOnce.test(metric) ? "never" : "nothing";
+  const { awaits } = traitsOf(metric);
+  const wasDue = {
+    milestone: true,
+    delivery: values["dissemination.published"] !== 0,
+    detection: values["detection.undetected"] !== 0,
+    recovery: faults.some(({ recovery }) => isSplit || recovery !== null),
+  };
+  return awaits !== undefined && wasDue[awaits] ? "never" : "nothing";
 }
-
-const happensOnce = /^(?:membership\.time|settled\.time|coldStart\..*|overlay\.diameter|gauge\..*\.time)$/;

@@ -1,5 +1,5 @@
 import { assertDefined } from "../kernel/assert.ts";
-import { type Statistic, statistics } from "../scenario/metrics/catalog.ts";
+import { type Statistic, statistics } from "../scenario/metrics/metric.ts";
 import { Histogram } from "./histogram.ts";
 import { rankOf, type Summary, summarize } from "./statistics.ts";
 

@@ -1,4 +1,5 @@
 import { mean, sampleVariance } from "../kernel/sum.ts";
+import { isOf } from "../scenario/metrics/catalog.ts";
 
 /** Which difference is tested, and the number of comparisons from which it was picked (Bonferroni's correction). */
 export interface Hypothesis {
@@ -81,7 +82,7 @@ export function seedsToRank(pairs: number): number {
 
 /** A sum of bytes has no such modes, so a check can fail it with few seeds. */
 function minSeeds({ metric, tests }: Hypothesis): number {
-  return seedsToRank(/^(?:bytes|wire|steady)\./.test(metric) ? 1 : tests);
+  return seedsToRank(isOf(metric, "traffic", "steady") ? 1 : tests);
 }
 
 function wouldShow(effect: number, seeds: number, hypothesis: Hypothesis): boolean {

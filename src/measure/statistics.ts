@@ -1,5 +1,5 @@
 import { sampleVariance, sum, sumBy } from "../kernel/sum.ts";
-import type { Statistic } from "../scenario/metrics/catalog.ts";
+import type { Statistic } from "../scenario/metrics/metric.ts";
 
 /**
  * Order statistics of a sample; all null for an empty one. Quantiles are nearest-rank: always a value that occurred.

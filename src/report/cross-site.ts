@@ -1,6 +1,6 @@
 import { formatCount, formatMonthly, secondsPerMonth } from "../kernel/units.ts";
 import { hasSeveralSites } from "../scenario/cluster/settings.ts";
-import { isBilledMetric } from "../scenario/metrics/meaning.ts";
+import { traitsOf } from "../scenario/metrics/catalog.ts";
 import { visibleLine } from "./safe-text.ts";
 
 /** What cloud providers bill: all bytes that leave a site, headers and acknowledgements included. */
@@ -24,7 +24,7 @@ export function formatAssumed({ assumed }: Pick<BilledScenario, "assumed">): str
 
 /** Follows the values or the name of these metrics, if one of them is billed. */
 export function formatAssumedFor(scenario: Pick<BilledScenario, "assumed">, ...metrics: readonly string[]): string {
-  return metrics.some(isBilledMetric) ? formatAssumed(scenario) : "";
+  return metrics.some((name) => traitsOf(name).isBilled) ? formatAssumed(scenario) : "";
 }
 
 /** The same as a note on a chart, since a long heading gets cut. */

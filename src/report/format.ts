@@ -1,8 +1,9 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import { formatGaugeValue } from "../measure/gauges/gauge-words.ts";
 import type { Summary } from "../measure/statistics.ts";
-import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/catalog.ts";
-import { gaugeIn, isGaugeTime } from "../scenario/metrics/gauge-settings.ts";
+import { metricByName, traitsOf } from "../scenario/metrics/catalog.ts";
+import { gaugeIn } from "../scenario/metrics/gauge-settings.ts";
+import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/metric.ts";
 import { wordingOf } from "../scenario/metrics/wording.ts";
 
 /**
@@ -53,7 +54,7 @@ export function absentMetric(name: string): string {
 
 /** Whether the metric is the time of something that every healthy run reaches. */
 export function isMilestone(name: string): boolean {
-  return name === "membership.time" || name === "settled.time" || isGaugeTime(name);
+  return traitsOf(name).awaits === "milestone" && metricByName.get(name)?.unit === "ns";
 }
 
 /** A count that need not be whole: two decimals below a hundred, as whole numbers are written otherwise. */
@@ -90,6 +91,6 @@ export function shareOf(part: number, whole: number): string {
 
 /** A metric's label for readers, which says whether bytes are payload. */
 export function labelOf({ name, label, unit }: Pick<Metric, "name" | "label" | "unit">): string {
-  const isBare = (unit === "B" || unit === "B/s") && !/payload|wire/i.test(`${label} ${name}`);
+  const isBare = (unit === "B" || unit === "B/s") && traitsOf(name).layer !== "wire" && !label.includes("payload");
   return `${wordingOf({ name, label })}${isBare ? " (payload)" : ""}`;
 }

@@ -86,6 +86,11 @@ export function isMissingEvent(failure: Failure | undefined): boolean {
   return failure?.name.endsWith(missingSuffix) ?? false;
 }
 
+/** The metric whose limit was violated; for any other failure, a name that no metric has. */
+export function metricOfFailure(failure: Failure): string {
+  return isMissingEvent(failure) ? failure.name.slice(0, -missingSuffix.length) : failure.name;
+}
+
 /** Whether the run had nothing to judge, as when the only publisher was down. */
 export function isUnproven({ text }: Failure): boolean {
   return text.includes(unproven) || /: no (?:update was due|info was published)/.test(text);

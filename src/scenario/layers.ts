@@ -1,8 +1,9 @@
 import { readDocument } from "./document.ts";
 import { resolvePath } from "./file-path.ts";
+import { isUnderOwnMetrics } from "./metrics/own-metrics.ts";
 import { withKeptNetwork } from "./overlay/file/kept-network.ts";
 import { layeredOverlay } from "./overlay/layering.ts";
-import { isNestedMetric, overridePath } from "./override-path.ts";
+import { overridePath } from "./override-path.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { type Entry, show, type Written, type WrittenMapping, writtenAt } from "./written.ts";
 
@@ -132,7 +133,7 @@ function withNestedMetrics(tree: WrittenMapping): WrittenMapping {
   const expect = tree.entries.get("expect");
   if (expect?.value.kind !== "mapping") return tree;
   const all = [...expect.value.entries];
-  const isDotted = ([name]: [string, Entry]) => isNestedMetric(name) && name.split(".").length <= maxSteps;
+  const isDotted = ([name]: [string, Entry]) => isUnderOwnMetrics(name) && name.split(".").length <= maxSteps;
   let value: WrittenMapping = { ...expect.value, entries: new Map(all.filter((entry) => !isDotted(entry))) };
   for (const [name, entry] of all.filter(isDotted)) value = assign(value, name.split("."), entry.value);
   return { ...tree, entries: new Map(tree.entries).set("expect", { ...expect, value }) };

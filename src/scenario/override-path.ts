@@ -1,5 +1,6 @@
 import { isExpectationField } from "./expect/schema.ts";
 import { distributions, metricByName } from "./metrics/catalog.ts";
+import { isUnderOwnMetrics } from "./metrics/own-metrics.ts";
 
 /**
  * The steps of the path of a `--set`. Names of metrics, and of fields that are swept, have dots in them and are one
@@ -19,7 +20,7 @@ export function overridePath(text: string): string[] {
   if (parent === undefined || rest === undefined) return text.split(".");
   if (parent !== "expect") return [...parent.split("."), rest];
   const steps = rest.split(".");
-  if (isNestedMetric(rest)) return [parent, ...steps];
+  if (isUnderOwnMetrics(rest)) return [parent, ...steps];
   const length = metricLength(steps);
   return [parent, steps.slice(0, length).join("."), ...steps.slice(length)];
 }
@@ -45,9 +46,4 @@ function metricLength(steps: readonly string[]): number {
   if (beforeField !== undefined) return beforeField;
   if (known.includes(steps.length)) return steps.length;
   return isField(steps.at(-1)) ? Math.max(1, steps.length - 1) : (known.at(-1) ?? steps.length);
-}
-
-/** The schema cannot list the metrics that users name, so `expect` holds them as nested mappings. */
-export function isNestedMetric(name: string): boolean {
-  return /^(?:gauge|protocol)\./.test(name);
 }

@@ -21,8 +21,8 @@ import { resolveFaults } from "./faults/faults.ts";
 import { namedTargets } from "./faults/named-targets.ts";
 import { checkCallbacks, resolveGroupHosts, resolveHost } from "./host/host.ts";
 import { checkWindow, withUsualWindow } from "./measure-window.ts";
+import { needs, traitsOf } from "./metrics/catalog.ts";
 import { resolveGauges } from "./metrics/gauges.ts";
-import { isBilledMetric } from "./metrics/meaning.ts";
 import { resolveScorecard } from "./metrics/named.ts";
 import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
@@ -187,7 +187,7 @@ function resolveTimed(
   const ofSites = sites.warnings ?? [];
   const whole: Scenario = {
     ...withRemarks(scenario, [...ofSites, ...context.remarks, ...idleBuffer(scenario), ...rules.remarks(scenario)]),
-    expect: expect.map((one) => (assumed && isBilledMetric(one.metric) ? { ...one, assumed } : one)),
+    expect: expect.map((one) => (assumed && traitsOf(one.metric).isBilled ? { ...one, assumed } : one)),
     invariants,
     ...gate,
     ...scorecard,
@@ -207,7 +207,12 @@ function resolveTimed(
 
 /** The metrics that the sweep, the exploration and the figures need. */
 function askedMetrics({ explore, charts = {} }: Declared, sweep: Sweep | null): string[] {
-  const drawn = [...chosenFigures(charts).keys()].filter((name) => /membership|coldStart/.test(name));
+  // A panel of a figure adds one step to its name.
+  const drawn = [...chosenFigures(charts).keys()].filter((figure) =>
+    [figure, figure.replace(/\.[^.]*$/, "")].some(
+      (name) => ["membership", "replay.membership", "recovery.membership"].includes(name) || needs(name, "membership"),
+    ),
+  );
   return [
     ...(sweep?.metrics ?? []),
     ...(explore?.metric ? [explore.metric] : []),

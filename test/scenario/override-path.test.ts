@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { metrics } from "../../src/scenario/metrics/catalog.ts";
-import { isNestedMetric, overridePath } from "../../src/scenario/override-path.ts";
+import { isUnderOwnMetrics } from "../../src/scenario/metrics/own-metrics.ts";
+import { overridePath } from "../../src/scenario/override-path.ts";
 import { base, refusal } from "./support.ts";
 
 test("every metric is one step, whichever field follows it", () => {
-  for (const { name } of metrics.filter(({ name }) => !isNestedMetric(name)))
+  for (const { name } of metrics.filter(({ name }) => !isUnderOwnMetrics(name)))
     for (const rest of [["max"], ["from"], ["0", "min"], ["nodes", "1"]])
       expect(overridePath(["expect", name, ...rest].join("."))).toEqual(["expect", name, ...rest]);
 });

@@ -2,7 +2,8 @@
 
 import type { MetricValues } from "../../measure/metric-values.ts";
 import { formatMetric } from "../../report/format.ts";
-import { type Metric, type MetricName, type MetricUnit, metrics } from "../../scenario/metrics/catalog.ts";
+import { type MetricName, metrics } from "../../scenario/metrics/catalog.ts";
+import type { Metric, MetricUnit } from "../../scenario/metrics/metric.ts";
 import { metricOf } from "../metric-of.ts";
 
 /** @deprecated Use `Metric`. */

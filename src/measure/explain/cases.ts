@@ -1,8 +1,9 @@
+import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { PeerState } from "../../protocols/protocol.ts";
 import { hasMemberLists } from "../../scenario/cockroach/library-nodes.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
-import { explainable } from "../../scenario/metrics/explainable.ts";
+import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import { isMemberState, Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
@@ -29,16 +30,24 @@ export interface DecidingCase {
 /** A probe that collects the cases of a metric. */
 type CaseProbe = (driver: Driver, add: (found: Case) => void) => Probe | readonly Probe[];
 
-/** `metric` is one of the prefixes in `explainable`. */
-function caseProbe(metric: string, hasOverlay: boolean): CaseProbe {
-  const threshold = thresholds.find((one) => metric === `dissemination.t${one / 10}.`);
-  if (threshold !== undefined) return disseminationCases(threshold);
-  if (metric.endsWith(".membership") || metric === "membership.time") return membershipCases;
-  if (!hasOverlay) return metric.startsWith("detection.") ? noticedCases(metric === "detection.returned.") : viewCases;
-  if (metric === "detection.dead.") return noticedCases(false);
-  if (metric === "detection.connections.") return (_, add) => detectionProbe({ onMissed: add });
-  if (metric === "detection.returned.") return (_, add) => detectionProbe({ onReturned: add });
-  return connectionCases;
+function caseProbe(metric: MetricName, hasOverlay: boolean): CaseProbe {
+  const { cases, reach } = traitsOf(metric);
+  switch (cases) {
+    case "arrivals":
+      return disseminationCases(assertDefined(thresholds.find((one) => one / 10 === reach)));
+    case "membership":
+      return membershipCases;
+    case "settling":
+      return hasOverlay ? connectionCases : viewCases;
+    case "deaths":
+      return noticedCases(false);
+    case "disconnections":
+      return hasOverlay ? (_, add) => detectionProbe({ onMissed: add }) : noticedCases(false);
+    case "returns":
+      return hasOverlay ? (_, add) => detectionProbe({ onReturned: add }) : noticedCases(true);
+    default:
+      throw new RangeError(`${metric} has no cases`);
+  }
 }
 
 /**
@@ -50,12 +59,9 @@ export function decidingCaseProbe(
   metric: MetricName,
 ): { readonly probes: readonly Probe[]; decidingCase(): DecidingCase | null } {
   const cases: Case[] = [];
-  // The last, as t99.9 comes after t99.
-  const beginning = explainable.findLast((prefix) => metric.startsWith(prefix));
-  if (beginning === undefined) throw new RangeError(`${metric} has no cases`);
   const measured = measure(driver);
   return {
-    probes: [...measured.probes, caseProbe(beginning, driver.hasOverlay)(driver, (found) => cases.push(found))].flat(),
+    probes: [...measured.probes, caseProbe(metric, driver.hasOverlay)(driver, (found) => cases.push(found))].flat(),
     decidingCase() {
       const measurements = measured.measurements();
       const run = runMetrics(measurements);
@@ -72,7 +78,7 @@ export function decidingCaseProbe(
 function nearestCase(cases: readonly Case[], metric: MetricName, value: number, { faults }: Measurements): Case | null {
   // These are moments, or count from the end of a fault.
   const recovery = metric === "recovery.membership" ? "membership" : "connections";
-  const slowest = faults.find((fault) => metric.startsWith("recovery.") && fault.recovery?.[recovery] === value);
+  const slowest = faults.find((fault) => isOf(metric, "recovery") && fault.recovery?.[recovery] === value);
   const moment = value + (slowest?.to ?? 0);
   const distance = ({ time, took }: Case) => (took === null ? Math.abs(time - moment) : Math.abs(took - value));
   const nearest = cases.reduce<Case | null>(

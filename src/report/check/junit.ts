@@ -1,5 +1,6 @@
 import XMLBuilder from "fast-xml-builder";
 import { assertDefined } from "../../kernel/assert.ts";
+import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import { formatRelative } from "../compare/change-words.ts";
 import type { Change } from "../compare/comparison.ts";
 import { comparisonRows } from "../compare/comparison-text.ts";
@@ -180,16 +181,10 @@ const baselineNames = [...groups.map((group) => `baseline: ${group}`), courseNam
 
 /** Each metric is in one group, whatever it is. */
 function groupOf(name: string): (typeof groups)[number] {
-  if (/^wire\.|^bytes\.wire$|\.wire(?:PerSecond)?$/.test(name)) return "on the wire";
-  if (
-    /^(?:bytes|messages|coldStart|steady|infos\.bytes|infos\.sent)\.|^(?:bound|warmup)\.(?:bytes|overhead|wire)$/.test(
-      name,
-    )
-  ) {
-    return "protobuf bytes";
-  }
-  if (/^(?:membership|settled|dissemination|age|bound)\./.test(name)) return "time";
-  if (/^(?:connections|overlay|hops)\./.test(name)) return "overlay";
+  const { layer } = traitsOf(name);
+  if (layer !== undefined) return layer === "wire" ? "on the wire" : "protobuf bytes";
+  if (isOf(name, "membership", "settling", "dissemination", "age", "bound")) return "time";
+  if (isOf(name, "connections", "overlay", "hops")) return "overlay";
   return "other metrics";
 }
 

@@ -1,4 +1,5 @@
-import { keysOf } from "../run/record.ts";
+import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
+import type { Traits } from "../../scenario/metrics/metric.ts";
 import { type Change, type Comparison, isUnclear } from "./comparison.ts";
 
 /** The causes of a change in one area, the largest first. */
@@ -18,41 +19,55 @@ export interface Attribution {
  */
 export type Area = "bytes" | "wire" | "time" | "overlay";
 
+/** A program's payload has no known components, so it is told apart by transport. */
+const transportMetrics = ["protocol.bytes.tcp", "protocol.bytes.udp"];
+
+/** Whether a change of the bytes may be attributed to this metric. */
+export function isPartOfBytes(name: string): boolean {
+  return traitsOf(name).partOf !== undefined || transportMetrics.includes(name);
+}
+
 /** The areas of which any part changed. */
 export function attribute({ changes }: Comparison): Attribution[] {
-  const named = (names: readonly string[]) => changes.filter(({ metric }) => names.includes(metric.name));
-  const under = (...prefixes: string[]) =>
-    changes.filter(({ metric }) => prefixes.some((prefix) => metric.name.startsWith(prefix)));
+  const those = (fits: (metric: Change["metric"]) => boolean) => changes.filter(({ metric }) => fits(metric));
+  const partsOf = (whole: Traits["partOf"]) => those(({ name }) => traitsOf(name).partOf === whole).sort(byAmount);
   const total = (name: string) => changes.find(({ metric }) => metric.name === name) ?? null;
   const areas: Attribution[] = [
     {
       area: "bytes",
       total: total("bytes.total"),
-      parts: named(["bytes.infos", "bytes.stamps", "bytes.identity", "bytes.envelope"]).sort(byAmount),
-      keys: changes.filter(({ metric }) => keysOf(metric.name) !== null).sort(byAmount),
-      ownParts: under("protocol.parts.").sort(byAmount),
+      parts: partsOf("bytes.total"),
+      keys: partsOf("bytes.infos"),
+      ownParts: partsOf("bytes.envelope"),
     },
     {
       area: "wire",
       total: total("bytes.wire"),
-      parts: under("wire.")
-        .filter(({ metric }) => !["wire.protobuf", "wire.total"].includes(metric.name))
-        .sort(byAmount),
+      // The payload has its own area.
+      parts: partsOf("bytes.wire").filter(({ metric }) => metric.name !== "wire.protobuf"),
       keys: [],
     },
     {
       area: "time",
       total: null,
-      parts: under("membership.time", "settled.", "dissemination.t", "age.").sort(byShare),
+      parts: those(isSpeed).sort(byShare),
       keys: [],
     },
-    { area: "overlay", total: null, parts: under("connections.", "overlay.", "hops.").sort(byShare), keys: [] },
+    {
+      area: "overlay",
+      total: null,
+      parts: those(({ name }) => isOf(name, "connections", "overlay", "hops")).sort(byShare),
+      keys: [],
+    },
   ];
-  // A program's payload has no known components, so it is told apart by transport.
-  const transports = named(["protocol.bytes.tcp", "protocol.bytes.udp"]).sort(byAmount);
+  const transports = those(({ name }) => transportMetrics.includes(name)).sort(byAmount);
   return areas
     .map((one) => (one.area === "bytes" && one.parts.length === 0 ? { ...one, parts: transports } : one))
     .filter(({ parts }) => parts.length > 0);
+}
+
+function isSpeed({ name, unit }: Change["metric"]): boolean {
+  return traitsOf(name).reach !== undefined || (unit === "ns" && isOf(name, "membership", "settling", "age"));
 }
 
 function byAmount(a: Change, b: Change): number {

@@ -1,5 +1,5 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
-import type { Metric, MetricUnit } from "../../scenario/metrics/catalog.ts";
+import type { Metric, MetricUnit } from "../../scenario/metrics/metric.ts";
 import { absentMetric, formatMean, formatMetric } from "../format.ts";
 import { type Change, isUndecided } from "./comparison.ts";
 

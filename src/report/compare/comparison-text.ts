@@ -1,8 +1,8 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { formatCount } from "../../kernel/units.ts";
+import { prefixEntry } from "../../scenario/metrics/by-key.ts";
 import { andMore, countOf, shortList } from "../format.ts";
-import { keysOf } from "../run/record.ts";
 import { rowLabel } from "../scorecard/rows.ts";
 import { alignedTable } from "../text-table.ts";
 import { type Attribution, attribute } from "./attribution.ts";
@@ -91,7 +91,7 @@ export function detailsOfPart({ keys, ownParts }: Attribution, part: string): re
 }
 
 export function detailName({ metric: { name } }: Change): string {
-  return keysOf(name) ?? name.replace("protocol.parts.", "");
+  return prefixEntry(name)?.keys ?? name.replace("protocol.parts.", "");
 }
 
 function formatDetails(details: readonly Change[]): string {

@@ -2,10 +2,11 @@
 
 import { mean, meanBy, sampleVariance, sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
-import { kindIn, kindsWith } from "../../measure/kind-metrics.ts";
+import { kindsWith } from "../../measure/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { studentTails } from "../../measure/significance.ts";
+import { kindIn, ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { formatShare } from "../delivery.ts";
 import { formatMean, shortList } from "../format.ts";
@@ -227,7 +228,8 @@ export function lesserOutput(runs: readonly SeededRun[], others: readonly Seeded
     pairs.map(([is]) => is),
     pairs.map(([, was]) => was),
     (is, was, { metric }) =>
-      metric.startsWith("workload.updates") && pairs.every((_, index) => (is[index] ?? Infinity) < (was[index] ?? 0)),
+      ofAllKinds(metric) === "workload.updates" &&
+      pairs.every((_, index) => (is[index] ?? Infinity) < (was[index] ?? 0)),
   );
   return suspectedLapses(runs, others)[0] ?? inEverySeed[0];
 }

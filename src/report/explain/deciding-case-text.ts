@@ -1,5 +1,6 @@
 import { formatDuration } from "../../kernel/units.ts";
 import type { DecidingCase } from "../../measure/explain/cases.ts";
+import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import { formatMetric } from "../format.ts";
 import type { NodeLabel } from "./node-label.ts";
 import { exactTime } from "./spread-text.ts";
@@ -10,13 +11,13 @@ export function decidingCaseText({ metric, value, case: { time, what } }: Decidi
   const at = exactTime(time);
   if (what.type === "connection") {
     const [node, peer] = what.nodes;
-    return metric.startsWith("detection.")
+    return isOf(metric, "detection")
       ? `${head}: node ${label(node)} was the last to close its connection to the dead node ${label(peer)}, at ${at}.`
       : `${head}: the last change was between the nodes ${label(node)} and ${label(peer)}, at ${at}.`;
   }
   if (what.type === "view") {
     const { node, peer, state } = what;
-    return metric === "settled.time" || metric === "recovery.connections"
+    return traitsOf(metric).cases === "settling"
       ? `${head}: the last change of a view was that node ${label(node)} saw node ${label(peer)} ${state}, at ${at}.`
       : `${head}: node ${label(node)} was the last to know, and saw node ${label(peer)} ${state} at ${at}.`;
   }
@@ -24,7 +25,7 @@ export function decidingCaseText({ metric, value, case: { time, what } }: Decidi
   if (what.isLacking) {
     return `${metric} is ${formatMetric(value, "ns", true)}: ${key}, published at ${exactTime(publishedAt)}, never reached node ${label(node)}.`;
   }
-  if (subject !== null && metric.startsWith("detection.")) {
+  if (subject !== null && isOf(metric, "detection")) {
     return `${head}: node ${label(node)} was the last to hear that node ${label(subject)} was back, at ${at}, by ${key}.`;
   }
   if (subject !== null)

@@ -2,6 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { whyUntimed } from "../../measure/expectation-notes.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
+import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
 import { whyUnconverged, whyUnsettled } from "../run/causes.ts";
 import { faultLines, sentenceOf } from "../run/fault-lines.ts";
@@ -28,20 +29,19 @@ export function undecidedText(report: Report, metric: MetricName, width: number)
 
 function causesFor(report: Report, metric: MetricName): string[] {
   const { scenario } = report;
+  const { cases } = traitsOf(metric);
   const { faults, dissemination } = assertDefined(report.runs[0]).measurements;
-  if (metric.includes("membership") && !scenario.cluster.descriptors)
+  if (cases === "membership" && !scenario.cluster.descriptors)
     return ["Nodes publish no descriptors, so there is no membership (`cluster.descriptors`)."];
-  if (metric.startsWith("dissemination.") && dissemination.published === 0)
-    return ["Nothing was published (`workload`)."];
+  if (cases === "arrivals" && dissemination.published === 0) return ["Nothing was published (`workload`)."];
   const unconverged = whyUnconverged(report);
-  const isOfConnections = metric === "settled.time" || metric === "recovery.connections";
-  const causes = [isOfConnections ? whyUnsettled(report) : null, unconverged].filter((cause) => cause !== null);
-  if (!/^(?:recovery|detection)\./.test(metric))
+  const causes = [cases === "settling" ? whyUnsettled(report) : null, unconverged].filter((cause) => cause !== null);
+  if (!isOf(metric, "recovery", "detection"))
     return causes.length > 0
       ? causes
       : [`No time was measured: ${whyUntimed(dissemination) ?? "nothing was due at another node"}.`];
   if (faults.length === 0) return ["No fault occurred (`faults`)."];
-  const needs = metric.startsWith("recovery.")
+  const needs = isOf(metric, "recovery")
     ? "It counts from the end of a fault (`for`, `restart`) to a recovery within `duration`."
     : "It counts nodes that go down (`crash`, `stop`, `powerOff`) or come back (`restart`), once all peers have noticed.";
   return [needs, ...faultLines(report).map((line) => `Fault ${sentenceOf(line)}.`), ...causes];

@@ -1,9 +1,10 @@
 // What a scenario's `expect` says that its cluster may leave undone.
 
-import { kindIn } from "../../measure/kind-metrics.ts";
 import type { MetricValues } from "../../measure/metric-values.ts";
 import type { Expectation } from "../../scenario/expect/settings.ts";
 import { measureWindow } from "../../scenario/measure-window.ts";
+import { kindIn } from "../../scenario/metrics/by-key.ts";
+import { isOf } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 
@@ -44,7 +45,7 @@ export function lossyKinds(metrics: MetricValues): LossyKind[] {
 }
 
 export function isJudgedByValues(metrics: MetricValues, { expect }: HealthRules): boolean {
-  const limitsGauge = expect.some(({ metric }) => metric.startsWith("gauge."));
+  const limitsGauge = expect.some(({ metric }) => isOf(metric, "gauge"));
   return Boolean(metrics.comparesStates || (metrics.neverDelivers && limitsGauge));
 }
 

@@ -1,4 +1,4 @@
-import type { MetricUnit } from "../../scenario/metrics/catalog.ts";
+import type { MetricUnit } from "../../scenario/metrics/metric.ts";
 
 /** What the script of a sweep's page reads. */
 export interface SweepData {

@@ -1,4 +1,5 @@
 import type { Measurements } from "../../measure/measurements.ts";
+import { traitsOf } from "../../scenario/metrics/catalog.ts";
 import type { ChartAxis, Mark, Picture, Point } from "../charts/picture.ts";
 import { shownRows } from "../scorecard/layout.ts";
 import { keysClause } from "../subject.ts";
@@ -48,10 +49,15 @@ export const aboutUpdateTimes = "an update is timed until 99 % of the nodes have
 /** More labels than this would leave the curve no room. */
 const maxMarks = 3;
 
+function isPercentileOfT99(metric: string): boolean {
+  const { reach, statistic } = traitsOf(metric);
+  return reach === 99 && statistic !== "mean" && statistic !== "max";
+}
+
 /** The scorecard's times of updates, under its names. */
 export function updateMarks(report: Report): Mark[] {
   const marks = shownRows(runScorecard(report)).flatMap(({ metric, label, cells: [cell] }): Mark[] =>
-    metric?.startsWith("dissemination.t99.p") && cell?.value && !cell.isBad
+    isPercentileOfT99(metric ?? "") && cell?.value && !cell.isBad
       ? [{ x: cell.value, label: `${label} ${cell.text}`, kind: "line" }]
       : [],
   );

@@ -1,4 +1,4 @@
-import { metricByName } from "../../scenario/metrics/catalog.ts";
+import { isOf, metricByName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { crossSiteMetric, spansSites } from "../cross-site.ts";
 import { absentMetric, describeMetric } from "../format.ts";
@@ -45,7 +45,7 @@ export const keyMetrics: ReadonlySet<string> = new Set([
 /** Without faults there is nothing to detect, and nothing to recover from. */
 export function isKeyMetric(name: string, scenario: ReportedScenario): boolean {
   if (name === crossSiteMetric) return spansSites(scenario);
-  const isOfFaults = /^(?:detection|recovery)\./.test(name);
+  const isOfFaults = isOf(name, "detection", "recovery");
   return keyMetrics.has(name) && isApplicable(name, scenario) && (scenario.faults.length > 0 || !isOfFaults);
 }
 

@@ -1,5 +1,5 @@
 import { minSeedsForInterval } from "../../measure/statistics.ts";
-import type { Metric } from "../../scenario/metrics/catalog.ts";
+import type { Metric } from "../../scenario/metrics/metric.ts";
 import { absentMetric, describeMetric, formatMetric, labelOf } from "../format.ts";
 import { rowLabel } from "../scorecard/rows.ts";
 import { isPending } from "./interrupted.ts";

@@ -1,8 +1,10 @@
 import type { DigestTrail } from "../../measure/digest-trail.ts";
-import { kindIn, withKindMetrics } from "../../measure/kind-metrics.ts";
+import { withKindMetrics } from "../../measure/kind-metrics.ts";
 import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
 import { releasedRemarks } from "../../scenario/compat/released-remarks.ts";
-import { type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
+import { kindIn, prefixEntry } from "../../scenario/metrics/by-key.ts";
+import { metricByName } from "../../scenario/metrics/catalog.ts";
+import type { Metric } from "../../scenario/metrics/metric.ts";
 import { wordingOf } from "../../scenario/metrics/wording.ts";
 import { runSettings } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -61,18 +63,10 @@ export function metricNamed(name: string): RecordedMetric {
     const { unit, label, worse } = metricNamed(kind.metric);
     return { name, unit, worse, label: `${wordingOf({ name, label })} of ${kind.pattern}` };
   }
-  const [, what, keys] = /^infos\.(bytes|sent)\.(.*)$/s.exec(name) ?? [];
-  if (keys === undefined) return { name, unit: "count", label: name, worse: "neither" };
-  const label = `infos of ${keys}${what === "sent" ? " sent" : ""}`;
-  return { name, unit: what === "sent" ? "count" : "B", label, worse: "higher" };
+  const ofPrefix = prefixEntry(name);
+  if (ofPrefix === undefined) return { name, unit: "count", label: name, worse: "neither" };
+  return { name, unit: ofPrefix.unit, label: ofPrefix.label, worse: "higher" };
 }
-
-/** The prefix of keys that a metric is of; null for one that is of all. */
-export function keysOf(name: string): string | null {
-  return name.startsWith(bytesOfKeys) ? name.slice(bytesOfKeys.length) : null;
-}
-
-const bytesOfKeys = "infos.bytes.";
 
 /** In the order of their names, since that by size changes for small reasons. */
 function byKey(infos: Report["runs"][number]["measurements"]["bytes"]["infosByKey"]): MetricValues {

@@ -5,9 +5,9 @@ import type { ExpectedValue, Measurements } from "../../measure/measurements.ts"
 import { type Observation, observedQuantile, quantile } from "../../measure/statistics.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
-import { type MetricUnit, metricByName } from "../../scenario/metrics/catalog.ts";
+import { metricByName, traitsOf } from "../../scenario/metrics/catalog.ts";
 import { gaugeIn } from "../../scenario/metrics/gauge-settings.ts";
-import { isMeanPerNode } from "../../scenario/metrics/wording.ts";
+import type { MetricUnit } from "../../scenario/metrics/metric.ts";
 import { crossSiteMetric, formatAssumed } from "../cross-site.ts";
 import { describeMetric, formatMetric } from "../format.ts";
 import { formatTally, tallyOf } from "./tally.ts";
@@ -81,7 +81,7 @@ export function verdictsOn(expect: readonly Expectation[], runs: readonly Measur
  */
 function onShare({ metric, scope, over, max, share }: Expectation, found: readonly Found[], values: Verdict["values"]) {
   const [limit, time] = [assertDefined(share), exactDuration(notNull(max))];
-  const subject = `${metric.replace(/\.max$/, "")} within ${time}${formatScope(scope)}`;
+  const subject = `${traitsOf(metric).distribution} within ${time}${formatScope(scope)}`;
   const bySeed = boundVerdict("min", limit, over, values);
   const deciding =
     over === "mean" ? found : found.filter(({ expected }) => expected.value === bySeed.value).slice(0, 1);
@@ -174,7 +174,7 @@ function formatFinding(
     const whose = gaugeIn(metric) && without.length > 1 ? ` in seed ${without[0]?.seed}` : "";
     return `${why}${whose}${many ? ` (${whose && "no value in "}${formatSeeds(without, found.length)})` : ""}, ${expected}`;
   }
-  const said = `${many && over !== "worst" ? `${over} ` : ""}${describe(value, censored)}${monthly(value)}${isMeanPerNode(metric) ? " (mean of the nodes)" : ""}${formatAssumed(expectation)}, ${expected}`;
+  const said = `${many && over !== "worst" ? `${over} ` : ""}${describe(value, censored)}${monthly(value)}${traitsOf(metric).isMeanPerNode ? " (mean of the nodes)" : ""}${formatAssumed(expectation)}, ${expected}`;
   const note = found.find((run) => run.expected.note !== undefined)?.expected.note;
   const miss = verdict.met ? "" : ` (${formatMiss(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
   return `${said}${miss}${note === undefined ? "" : `; ${note}`}`;
@@ -214,61 +214,6 @@ function formatAbsence(metric: string, scope: Scope, { expected, endTime }: Foun
   if (expected.note !== undefined) return expected.note;
   const why = "why" in expected ? expected.why : "nothing";
   if (why === "ended") return `the run ended at ${formatDuration(endTime)}, before ${formatDuration(scope.from)}`;
-  const table = why === "never" ? neverText : nothingText;
-  const words = assertDefined(table.find(([start]) => metric.startsWith(start)))[1];
-  const share = /\.t([\d.]+)\./.exec(metric)?.[1];
-  return words.replace("{share}", share ?? "");
+  const { never = "never", nothing = "nothing was measured" } = traitsOf(metric);
+  return why === "never" ? never : nothing;
 }
-
-/** By how names of metrics begin. */
-const neverText: readonly (readonly [string, string])[] = [
-  ["coldStart.", "membership was never complete"],
-  ["overlay.diameter", "the topology is not connected"],
-  ["dissemination.delivered", "no update was due at another node"],
-  ["dissemination.completeShare", "no update was due at another node"],
-  ["dissemination.late", "no update reached another node"],
-  ["dissemination.arrival", "no update reached another node"],
-  ["dissemination.", "no update reached {share} % of the nodes"],
-  ["bound.overhead", "no info was delivered"],
-  ["bound.", "no update reached every node"],
-  ["detection.first", "no live node noticed"],
-  ["detection.", "not every live node noticed"],
-  ["recovery.", "not as before by the end of the run"],
-  ["", "never"],
-];
-
-const nothingText: readonly (readonly [string, string])[] = [
-  ["readable.", "none of your keys is measured"],
-  ["overlay.cutOff", "the nodes do not keep to a fixed topology"],
-  ["infos.copies", "no update reached another node"],
-  ["workload.overtaken", "none of your keys was delivered"],
-  ["workload.share", "no message is known to have carried your keys"],
-  ["readable.", "none of your keys was published"],
-  ["catchUp.", "no node started late or restarted with data to catch up on"],
-  ["workload.", "not counted in a scenario with `stop`"],
-  ["dissemination.", "no info was published"],
-  ["bound.overhead", "no info was delivered"],
-  ["bound.", "no info was published"],
-  ["age.", "no info was held at the end of a bin"],
-  ["hops.", "no info arrived"],
-  ["callbackQueue.", "no callback took time"],
-  ["redundancy", "no info was received"],
-  ["bytes.busiestNode", "no message was sent"],
-  ["bytes.perLink", "no message was sent"],
-  ["bytes.perSitePair", "no message was sent"],
-  ["bytes.", "there was no whole bin"],
-  ["warmup.", "there was no warm-up before the window"],
-  ["beforeFaults.", "the cluster did not settle before a fault"],
-  ["steady.", "no whole bin follows the start or the last fault"],
-  ["processor.", "no node ran"],
-  ["detection.returned", "no node came back"],
-  ["detection.first", "no node failed, and no pause was noticed"],
-  ["detection.paused", "no pause was noticed by all"],
-  ["messages.perNodeAndUpdate", "no info was published"],
-  ["infos.perNodeAndUpdate", "no info was published"],
-  ["gauge", "no node set a gauge"],
-  ["detection.", "no node went down"],
-  ["recovery.bytes", "there was no steady traffic both before and after a fault"],
-  ["recovery.", "no fault ended"],
-  ["", "nothing was measured"],
-];

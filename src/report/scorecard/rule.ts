@@ -4,6 +4,7 @@ import { mean, meanBy, sum } from "../../kernel/sum.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { type Hypothesis, isClearMajority, isSignificant } from "../../measure/significance.ts";
+import { isOf } from "../../scenario/metrics/catalog.ts";
 import { isMilestone } from "../format.ts";
 import { metricNamed, type RecordedMetric } from "../run/record.ts";
 import { isMeasuredIn, isStartUpTime } from "./rows.ts";
@@ -51,7 +52,7 @@ export function setbackIn(
     return null;
   // A random fault may leave a seed with nobody to catch up.
   const counts = (run: SeededRun) =>
-    metric.startsWith("catchUp.") ? run.metrics[metric] != null : isMeasuredIn(run, metric);
+    isOf(metric, "catchUp") ? run.metrics[metric] != null : isMeasuredIn(run, metric);
   const pairs = pairBySeed(others, runs).filter(
     (pair) => pair.every(counts) && isStartUpTime(pair[0], metric) === isStartUpTime(pair[1], metric),
   );
@@ -120,7 +121,7 @@ export function clearDirection(
 
 /** Whether the metric is a long-term rate that at least half of the runs did not reach. */
 export function isUnsteady(runs: readonly RunMetrics[], name: string): boolean {
-  if (!/^steady\..*PerSecond/.test(name)) return false;
+  if (!isOf(name, "steady") || name === "steady.needs") return false;
   return meanBy(runs, ({ metrics: { "steady.needs": needs = 0 } }) => Number(needs !== 0)) >= 0.5;
 }
 

@@ -1,4 +1,4 @@
-import type { MetricUnit } from "../../scenario/metrics/catalog.ts";
+import type { MetricUnit } from "../../scenario/metrics/metric.ts";
 import type { LevelUnit } from "../../scenario/sweep/sweep-levels.ts";
 import { csvCell } from "../safe-text.ts";
 

@@ -7,6 +7,7 @@ import { checkedPolicy, type GossipPolicy } from "../../gossip/policy/custom.ts"
 import type { App } from "../../node/app/interface.ts";
 import { checkedProtocol, ownMetricsOf } from "../../protocols/declarations.ts";
 import type { Protocol, ProtocolDeclarations } from "../../protocols/protocol.ts";
+import { isOf } from "../../scenario/metrics/catalog.ts";
 import { suggestion } from "../../scenario/nearest-name.ts";
 import { readOptions } from "../../scenario/protocol/read-options.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
@@ -151,7 +152,7 @@ function checkFit(protocol: ProtocolDeclarations, { cluster, expect, invariants 
   if (invariants === "hold" && Object.keys(protocol.invariants ?? {}).length === 0)
     throw new Error("the scenario has `expect.invariants: hold`, and the protocol declares no `invariants`");
   const known = ownMetricsOf(protocol);
-  const unknown = expect.find(({ metric }) => metric.startsWith("protocol.") && !known.includes(metric))?.metric;
+  const unknown = expect.find(({ metric }) => isOf(metric, "protocol") && !known.includes(metric))?.metric;
   if (unknown !== undefined)
     throw new Error(`expect: the protocol has no metric ${unknown}${suggestion(unknown, known)}`);
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
 import type { Expectation } from "../../scenario/expect/settings.ts";
 import { measureWindow } from "../../scenario/measure-window.ts";
-import { metricByName } from "../../scenario/metrics/catalog.ts";
+import { metricByName, traitsOf } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
 // Most expectations are judged from the metrics that every run of a sweep keeps, so that a budget can be changed
@@ -27,7 +27,8 @@ export function hasUsualScope({ metric, scope: { keys, nodes, from, to } }: Expe
 
 /** What is still under way counts once it has outlived the limit, so there the limit affects the value. */
 function essenceOf({ metric, scope, max, share }: Expectation): Expectation {
-  const limit = /^(?:dissemination\.t|detection\.(?!undetected))/.test(metric) ? max : null;
+  const { reach, family, statistic } = traitsOf(metric);
+  const limit = reach !== undefined || (family === "detection" && statistic !== undefined) ? max : null;
   return { metric, scope, over: "worst", min: null, max: limit, ...(share === undefined ? {} : { share: 1 }) };
 }
 

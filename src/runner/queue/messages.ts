@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { maxSeed } from "../../kernel/max-seed.ts";
-import { kindIn } from "../../measure/kind-metrics.ts";
+import { ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { metricByName } from "../../scenario/metrics/catalog.ts";
 import { dueMetrics } from "../../scenario/metrics/meaning.ts";
 import { runDetails } from "../jobs/run-details.ts";
@@ -27,7 +27,7 @@ const words = (length: number) =>
 const metricValues = z
   .record(z.string(), z.number().nullable())
   .transform((values) =>
-    Object.fromEntries(Object.entries(values).filter(([name]) => metricByName.has(kindIn(name)?.metric ?? name))),
+    Object.fromEntries(Object.entries(values).filter(([name]) => metricByName.has(ofAllKinds(name)))),
   )
   .refine((values) => dueMetrics(values).every((name) => name in values));
 

@@ -1,6 +1,7 @@
 import { regionalDefaults } from "../../gossip/policy/regional/settings.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { Tunable, TuningContext } from "../../protocols/tunable.ts";
+import { isOf } from "../metrics/catalog.ts";
 
 /**
  * The constants that shape the overlay and the batches. Options that change the wire format or what nodes publish are
@@ -30,5 +31,5 @@ export const writtenRegionalDefaults = {
 
 export function cockroachTunable({ options, metrics }: TuningContext): Tunable {
   if (options.policy !== "regional") return shipped;
-  return metrics.some((name) => name.startsWith("recovery.")) ? { ...regional, linkTimeout } : regional;
+  return metrics.some((name) => isOf(name, "recovery")) ? { ...regional, linkTimeout } : regional;
 }

@@ -3,8 +3,9 @@ import { ownMetricsOf } from "../../protocols/declarations.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
 import { checkWindow, measureWindow } from "../measure-window.ts";
-import type { Metric } from "../metrics/catalog.ts";
+import { isOf, traitsOf } from "../metrics/catalog.ts";
 import { whyNotApplicable } from "../metrics/meaning.ts";
+import type { Metric } from "../metrics/metric.ts";
 import { whyNoQuantity } from "../metrics/named.ts";
 import { suggestion } from "../nearest-name.ts";
 import { publishedKeys } from "../protocol/choice.ts";
@@ -85,7 +86,7 @@ function byMetric({ protocol = {}, gauge = {}, ...listed }: DeclaredExpectations
 /** Null if it has the metric. A user's module is asked when it is loaded. */
 function lackedByPreset(name: string, { protocol }: Scenario): string | null {
   const shipped = shippedIn({ protocol });
-  if (shipped === undefined || !name.startsWith("protocol.")) return null;
+  if (shipped === undefined || !isOf(name, "protocol")) return null;
   const known = ownMetricsOf(shipped.protocol);
   return known.includes(name) ? null : `${protocol.preset} has no such metric${suggestion(name, known)}`;
 }
@@ -120,7 +121,7 @@ function resolveScope(
 /** `keys: "*"` says nothing about a metric that covers all keys in any case. */
 function withoutNeedlessKeys(expectation: DeclaredExpectation, metric: string): DeclaredExpectation {
   const { keys = "", ...rest } = expectation;
-  return /^\*+$/.test(keys) && !/^(?:dissemination|catchUp|hops|bound)\./.test(metric) ? rest : expectation;
+  return /^\*+$/.test(keys) && !traitsOf(metric).isOfUpdates ? rest : expectation;
 }
 
 /** Rejects bounds that every run meets, or none. (A metric without a value violates any bound.) */
@@ -143,11 +144,11 @@ function checkBounds(
     wrong("min", "expected more than 0, which no run can be below");
   if (max !== undefined && max >= 1 && unit === "share" && always)
     wrong("max", "expected less than 100 %, which no run can be above");
-  if (max !== undefined && max < 1 && name.startsWith("hops."))
+  if (max !== undefined && max < 1 && isOf(name, "hops"))
     wrong("max", "expected at least 1: no info arrives over fewer hops");
   // Network latencies are not limited by the duration of the run.
   if (unit !== "ns" || name === "bound.time" || min === undefined) return;
-  const longest = name.startsWith("dissemination.") ? duration - from : duration;
+  const longest = isOf(name, "dissemination") ? duration - from : duration;
   if (min > longest) wrong("min", `expected at most ${formatDuration(longest)}, as long as a run can take over it`);
 }
 

@@ -22,13 +22,13 @@ import {
 } from "../fields.ts";
 import {
   distributions,
+  isOf,
   type ListedMetricName,
   listedMetrics,
-  type Metric,
-  type MetricUnit,
   metricByName,
-  type Qualifier,
+  traitsOf,
 } from "../metrics/catalog.ts";
+import type { Metric, MetricUnit, Qualifier } from "../metrics/metric.ts";
 import { wordingOf } from "../metrics/wording.ts";
 import { show } from "../written.ts";
 
@@ -46,7 +46,7 @@ export function expectationFields() {
     ).exactOptional();
   };
   const fieldOf = (metric: Metric) => {
-    const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare.test(metric.name)} ${isSigned(metric)} ${rateFor(metric.name)}`;
+    const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare(metric.name)} ${isSigned(metric)} ${rateFor(metric.name)}`;
     const kind = kinds.get(key) ?? kindOf(metric);
     kinds.set(key, kind);
     return kind.describe(`Limits on the metric "${wordingOf(metric)}".`);
@@ -106,7 +106,10 @@ const scopeFields = once(() => ({
   to: positiveDurationOr("end").exactOptional().describe("End of the time window, exclusive."),
 }));
 
-const takesShare = /^dissemination\.t[\d.]+max$/;
+function takesShare(name: string): boolean {
+  const { reach, statistic } = traitsOf(name);
+  return reach !== undefined && statistic === "max";
+}
 
 const shareField = once(() => ({
   share: share()
@@ -130,13 +133,13 @@ function limitFields(limit: (typeof bound)[MetricUnit]) {
 }
 
 function isSigned({ name, unit }: Pick<Metric, "name" | "unit">): boolean {
-  return unit === "count" && name.startsWith("gauge.");
+  return unit === "count" && isOf(name, "gauge");
 }
 
 /** The metric that a user means who limits this size by a rate. */
 function rateFor(name: string): string | undefined {
-  if (name.startsWith("bytes.perNode.")) return name.replace("perNode", "wirePerSecondPerNode");
-  return { "bytes.total": "steady.bytesPerSecond", "bytes.wire": "steady.wirePerSecond" }[name];
+  const { rate, statistic } = traitsOf(name);
+  return rate && statistic ? `${rate}.${statistic}` : rate;
 }
 
 function limitOf(metric: Metric): (typeof bound)[MetricUnit] {
@@ -157,7 +160,7 @@ function expectation(metric: Metric) {
     {
       ...limitFields(limitOf(metric)),
       ...(kept as typeof scopes),
-      ...((takesShare.test(name) ? shareField() : {}) as ReturnType<typeof shareField>),
+      ...((takesShare(name) ? shareField() : {}) as ReturnType<typeof shareField>),
     },
     new Map([
       ...misplaced,

@@ -1,4 +1,5 @@
 import { distributions, listedMetrics as metrics } from "../metrics/catalog.ts";
+import { isUnderOwnMetrics } from "../metrics/own-metrics.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { Scenario } from "../scenario.ts";
@@ -15,7 +16,7 @@ export function resolveTolerances(declared: DeclaredTolerance | undefined, probl
   if (typeof declared === "number") return [{ metrics: "*", tolerance: declared }];
   return Object.entries(declared).map(([pattern, tolerance]) => {
     const fits = wildcard(pattern);
-    if (!/^(?:protocol|gauge)\./.test(pattern) && !metrics.some(({ name }) => fits(name))) {
+    if (!isUnderOwnMetrics(pattern) && !metrics.some(({ name }) => fits(name))) {
       const areas = new Set(metrics.map(({ name }) => `${name.split(".", 1)}.*`));
       const known = [...areas, ...distributions.map((name) => `${name}.*`), ...metrics.map(({ name }) => name)];
       problems.add(

@@ -1,6 +1,7 @@
 // The catalogue's labels are stored in reports, and so cannot change. Readers see these standard terms instead.
 
-import type { Metric } from "./catalog.ts";
+import { isOf } from "./catalog.ts";
+import type { Metric } from "./metric.ts";
 
 /** The start of a stored label, and its replacement. */
 const standardTerms = [
@@ -23,15 +24,10 @@ const standardTerms = [
   ["bytes over the fewest possible", "bytes relative to the bound"],
 ] as const;
 
-/** Whether a metric is a mean over the nodes, although its name does not say so. */
-export function isMeanPerNode(name: string): boolean {
-  return /^(?:steady|coldStart|messages|infos)\.\w*perNode/i.test(name);
-}
-
 /** A stored label as readers see it. */
 export function wordingOf({ name, label }: Pick<Metric, "name" | "label">): string {
   const [stored = "", shown = ""] = standardTerms.find(([start]) => label.startsWith(start)) ?? [];
   const text = shown + label.slice(stored.length);
   // Only these metrics say "version" for an update; in others the word may be a user's key.
-  return /^(?:dissemination|bound)\./.test(name) ? text.replace(/(?:info )?version/, "update") : text;
+  return isOf(name, "dissemination", "bound") ? text.replace(/(?:info )?version/, "update") : text;
 }

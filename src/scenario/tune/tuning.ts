@@ -1,7 +1,8 @@
 import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import { expectedMetric } from "../expect/schema.ts";
-import { distributions, type Metric, type MetricName, metricByName } from "../metrics/catalog.ts";
+import { distributions, isOf, type MetricName, metricByName } from "../metrics/catalog.ts";
+import type { Metric } from "../metrics/metric.ts";
 import { whyNoQuantity } from "../metrics/named.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
@@ -88,7 +89,7 @@ function problemOf({ metric: { name, worse }, direction }: Objective, earlier: r
   if (earlier.some(({ metric }) => metric.name === name)) return `${name} is named twice`;
   if (earlier.length === 2) return `expected one or two metrics, found ${name} as a third; give it a limit in "expect"`;
   // What a protocol's own counter means is unknown.
-  if (name.startsWith("protocol.") || worse !== (direction === "minimize" ? "lower" : "higher")) return null;
+  if (isOf(name, "protocol") || worse !== (direction === "minimize" ? "lower" : "higher")) return null;
   const [better, other] = direction === "minimize" ? ["more", "maximize"] : ["less", "minimize"];
   return `${better} of ${name} is better, so use "${other}"; "gossipsim explore" searches for the worst case`;
 }

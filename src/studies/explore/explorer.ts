@@ -1,12 +1,12 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
-import { isMissingEvent, isUnproven, type Trial } from "../../runner/trial.ts";
+import { isMissingEvent, isUnproven, metricOfFailure, type Trial } from "../../runner/trial.ts";
+import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { unproven } from "../../simulation/convergence.ts";
 import { withField, without } from "./edits.ts";
 import { caveatsOf, type ExploredRun, type TriedFaults } from "./found.ts";
 import { badnessOf, type Goal, goalOf } from "./goal.ts";
-import { isOfLosses } from "./limits.ts";
 import { patienceFor } from "./recovery.ts";
 import { Search, type Variation } from "./search.ts";
 import type { Space, Variant } from "./space.ts";
@@ -111,7 +111,7 @@ export class Explorer {
 
   /** A gauge that grows with time exceeds its limit in any run that the search has made longer. */
   async #dueToFaults({ tree, scenario }: Variant, trial: Trial, seed: number): Promise<Trial> {
-    const isOfGauge = ({ name }: Failure) => name.startsWith("gauge.");
+    const isOfGauge = (failure: Failure) => isOf(metricOfFailure(failure), "gauge");
     if (scenario.duration <= this.#space.asWritten.scenario.duration || !trial.failures.some(isOfGauge)) return trial;
     const faultless = this.#space.resolve(without(tree, ["faults"]));
     const [control] = faultless === null ? [] : await this.#tryAll([{ scenario: faultless, seed }]);
@@ -177,7 +177,8 @@ type Failure = Trial["failures"][number];
 
 /** Whether a longer run might not have this failure, and a shorter one have it for no good reason. */
 export function isJudgedAtEnd(failure: Failure): boolean {
-  return /^(?:convergence|gauge\.)/.test(failure.name) || isOfLosses(failure.name) || isMissingEvent(failure);
+  const { family, isOfLosses = false } = traitsOf(metricOfFailure(failure));
+  return failure.name.startsWith("convergence") || family === "gauge" || isOfLosses || isMissingEvent(failure);
 }
 
 /** Without the failures that the `longer` run got over. */

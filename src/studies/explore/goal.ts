@@ -2,7 +2,8 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { exactDuration, exactPercent, exactSize } from "../../kernel/units.ts";
 import { isCensored } from "../../measure/metric-values.ts";
 import type { Trial } from "../../runner/trial.ts";
-import { type Metric, metricByName } from "../../scenario/metrics/catalog.ts";
+import { metricByName, traitsOf } from "../../scenario/metrics/catalog.ts";
+import type { Metric } from "../../scenario/metrics/metric.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Written } from "../../scenario/written.ts";
 import type { Space } from "./space.ts";
@@ -29,10 +30,9 @@ export function badnessOf(goal: Goal, trial: Trial): number {
   if (isCensored(trial, name)) return Number.POSITIVE_INFINITY;
   const value = metrics[name] ?? null;
   if (value !== null) return worse === "lower" ? -value : value;
-  // For all other metrics, a missing value means that there was nothing to measure.
-  return /^(?:membership|settled|detection|recovery)\.(?!bytes)/.test(name)
-    ? Number.POSITIVE_INFINITY
-    : Number.NEGATIVE_INFINITY;
+  // A delivery that never happens censors its time, so there a missing value means that nothing was published.
+  const { awaits } = traitsOf(name);
+  return awaits === undefined || awaits === "delivery" ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
 }
 
 /** What a scenario expects so that only runs worse than `limit` violate it, as its file says that. */

@@ -4,6 +4,8 @@ import type { Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { MetricValues } from "../../measure/metric-values.ts";
 import { expectedMetric } from "../../scenario/expect/schema.ts";
+import { isOf } from "../../scenario/metrics/catalog.ts";
+import { isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type FieldPath, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
 import { scalarAt, stepsIn, timeAt, withField, without } from "./edits.ts";
@@ -27,17 +29,9 @@ function limitsIn(tree: WrittenMapping, path: FieldPath = ["expect"]): Limit[] {
     .flatMap((step) => limitsIn(tree, [...path, step]));
 }
 
-export function isTimeOfGauge(metric: string): boolean {
-  return /^gauge\..*\.time$/.test(metric);
-}
-
-export function isOfLosses(metric: string): boolean {
-  return /^dissemination\.(?:delivered|incomplete|completeShare)\b/.test(metric);
-}
-
 /** An upper limit on traffic or on one of the protocol's counters, over the whole run. */
 function isBudget({ metric, has }: Limit): boolean {
-  return /^(?:bytes|wire|messages|protocol)\b/.test(metric) && !has("min") && !has("from") && !has("to");
+  return isOf(metric, "traffic", "protocol") && !has("min") && !has("from") && !has("to");
 }
 
 /** Repair takes traffic. A budget below this many times the healthy run's value was not written for faults. */
@@ -62,7 +56,7 @@ export function withLastingLimits(
     return usual === 0 ? max > 0 : max < roomForRepair * (usual ?? 0);
   };
   const lasts = (limit: Limit) =>
-    /^(?:gauge|app)\./.test(limit.metric) ||
+    isOf(limit.metric, "gauge", "application") ||
     (isBudget(limit) && !isTight(limit)) ||
     (timeAt(tree, [...limit.path, "from"]) ?? 0) >= recovered;
   const skipped = limits.filter((limit) => !lasts(limit));
@@ -94,7 +88,7 @@ export function withTimeUntil(tree: WrittenMapping, { duration, measure }: Scena
       const { metric, path } = limit;
       const set = (to: WrittenMapping, field: string, time: Time) =>
         withField(to, [...path, field], exactDuration(time));
-      if (isTimeOfGauge(metric) && (timeAt(tree, [...path, "max"]) ?? end) < end) return set(changed, "max", end);
+      if (isGaugeTime(metric) && (timeAt(tree, [...path, "max"]) ?? end) < end) return set(changed, "max", end);
       if (!isLonger || hasWindow || !isBudget(limit) || !expectedMetric(metric)?.qualifiers.includes("window"))
         return changed;
       return set(measure.from === undefined ? changed : set(changed, "from", measure.from), "to", duration);

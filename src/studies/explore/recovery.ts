@@ -3,12 +3,12 @@ import { type GivenCode, loadProtocol } from "../../runner/code/user-code.ts";
 import { recoveryOf, spread } from "../../scenario/cockroach/recovery.ts";
 import { lastEffectOf } from "../../scenario/faults/fault-end.ts";
 import type { Fault } from "../../scenario/faults/settings.ts";
+import { isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { isCockroach, isProgram } from "../../scenario/protocol/settings.ts";
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { derivedDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { WorkloadItem } from "../../scenario/workload/settings.ts";
-import { isTimeOfGauge } from "./limits.ts";
 
 /**
  * A derived time to recover is only an estimate: code may repair once a minute without saying so. A failure has to
@@ -46,7 +46,7 @@ export function wholeSeconds(time: Time): Time {
 
 /** By when the scenario expects the cluster to have converged. */
 export function horizonOf({ duration, expect }: Scenario): Time {
-  return Math.min(duration, ...expect.flatMap(({ metric, max }) => (isTimeOfGauge(metric) ? (max ?? []) : [])));
+  return Math.min(duration, ...expect.flatMap(({ metric, max }) => (isGaugeTime(metric) ? (max ?? []) : [])));
 }
 
 /** When the last of the faults ends, or begins if it never ends. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { spreadProbe } from "../../../src/measure/explain/spread.ts";
 import { metricValues } from "../../../src/measure/metric-values.ts";
 import { metrics } from "../../../src/scenario/metrics/catalog.ts";
-import { explainable } from "../../../src/scenario/metrics/explainable.ts";
+import { explainable, isExplainable } from "../../../src/scenario/metrics/explainable.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import { decidingCaseProbe, measure, run } from "../../running.ts";
 
@@ -22,7 +22,7 @@ const measured = measure(scenario);
 run(scenario, { seed: 1, probes: [...measured.probes] });
 const values = metricValues(measured.measurements());
 
-const explained = metrics.filter(({ name }) => explainable.some((prefix) => name.startsWith(prefix)));
+const explained = metrics.filter(({ name }) => isExplainable(name));
 
 test("there are metrics of every family", () => {
   for (const prefix of explainable) {

@@ -25,6 +25,8 @@ test.each([
   ["coldStart.wire", "on the wire"],
   ["infos.bytes.wire.a", "protobuf bytes"],
   ["bound.bytes", "protobuf bytes"],
+  ["bytes.wirePerSecondPerNode.max", "on the wire"],
+  ["steady.crossSiteWirePerSecond", "on the wire"],
   ["bound.time", "time"],
   ["hops.max", "overlay"],
   ["recovery.dissemination.max", "other metrics"],

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { table } from "../../../scripts/docs/blocks.mjs";
-import { type Metric, listedMetrics as metrics } from "../../../src/scenario/metrics/catalog.ts";
+import { listedMetrics as metrics } from "../../../src/scenario/metrics/catalog.ts";
+import type { Metric } from "../../../src/scenario/metrics/metric.ts";
 import { expectBlock } from "./generated-block.ts";
 
 const units: Record<Metric["unit"], string> = {

@@ -110,6 +110,5 @@ function readMetric(text: string): MetricName {
     );
   }
   if (isExplainable(metric)) return metric as MetricName;
-  const known = explainable.map((prefix) => prefix.replace(/\.$/, ""));
-  throw new UserError(`--metric: ${metric} has no last or slowest case; these have: ${known.join(", ")}`);
+  throw new UserError(`--metric: ${metric} has no last or slowest case; these have: ${explainable.join(", ")}`);
 }

@@ -20,6 +20,7 @@ import { refuseIfTooLarge } from "../../../runner/memory-shortfall.ts";
 import { createProgress } from "../../../runner/progress.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
 import { hasMemberLists } from "../../../scenario/cockroach/library-nodes.ts";
+import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { hasOverlay, isProgram } from "../../../scenario/protocol/settings.ts";
@@ -58,10 +59,7 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
   const label = nodeLabels(scenario);
   refuseCockroachOnly(scenario, { "--connection": question.about === "connection" });
-  if (
-    isProgram(scenario.protocol) &&
-    (question.about !== "metric" || /^(?:dissemination|bound|age)\./.test(question.metric))
-  )
+  if (isProgram(scenario.protocol) && (question.about !== "metric" || traitsOf(question.metric).cases === "arrivals"))
     throw new UserError("explain: a program's messages are opaque, so the way that a value took cannot be known");
   if (question.about === "metric") checkMetric(question.metric, scenario, picture !== null);
   if (question.about === "key" && question.at !== null && question.at > scenario.duration) {
@@ -129,9 +127,8 @@ function checkMetric(metric: string, scenario: Scenario, isDrawn: boolean): void
   // That CockroachDB's nodes publish no descriptors is an answer, which `undecidedText` gives.
   const lack = whyNotApplicable(metric, { protocol, cluster: { descriptors: cluster.descriptors || !hasViews } });
   if (lack !== null) throw new UserError(`explain: ${metric} ${lack}`);
-  const isOfViews = hasViews
-    ? !metric.startsWith("dissemination.")
-    : hasMemberLists(scenario) && metric.includes("membership");
+  const { cases } = traitsOf(metric);
+  const isOfViews = hasViews ? cases !== "arrivals" : hasMemberLists(scenario) && cases === "membership";
   if (isDrawn && isOfViews) throw new UserError("--picture shows how an info spread: it does not go with views");
 }
 

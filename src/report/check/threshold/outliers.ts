@@ -1,5 +1,6 @@
-import { kindIn } from "../../../measure/kind-metrics.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
+import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
+import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import type { RecordedMetric, RecordedRun } from "../../run/record.ts";
 import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
 
@@ -70,7 +71,8 @@ function limitOf(
 
 /** For a median, the name of the maximum over all kinds of key; any other name as it is. */
 export function maximumOf(name: string): string {
-  return (kindIn(name)?.metric ?? name).replace(/\.p50$/, ".max");
+  const { distribution, statistic } = traitsOf(name);
+  return statistic === "p50" ? `${distribution}.max` : ofAllKinds(name);
 }
 
 export function valuesOf(runs: readonly RecordedRun[], name: string): number[] {

@@ -1,5 +1,6 @@
 import { formatMetric } from "../../../report/format.ts";
-import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { type MetricName, metricByName, traitsOf } from "../../../scenario/metrics/catalog.ts";
+import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { PointStatistics } from "./statistics.ts";
 
@@ -8,9 +9,7 @@ import type { PointStatistics } from "./statistics.ts";
  * times, and the bytes of sending every info to every node once for the total bytes.
  */
 export function boundOf(name: MetricName): Metric | null {
-  if (/^(membership\.time$|settled\.time$|dissemination\.t100\.)/.test(name))
-    return metricByName.get("bound.time") ?? null;
-  return name === "bytes.total" ? (metricByName.get("bound.bytes") ?? null) : null;
+  return metricByName.get(traitsOf(name).bound ?? "") ?? null;
 }
 
 /** Mean over the seeds of a point; null where nothing was measured. */

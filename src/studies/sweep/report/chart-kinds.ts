@@ -1,7 +1,7 @@
-import { kindIn } from "../../../measure/kind-metrics.ts";
 import type { Panel, Picture } from "../../../report/charts/picture.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
+import { kindIn } from "../../../scenario/metrics/by-key.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { linesPicture } from "./chart-lines.ts";

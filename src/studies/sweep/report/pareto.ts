@@ -1,5 +1,6 @@
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
-import { type Metric, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
 import { evidenceOn } from "./differences.ts";
 import { exactMean, type PointStatistics, type SweepStatistics } from "./statistics.ts";

@@ -4,7 +4,8 @@ import type { MetricValues, RunMetrics } from "../../../measure/metric-values.ts
 import type { Defect } from "../../../report/health/defect.ts";
 import type { SetUp } from "../../../report/scorecard/set-up.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
-import { type Metric, type MetricName, metrics, metricsNamed } from "../../../scenario/metrics/catalog.ts";
+import { type MetricName, metrics, metricsNamed } from "../../../scenario/metrics/catalog.ts";
+import type { Metric } from "../../../scenario/metrics/metric.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 

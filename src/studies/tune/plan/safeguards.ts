@@ -3,6 +3,8 @@ import { formatMean } from "../../../report/format.ts";
 import { allowanceAdvice, defectsOf } from "../../../report/health/defect.ts";
 import { percentDown } from "../../../report/run/tally.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
+import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
+import { isOf, traitsOf } from "../../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
@@ -24,7 +26,7 @@ interface Safeguard {
 /** Runs of one cluster with the same seeds and other settings lose about the same, not exactly. */
 const noise = 1.1;
 
-const times = /^dissemination\.t\d/;
+const publishers = ["workload.sources", "workload.kinds"];
 
 /** An expectation on some keys or nodes says nothing of the others. */
 function isGeneral({ scope }: Expectation): boolean {
@@ -33,14 +35,14 @@ function isGeneral({ scope }: Expectation): boolean {
 
 function safeguardsOf({ expect }: Scenario): Safeguard[] {
   const general = expect.filter(isGeneral);
-  const limits = (names: RegExp) => general.some(({ metric }) => names.test(metric));
+  const limitsTimes = general.some(({ metric }) => traitsOf(metric).reach !== undefined);
   const replaceable = [
     share("membership.share", 0.001, 1),
     share("gauges.converged", 0, 1),
     count("membership.falseDeaths"),
     count("detection.undetected"),
     // Bytes after the end of the run are not counted, so mere slowness would look like a saving.
-    ...(limits(times) ? [] : [share("dissemination.beforeEnd", 0.05, 0.9999)]),
+    ...(limitsTimes ? [] : [share("dissemination.beforeEnd", 0.05, 0.9999)]),
   ];
   return replaceable.filter(({ subject }) => !general.some(({ metric }) => metric === subject));
 }
@@ -110,15 +112,15 @@ export function judgeSafeguards(scenario: Scenario, runs: readonly SweepRun[], u
  */
 export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual: readonly SweepRun[]): Judged[] {
   // Where each update has its own key, the number of keys is only the rate again.
-  const guarded = meanIn(usual, "readable.growth")
-    ? /^(?:connected|workload\.(?:sources|kinds))/
-    : /^(?:connected|workload\.(?:sources|kinds)|readable\.)/;
+  const guardsKeys = !meanIn(usual, "readable.growth");
+  const isGuarded = (metric: string) =>
+    metric === "connected" || publishers.includes(metric) || (guardsKeys && isOf(metric, "readable"));
   const before = usual.slice(0, runs.length);
   const kept = (metric: string) => (meanIn(runs, metric) ?? 0) / (meanIn(before, metric) || 1);
   const delivered = meanIn(runs, "dissemination.delivered") === null ? 1 : kept("dissemination.delivered");
   // Keys that never arrived are left to the limit on delivery.
   const isUndelivered = (metric: string) =>
-    metric.startsWith("readable.keys") && delivered < 1 && noise * kept(metric) >= delivered;
+    ofAllKinds(metric) === "readable.keys" && delivered < 1 && noise * kept(metric) >= delivered;
   // Keys on their way count as readable, but not if most of them are on their way.
   const arrived = (side: readonly SweepRun[]): readonly SweepRun[] =>
     kept("readable.keys") < 0.5
@@ -127,8 +129,7 @@ export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual
   return lapsesOf(arrived(runs), arrived(before))
     .filter(({ metric }) => !isUndelivered(metric))
     .filter(
-      ({ metric }) =>
-        guarded.test(metric) && !expect.some((limit) => isGeneral(limit) && isLimitOn(metric, limit.metric)),
+      ({ metric }) => isGuarded(metric) && !expect.some((limit) => isGeneral(limit) && isLimitOn(metric, limit.metric)),
     )
     .map(({ metric, words }) => ({
       subject: metric,
@@ -143,7 +144,6 @@ export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual
 /** Whoever allows fewer publishers or kinds allows the loss of their keys too. */
 function isLimitOn(metric: string, limited: string): boolean {
   if (limited === "workload.kinds" && metric === "workload.sources") return true;
-  return (
-    metric.startsWith(limited) || (metric.startsWith("readable.keys") && /^workload\.(?:sources|kinds)/.test(limited))
-  );
+  const ofAll = ofAllKinds(metric);
+  return ofAll === limited || (ofAll === "readable.keys" && publishers.includes(limited));
 }

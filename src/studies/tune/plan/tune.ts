@@ -1,5 +1,6 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { memoryShortfall } from "../../../runner/memory-shortfall.ts";
+import { isOf } from "../../../scenario/metrics/catalog.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { mistakeAt } from "../../../scenario/tune/space.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
@@ -50,9 +51,9 @@ function checkMeasured({ scenario, objectives }: TuningPlan, runs: readonly Swee
     const refuse = (why: string) => new UserError(`${scenario.name}: ${why}`);
     if (!known.includes(name)) throw refuse(`the protocol has no metric ${name}${suggestion(name, known)}`);
     if (runs.some(({ metrics }) => metrics[name] !== null)) continue;
-    if (/^(?:detection|recovery)\./.test(name) && scenario.faults.length === 0)
+    if (isOf(name, "detection", "recovery") && scenario.faults.length === 0)
       throw refuse(`${name} has no value without faults`);
-    if (/^(?:dissemination|bound|age|hops)\./.test(name) && isIdle)
+    if (isOf(name, "dissemination", "bound", "age", "hops") && isIdle)
       throw refuse(`${name} has no value, since nothing is published`);
   }
 }

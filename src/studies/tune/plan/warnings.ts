@@ -2,6 +2,7 @@ import { formatDeliveryGap, gapOf } from "../../../report/compare/delivery-gap.t
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { countOf } from "../../../report/format.ts";
 import { isUnsteady } from "../../../report/scorecard/rule.ts";
+import { isOf } from "../../../scenario/metrics/catalog.ts";
 import { shippedIn } from "../../../scenario/protocol/registry.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { notSteady } from "../report/words.ts";
@@ -12,13 +13,13 @@ import { meanIn } from "./requirements.ts";
 const insurances = [
   {
     settings: /probe|suspicion|indirect|tcpPings|awareness|keepalive|heartbeat|failureTimeout|lease/i,
-    metrics: /^detection\./,
+    family: "detection",
     purpose: "failure detection",
     test: "a `powerOff` fault and a limit on `detection`",
   },
   {
     settings: /pushPull|rejoin|reconnect|toTheDead|stall|bootstrap|sentinel|linkTimeout/i,
-    metrics: /^recovery\./,
+    family: "recovery",
     purpose: "the repair of membership",
     test: "a `partition` that ends and a limit on `recovery`",
   },
@@ -36,9 +37,9 @@ export function warningsOn(
   if (meanIn(usual, "recovery.split") && meanIn(runs, "recovery.split") === 0) judged.push("recovery.split");
   // Nothing says which options of a user's membership protocol its failure detection depends on.
   const isOpaque = scenario.cluster.descriptors && shippedIn(scenario) === undefined;
-  const untested = insurances.flatMap(({ settings: names, metrics, purpose, test }, index) => {
+  const untested = insurances.flatMap(({ settings: names, family, purpose, test }, index) => {
     const changed = settings.filter((setting) => (isOpaque && index === 0) || names.test(setting.split("=")[0] ?? ""));
-    if (changed.length === 0 || (scenario.faults.length > 0 && judged.some((name) => metrics.test(name)))) return [];
+    if (changed.length === 0 || (scenario.faults.length > 0 && judged.some((name) => isOf(name, family)))) return [];
     const gap = scenario.faults.length === 0 ? "no fault tests" : "nothing in `expect` limits";
     return `${changed.join(", ")} may break ${purpose}, which ${gap}; add ${test}`;
   });

@@ -1,6 +1,6 @@
 import type { WrittenConfiguration } from "../../../protocols/configuration.ts";
 import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
-import type { MetricUnit } from "../../../scenario/metrics/catalog.ts";
+import type { MetricUnit } from "../../../scenario/metrics/metric.ts";
 
 /** What `tune` has found, as `tuning.json` holds it. Values are in base units. */
 export interface TuningResult {
