@@ -24,6 +24,15 @@ test("a trade-off gives the gain and the price of the later side, the larger fir
   ]);
 });
 
+test("a trade-off is between working sides, even if one that broke in a single seed differs more", () => {
+  const [fast, cheap] = [times(6, { [median]: 1e8, [wire]: 4e6 }), times(6, { [median]: 2e8, [wire]: 2e6 })];
+  const fastest = { [median]: 1e7, [wire]: 9e7 };
+  const split = [...times(5, fastest), { ...fastest, connected: 0, "recovery.split": 9e9 }];
+  const { sentences } = cardOf({ split, fast, cheap });
+  expect(sentences[0]).toMatch(/trade-off.*: with cheap instead of fast/);
+  expect(sentences[1]).toMatch(/^split /);
+});
+
 test.each([
   [["", ""], ""],
   [["{ at: 2 s, for: 3 s, partition: [[1], [2]] }"], "; partition from 2 s to 5 s"],
