@@ -98,6 +98,14 @@ test.for(["refused", "duplicate"])("a client without an id that is then %s was n
   expect(probe.counts()).toMatchObject({ opened: 0, [type]: 1 });
 });
 
+test("a connection is open at the moment when it is accepted, but not at that when it closes", () => {
+  const probe = connectivityProbe({ nodes: 2, bin: 10 });
+  start(probe, ids(2));
+  connect(probe, 5, 1, 2);
+  probe.connection(8, 2, { type: "left", peerId: 1 });
+  expect([4, 5, 7, 8].map((time) => probe.openAt(time).join())).toEqual(["", "1,2", "1,2", ""]);
+});
+
 test("a policy is charged with unknown addresses, and with searches while only the node's own sentinel has expired", () => {
   const probe = policyConductProbe(3);
   probe.stored(0, 1, version("sentinel", 1, 0, { ttlStamp: 20 }));

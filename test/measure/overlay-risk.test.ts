@@ -18,6 +18,15 @@ const fieldsOf = (overlay: unknown, nodes: number, fields: object = {}) => ({
   ...fields,
 });
 
+test.each([
+  ["a line, the lower of its two middle nodes", 4, "1-2 2-3 3-4", { node: 2, cutOff: 1 }],
+  ["two triangles, the node that they share", 5, "1-2 2-3 3-1 3-4 4-5 5-3", { node: 3, cutOff: 2 }],
+  ["a ring, none", 4, "1-2 2-3 3-4 4-1", { node: 1, cutOff: 0 }],
+])("the crash that splits most is, in %s", (_, nodes, edges, worst) => {
+  const links = edges.split(" ").map((edge) => edge.split("-").map(Number));
+  expect(worstCrash(nodes, links)).toEqual(worst);
+});
+
 describe("the worst single crash", { tags: "slow" }, () => {
   test("is what removing each node in turn finds, in any graph", () => {
     const pairs = fc.array(fc.tuple(fc.nat(), fc.nat()), { maxLength: 24, size: "max" });

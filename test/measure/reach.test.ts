@@ -80,3 +80,11 @@ test("nodes are partitioned only if every live node is on one of the sides", () 
   probe.fault(3, effect, false);
   expect(probe.partitioned()(1, 3)).toBe(false);
 });
+
+test("nodes were apart up to the very moment at which their partition healed", () => {
+  const effect = partition([1, 2], [3, 4]);
+  const probe = reachOf([effect]);
+  expect([probe.wereApart(1, 3, 5), probe.wereApart(1, 2, 5)]).toEqual([true, false]);
+  probe.fault(10, effect, false);
+  expect([9, 10, 11].map((since) => probe.wereApart(1, 3, since))).toEqual([true, true, false]);
+});

@@ -30,6 +30,15 @@ test("an outage and a return each last until every live node has noticed", () =>
   ]);
 });
 
+test("a peer is a member until it is first dropped, and a suspect still is one", () => {
+  const { probe } = cluster();
+  probe.viewChanged(10, 1, 3, "suspect");
+  expect(probe.memberUntil(1, 3)).toBe(Infinity);
+  probe.viewChanged(20, 1, 3, "dead");
+  probe.viewChanged(30, 1, 3, "left");
+  expect([probe.memberUntil(1, 3), probe.memberUntil(3, 1)]).toEqual([20, Infinity]);
+});
+
 test("an unnoticed change is reversed by the next one, or open at the end", () => {
   const { probe, waits } = cluster();
   probe.nodeDown(10, 3);

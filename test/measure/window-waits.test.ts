@@ -1,5 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { everything } from "../../src/measure/part.ts";
+import { WindowWaitProbe } from "../../src/measure/window-waits.ts";
 import { gravestCauses } from "../../src/report/run/causes.ts";
+import { relayed, version } from "./rig.ts";
 import { reportOf } from "./support.ts";
 
 const large = { key: "block", from: 1, size: "100 kB" };
@@ -40,5 +43,42 @@ describe("waits for TCP's window", { tags: "slow" }, () => {
       { ...large, at: "8 s" },
     ]);
     expect(gravestCauses(report).join()).toContain('held up the updates of "block" (`network.congestionWindow`)');
+  });
+});
+
+describe("an update that is published at 100, along a line of three nodes,", () => {
+  const update = version("k", 1, 100);
+  function following() {
+    const conditions = { keys: { isMeasured: () => true, kindOf: String }, deadlines: { delivery: 1000 } };
+    const probe = new WindowWaitProbe(conditions, everything, 3);
+    probe.stored(100, 1, update);
+    const passOn = (time: number, from: number, wait: number) => {
+      probe.windowWaited(time, from, from + 1, wait);
+      probe.stored(time, from + 1, relayed(update, from));
+    };
+    return { probe, passOn, share: () => probe.measurement().windowWait?.share };
+  }
+
+  test("carries the wait of each hop on to the next", () => {
+    const { passOn, share } = following();
+    passOn(110, 1, 8);
+    passOn(120, 2, 4);
+    expect(share()).toBe((8 + 12) / (10 + 20));
+  });
+
+  test("does not arrive with an older value", () => {
+    const { probe, passOn, share } = following();
+    probe.stored(101, 2, relayed(version("k", 1, 99)));
+    passOn(110, 1, 8);
+    expect(share()).toBe(0.8);
+  });
+
+  test.for([
+    [25, undefined],
+    [26, 0.26],
+  ])("and waits for %i of 100 blames the window for %s", ([wait, expected]) => {
+    const { passOn, share } = following();
+    passOn(200, 1, wait);
+    expect(share()).toBe(expected);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { microsecondsOfDate } from "../../src/scenario/faults/clock-text.ts";
+import { microsecondsOfDate, secondsOnClock } from "../../src/scenario/faults/clock-text.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 
 const text = `version: 2
@@ -19,4 +19,12 @@ test.each(["2024/03/04", "4.3.2024", "04 Mar 2024", "4-Mar-2024", "March 4, 2024
 
 test("refuses a date whose day could be its month", () => {
   expect(() => changesWith("03/04/2024")).toThrow("c.csv:3:1: expected a date with the year first");
+});
+
+test.each(["06:30:00-03:30", "05:00-05", "15:45:00+0545"])("%s is ten o'clock in UTC", (time) => {
+  expect(microsecondsOfDate(`2024-03-04T${time}`)).toBe(1000 * Date.UTC(2024, 2, 4, 10));
+});
+
+test("a time on the clock has hours, minutes and seconds", () => {
+  expect(secondsOnClock("25:02:03.5")).toBe(90_123.5);
 });

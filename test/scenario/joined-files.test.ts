@@ -102,6 +102,11 @@ describe("a weighted graph, named once", () => {
     expect(latency.map((each) => each / 1e6)).toEqual([0.1, 1, 50, 7, 0.1, 2, 50, 2, 0.1]);
   });
 
+  test("takes the quickest of parallel edges", () => {
+    const { latency } = alone(table("a,b,5 a,b,2 a,b,9", "from,to,ms")).network;
+    expect(latency.map((each) => each / 1e6)).toEqual([0.1, 2, 2, 0.1]);
+  });
+
   test("remains the network when a shape replaces it, until other sites are given", () => {
     const [own, ring] = [alone(weighted), alone(weighted, "cluster.overlay=ring")];
     expect([ring.network.latency, sitesOf(ring)]).toEqual([own.network.latency, sitesOf(own)]);

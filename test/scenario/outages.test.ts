@@ -41,6 +41,13 @@ describe("replayed outages", () => {
     );
   });
 
+  test.each([
+    ["just as the run does", "60 s", 10e9],
+    ["after the run", "60001 ms", null],
+  ])("restart a node only within the run: one that ends %s", (_, end, restart) => {
+    expect(replayed(`node,start,end\n2,50 s,${end}`).faults).toMatchObject([{ restart }]);
+  });
+
   test("say what the end of the run leaves out", () => {
     expect(replayed("node,start\n2,10 s\n3,1 min").remarks.join()).toContain("leaves out 1 of 2 outages");
   });

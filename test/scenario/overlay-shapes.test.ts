@@ -7,6 +7,7 @@ import { sumBy } from "../../src/kernel/sum.ts";
 import { reportedScenario } from "../../src/report/run/reported-scenario.ts";
 import { scenarioOfSeed } from "../../src/scenario/overlay/of-seed.ts";
 import { formatShape } from "../../src/scenario/overlay/overlay-words.ts";
+import { placementOf } from "../../src/scenario/overlay/placement.ts";
 import { shapes } from "../../src/scenario/overlay/shapes.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -111,6 +112,17 @@ describe.each(range(12).map((index) => ({ seed: index + 1, sites: 3 + index, nod
 test("a spanning tree follows `network.links`", () => {
   const set = ["network.links=[{ between: [s0, s2], latency: 50 ms }]"];
   expect(edgesOf(parse(3, "spanning-tree", { set }))).toBe("1-2 2-3");
+});
+
+test("shapes go by the round trip, even if its two directions differ", () => {
+  const rows = [
+    [1, 2],
+    [30, 1],
+  ];
+  for (const latency of [rows.flat(), { kind: "matrix", rows }]) {
+    const { roundTrip } = placementOf({ cluster: { nodes: [] }, network: { sites: ["a", "b"], latency } });
+    expect([roundTrip(0, 1), roundTrip(1, 0)]).toEqual([32, 32]);
+  }
 });
 
 test("a shape by latency says when all latencies are equal", () => {

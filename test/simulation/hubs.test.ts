@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { formatSettings } from "../../src/report/run/settings.ts";
+import { byDegree } from "../../src/simulation/faults/hubs.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
 
 const fieldsOf = (cluster: object, ...faults: object[]) => ({
@@ -17,6 +18,15 @@ function bestConnected(fields: object, count: number): number[] {
   const ids = degrees.map((_, index) => index + 1);
   return ids.sort((a, b) => degrees[b - 1]! - degrees[a - 1]!).slice(0, count);
 }
+
+test.each([
+  { live: [5, 4, 3, 2, 1], ranking: [2, 3, 4, 1, 5] },
+  { live: [1, 2, 3, 4], ranking: [2, 3, 1, 4] },
+  { live: [2, 3, 4, 5], ranking: [3, 4, 2, 5] },
+])("the nodes $live of a line rank by their live neighbours, and then by id", ({ live, ranking }) => {
+  const connections = [1, 2, 3, 4].map((id) => [id, id + 1]);
+  expect(byDegree(live, { live: () => live, scenario: { cluster: { overlay: { connections } } } })).toEqual(ranking);
+});
 
 describe("hubs", { tags: "slow" }, () => {
   test("the 30 hubs of a scale-free graph cut off as many nodes as networkx finds", () => {

@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { Random } from "../../src/kernel/random.ts";
 import { volumesOf } from "../../src/scenario/workload/volume.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
+import { drawPublishers } from "../../src/simulation/workload/random-publishers.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
 import { run } from "../running.ts";
 
@@ -18,6 +20,17 @@ function publishersOf(item: object, fields: object = {}, seed = 1): number[] {
   run(scenarioOf(fieldsWith(item, fields)), { seed, probes: [probe] });
   return found;
 }
+
+test.each([
+  ["running down unstarted running", [1, 4]],
+  ["down unstarted down", [2]],
+  ["down down", []],
+])("of nodes that are '%s', only %j can be drawn", (states, eligible) => {
+  const machines = states
+    .split(" ")
+    .map((state, index) => ({ id: index + 1, life: state === "unstarted" ? 0 : 1, isRunning: state === "running" }));
+  expect(drawPublishers(machines, machines.length, new Random("draw")).sort()).toEqual(eligible);
+});
 
 describe("from: random", { tags: "slow" }, () => {
   test("draws one publisher for each update, uniformly", () => {

@@ -48,3 +48,17 @@ test("the largest component follows added and removed nodes, and is the earlier 
   components.connect(3, 4);
   expect(components.outsiders()).toEqual([3, 4]);
 });
+
+test.for([
+  [{}, [2, 3, 5]],
+  [{ 3: 1 }, [1, 4, 5]],
+  [{ 1: 3, 2: 2, 3: 2 }, [1, 4, 5]],
+  [{ 4: 1, 2: 1, 5: 9 }, [2, 3, 5]],
+])("with the weights %j, a tie between equal components leaves %j outside", ([weights, outsiders]) => {
+  const components = new Components();
+  for (const node of [5, 3, 2, 4, 1]) components.add(node);
+  components.connect(2, 3);
+  components.connect(1, 4);
+  components.breakTie((node) => weights[node] ?? 0);
+  expect(components.outsiders()).toEqual(outsiders);
+});

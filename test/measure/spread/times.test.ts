@@ -191,3 +191,12 @@ test("an update from before the window is no part of the median so far", () => {
   publish(20)(27, 2);
   expect(probe.medianSoFar()).toBe(7);
 });
+
+test.for([
+  [50, 1],
+  [null, 2],
+])("with an excluded end of %s, updates at 49 and 50 count as %i", ([excludedEnd, published]) => {
+  const { publish, end } = tracking(2, { excludedEnd });
+  for (const time of [49, 50]) publish(time);
+  expect(end(50).published).toBe(published);
+});

@@ -4,6 +4,7 @@ import { settingsOf } from "../../../src/report/run/record.ts";
 import { printScenario } from "../../../src/scenario/print.ts";
 import { runSettings } from "../../../src/scenario/run-settings.ts";
 import { readStudy } from "../../../src/scenario/sweep/study.ts";
+import { untimedUntil } from "../../../src/scenario/timeline/warm-up.ts";
 
 const s = 1e9;
 const text = `version: 2
@@ -66,6 +67,28 @@ test.each([
   ["measure.from=7 s", 7],
 ])("with a warm-up of 5 s and %s, the window opens at %d s", (setting, from) => {
   expect(scenarioWith("warmup=5 s", setting).measure.from).toBe(from * s);
+});
+
+test.each([
+  ["4999 ms", 12],
+  ["5 s", 5],
+])("with a warm-up of 5 s, updates from 12 s and a group delayed by %s, the window opens at %d s", (delay, from) => {
+  const groups = `cluster.groups=[{ name: a, nodes: 4, site: eu }, { name: b, nodes: 4, site: us, startDelay: ${delay} }]`;
+  expect(scenarioWith("warmup=5 s", "workload.0.at=12 s", "cluster.nodes=", groups).measure.from).toBe(from * s);
+});
+
+test.each([
+  ["4 s", 4],
+  ["5 s", 5],
+  ["5001 ms", 0],
+])("with a warm-up of 5 s and a window from %s, losses in the first %d s still count", (from, seconds) => {
+  expect(untimedUntil(scenarioWith("warmup=5 s", `measure.from=${from}`))).toBe(seconds * s);
+});
+
+test("the run ends with a whole cycle of the slowest endless fault", () => {
+  const faults = ["at: 1 s, every: 7 s, crash: 2", "at: 3 s, every: 50 s, crash: 3", "at: 2 s, every: 9 s, crash: 4"];
+  const { duration } = scenarioWith(`faults=[${faults.map((fault) => `{ ${fault}, restart: 1 s }`)}]`);
+  expect(duration % (50 * s)).toBe(3 * s);
 });
 
 test.each([
