@@ -8,8 +8,8 @@ import { sideBySide } from "../../src/report/compare/sides.ts";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { judgeHealth, judgeKeys } from "../../src/studies/tune/plan/safeguards.ts";
-import { reportOf } from "../measure/support.ts";
-import { reportWith, tail, times, verdictsOn, wire } from "./scorecard/commands.ts";
+import { reportOf, scenarioOf } from "../measure/support.ts";
+import { cardOf, reportWith, tail, times, verdictsOn, wire } from "./scorecard/commands.ts";
 
 const defectsIn = ({ runs, scenario }) => defectsOf(runs.map(withKindMetrics), scenario);
 const metricsOf = (fields) => defectsIn(reportOf(fields)).map(({ metric }) => metric);
@@ -205,6 +205,32 @@ describe("a check", () => {
   ])("judges a loss in %i of 20 seeds with the faults %j", (count, faults, verdict) =>
     expect(verdictOn(times(20), inSeeds(count), { faults })).toBe(verdict),
   );
+
+  test.each([
+    [2, "undecided"],
+    [3, "changed"],
+  ])("judges a loss in %i of only 3 seeds under faults", (count, verdict) => {
+    const after = [...times(count, lossy(0.9999)), ...times(3 - count)];
+    expect(verdictOn(times(3), after, { faults: [{ kind: "crash" }] })).toBe(verdict);
+  });
+
+  test.each([
+    ["packet loss", { network: { sites: { latency: "1 ms" }, loss: "1 %" } }],
+    ["memberlist", { protocol: { preset: "memberlist-lan" } }],
+  ])("takes a loss in one seed for bad luck with %s", (_, fields) => {
+    const { network, protocol } = scenarioOf({ duration: "1 s", cluster: { nodes: 2 }, ...fields });
+    expect(verdictOn(times(5), [lossy(0.9999), ...times(4)], { network, protocol })).toBe("undecided");
+  });
+
+  test.each([
+    [3, "changed"],
+    [4, "undecided"],
+  ])("excuses a dear repair only if most seeds had the allowed loss: %i of 6", (count, verdict) => {
+    const limits = { "dissemination.delivered": { min: "80 %" } };
+    const scenario = scenarioOf({ duration: "1 s", cluster: { nodes: 2 }, expect: limits });
+    const before = [...times(count, lossy(0.9)), ...times(6 - count)];
+    expect(verdictOn(before, times(6, dear), { expect: scenario.expect })).toBe(verdict);
+  });
 });
 
 test.each([
@@ -233,6 +259,14 @@ test("to tune, a split with a loss is no nearer to working than a split alone", 
     return judgeHealth(scenario, runs)[0].excess;
   });
   expect(both).toBeGreaterThanOrEqual(split);
+});
+
+test.each([
+  [1, []],
+  [5, [0]],
+])("beside a cheaper side that is split in %i of 5 seeds, the best are %j", (count, best) => {
+  const split = times(5).map((_, seed) => ({ [wire]: 5e5, ...(seed < count && { "recovery.split": 4e10 }) }));
+  expect(cardOf({ whole: times(5), split }).best).toEqual(best);
 });
 
 test("a working side does not fall short of a broken one", () => {
@@ -269,6 +303,8 @@ test("a side that breaks an invariant wins nothing", () => {
 
 test.each([
   [5, true],
+  [4, true],
+  [3, false],
   [1, false],
 ])("tune allows that %i of 8 keys have arrived on average: %s", (keys, isAllowed) => {
   const [usual, late] = [8, keys].map((count) =>

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { faultsClause } from "../../src/report/planned-faults.ts";
 import { causesInRun } from "../../src/report/run/causes.ts";
+import { lastProgress } from "../../src/report/run/progress.ts";
 import { withUnitsTied, wrap } from "../../src/report/text-layout.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { cardOf, median, times, wire } from "./scorecard/commands.ts";
@@ -36,6 +37,14 @@ test("a trade-off is between working sides, even if one that broke in a single s
 test.each([
   [["", ""], ""],
   [["{ at: 2 s, for: 3 s, partition: [[1], [2]] }"], "; partition from 2 s to 5 s"],
+  [
+    ["{ at: 2 s, partition: [[1], [2]] }, { at: 4 s, heal: all }, { at: 6 s, heal: all }"],
+    "; partition from 2 s to 4 s",
+  ],
+  [
+    ["{ at: 2 s, partition: [[1], [2]] }, { at: 3 s, heal: all }, { at: 5 s, for: 1 s, partition: [[1], [2]] }"],
+    "; partition from 2 s to 3 s and partition from 5 s to 6 s",
+  ],
   [["{ at: 2 s, crash: 1 }", "{ at: 3 s, crash: 1 }"], "; faults: crash"],
   [["", "{ at: 3 s, crash: 1 }"], "; faults on some sides: crash"],
 ])("a heading names the faults %j", (sides, clause) => {
@@ -43,6 +52,12 @@ test.each([
     (fault) => `version: 2\nnetwork: { sites: { latency: 1 ms } }\ncluster: { nodes: 2 }\nfaults: [${fault}]`,
   );
   expect(faultsClause(texts.map((text) => parseScenario({ file: "a.yaml", text })))).toBe(clause);
+});
+
+test("progress ends when a curve first reaches its peak, not when it was last there", () => {
+  const membership = { series: [0.5, 0.9, 0.9, 0.9, 0.9].map((share, time) => ({ time, share })) };
+  const connections = { series: [1, 2, 3, 2, 3].map((open, time) => ({ time, open })) };
+  expect(lastProgress({ membership, connections })).toBe(2);
 });
 
 test.for([

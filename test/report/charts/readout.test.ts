@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { faultBands } from "../../../src/report/charts/bands.ts";
+import { faultBands, unmeasuredBands } from "../../../src/report/charts/bands.ts";
 import type { Panel } from "../../../src/report/charts/picture.ts";
 import { renderSvg } from "../../../src/report/charts/render.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
@@ -84,4 +84,21 @@ test("faults get a band although runs differ in their victims, lengths or times"
   ]);
   const close = faultBands([[...churn, { from: 3, to: 4, words: "pause of node 1" }]], 900);
   expect(close.map(({ label }) => label)).toEqual(["crash, 5 times + pause", ""]);
+});
+
+test("short faults within a long one do not shorten its band", () => {
+  const pauses = [8, 3, 4, 5, 6].map((to, index) => ({ from: index + 1, to, words: "pause of node 1" }));
+  expect(faultBands([pauses], 9)).toEqual([{ from: 1, to: 8, label: "pause, 5 times" }]);
+});
+
+test("only the time that no side measures is shaded", () => {
+  const sides = [
+    { from: 3, to: 8 },
+    { from: 2, to: 6 },
+  ].map((measure) => ({ measure, warmup: measure.from }));
+  expect(unmeasuredBands(sides, 9)).toMatchObject([
+    { from: 0, to: 2, label: "warm-up" },
+    { from: 8, to: 9, label: "not measured" },
+  ]);
+  expect(unmeasuredBands([...sides, { measure: {} }], 9)).toEqual([]);
 });

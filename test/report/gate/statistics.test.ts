@@ -3,6 +3,7 @@ import { isClearMajority } from "../../../src/measure/significance.ts";
 import { mayBeNoise } from "../../../src/report/check/threshold/gate.ts";
 import { judgeFurther, judgeMetric } from "../../../src/report/check/threshold/judge.ts";
 import { looseMarginOfMean, marginOfMean } from "../../../src/report/check/threshold/noise.ts";
+import { primaryMetrics } from "../../../src/report/check/threshold/primary.ts";
 import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { bytes, delivered, exact, gated, gateOn, runsOf, seeds, time } from "./support.ts";
@@ -117,6 +118,29 @@ describe("the sensitivity of a baseline", () => {
   });
 });
 
+describe("the primary median", () => {
+  const kinds = {
+    [`${time}.a`]: [1, 1],
+    [`${time}.b`]: [1, 1],
+    "workload.updates.a": [10, 10],
+    "workload.updates.b": [6, 6],
+  };
+
+  test.each([
+    ["the most frequent kind", {}, "a"],
+    ["the most frequent kind over all seeds", { "workload.updates.b": [6, 15] }, "b"],
+    ["the most frequent kind after the warm-up", { "warmup.updates.a": [5, 5] }, "b"],
+    ["a kind that every seed has timed", { [`${time}.a`]: [1, null] }, "b"],
+  ])("is that of %s", (_, columns, kind) => {
+    const gate = { ...gateOn(bytes, time), isDefault: true };
+    expect(primaryMetrics(gate, runsOf({ ...kinds, ...columns }))).toEqual([bytes, `${time}.${kind}`]);
+  });
+
+  test("stays that of all keys if the user has named it", () => {
+    expect(primaryMetrics(gateOn(time), runsOf(kinds))).toEqual([time]);
+  });
+});
+
 describe("a further metric", () => {
   const name = "detection.dead.max";
   const judged = (before, after) =>
@@ -136,6 +160,10 @@ describe("a further metric", () => {
     ["a doubled mean from four seeds of twenty", seeds(20, 100), seeds(20, 100, 900, 900, 900, 900), "undecided"],
     ["the same from three", seeds(20, 100), seeds(20, 100, 1300, 1300, 1300), "undecided"],
     ["the same where every run has changed", seeds(20, 100), seeds(20, 101, 1300, 1300, 1300), "ok"],
+    ["the same where half the runs have changed", seeds(20, 100), seeds(20, 100, 3000, ...seeds(9, 101)), "ok"],
+    ["the same where nine have", seeds(20, 100), seeds(20, 100, 3000, ...seeds(8, 101)), "undecided"],
+    ["a mean that one seed has exactly doubled", seeds(20, 100), seeds(20, 100, 2100), "ok"],
+    ["a mean that one seed has more than doubled", seeds(20, 100), seeds(20, 100, 2120), "undecided"],
     ["four of seven seeds stuck", seeds(7, 100), seeds(7, null, 100, 100, 100), "worse"],
     ["three of five seeds stuck", seeds(5, 100), seeds(5, null, 100, 100), "undecided"],
     ["half the seeds stuck", seeds(4, 100), seeds(4, null, 100, 100), "ok"],
@@ -146,6 +174,30 @@ describe("a further metric", () => {
   ])("judges %s", (_, before, after, result) =>
     expect(judged({ [name]: before }, { [name]: after })).toMatchObject([{ result }]),
   );
+
+  // One update that moves into the warm-up is a tenth of the ten in the window, and so costs 100 of their 1000 bytes.
+  test.each([
+    [300, "ok"],
+    [320, "worse"],
+    [200, "ok"],
+    [150, "better"],
+  ])("does not charge start-up for an update that moved into it: from 200 to %i bytes is %s", (cost, result) => {
+    const runsWith = (warmUp, recurring) =>
+      runsOf({ "warmup.wire": seeds(10, warmUp), "warmup.recurring": seeds(10, recurring), [bytes]: seeds(10, 1000) });
+    const [before, after] = [runsWith(200, 0.1), runsWith(cost, 0.2)];
+    const rows = rowsFor(before, ["warmup.wire"]).filter(({ isAsked }) => isAsked);
+    expect(judgeFurther(rows, 0.05, before, after)).toMatchObject([{ result }]);
+  });
+
+  test.each([
+    [10, "undecided"],
+    [9, "ok"],
+  ])("judges an equal steady rate for which %i of 10 seeds now need more time", (count, result) => {
+    const rate = "steady.wirePerSecond";
+    const columns = (needs) => ({ [rate]: seeds(10, 100), "warmup.wire": seeds(10, 200), "steady.needs": needs });
+    const all = judged(columns(seeds(10, 0)), columns(seeds(10, 0, ...seeds(count, 6e10))));
+    expect(all.find(({ metric }) => metric.name === rate).result).toBe(result);
+  });
 
   test("is left out if it is always 0, has gone, or is the time of the only kind of key", () => {
     const only = { "steady.crossSiteWirePerSecond": [0], [`${time}.a`]: [1] };

@@ -310,6 +310,17 @@ test("a large difference that the seeds do not prove is named", () => {
   expect([compare.best, compare.sentences[0]]).toEqual([[], expect.stringMatching(/1\.3 ×.*after.*noise.*--seeds 16/)]);
 });
 
+test("of two differences that the seeds do not prove, the larger is named", () => {
+  // The means are 1.3 and 1.6 times as high.
+  const card = cardOf({ a: times(4), b: [...times(3), { [median]: 2.2e8, [wire]: 3.4e6 }] });
+  expect(card.sentences[0]).toMatch(/1\.6 × as much.*noise/);
+});
+
+test("a mean with one unfinished seed is not named as a difference", () => {
+  const card = cardOf({ a: times(4), b: [...times(3), { [median]: 2.2e8, censored: [median] }] });
+  expect(card.sentences[0]).toBe("No row clearly differs by more than 5 %.");
+});
+
 test.each([
   [1e5, {}, []],
   [1.5e5, {}, [0]],

@@ -3,6 +3,7 @@ import { sideBySide } from "../../../src/report/compare/sides.ts";
 import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
 import { runScorecard } from "../../../src/report/run/run-scorecard.ts";
 import { scorecardLines, scorecardMarkdown, shownRows } from "../../../src/report/scorecard/layout.ts";
+import { isRepeated } from "../../../src/report/scorecard/repeated.ts";
 import { reportOf } from "../../measure/support.ts";
 import fc, { cases } from "../../property.ts";
 import { busiest, cardOf, healthy, median, tail, times, wire } from "./commands.ts";
@@ -113,4 +114,15 @@ test.each([2, 12])("each format names the groups of %i sides", (count) => {
 test("a wide table folds between its groups", () => {
   const card = cardOf(Object.fromEntries(times(12).map((_, index) => [`a rather long name ${index}`, times(1)])));
   expect(scorecardLines(card, 90).join("\n")).toMatch(/time:\n(?:.+\n)+\n +traffic:\n/);
+});
+
+test.each([
+  [[100, 100], true],
+  [[100, 109], true],
+  [[100, 111], false],
+  [[90, 100], false],
+])("the steady rates %j only repeat a rate of 100 on both sides: %s", (rates, expected) => {
+  const row = { metric: "steady.wirePerSecond", repeats: "bytes.wireRate" };
+  const sides = rates.map((rate) => ({ runs: [{ metrics: { [row.metric]: rate, [row.repeats]: 100 } }] }));
+  expect(isRepeated(row, sides)).toBe(expected);
 });

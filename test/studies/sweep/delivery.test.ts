@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { readStudy } from "../../../src/scenario/sweep/study.ts";
+import { pointDefects } from "../../../src/studies/sweep/plan/judge-point.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { sweepMarkdown } from "../../../src/studies/sweep/report/summary.ts";
@@ -103,4 +105,15 @@ test("a point that is cheaper because it published less has not delivered less",
   const text = effectsOf(analyseSweep(lighter)).join("\n");
   expect(text).toContain("but quiet had less to deliver");
   expect(text).not.toContain("delivered less");
+});
+
+test("each point is judged by its own scenario, so only a single node may reach nobody", () => {
+  const text =
+    "name: s\nduration: 5 s\ncluster: { nodes: 1 }\nnetwork: { sites: { latency: 1 ms } }\nsweep: { cluster.nodes: [1, 2] }";
+  const study = readStudy({ file: "s.yaml", text });
+  const runs = [{ seed: 1, metrics: { "bytes.messages": 0 } }];
+  expect([0, 1].map((point) => pointDefects(study, point, runs))).toMatchObject([
+    [],
+    [{ words: "nothing reached another node" }],
+  ]);
 });

@@ -14,6 +14,23 @@ test.each([
   ).toEqual(warnings);
 });
 
+test.each([
+  [[0, 9e9], [0, 0], 0],
+  [[0, 0], [0, 0], 1],
+])("with splits of %j before and %j after, a new rejoin interval gets %i warnings", (before, after, count) => {
+  const faults = [{ at: "2 s", for: "3 s", partition: [[1], [2, 3]] }];
+  const scenario = scenarioOf({
+    duration: "9 s",
+    cluster: { nodes: 3 },
+    protocol: { preset: "memberlist-lan" },
+    faults,
+  });
+  const [usual, runs] = [before, after].map((all) =>
+    all.map((split, seed) => ({ seed, metrics: { "recovery.split": split } })),
+  );
+  expect(warningsOn({ scenario, objectives: [] }, ["protocol.rejoinInterval=1s"], runs, usual)).toHaveLength(count);
+});
+
 test("the scorecard says what a saving costs in another row", () => {
   const scenario = scenarioOf({ duration: "9 s", cluster: { nodes: 3 } });
   const side = (name, time, bytes) => ({

@@ -57,3 +57,16 @@ test.each([
   });
   expect(isCalled.indexOf(true)).toBe(calledAtStep);
 });
+
+test.each([
+  ["left", []],
+  ["failed", [rollCallKey]],
+] as const)("a child that takes 1.7 s to move after its parent %s leads to %j", (reason, keys) => {
+  const rig = new Rig().withMembers({ 2: 1, 3: 2 });
+  const call = new RollCall(rig);
+  call.departing(2, rig.now, reason === "left");
+  rig.roster.remove(2, reason);
+  rig.timers.after(1.7e9, () => rig.roster.graph.set(3, 1));
+  rig.wait(5);
+  expect(rig.published()).toEqual(keys);
+});

@@ -193,3 +193,11 @@ test("in a cluster that fills the upper levels, a node may be two hops deeper", 
   const dials = [1, 2, 3].map((beyond) => hear(true, Math.floor(options.maxHops / 2) + beyond) && rig.dialled.length);
   expect(dials).toEqual([0, 0, 1]);
 });
+
+test("in a cluster that just fits into the upper levels, a node may be no deeper", () => {
+  const { rig, hear } = setUp();
+  const { options, server } = rig.platform.gossip;
+  for (let id = 100; rig.roster.size < server.incoming.maxSize ** 2; id++) rig.withMembers({ [id]: 2 });
+  hear(true, Math.floor(options.maxHops / 2) + 1);
+  expect(rig.dialled).toHaveLength(1);
+});

@@ -72,3 +72,14 @@ test("a failed member that is back gets no marker until it really ends", () => {
   lifespans.ended(2);
   expect(rig.wait(1) ?? rig.published()).toHaveLength(1);
 });
+
+test("a failed process gets its marker although its successor is a member already", () => {
+  const rig = new Rig();
+  const lifespans = new Lifespans(rig);
+  rig.onArrival = (arrived) => lifespans.arrived(arrived);
+  rig.receiveRecord(2, { startedAt: unixTimeAt(-9) });
+  lifespans.ended(2);
+  rig.withMembers({ 2: 1 });
+  rig.wait(1);
+  expect(rig.published()).toEqual([expect.stringContaining(`gossip-lifespan:2:${unixTimeAt(-9)}:`)]);
+});

@@ -1,0 +1,62 @@
+// Runs that are compared share their `auto` values, unless the user varies them (docs/guide.md).
+
+import { describe, expect, test } from "vitest";
+import { planChecks } from "../../src/cli/commands/check/plan.ts";
+import { readSides } from "../../src/cli/commands/compare/compared-side.ts";
+import { parseScenario } from "../../src/index.ts";
+import { second } from "../../src/kernel/time.ts";
+import { timedAsRecorded } from "../../src/library/auto-times.ts";
+import { folderWith } from "./support.ts";
+
+const text = `version: 2
+name: timed
+seed: 1
+cluster: { nodes: 2 }
+network: { sites: { latency: 1 ms } }
+workload: [{ key: k, from: 1, at: 20 s, size: 10 B }]
+`;
+
+const baselineWith = (auto) => ({ runs: [{ seed: 1 }], inputs: { auto } });
+
+describe("check", () => {
+  function planned(auto, update = false) {
+    const folder = { fileOf: String, isInTable: () => false, read: () => baselineWith(auto), shown: null };
+    const request = { files: ["s.yaml"], overrides: [], baselines: null, update };
+    return planChecks(request, folder, { cwd: folderWith({ "s.yaml": text }) })[0].loaded.scenario;
+  }
+
+  test("repeats the baseline's duration, even if the warm-up is still the same", () => {
+    const { warmup } = parseScenario(text);
+    expect(planned({ warmup, duration: 777 * second })).toMatchObject({ warmup, duration: 777 * second });
+  });
+
+  test("chooses its times afresh when it records", () => {
+    const { warmup, duration } = parseScenario(text);
+    expect(planned({ warmup: 17 * second, duration: 777 * second }, true)).toMatchObject({ warmup, duration });
+  });
+
+  test("refuses a baseline that ends just as an update is due", () => {
+    expect(planned({ duration: 21 * second }).duration).toBe(21 * second);
+    expect(() => planned({ duration: 20 * second })).toThrow("no longer fits into the times of its baseline");
+  });
+});
+
+test("a scenario keeps a program's edits when it takes its baseline's times", () => {
+  const edited = { ...parseScenario(text), seeds: [4, 5] };
+  const timed = timedAsRecorded(edited, baselineWith({ duration: 777 * second }));
+  expect(timed).toMatchObject({ seeds: [4, 5], duration: 777 * second });
+});
+
+test("a baseline must last beyond three mean intervals of a churn", () => {
+  const churning = parseScenario(`${text}faults: [{ at: 10 s, churn: { nodes: all, every: 10 s, down: 1 s } }]`);
+  expect(timedAsRecorded(churning, baselineWith({ duration: 41 * second })).duration).toBe(41 * second);
+  expect(() => timedAsRecorded(churning, baselineWith({ duration: 40 * second }))).toThrow("no longer fits");
+});
+
+test("compare gives both sides the longer duration, also if `auto` was set for both", () => {
+  const later = "workload.0.at=200s";
+  const request = { files: ["s.yaml"], overrides: [later], both: ["duration=auto"], vary: null, seeds: null };
+  const sides = readSides(request, { cwd: folderWith({ "s.yaml": text }) });
+  const { duration } = parseScenario(text, { set: [later] });
+  expect(sides.map(({ loaded }) => loaded.scenario.duration)).toEqual([duration, duration]);
+});

@@ -1,0 +1,79 @@
+import { expect, test } from "vitest";
+import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
+import { scenarioOf } from "../measure/support.ts";
+
+const delivered = "dissemination.delivered";
+const workload = ["a:{node}", "b:{node}"].map((key) => ({ key, from: "all", at: "5 s", size: "10 B" }));
+
+function defectsIn(seeds: Record<string, number>[], fields = {}) {
+  const runs = seeds.map((metrics, index) => ({ seed: index + 1, metrics }));
+  return defectsOf(runs, scenarioOf({ duration: "10 s", cluster: { nodes: 3 }, workload, ...fields }));
+}
+
+const isAllowed = (metrics: Record<string, number>, fields: object) => defectsIn([metrics], fields).length === 0;
+
+test.each([
+  [0.9, true],
+  [0.899, false],
+])("a limit of 90 percent allows a run that delivered %d: %s", (share, expected) => {
+  expect(isAllowed({ [delivered]: share }, { expect: { [delivered]: { min: "90 %" } } })).toBe(expected);
+});
+
+test.each([
+  [0.9, true],
+  [0.899, false],
+])("a limit of 90 percent on one key allows its kind to deliver %d: %s", (share, expected) => {
+  const metrics = { [delivered]: 0.95, [`${delivered}.a:*`]: share };
+  expect(isAllowed(metrics, { expect: { [delivered]: { min: "90 %", keys: "a:1" } } })).toBe(expected);
+});
+
+test("a limit on one kind of key does not excuse a loss in another as well", () => {
+  const fields = { expect: { [delivered]: { min: "50 %", keys: "a:*" } } };
+  const ofOne = { [delivered]: 0.9, [`${delivered}.a:*`]: 0.8 };
+  expect(isAllowed(ofOne, fields)).toBe(true);
+  expect(isAllowed({ ...ofOne, [`${delivered}.b:*`]: 0.99 }, fields)).toBe(false);
+});
+
+test.each([
+  ["2 s", "8 s", true],
+  ["2001 ms", "8 s", false],
+  ["2 s", "7999 ms", false],
+])("a limit from %s to %s allows a loss in the window from 2 s to 8 s: %s", (from, to, expected) => {
+  const fields = { measure: { from: "2 s", to: "8 s" }, expect: { [delivered]: { min: "50 %", from, to } } };
+  expect(isAllowed({ [delivered]: 0.9 }, fields)).toBe(expected);
+});
+
+test("comparing the states excuses a loss only under faults", () => {
+  const metrics = { [delivered]: 0.9, comparesStates: 1 };
+  expect(isAllowed(metrics, { faults: [{ at: "4 s", crash: 3 }] })).toBe(true);
+  expect(isAllowed(metrics, { faults: [] })).toBe(false);
+});
+
+test.each([
+  ["dissemination.undecided", 0, 1],
+  ["recovery.split", "0 s", "1 min"],
+])("a limit of zero on %s allows nothing", (metric, zero, more) => {
+  const allowed = [zero, more].map((max) => isAllowed({ [metric]: 1 }, { expect: { [metric]: { max } } }));
+  expect(allowed).toEqual([false, true]);
+});
+
+test("allowing that some keys are never published does not allow it of all", () => {
+  const silent = { "dissemination.published": 0, "readable.keys": 0 };
+  const limits = [{ min: 0 }, { min: 0, keys: "a:*" }];
+  const allowed = limits.map((limit) => isAllowed(silent, { expect: { "dissemination.published": limit } }));
+  expect(allowed).toEqual([true, false]);
+});
+
+test("the advised limit leaves room for a quarter more than the worst seed lost", () => {
+  const seeds = [0.875, 0.75, 0.9375].map((share) => ({
+    ...{ "workload.updates.a:*": 16, "workload.updates.b:*": 16 },
+    ...{ [delivered]: (1 + share) / 2, [`${delivered}.a:*`]: share },
+  }));
+  // 25 % were lost, so 31.25 % may be.
+  expect(allowanceAdvice(defectsIn(seeds))).toContain(`{ ${delivered}: { min: 68 %, keys: "a:*" } }`);
+});
+
+test("the advice for several sides suits the one that lost most", () => {
+  const defects = [0.875, 0.75, 0.9375].flatMap((share) => defectsIn([{ [delivered]: share }]));
+  expect(allowanceAdvice(defects)).toContain(`{ ${delivered}: { min: 68 % } }`);
+});
