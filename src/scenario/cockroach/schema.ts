@@ -101,7 +101,7 @@ const options = {
   firstSend: enumOf("after-reply", "at-once").exactOptional().describe("When a client sends its first delta."),
   emptyFirstReply: boolean()
     .exactOptional()
-    .describe("Whether a server answers a new stream even if it has no updates to send."),
+    .describe("Whether a server sends the first delta of a stream even if it is empty."),
   clientsInterval: positiveDurationOr("off")
     .exactOptional()
     .describe("How often a node publishes its list of connections (`gossip-clients`)."),

@@ -73,7 +73,7 @@ export function faultFields() {
     }),
     crash: mapping({
       crash: affected().describe(
-        "Kills these nodes' processes. Connections are reset at once; failure detection may take longer.",
+        "Kills these nodes' processes. Their connections are reset; failure detection may take longer.",
       ),
       ...timeFields(),
       each,
