@@ -163,3 +163,45 @@ describe("the first range", { tags: "slow" }, () => {
     expect(publishers(runWith({ duration: "360 s", workload: [], faults }), "sentinel", time + 6)).toEqual(holders);
   });
 });
+
+/** Of four nodes, 1 to 3 are the replicas, and a lease lasts 6 s. Returns the range as it is at a time. */
+function rangeWith(silent: Record<number, number>, isOneSite: boolean) {
+  const scheduler = { now: 0 };
+  const silentSince = (node: number) => silent[node] ?? null;
+  const range = new FirstRange(
+    {
+      scheduler,
+      reaches: (from, to) => silentSince(from) === null && silentSince(to) === null,
+      silentSince,
+      hasStarted: () => true,
+      leaseDuration: () => 6 * second,
+    },
+    {
+      members: [1, 2, 3, 4],
+      initial: [1, 2, 3],
+      wantedReplicas: 3,
+      positionOf: () => ({ locality: [], site: [] }),
+      isOneSite,
+      anyNodeInherits: false,
+    },
+  );
+  return (now: number) => {
+    scheduler.now = now;
+    range.update();
+    return range;
+  };
+}
+
+test("in one site, the last replica writes as soon as all before it have been silent for a lease", () => {
+  const rangeAt = rangeWith({ 1: 0, 2: second }, true);
+  expect([7 * second - 1, 7 * second].map((time) => rangeAt(time).writer())).toEqual([undefined, 3]);
+});
+
+test.for([
+  [310 * second - 1, [1, 2, 3]],
+  [310 * second, [1, 2, 4]],
+])("a replica that is missed at 10 s is dead five minutes later: at %i ns, the replicas are %j", ([time, replicas]) => {
+  const rangeAt = rangeWith({ 3: 0 }, false);
+  for (const earlier of [10, 20]) rangeAt(earlier * second);
+  expect(rangeAt(time).replicas).toEqual(replicas);
+});

@@ -88,3 +88,28 @@ test("nodes were apart up to the very moment at which their partition healed", (
   probe.fault(10, effect, false);
   expect([9, 10, 11].map((since) => probe.wereApart(1, 3, since))).toEqual([true, true, false]);
 });
+
+test("a pause cuts a node off only after the moment at which it first began", () => {
+  const probe = reachOf([]);
+  for (const time of [5, 6]) probe.paused(time, 2);
+  expect([5, 6].map((time) => probe.cutOff(time)(1, 2))).toEqual([false, true]);
+});
+
+test("nodes that are down or paused are not running, and one that is both counts once", () => {
+  const probe = reachOf([]);
+  for (const node of [2, 3]) probe.paused(1, node);
+  probe.nodeDown(2, 3);
+  probe.ended(9);
+  expect(probe.running()).toBe(2);
+});
+
+test("a cut separates nodes only if an outage has not already done so", () => {
+  const effect = partition([1], [3, 4]);
+  const probe = reachOf([effect], line, true);
+  expect(probe.separates(effect)).toBe(false);
+  probe.nodeDown(2, 2);
+  expect(probe.separates(effect)).toBe(false);
+  const further = partition([3], [4]);
+  probe.fault(3, further, true);
+  expect([probe.separates(further), probe.separates({ kind: "crash", nodes: [2] })]).toEqual([true, false]);
+});

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { fisherTail, isSignificant, seedsToShow, studentTails } from "../../src/measure/significance.ts";
+import { fisherTail, isSignificant, seedsToRank, seedsToShow, studentTails } from "../../src/measure/significance.ts";
 
 test.each([
   [12.706, 1, 0.05],
@@ -65,4 +65,8 @@ test("Fisher's test is hypergeometric for groups of different sizes", () => {
   expect([2, 3, 4].map((hits) => 35 * fisherTail({ hits: 4 - hits, count: 2 }, { hits, count: 5 }))).toEqual(
     [35, 25, 5].map((ways) => expect.closeTo(ways)),
   );
+});
+
+test("two sides are ranked with three seeds, up to four with four, and more with five", () => {
+  expect([1, 2, 6, 7].map(seedsToRank)).toEqual([3, 4, 4, 5]);
 });

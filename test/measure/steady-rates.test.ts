@@ -18,7 +18,7 @@ const delivered = { disturbances: [{ at: 50 * s, over: 50.2 * s, isOneOff: true 
 const every = (period: number) => ({ name: "sync", period: period * s });
 
 /** Two nodes that start at 1 s, settle at 5 s, and send 100 B/s until 100 s. */
-function steady({ timing = {}, phases = {}, window = {}, scenario = base, rateFrom = (_: number) => 100, ...run }) {
+function ratesOf({ timing = {}, phases = {}, scenario = base, rateFrom = (_: number) => 100, ...run }) {
   const uptime = new Uptime(100);
   start(uptime, [1, 2], s);
   const between = (from: number, to: number) => {
@@ -38,8 +38,10 @@ function steady({ timing = {}, phases = {}, window = {}, scenario = base, rateFr
   return new SteadyRates(
     { scenario, timing: { ...usual, ...timing } },
     { phases: course, uptime, between, disturbances: [], ...run },
-  ).in({ ...everything, ...window });
+  );
 }
+
+const steady = ({ window = {}, ...run }) => ratesOf(run).in({ ...everything, ...window });
 
 test("a steady state has the rates of whole bins", () => {
   expect(steady({ window: { from: 5.5 * s, to: 10.5 * s } })).toEqual({
@@ -166,4 +168,42 @@ test("nodes that restart as a fault ends warm up again, but not those that start
     return steady({ phases: fault, timing: { warmUp: 10 * s }, uptime }).traffic.from / s;
   };
   expect([30 * s, 31 * s].map(startingAt)).toEqual([40, 33]);
+});
+
+const rounds = (at: number, times: number) => ({ kind: "crash", at: at * s, every: 30 * s, times });
+const churn = (until: number) => ({ kind: "churn", at: 10 * s, every: 30 * s, until: until * s });
+const underFaults = (faults: object[], { window = {}, ...fields } = {}) =>
+  ratesOf({ scenario: { ...base, warmup: 5 * s, faults, ...fields } }).underRecurringFaults({
+    ...everything,
+    ...window,
+  });
+
+test.for([
+  ["their last round ends with the run", [rounds(10, 3)], {}, 10],
+  ["it ends a second sooner", [rounds(9, 3)], {}, undefined],
+  ["there is only one round", [rounds(80, 1)], {}, undefined],
+  ["they begin as the run ends", [rounds(100, 2)], {}, undefined],
+  ["churn lasts to the end", [churn(100)], {}, 10],
+  ["it stops a second sooner", [churn(99)], {}, undefined],
+  ["one of two begins later", [rounds(10, 3), rounds(11, 3)], {}, 40],
+  ["the warm-up cuts the first round", [rounds(10, 3)], { warmup: 11 * s }, 40],
+  ["the window cuts it", [rounds(10, 3)], { window: { from: 11 * s } }, 40],
+  ["there is no warm-up", [rounds(10, 3)], { warmup: undefined }, undefined],
+])("the rate under faults every 30 s has whole rounds, or is absent, where %s", ([, faults, options, from]) => {
+  const state = underFaults(faults, options);
+  expect([state?.traffic.from, state?.unsteady]).toEqual([from && from * s, undefined]);
+});
+
+test("the rate under recurring faults is provisional with less than one round", () => {
+  expect([70, 71].map((at) => steadyRate(underFaults([rounds(at, 2)])))).toEqual([100, undefined]);
+});
+
+test.for([
+  [20, "fault", "move the first fault to 20 s or later, in a longer run"],
+  [21, "fault", "move the first fault to 20 s or later"],
+  [20, 19 * s, "measure up to 20 s"],
+  [19, 19 * s, "measure up to 20 s and use `duration: 20 s`"],
+])("the advice for 20 s in a run of %i s whose window ends at %s", ([duration, end, advice]) => {
+  const text = formatUnsteady({ reason: "why", needs: 20 * s }, { duration: duration * s, stop: null }, end);
+  expect(text).toBe(`why; ${advice}`);
 });

@@ -178,3 +178,10 @@ test("an observer that crashes after it has noticed does not notice for the othe
   probe.viewChanged(17, 2, 3, "dead");
   expect(waits("dead")[0]).toBe("7 noticed");
 });
+
+test("a suspicion is false only for those observers that could have heard from the peer", () => {
+  const probe = new ViewsProbe(4, everything, { isOutOfReach: (_, node, peer) => node === 1 && peer === 4 });
+  startAcquainted(probe, 4);
+  for (const node of [1, 2, 3]) probe.viewChanged(10, node, 4, "suspect");
+  expect(probe.counts()).toMatchObject({ suspicions: 3, falseSuspicions: 2 });
+});

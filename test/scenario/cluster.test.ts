@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { nodeIdIn, resolveNodeNames } from "../../src/scenario/cluster/node-names.ts";
+import { siteNames } from "../../src/scenario/sites/site-names.ts";
 import { base, parse, refusal } from "./support.ts";
 
 const threeSites = "network: { sites: { names: [a, b, c], latency: 1 ms } }\n";
@@ -167,4 +169,42 @@ test("a group can start later, but not after the end", () => {
   expect(() => parse(late("10 s"))).toThrow(
     'cluster.groups.1.startDelay: expected a time before the end of the run at "10 s", found "10 s"',
   );
+});
+
+describe("names", () => {
+  const nodes = ["a", "a", "b"].map((group, index) => ({ site: index === 0 ? 0 : 1, group }));
+  const inGraph = new Map(Object.entries({ a: 3, hub: 2, "1-2": 3 }));
+  const { seek } = resolveNodeNames(nodes, ["a", "x"], { locality: [] }, undefined, inGraph);
+
+  test.each([
+    [1, [1]],
+    [3, [3]],
+    ["1-3", [1, 2, 3]],
+    ["2-2", [2]],
+    ["hub", [2]],
+  ])("of three nodes, %j stands for %j", (name, ids) => expect(seek(name)).toEqual(ids));
+
+  test.each([0, 4, "0-2", "2-4", "3-2"])("of three nodes, %j is out of range", (name) => {
+    expect(seek(name)).toContain("1 to 3");
+  });
+
+  test("a group comes before a site, and both it and a range before a node of the graph", () => {
+    expect([seek("a"), seek("1-2")]).toEqual([
+      [1, 2],
+      [1, 2],
+    ]);
+  });
+
+  test("a cell holds an id only if it is a whole number", () => {
+    const cells = ["n3", "3.0", "1.2E+01", "3.5", "1.25E+01"];
+    expect(cells.map(nodeIdIn)).toEqual([3, 3, 12, undefined, undefined]);
+  });
+
+  test("sites with the same label are numbered from 2, past the names that are taken", () => {
+    const labelled = ["a", "a-2", "a", "b", "b", "all"].map((label, index) => ({ id: `${index}`, label }));
+    expect(siteNames(labelled)).toEqual({
+      names: ["a", "a-2", "a-3", "b", "b-2", "node-5"],
+      given: ["a-3", "b-2", "node-5"],
+    });
+  });
 });

@@ -75,3 +75,19 @@ test.each([11, 15.2, 30])("two keys a second are 120 a minute, in a run of %d s 
     keys.push(Object.assign(new KeyHistory(at * 1e9, 1), { readers: at < end ? 1 : 0.05 }));
   expect(growthByKind([keys], end * 1e9)).toEqual([120]);
 });
+
+test("ten short-lived kinds are pooled, but nine are not", () => {
+  const rates = (from: number) =>
+    growthByKind(
+      times(from, end, 6).map((at) => [key(at)]),
+      end * s,
+    );
+  expect([rates(6), rates(12)]).toEqual([Array(10).fill(1), Array(9).fill(0)]);
+});
+
+test.each([
+  ["the newest keys are still on their way", (at: number) => (at > 55 ? 0.25 : 1), 60],
+  ["most keys reach only half of the nodes", (at: number) => (at % 5 ? 0.5 : 1), 30],
+])("growth is that of the typical key's readers where %s", (_, readersAt, rate) => {
+  expect(growth(times().map((at) => Object.assign(key(at), { readers: readersAt(at) })))).toBe(rate);
+});

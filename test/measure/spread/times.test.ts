@@ -200,3 +200,35 @@ test.for([
   for (const time of [49, 50]) publish(time);
   expect(end(50).published).toBe(published);
 });
+
+test("of an even number of times, the median so far is the lower middle one", () => {
+  const { probe, publish } = tracking(2);
+  for (const took of [1, 2, 3, 4]) publish(10 * took)(11 * took, 2);
+  expect(probe.medianSoFar()).toBe(2);
+});
+
+const afterWarmUp = { part: { from: 10 }, untimedUntil: 10 };
+
+test.for([
+  ["counts an update just before its end, but does not time it", 10, { published: 2, early: 1, deliveries: 2 }],
+  ["is left out if the user has moved the window", 0, { published: 1, deliveries: 1 }],
+])("the warm-up %s", ([, untimedUntil, counts]) => {
+  const { publish, end } = tracking(2, { ...afterWarmUp, untimedUntil });
+  const [early, timed] = [publish(9, { key: "a" }), publish(10, { key: "b" })];
+  timed(13, 2);
+  early(17, 2);
+  expect(end(20)).toMatchObject({ ...counts, t100: { max: 3 }, arrival: { max: 3 }, slowest: [{ took: 3 }] });
+});
+
+test("the times of the warm-up stand in where there are no others", () => {
+  const { publish, end } = tracking(2, afterWarmUp);
+  publish(9)(17, 2);
+  expect(end(20)).toMatchObject({ t100: { max: 8 }, byKey: [{ t99: { max: 8 } }] });
+});
+
+test("an update that was lost in the warm-up still censors the times", () => {
+  const { publish, end } = tracking(2, afterWarmUp);
+  publish(9, { key: "a" });
+  publish(10, { key: "b" })(13, 2);
+  expect(end(200).t100).toMatchObject({ max: 191, censored: expect.arrayContaining(["max"]) });
+});

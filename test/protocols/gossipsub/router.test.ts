@@ -35,6 +35,14 @@ describe("the mesh", () => {
     expect(receivers("graft")).toEqual([2]);
   });
 
+  test("takes a peer back in time if its back-off ends exactly at a heartbeat", () => {
+    const { hear, advance, receivers } = rig({}, { inbound: [2], mesh: [2] });
+    advance(0.5);
+    hear(2, { kind: "prune", backoff: 10e9 });
+    advance(12);
+    expect(receivers("graft")).toEqual([2]);
+  });
+
   test("answers an early GRAFT with a PRUNE, which renews the back-off", () => {
     const { hear, advance, receivers } = rig();
     hear(9, { kind: "prune", backoff: 60e9 });
@@ -76,6 +84,15 @@ describe("a message", () => {
     expect(forwards).toEqual([[4, 5], [], [4, 5]]);
   });
 
+  test("is forgotten by the heartbeat at which seen_ttl ends", () => {
+    const { hear, advance, delivered } = rig();
+    for (const wait of [0.5, 119, 1]) {
+      advance(wait);
+      hear(2, message(1));
+    }
+    expect(delivered.map(({ at }) => at)).toEqual([0.5, 120.5]);
+  });
+
   test("of the node's former life is neither forwarded nor asked for again", () => {
     const { hear, receivers } = rig();
     hear(2, message(1, 100, 1));
@@ -102,6 +119,8 @@ describe("gossip", () => {
     [{}, 3, 3],
     [{}, 16, 6],
     [{}, 40, 10],
+    [{}, 43, 10],
+    [{ D_lazy: 0 }, 7, 1],
     [{ D: 8 }, 16, 8],
     [{ D_lazy: 5 }, 16, 5],
     [{ D_lazy: 0, GossipFactor: 0 }, 16, 0],
@@ -198,6 +217,8 @@ describe("sizes", () => {
     [127, 2, 1],
     [128, 3, 1],
     [16_384, 400, 1],
+    [65_374, 1, 1],
+    [65_375, 1, 2],
     [200_000, 1, 4],
   ])("are protobufjs's for values of %i bytes and %i ids", (bytes, count, frames) => {
     const { hear, advance, take } = rig({ idontwant_threshold: "0 B", PruneBackoff: "200 s" }, { mesh: [2, 3] });
@@ -235,3 +256,7 @@ test.each([
   [{ heartbeat_interval: "0 s" }, "heartbeat_interval: expected at least 1 ms"],
   [{ GossipFactor: 25 }, "GossipFactor: expected at most 1"],
 ])("%j is refused", (options, text) => expect(() => rig(options)).toThrow(text));
+
+test.each([{ D: 4 }, { D: 12 }, { mcache_gossip: 5 }, { seen_ttl: "5 s" }])("%j is just allowed", (options) => {
+  expect(() => rig(options)).not.toThrow();
+});

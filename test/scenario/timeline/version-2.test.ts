@@ -136,3 +136,17 @@ test.each([
 test("a varied warm-up moves the window", () => {
   expect(pointsOf("{ warmup: [2 s, 8 s] }").map(([, from]) => from)).toEqual([2 * s, 8 * s]);
 });
+
+test.each([
+  [["version="], ["warmup", "cluster.overlay.seed"]],
+  [["version=", "cluster.overlay=ring"], ["warmup"]],
+  [["version=", "warmup=0 s"], ["cluster.overlay.seed"]],
+  [["version=", "warmup=0 s", "cluster.overlay={ kind: random, seed: 1 }"], undefined],
+  [["version=1"], undefined],
+])("with %j, the old defaults that nobody chose are %j", (settings, paths) => {
+  expect(scenarioWith("name=x", "duration=10 s", ...settings).oldDefaults).toEqual(paths);
+});
+
+test("two publishers are enough for random phases", () => {
+  expect(scenarioWith("workload.0.from=[1, 2]").workload[0].phase).toBe("random");
+});
