@@ -61,3 +61,30 @@ test("a forward fails 400 ms after the first one with that stamp, however often 
   for (const now of [5e9, 5.3e9]) forwards.add(2, 5, now);
   expect([5.399e9, 5.4e9].map((now) => forwards.hasFailed(2, 5, now))).toEqual([false, true]);
 });
+
+test.each([
+  ["a peer at 10 ms is local", [10, 90, 90], [1]],
+  ["a slightly slower one is not", [10.001, 90, 90], ["accept"]],
+  ["times below 5 ms count as 5 ms, and four times that is near", [1, 20, 20.001], [1, 2]],
+  ["half as slow again as the third is near", [6, 6, 8, 12, 12.001], [1, 2, 3, 4]],
+])("%s", (_, times, expected) => {
+  expect(targets(times)).toEqual(expected);
+});
+
+test.each([
+  [30, { since: 0 }, 10.001, true],
+  [30.001, { since: 0 }, 20, false],
+  [30, { since: 0 }, 10, false],
+  [30, { since: -1 }, 20, false],
+  [30, { since: 0, dialled: "other" }, 20, false],
+])(
+  "%d ms from its parent, with the link %j at %d ms, a server takes a seventh caller: %s",
+  (dial, link, now, takes) => {
+    const peers = Array.from({ length: 6 }, (_, index) => ({ peerId: index + 1, address: "" }));
+    const links = [
+      { dialled: "parent", dialTime: dial * 1e6 },
+      { dialled: null, ...link },
+    ] as never;
+    expect(admitWhenFull({ peers, limit: 3, links, now: now * 1e6 }, 0) === "accept").toBe(takes);
+  },
+);

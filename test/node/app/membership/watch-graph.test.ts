@@ -42,3 +42,16 @@ test("deleting a leaf leaves the rest connected, and equals succeed by id in any
   expect([graph.isConnected, graph.childCount(1), graph.succession(1)]).toEqual([true, 3, [1, 2, 3, 5]]);
   expect([graph.hasEdge(1, 2), graph.hasEdge(2, 1), graph.hasEdge(2, 3)]).toEqual([true, true, false]);
 });
+
+test("a departed member's edges, up and down, are all needed to connect the rest", () => {
+  const graph = graphOf(tree);
+  const edges = graph.edgesOf(5);
+  graph.delete(5);
+  expect(edges.map(String).sort()).toEqual(["1,5", "4,5", "5,9"]);
+  expect(graph.isConnectedWith(edges)).toBe(true);
+  expect(edges.map((_, index) => graph.isConnectedWith(edges.toSpliced(index, 1)))).toEqual([false, false, false]);
+});
+
+test("the root has no edge upwards", () => {
+  expect(graphOf({ 1: 0, 2: 1 }).edgesOf(1)).toEqual([[2, 1]]);
+});

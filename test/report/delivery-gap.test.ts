@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { deliveryGapOf, isSlight, lossesAmong } from "../../src/report/compare/delivery-gap.ts";
+import { delivered, runsOf, seeds } from "./gate/support.ts";
+
+const side = (metrics: Record<string, number>, task = "same") => ({ runs: Array(5).fill({ metrics, task }) });
+
+test.each([
+  ["half the saving", 50, 75, null],
+  ["more than half the saving", 50, 74, "26 % fewer updates were published"],
+  ["under a twentieth", 98, 96, null],
+  ["over a twentieth", 98, 94, "6.00 % fewer updates were published"],
+  ["no saving", 100, 50, null],
+])("a side had less to deliver only if that explains its bytes: %s", (_, bytes, published, words) => {
+  const sideWith = (total, count) => side({ "bytes.total": total, "dissemination.published": count });
+  expect(deliveryGapOf(sideWith(bytes, published), sideWith(100, 100))?.words ?? null).toBe(words);
+});
+
+test.each([
+  [4, false],
+  [3, true],
+])("four unnoticed outages, of which %i are excused, are a loss: %s", (excused, isLoss) => {
+  const deaf = side({ "detection.undetected": 4, "detection.excused": excused });
+  expect(deliveryGapOf(deaf, side({ "detection.undetected": 0 }))).toMatchObject({ isLoss });
+});
+
+test.each([
+  [0, false],
+  [1, true],
+])("false deaths, %i of them of healthy nodes, are a loss: %s", (ofHealthy, isLoss) => {
+  const hasty = side({ "membership.falseDeaths": 3, "membership.falseDeathsOfHealthy": ofHealthy });
+  expect(deliveryGapOf(hasty, side({ "membership.falseDeaths": 0 }))).toMatchObject({ isLoss });
+});
+
+test.each([
+  [delivered, 0.96, true],
+  [delivered, 0.94, false],
+  ["membership.share", 0.96, true],
+  ["membership.share", 0.94, false],
+])("%s of %d in one seed of five is a slight shortfall: %s", (metric, share, expected) => {
+  expect(isSlight(runsOf({ [metric]: seeds(5, 1, share) }), runsOf({ [metric]: seeds(5, 1) }))).toBe(expected);
+});
+
+test("a side is held to the one that did most of the same task, wherever that stands", () => {
+  const published = (count, task) => side({ "workload.updates": count }, task);
+  const sides = [published(400, "heavy"), published(50, "light"), published(100, "light"), published(70, "light")];
+  expect(lossesAmong(sides).map((loss) => loss !== null)).toEqual([false, true, false, true]);
+});

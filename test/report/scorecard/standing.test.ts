@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { rowsFor } from "../../../src/report/scorecard/rows.ts";
+import { largestDifference, standingOf, winsRow } from "../../../src/report/scorecard/standing.ts";
+import { formatLosses, formatVerdict } from "../../../src/report/scorecard/verdict.ts";
+import { bytes, delivered, runsOf, seeds } from "../gate/support.ts";
+
+/** Each side has one cost in all its ten seeds. */
+function standing(sides: Record<string, { cost: number; share?: number; meets?: boolean; breaksInvariant?: true }>) {
+  const scored = Object.entries(sides).map(([name, { cost, share = 1, ...fields }]) => ({
+    name,
+    runs: runsOf({ [bytes]: seeds(10, cost), [delivered]: seeds(10, share) }),
+    ...fields,
+  }));
+  return standingOf(scored, rowsFor(scored[0].runs, []), { threshold: 0.25, tests: 1 });
+}
+
+test.each([
+  ["only the dearer side meets its limits", { meets: false }, { meets: true }, []],
+  ["neither side meets its limits", { meets: false }, { meets: false }, ["cheap"]],
+  ["the cheaper side breaks an invariant", { breaksInvariant: true }, {}, ["dear"]],
+  ["both sides break an invariant", { breaksInvariant: true }, { breaksInvariant: true }, []],
+] as const)("who is best where %s", (_, cheap, dear, expected) => {
+  const { best } = standing({ cheap: { cost: 100, ...cheap }, dear: { cost: 200, ...dear } });
+  expect(best.map(({ name }) => name)).toEqual(expected);
+});
+
+test.each([
+  [100, [false, false, false]],
+  [150, [true, false, false]],
+])("a side wins a row only by beating every other: of 100, %i and 300 bytes", (cost, wins) => {
+  const found = standing({ a: { cost: 100 }, b: { cost }, c: { cost: 300 } });
+  expect(found.sides.map((side) => winsRow(found, side, bytes))).toEqual(wins);
+});
+
+test.each([
+  [150, undefined],
+  [151, { factor: 1.51, loser: { name: "b" }, winner: { name: "c" } }],
+])("the largest difference must exceed twice the threshold: %i against 100", (cost, expected) => {
+  const found = largestDifference(standing({ a: { cost: 120 }, b: { cost }, c: { cost: 100 } }));
+  expect({ found }).toMatchObject({ found: expected });
+});
+
+test.each([
+  [0.991, /^a is best: /],
+  [0.989, /^a is best, but delivered only 98\.9 %/],
+])("the verdict on a best side that delivered %d", (share, verdict) => {
+  expect(formatVerdict(standing({ a: { cost: 100, share }, b: { cost: 200, share } }))).toMatch(verdict);
+});
+
+test("the side that delivered least is named first", () => {
+  const { sides } = standing({ a: { cost: 1, share: 0.9 }, b: { cost: 1, share: 0.5 }, c: { cost: 1, share: 0.7 } });
+  const loss = { isLoss: true, words: "x" };
+  expect(formatLosses(sides, () => loss)).toBe("b delivered less: x; c and a also fell short.");
+});
