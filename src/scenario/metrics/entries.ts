@@ -275,7 +275,10 @@ const detection = group({ ...asDetection, awaits: "detection" }, [
     needs: ["cockroach"],
     cases: "disconnections",
   }),
-  ...distribution("detection.liveness", "ns", "liveness record of a dead node out of date", { needs: ["cockroach"] }),
+  ...distribution("detection.liveness", "ns", "liveness record of a dead node out of date", {
+    needs: ["cockroach"],
+    nothing: "no node with a liveness record went down; `use` publishes such records",
+  }),
   ...distribution("detection.returned", "ns", "returned node known to all", {
     nothing: "no node came back",
     cases: "returns",
