@@ -332,7 +332,9 @@ test("making a partition permanent never turns a violated limit on time into a m
         // Without a value, or with a lower bound, no limit is met.
         if (is === null || permanent.censored?.includes(name)) continue;
         expect(was, name).not.toBeNull();
-        expect(is, name).toBeGreaterThanOrEqual(was);
+        // No split can outlast a partition that never ends, so there it must show in the final state.
+        if (name === "recovery.split" && is < was) expect(permanent.metrics.connected).toBe(0);
+        else expect(is, name).toBeGreaterThanOrEqual(was);
       }
     }),
     { numRuns: isRelease ? 300 : 15 },
