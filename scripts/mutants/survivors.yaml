@@ -58,9 +58,6 @@
   code: this.#waiting--
   to: this.#waiting++
   why: Packets that need not wait would then take an event of their own, at the same moment.
-- file: src/network/tcp/stream.ts
-  line: if (this.#unsent > 0) this.#forgetDeparted();
-  why: Where nothing waits to leave, nothing is forgotten.
 - file: src/network/tcp/send-queue.ts
   code: bytes <= this.#capacity()
   to: bytes < this.#capacity()
@@ -87,7 +84,7 @@
   why: Only the compiler needs the check, since the timer is there until the connection is up.
 - file: src/network/tcp/connection.ts
   line: "if (!half.isAlive) return;"
-  why: Ending twice changes nothing, nor does a last look at a connection that has ended.
+  why: Ending twice changes nothing.
 - file: src/network/tcp/connection.ts
   line: "if (side === 0) {"
   why: The timers find that the connection has ended, and do nothing.

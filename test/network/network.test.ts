@@ -1,8 +1,9 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { lognormalFactor } from "../../src/kernel/distributions.ts";
 import { HostQueue } from "../../src/network/fabric/host-queue.ts";
 import { across } from "../../src/network/rules/link-selector.ts";
 import { overheadOf } from "../../src/network/tcp/overhead.ts";
+import { TimedBytes } from "../../src/network/tcp/timed-bytes.ts";
 import { jitterOf } from "../../src/simulation/jitter.ts";
 import fc from "../property.ts";
 import { millisecond, NetworkWorld, second } from "./support.ts";
@@ -273,6 +274,20 @@ describe("streams", () => {
   });
 });
 
+test.each([
+  ["resume", 1],
+  ["crash", 0],
+] as const)("a look for silence that a pause has put off sets the next after a %s: %i", (end, timers) => {
+  const world = new NetworkWorld({ transport: "grpc" });
+  const [, far] = world.connected(1, 2);
+  // The first look is due after 6 s, and finds the heartbeat of 3 s.
+  world.at(5.9 * second, () => world.hosts[1]!.pause());
+  world.scheduler.run(6.5 * second);
+  const set = vi.spyOn(far.stream.carrier, "checkSilenceAt");
+  world.hosts[1]![end]();
+  expect(set).toHaveBeenCalledTimes(timers);
+});
+
 describe("write quota", () => {
   test("a stream accepts messages up to the quota, and signals when there is room again", () => {
     const world = new NetworkWorld({ up: 8_000_000, writeQuota: 2500 });
@@ -290,6 +305,28 @@ describe("write quota", () => {
     expect(free).toEqual([]);
     world.pass(second);
     expect(free).toEqual([2]);
+  });
+
+  test("a message that has left frees its bytes once, however often the stream is asked", () => {
+    const world = new NetworkWorld({ up: 8_000_000, writeQuota: 1000 });
+    const [{ stream }] = world.connected(1, 2);
+    stream.send("first", 1000);
+    world.pass(second);
+    expect([stream.writable, stream.writable, stream.writable]).toEqual([true, true, true]);
+    stream.send("second", 1000);
+    expect(stream.writable).toBe(false);
+  });
+
+  test("a sender that never asks keeps no list of the messages that have left", () => {
+    const world = new NetworkWorld({ up: 8_000_000 });
+    const [{ stream }] = world.connected(1, 2);
+    const listed = vi.spyOn(TimedBytes.prototype, "push");
+    onTestFinished(() => listed.mockRestore());
+    for (let i = 0; i < 3; i++) {
+      stream.send(i, 1000);
+      world.pass(100 * millisecond);
+    }
+    expect(listed).not.toHaveBeenCalled();
   });
 
   test("a stream with room signals immediately", () => {
