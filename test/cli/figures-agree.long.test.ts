@@ -76,12 +76,17 @@ function expectShares({ curve }: Written, series: string, cell: Cells): void {
   expect(last.mean_deliveries_made_share ?? last.deliveries_made_share).toBeCloseTo(cell("dissemination.delivered"), 3);
 }
 
-/** The area below a curve of steps, within the window. */
-function bytesIn(steps: Record<string, number>[], column: string, { from = 0, to = Infinity }): number {
-  const timeOf = (index: number) => Math.max(from, Math.min(to, steps[index].virtual_time_ns));
-  return steps
-    .slice(0, -1)
-    .reduce((sum, step, index) => sum + (step[column] * (timeOf(index + 1) - timeOf(index))) / 1e9, 0);
+/** The area below a curve of steps is the window's total. A step across its edge may have its bytes on either side. */
+function expectArea(steps: Record<string, number>[], column: string, { from = 0, to = Infinity }, total: number): void {
+  let [inside, touching] = [0, 0];
+  for (const [index, step] of steps.slice(0, -1).entries()) {
+    const [start, end] = [step.virtual_time_ns, steps[index + 1].virtual_time_ns];
+    const bytes = (step[column] * (end - start)) / 1e9;
+    if (start >= from && end <= to) inside += bytes;
+    if (end > from && start < to) touching += bytes;
+  }
+  expect(total).toBeGreaterThan(inside - 0.5);
+  expect(total).toBeLessThan(touching + 0.5);
 }
 
 test.each(scenarios)("the default figures say what the scorecard says: scenario %#", async (text) => {
@@ -90,7 +95,7 @@ test.each(scenarios)("the default figures say what the scorecard says: scenario 
   const [own, window] = [cellsOf(runScorecard(report), 0), report.scenario.measure];
   expectShares(run, "s", own);
   const sent = "sent_bytes_per_second";
-  expect(bytesIn(run.curve("bandwidth", "total on the wire", sent), sent, window)).toBeCloseTo(own("bytes.wire"), 0);
+  expectArea(run.curve("bandwidth", "total on the wire", sent), sent, window, own("bytes.wire"));
   const rate = "wire_bytes_sent_bytes_per_second";
   const rates = run.curve("bytes-per-node", "wire", rate).map((row) => row[rate]);
   expect(Math.max(...rates)).toBeCloseTo(own("bytes.wirePerSecondPerNode.max"), 3);
@@ -111,8 +116,8 @@ test.each(scenarios)("the default figures say what the scorecard says: scenario 
       expect(bytes.findLast((row) => row.virtual_time_ns <= (window.from ?? 0)).measured_wire_bytes).toBe(0);
     }
     const steps = compared.curve("comparison", series, rate);
-    expect(bytesIn(steps, rate, window)).toBeCloseTo(ofCompare("bytes.wire"), 0);
-    expect(bytesIn(steps, "payload_sent_bytes_per_second", window)).toBeCloseTo(ofCompare("bytes.total"), 0);
+    expectArea(steps, rate, window, ofCompare("bytes.wire"));
+    expectArea(steps, "payload_sent_bytes_per_second", window, ofCompare("bytes.total"));
     const busiest = "busiest_node_bytes_per_second";
     expect(compared.curve("overview", series, busiest)[0][busiest]).toBeCloseTo(
       ofCompare("bytes.wirePerSecondPerNode.max"),
