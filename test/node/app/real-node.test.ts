@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
@@ -130,6 +131,22 @@ test("a node finds its cluster again by its address file, and never overwrites a
   }
   writeFileSync(join(folder, "new.json.lineage"), "my notes");
   await expect(start({ addressFile: join(folder, "new.json") })).rejects.toThrow("new.json.lineage: expected JSON");
+});
+
+test("the address file has every member as soon as the node lists it", { tags: "slow" }, async () => {
+  // No periodic task runs within the test's time limit.
+  const options = { cluster: randomUUID(), failureTimeout: "10 h" };
+  const addressFile = join(folder, "early.json");
+  const seed = await start(options);
+  const earlier = await start({ ...options, join: [seed.address] });
+  await until(() => seed.members().length === 2);
+  const node = await start({ ...options, join: [seed.address], addressFile });
+  const stored = () => JSON.parse(readFileSync(addressFile, "utf8")).addresses.sort();
+  await until(() => node.members().length === 3);
+  expect(stored()).toEqual([seed.address, earlier.address].sort());
+  const later = await start({ ...options, join: [seed.address] });
+  await until(() => node.members().length === 4);
+  expect(stored()).toEqual([seed.address, earlier.address, later.address].sort());
 });
 
 test("with mutual TLS a node lets in those with a certificate of its CA, and no others", { tags: "slow" }, async () => {

@@ -72,8 +72,9 @@ export class PeerSearch {
     this.#untried.delete(address);
     this.#unmet.delete(address);
     this.#hasChanged = true;
-    // The first address is worth storing at once.
+    // The process may die before the next tick, and the members that it has stored so far may die with it.
     if (this.#roster.size === 1) this.share();
+    else if (this.#roster.size <= maxAbsent && !this.#platform.isGuest()) this.#remember();
   }
 
   left({ address }: Member, reason: keyof typeof redialFor): void {
@@ -104,11 +105,19 @@ export class PeerSearch {
     if (platform.join !== this.#join) this.#followJoinList();
     if (!this.#hasChanged || platform.isGuest()) return;
     this.#hasChanged = false;
-    const live = this.#roster.others().map(({ address }) => address);
-    const absent = [...this.#absent.keys()].reverse();
+    const { live, absent } = this.#addresses();
     const rng = { uniform: () => platform.random() };
     platform.gossip.setBootstrapAddresses([...shuffled(live, rng), ...absent]);
-    platform.remember([...live, ...absent].slice(0, maxAbsent));
+    this.#remember();
+  }
+
+  #remember(): void {
+    const { live, absent } = this.#addresses();
+    this.#platform.remember([...live, ...absent].slice(0, maxAbsent));
+  }
+
+  #addresses(): { readonly live: string[]; readonly absent: string[] } {
+    return { live: this.#roster.others().map(({ address }) => address), absent: [...this.#absent.keys()].reverse() };
   }
 
   /** The addresses behind a name come and go. */

@@ -89,12 +89,21 @@ test("an address at which a member has appeared is not dialled", () => {
   expect(dialsAfter(5)).toEqual([]);
 });
 
-test("the first member is stored at once, and later changes once a tick", () => {
+test("each member is stored at once until the file is full, and an unchanged list is not stored again", () => {
   const { rig, search, remember, dialsAfter } = searching();
+  const ids = Array.from({ length: 101 }, (_, at) => at + 2);
+  for (const id of ids) search.joined(rig.withMembers({ [id]: 1 }).roster.get(id)!);
+  expect(remember.mock.calls).toEqual(Array.from({ length: 100 }, (_, at) => [ids.slice(0, at + 1).map(addressOf)]));
+  dialsAfter(1);
+  remember.mockClear();
+  dialsAfter(1);
+  expect(remember).not.toHaveBeenCalled();
+});
+
+test("a guest stores no member", () => {
+  const { rig, search, remember } = searching({ isGuest: () => true });
   for (const id of [2, 3]) search.joined(rig.withMembers({ [id]: 1 }).roster.get(id)!);
-  expect(remember).toHaveBeenCalledExactlyOnceWith([addressOf(2)]);
-  for (const seconds of [1, 1]) dialsAfter(seconds);
-  expect(remember.mock.calls.slice(1)).toEqual([[[2, 3].map(addressOf)]]);
+  expect(remember).not.toHaveBeenCalled();
 });
 
 test("the core gets the members, the last 100 former ones and the join list; the file gets 100 of them", () => {
