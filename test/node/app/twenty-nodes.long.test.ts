@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isDeepStrictEqual } from "node:util";
 import { afterEach, expect, test } from "vitest";
 import { Gossip } from "../../../src/node/index.ts";
 import { folderWith } from "../../cli/support.ts";
@@ -18,6 +19,18 @@ interface Knowledge {
 /** Starting a process costs more than all that its nodes do, so by default four share one. */
 const perProcess = isRelease ? 1 : 4;
 const processes = new Map<number, ChildProcess>();
+/** Just before the test's timeout, which would not say what the nodes disagree on. */
+const giveUpAt = performance.now() + 580_000;
+
+/** A process that ends by itself would never answer. */
+const crashed = new AbortController();
+
+function startProcess(): ChildProcess {
+  const child = fork(new URL("member-process.mjs", import.meta.url), { execArgv: [] });
+  return child.on("exit", (code, signal) => {
+    if (!child.killed) crashed.abort(new Error(`a member's process ended with ${signal ?? code}`));
+  });
+}
 
 afterEach(() => {
   for (const child of processes.values()) child.kill("SIGKILL");
@@ -25,7 +38,7 @@ afterEach(() => {
 
 async function ask(child: ChildProcess, request: object = {}): Promise<Knowledge[]> {
   child.send(request);
-  return (await once(child, "message"))[0];
+  return (await once(child, "message", { signal: crashed.signal }))[0];
 }
 
 async function askAll(request: object = {}): Promise<Knowledge[]> {
@@ -33,16 +46,19 @@ async function askAll(request: object = {}): Promise<Knowledge[]> {
 }
 
 /** Waits until every live node has exactly the live ones as members, these infos, and the same sentinel. */
-async function converge(infos: Record<string, string>): Promise<void> {
-  const isSame = (a: object, b: object) =>
-    JSON.stringify(Object.entries(a).sort()) === JSON.stringify(Object.entries(b).sort());
+async function converge(round: string, infos: Record<string, string>): Promise<void> {
   for (; ; await sleep(250)) {
     const all = await askAll();
     const live = all.map(({ address }) => address).sort();
     const sentinel = all[0]?.sentinel;
     const agrees = (node: Knowledge) =>
-      isSame(node.members.sort(), live) && isSame(node.infos, infos) && node.sentinel === sentinel;
+      isDeepStrictEqual(node.members.sort(), live) &&
+      isDeepStrictEqual(node.infos, infos) &&
+      node.sentinel === sentinel;
     if (sentinel !== 0 && all.every(agrees)) return;
+    if (performance.now() < giveUpAt) continue;
+    const views = all.map((node) => `${node.members.length}/${Object.keys(node.infos).length}/${node.sentinel}`);
+    throw new Error(`the ${round} round did not converge; members/keys/sentinel of each node: ${views.join(" ")}`);
   }
 }
 
@@ -53,7 +69,7 @@ test("twenty real nodes converge after each round of kills and restarts, the fou
   const start = async (first: number, count: number, seeds: string[]) => {
     for (let id = first; id < first + count; id++) {
       const leader = id - ((id - 1) % perProcess);
-      if (id === leader) processes.set(id, fork(new URL("member-process.mjs", import.meta.url), { execArgv: [] }));
+      if (id === leader) processes.set(id, startProcess());
       const options = { id, cluster, join: seeds, addressFile: join(folder, `${id}.json`) };
       await ask(processes.get(leader)!, { start: options });
     }
@@ -72,7 +88,7 @@ test("twenty real nodes converge after each round of kills and restarts, the fou
       for (const [key, value] of Object.entries(infos))
         if (key.startsWith(name) && value === address) expected[key] = value;
     }
-    await converge(expected);
+    await converge(name, expected);
   };
 
   const founder = await Gossip.start({ id: 100, cluster });
