@@ -383,3 +383,10 @@ function named(name: string, record: object): Values {
 function most(values: readonly number[]): number {
   return values.reduce((a, b) => Math.max(a, b));
 }
+
+/** The metrics that any of the runs has, in order of first appearance. */
+export function metricNamesIn(runs: readonly RunMetrics[]): string[] {
+  const names = new Set<string>();
+  for (const { metrics } of runs) for (const name of Object.keys(metrics)) names.add(name);
+  return [...names];
+}

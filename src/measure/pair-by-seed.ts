@@ -3,9 +3,16 @@ export function pairBySeed<Item extends { readonly seed: number }>(
   before: readonly Item[],
   after: readonly Item[],
 ): (readonly [before: Item, after: Item])[] {
-  const bySeed = new Map(before.map((item) => [item.seed, item]));
-  return after.flatMap((item) => {
-    const other = bySeed.get(item.seed);
-    return other === undefined ? [] : [[other, item] as const];
+  const pairs: [before: Item, after: Item][] = [];
+  let bySeed: Map<number, Item> | undefined;
+  after.forEach((item, index) => {
+    // A check pairs its runs hundreds of times, and both sides usually list the same seeds.
+    let other = before[index];
+    if (other?.seed !== item.seed) {
+      bySeed ??= new Map(before.map((one) => [one.seed, one]));
+      other = bySeed.get(item.seed);
+    }
+    if (other !== undefined) pairs.push([other, item]);
   });
+  return pairs;
 }

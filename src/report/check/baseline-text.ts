@@ -1,4 +1,4 @@
-import { isCensored, type MetricValues } from "../../measure/metric-values.ts";
+import { isCensored, type MetricValues, metricNamesIn } from "../../measure/metric-values.ts";
 import { formatMetric } from "../format.ts";
 import { metricNamed, type RecordedRun } from "../run/record.ts";
 import { padCells } from "../text-table.ts";
@@ -26,7 +26,7 @@ export function exactLines(runs: readonly RecordedRun[]): string[] {
   return [
     `seeds: [${runs.map(({ seed }) => seed).join(", ")}]`,
     "metrics:",
-    ...namesIn(runs).map((name) => `  ${quoted(name)}: [${runs.map((run) => written(run, name)).join(", ")}]`),
+    ...metricNamesIn(runs).map((name) => `  ${quoted(name)}: [${runs.map((run) => written(run, name)).join(", ")}]`),
     "runs:",
     ...runs.map(
       ({ seed, fingerprint, course }) =>
@@ -37,7 +37,7 @@ export function exactLines(runs: readonly RecordedRun[]): string[] {
 
 /** The baseline of a threshold has many seeds: the means for the reviewer, then a line for each seed. */
 export function thresholdLines(runs: readonly RecordedRun[], means: MetricValues): string[] {
-  const names = namesIn(runs);
+  const names = metricNamesIn(runs);
   const head = ["seed", "fingerprint", "events", ...names.map(quoted)];
   const rows = runs.map((run) => [
     `${run.seed}`,
@@ -61,10 +61,6 @@ export function thresholdLines(runs: readonly RecordedRun[], means: MetricValues
 function meanLine([name, mean]: [string, number | null]): string {
   const { unit } = metricNamed(name);
   return `  ${quoted(name)}: ${mean}${mean && unit !== "count" ? ` # ${formatMetric(mean, unit)}` : ""}`;
-}
-
-function namesIn(runs: readonly RecordedRun[]): string[] {
-  return [...new Set(runs.flatMap(({ metrics }) => Object.keys(metrics)))];
 }
 
 /** Quotes names that YAML could read as something else; the keys of infos may contain anything. */

@@ -250,7 +250,9 @@ function findLapses(
   ];
   return all.flatMap((one) => {
     const { metric, duty, scoreOf = ({ metrics }) => metrics[metric] ?? null, format } = one;
-    const [is = [], was = []] = [runs, others].map((side) => side.flatMap((run) => scoreOf(run) ?? []));
+    const [is = [], was = []] = [runs, others].map((side) =>
+      side.map((run) => scoreOf(run)).filter((score) => score !== null),
+    );
     return is.length > 0 && was.length > 0 && isLess(is, was, one)
       ? { metric, duty, words: format(mean(is), mean(was)) }
       : [];

@@ -2,7 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import type { DigestTrail } from "../../measure/digest-trail.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import { isCensored, type RunMetrics, runMetrics } from "../../measure/metric-values.ts";
+import { isCensored, metricNamesIn, type RunMetrics, runMetrics } from "../../measure/metric-values.ts";
 import { minSeedsForInterval, type Replicated, replicate } from "../../measure/statistics.ts";
 import { withOldReportNames } from "../../scenario/compat/old-names.ts";
 import { metricsNamed } from "../../scenario/metrics/catalog.ts";
@@ -93,11 +93,7 @@ export function buildReport(scenario: Scenario, runs: readonly Run[], failed: re
     scenario: reportedScenario(scenario),
     runs: reported,
     replications:
-      runs.length === 1
-        ? []
-        : metricsNamed(reported.flatMap(({ metrics }) => Object.keys(metrics))).map((metric) =>
-            replicationOf(reported, metric),
-          ),
+      runs.length === 1 ? [] : metricsNamed(metricNamesIn(reported)).map((metric) => replicationOf(reported, metric)),
     verdicts: allVerdicts(scenario, runs),
     ...(failed.length === 0 ? {} : { failed: [...failed].sort((a, b) => a.seed - b.seed) }),
   };

@@ -51,8 +51,8 @@ export function setbackIn(
   )
     return null;
   // A random fault may leave a seed with nobody to catch up.
-  const counts = (run: SeededRun) =>
-    isOf(metric, "catchUp") ? run.metrics[metric] != null : isMeasuredIn(run, metric);
+  const isCatchUp = isOf(metric, "catchUp");
+  const counts = (run: SeededRun) => (isCatchUp ? run.metrics[metric] != null : isMeasuredIn(run, metric));
   const pairs = pairBySeed(others, runs).filter(
     (pair) => pair.every(counts) && isStartUpTime(pair[0], metric) === isStartUpTime(pair[1], metric),
   );
@@ -87,13 +87,14 @@ const minStuck = 4;
 
 function higherValues(pairs: Pairs, rule: Strictness & Hypothesis): Setback | null {
   const metric = { ...metricNamed(rule.metric), ...(rule.worse && { worse: rule.worse }) };
-  const values = pairs.flatMap(([other, run]) => {
+  const values: { was: number; is: number; rise: number }[] = [];
+  for (const [other, run] of pairs) {
     const [was, is] = [finiteValue(other, metric.name), finiteValue(run, metric.name)];
-    if (was === null || is === null) return [];
+    if (was === null || is === null) continue;
     const rise = signOf(metric) * (is - was);
     // A lower bound can lose, but not win. Dropping the seeds in which it loses would leave a biased sample.
-    return isCensored(other, metric.name) && rise >= 0 ? [] : { was, is, rise };
-  });
+    if (rise < 0 || !isCensored(other, metric.name)) values.push({ was, is, rise });
+  }
   const [was, is] = [meanBy(values, ({ was }) => was), meanBy(values, ({ is }) => is)];
   const rises = values.map(({ rise }) => rise);
   const allowed = rule.threshold * Math.abs(was);

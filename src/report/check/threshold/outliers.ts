@@ -76,5 +76,5 @@ export function maximumOf(name: string): string {
 }
 
 export function valuesOf(runs: readonly RecordedRun[], name: string): number[] {
-  return runs.flatMap((run) => finiteValue(run, name) ?? []);
+  return runs.map((run) => finiteValue(run, name)).filter((value) => value !== null);
 }

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { sumBy } from "../../../kernel/sum.ts";
+import { metricNamesIn } from "../../../measure/metric-values.ts";
 import { countOf } from "../../../report/format.ts";
 import { writeJson } from "../../../report/json.ts";
 import {
@@ -84,7 +85,7 @@ export function writeOlderRuns(runs: readonly OlderRun[], plan: Plan, folder: st
 }
 
 function tableOf(runs: readonly OlderRun[], { study }: Plan): Table {
-  const names = [...new Set(runs.flatMap(({ metrics }) => Object.keys(metrics)))];
+  const names = metricNamesIn(runs);
   return {
     columns: [
       ...["journal", "commit", "key", "point"].map((name) => ({ name, type: "text" }) as const),
