@@ -86,6 +86,15 @@ describe("graph files", () => {
     expect(edges(5, text, "header: false")).toBe("1-2 1-3 1-4 1-5 4-5");
   });
 
+  test.each([
+    ["names a sixth node", "5 4\n0 1\n0 2\n0 3\n0 4\n", undefined],
+    ["alone has no weight", "5 4\n1 2 9\n1 3 9\n1 4 9\n1 5 9\n", undefined],
+    ["lacks a weight like another line", "5 4\n1 2 9\n1 3\n1 4 9\n1 5 9\n", "the numbers of nodes and edges"],
+    ["alone names the fifth node", "5 3\n1 2 9\n2 3 9\n3 4 9\n", "an edge"],
+  ])("whether a line of counts is in doubt if it %s", (_, text, guess) => {
+    expect(/first line.*was read as (.*?);/.exec(read(5, text).scenario.remarks.join())?.[1]).toBe(guess);
+  });
+
   test("a first line that may be pandas' column numbers gets a remark until header decides", () => {
     const text = "0,1\n0,2\n2,1\n";
     expect(read(3, text).scenario.remarks.join()).toMatch(/"0,1", was read as an edge.*header to true if it is pandas/);

@@ -66,6 +66,12 @@ test("categories take their values and error bars with them", () => {
   expect(figureCsv(picture).split("\n").slice(1, -1)).toEqual(["time,s,c,0.3,0,0.6", "time,s,A,0.1,0,0.2"]);
 });
 
+test("categories without error bars can be reordered too", () => {
+  const curves = [{ ...line("s"), kind: "dots", points: [0.1, 0.2].map((y, x) => ({ x, y })) }];
+  const { picture } = styled({ order: ["b"] }, { ...panel, x: namesAxis("shape", ["a", "b"]), curves });
+  expect(figureCsv(picture).split("\n").slice(1, -1)).toEqual(["time,s,b,0.2", "time,s,a,0.1"]);
+});
+
 test.each([
   [
     { min: "200 ms", max: "0.5 s" },
