@@ -14,3 +14,11 @@ test.for(["1", "2", "3"])("seed %s samples every room, and changed files first",
   expect(sample(4)).toEqual([changed, "src/small/old.ts:3-3", changed, expect.stringContaining("large/old.ts")]);
   expect(new Set(sample(999)).size).toBe(203);
 });
+
+const inert = ["const limit = 2 * 3;", "  get(at: Map<A, B>): void {", '  say("a + b"); // c - d', "  assert(a > 0);"];
+
+test.for(["return a + b;", "if (done) stop();", "peer?.close();"])("a room begins with a line like %s", (line) => {
+  const source = new Map([["src/room/file.ts", [...inert, `  ${line}`].join("\n")]]);
+  for (const seed of "0123456789")
+    expect(sampleLines(source, { count: 1, seed, changed: new Set() })).toEqual(["src/room/file.ts:5-5"]);
+});

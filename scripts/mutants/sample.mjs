@@ -6,10 +6,23 @@ import { readdirSync } from "node:fs";
 import { root } from "../sources.mjs";
 
 const withoutCode = /^\s*(?:$|\/|\*|import|export (?:interface|type|\{|\*)|readonly|\})/;
+const quoted = /"(?:\\.|[^"\\])*"|`[^`]*`|\/\/.*/g;
+const operator = / (?:[-+*/%<>]=?|[=!]==?|&&|\|\||\?\?=?) |\?\.|\+\+|--|\bif \(.+\)|\bMath\.m(?:in|ax)\(.+\)/;
 
 /**
- * Lines with code, as Stryker's ranges. The rooms take turns, and each begins with its changed files. A line keeps its
- * turn when others change.
+ * Stryker finds nothing to change in a signature or a plain call, and the mutants of a module's constants and of
+ * assertions do not count.
+ *
+ * @param {{ text: string }} line
+ * @returns {boolean}
+ */
+function hasMutants({ text }) {
+  return /^\s+(?!\s|assert\()/.test(text) && operator.test(text.replace(quoted, '""'));
+}
+
+/**
+ * Lines with code, as Stryker's ranges. The rooms take turns. Each begins with a line that has mutants, so that a small
+ * sample tests every room, and prefers its changed files. A line keeps its turn when others change.
  *
  * @param {ReadonlyMap<string, string>} sources The text of each file, by its path from the root.
  * @param {{ count: number, seed: string, changed: ReadonlySet<string> }} options
@@ -21,6 +34,7 @@ export function sampleLines(sources, { count, seed, changed }) {
       if (withoutCode.test(text)) return [];
       const hash = createHash("sha256").update(`${seed} ${file} ${text}`).digest("hex");
       return {
+        text,
         room: file.split("/")[1],
         range: `${file}:${index + 1}-${index + 1}`,
         turn: `${changed.has(file) ? 0 : 1}${hash}`,
@@ -29,7 +43,9 @@ export function sampleLines(sources, { count, seed, changed }) {
   );
   lines.sort((a, b) => (a.turn < b.turn ? -1 : 1));
   return [...new Set(lines.map(({ room }) => room))]
-    .flatMap((room) => lines.filter((line) => line.room === room).map(({ range }, round) => ({ range, round })))
+    .map((room) => lines.filter((line) => line.room === room))
+    .map((ofRoom) => new Set([...ofRoom.filter(hasMutants).slice(0, 1), ...ofRoom]))
+    .flatMap((ofRoom) => [...ofRoom].map(({ range }, round) => ({ range, round })))
     .sort((a, b) => a.round - b.round)
     .slice(0, count)
     .map(({ range }) => range);
