@@ -38,13 +38,15 @@ export const recordings = readFileSync(new URL("recordings.jsonl", import.meta.u
 export const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /**
- * Pools three seeds where packets are lost at random.
+ * Pools several seeds where packets are lost at random. Gossip nodes need more: a run has as few as 15 writes, and any
+ * change to the node moves the losses to other packets.
  *
  * @type {(library: Library, recording: Recording) => Promise<Figures>}
  */
 export async function simulateRecording(library, { conditions, real }) {
+  const pooled = conditions.flows ? 3 : 30;
   const runs = [];
-  for (const seed of conditions.loss ? [1, 2, 3] : [1])
+  for (let seed = 1; seed <= (conditions.loss ? pooled : 1); seed++)
     runs.push(await (conditions.flows ? runFlows : runWrites)(library, conditions, seed));
   return figuresOf(runs, conditions, real);
 }
