@@ -108,11 +108,10 @@ export class PeerSearch {
     const { live, absent } = this.#addresses();
     const rng = { uniform: () => platform.random() };
     platform.gossip.setBootstrapAddresses([...shuffled(live, rng), ...absent]);
-    this.#remember();
+    this.#remember({ live, absent });
   }
 
-  #remember(): void {
-    const { live, absent } = this.#addresses();
+  #remember({ live, absent } = this.#addresses()): void {
     this.#platform.remember([...live, ...absent].slice(0, maxAbsent));
   }
 

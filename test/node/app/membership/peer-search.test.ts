@@ -89,15 +89,13 @@ test("an address at which a member has appeared is not dialled", () => {
   expect(dialsAfter(5)).toEqual([]);
 });
 
-test("each member is stored at once until the file is full, and an unchanged list is not stored again", () => {
+test("each member is stored at once until the file is full, and the list once more at the next tick", () => {
   const { rig, search, remember, dialsAfter } = searching();
   const ids = Array.from({ length: 101 }, (_, at) => at + 2);
   for (const id of ids) search.joined(rig.withMembers({ [id]: 1 }).roster.get(id)!);
   expect(remember.mock.calls).toEqual(Array.from({ length: 100 }, (_, at) => [ids.slice(0, at + 1).map(addressOf)]));
-  dialsAfter(1);
-  remember.mockClear();
-  dialsAfter(1);
-  expect(remember).not.toHaveBeenCalled();
+  for (const seconds of [1, 1]) dialsAfter(seconds);
+  expect(remember.mock.calls.slice(100)).toEqual([[ids.slice(0, 100).map(addressOf)]]);
 });
 
 test("a guest stores no member", () => {
