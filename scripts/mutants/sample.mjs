@@ -10,7 +10,7 @@ const quoted = /"(?:\\.|[^"\\])*"|`[^`]*`|\/\/.*/g;
 const operator = / (?:[-+*/%<>]=?|[=!]==?|&&|\|\||\?\?=?) |\?\.|\+\+|--|\bif \(.+\)|\bMath\.m(?:in|ax)\(.+\)/;
 
 /**
- * Stryker finds nothing to change in a signature or a plain call, and the mutants of a module's constants and of
+ * Stryker finds nothing to change in a signature or a plain call, and may skip a module's constants. Mutants of
  * assertions do not count.
  *
  * @param {{ text: string }} line

@@ -73,7 +73,7 @@ test("B.12: a change of load waits for the spacing since the last publication", 
 test("B.12: a regular turn restarts the wait for changes", () => {
   const times = storesOfThirdNode({ ...busy, storeSpacing: 7 * second }).timesUntil(600);
   const gaps = times.slice(1).map((time, index) => time - times[index]!);
-  // Only each of the ten regular turns may come sooner.
+  // Only the ten regular publications may ignore the spacing.
   expect(gaps.filter((gap) => gap < 6.999).length).toBeLessThanOrEqual(10);
   expect(Math.max(...gaps)).toBeCloseTo(7);
 });

@@ -38,7 +38,7 @@ export const recordings = readFileSync(new URL("recordings.jsonl", import.meta.u
 export const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /**
- * Pools several seeds where packets are lost at random. Gossip nodes need more: a run has as few as 15 writes, and any
+ * Pools several seeds where packets are lost at random. Library nodes need more: a run has as few as 15 writes, and any
  * change to the node moves the losses to other packets.
  *
  * @type {(library: Library, recording: Recording) => Promise<Figures>}
