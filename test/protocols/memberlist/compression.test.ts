@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { parseScenario } from "../../../src/library/scenarios.ts";
 import { Identities } from "../../../src/protocols/memberlist/identities.ts";
+import { memberlistPresets } from "../../../src/protocols/memberlist/presets.ts";
 import { MemberlistCodec, typeByte } from "../../../src/protocols/memberlist/wire/codec.ts";
 import { Envelopes } from "../../../src/protocols/memberlist/wire/envelopes.ts";
 import { LzwLength } from "../../../src/protocols/memberlist/wire/lzw.ts";
@@ -78,3 +79,19 @@ test.each(["dskit", "consul-lan", "memberlist-lan"])(
     );
   },
 );
+
+test("skipping LZW on a lone ping changes no size, however much its names and its number repeat", () => {
+  const saves = [8, 9, 10, 11, 12, 13, 255].map((nameSize) => {
+    const options = { ...memberlistPresets["memberlist-lan"].options, nameSize };
+    const codec = new MemberlistCodec(options, new Identities(12_000, options));
+    const envelopes = new Envelopes(codec, options);
+    const ids = [1, 2, 112, 1112, 11_112];
+    const pings = ids.flatMap((from) =>
+      ids.flatMap((to) => [0, 0xcc, 0xcdcd, 0x31313131].map((sequence) => codec.ping(from, to, sequence))),
+    );
+    const sizes = pings.map((ping) => envelopes.packet([ping], false));
+    expect(sizes.map(({ compressed }) => compressed)).toEqual(pings.map(({ bytes }) => shortest([bytes])));
+    return sizes.some(({ bytes, compressed }) => compressed < bytes);
+  });
+  expect([saves[0], saves.at(-1)]).toEqual([false, true]);
+});

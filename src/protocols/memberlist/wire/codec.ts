@@ -28,6 +28,9 @@ interface MemberIdentity {
   readonly address: Uint8Array;
   readonly port: number;
   readonly meta: string;
+  /** Its parts of a ping, encoded once, since every probe repeats them. */
+  asTarget: Uint8Array | null;
+  asSource: Uint8Array | null;
   /** The last of each that was asked for: nearly all nodes ask for the same. */
   alive: MemberNews | null;
   entry: { readonly standing: number; readonly incarnation: number; readonly bytes: Uint8Array } | null;
@@ -66,8 +69,11 @@ export class MemberlistCodec {
   }
 
   ping(source: number, target: number, sequence: number): ProbeMessage {
-    this.#begin("ping", 5).text("Node").text(this.nameOf(target)).text("SeqNo").unsigned(sequence);
-    return { type: "ping", sequence, target, bytes: this.#source(source).take() };
+    const [from, to] = [this.#identity(source), this.#identity(target)];
+    to.asTarget ??= this.#begin("ping", 5).text("Node").text(to.name).text("SeqNo").take();
+    from.asSource ??= this.#source(source).take();
+    const bytes = this.#writer.append(to.asTarget).unsigned(sequence).append(from.asSource).take();
+    return { type: "ping", sequence, target, bytes };
   }
 
   indirectPing(source: number, target: number, sequence: number): ProbeMessage {
@@ -163,6 +169,8 @@ function identityOf(id: number, sizes: IdentityOptions, identities: Identities):
     address: Uint8Array.of(127, 0, 0, 1 + Math.floor(index / portsPerAddress)),
     port: firstPort + (index % portsPerAddress),
     meta: metadataOf(identities.nodeOf(id), sizes),
+    asTarget: null,
+    asSource: null,
     alive: null,
     entry: null,
   };

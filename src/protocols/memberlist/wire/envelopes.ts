@@ -30,6 +30,8 @@ const encryptedStream = 34;
 const compressedHeader = 12;
 /** An ack or a nack alone repeats too little to make up for that header. */
 const longestBareAck = 22;
+/** So does a ping alone between members with short names, which is half of what an idle cluster sends. */
+const longestBarePing = 80;
 
 /**
  * Values are random bytes, which LZW inflates by an eighth in short input and by over a third in long input. Where they
@@ -100,7 +102,8 @@ export class Envelopes {
     }
     const around = this.#aroundPacket + (hasChecksum ? checksum : 0);
     const values = plain - framing - parts.probes - parts.membership - parts.delegate;
-    const staysPlain = this.#lzw === null || plain <= longestBareAck || isIncompressible(values, plain);
+    const longestBare = kind === "ping" && messages.length === 1 ? longestBarePing : longestBareAck;
+    const staysPlain = this.#lzw === null || plain <= longestBare || isIncompressible(values, plain);
     const packed = staysPlain ? plain : Math.min(plain, this.#known.compressedLength(messages));
     return { kind, bytes: plain + saved + around, compressed: packed + around, items, parts };
   }
