@@ -32,6 +32,8 @@ async function setOptions(): Promise<void> {
   // A protocol with timers, TCP and UDP has six classes of events. By default V8 gives up on inline caches after four.
   setFlagsFromString("--max-valid-polymorphic-map-count=8");
   if (!process.versions.node.startsWith("20.")) return;
+  // The optimizing compiler takes a fifth of a run of ten seconds. Loop peeling makes it compile loop bodies twice.
+  setFlagsFromString("--no-turbo-loop-peeling");
   setFlagsFromString(`--interrupt-budget=${initialBudget}`);
   setTimeout(() => setFlagsFromString(`--interrupt-budget=${laterBudget}`), shortRun).unref();
 }
