@@ -73,6 +73,17 @@ test("encryption and a label add to each message, and come out of the room", () 
   expect([true, false].map((isRequest) => sealed.pushPull(joinOf(4), isRequest).bytes)).toEqual([145, 133]);
 });
 
+test("what a ring saves by packing its entries counts as compression, in a push/pull and in a packet", () => {
+  const entries = [{ item: { bytes: 100 } }, { item: { bytes: 100 } }];
+  const user = { messages: entries, clock: 0, bytes: fillerBytes("ring", 170), saved: 30 };
+  const stream = plain.pushPull({ ...joinOf(4), user }, true);
+  // The recorded push/pull of one member, whose header now needs a second byte for the length of the state.
+  const around = recorded["stream: push/pull of a joiner, header and one member"]!.length / 2 + 1;
+  expect(stream).toMatchObject({ bytes: around + 200, compressed: around + 170, parts: { delegate: 0 } });
+  const batch = { type: "user", item: null, bytes: fillerBytes("ring", 171), batch: { entries, saved: 30 } };
+  expect(plain.packet([batch], false)).toMatchObject({ bytes: 201, compressed: 171, parts: { delegate: 1 } });
+});
+
 test("names and metadata of 32 bytes take a longer header", () => {
   const lengthWith = (nameSize: number, metaSize: number) =>
     new MemberlistCodec({ nameSize, metaSize }, identities).alive(1, 1).bytes.length;
