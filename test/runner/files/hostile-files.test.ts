@@ -40,6 +40,7 @@ afterAll(() => {
   expect(peakMemory() - memoryBefore, "MiB for thousands of cases").toBeLessThan(500);
 });
 
+/** Runs the commands on intact files. That also loads their code, which must not count against a case's time limit. */
 async function project(...commands: readonly (readonly string[])[]): Promise<string> {
   const folder = folderWith({
     "tiny.yaml": `${tiny}seeds: [1, 2]\n`,
@@ -54,7 +55,7 @@ const plain = ["--no-charts", "--no-html"];
 
 describe("hostile files", () => {
   test("a report.json", { tags: "slow" }, async () => {
-    const folder = await project(["run", "tiny.yaml", ...plain]);
+    const folder = await project(["run", "tiny.yaml", ...plain], ["compare", "reports/tiny", "reports/tiny"]);
     const report = JSON.parse(readFileSync(join(folder, "reports/tiny/report.json"), "utf8")) as Json;
     let number = 0;
     await fc.assert(
@@ -103,7 +104,7 @@ describe("hostile files", () => {
   });
 
   test("a recording.bin", { tags: "slow" }, async () => {
-    const folder = await project(["run", "tiny.yaml", "--no-charts"]);
+    const folder = await project(["run", "tiny.yaml", "--no-charts"], ["view", "reports/tiny"]);
     const file = join(folder, "reports/tiny/recording.bin");
     const unpacked = inflateSync(readFileSync(file));
     const codes = new Set<number>();
@@ -207,7 +208,7 @@ describe("hostile files", () => {
 });
 
 test("a recording.bin that unpacks to 200 MiB", { tags: "slow" }, async () => {
-  const folder = await project(["run", "tiny.yaml", "--no-charts"]);
+  const folder = await project(["run", "tiny.yaml", "--no-charts"], ["view", "reports/tiny"]);
   writeFileSync(join(folder, "reports/tiny/recording.bin"), deflateSync(Buffer.alloc(200 * 1024 * 1024)));
   expect(await survives(folder, ["view", "reports/tiny"], [2])).toBe(2);
 });
