@@ -1,10 +1,6 @@
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
+import { collectGarbage } from "../garbage.ts";
 import { NetworkWorld, second } from "./support.ts";
-
-setFlagsFromString("--expose-gc");
-const collectGarbage = runInNewContext("gc") as () => void;
 
 test("a connection that lives on forgets the streams that have ended", { tags: "slow" }, async () => {
   const world = new NetworkWorld({ transport: "grpc" });

@@ -1,11 +1,7 @@
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
+import { collectGarbage } from "../garbage.ts";
 import { measure, run } from "../running.ts";
 import { scenario } from "./support.ts";
-
-setFlagsFromString("--expose-gc");
-const collect = runInNewContext("gc") as () => void;
 
 /** Runs a scenario with 200 long keys and a callback pattern that no other has. Returns the highest index of a key. */
 function runWithFreshKeys(number: number): number {
@@ -35,7 +31,7 @@ function runWithFreshKeys(number: number): number {
 test("a hundred runs with fresh keys leave nothing behind", { tags: "slow" }, () => {
   const heapAfter = (from: number, to: number) => {
     for (let number = from; number < to; number++) expect(runWithFreshKeys(number)).toBe(first);
-    collect();
+    collectGarbage();
     return process.memoryUsage().heapUsed;
   };
   const first = runWithFreshKeys(0);

@@ -8,12 +8,17 @@ import { parse } from "yaml";
 import { fnv1a } from "../../../src/report/fnv.ts";
 import { folderWith, gossipsim, tiny } from "../../cli/support.ts";
 import { descriptorOf, infosOfNode, statusJson } from "../../cockroach/import/cluster-of.ts";
+import { collectGarbage } from "../../garbage.ts";
 import { releaseTimeLimit } from "../../machine.ts";
 import fc, { cases } from "../../property.ts";
 import { type Json, mutated, mutation } from "./mutated.ts";
 
+let casesRun = 0;
+
 /** Whatever a file holds, the command succeeds, or ends with one line and 2; it leaves nothing outside of `reports`. */
 async function survives(folder: string, args: readonly string[], allowed: readonly number[]): Promise<number> {
+  // V8 lets hundreds of MiB of garbage from earlier cases pile up, which would count towards the peak memory.
+  if (++casesRun % 25 === 0) collectGarbage();
   const before = readdirSync(folder);
   const expectInTime = releaseTimeLimit(2);
   const { code, err } = await gossipsim(folder, args);

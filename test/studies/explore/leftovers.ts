@@ -1,5 +1,3 @@
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
 import { expect } from "vitest";
 import { CockroachNode } from "../../../src/cockroach/node.ts";
 import type { RandomWorld } from "../../../src/cockroach/random-world.ts";
@@ -10,6 +8,7 @@ import { parseScenario } from "../../../src/scenario/parse.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { begin } from "../../../src/simulation/run.ts";
 import type { Probe } from "../../../src/simulation/trace.ts";
+import { collectGarbage } from "../../garbage.ts";
 
 /** The world, to go on for longer than it was made for. */
 function prolonged({ text }: RandomWorld): Scenario {
@@ -90,9 +89,6 @@ export async function growthOf(world: RandomWorld, probes: readonly Probe[] = []
   expect(scheduler.executed).toBeGreaterThan(0);
   return after - before;
 }
-
-setFlagsFromString("--expose-gc");
-const collectGarbage = runInNewContext("gc") as () => void;
 
 async function usedHeap(): Promise<number> {
   // What was just used is kept until the end of the task.
