@@ -28,7 +28,7 @@ interface MemberIdentity {
   readonly address: Uint8Array;
   readonly port: number;
   readonly meta: string;
-  /** Its parts of a ping, encoded once, since every probe repeats them. */
+  /** The member's parts of a ping, encoded once, since every probe repeats them. */
   asTarget: Uint8Array | null;
   asSource: Uint8Array | null;
   /** The last of each that was asked for: nearly all nodes ask for the same. */

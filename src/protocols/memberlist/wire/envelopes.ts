@@ -30,7 +30,7 @@ const encryptedStream = 34;
 const compressedHeader = 12;
 /** An ack or a nack alone repeats too little to make up for that header. */
 const longestBareAck = 22;
-/** So does a ping alone between members with short names, which is half of what an idle cluster sends. */
+/** So does a ping alone between members with short names. Such pings are half of an idle cluster's packets. */
 const longestBarePing = 80;
 
 /**
