@@ -204,3 +204,10 @@ test.each([
 ])("refuses %s", (overlay, message) => {
   expect(() => parse(12, overlay)).toThrow(message);
 });
+
+test.each([...shapes].filter(([, { fields }]) => fields))(
+  "%s has words and an example for its settings",
+  (_, shape) => {
+    expect(shape).toMatchObject({ words: expect.any(Function), example: expect.any(String) });
+  },
+);

@@ -105,7 +105,8 @@ test("every field is explained, and every default has a reason", () => {
     const { description, default: value, kind } = outline;
     if (isField && description === "") missing.push(`${path} says nothing`);
     const isSimple = value !== undefined && typeof value !== "object" && value !== "";
-    if (isSimple && reasonFor(description) === undefined) missing.push(`the default of ${path} has no reason`);
+    if (isSimple && reasonFor(description) === undefined)
+      missing.push(`the default of ${path} has no reason in defaults.ts`);
     if (kind.type === "mapping") for (const [key, field] of kind.fields) look(field, `${path}.${key}`, true);
     if (kind.type === "list") look(kind.item, `${path}[]`, false);
     if (kind.type === "any keys") look(kind.value, `${path}.*`, false);
