@@ -7,6 +7,7 @@ import { type Hypothesis, isClearMajority, isSignificant } from "../../measure/s
 import { isOf } from "../../scenario/metrics/catalog.ts";
 import { isMilestone } from "../format.ts";
 import { metricNamed, type RecordedMetric } from "../run/record.ts";
+import { isMedianJump } from "./median-jump.ts";
 import { isMeasuredIn, isStartUpTime } from "./rows.ts";
 
 export interface SeededRun extends RunMetrics {
@@ -98,7 +99,7 @@ function higherValues(pairs: Pairs, rule: Strictness & Hypothesis): Setback | nu
   const [was, is] = [meanBy(values, ({ was }) => was), meanBy(values, ({ is }) => is)];
   const rises = values.map(({ rise }) => rise);
   const allowed = rule.threshold * Math.abs(was);
-  if (!(mean(rises) > allowed)) return null;
+  if (!(mean(rises) > allowed) || isMedianJump(metric.name, pairs, rule.threshold)) return null;
   // A few seeds that are far worse widen the variance, and would hide from the t test that the others are worse too.
   const isClear =
     isSignificant(rises, rule) || isClearMajority(rises.filter((rise) => rise > allowed).length, rises.length, rule);

@@ -13,7 +13,7 @@ import { andList, countOf } from "../format.ts";
 import { allowanceAdvice } from "../health/defect.ts";
 import type { Verdict } from "../run/verdicts.ts";
 import { formatDefeat, formatTradeOff } from "./defeat-words.ts";
-import { largestDifference, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
+import { isOnlyJump, largestDifference, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
 
 export const maxSentences = 3;
 
@@ -30,8 +30,12 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
   if (sides.every(({ defects }) => defects?.length)) return "No ranking: no side has a working cluster.";
   if (largest === undefined && best.length > 0) return `Only ${formatNames(best)} kept the invariants.`;
   const unproven = largest === undefined ? largestDifference(standing) : undefined;
-  if (unproven !== undefined)
-    return `No row clearly differs: ${formatDefeat(unproven, sides.length > 2)}, but that may be noise (try ${seedsFlag} ${4 * seeds}).`;
+  if (unproven !== undefined) {
+    const doubt = isOnlyJump(unproven, strictness)
+      ? "the mean and p99 are about the same"
+      : `that may be noise (try ${seedsFlag} ${4 * seeds})`;
+    return `No row clearly differs: ${formatDefeat(unproven, sides.length > 2)}, but ${doubt}.`;
+  }
   if (largest === undefined)
     return seeds === 1
       ? `No row differs by more than ${exactPercent(strictness.threshold)} in this seed.`

@@ -1,0 +1,47 @@
+import { mean, meanBy, sampleVariance } from "../../kernel/sum.ts";
+import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
+import { kindIn } from "../../scenario/metrics/by-key.ts";
+import { traitsOf } from "../../scenario/metrics/catalog.ts";
+
+type Pairs = readonly (readonly [before: RunMetrics, after: RunMetrics])[];
+
+/** Delaying half of the updates moves the mean by half the delay, so less than this means that few of them changed. */
+const leastShareInMean = 0.25;
+
+/**
+ * Whether the median update time has only crossed a gap between two modes. With two equal regions, half of the updates
+ * may need one more long hop than the others, and a single update then decides which of the two times is the median.
+ * That is no noise that more seeds would average out, but it leaves the mean and the tail where they were.
+ */
+export function isMedianJump(name: string, pairs: Pairs, threshold: number): boolean {
+  const { distribution, statistic, reach } = traitsOf(name);
+  if (statistic !== "p50" || reach === undefined) return false;
+  const kind = kindIn(name);
+  const [median, average, tail] = ["p50", "mean", "p99"].map((one) =>
+    shiftOf(`${distribution}.${one}${kind ? `.${kind.pattern}` : ""}`, pairs),
+  );
+  if (!median || !average || !tail) return false;
+  return (
+    [average, tail].every(({ size, from }) => size <= threshold * from) &&
+    average.size + 2 * average.standardError < leastShareInMean * median.size
+  );
+}
+
+/** How far a metric's mean over the seeds has moved, in either direction. */
+interface Shift {
+  readonly from: number;
+  readonly size: number;
+  readonly standardError: number;
+}
+
+/** Null unless every run has an exact value. */
+function shiftOf(name: string, pairs: Pairs): Shift | null {
+  const timeOf = (run: RunMetrics): number => (isCensored(run, name) ? null : run.metrics[name]) ?? Number.NaN;
+  const changes = pairs.map(([before, after]) => timeOf(after) - timeOf(before));
+  if (changes.length === 0 || !changes.every(Number.isFinite)) return null;
+  return {
+    from: meanBy(pairs, ([before]) => timeOf(before)),
+    size: Math.abs(mean(changes)),
+    standardError: changes.length < 2 ? 0 : Math.sqrt(sampleVariance(changes) / changes.length),
+  };
+}

@@ -1,0 +1,110 @@
+import { describe, expect, test } from "vitest";
+import { isMedianJump } from "../../../src/report/scorecard/median-jump.ts";
+import { folderWith, gossipsim } from "../../cli/support.ts";
+import { median, tail, times, verdictsOn } from "./commands.ts";
+
+const average = "dissemination.t99.mean";
+
+/** The statistics of updates, given as [how many, milliseconds] in rising order, by nearest rank. */
+function updates(...modes) {
+  const all = modes.flatMap(([count, ms]) => Array(count).fill(ms * 1e6));
+  const rank = (percent) => all[Math.ceil((percent * all.length) / 100) - 1];
+  return { [median]: rank(50), [average]: all.reduce((a, b) => a + b) / all.length, [tail]: rank(99) };
+}
+
+const even = updates([50, 100], [50, 140]);
+const tipped = updates([49, 100], [50, 140]);
+
+test.each([3, 8, 20])("one update that tips the median in %i of 20 seeds decides nothing", (count) => {
+  const sides = [times(20, even), [...times(count, tipped), ...times(20 - count, even)]];
+  for (const [before, after] of [sides, sides.toReversed()]) {
+    const { check, compare, sweep, tune } = verdictsOn(before, after);
+    expect([check.result, compare.best, sweep.best, tune.best]).toEqual(["ok", [], [], []]);
+  }
+});
+
+test("a comparison says why, and advises more seeds only for another row", () => {
+  const sentencesOn = (after) => verdictsOn(times(20, even), after).compare.sentences;
+  expect(sentencesOn(times(20, tipped))).toEqual([
+    "No row clearly differs: the median update takes 1.4 × as long with after, but the mean and p99 are about the same.",
+  ]);
+  expect(sentencesOn([...times(19, tipped), { ...tipped, "catchUp.max": 5e9 }])).toEqual([
+    expect.stringMatching(/catching up .*\(try --seeds 80/),
+  ]);
+});
+
+test("nor does it where it triples the median of a rarer kind of key", () => {
+  const ofKind = (kind, metrics) => Object.entries(metrics).map(([name, value]) => [`${name}.${kind}`, value]);
+  const side = (rare) =>
+    times(
+      20,
+      Object.fromEntries([
+        ...ofKind("a:*", { ...even, "workload.updates": 1000 }),
+        ...ofKind("b:*", { ...rare, "workload.updates": 100 }),
+      ]),
+    );
+  const resultOf = (rare) => verdictsOn(side(updates([50, 100], [50, 300])), side(rare)).check.result;
+  expect(resultOf(updates([49, 100], [51, 300]))).toBe("ok");
+  expect(resultOf(updates([50, 110], [50, 300]))).toBe("worse");
+});
+
+test.each([
+  ["the faster half is 8 % slower", even, updates([50, 108], [50, 140])],
+  ["a fifth of the updates change modes", even, updates([30, 100], [70, 140])],
+  ["a partition dominates the mean", updates([60, 100], [40, 9000]), updates([60, 110], [40, 9000])],
+  ["a faster tail makes up for it in the mean", even, updates([100, 120])],
+])("a higher median is a regression where %s", (_, before, after) => {
+  const { metrics } = verdictsOn(times(20, before), times(20, after)).check;
+  expect(metrics.find(({ metric }) => metric.name === median).result).toBe("worse");
+});
+
+describe("from 100 in every statistic, with a threshold of a quarter", () => {
+  const run = ([p50, mean, p99], censored = []) => ({
+    metrics: { [median]: p50, [average]: mean, [tail]: p99 },
+    censored,
+  });
+  const pairsTo = (...runs) => runs.map((after) => [run([100, 100, 100]), after]);
+
+  test.each([
+    [[140, 109, 100], true],
+    [[140, 110, 100], false],
+    [[140, 90, 100], false],
+    [[300, 125, 125], true],
+    [[300, 126, 100], false],
+    [[300, 100, 126], false],
+    [[140, null, 100], false],
+  ])("a median, mean and p99 of %j are a jump: %s", (values, expected) => {
+    expect(isMedianJump(median, pairsTo(run(values)), 0.25)).toBe(expected);
+  });
+
+  test.each([
+    [4, true],
+    [5, false],
+  ])("with a standard error of %i in the mean, a median of 140 is a jump: %s", (error, expected) => {
+    const pairs = pairsTo(run([140, 100 - error, 100]), run([140, 100 + error, 100]));
+    expect(isMedianJump(median, pairs, 0.25)).toBe(expected);
+  });
+
+  test("a lower bound excuses nothing, and only the median is excused", () => {
+    expect(isMedianJump(median, pairsTo(run([140, 100, 100], [average])), 0.25)).toBe(false);
+    expect(isMedianJump("dissemination.t99.p90", pairsTo(run([140, 100, 100])), 0.25)).toBe(false);
+    expect(isMedianJump(median, [], 0.25)).toBe(false);
+  });
+});
+
+test("init's scenario passes with a slightly different period, but not with slower links", {
+  tags: "slow",
+}, async () => {
+  const folder = folderWith();
+  const check = (...args) => gossipsim(folder, ["check", "my.yaml", "--no-html", ...args]);
+  await gossipsim(folder, ["init", "my.yaml"]);
+  await check("--update");
+  expect(await check("--strict", "--set", "workload.0.every=1.96s")).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/median update .* ok: the mean and p99 held/),
+  });
+  expect(await check("--set", "network.sites.latency=50ms")).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/median update .* worse/),
+  });
+});
