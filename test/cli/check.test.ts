@@ -302,3 +302,23 @@ describe("baselines are not updated", () => {
     expect(await gossipsim(folder, ["check", "a.yaml", "b.yaml"])).toMatchObject({ code: 0 });
   });
 });
+
+test.each(["min", "max"])(
+  "the replay line names a seed that violates an expectation's %s",
+  { tags: "slow" },
+  async (bound) => {
+    const scenario = `${tiny.replace("1 ms }", "10 ms }, jitter: { kind: lognormal, sigma: 0.1 }")}seeds: 6\n`;
+    const folder = folderWith({ "tiny.yaml": scenario });
+    expect(await gossipsim(folder, ["run", "tiny.yaml", "--no-charts", "--no-html"])).toMatchObject({ code: 0 });
+    const { runs } = JSON.parse(read(folder, "reports/tiny/report.json"));
+    const times = runs.map(({ metrics }) => metrics["membership.time"]);
+    const limits = { min: Math.min(...times), max: Math.max(...times) };
+    const { seed } = runs[times.indexOf(limits[bound])];
+    limits[bound] += bound === "min" ? 1 : -1;
+    edit(folder, (text) => `${text}expect: { membership.time: { min: ${limits.min} ns, max: ${limits.max} ns } }\n`);
+    expect(await gossipsim(folder, ["check", "tiny.yaml", "--no-baselines", "--no-html"])).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(new RegExp(`replay: .* --seed ${seed}\\b`)),
+    });
+  },
+);
