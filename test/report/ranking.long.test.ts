@@ -16,7 +16,11 @@ test("too few seeds for a ranking still show a plain difference, and it comes fi
     ([name, times]) => {
       const runs = report.runs.map((run, seed) => ({
         ...run,
-        metrics: { ...run.metrics, "dissemination.t99.p50": 1e8 * times[seed] },
+        metrics: {
+          ...run.metrics,
+          "dissemination.t99.p50": 1e8 * times[seed],
+          "dissemination.t99.mean": 1e8 * times[seed],
+        },
       }));
       return { name, report: { ...report, runs } };
     },
