@@ -11,7 +11,7 @@ const leastShareInMean = 0.25;
 /**
  * Whether the median update time has only crossed a gap between two modes. With two equal regions, half of the updates
  * may need one more long hop than the others, and a single update then decides which of the two times is the median.
- * That is no noise that more seeds would average out, but it leaves the mean and the tail where they were.
+ * More seeds do not average this out, but unlike a slowdown it leaves the mean and the tail where they were.
  */
 export function isMedianJump(name: string, pairs: Pairs, threshold: number): boolean {
   const { distribution, statistic, reach } = traitsOf(name);

@@ -33,7 +33,7 @@ test("a comparison says why, and advises more seeds only for another row", () =>
   ]);
 });
 
-test("nor does it where it triples the median of a rarer kind of key", () => {
+test("a check passes a jump that triples the median of a rarer kind of key", () => {
   const ofKind = (kind, metrics) => Object.entries(metrics).map(([name, value]) => [`${name}.${kind}`, value]);
   const side = (rare) =>
     times(
