@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { assertScenario } from "../../src/index.ts";
 import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
 import { Interrupt } from "../../src/runner/interrupt.ts";
 import type { Simulator } from "../../src/runner/simulator.ts";
@@ -320,5 +321,6 @@ test.each(["min", "max"])(
       code: 1,
       out: expect.stringMatching(new RegExp(`replay: .* --seed ${seed}\\b`)),
     });
+    await expect(assertScenario(join(folder, "tiny.yaml"))).rejects.toThrow(new RegExp(`--seed ${seed}\\b`));
   },
 );
