@@ -116,7 +116,7 @@ export function replicate(
   const absent = new Array<null>(missing).fill(null);
   const middle = observedQuantile(runs, 50, missing);
   const median = worse === "lower" ? quantile([...absent, ...values], 50) : (middle?.value ?? null);
-  const half = count < 2 ? 0 : (studentT975(count - 1) * Math.sqrt(sampleVariance(values))) / Math.sqrt(count);
+  const half = marginOfError(values);
   const { seed, value } = runs.reduce((a, b) => ((worse === "lower" ? b.value < a.value : b.value > a.value) ? b : a));
   const worst = { seed, value };
   if (!runs.some(({ censored }) => censored)) {
@@ -124,6 +124,13 @@ export function replicate(
   }
   const censored = middle?.censored ? (["mean", "median", "worst"] as const) : (["mean", "worst"] as const);
   return { count, mean, median, interval: null, worst, censored };
+}
+
+/** Half the width of the confidence interval of a sample's mean, by default at 95 %; infinite for fewer than two values. */
+export function marginOfError(sample: readonly number[], criticalValue = studentT975): number {
+  const { length } = sample;
+  if (length < 2) return Number.POSITIVE_INFINITY;
+  return (criticalValue(length - 1) * Math.sqrt(sampleVariance(sample))) / Math.sqrt(length);
 }
 
 /**

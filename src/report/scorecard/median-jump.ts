@@ -1,5 +1,6 @@
-import { mean, meanBy, sampleVariance } from "../../kernel/sum.ts";
+import { mean, meanBy } from "../../kernel/sum.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
+import { marginOfError } from "../../measure/statistics.ts";
 import { kindIn } from "../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../scenario/metrics/catalog.ts";
 
@@ -23,7 +24,7 @@ export function isMedianJump(name: string, pairs: Pairs, threshold: number): boo
   if (!median || !average || !tail) return false;
   return (
     [average, tail].every(({ size, from }) => size <= threshold * from) &&
-    average.size + 2 * average.standardError < leastShareInMean * median.size
+    average.size + average.margin < leastShareInMean * median.size
   );
 }
 
@@ -31,7 +32,7 @@ export function isMedianJump(name: string, pairs: Pairs, threshold: number): boo
 interface Shift {
   readonly from: number;
   readonly size: number;
-  readonly standardError: number;
+  readonly margin: number;
 }
 
 /** Null unless every run has an exact value. */
@@ -42,6 +43,6 @@ function shiftOf(name: string, pairs: Pairs): Shift | null {
   return {
     from: meanBy(pairs, ([before]) => timeOf(before)),
     size: Math.abs(mean(changes)),
-    standardError: changes.length < 2 ? 0 : Math.sqrt(sampleVariance(changes) / changes.length),
+    margin: marginOfError(changes),
   };
 }

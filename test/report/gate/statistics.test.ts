@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { isClearMajority } from "../../../src/measure/significance.ts";
+import { marginOfError } from "../../../src/measure/statistics.ts";
 import { mayBeNoise } from "../../../src/report/check/threshold/gate.ts";
 import { judgeFurther, judgeMetric } from "../../../src/report/check/threshold/judge.ts";
-import { looseMarginOfMean, marginOfMean } from "../../../src/report/check/threshold/noise.ts";
+import { marginOfMean } from "../../../src/report/check/threshold/noise.ts";
 import { primaryMetrics } from "../../../src/report/check/threshold/primary.ts";
 import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
@@ -14,7 +15,7 @@ const judge = (name, before, after, threshold = 0.05) =>
 test("a margin is Student's t times the standard error", () => {
   // The standard error of 1 and 5 is 2.
   expect(marginOfMean([1, 5])).toBeCloseTo(2 * 127.321);
-  expect(looseMarginOfMean([1, 5])).toBeCloseTo(2 * 12.706);
+  expect(marginOfError([1, 5])).toBeCloseTo(2 * 12.706);
   expect(marginOfMean([1])).toBe(Infinity);
 });
 

@@ -64,6 +64,7 @@ describe("from 100 in every statistic, with a threshold of a quarter", () => {
     censored,
   });
   const pairsTo = (...runs) => runs.map((after) => [run([100, 100, 100]), after]);
+  const twiceTo = (after) => pairsTo(after, after);
 
   test.each([
     [[140, 109, 100], true],
@@ -74,20 +75,24 @@ describe("from 100 in every statistic, with a threshold of a quarter", () => {
     [[300, 100, 126], false],
     [[140, null, 100], false],
   ])("a median, mean and p99 of %j are a jump: %s", (values, expected) => {
-    expect(isMedianJump(median, pairsTo(run(values)), 0.25)).toBe(expected);
+    expect(isMedianJump(median, twiceTo(run(values)), 0.25)).toBe(expected);
   });
 
+  // The margin must be below 10. It is 12.706 × the scatter with 2 seeds, and 2.093 / √19 × the scatter with 20.
   test.each([
-    [4, true],
-    [5, false],
-  ])("with a standard error of %i in the mean, a median of 140 is a jump: %s", (error, expected) => {
-    const pairs = pairsTo(run([140, 100 - error, 100]), run([140, 100 + error, 100]));
-    expect(isMedianJump(median, pairs, 0.25)).toBe(expected);
+    [2, 0.78, true],
+    [2, 0.79, false],
+    [20, 20.8, true],
+    [20, 20.9, false],
+    [1, 0, false],
+  ])("with %i seeds whose means are off by ±%f, a median of 140 is a jump: %s", (seeds, scatter, expected) => {
+    const runs = Array.from({ length: seeds }, (_, seed) => run([140, 100 + (seed % 2 ? scatter : -scatter), 100]));
+    expect(isMedianJump(median, pairsTo(...runs), 0.25)).toBe(expected);
   });
 
   test("a lower bound excuses nothing, and only the median is excused", () => {
-    expect(isMedianJump(median, pairsTo(run([140, 100, 100], [average])), 0.25)).toBe(false);
-    expect(isMedianJump("dissemination.t99.p90", pairsTo(run([140, 100, 100])), 0.25)).toBe(false);
+    expect(isMedianJump(median, twiceTo(run([140, 100, 100], [average])), 0.25)).toBe(false);
+    expect(isMedianJump("dissemination.t99.p90", twiceTo(run([140, 100, 100])), 0.25)).toBe(false);
     expect(isMedianJump(median, [], 0.25)).toBe(false);
   });
 });

@@ -1,18 +1,11 @@
-import { sampleVariance } from "../../../kernel/sum.ts";
-import { studentT975 } from "../../../measure/statistics.ts";
+import { marginOfError } from "../../../measure/statistics.ts";
 
 /**
  * Half the width of the 99.5 % confidence interval of a sample's mean; infinite for fewer than two values. Only the
  * worse side fails a check, so four metrics together raise a false alarm in at most 1 % of the checks (Bonferroni).
  */
-export function marginOfMean(sample: readonly number[], quantile = studentT): number {
-  const { length } = sample;
-  return length < 2 ? Number.POSITIVE_INFINITY : quantile(length - 1) * Math.sqrt(sampleVariance(sample) / length);
-}
-
-/** The margin of the mean at 95 %, which is enough to call a check decided. */
-export function looseMarginOfMean(sample: readonly number[]): number {
-  return marginOfMean(sample, studentT975);
+export function marginOfMean(sample: readonly number[]): number {
+  return marginOfError(sample, studentT);
 }
 
 /** The 99.75 % quantile of Student's t: from a table, and beyond it by the Cornish-Fisher expansion. */
