@@ -6,13 +6,14 @@ import { traitsOf } from "../../scenario/metrics/catalog.ts";
 
 type Pairs = readonly (readonly [before: RunMetrics, after: RunMetrics])[];
 
-/** Delaying half of the updates moves the mean by half the delay, so less than this means that few of them changed. */
-const leastShareInMean = 0.25;
+/** As a share of the median's shift. Delaying half of the updates would move the mean by twice this much. */
+const negligibleShare = 0.25;
 
 /**
  * Whether the median update time has only crossed a gap between two modes. With two equal regions, half of the updates
  * may need one more long hop than the others, and a single update then decides which of the two times is the median.
  * More seeds do not average this out, but unlike a slowdown it leaves the mean and the tail where they were.
+ * So can a slowdown of most updates that speeds up the others, so some seed must also have stayed in its mode.
  */
 export function isMedianJump(name: string, pairs: Pairs, threshold: number): boolean {
   const { distribution, statistic, reach } = traitsOf(name);
@@ -22,9 +23,11 @@ export function isMedianJump(name: string, pairs: Pairs, threshold: number): boo
     shiftOf(`${distribution}.${one}${kind ? `.${kind.pattern}` : ""}`, pairs),
   );
   if (!median || !average || !tail) return false;
+  const negligible = negligibleShare * median.size;
   return (
+    median.smallest < negligible &&
     [average, tail].every(({ size, from }) => size <= threshold * from) &&
-    average.size + average.margin < leastShareInMean * median.size
+    average.size + average.margin < negligible
   );
 }
 
@@ -33,6 +36,8 @@ interface Shift {
   readonly from: number;
   readonly size: number;
   readonly margin: number;
+  /** In the seed that moved least. */
+  readonly smallest: number;
 }
 
 /** Null unless every run has an exact value. */
@@ -44,5 +49,6 @@ function shiftOf(name: string, pairs: Pairs): Shift | null {
     from: meanBy(pairs, ([before]) => timeOf(before)),
     size: Math.abs(mean(changes)),
     margin: marginOfError(changes),
+    smallest: changes.reduce((least, change) => Math.min(least, Math.abs(change)), Infinity),
   };
 }

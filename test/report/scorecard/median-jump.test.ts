@@ -15,7 +15,7 @@ function updates(...modes) {
 const even = updates([50, 100], [50, 140]);
 const tipped = updates([49, 100], [50, 140]);
 
-test.each([3, 8, 20])("one update that tips the median in %i of 20 seeds decides nothing", (count) => {
+test.each([3, 8, 19])("one update that tips the median in %i of 20 seeds decides nothing", (count) => {
   const sides = [times(20, even), [...times(count, tipped), ...times(20 - count, even)]];
   for (const [before, after] of [sides, sides.toReversed()]) {
     const { check, compare, sweep, tune } = verdictsOn(before, after);
@@ -25,10 +25,10 @@ test.each([3, 8, 20])("one update that tips the median in %i of 20 seeds decides
 
 test("a comparison says why, and advises more seeds only for another row", () => {
   const sentencesOn = (after) => verdictsOn(times(20, even), after).compare.sentences;
-  expect(sentencesOn(times(20, tipped))).toEqual([
+  expect(sentencesOn([even, ...times(19, tipped)])).toEqual([
     "No row clearly differs: the median update takes 1.4 × as long with after, but the mean and p99 are about the same.",
   ]);
-  expect(sentencesOn([...times(19, tipped), { ...tipped, "catchUp.max": 5e9 }])).toEqual([
+  expect(sentencesOn([even, ...times(18, tipped), { ...tipped, "catchUp.max": 5e9 }])).toEqual([
     expect.stringMatching(/catching up .*\(try --seeds 80/),
   ]);
 });
@@ -43,7 +43,8 @@ test("a check passes a jump that triples the median of a rarer kind of key", () 
         ...ofKind("b:*", { ...rare, "workload.updates": 100 }),
       ]),
     );
-  const resultOf = (rare) => verdictsOn(side(updates([50, 100], [50, 300])), side(rare)).check.result;
+  const before = side(updates([50, 100], [50, 300]));
+  const resultOf = (rare) => verdictsOn(before, [before[0], ...side(rare).slice(1)]).check.result;
   expect(resultOf(updates([49, 100], [51, 300]))).toBe("ok");
   expect(resultOf(updates([50, 110], [50, 300]))).toBe("worse");
 });
@@ -54,8 +55,19 @@ test.each([
   ["a partition dominates the mean", updates([60, 100], [40, 9000]), updates([60, 110], [40, 9000])],
   ["a faster tail makes up for it in the mean", even, updates([100, 120])],
 ])("a higher median is a regression where %s", (_, before, after) => {
-  const { metrics } = verdictsOn(times(20, before), times(20, after)).check;
-  expect(metrics.find(({ metric }) => metric.name === median).result).toBe("worse");
+  for (const first of [before, after]) {
+    const { metrics } = verdictsOn(times(20, before), [first, ...times(19, after)]).check;
+    expect(metrics.find(({ metric }) => metric.name === median).result).toBe("worse");
+  }
+});
+
+test.each([
+  ["most updates slow down", updates([80, 21], [18, 100], [2, 200]), updates([80, 31], [18, 56], [2, 200])],
+  ["the middle fifth slows down", updates([40, 20], [20, 50], [40, 200]), updates([40, 20], [20, 65], [40, 200])],
+  ["a tipped update looks the same", even, tipped],
+])("a median that rises in every seed fails although the mean and p99 hold: %s", (_, before, after) => {
+  const { check, compare } = verdictsOn(times(20, before), times(20, after));
+  expect([check.result, compare.best]).toEqual(["worse", [0]]);
 });
 
 describe("from 100 in every statistic, with a threshold of a quarter", () => {
@@ -64,7 +76,15 @@ describe("from 100 in every statistic, with a threshold of a quarter", () => {
     censored,
   });
   const pairsTo = (...runs) => runs.map((after) => [run([100, 100, 100]), after]);
-  const twiceTo = (after) => pairsTo(after, after);
+  /** The median stays in every other seed, and moves twice as far in the rest. */
+  const inHalf = (...runs) =>
+    pairsTo(
+      ...runs.map((one, seed) => ({
+        ...one,
+        metrics: { ...one.metrics, [median]: seed % 2 ? 100 : 2 * one.metrics[median] - 100 },
+      })),
+    );
+  const twiceTo = (after) => inHalf(after, after);
 
   test.each([
     [[140, 109, 100], true],
@@ -87,7 +107,15 @@ describe("from 100 in every statistic, with a threshold of a quarter", () => {
     [1, 0, false],
   ])("with %i seeds whose means are off by ±%f, a median of 140 is a jump: %s", (seeds, scatter, expected) => {
     const runs = Array.from({ length: seeds }, (_, seed) => run([140, 100 + (seed % 2 ? scatter : -scatter), 100]));
-    expect(isMedianJump(median, pairsTo(...runs), 0.25)).toBe(expected);
+    expect(isMedianJump(median, inHalf(...runs), 0.25)).toBe(expected);
+  });
+
+  test.each([
+    [109, 171, true],
+    [110, 170, false],
+    [90, 190, false],
+  ])("medians of %i and %i are a jump: %s", (first, second, expected) => {
+    expect(isMedianJump(median, pairsTo(run([first, 100, 100]), run([second, 100, 100])), 0.25)).toBe(expected);
   });
 
   test("a lower bound excuses nothing, and only the median is excused", () => {
