@@ -14,12 +14,15 @@ export const codeFacts = ["comparesStates", "neverDelivers"] as const;
 export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {
   const { dissemination, readable = [] } = run.measurements;
   const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
-  for (const { pattern, t99 } of firstKinds(dissemination.byKey))
+  for (const { pattern, t99, t99Iqm } of firstKinds(dissemination.byKey)) {
     for (const statistic of ["p50", "p99", "mean"] as const) {
       const name = `dissemination.t99.${statistic}.${pattern}`;
       metrics[name] = t99[statistic];
       if (t99.censored?.includes(statistic)) censored.add(name);
     }
+    if (t99Iqm !== undefined) metrics[`dissemination.t99.iqm.${pattern}`] = t99Iqm?.value ?? null;
+    if (t99Iqm?.censored) censored.add(`dissemination.t99.iqm.${pattern}`);
+  }
   // `expect` can allow the loss of some kinds only.
   const lossy = dissemination.byKey.flatMap(({ key, pattern = `${key}*`, deliveries }) =>
     deliveries?.missed ? { pattern: pattern.slice(0, maxPatternLength), ...deliveries } : [],

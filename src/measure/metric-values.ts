@@ -49,7 +49,8 @@ function censoredIn({ dissemination, detection, bound, protocol }: Omit<Measurem
 
 export function censoredOfSpread(spread: Measurements["dissemination"], { stretch }: Measurements["bound"]): string[] {
   const ofCatchUp = (spread.catchUp?.censored ?? []).map((statistic) => `catchUp.${statistic}`);
-  return [...censoredOf("dissemination", byShare(spread)), ...ofCatchUp, ...censoredOf("bound", { stretch })];
+  const ofIqm = spread.t99Iqm?.censored ? ["dissemination.t99.iqm"] : [];
+  return [...censoredOf("dissemination", byShare(spread)), ...ofIqm, ...ofCatchUp, ...censoredOf("bound", { stretch })];
 }
 
 function censoredOf(name: string, summaries: Record<string, Summary<number>>): string[] {
@@ -215,7 +216,7 @@ export function spreadTimeValues(times: SpreadTimes): Values {
   const each = Object.entries(byShare(times)).map(([share, summary]) =>
     statisticsOf(`dissemination.${share}`, summary),
   );
-  return Object.assign({}, ...each);
+  return Object.assign({ "dissemination.t99.iqm": times.t99Iqm?.value ?? null }, ...each);
 }
 
 function byShare({ t50, t90, t99, t999, t100 }: SpreadTimes): Record<string, Summary<number>> {

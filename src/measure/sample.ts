@@ -1,14 +1,15 @@
 import { assertDefined } from "../kernel/assert.ts";
 import { type Statistic, statistics } from "../scenario/metrics/metric.ts";
 import { Histogram } from "./histogram.ts";
-import { rankOf, type Summary, summarize } from "./statistics.ts";
+import { interquartileMean, type Observation, rankOf, type Summary, summarize } from "./statistics.ts";
 
 /** A sample of up to so many values is summarized exactly. */
 export const maxExactValues = 100_000;
 
 /**
  * Non-negative numbers to be summarized. A larger sample than `maxExactValues` becomes a histogram, so that its memory
- * is bounded: then quantiles are rounded up by less than 1/256, while count, mean, minimum and maximum stay exact.
+ * is bounded: then quantiles and the interquartile mean are rounded up by at most 1/256, while count, mean, minimum
+ * and maximum stay exact.
  */
 export class Sample {
   readonly #unit: number;
@@ -64,16 +65,23 @@ export class Sample {
     return this.#summaryWith([...this.#censored, ...this.#underWay]);
   }
 
+  /** A lower bound if more than a quarter of the values are censored; null for an empty sample. */
+  interquartileMean(): Observation | null {
+    const count = this.#decided();
+    if (count === 0) return null;
+    if (4 * this.#censored.length <= count) return { value: interquartileMean(this.#cumulativeWith([]), count) };
+    return { value: interquartileMean(this.#cumulativeWith(this.#censored), count), censored: true };
+  }
+
+  /** With each unknown value at its lower bound. */
+  leastInterquartileMean(): Observation | null {
+    const count = this.#decided() + this.#underWay.length;
+    const cumulative = this.#cumulativeWith([...this.#censored, ...this.#underWay]);
+    return count === 0 ? null : { value: interquartileMean(cumulative, count) };
+  }
+
   counts(): SampleCounts {
-    const histogram = this.#histogram;
-    const steps = histogram
-      ?.cumulative()
-      .map(({ bound, share }) => [bound * this.#unit, Math.round(share * histogram.total)] as const);
-    return {
-      cumulative: steps ?? this.#values.toSorted((a, b) => a - b).map((value, index) => [value, index + 1]),
-      decided: (histogram?.total ?? this.#values.length) + this.#censored.length,
-      underWay: this.#underWay,
-    };
+    return { cumulative: this.#cumulativeWith([]), decided: this.#decided(), underWay: this.#underWay };
   }
 
   /** By nearest rank; null for an empty sample. */
@@ -81,10 +89,27 @@ export class Sample {
     return this.summary()[`p${percent}`];
   }
 
+  #decided(): number {
+    return (this.#histogram?.total ?? this.#values.length) + this.#censored.length;
+  }
+
+  /** Null while the values are exact. */
+  #histogramWith(more: readonly number[]): Histogram | null {
+    const histogram = this.#histogram?.copy() ?? null;
+    for (const value of more) histogram?.add(value / this.#unit);
+    return histogram;
+  }
+
+  #cumulativeWith(more: readonly number[]): SampleCounts["cumulative"] {
+    const histogram = this.#histogramWith(more);
+    if (histogram === null)
+      return Array.from(new Float64Array(this.#values.concat(more)).sort(), (value, index) => [value, index + 1]);
+    return histogram.cumulative().map(({ bound, share }) => [bound * this.#unit, Math.round(share * histogram.total)]);
+  }
+
   #summaryWith(more: readonly number[]): Summary<number> {
-    if (this.#histogram === null) return summarize(this.#values.concat(more));
-    const histogram = this.#histogram.copy();
-    for (const value of more) histogram.add(value / this.#unit);
+    const histogram = this.#histogramWith(more);
+    if (histogram === null) return summarize(this.#values.concat(more));
     const { count, mean, min, p50, p90, p99, max } = histogram.summary();
     const scaled = (value: number | null) => (value === null ? null : value * this.#unit);
     return {

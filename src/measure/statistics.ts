@@ -58,6 +58,23 @@ export function median(values: Iterable<number>): number | null {
   return quantile(Float64Array.from(values).sort(), 50);
 }
 
+/**
+ * The mean of the middle half of `count` values. Unlike the median, it moves little when one value crosses a gap
+ * between two modes. A value on a quartile counts in part. `cumulative` has ascending values, each with the number of
+ * values up to it, and may omit the top quarter.
+ */
+export function interquartileMean(
+  cumulative: readonly (readonly [value: number, count: number])[],
+  count: number,
+): number {
+  const withinMiddle = (rank: number) => Math.min(Math.max(rank, 0.25 * count), 0.75 * count);
+  const total = sumBy(
+    cumulative.entries(),
+    ([index, [value, upTo]]) => value * (withinMiddle(upTo) - withinMiddle(cumulative[index - 1]?.[1] ?? 0)),
+  );
+  return total / (0.5 * count);
+}
+
 export function summarize<T extends number>(sample: Iterable<T>): Summary<T> {
   const sorted = new Float64Array(sample).sort();
   const count = sorted.length;

@@ -98,12 +98,14 @@ export class SpreadSamples {
       account,
       overtaken,
       ...this.#byThreshold((sample) => sample.summary()),
+      t99Iqm: this.#timesAt(2).interquartileMean(),
       arrival: arrivals.summary(),
       cdf: arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
       slowest: this.#slowest.list(),
       byKey: groups.map(({ times, early, byUser: _, ...counts }) => {
         const { t50, t99 } = times[shownStage({ ...counts, early })];
-        return { ...counts, ...(early > 0 && { early }), t50: t50.summary(), t99: t99.summary() };
+        const summaries = { t50: t50.summary(), t99: t99.summary(), t99Iqm: t99.interquartileMean() };
+        return { ...counts, ...(early > 0 && { early }), ...summaries };
       }),
     };
   }
@@ -123,7 +125,10 @@ export class SpreadSamples {
 
   /** The times if all versions that are still under way arrived at the last moment: no way to go on gives less. */
   leastTimes(): SpreadTimes {
-    return this.#byThreshold((sample) => sample.leastSummary());
+    return {
+      ...this.#byThreshold((sample) => sample.leastSummary()),
+      t99Iqm: this.#timesAt(2).leastInterquartileMean(),
+    };
   }
 
   /** The times of single versions, by the thousandths of the nodes that they reached. */
@@ -175,8 +180,13 @@ export class SpreadSamples {
     return group;
   }
 
+  /** `threshold` is an index into `thresholds`. */
+  #timesAt(threshold: number): Sample {
+    return assertDefined(this.#shown().times[threshold]);
+  }
+
   #byThreshold(summaryOf: (sample: Sample) => SpreadTimes["t50"]): SpreadTimes {
-    const at = (threshold: number) => summaryOf(assertDefined(this.#shown().times[threshold]));
+    const at = (threshold: number) => summaryOf(this.#timesAt(threshold));
     return { t50: at(0), t90: at(1), t99: at(2), t999: at(3), t100: at(4) };
   }
 
@@ -202,4 +212,4 @@ export class SpreadSamples {
   }
 }
 
-export type SpreadTimes = Pick<DisseminationMeasurement, "t50" | "t90" | "t99" | "t999" | "t100">;
+export type SpreadTimes = Pick<DisseminationMeasurement, "t50" | "t90" | "t99" | "t999" | "t100" | "t99Iqm">;

@@ -51,7 +51,7 @@ const maxMarks = 3;
 
 function isPercentileOfT99(metric: string): boolean {
   const { reach, statistic } = traitsOf(metric);
-  return reach === 99 && statistic !== "mean" && statistic !== "max";
+  return reach === 99 && statistic?.startsWith("p") === true;
 }
 
 /** The scorecard's times of updates, under its names. */

@@ -74,6 +74,14 @@ const membership = [
   }),
 ];
 
+const interquartileMean = metric("dissemination.t99.iqm", "ns", "99 % of nodes reached, interquartile mean", {
+  distribution: "dissemination.t99",
+  reach: 99,
+  never: "no update reached 99 % of the nodes",
+  cases: "arrivals",
+  isByKind: true,
+});
+
 const spread = group({ qualifiers: anyPart }, [
   metric("dissemination.published", "count", "info versions published", {
     ...asUpdates,
@@ -98,8 +106,8 @@ const spread = group({ qualifiers: anyPart }, [
       showsShortfall: true,
       isOfLosses: true,
     }),
-    ...([50, 90, 99, 99.9, 100] as const).flatMap((reach) =>
-      distribution(`dissemination.t${reach}`, "ns", `${reach} % of nodes reached`, {
+    ...([50, 90, 99, 99.9, 100] as const).flatMap((reach) => [
+      ...distribution(`dissemination.t${reach}`, "ns", `${reach} % of nodes reached`, {
         words: ofVersions,
         reach,
         never: `no update reached ${reach} % of the nodes`,
@@ -107,7 +115,8 @@ const spread = group({ qualifiers: anyPart }, [
         ...(reach === 99 && { byKind: ["p50", "p99", "mean"] }),
         ...(reach === 100 && { bound: "bound.time" }),
       }),
-    ),
+      ...(reach === 99 ? [interquartileMean] : []),
+    ]),
     ...distribution("dissemination.arrival", "ns", "time of the deliveries made", {
       words: { max: "last" },
       never: undelivered,

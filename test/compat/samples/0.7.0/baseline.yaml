@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [2528000, 981093888]
   dissemination.t99.p99: [2528000, 981093888]
   dissemination.t99.max: [2528000, 981093888]
+  dissemination.t99.iqm: [1352727.2727272727, 186167531.2]
   dissemination.t99.9.mean: [1592181.8181818181, 338710170.93333334]
   dissemination.t99.9.p50: [1168000, 46565464]
   dissemination.t99.9.p90: [2528000, 981093888]
@@ -254,4 +255,4 @@ metrics:
 runs:
   - { seed: 1, fingerprint: "64ff69db3ecd4fae", events: 226, marks: "Tsi-r5rHhsfZ23L_R7IAw8eTDae7k_jZ9MQuqsKcRU9HpQW1v5fM-u16I7-QjnObDWUCU82a1tVKA6aBKOkIcqUsLsL4Yd6fPDY-DN4QOC2JcdB4j0WXL5lcdybdbp8NE70Q7Y_imZFsOhFhNPbbo8mel43SGue1oObBVINi5Qcv-N3_yg07VJ8GzhQq7lKXaVhhXac0Jbn2" }
   - { seed: 2, fingerprint: "0ea6cb9ea65bd320", events: 215, marks: "5YzUYWCk46KXWKWpLnjoAHTSqsoPSmqvcq-U0n9WNuj1Bt6BQM0kuE-aWHUgCRNeiaLivmKRpxeAo77vlouTpGGQ2JefWhMubcqVsV-KcDYZrxsH2vvghn6tdRABLfVQg3br4FDitM0gIc5saDr_BXi7py5TWLCt1h6XaEusYEjotEPhmroYTQ7ltacL8GzplM87qUeus" }
-digest: "6566fc9f"
+digest: "7c88cf57"
