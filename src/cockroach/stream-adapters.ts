@@ -162,6 +162,7 @@ abstract class StreamAdapter implements StreamHandler, SimulatedSink {
     if (codec === null) job.record = host.records.keep(message);
     job.load(payload === message ? null : payload, length, compressed);
     job.infos = message.infoCount;
+    job.payer = host.trace.payerOf(host.scheduler.now, shown, stream.peerHost);
     job.moveTo(this);
     host.processor.submitNext(job);
   }

@@ -145,6 +145,11 @@ export interface Size {
   readonly items?: readonly Item[];
   /** Bytes for each of the protocol's `parts`. With the items they add up to at most `bytes`. */
   readonly parts?: Readonly<Record<string, number>>;
+  /**
+   * The bytes that are not there for the items, such as a digest or a probe that they are piggybacked on. The rest of a
+   * message with items counts towards `bytes.wirePerUpdate`.
+   */
+  readonly background?: number;
   /** Its length after compression; by default `bytes`. */
   readonly compressed?: number;
   /** Over TCP: how many small pieces, such as a header, are written separately and take a segment each; 0 to 7. */

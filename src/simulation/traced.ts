@@ -53,6 +53,8 @@ export interface TracedMessage {
   readonly lengths: Readonly<Record<"infos" | "stamps" | "identity" | "envelope", number>>;
   /** The bytes of the envelope, split into the protocol's own parts. */
   readonly parts?: Readonly<Record<string, number>> | undefined;
+  /** The bytes of the envelope that have a purpose of their own, such as a probe on which the infos are piggybacked. */
+  readonly background?: number;
   /** Its sender's id as a node of the cluster; 0 while that has none. */
   readonly nodeId: number;
   /** The node to which it forwards its receiver. */
@@ -65,6 +67,8 @@ export interface TracedMessage {
   readonly infoCount: number;
   keyIndexAt(place: number): number;
   entryLengthAt(place: number): number;
+  /** An encoded message or a fragment may give another object than the node stores, with the same members. */
+  versionAt(place: number): TracedVersion;
 }
 
 /** A live view of a node, until `nodeDown` returns. */

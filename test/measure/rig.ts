@@ -57,6 +57,7 @@ export function message(
     infoCount: delta.length,
     keyIndexAt: (index) => delta[index]!.keyIndex,
     entryLengthAt: (index) => delta[index]!.entryLength,
+    versionAt: (index) => delta[index]!.record,
     ...more,
   };
 }

@@ -1,4 +1,4 @@
-import { type Info, noInfos } from "../info.ts";
+import { type Info, type InfoRecord, noInfos } from "../info.ts";
 import { noStamps, type Stamps } from "./message-stamps.ts";
 import { fieldLength, utf8Length, varintLength } from "./varint.ts";
 
@@ -57,6 +57,7 @@ export interface GossipMessage<Kind = RequestKind | ResponseKind> extends Messag
   /** The key index of the info at that place in the delta. */
   keyIndexAt(place: number): number;
   entryLengthAt(place: number): number;
+  versionAt(place: number): InfoRecord;
 }
 
 export type Request = GossipMessage<RequestKind>;
@@ -131,6 +132,10 @@ class PlainMessage<Kind extends RequestKind | ResponseKind> implements GossipMes
 
   entryLengthAt(place: number): number {
     return (this.delta[place] as Info).entryLength;
+  }
+
+  versionAt(place: number): InfoRecord {
+    return (this.delta[place] as Info).record;
   }
 }
 

@@ -1,4 +1,5 @@
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
+import type { Payer } from "../observer.ts";
 import { type CountedLink, countAcknowledgement } from "./byte-count.ts";
 import { fullSegment } from "./overhead.ts";
 import type { Transport } from "./transport.ts";
@@ -19,6 +20,8 @@ export class Acknowledgements {
   /** The direction in which they travel. */
   readonly #link: CountedLink;
   #lastPayload: Time = Number.NEGATIVE_INFINITY;
+  /** That of the last packet received. */
+  #payer: Payer | null = null;
   #isPending = false;
   #answersQuickly = false;
   #onSent: (() => void) | null = null;
@@ -34,8 +37,9 @@ export class Acknowledgements {
   }
 
   /** A packet with payload has been received. */
-  owe(bytes: number): void {
+  owe(bytes: number, payer: Payer | null): void {
     this.settle();
+    this.#payer = payer;
     const { now } = this.#network.scheduler;
     this.#lastPayload = now;
     let rest = bytes;
@@ -56,8 +60,9 @@ export class Acknowledgements {
   }
 
   /** Acknowledges everything, with a packet that carries nothing else. */
-  sendNow(): void {
+  sendNow(payer: Payer | null): void {
     this.settle();
+    this.#payer = payer;
     this.#sendAt(this.#network.scheduler.now);
   }
 
@@ -95,7 +100,7 @@ export class Acknowledgements {
 
   #sendAt(time: Time): void {
     this.#clear();
-    countAcknowledgement(this.#network, this.#link, time);
+    countAcknowledgement(this.#network, this.#link, time, this.#payer);
   }
 
   #clear(): void {

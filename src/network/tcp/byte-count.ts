@@ -1,7 +1,8 @@
 // Reports the bytes that one direction of a connection sends to the network's observer.
 
 import type { Time } from "../../kernel/time.ts";
-import type { PacketContent, PacketLink, TransportComponent } from "../observer.ts";
+import type { PacketContent, PacketLink, Payer, TransportComponent } from "../observer.ts";
+import { bytesOf } from "./overhead.ts";
 import { ControlPacket, MessagePacket, type Packet } from "./packet.ts";
 import type { Transport } from "./transport.ts";
 
@@ -14,19 +15,26 @@ export interface CountedLink extends PacketLink {
 export function countPacket(network: Transport, link: CountedLink, packet: Packet, bytes: number): void {
   const { wasSent } = packet;
   packet.wasSent = true;
-  if (wasSent) countRetransmission(network, link, bytes);
-  else if (packet.isRest) return;
+  if (packet.isRest && !wasSent) return;
+  if (wasSent) countRetransmission(network, link, bytes, packet.payer);
   else if (packet instanceof MessagePacket) countMessage(network, link, packet);
   else if (packet instanceof ControlPacket) countControl(network, link, packet);
 }
 
-export function countRetransmission(network: Transport, link: CountedLink, bytes: number): void {
+export function countRetransmission(network: Transport, link: CountedLink, bytes: number, payer: Payer | null): void {
   count(network, link, "retransmitted", bytes);
+  payer?.charge(network.scheduler.now, link.senderId, link.receiverId, bytes);
   show(network, link, { type: "again" }, bytes);
 }
 
-export function countAcknowledgement({ observer, overhead }: Transport, link: CountedLink, time: Time): void {
+export function countAcknowledgement(
+  { observer, overhead }: Transport,
+  link: CountedLink,
+  time: Time,
+  payer: Payer | null,
+): void {
   if (overhead.acknowledgement === 0) return;
+  payer?.charge(time, link.senderId, link.receiverId, overhead.acknowledgement);
   observer?.transportSent(time, link.senderId, "acknowledgements", overhead.acknowledgement, link.receiverId);
   observer?.packets?.packetSent(time, link, { type: "acknowledgement" }, overhead.acknowledgement);
 }
@@ -38,15 +46,18 @@ function countMessage(network: Transport, link: CountedLink, packet: MessagePack
   const { opening } = parts;
   observer.messageSent(scheduler.now, link.senderId, parts, link.receiverId);
   if (opening > 0) count(network, link, "handshake", opening);
+  packet.payer?.charge(scheduler.now, link.senderId, link.receiverId, packet.bytes);
   if (observer.packets === null) return;
   const { message } = packet;
   const { stream } = packet.sender;
   observer.packets.packetSent(scheduler.now, link, { type: "message", message, stream, opening }, packet.bytes);
 }
 
-function countControl(network: Transport, link: CountedLink, { cost, component, isReset }: ControlPacket): void {
+function countControl(network: Transport, link: CountedLink, { cost, component, isReset, payer }: ControlPacket): void {
   const type = isReset ? "reset" : component === "heartbeat" ? "heartbeat" : "handshake";
-  show(network, link, { type }, cost.content + cost.tls + cost.headers);
+  const bytes = bytesOf(cost);
+  show(network, link, { type }, bytes);
+  payer?.charge(network.scheduler.now, link.senderId, link.receiverId, bytes);
   if (cost.content > 0) count(network, link, component, cost.content);
   if (cost.tls > 0) count(network, link, "tls", cost.tls);
   if (cost.headers > 0) count(network, link, "headers", cost.headers);

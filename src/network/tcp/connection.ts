@@ -2,6 +2,7 @@ import { Alarm, type Alarmed } from "../../kernel/alarm.ts";
 import type { Timer } from "../../kernel/scheduler.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
+import type { Payer } from "../observer.ts";
 import type { Rule } from "../rules/rules.ts";
 import type { ConnectionFailure } from "./failure.ts";
 import { HalfConnection, type WholeConnection } from "./half-connection.ts";
@@ -28,6 +29,8 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   #connectTimer: Pick<Timer, "cancel"> | null;
   #heartbeat: Alarm | null = null;
   #isUp = false;
+  /** For the packets that end it. */
+  protected payer: Payer | null = null;
 
   constructor(network: Transport, dialer: Endpoint, target: Endpoint) {
     this.#network = network;
@@ -133,7 +136,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
     // The third part of TCP's own handshake leaves at once (RFC 9293 3.5); the preface follows it.
     if (step === 0) {
       this.#forward.establishedAt = this.#network.scheduler.now;
-      this.#reverse.acknowledge();
+      this.#reverse.acknowledge(null);
     }
     this.#shakeHands(step + 1);
   }
@@ -260,7 +263,9 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   /** Sends a packet that opens or ends something. */
   protected transmit(side: Side, cost: PacketCost, onArrival: () => void, isSyn = false): void {
     const carrier = this.from(side);
-    carrier.transmit(new ControlPacket({ carrier, cost, component: "handshake", isSyn, onArrival }));
+    const packet = new ControlPacket({ carrier, cost, component: "handshake", isSyn, onArrival });
+    packet.payer = this.payer;
+    carrier.transmit(packet);
   }
 }
 

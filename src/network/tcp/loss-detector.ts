@@ -1,6 +1,7 @@
 import type { Random } from "../../kernel/random.ts";
 import type { Scheduler, Timer } from "../../kernel/scheduler.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
+import type { Payer } from "../observer.ts";
 import { fullSegment, segmentsOf } from "./overhead.ts";
 import { minVariance, retransmissionTimeout, type TimedLink } from "./retransmission-timeout.ts";
 import { RoundTripEstimate } from "./round-trip-estimate.ts";
@@ -28,7 +29,7 @@ export interface WatchedLink extends TimedLink {
   readonly acknowledgements: { readonly answersQuickly: boolean };
   readonly reverse: Pick<WatchedLink, "latency" | "loss" | "acknowledgementDelay" | "acknowledgements">;
   /** Counts a segment that the receiver has already, and its acknowledgement. */
-  countDuplicate(bytes: number): void;
+  countDuplicate(bytes: number, payer?: Payer | null): void;
 }
 
 interface Loss {

@@ -34,6 +34,10 @@ export interface PacketCost {
   readonly headers: number;
 }
 
+export function bytesOf({ content, tls, headers }: PacketCost): number {
+  return content + tls + headers;
+}
+
 /** Which bytes are counted. What is not counted costs no bytes, but its round trips take place. */
 export interface Counted {
   readonly kind: "none" | "grpc" | "grpc-tls";

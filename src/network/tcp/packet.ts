@@ -2,8 +2,8 @@ import { notNull } from "../../kernel/assert.ts";
 import { Event } from "../../kernel/event.ts";
 import type { Time } from "../../kernel/time.ts";
 import type { Path } from "../fabric/path.ts";
-import type { MessageParts, TransportComponent } from "../observer.ts";
-import type { Overhead, PacketCost } from "./overhead.ts";
+import type { MessageParts, Payer, TransportComponent } from "../observer.ts";
+import { bytesOf, type Overhead, type PacketCost } from "./overhead.ts";
 
 /** What carries a packet: one direction of a connection. */
 export interface Carrier {
@@ -53,6 +53,7 @@ export abstract class Packet extends Event {
   protected state = 0;
   /** The way that it takes; null where there is nothing but a latency. */
   path: Path | null = null;
+  payer: Payer | null = null;
 
   /**
    * Says that the connection is gone: it overtakes packets that wait for a retransmission, and is not retransmitted
@@ -158,6 +159,7 @@ export class MessagePacket extends Packet {
   /** Lets go of the message and its stream. Delivering the packet after this throws. */
   unload(): void {
     this.message = null;
+    this.payer = null;
     this.#carrier = null;
     this.#sender = null;
     this.#receiver = null;
@@ -240,7 +242,7 @@ export class ControlPacket extends Packet {
     this.isReset = options.isReset ?? false;
     if (options.isSyn) this.state |= synBit;
     this.onArrival = options.onArrival;
-    this.bytes = cost.content + cost.tls + cost.headers;
+    this.bytes = bytesOf(cost);
     this.hasPayload = cost.headers > 0;
   }
 }
@@ -251,6 +253,7 @@ export function splitOff(packet: Packet, bytes: number): Packet {
   const part = new ControlPacket({ carrier, cost: nothing, component: "handshake", onArrival: null });
   part.bytes = bytes;
   part.hasPayload = true;
+  part.payer = packet.payer;
   packet.bytes -= bytes;
   packet.isRest = true;
   return part;

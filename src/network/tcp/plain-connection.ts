@@ -2,6 +2,7 @@ import { type Duration, second } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import { Connection } from "./connection.ts";
 import type { ConnectionFailure } from "./failure.ts";
+import { bytesOf } from "./overhead.ts";
 import { other, type Side, type Stream, type StreamEnd } from "./stream.ts";
 import type { Timeout } from "./timeouts.ts";
 import type { Transport } from "./transport.ts";
@@ -39,9 +40,21 @@ export class PlainConnection extends Connection {
 
   override sendEnd(end: StreamEnd, reason: string | null): void {
     this.#areBothClosed = this.#firstClosed !== null;
+    if (!this.#areBothClosed) this.#chargeSoleRequest(end.stream);
     this.#firstClosed ??= end.side;
     this.#orphanTimer ??= this.#network.orphanTimeouts.start(() => this.#orphaned(end.side), end.carrier.from.id);
     super.sendEnd(end, reason);
+  }
+
+  /** Only its end shows that a connection was opened for one message, and so is a part of that message's cost. */
+  #chargeSoleRequest({ ends, dialler, listener }: Stream): void {
+    this.payer = ends[0].solePayer;
+    if (this.payer === null) return;
+    const { overhead, scheduler } = this.#network;
+    for (const { there, back } of overhead.handshake) {
+      this.payer.charge(scheduler.now, dialler, listener, bytesOf(there) + overhead.acknowledgement);
+      this.payer.charge(scheduler.now, listener, dialler, bytesOf(back));
+    }
   }
 
   override streamEnded(stream: Stream): void {

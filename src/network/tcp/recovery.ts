@@ -1,6 +1,7 @@
 import type { Random } from "../../kernel/random.ts";
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import type { Time } from "../../kernel/time.ts";
+import type { Payer } from "../observer.ts";
 import { LossDetector, type WatchedLink } from "./loss-detector.ts";
 import { fullSegment, segmentsOf } from "./overhead.ts";
 import type { Packet } from "./packet.ts";
@@ -11,7 +12,7 @@ export interface LossyLink extends WatchedLink {
   /** Sends the missing bytes of the packet again; false where a rule drops them. */
   sendAgain(packet: Packet, bytes: number): boolean;
   /** The receiver acknowledges one segment now. */
-  acknowledge(): void;
+  acknowledge(payer: Payer | null): void;
   /** Hands a packet to the receiver, and has it acknowledged. */
   handOver(packet: Packet): void;
   /** Hands an already acknowledged packet to the receiver. */
@@ -164,7 +165,7 @@ export class Recovery {
     }
     if (gap !== undefined) gap.isKept = true;
     this.#held.push(packet);
-    if (packet.hasPayload) for (let count = 0; count < arrived; count++) link.acknowledge();
+    if (packet.hasPayload) for (let count = 0; count < arrived; count++) link.acknowledge(packet.payer);
   }
 
   /** The packet is complete. */

@@ -1,5 +1,6 @@
 import { assert, InvariantError, notNull } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
+import type { Payer } from "../observer.ts";
 import { type Carrier, type MessageEnd, MessagePacket } from "./packet.ts";
 import { TimedBytes } from "./timed-bytes.ts";
 
@@ -85,6 +86,8 @@ export class StreamEnd implements MessageEnd {
   handler: StreamHandler | null = null;
   /** True until the side that dialled has sent its first message, or called `introduce`. */
   isOpening: boolean;
+  /** That of the only message that it has sent; null after none or several. */
+  solePayer: Payer | null = null;
   #open = true;
   #sent = 0;
   #received = 0;
@@ -117,8 +120,9 @@ export class StreamEnd implements MessageEnd {
   }
 
   /** Sends a message of `bytes` bytes, which is immutable from here on. No effect on a closed end. */
-  send(message: unknown, bytes: number, compressedBytes = bytes, smallWrites = 0): void {
+  send(message: unknown, bytes: number, compressedBytes = bytes, smallWrites = 0, payer: Payer | null = null): void {
     const packet = new MessagePacket();
+    packet.payer = payer;
     packet.load(message, bytes, compressedBytes, smallWrites);
     this.sendPacket(packet);
   }
@@ -129,6 +133,7 @@ export class StreamEnd implements MessageEnd {
       packet.discard();
       return;
     }
+    this.solePayer = this.#sent === 0 ? packet.payer : null;
     this.carrier.sendMessage(packet, this, ++this.#sent);
     this.isOpening = false;
   }

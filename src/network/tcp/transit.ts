@@ -97,7 +97,7 @@ export class Transit {
     const { down } = this.#link.to;
     if (!down.isUnlimited) this.#admit(packet, down, this.path.spread(this.#bytesOf(packet)));
     const bytes = this.recovery?.draw(packet) ?? packet.bytes;
-    return this.#duplicates === null ? bytes : bytes + this.#duplicate(bytes, this.#duplicates);
+    return this.#duplicates === null ? bytes : bytes + this.#duplicate(packet, bytes, this.#duplicates);
   }
 
   #currentPath(): Path {
@@ -160,13 +160,13 @@ export class Transit {
   }
 
   /** Draws which of these bytes arrive twice, by segment; returns how many. */
-  #duplicate(bytes: number, random: Random): number {
+  #duplicate({ payer }: Packet, bytes: number, random: Random): number {
     const share = this.path.share("duplication");
     let copied = 0;
     for (let rest = bytes; share > 0 && rest > 0; rest -= fullSegment) {
       if (random.uniform() >= share) continue;
       copied += Math.min(rest, fullSegment);
-      this.#link.countDuplicate(Math.min(rest, fullSegment));
+      this.#link.countDuplicate(Math.min(rest, fullSegment), payer);
     }
     return copied;
   }

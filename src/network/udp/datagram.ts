@@ -1,5 +1,6 @@
 import { Event } from "../../kernel/event.ts";
 import type { Path } from "../fabric/path.ts";
+import type { Payer } from "../observer.ts";
 
 export interface DatagramCarrier {
   /** A datagram has come to the next queue on its way, to the receiver's host, or through the queue there. */
@@ -14,6 +15,7 @@ export class Datagram extends Event {
   from = 0;
   to = 0;
   message: unknown = null;
+  payer: Payer | null = null;
   /** The size on the wire, including headers. */
   bytes = 0;
   fragments = 1;

@@ -5,7 +5,7 @@ import type { Endpoint } from "../endpoint.ts";
 import type { Fabric } from "../fabric/fabric.ts";
 import type { HostQueue } from "../fabric/host-queue.ts";
 import type { Path } from "../fabric/path.ts";
-import type { NetworkObserver, Waypoint } from "../observer.ts";
+import type { NetworkObserver, Payer, Waypoint } from "../observer.ts";
 import { Datagram, type DatagramCarrier } from "./datagram.ts";
 import { fragmentsOf, maxDatagramBytes, udpHeadersOf } from "./headers.ts";
 import { receiveBuffer, socketMemoryOf } from "./receive-buffer.ts";
@@ -57,11 +57,19 @@ export class Udp implements DatagramCarrier {
    * Sends a message of `bytes` bytes, which is immutable from here on. Its bytes count whether it arrives or not.
    * @throws RangeError if it is longer than a datagram can be.
    */
-  send(from: number, to: number, message: unknown, bytes: number, compressedBytes = bytes): void {
+  send(
+    from: number,
+    to: number,
+    message: unknown,
+    bytes: number,
+    compressedBytes = bytes,
+    payer: Payer | null = null,
+  ): void {
     if (compressedBytes > maxDatagramBytes) throw tooLong(compressedBytes);
     const { scheduler, messages, rules } = this.#fabric;
     const wireBytes = this.#count(from, to, bytes, compressedBytes);
     const { now } = scheduler;
+    payer?.charge(now, from, to, wireBytes);
     const departure = this.#hasQueues && from !== to ? this.#leave(from, wireBytes) : now;
     if (this.#onWaypoint !== null) this.#reportDeparture(message, departure ?? now);
     messages.sent++;
@@ -70,6 +78,7 @@ export class Udp implements DatagramCarrier {
       return;
     }
     const datagram = this.#load(from, to, message, wireBytes);
+    datagram.payer = payer;
     datagram.fragments = fragmentsOf(compressedBytes);
     if (departure > now && this.#host(from).up.isThin) this.#queued.set(datagram, departure);
     datagram.path = this.#pathOf(from, to);
@@ -192,10 +201,11 @@ export class Udp implements DatagramCarrier {
     return how === "to any fragment" ? count > 0 : count === fragments;
   }
 
-  #copy({ from, to, message, bytes, path, hop }: Datagram): Datagram {
+  #copy({ from, to, message, payer, bytes, path, hop }: Datagram): Datagram {
     const { messages, observer, scheduler } = this.#fabric;
     messages.sent++;
     observer?.transportSent(scheduler.now, from, "retransmitted", bytes, to);
+    payer?.charge(scheduler.now, from, to, bytes);
     const copy = this.#load(from, to, message, bytes);
     copy.path = path;
     copy.hop = hop;

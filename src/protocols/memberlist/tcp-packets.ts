@@ -29,10 +29,22 @@ export class TcpPackets {
     this.#framing = packetFraming + context.codec.addressOf(context.self).length;
   }
 
-  send(to: number, packet: MemberlistPacket, { kind, bytes, compressed, items, parts }: PacketSize): Blocked | null {
+  send(
+    to: number,
+    packet: MemberlistPacket,
+    { kind, bytes, compressed, items, parts, background }: PacketSize,
+  ): Blocked | null {
     const { host, options } = this.#context;
     const framing = this.#framing;
-    const size = { kind, bytes: bytes + framing, compressed: compressed + framing, items, parts, smallWrites };
+    const size = {
+      kind,
+      bytes: bytes + framing,
+      compressed: compressed + framing,
+      items,
+      parts,
+      background,
+      smallWrites,
+    };
     const write = new PacketWrite(to, packet, size);
     if (this.#writers < options.maxConcurrentWrites) {
       this.#writers++;

@@ -45,6 +45,7 @@ export class TransferJob implements Job {
   static send(channel: Channel, message: HostedMessage, to: number, caller: Blocked | null): void {
     const { trace, scheduler, id, processor } = channel.host;
     trace.messageSent(scheduler.now, id, message, to, null);
+    message.payer = trace.payerOf(scheduler.now, message, to);
     const job = new TransferJob(channel, message, to);
     if (caller === null) processor.submitNext(job);
     else processor.submit(new BlockingSend(job, caller));

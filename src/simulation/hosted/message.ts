@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import type { TracedInfo, TracedMessage } from "../traced.ts";
+import type { Payer } from "../../network/observer.ts";
+import type { TracedInfo, TracedMessage, TracedVersion } from "../traced.ts";
 import { HeldItem } from "./items.ts";
 import type { CheckedSize } from "./size.ts";
 
@@ -8,6 +9,7 @@ export class HostedMessage implements TracedMessage {
   readonly nodeId: number;
   readonly payload: unknown;
   readonly size: CheckedSize;
+  payer: Payer | null = null;
 
   constructor(sender: number, payload: unknown, size: CheckedSize) {
     this.nodeId = sender;
@@ -36,6 +38,10 @@ export class HostedMessage implements TracedMessage {
     return this.size.parts;
   }
 
+  get background(): number {
+    return this.size.background;
+  }
+
   get stampCount(): number {
     return 0;
   }
@@ -58,5 +64,9 @@ export class HostedMessage implements TracedMessage {
 
   entryLengthAt(place: number): number {
     return assertDefined(this.size.records[place]).item.bytes;
+  }
+
+  versionAt(place: number): TracedVersion {
+    return assertDefined(this.size.records[place]);
   }
 }

@@ -10,6 +10,7 @@ export interface CheckedSize {
   readonly length: number;
   readonly compressed: number;
   readonly smallWrites: number;
+  readonly background: number;
   readonly lengths: TracedMessage["lengths"];
   readonly parts: Size["parts"];
   readonly records: readonly ItemRecord[];
@@ -48,9 +49,10 @@ export class SizeReader {
     items = noItems,
     parts,
     smallWrites = 0,
+    background = 0,
   }: Size): boolean {
     const last = this.#last;
-    if (smallWrites !== last.smallWrites) return false;
+    if (smallWrites !== last.smallWrites || background !== last.background) return false;
     if (bytes !== last.length || compressed !== last.compressed || kind !== last.kind) return false;
     if (parts !== undefined || last.parts !== undefined || items.length !== last.records.length) return false;
     for (let at = 0; at < items.length; at++) if (items[at] !== last.records[at]?.item) return false;
@@ -64,6 +66,7 @@ export class SizeReader {
     items = noItems,
     parts,
     smallWrites = 0,
+    background = 0,
   }: Size): CheckedSize {
     if (!this.#kinds.includes(kind)) throw undeclared("kinds", kind, this.#kinds);
     wholeBytes("a size", bytes);
@@ -75,8 +78,10 @@ export class SizeReader {
     for (const { item } of records) infos += item.bytes;
     const content = parts === undefined ? infos : infos + sumOf(parts, this.#parts);
     if (content > bytes) throw new RangeError(`a message of ${bytes} bytes cannot hold items and parts of ${content}`);
+    if (infos + wholeBytes("the background", background) > bytes)
+      throw new RangeError(`a message of ${bytes} bytes cannot hold items and background of ${infos + background}`);
     const lengths = { infos, stamps: 0, identity: 0, envelope: bytes - infos };
-    return { kind, length: bytes, compressed, smallWrites, lengths, parts, records };
+    return { kind, length: bytes, compressed, smallWrites, background, lengths, parts, records };
   }
 }
 

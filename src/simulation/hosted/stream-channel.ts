@@ -92,7 +92,8 @@ export class StreamChannel implements Stream, Channel, StreamHandler {
   // For the processor
 
   transmit(message: HostedMessage): void {
-    if (this.#waiting === null) this.#end.send(message, message.length, message.compressed, message.size.smallWrites);
+    const { length, compressed, smallWrites } = message.size;
+    if (this.#waiting === null) this.#end.send(message, length, compressed, smallWrites, message.payer);
     else this.#waiting.push(this.transmit.bind(this, message));
   }
 

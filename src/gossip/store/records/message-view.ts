@@ -1,4 +1,4 @@
-import type { Info } from "../../info.ts";
+import type { Info, InfoRecord } from "../../info.ts";
 import type { Stamp } from "../../stamp.ts";
 import { FullStamps, StampList, type Stamps } from "../../wire/message-stamps.ts";
 import {
@@ -86,6 +86,10 @@ export class MessageView implements GossipMessage {
 
   entryLengthAt(place: number): number {
     return this.messages.entryLengthAt(this.id, place);
+  }
+
+  versionAt(place: number): InfoRecord {
+    return this.#infos.recordOf(this.messages.infoAt(this.id, place));
   }
 
   get alternate(): Alternate | null {

@@ -105,7 +105,8 @@ export class Envelopes {
     const longestBare = kind === "ping" && messages.length === 1 ? longestBarePing : longestBareAck;
     const staysPlain = this.#lzw === null || plain <= longestBare || isIncompressible(values, plain);
     const packed = staysPlain ? plain : Math.min(plain, this.#known.compressedLength(messages));
-    return { kind, bytes: plain + saved + around, compressed: packed + around, items, parts };
+    const background = parts.probes + parts.membership;
+    return { kind, bytes: plain + saved + around, compressed: packed + around, items, parts, background };
   }
 
   tcpProbe({ type, bytes }: ProbeMessage): Size {
@@ -136,7 +137,7 @@ export class Envelopes {
       if (user !== null) lzw.write(user.bytes);
     }
     const { bytes, compressed } = this.#stream(lzw, plain, isRequest);
-    return { kind: "pushPull", items, parts, bytes: bytes + saved, compressed };
+    return { kind: "pushPull", items, parts, background: membership, bytes: bytes + saved, compressed };
   }
 
   /** Only the side that dialled sends the label. */
