@@ -18,6 +18,7 @@ export function batched(all: readonly BatchedProbe[]) {
   const nodes: number[] = [];
   const infos: TracedInfo[] = [];
   const flush = () => {
+    if (times.length === 0) return;
     for (const probe of probes) {
       for (let at = 0; at < times.length; at++)
         probe.stored?.(times.at(at), assertDefined(nodes[at]), assertDefined(infos[at]));

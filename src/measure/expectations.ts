@@ -7,6 +7,8 @@ import { callbackQueuesProbe } from "./callback-queues.ts";
 import type { Conditions } from "./conditions.ts";
 import { connectivityProbe } from "./connectivity.ts";
 import { CopiesProbe } from "./copies.ts";
+import { CostProbe } from "./costs/cost-probe.ts";
+import { windowCostsOf } from "./costs/costs.ts";
 import { countsProbe } from "./counts.ts";
 import {
   accusedValues,
@@ -14,8 +16,10 @@ import {
   boundValues,
   bytesValues,
   callbackQueueValues,
+  censoredOfCosts,
   censoredOfSpread,
   connectionsValues,
+  costValues,
   disseminationValues,
   hopsValues,
   infosValues,
@@ -127,6 +131,7 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
         read: () => ({ metrics: { "infos.copies": probe.measurement(spread.firstArrivals()) } }),
       };
     },
+    costs: () => costsInstrument(driver, conditions, part),
     readable() {
       const probe = new ReadableProbe(driver, conditions.keys, part);
       return { probes: [probe], read: () => ({ metrics: readableValues(probe.measurement()) }) };
@@ -166,6 +171,26 @@ function spreadInstrument(conditions: Conditions, part: Part, { keepsTimes }: { 
         ...(keepsTimes && { times: samples.timeCounts() }),
         spread: measured,
       };
+    },
+  };
+}
+
+function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, part: Part): Instrument {
+  const probe = new CostProbe(scenario, conditions.keys, part, { probe: () => spread, flush() {} });
+  const spread: DisseminationProbe = new DisseminationProbe({
+    ...conditions,
+    part,
+    onStamped: (time, info, version) => probe.stamped(time, info, version),
+    onFinished: (version) => probe.finished(version),
+  });
+  const bytes = bytesProbe({ scenario, kinds, bin: scenario.measure.bin, from: part.from, to: part.to });
+  return {
+    probes: [spread, probe, within(part, bytes)],
+    read() {
+      // This closes the account, which counts the updates.
+      const measured = spread.measurement();
+      const costs = windowCostsOf(scenario, probe.charges(), bytes.wireRecord());
+      return { metrics: costValues(costs), censored: censoredOfCosts(costs), spread: measured };
     },
   };
 }

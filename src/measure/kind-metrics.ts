@@ -12,7 +12,7 @@ export const codeFacts = ["comparesStates", "neverDelivers"] as const;
 
 /** The run with the metrics of its kinds of key, and its `codeFacts`. */
 export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {
-  const { dissemination, readable = [] } = run.measurements;
+  const { dissemination, bytes, readable = [] } = run.measurements;
   const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
   for (const { pattern, t99, t99Iqm } of firstKinds(dissemination.byKey)) {
     for (const statistic of ["p50", "p99", "mean"] as const) {
@@ -22,6 +22,10 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
     }
     if (t99Iqm !== undefined) metrics[`dissemination.t99.iqm.${pattern}`] = t99Iqm?.value ?? null;
     if (t99Iqm?.censored) censored.add(`dissemination.t99.iqm.${pattern}`);
+  }
+  for (const { pattern, ...cost } of firstKinds(bytes.costs?.byKind ?? [])) {
+    metrics[`bytes.wirePerUpdate.${pattern}`] = cost.bytes;
+    if (cost.censored) censored.add(`bytes.wirePerUpdate.${pattern}`);
   }
   // `expect` can allow the loss of some kinds only.
   const lossy = dissemination.byKey.flatMap(({ key, pattern = `${key}*`, deliveries }) =>

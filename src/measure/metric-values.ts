@@ -2,6 +2,7 @@ import { meanBy, sum, sumBy } from "../kernel/sum.ts";
 import { listedMetrics, metrics } from "../scenario/metrics/catalog.ts";
 import { isApplicable } from "../scenario/metrics/meaning.ts";
 import { alarmKinds } from "./alarms.ts";
+import type { WindowCosts } from "./costs/costs.ts";
 import { finalValues, type GaugeMeasurement, noGaugeValues } from "./gauges/gauge.ts";
 import type { AlarmsMeasurement, Measurements, ProtocolCounts, RecoveryTimes, ViewCounts } from "./measurements.ts";
 import type { SpreadTimes } from "./spread/samples.ts";
@@ -40,17 +41,26 @@ export function isCensored({ censored }: Pick<RunMetrics, "censored">, name: str
   return censored?.includes(name) ?? false;
 }
 
-function censoredIn({ dissemination, detection, bound, protocol }: Omit<Measurements, "expected">): string[] {
+function censoredIn(measurements: Omit<Measurements, "expected">): string[] {
+  const { dissemination, detection, bound, protocol, bytes } = measurements;
   const { connections, liveness, returned, dead = protocol?.views?.dead } = detection;
   const { accused: _, ...alarms } = detection.alarms ?? {};
   const times = { connections, liveness, returned, ...(dead && { dead }), ...alarms };
-  return [...censoredOfSpread(dissemination, bound), ...censoredOf("detection", times)];
+  return [
+    ...censoredOfSpread(dissemination, bound),
+    ...censoredOfCosts(bytes.costs),
+    ...censoredOf("detection", times),
+  ];
 }
 
 export function censoredOfSpread(spread: Measurements["dissemination"], { stretch }: Measurements["bound"]): string[] {
   const ofCatchUp = (spread.catchUp?.censored ?? []).map((statistic) => `catchUp.${statistic}`);
   const ofIqm = spread.t99Iqm?.censored ? ["dissemination.t99.iqm"] : [];
   return [...censoredOf("dissemination", byShare(spread)), ...ofIqm, ...ofCatchUp, ...censoredOf("bound", { stretch })];
+}
+
+export function censoredOfCosts(costs: WindowCosts | undefined): string[] {
+  return costs?.perUpdate?.censored ? Object.keys(updateCostValues(costs)) : [];
 }
 
 function censoredOf(name: string, summaries: Record<string, Summary<number>>): string[] {
@@ -128,7 +138,7 @@ export function ownValues(byKind: Measurements["bytes"]["byKind"], { counters, p
 }
 
 function valuesIn(m: Omit<Measurements, "expected">): Values {
-  const { coldStart } = m.bytes;
+  const { coldStart, steady, busiestShare } = m.bytes;
   const { overlay } = m.connections;
   const { connections, liveness, returned } = m.detection;
   return {
@@ -145,6 +155,11 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     ...readableValues(m.readable),
     ...ageValues(m.age),
     ...bytesValues(m.bytes),
+    ...costValues(m.bytes.costs),
+    "bytes.busiestNodeOfUpdates": m.bytes.costs?.perUpdate?.busiestNode ?? null,
+    "steady.backgroundWirePerSecond": m.bytes.costs?.steadyBackgroundRate ?? null,
+    "steady.busiestNodeWirePerSecond": steady && busiestShare ? steady.wireBytesPerSecond * busiestShare : null,
+    "workload.recurs": m.bytes.costs?.perUpdate ? Number(m.bytes.costs.recurs) : null,
     "coldStart.bytes": coldStart?.total ?? null,
     "coldStart.wire": coldStart?.wire ?? null,
     "coldStart.bytesPerNode": coldStart?.perNode ?? null,
@@ -286,6 +301,19 @@ export function bytesValues(
     values[`messages.${kind}`] = counter.messages;
   }
   return values;
+}
+
+export function costValues(costs: WindowCosts | undefined): Values {
+  return { ...updateCostValues(costs), "bytes.backgroundWireRate": costs?.backgroundRate ?? null };
+}
+
+function updateCostValues(costs: WindowCosts | undefined): Values {
+  const { bytes = null, crossSite = null, busiest = null } = costs?.perUpdate ?? {};
+  return {
+    "bytes.wirePerUpdate": bytes,
+    "bytes.crossSiteWirePerUpdate": crossSite,
+    "bytes.busiestNodeWirePerUpdate": busiest,
+  };
 }
 
 export function infosValues({ bytes, sent, fresh }: { bytes: number; sent: number; fresh: number }): Values {

@@ -1,3 +1,4 @@
+import { measureWindow } from "../scenario/measure-window.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
 import { ageProbe } from "./age.ts";
@@ -14,7 +15,7 @@ export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
   const { bin } = scenario.measure;
   const { from, to } = window;
   return {
-    bytes: bytesProbe({ scenario, kinds, bin, from, to }),
+    bytes: bytesProbe({ scenario, kinds, bin, from, to, earlyUntil: measureWindow(scenario).from }),
     counts: countsProbe(),
     callbackQueues: callbackQueuesProbe(),
     stamps: stampsProbe({ nodes }),

@@ -14,6 +14,8 @@ export interface Timing {
   readonly detection: Duration;
   /** How long after the nodes' start the protocol's traffic becomes regular. */
   readonly warmUp: Duration;
+  /** How long the first of the user's keys adds traffic that later ones do not. */
+  readonly afterFirstKey?: Duration;
   /** How long repairs add traffic once the cluster has settled after a fault. */
   readonly coolDown?: Duration;
   /** How long the spare links that a repair leaves may last. Absent: they are not pruned. */

@@ -13,11 +13,14 @@ import type { SampleUpdate } from "./sample-update.ts";
 import type { SpreadSamples } from "./samples.ts";
 import { hasVersion, versionAt, versionWith } from "./sequence.ts";
 import { SpreadTracker, type TrackerOptions } from "./tracker.ts";
-import type { TrackedKey } from "./version.ts";
+import type { SpreadVersion, TrackedKey } from "./version.ts";
 
 export interface DisseminationOptions
   extends TrackerOptions,
-    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart" | "isHeldUp"> {}
+    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart" | "isHeldUp"> {
+  /** Called when a version enters the store of its origin, also when the library publishes it again. */
+  readonly onStamped?: (time: Time, info: TracedInfo, version: SpreadVersion) => void;
+}
 
 /**
  * How fast the versions of the measured keys spread. When limited to part of a run, it follows the versions of that
@@ -93,6 +96,17 @@ export class DisseminationProbe extends LivenessProbe {
     if (!moment.isIdle && moment.obstacle === null && this.#isAnyUndecided(moment)) return true;
     this.#close(moment);
     return false;
+  }
+
+  get isClosed(): boolean {
+    return this.#closed !== null;
+  }
+
+  /** Whether the node started with the cluster, but after the publication, and still lacks the version. */
+  isOwedAtStart(node: number, version: SpreadVersion): boolean {
+    const audience = this.#audience;
+    if (hasVersion(node, version) || !audience.isLateFor(node, version) || audience.hasBeenDown(node)) return false;
+    return this.#options.isColdStart(audience.upSince(node), node);
   }
 
   medianSoFar(): Duration | null {
@@ -174,12 +188,14 @@ export class DisseminationProbe extends LivenessProbe {
 
   #storedAtOrigin(time: Time, node: number, info: TracedInfo, key: TrackedKey): void {
     const { record, ttlStamp, isEmpty, entryLength } = info;
-    if (key.republished === null) {
-      this.#tracker.publish(time, node, key, { time: record.time, ttlStamp, isEmpty }).length = entryLength;
-    } else {
-      const held = versionAt(key, node);
-      if (held?.valueTime === record.time) held.length = entryLength;
-      else if (held !== undefined) key.republished.set(record.time, held);
+    const version =
+      key.republished === null
+        ? this.#tracker.publish(time, node, key, { time: record.time, ttlStamp, isEmpty })
+        : versionAt(key, node);
+    if (version !== undefined) {
+      if (version.valueTime === record.time) version.length = entryLength;
+      else key.republished?.set(record.time, version);
+      this.#options.onStamped?.(time, info, version);
     }
     if (this.#hops.length === 0) this.#hops.push(0);
   }

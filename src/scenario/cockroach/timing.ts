@@ -31,6 +31,8 @@ export function cockroachTiming(scenario: Scenario): Timing {
     join: redials * own.bootstrapInterval + (typeof cluster.start.ids === "number" ? cluster.start.ids : 0),
     detection: Math.max(2 * network.keepalive.silence, ...backgrounds.map(({ leaseDuration }) => leaseDuration)),
     warmUp: 0,
+    // The first two audits of each link. Later ones are too rare to change a rate.
+    afterFirstKey: 20 * timingOf(failureTimeout).tick,
     // A lost connection leads to a roll call, and that to audits.
     coolDown: failureTimeout,
     ...(isLibraryCluster(scenario) &&

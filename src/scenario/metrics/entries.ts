@@ -20,6 +20,7 @@ const ofAnyNode = { p50: "median node", max: "any node" };
 const unpublished = "no info was published";
 const undelivered = "no update reached another node";
 const notDue = "no update was due at another node";
+const uncarried = "no message is known to have carried an update of your keys";
 const unsent = "no message was sent";
 
 const asMembership = { family: "membership", needs: ["membership"] } as const;
@@ -197,6 +198,33 @@ const traffic = group(
   ],
 );
 
+const costs = [
+  ...group({ family: "traffic", layer: "wire", instrument: "costs", needs: ["contents"] }, [
+    ...group({ qualifiers: keysAndWindow, isOfUpdates: true, nothing: uncarried }, [
+      metric("bytes.wirePerUpdate", "B", "on the wire per update", { isByKind: true }),
+      metric("bytes.crossSiteWirePerUpdate", "B", "on the wire per update, between sites", { isBilled: true }),
+      metric("bytes.busiestNodeWirePerUpdate", "B", "on the wire per update, busiest node"),
+      metric("bytes.busiestNodeOfUpdates", "count", "id of the node that sends most per update", {
+        worse: "neither",
+        qualifiers: [],
+      }),
+    ]),
+    metric("bytes.backgroundWireRate", "B/s", "background traffic, on the wire", {
+      qualifiers: ["window"],
+      nothing: uncarried,
+    }),
+    // Unlike the family `steady`, it has no provisional value.
+    metric("steady.backgroundWirePerSecond", "B/s", "steady background traffic, on the wire", {
+      nothing: "the background did not become steady, or is unknown",
+    }),
+  ]),
+  metric("workload.recurs", "share", "runs in which updates recur until the end", {
+    worse: "neither",
+    needs: ["contents"],
+    nothing: uncarried,
+  }),
+];
+
 const phases = [
   ...group({ family: "warmup", nothing: "there was no warm-up before the window" }, [
     metric("warmup.bytes", "B", "warm-up, payload", { layer: "payload" }),
@@ -220,6 +248,10 @@ const phases = [
     metric("steady.crossSiteWirePerSecond", "B/s", "steady traffic, on the wire between sites", {
       layer: "wire",
       isBilled: true,
+    }),
+    metric("steady.busiestNodeWirePerSecond", "B/s", "steady traffic, on the wire from the busiest node", {
+      layer: "wire",
+      qualifiers: [],
     }),
     metric("steady.messagesPerSecond", "count", "steady messages per second"),
   ]),
@@ -408,6 +440,7 @@ export const usualEntries = [
   ...membership,
   ...spread,
   ...traffic,
+  ...costs,
   ...phases,
   ...counts,
   ...processor,

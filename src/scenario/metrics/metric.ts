@@ -53,6 +53,7 @@ export type InstrumentName =
   | "spread"
   | "infos"
   | "copies"
+  | "costs"
   | "bytes"
   | "protocol"
   | "views"

@@ -12,8 +12,9 @@ export function whyNoMetric(name: string): string | null {
 
 /** Null unless the metric is an id, of which a mean or a limit makes no sense. */
 export function whyNoQuantity(name: string): string | null {
-  return name === "bytes.busiestNode"
-    ? `${name} is only a node's id; its rate is bytes.wirePerSecondPerNode.max`
+  if (name === "bytes.busiestNode") return `${name} is only a node's id; its rate is bytes.wirePerSecondPerNode.max`;
+  return name === "bytes.busiestNodeOfUpdates"
+    ? `${name} is only a node's id; its bytes are bytes.busiestNodeWirePerUpdate`
     : null;
 }
 

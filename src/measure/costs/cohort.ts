@@ -1,0 +1,94 @@
+import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
+import type { Payer } from "../../network/observer.ts";
+import type { Ledger } from "./ledger.ts";
+
+/** Copies are still flowing if the oldest update had one in this last share of the time for which it was watched. */
+const lastStretch = 0.2;
+
+/** The updates of one kind of key and one stage of the run, and their wire bytes by the age at which they were sent. */
+export class Cohort {
+  readonly ledger: Ledger;
+  /** When they were published, in any order. */
+  readonly publications: Time[] = [];
+  first: Time = Number.POSITIVE_INFINITY;
+  last: Time = 0;
+  /** By `ageBinOf`. */
+  readonly bytesByAge: number[] = [];
+  /** The payers of messages that hold nothing else, which saves an object for most messages. */
+  readonly #soleShares: Share[] = [];
+  /** The highest age at which a copy was sent. */
+  oldestCopy: Duration = 0;
+
+  constructor(ledger: Ledger) {
+    this.ledger = ledger;
+  }
+
+  published(time: Time): void {
+    this.publications.push(time);
+    this.first = Math.min(this.first, time);
+    this.last = Math.max(this.last, time);
+  }
+
+  /** The payer of a message of which this fraction is copies of this age. `next` pays for the other cohorts in it. */
+  share(fraction: number, age: Duration, next: Share | null): Share {
+    const ageBin = ageBinOf(age);
+    const sole = this.#soleShares;
+    while (sole.length <= ageBin) {
+      this.bytesByAge.push(0);
+      sole.push(new Share(this, sole.length, 1, null));
+    }
+    if (age > this.oldestCopy) this.oldestCopy = age;
+    return (fraction === 1 && sole[ageBin]) || new Share(this, ageBin, fraction, next);
+  }
+
+  /**
+   * The mean cost of an update, when they were watched until `end`. The last ones have not had all their copies by
+   * then, so the bytes of each age are divided among the updates that got that old (the estimator for censored costs of
+   * Lin et al., 1997). If all got old enough, this is the plain mean.
+   */
+  meanCost(end: Time): number {
+    const watched = Float64Array.from(this.publications, (time) => end - time).sort();
+    let tooYoung = 0;
+    let cost = 0;
+    for (const [ageBin, bytes] of this.bytesByAge.entries()) {
+      while (tooYoung < watched.length - 1 && (watched[tooYoung] ?? 0) <= ageBin * ageBin * millisecond) tooYoung++;
+      cost += bytes / (watched.length - tooYoung);
+    }
+    return cost;
+  }
+
+  /** Whether no update was watched for long enough to see all its copies, so that `meanCost` is a lower bound. */
+  isCutShort(end: Time): boolean {
+    return this.oldestCopy > (1 - lastStretch) * (end - this.first);
+  }
+}
+
+/** Bins widen with the age: 2 ms at 1 ms, and 0.2 s at 10 s. */
+function ageBinOf(age: Duration): number {
+  return Math.floor(Math.sqrt(age / millisecond));
+}
+
+/** A cohort's part of one message, in a list of all that have a part. */
+export class Share implements Payer {
+  readonly #cohort: Cohort;
+  readonly #ageBin: number;
+  readonly #fraction: number;
+  readonly #next: Share | null;
+
+  constructor(cohort: Cohort, ageBin: number, fraction: number, next: Share | null) {
+    this.#cohort = cohort;
+    this.#ageBin = ageBin;
+    this.#fraction = fraction;
+    this.#next = next;
+  }
+
+  charge(time: Time, from: number, to: number, bytes: number): void {
+    for (let share: Share | null = this; share !== null; share = share.#next) {
+      const { ledger, bytesByAge } = share.#cohort;
+      if (ledger.frame.stage === "closed") return;
+      const own = bytes * share.#fraction;
+      bytesByAge[share.#ageBin] = (bytesByAge[share.#ageBin] ?? 0) + own;
+      ledger.add(time, from, to, own);
+    }
+  }
+}

@@ -1,0 +1,212 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { Payer } from "../../network/observer.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import type { DrainMoment, Probe } from "../../simulation/trace.ts";
+import type { ClockTime, TracedInfo, TracedMessage, TracedVersion } from "../../simulation/traced.ts";
+import { KeyGroups } from "../key-group.ts";
+import type { KeyClasses } from "../measured-keys.ts";
+import { everything, type Part } from "../part.ts";
+import type { DisseminationProbe } from "../spread/dissemination.ts";
+import { type GroupSamples, isSettled, type SpreadVersion, type UpdateStage } from "../spread/version.ts";
+import { Cohort, type Share } from "./cohort.ts";
+import { Ledger, type LedgerFrame } from "./ledger.ts";
+
+/** The probe that follows the same updates, and calls `stamped` and `finished`. */
+export interface FollowedSpread {
+  readonly probe: () => Pick<DisseminationProbe, "isClosed" | "isOwedAtStart">;
+  /** Passes on the events that it has not seen yet. */
+  readonly flush: () => void;
+}
+
+/** The updates of one kind of key, by stage. */
+export interface KindCharges extends Partial<Record<UpdateStage, Cohort>> {
+  /** Undefined where all keys are measured. */
+  readonly pattern: string | undefined;
+}
+
+/** What the probe has found when the run is over. */
+export interface Charges {
+  readonly kinds: readonly Readonly<KindCharges>[];
+  /** Of the timed updates of all kinds. */
+  readonly timed: Ledger;
+  /** Of the updates from before the window that nothing times. */
+  readonly earlier: Ledger;
+  /** Until when the updates were watched. */
+  readonly end: Time;
+}
+
+/** A value of a measured key, under the time by which messages name it. */
+interface Update {
+  readonly valueTime: ClockTime;
+  readonly version: SpreadVersion;
+  /** Null for an update after the window. */
+  readonly cohort: Cohort | null;
+  /** When it was last sent to a node that missed the publication by starting later. */
+  neededAt: Time;
+}
+
+/** A cohort's infos in the message that is being read. */
+interface Load {
+  readonly cohort: Cohort;
+  length: number;
+  /** Their ages, weighted by length. */
+  ages: number;
+}
+
+const unmeasured: Update[] = [];
+
+/**
+ * Charges the wire bytes of each message to the measured updates in it. A message with other infos too is shared by
+ * length. A copy that is sent `measure.settle` after every live node had the update is left to the background;
+ * otherwise anti-entropy would make an update dearer the longer it is watched.
+ */
+export class CostProbe implements Probe {
+  readonly #spread: FollowedSpread;
+  readonly #settle: Duration;
+  readonly #frame: LedgerFrame;
+  readonly #isMeasured: (key: string) => boolean;
+  /** By key: the updates whose copies may still count, oldest first. */
+  readonly #updates: KeyGroups<Update[]>;
+  readonly #kinds = new Map<GroupSamples, KindCharges>();
+  readonly #timed: Ledger;
+  readonly #earlier: Cohort;
+  #flushedAt: Time = 0;
+  #end: Time = 0;
+
+  constructor({ cluster, measure }: Scenario, keys: KeyClasses, part: Part, spread: FollowedSpread) {
+    const sites = Int32Array.from(cluster.nodes, ({ site }) => site);
+    this.#spread = spread;
+    this.#settle = measure.settle;
+    this.#frame = { sites, bin: measure.bin, window: part, stage: "running" };
+    this.#isMeasured = part.hasKey === everything.hasKey ? keys.isMeasured : part.hasKey;
+    this.#updates = new KeyGroups((key) => (this.#isMeasured(key) ? [] : unmeasured));
+    this.#timed = new Ledger(this.#frame);
+    this.#earlier = new Cohort(new Ledger(this.#frame));
+  }
+
+  /** A version has entered the store of its origin as this info. */
+  stamped(time: Time, info: TracedInfo, version: SpreadVersion): void {
+    const updates = this.#updates.of(info);
+    if (updates === unmeasured) return;
+    // Only the latest value of a key can still be owed to a node.
+    while (updates[0] !== undefined && this.#isOver(time, updates[0])) updates.shift();
+    updates.push({ valueTime: info.record.time, version, cohort: this.#cohortOf(version), neededAt: 0 });
+  }
+
+  finished(version: SpreadVersion): void {
+    if (version.group !== null && this.#isMeasured(version.key))
+      this.#cohortOf(version)?.published(version.publishedAt);
+  }
+
+  payerOf(time: Time, message: TracedMessage, to: number): Payer | null {
+    const { infoCount } = message;
+    if (infoCount === 0 || this.#frame.stage === "closed") return null;
+    // What has happened since cannot make a copy late yet.
+    if (time - this.#flushedAt > this.#settle) this.#flush(time);
+    if (infoCount > 1) return this.#sharesOf(time, message, to);
+    const update = this.#countedAt(time, message, 0, to);
+    return update?.cohort?.share(infosFraction(message), time - update.version.publishedAt, null) ?? null;
+  }
+
+  ended(time: Time): void {
+    this.#frame.stage = "draining";
+    this.#end = time;
+  }
+
+  /** Watches for as long as the times do, and no longer, so that a cost does not depend on the other probes. */
+  isWaiting({ time }: DrainMoment): boolean {
+    if (this.#frame.stage === "closed") return false;
+    this.#end = time;
+    if (this.#spread.probe().isClosed) this.#frame.stage = "closed";
+    return false;
+  }
+
+  /** Call this once the spread is closed. */
+  charges(): Charges {
+    return { kinds: [...this.#kinds.values()], timed: this.#timed, earlier: this.#earlier.ledger, end: this.#end };
+  }
+
+  #sharesOf(time: Time, message: TracedMessage, to: number): Share | null {
+    let loads: Load[] | undefined;
+    let load: Load | undefined;
+    for (let place = 0; place < message.infoCount; place++) {
+      const update = this.#countedAt(time, message, place, to);
+      const cohort = update?.cohort;
+      if (update === undefined || !cohort) continue;
+      loads ??= [];
+      if (load?.cohort !== cohort) load = loadOf(cohort, loads);
+      const length = message.entryLengthAt(place) + 1;
+      load.length += length;
+      load.ages += length * (time - update.version.publishedAt);
+    }
+    if (loads === undefined) return null;
+    // Each info weighs a byte more, so that one without data has a part too.
+    const [all, ofInfos] = [message.lengths.infos + message.infoCount, infosFraction(message)];
+    let shares: Share | null = null;
+    for (const { cohort, length, ages } of loads)
+      shares = cohort.share((ofInfos * length) / all, ages / length, shares);
+    return shares;
+  }
+
+  /** The update at this place of a message, unless that copy is background. */
+  #countedAt(time: Time, message: TracedMessage, place: number, to: number): Update | undefined {
+    const updates = this.#updates.inMessage(message, place);
+    if (updates === unmeasured) return undefined;
+    const sent = message.versionAt(place);
+    let update = updateWith(sent, updates);
+    if (update === undefined) {
+      this.#flush(time);
+      update = updateWith(sent, updates);
+    }
+    if (update === undefined || !this.#isOver(time, update)) return update;
+    const spread = this.#spread.probe();
+    if (!spread.isOwedAtStart(to, update.version)) return undefined;
+    this.#flush(time);
+    if (!spread.isOwedAtStart(to, update.version)) return undefined;
+    update.neededAt = time;
+    return update;
+  }
+
+  #isOver(time: Time, { version, neededAt }: Update): boolean {
+    return time - Math.max(version.lastReachedAt, neededAt) > this.#settle && isSettled(version);
+  }
+
+  #flush(time: Time): void {
+    this.#flushedAt = time;
+    this.#spread.flush();
+  }
+
+  #cohortOf({ group, stage, publishedAt }: SpreadVersion): Cohort | null {
+    if (group === null) return publishedAt < this.#frame.window.from ? this.#earlier : null;
+    const cohorts = this.#kinds.get(group) ?? { pattern: group.pattern };
+    this.#kinds.set(group, cohorts);
+    // Only the end shows which kinds of the warm-up are timed, so each has a ledger of its own.
+    cohorts[stage] ??= new Cohort(stage === "timed" ? this.#timed : new Ledger(this.#frame));
+    return cohorts[stage];
+  }
+}
+
+/** The part of a message that is there for its infos. */
+function infosFraction({ background, length }: TracedMessage): number {
+  return background ? 1 - background / length : 1;
+}
+
+/** Nearly always one of the newest is sent. Values of one time differ by their writers. */
+function updateWith({ time, nodeId }: TracedVersion, updates: readonly Update[]): Update | undefined {
+  let tied: Update | undefined;
+  for (let at = updates.length - 1; at >= 0; at--) {
+    const update = assertDefined(updates[at]);
+    if (update.valueTime !== time) continue;
+    if (update.version.origin === nodeId) return update;
+    tied = update;
+  }
+  return tied;
+}
+
+function loadOf(cohort: Cohort, loads: Load[]): Load {
+  for (const load of loads) if (load.cohort === cohort) return load;
+  const load = { cohort, length: 0, ages: 0 };
+  loads.push(load);
+  return load;
+}

@@ -1,0 +1,44 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import { NodeSums } from "../node-sums.ts";
+import type { Span } from "../phases.ts";
+
+/** What all ledgers of a run share. */
+export interface LedgerFrame {
+  /** The site of each node, by its id - 1. */
+  readonly sites: Int32Array;
+  readonly bin: Duration;
+  readonly window: Span;
+  /** After the end of the run, bytes still count towards an update's cost, but belong to no span of time. */
+  stage: "running" | "draining" | "closed";
+}
+
+/** Where and when the wire bytes of some updates were sent. */
+export class Ledger {
+  total = 0;
+  crossSite = 0;
+  readonly bySender: NodeSums;
+  /** By bin from time 0. */
+  readonly byBin: number[] = [];
+  beforeWindow = 0;
+  inWindow = 0;
+  readonly frame: LedgerFrame;
+
+  constructor(frame: LedgerFrame) {
+    this.frame = frame;
+    this.bySender = new NodeSums(frame.sites.length);
+  }
+
+  add(time: Time, from: number, to: number, bytes: number): void {
+    const { sites, bin, window, stage } = this.frame;
+    const { byBin } = this;
+    this.total += bytes;
+    this.bySender.add(from, bytes);
+    if (sites[from - 1] !== sites[to - 1]) this.crossSite += bytes;
+    if (stage !== "running") return;
+    const index = Math.floor(time / bin);
+    while (byBin.length <= index) byBin.push(0);
+    byBin[index] = (byBin[index] ?? 0) + bytes;
+    if (time < window.from) this.beforeWindow += bytes;
+    else if (time < window.to) this.inWindow += bytes;
+  }
+}
