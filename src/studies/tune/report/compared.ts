@@ -11,6 +11,8 @@ const sideEffects = [
   "membership.time",
   "dissemination.t100.p50",
   "dissemination.t100.max",
+  "bytes.wirePerUpdate",
+  "bytes.backgroundWireRate",
   "bytes.wire",
   "bytes.perNode.max",
   "detection.dead.max",
