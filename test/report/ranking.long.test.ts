@@ -19,6 +19,7 @@ test("too few seeds for a ranking still show a plain difference, and it comes fi
         metrics: {
           ...run.metrics,
           "dissemination.t99.p50": 1e8 * times[seed],
+          "dissemination.t99.iqm": 1e8 * times[seed],
           "dissemination.t99.mean": 1e8 * times[seed],
         },
       }));

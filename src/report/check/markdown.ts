@@ -9,6 +9,7 @@ import {
   failingMetrics,
   hasDetails,
   lossIn,
+  oldBaselineLines,
   outcomeOf,
   type Recording,
   subjectLines,
@@ -20,7 +21,6 @@ import {
   leadingRows,
   type OverviewCell,
   type OverviewRow,
-  overviewColumns,
   overviewOf,
 } from "./overview.ts";
 
@@ -92,6 +92,10 @@ function blocks(rows: readonly OverviewRow[], recording: Recording, detail: Deta
     `${markdownMarker}\n### ${title}: ${formatStates(rows)}${withheld}`,
     ...(shown.length === 0 || rows.length === 1 ? [] : [overviewTable(shown)]),
     ...(bandwidth === null ? [] : [`**Bandwidth:** ${bandwidth}`]),
+    ...oldBaselineLines(
+      rows.map(({ checked }) => checked),
+      recording,
+    ).map((line) => plain(line)),
     ...leading.flatMap((row) => (isUnfolded(row) ? resultBlocks(row, recording, detail) : failureLine(row, recording))),
     ...(subjects.length > 1
       ? [folded("What was simulated", codeBlock(subjects))]
@@ -122,9 +126,10 @@ function folded(summary: string, content: string): string {
 }
 
 function overviewTable(rows: readonly OverviewRow[]): string {
+  const titles = (rows[0]?.cells ?? []).map(({ title }) => title);
   return markdownTable(
-    `ll${"r".repeat(overviewColumns.length)}`,
-    ["scenario", "result", ...overviewColumns.map(({ title }) => title)],
+    `ll${"r".repeat(titles.length)}`,
+    ["scenario", "result", ...titles],
     rows.map(({ checked, state, fails, cells, note }) => [
       `${fails ? "❌ " : ""}${code(checked.name)}`,
       note === "" ? state : outcomeOf(checked) === "violated" ? `**${plain(note)}**` : `${state}: ${plain(note)}`,

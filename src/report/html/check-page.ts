@@ -8,7 +8,6 @@ import {
   leadingRows,
   type OverviewCell,
   type OverviewRow,
-  overviewColumns,
   overviewOf,
 } from "../check/overview.ts";
 import type { MeanValue } from "../compare/mean-value.ts";
@@ -51,7 +50,7 @@ function entry(row: OverviewRow, id: string, isOpen: boolean, recording: Recordi
   const { checked, state, fails, cells, note } = row;
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}"${isOpen ? html` open` : null}>
 <summary><span class="scenario"><span class="state is-${fails ? "failed" : state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${fails || deliveryCaveat(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
-${cells.map((cell, column) => bars(overviewColumns[column]?.title ?? "", cell))}</summary>
+${cells.map((cell) => bars(cell.title, cell))}</summary>
 ${checked.subject === undefined ? null : html`<p class="note">${checked.subject}</p>`}${details(checked, id, recording, commandOf)}
 </details>\n`;
 }

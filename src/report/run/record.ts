@@ -54,6 +54,9 @@ export function recordOf({ scenario, runs, hasOldFingerprints }: Report): Record
 /** The description of a metric, by its name. */
 export type RecordedMetric = Pick<Metric, "name" | "unit" | "label" | "worse">;
 
+/** Begins the name of the mean size of the infos with one prefix, which a threshold's baseline holds. */
+export const infoSizePrefix = "infos.size.";
+
 /** A metric of the list, or one of a prefix of keys; of one that is not known any more, no more than the name. */
 export function metricNamed(name: string): RecordedMetric {
   const known = metricByName.get(name);
@@ -63,6 +66,8 @@ export function metricNamed(name: string): RecordedMetric {
     const { unit, label, worse } = metricNamed(kind.metric);
     return { name, unit, worse, label: `${wordingOf({ name, label })} of ${kind.pattern}` };
   }
+  if (name.startsWith(infoSizePrefix))
+    return { name, unit: "B", label: `size of an info of ${name.slice(infoSizePrefix.length)}`, worse: "higher" };
   const ofPrefix = prefixEntry(name);
   if (ofPrefix === undefined) return { name, unit: "count", label: name, worse: "neither" };
   return { name, unit: ofPrefix.unit, label: ofPrefix.label, worse: "higher" };

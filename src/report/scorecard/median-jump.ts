@@ -1,10 +1,26 @@
+// The median update time jumps between modes. Runs since 0.7.0 have the interquartile mean, which does not; only older
+// baselines and reports need `isMedianJump`.
+
 import { mean, meanBy } from "../../kernel/sum.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { marginOfError } from "../../measure/statistics.ts";
-import { kindIn } from "../../scenario/metrics/by-key.ts";
+import { kindIn, ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../scenario/metrics/catalog.ts";
 
 type Pairs = readonly (readonly [before: RunMetrics, after: RunMetrics])[];
+
+export const medianMetric = "dissemination.t99.p50";
+export const iqmMetric = "dissemination.t99.iqm";
+
+/** False if any run is from before 0.7.0. */
+export function hasIqm(runs: readonly RunMetrics[]): boolean {
+  return runs.every(({ metrics }) => metrics[iqmMetric] !== undefined);
+}
+
+/** For the median update time, the interquartile mean of the same keys; null for any other metric. */
+export function iqmOf(name: string): string | null {
+  return ofAllKinds(name) === medianMetric ? iqmMetric + name.slice(medianMetric.length) : null;
+}
 
 /** As a share of the median's shift. Delaying half of the updates would move the mean by twice this much. */
 const negligibleShare = 0.25;
@@ -17,7 +33,7 @@ const negligibleShare = 0.25;
  */
 export function isMedianJump(name: string, pairs: Pairs, threshold: number): boolean {
   const { distribution, statistic, reach } = traitsOf(name);
-  if (statistic !== "p50" || reach === undefined) return false;
+  if (statistic !== "p50" || reach === undefined || hasIqm(pairs.flat())) return false;
   const kind = kindIn(name);
   const [median, average, tail] = ["p50", "mean", "p99"].map((one) =>
     shiftOf(`${distribution}.${one}${kind ? `.${kind.pattern}` : ""}`, pairs),

@@ -7,7 +7,7 @@ import { type Hypothesis, isClearMajority, isSignificant } from "../../measure/s
 import { isOf } from "../../scenario/metrics/catalog.ts";
 import { isMilestone } from "../format.ts";
 import { metricNamed, type RecordedMetric } from "../run/record.ts";
-import { isMedianJump } from "./median-jump.ts";
+import { hasIqm, iqmOf, isMedianJump } from "./median-jump.ts";
 import { isMeasuredIn, isStartUpTime } from "./rows.ts";
 
 export interface SeededRun extends RunMetrics {
@@ -68,6 +68,20 @@ export function setbackIn(
     return null;
   const ofValues = higherValues(pairs, hypothesis);
   return ofValues?.isClear ? ofValues : (stuckSeeds(pairs, hypothesis) ?? ofValues);
+}
+
+/** The same for a row of the scorecard. The median is what readers know, but the interquartile mean decides for it. */
+export function setbackInRow(
+  { metric, isAsked }: { readonly metric: string; readonly isAsked?: boolean },
+  runs: readonly SeededRun[],
+  others: readonly SeededRun[],
+  strictness: Strictness,
+): Setback | null {
+  const shown = setbackIn(metric, runs, others, strictness);
+  const iqm = iqmOf(metric);
+  if (shown === null || iqm === null || isAsked || !hasIqm([...runs, ...others])) return shown;
+  const judged = setbackIn(iqm, runs, others, strictness);
+  return judged && { ...judged, factor: shown.factor };
 }
 
 type Pairs = readonly (readonly [other: SeededRun, run: SeededRun])[];

@@ -13,6 +13,7 @@ import { andList, countOf } from "../format.ts";
 import { allowanceAdvice } from "../health/defect.ts";
 import type { Verdict } from "../run/verdicts.ts";
 import { formatDefeat, formatTradeOff } from "./defeat-words.ts";
+import { hasIqm } from "./median-jump.ts";
 import { isOnlyJump, largestDifference, lossOf, type ScoredSide, type Standing, tradeOffIn } from "./standing.ts";
 
 export const maxSentences = 3;
@@ -32,7 +33,7 @@ export function formatVerdict(standing: Standing, seedsFlag = "--seeds"): string
   const unproven = largest === undefined ? largestDifference(standing) : undefined;
   if (unproven !== undefined) {
     const doubt = isOnlyJump(unproven, strictness)
-      ? "the mean and p99 are about the same"
+      ? `the ${hasIqm(sides.flatMap(({ runs }) => runs)) ? "interquartile mean is" : "mean and p99 are"} about the same`
       : `that may be noise (try ${seedsFlag} ${4 * seeds})`;
     return `No row clearly differs: ${formatDefeat(unproven, sides.length > 2)}, but ${doubt}.`;
   }

@@ -119,6 +119,6 @@ test("a comment that is one byte too long drops the next least important part", 
     expect(text).toContain(omitted);
     const hasSources = /other metrics|scorecards/.test(omitted);
     expect(text.includes("an event")).toBe(hasSources);
-    expect(/traffic\*\* +\| wire bytes/m.test(text)).toBe(hasSources || omitted === "come from._");
+    expect(/traffic\*\* +\| \w/m.test(text)).toBe(hasSources || omitted === "come from._");
   }
 });

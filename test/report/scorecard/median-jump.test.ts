@@ -70,6 +70,42 @@ test.each([
   expect([check.result, compare.best]).toEqual(["worse", [0]]);
 });
 
+describe("runs with an interquartile mean", () => {
+  const iqm = "dissemination.t99.iqm";
+  const side = (statistics, ms: number) => times(20, { ...statistics, [iqm]: ms * 1e6 });
+  const resultOf = ({ metrics }, name: string) => metrics.find(({ metric }) => metric.name === name).result;
+
+  test("a median that tips in every seed decides nothing, but stays among a check's results", () => {
+    const { check, compare, sweep, tune } = verdictsOn(side(even, 120), side(tipped, 120.4));
+    expect([check.result, resultOf(check, median), compare.best, sweep.best, tune.best]).toEqual([
+      "ok",
+      "ok",
+      [],
+      [],
+      [],
+    ]);
+    expect(compare.sentences[0]).toMatch(/median update .* but the interquartile mean is about the same/);
+  });
+
+  test("where both rise, a comparison names the median", () => {
+    const { check, compare } = verdictsOn(side(even, 120), side(updates([50, 120], [50, 140]), 130));
+    expect([resultOf(check, iqm), resultOf(check, median), compare.best]).toEqual(["worse", "worse", [0]]);
+    expect(compare.sentences[0]).toMatch(/the median update takes 1.2 ×/);
+  });
+
+  test("a slowdown counts although the median holds", () => {
+    const [before, after] = [140, 170].map((ms) => updates([50, 100], [48, ms], [2, 300]));
+    const { check, compare } = verdictsOn(side(before, 120), side(after, 135));
+    expect([check.result, resultOf(check, median), compare.best]).toEqual(["worse", "ok", [0]]);
+  });
+
+  test("no median is excused as a jump", () => {
+    const pairs = (more: object) =>
+      [even, tipped].map((after) => [even, after].map((one) => ({ metrics: { ...one, ...more } })));
+    expect([{}, { [iqm]: 1 }].map((more) => isMedianJump(median, pairs(more), 0.05))).toEqual([true, false]);
+  });
+});
+
 describe("from 100 in every statistic, with a threshold of a quarter", () => {
   const run = ([p50, mean, p99], censored = []) => ({
     metrics: { [median]: p50, [average]: mean, [tail]: p99 },
@@ -134,10 +170,10 @@ test("init's scenario passes with a slightly different period, but not with slow
   await check("--update");
   expect(await check("--strict", "--set", "workload.0.every=1.96s")).toMatchObject({
     code: 0,
-    out: expect.stringMatching(/median update .* ok: the mean and p99 held/),
+    out: expect.stringMatching(/typical update \(IQM\) .*\n.*slow update/),
   });
   expect(await check("--set", "network.sites.latency=50ms")).toMatchObject({
     code: 1,
-    out: expect.stringMatching(/median update .* worse/),
+    out: expect.stringMatching(/typical update \(IQM\) .* worse/),
   });
 });

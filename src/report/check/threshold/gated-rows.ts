@@ -1,11 +1,67 @@
+// The scorecard's rows as a threshold sees them.
+
 import type { RunMetrics } from "../../../measure/metric-values.ts";
+import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
+import { traitsOf } from "../../../scenario/metrics/catalog.ts";
+import { hasIqm, iqmMetric, iqmOf } from "../../scorecard/median-jump.ts";
 import { type RowDefinition, rowsFor, startUpCosts } from "../../scorecard/rows.ts";
-import { backgroundMetric } from "../../scorecard/traffic-view.ts";
+import { backgroundMetric, updateCostMetric } from "../../scorecard/traffic-view.ts";
+import { updateCosts } from "./primary.ts";
+
+/** Parts of the pooled cost of an update, which move with the mix of kinds as it does. */
+export const pooledParts: readonly string[] = ["bytes.busiestNodeWirePerUpdate", "bytes.crossSiteWirePerUpdate"];
 
 /** The rows that a threshold judges: after a warm-up also those of start-up, which the others no longer cover. */
-export function gatedRows(runs: readonly RunMetrics[], asked: readonly string[]): RowDefinition[] {
+export function gatedRows(
+  before: readonly RunMetrics[],
+  after: readonly RunMetrics[],
+  asked: readonly string[],
+): RowDefinition[] {
+  const runs = [...before, ...after];
   const hasWarmUp = runs.some(({ metrics }) => metrics["warmup.wire"] != null);
-  const isGated = (name: string) =>
-    name === backgroundMetric || startUpCosts.has(name) || (name === "membership.time" && hasWarmUp);
-  return rowsFor(runs, asked).map((row) => (isGated(row.metric) ? { ...row, isContext: false } : row));
+  const costs = updateCosts(before, after);
+  const isContext = ({ metric, isContext = false }: RowDefinition): boolean => {
+    if (metric === backgroundMetric || startUpCosts.has(metric)) return false;
+    if (metric === "membership.time" && hasWarmUp) return false;
+    if (pooledParts.includes(metric)) return costs.join() !== updateCostMetric;
+    if (ofAllKinds(metric) === updateCostMetric) return !costs.includes(metric);
+    return isContext;
+  };
+  return withIqmFirst(recordedRows(rowsFor(runs, asked), before), runs).map((row) =>
+    row.isAsked ? row : { ...row, isContext: isContext(row) },
+  );
+}
+
+/** Leaves out the costs that a baseline from before 0.7.0 lacks. */
+export function recordedRows(
+  rows: readonly RowDefinition[],
+  recorded: readonly RunMetrics[],
+): readonly RowDefinition[] {
+  if (hasIqm(recorded)) return rows;
+  return rows.filter(({ metric, isAsked }) => isAsked || traitsOf(metric).instrument !== "costs");
+}
+
+/**
+ * Where the runs have the interquartile mean, it takes the place of the median, which jumps, and of the mean, which one
+ * slow update in a few seeds decides.
+ */
+export function withIqmFirst(rows: readonly RowDefinition[], runs: readonly RunMetrics[]): RowDefinition[] {
+  const isIqm = ({ metric }: RowDefinition) => ofAllKinds(metric) === iqmMetric;
+  if (!hasIqm(runs)) return rows.filter((row) => row.isAsked || !isIqm(row));
+  return rows.flatMap(({ sameAs, ...row }): RowDefinition[] => {
+    if (isIqm(row)) return [];
+    const same = sameAs === undefined ? null : iqmOf(sameAs);
+    const isReplaced = !row.isAsked && replacedBy(row.metric) !== null;
+    const own = { ...row, ...(same && { sameAs: same }), ...(isReplaced && { isDetail: true, isContext: true }) };
+    const found = rows.find(({ metric }) => metric === iqmOf(row.metric));
+    if (found === undefined) return [own];
+    // Of a single update, all statistics are the same, and the median's label says so.
+    const { sameAs: single, ...iqm } = found;
+    return [{ ...iqm, label: single ? row.label : iqm.label, isDetail: !iqm.isAsked && row.isDetail === true }, own];
+  });
+}
+
+/** For the median or the mean of update times, the interquartile mean of the same keys; otherwise null. */
+export function replacedBy(name: string): string | null {
+  return iqmOf(name.replace(/^dissemination\.t99\.mean/, "dissemination.t99.p50"));
 }

@@ -2,6 +2,7 @@ import { isCensored } from "../../../measure/metric-values.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import type { RecordedMetric, RecordedRun } from "../../run/record.ts";
+import { iqmMetric } from "../../scorecard/median-jump.ts";
 import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
 
 /** A seed far outside everything that the baseline saw. */
@@ -69,10 +70,10 @@ function limitOf(
   return slowest > seen.worst ? beyond(slowest, 0.5) : Number.POSITIVE_INFINITY;
 }
 
-/** For a median, the name of the maximum over all kinds of key; any other name as it is. */
+/** For a median or an interquartile mean, the name of the maximum over all kinds of key; any other name as it is. */
 export function maximumOf(name: string): string {
   const { distribution, statistic } = traitsOf(name);
-  return statistic === "p50" ? `${distribution}.max` : ofAllKinds(name);
+  return statistic === "p50" || ofAllKinds(name) === iqmMetric ? `${distribution}.max` : ofAllKinds(name);
 }
 
 export function valuesOf(runs: readonly RecordedRun[], name: string): number[] {

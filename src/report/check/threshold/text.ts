@@ -1,8 +1,10 @@
 import { formatPercent } from "../../../kernel/units.ts";
 import type { RunMetrics } from "../../../measure/metric-values.ts";
+import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { countOf, formatMetric, shortList } from "../../format.ts";
 import { isUnsteady } from "../../scorecard/rule.ts";
 import { type GateResult, openMetrics } from "./gate.ts";
+import { isInfoSize } from "./info-sizes.ts";
 import type { JudgedMetric } from "./judge.ts";
 import { maxSeeds, minSeeds, type Sensitivity } from "./sensitivity.ts";
 
@@ -41,9 +43,7 @@ export function formatMoreSeeds(all: readonly Sensitivity[], seeds: number): str
 
 /** What a baseline that was just recorded can detect, and what to do if that is too little. */
 export function sensitivityLines(all: readonly Sensitivity[], seeds: number): string[] {
-  const sizes = all.flatMap(({ metric, detectable }) =>
-    detectable === null ? [] : `${formatPercent(detectable)} in ${metric}`,
-  );
+  const sizes = detectableSizes(all);
   const noisy = all.filter(({ isTooNoisy }) => isTooNoisy);
   const advice = seeds < minSeeds ? `so few seeds can miss rare regressions; ${removeSeeds}` : noiseAdvice(noisy);
   const unfinished = all.flatMap(({ metric, unfinished }) =>
@@ -56,6 +56,17 @@ export function sensitivityLines(all: readonly Sensitivity[], seeds: number): st
       : seeds < minSeeds && advice,
     unfinished.length > 0 && `${unfinished.join(", ")}, and cannot be judged there`,
   ].filter((line) => line !== false);
+}
+
+/** Several kinds of key get one entry, with the figure that holds for all of them. */
+function detectableSizes(all: readonly Sensitivity[]): string[] {
+  const known = all.filter(({ detectable }) => detectable !== null);
+  const familyOf = ({ metric }: Sensitivity) => (isInfoSize(metric) ? "infos.size" : ofAllKinds(metric));
+  return [...new Set(known.map(familyOf))].map((family) => {
+    const kinds = known.filter((one) => familyOf(one) === family);
+    const size = Math.max(...kinds.map(({ detectable }) => detectable ?? 0));
+    return `${formatPercent(size)} in ${kinds.length > 1 ? `each kind's ${family}` : kinds[0]?.metric}`;
+  });
 }
 
 function noiseAdvice(noisy: readonly Sensitivity[]): string {

@@ -4,7 +4,7 @@ import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { isJudged, metricTitle } from "../../../report/scorecard/rows.ts";
-import { setbackIn, usualThreshold } from "../../../report/scorecard/rule.ts";
+import { setbackInRow, usualThreshold } from "../../../report/scorecard/rule.ts";
 import { valueTitle } from "../../../report/setting-words.ts";
 import { levelAt, linesAlong } from "./grid.ts";
 import { axisHeading, nameOf } from "./point-names.ts";
@@ -20,8 +20,9 @@ export function largestEffect({ sweep, points, rows }: SweepStatistics, axis: nu
     names
       .flatMap((name) =>
         pairs.flatMap(([from, to]) => {
-          const worse = setbackIn(name, to.runs, from.runs, strictness);
-          const setback = worse ?? setbackIn(name, from.runs, to.runs, strictness);
+          const row = { metric: name, isAsked: sweep.asked?.includes(name) ?? false };
+          const worse = setbackInRow(row, to.runs, from.runs, strictness);
+          const setback = worse ?? setbackInRow(row, from.runs, to.runs, strictness);
           return setback === null ? [] : { name, from, to, ahead: worse ? from : to, factor: setback.factor };
         }),
       )

@@ -1,0 +1,106 @@
+// Real edits that a gate once judged wrongly.
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { folderWith, gossipsim } from "../../cli/support.ts";
+
+const textOf = (name: string): string => readFileSync(join(import.meta.dirname, "cases", name), "utf8");
+
+/** A folder with a scenario and its modules. */
+function project(scenario: string, ...modules: string[]) {
+  const folder = folderWith(Object.fromEntries([scenario, ...modules].map((name) => [name, textOf(name)])));
+  return {
+    folder,
+    check: (...args: string[]) => gossipsim(folder, ["check", scenario, "--allow-code", "--no-html", ...args]),
+    edit(name: string, from: string, to: string): void {
+      expect(textOf(name)).toContain(from);
+      writeFileSync(join(folder, name), textOf(name).replace(from, to));
+    },
+  };
+}
+
+/** With the baseline that 0.6.0 recorded. */
+function oldProject(name: string): ReturnType<typeof project> {
+  const made = project(`${name}.yaml`);
+  mkdirSync(join(made.folder, "reports/baselines"), { recursive: true });
+  writeFileSync(join(made.folder, `reports/baselines/${name}.yaml`), textOf(`${name}-0.6.0.yaml`));
+  return made;
+}
+
+const outcome = (code: number, text: RegExp) => ({ code, out: expect.stringMatching(text) });
+const oneFewer = ["--set", "workload.0.burst.count=49"];
+
+test("one fast update fewer passes, although it doubles the median", async () => {
+  const { check } = project("jump.yaml");
+  await check("--update");
+  const result = await check("--strict", ...oneFewer);
+  expect(result).toMatchObject(outcome(0, /typical update \(IQM\) +90.3 ms +90.9 ms/));
+  expect(result.out).not.toMatch(/median|--update/);
+  expect(await check("--set", "network.sites.latency=56ms")).toMatchObject(outcome(1, /5 %: .*typical update/));
+});
+
+test("a median in baseline.metrics is judged as written", async () => {
+  const { check, edit } = project("jump.yaml");
+  edit("jump.yaml", "threshold: 5 %", "threshold: 5 %, metrics: [dissemination.t99.p50]");
+  await check("--update");
+  expect(await check(...oneFewer)).toMatchObject(outcome(1, /5 %: median update \+99.5 %/));
+});
+
+test("an old baseline is judged by its median, and told once what a new one adds", async () => {
+  const { check } = oldProject("jump");
+  expect(await check(...oneFewer)).toMatchObject(outcome(1, /5 %: median update \+99.5 %/));
+  const { code, out } = await check("--strict");
+  expect([code, out.match(/.*--update.*/g)]).toEqual([0, [expect.stringContaining("a time that does not jump")]]);
+});
+
+test("a rare update that grows fails with three seeds, but not against an old baseline", async () => {
+  const larger = ["--strict", "--set", "workload.0.size=400B"];
+  const { check } = oldProject("rare");
+  expect(await check(...larger)).toMatchObject(outcome(0, /--update.* bytes per update, background traffic/));
+  expect(await check("--update")).toMatchObject(
+    outcome(0, /detects .* bytes.wirePerUpdate.* bytes.backgroundWireRate/),
+  );
+  expect(await check(...larger)).toMatchObject(outcome(1, /5 %: bytes per update \+2\d/));
+  expect(await check("--set", "workload.0.size=305B")).toMatchObject({ code: 0 });
+});
+
+test("a header that makes an update 8 % dearer fails", async () => {
+  const { check, edit } = project("mend.yaml", "mend.mjs");
+  edit("mend.yaml", "version: 2", "version: 2\nseeds: 5");
+  await check("--update");
+  edit("mend.mjs", "bytes: 24 +", "bytes: 51 +");
+  expect(await check()).toMatchObject(outcome(1, /5 %: bytes per update \+7\.\d+ %; most in envelope/));
+});
+
+test("a scenario's only update fails if it grows, however long the idle time after it", async () => {
+  const { check } = project("one-update-gate.yaml");
+  await check("--update");
+  expect(await check("--set", "workload.0.size=350B")).toMatchObject(outcome(1, /bytes per update \+6\d/));
+});
+
+test("a busy service fails on a rare kind of key or on its background, but not on the mix of kinds", async () => {
+  const { check, edit } = project("busy.yaml", "flood.mjs");
+  await check("--update");
+  expect(await check("--set", "workload.1.size=2160B")).toMatchObject(
+    outcome(1, /5 %: bytes per update, schema\S* \+7/),
+  );
+  // The pooled cost rises by over 5 %, and the total by less.
+  const mixed = await check("--strict", "--verbose", "--set", "workload.1.every=3.5s", "--set", "workload.0.every=104ms");
+  expect(mixed).toMatchObject(outcome(0, /bytes per update {2}.* \+[5-9]\.\d+ %/));
+  edit("flood.mjs", '"beat", 100', '"beat", 111');
+  expect(await check()).toMatchObject(outcome(1, /5 %: background \+8/));
+});
+
+test("a rare value fails if it grows, even where compression hides that on the wire", async () => {
+  const { check, edit } = project("padded.yaml", "padded.mjs");
+  await check("--update");
+  edit("padded.mjs", "repeat(1000)", "repeat(1100)");
+  expect(await check()).toMatchObject(outcome(1, /5 %: info size, config \+9/));
+});
+
+test("other random numbers pass, although a few early writes decide the mean", async () => {
+  const { check, edit } = project("early.yaml", "early.mjs");
+  await check("--update");
+  edit("early.mjs", "  const write", "  host.random();\n  host.random();\n  const write");
+  expect(await check()).toMatchObject({ code: 0 });
+});
