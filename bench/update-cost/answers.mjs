@@ -9,9 +9,10 @@ import { sectionOfRow } from "#built/report/scorecard/rows";
 /** @typedef {Record<string, unknown>} Fields */
 
 /** @param {Fields} fields */
-function runOf(fields, seed = 1) {
+function reportOf(fields) {
   const scenario = parseScenario(JSON.stringify(fields));
-  return { scenario, run: simulate(scenario, { seed, allowCode: true }) };
+  const runs = scenario.seeds.map((seed) => simulate(scenario, { seed, allowCode: true }));
+  return { scenario, runs, rows: () => runScorecard(buildReport(scenario, runs)).rows };
 }
 
 const inWords = (/** @type {number} */ nanoseconds) => `${nanoseconds / 1e6} ms`;
@@ -23,18 +24,14 @@ const inWords = (/** @type {number} */ nanoseconds) => `${nanoseconds / 1e6} ms`
  * @param {Fields} fields @returns {{ measured: number, twin: number }}
  */
 export function againstTwin(fields) {
-  const pairs = [1, 2, 3].map((seed) => {
-    const { scenario, run } = runOf(fields, seed);
-    const times = { warmup: inWords(scenario.warmup ?? 0), duration: inWords(scenario.duration) };
-    return { busy: run.metrics, quiet: runOf({ ...fields, ...times, workload: [] }, seed).run.metrics };
-  });
+  const busy = reportOf({ ...fields, seeds: 3 });
+  const { warmup = 0, duration } = busy.scenario;
+  const quiet = reportOf({ ...fields, seeds: 3, warmup: inWords(warmup), duration: inWords(duration), workload: [] });
+  const meanOf = (/** @type {typeof busy} */ { runs }, /** @type {string} */ name) =>
+    meanBy(runs, ({ metrics }) => metrics[name] ?? Number.NaN);
   return {
-    measured: meanBy(pairs, ({ busy }) => busy["bytes.wirePerUpdate"] ?? Number.NaN),
-    twin: meanBy(
-      pairs,
-      ({ busy, quiet }) =>
-        (Number(busy["bytes.wire"]) - Number(quiet["bytes.wire"])) / Number(busy["workload.updates"]),
-    ),
+    measured: meanOf(busy, "bytes.wirePerUpdate"),
+    twin: (meanOf(busy, "bytes.wire") - meanOf(quiet, "bytes.wire")) / meanOf(busy, "workload.updates"),
   };
 }
 
@@ -44,12 +41,11 @@ export function againstTwin(fields) {
  * @param {Fields} fields @returns {{ label: string, ratio: number, isMarked: boolean }[]}
  */
 export function againstLongWindow(fields) {
-  const short = runOf(fields);
+  const short = reportOf(fields);
   const { warmup = 0, duration } = short.scenario;
-  const long = runOf({ ...fields, warmup: inWords(warmup), duration: inWords(warmup + 10 * (duration - warmup)) });
-  const rowsOf = (/** @type {typeof short} */ { scenario, run }) => runScorecard(buildReport(scenario, [run])).rows;
-  const longRows = rowsOf(long);
-  return rowsOf(short).flatMap(({ metric, label, isDetail, cells: [cell] }) => {
+  const long = reportOf({ ...fields, warmup: inWords(warmup), duration: inWords(warmup + 10 * (duration - warmup)) });
+  const longRows = long.rows();
+  return short.rows().flatMap(({ metric, label, isDetail, cells: [cell] }) => {
     if (isDetail || metric === null || sectionOfRow(metric) !== "traffic" || !cell?.value) return [];
     const value = longRows.find((row) => row.metric === metric)?.cells[0]?.value ?? Number.NaN;
     return { label, ratio: value / cell.value, isMarked: /[~>]/.test(cell.text) };

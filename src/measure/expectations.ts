@@ -1,3 +1,4 @@
+import type { Time } from "../kernel/time.ts";
 import type { Scope } from "../scenario/expect/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
@@ -8,7 +9,7 @@ import type { Conditions } from "./conditions.ts";
 import { connectivityProbe } from "./connectivity.ts";
 import { CopiesProbe } from "./copies.ts";
 import { CostProbe } from "./costs/cost-probe.ts";
-import { windowCostsOf } from "./costs/costs.ts";
+import { costsOf } from "./costs/costs.ts";
 import { countsProbe } from "./counts.ts";
 import {
   accusedValues,
@@ -183,14 +184,19 @@ function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, pa
     onStamped: (time, info, version) => probe.stamped(time, info, version),
     onFinished: (version) => probe.finished(version),
   });
-  const bytes = bytesProbe({ scenario, kinds, bin: scenario.measure.bin, from: part.from, to: part.to });
+  const { from, to } = part;
+  const counting = { scenario, kinds, bin: scenario.measure.bin };
+  const [whole, window] = [bytesProbe({ ...counting, earlyUntil: from }), bytesProbe({ ...counting, from, to })];
   return {
-    probes: [spread, probe, within(part, bytes)],
-    read() {
+    probes: [spread, probe, whole, within(part, window)],
+    read({ steadyIn }) {
       // This closes the account, which counts the updates.
       const measured = spread.measurement();
-      const costs = windowCostsOf(scenario, probe.charges(), bytes.wireRecord());
-      return { metrics: costValues(costs), censored: censoredOfCosts(costs), spread: measured };
+      const steadyFrom = (time: Time) => steadyIn({ from: Math.max(time, from), to });
+      const traffic = { whole: whole.wireRecord(), window: window.wireRecord(), steadyFrom };
+      const costs = costsOf(scenario, probe.charges(), traffic)?.costs;
+      const metrics = costValues({ ...window.measurement(), ...(costs && { costs }), steady: steadyFrom(0).traffic });
+      return { metrics, censored: censoredOfCosts(costs), spread: measured };
     },
   };
 }

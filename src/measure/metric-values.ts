@@ -2,7 +2,7 @@ import { meanBy, sum, sumBy } from "../kernel/sum.ts";
 import { listedMetrics, metrics } from "../scenario/metrics/catalog.ts";
 import { isApplicable } from "../scenario/metrics/meaning.ts";
 import { alarmKinds } from "./alarms.ts";
-import type { WindowCosts } from "./costs/costs.ts";
+import type { CostsMeasurement } from "./costs/measurement.ts";
 import { finalValues, type GaugeMeasurement, noGaugeValues } from "./gauges/gauge.ts";
 import type { AlarmsMeasurement, Measurements, ProtocolCounts, RecoveryTimes, ViewCounts } from "./measurements.ts";
 import type { SpreadTimes } from "./spread/samples.ts";
@@ -59,7 +59,7 @@ export function censoredOfSpread(spread: Measurements["dissemination"], { stretc
   return [...censoredOf("dissemination", byShare(spread)), ...ofIqm, ...ofCatchUp, ...censoredOf("bound", { stretch })];
 }
 
-export function censoredOfCosts(costs: WindowCosts | undefined): string[] {
+export function censoredOfCosts(costs: CostsMeasurement | undefined): string[] {
   return costs?.perUpdate?.censored ? Object.keys(updateCostValues(costs)) : [];
 }
 
@@ -138,7 +138,7 @@ export function ownValues(byKind: Measurements["bytes"]["byKind"], { counters, p
 }
 
 function valuesIn(m: Omit<Measurements, "expected">): Values {
-  const { coldStart, steady, busiestShare } = m.bytes;
+  const { coldStart } = m.bytes;
   const { overlay } = m.connections;
   const { connections, liveness, returned } = m.detection;
   return {
@@ -155,11 +155,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     ...readableValues(m.readable),
     ...ageValues(m.age),
     ...bytesValues(m.bytes),
-    ...costValues(m.bytes.costs),
-    "bytes.busiestNodeOfUpdates": m.bytes.costs?.perUpdate?.busiestNode ?? null,
-    "steady.backgroundWirePerSecond": m.bytes.costs?.steadyBackgroundRate ?? null,
-    "steady.busiestNodeWirePerSecond": steady && busiestShare ? steady.wireBytesPerSecond * busiestShare : null,
-    "workload.recurs": m.bytes.costs?.perUpdate ? Number(m.bytes.costs.recurs) : null,
+    ...costValues(m.bytes),
     "coldStart.bytes": coldStart?.total ?? null,
     "coldStart.wire": coldStart?.wire ?? null,
     "coldStart.bytesPerNode": coldStart?.perNode ?? null,
@@ -303,11 +299,22 @@ export function bytesValues(
   return values;
 }
 
-export function costValues(costs: WindowCosts | undefined): Values {
-  return { ...updateCostValues(costs), "bytes.backgroundWireRate": costs?.backgroundRate ?? null };
+export function costValues({
+  costs,
+  steady,
+  busiestShare,
+}: Pick<Measurements["bytes"], "costs" | "steady" | "busiestShare">): Values {
+  return {
+    ...updateCostValues(costs),
+    "bytes.busiestNodeOfUpdates": costs?.perUpdate?.busiestNode ?? null,
+    "bytes.backgroundWireRate": costs?.backgroundRate ?? null,
+    "steady.backgroundWirePerSecond": costs?.steadyBackgroundRate ?? null,
+    "steady.busiestNodeWirePerSecond": steady && busiestShare ? steady.wireBytesPerSecond * busiestShare : null,
+    "workload.recurs": costs?.perUpdate ? Number(costs.recurs) : null,
+  };
 }
 
-function updateCostValues(costs: WindowCosts | undefined): Values {
+function updateCostValues(costs: CostsMeasurement | undefined): Values {
   const { bytes = null, crossSite = null, busiest = null } = costs?.perUpdate ?? {};
   return {
     "bytes.wirePerUpdate": bytes,

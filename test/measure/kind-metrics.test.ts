@@ -20,7 +20,7 @@ test.for([
 const kind = (pattern: string, missed = 0) => ({ pattern, t99: { p50: 1 }, deliveries: { done: 3, missed } });
 
 function valuesOf(prefix: string, byKey: object[]) {
-  const { metrics } = withKindMetrics({ metrics: {}, measurements: { dissemination: { byKey } } });
+  const { metrics } = withKindMetrics({ metrics: {}, measurements: { dissemination: { byKey }, bytes: {} } });
   return Object.entries(metrics).flatMap(([name, value]) =>
     name.startsWith(prefix) ? [[name.slice(prefix.length), value]] : [],
   );

@@ -64,6 +64,9 @@ const roundOnWire = round + 3 * framing + 5 * (tls + headers) + 2 * heartbeat + 
 /** The client sends y, the heartbeat, and the three bare acknowledgements. */
 const clientOnWire = y + framing + 2 * (tls + headers) + heartbeat + 3 * headers;
 
+/** Of these, x has a bare acknowledgement to itself, and the Response that acknowledges y is background. */
+const [xOnWire, yOnWire] = [x + framing + tls + 2 * headers, y + framing + tls + headers];
+
 /** The join of two nodes, with descriptors of 44 bytes, up to the client's first delta. */
 const descriptor = entry("node:1", 44);
 const joining = {
@@ -85,6 +88,15 @@ const worlds: [string, object, Known][] = [
       "bytes.wire": 10 * roundOnWire,
       "bytes.wireRate": roundOnWire,
       "bytes.crossSiteWireRate": roundOnWire,
+      "bytes.wirePerUpdate": (xOnWire + yOnWire) / 2,
+      "bytes.crossSiteWirePerUpdate": (xOnWire + yOnWire) / 2,
+      "bytes.busiestNodeWirePerUpdate": (yOnWire + headers) / 2,
+      "bytes.busiestNodeOfUpdates": 2,
+      "bytes.backgroundWireRate": roundOnWire - xOnWire - yOnWire,
+      "steady.backgroundWirePerSecond": roundOnWire - xOnWire - yOnWire,
+      "steady.busiestNodeWirePerSecond": clientOnWire,
+      "workload.recurs": 1,
+      "dissemination.t99.iqm": hop,
       "bytes.messages": 30,
       "messages.perNodeAndUpdate": 30 / (2 * 20),
       "infos.perNodeAndUpdate": 20 / (2 * 20),

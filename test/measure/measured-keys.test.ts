@@ -84,7 +84,12 @@ describe("the user's keys", () => {
       undefined,
     ]);
     expect(all.metrics["dissemination.published"]).toBeGreaterThan(1 + nodes.metrics["dissemination.published"]);
-    expect([all.fingerprint, all.measurements.bytes]).toEqual([own.fingerprint, own.measurements.bytes]);
+    // Only the split into updates and background follows the keys.
+    const counted = ({ costs: _, perSecond: { updates: __, ...series }, ...rest }) => ({ ...rest, series });
+    expect([all.fingerprint, counted(all.measurements.bytes)]).toEqual([
+      own.fingerprint,
+      counted(own.measurements.bytes),
+    ]);
     const { workload, infosByKey } = own.measurements.bytes;
     expect(workload).toBe(infosByKey.find(({ key }) => key === "x").bytes);
     expect(() => scenarioOf({ ...small, workload: [item("config")], measure: { keys: "confg" } })).toThrow(

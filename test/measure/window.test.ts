@@ -26,7 +26,7 @@ describe("measure.from and measure.to", () => {
     const limit = (unit: string) => ({ ns: "1 s", B: "1 B", "B/s": "1 B/s", share: "1 %" })[unit] ?? 1;
     // A node's id takes no limit.
     expect(() => scenarioOf({ ...lostSite, expect: { "bytes.busiestNode": { min: 1 } } })).toThrow("a node's id");
-    const quantities = restricted!.filter(({ name }) => name !== "bytes.busiestNode");
+    const quantities = restricted!.filter(({ name }) => !/^bytes\.busiestNode(OfUpdates)?$/.test(name));
     const expectations = quantities.map(({ name, unit }) => [name, { min: limit(unit), ...window }]);
     const { verdicts } = reportOf({ ...lostSite, expect: Object.fromEntries(expectations) });
     expect(verdicts).toHaveLength(quantities.length);

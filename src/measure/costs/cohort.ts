@@ -1,13 +1,13 @@
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { Payer } from "../../network/observer.ts";
-import type { Ledger } from "./ledger.ts";
+import type { ByteLedger } from "./ledger.ts";
 
 /** Copies are still flowing if the oldest update had one in this last share of the time for which it was watched. */
 const lastStretch = 0.2;
 
 /** The updates of one kind of key and one stage of the run, and their wire bytes by the age at which they were sent. */
 export class Cohort {
-  readonly ledger: Ledger;
+  readonly ledger: ByteLedger;
   /** When they were published, in any order. */
   readonly publications: Time[] = [];
   first: Time = Number.POSITIVE_INFINITY;
@@ -15,11 +15,11 @@ export class Cohort {
   /** By `ageBinOf`. */
   readonly bytesByAge: number[] = [];
   /** The payers of messages that hold nothing else, which saves an object for most messages. */
-  readonly #soleShares: Share[] = [];
+  readonly #soleShares: CohortShare[] = [];
   /** The highest age at which a copy was sent. */
   oldestCopy: Duration = 0;
 
-  constructor(ledger: Ledger) {
+  constructor(ledger: ByteLedger) {
     this.ledger = ledger;
   }
 
@@ -30,15 +30,15 @@ export class Cohort {
   }
 
   /** The payer of a message of which this fraction is copies of this age. `next` pays for the other cohorts in it. */
-  share(fraction: number, age: Duration, next: Share | null): Share {
+  share(fraction: number, age: Duration, next: CohortShare | null): CohortShare {
     const ageBin = ageBinOf(age);
     const sole = this.#soleShares;
     while (sole.length <= ageBin) {
       this.bytesByAge.push(0);
-      sole.push(new Share(this, sole.length, 1, null));
+      sole.push(new CohortShare(this, sole.length, 1, null));
     }
     if (age > this.oldestCopy) this.oldestCopy = age;
-    return (fraction === 1 && sole[ageBin]) || new Share(this, ageBin, fraction, next);
+    return (fraction === 1 && sole[ageBin]) || new CohortShare(this, ageBin, fraction, next);
   }
 
   /**
@@ -69,13 +69,13 @@ function ageBinOf(age: Duration): number {
 }
 
 /** A cohort's part of one message, in a list of all that have a part. */
-export class Share implements Payer {
+export class CohortShare implements Payer {
   readonly #cohort: Cohort;
   readonly #ageBin: number;
   readonly #fraction: number;
-  readonly #next: Share | null;
+  readonly #next: CohortShare | null;
 
-  constructor(cohort: Cohort, ageBin: number, fraction: number, next: Share | null) {
+  constructor(cohort: Cohort, ageBin: number, fraction: number, next: CohortShare | null) {
     this.#cohort = cohort;
     this.#ageBin = ageBin;
     this.#fraction = fraction;
@@ -83,7 +83,7 @@ export class Share implements Payer {
   }
 
   charge(time: Time, from: number, to: number, bytes: number): void {
-    for (let share: Share | null = this; share !== null; share = share.#next) {
+    for (let share: CohortShare | null = this; share !== null; share = share.#next) {
       const { ledger, bytesByAge } = share.#cohort;
       if (ledger.frame.stage === "closed") return;
       const own = bytes * share.#fraction;

@@ -9,8 +9,8 @@ import type { KeyClasses } from "../measured-keys.ts";
 import { everything, type Part } from "../part.ts";
 import type { DisseminationProbe } from "../spread/dissemination.ts";
 import { type GroupSamples, isSettled, type SpreadVersion, type UpdateStage } from "../spread/version.ts";
-import { Cohort, type Share } from "./cohort.ts";
-import { Ledger, type LedgerFrame } from "./ledger.ts";
+import { Cohort, type CohortShare } from "./cohort.ts";
+import { ByteLedger, type LedgerFrame } from "./ledger.ts";
 
 /** The probe that follows the same updates, and calls `stamped` and `finished`. */
 export interface FollowedSpread {
@@ -29,9 +29,9 @@ export interface KindCharges extends Partial<Record<UpdateStage, Cohort>> {
 export interface Charges {
   readonly kinds: readonly Readonly<KindCharges>[];
   /** Of the timed updates of all kinds. */
-  readonly timed: Ledger;
+  readonly timed: ByteLedger;
   /** Of the updates from before the window that nothing times. */
-  readonly earlier: Ledger;
+  readonly earlier: ByteLedger;
   /** Until when the updates were watched. */
   readonly end: Time;
 }
@@ -69,7 +69,7 @@ export class CostProbe implements Probe {
   /** By key: the updates whose copies may still count, oldest first. */
   readonly #updates: KeyGroups<Update[]>;
   readonly #kinds = new Map<GroupSamples, KindCharges>();
-  readonly #timed: Ledger;
+  readonly #timed: ByteLedger;
   readonly #earlier: Cohort;
   #flushedAt: Time = 0;
   #end: Time = 0;
@@ -81,8 +81,8 @@ export class CostProbe implements Probe {
     this.#frame = { sites, bin: measure.bin, window: part, stage: "running" };
     this.#isMeasured = part.hasKey === everything.hasKey ? keys.isMeasured : part.hasKey;
     this.#updates = new KeyGroups((key) => (this.#isMeasured(key) ? [] : unmeasured));
-    this.#timed = new Ledger(this.#frame);
-    this.#earlier = new Cohort(new Ledger(this.#frame));
+    this.#timed = new ByteLedger(this.#frame);
+    this.#earlier = new Cohort(new ByteLedger(this.#frame));
   }
 
   /** A version has entered the store of its origin as this info. */
@@ -127,7 +127,7 @@ export class CostProbe implements Probe {
     return { kinds: [...this.#kinds.values()], timed: this.#timed, earlier: this.#earlier.ledger, end: this.#end };
   }
 
-  #sharesOf(time: Time, message: TracedMessage, to: number): Share | null {
+  #sharesOf(time: Time, message: TracedMessage, to: number): CohortShare | null {
     let loads: Load[] | undefined;
     let load: Load | undefined;
     for (let place = 0; place < message.infoCount; place++) {
@@ -143,7 +143,7 @@ export class CostProbe implements Probe {
     if (loads === undefined) return null;
     // Each info weighs a byte more, so that one without data has a part too.
     const [all, ofInfos] = [message.lengths.infos + message.infoCount, infosFraction(message)];
-    let shares: Share | null = null;
+    let shares: CohortShare | null = null;
     for (const { cohort, length, ages } of loads)
       shares = cohort.share((ofInfos * length) / all, ages / length, shares);
     return shares;
@@ -182,7 +182,7 @@ export class CostProbe implements Probe {
     const cohorts = this.#kinds.get(group) ?? { pattern: group.pattern };
     this.#kinds.set(group, cohorts);
     // Only the end shows which kinds of the warm-up are timed, so each has a ledger of its own.
-    cohorts[stage] ??= new Cohort(stage === "timed" ? this.#timed : new Ledger(this.#frame));
+    cohorts[stage] ??= new Cohort(stage === "timed" ? this.#timed : new ByteLedger(this.#frame));
     return cohorts[stage];
   }
 }

@@ -13,7 +13,7 @@ export interface LedgerFrame {
 }
 
 /** Where and when the wire bytes of some updates were sent. */
-export class Ledger {
+export class ByteLedger {
   total = 0;
   crossSite = 0;
   readonly bySender: NodeSums;

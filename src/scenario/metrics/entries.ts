@@ -198,32 +198,22 @@ const traffic = group(
   ],
 );
 
-const costs = [
-  ...group({ family: "traffic", layer: "wire", instrument: "costs", needs: ["contents"] }, [
-    ...group({ qualifiers: keysAndWindow, isOfUpdates: true, nothing: uncarried }, [
+const costs = group({ qualifiers: ["window"], instrument: "costs", needs: ["contents"], nothing: uncarried }, [
+  ...group({ family: "traffic", layer: "wire" }, [
+    ...group({ qualifiers: keysAndWindow, isOfUpdates: true }, [
       metric("bytes.wirePerUpdate", "B", "on the wire per update", { isByKind: true }),
       metric("bytes.crossSiteWirePerUpdate", "B", "on the wire per update, between sites", { isBilled: true }),
       metric("bytes.busiestNodeWirePerUpdate", "B", "on the wire per update, busiest node"),
-      metric("bytes.busiestNodeOfUpdates", "count", "id of the node that sends most per update", {
-        worse: "neither",
-        qualifiers: [],
-      }),
+      metric("bytes.busiestNodeOfUpdates", "count", "id of the busiest node per update", { worse: "neither" }),
     ]),
-    metric("bytes.backgroundWireRate", "B/s", "background traffic, on the wire", {
-      qualifiers: ["window"],
-      nothing: uncarried,
-    }),
+    metric("bytes.backgroundWireRate", "B/s", "background traffic, on the wire"),
     // Unlike the family `steady`, it has no provisional value.
     metric("steady.backgroundWirePerSecond", "B/s", "steady background traffic, on the wire", {
-      nothing: "the background did not become steady, or is unknown",
+      nothing: "the background is unknown, or the run is too short for its long-term rate",
     }),
   ]),
-  metric("workload.recurs", "share", "runs in which updates recur until the end", {
-    worse: "neither",
-    needs: ["contents"],
-    nothing: uncarried,
-  }),
-];
+  metric("workload.recurs", "share", "runs in which updates recur until the end", { worse: "neither" }),
+]);
 
 const phases = [
   ...group({ family: "warmup", nothing: "there was no warm-up before the window" }, [
@@ -251,7 +241,7 @@ const phases = [
     }),
     metric("steady.busiestNodeWirePerSecond", "B/s", "steady traffic, on the wire from the busiest node", {
       layer: "wire",
-      qualifiers: [],
+      instrument: "costs",
     }),
     metric("steady.messagesPerSecond", "count", "steady messages per second"),
   ]),

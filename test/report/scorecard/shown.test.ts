@@ -76,7 +76,9 @@ test("a full table makes room for every row that differs", () => {
   expect(metricsIn(doubled([]))).toHaveLength(10);
   fc.assert(
     fc.property(fc.subarray([...names, ...more]), (changed) => {
-      expect(metricsIn(doubled(changed))).toEqual(expect.arrayContaining(changed));
+      // The total is shown as its rate.
+      const rows = changed.map((name) => (name === wire ? "bytes.wireRate" : name));
+      expect(metricsIn(doubled(changed))).toEqual(expect.arrayContaining(rows));
     }),
   );
 });

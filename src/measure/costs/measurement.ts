@@ -1,0 +1,32 @@
+/** Wire bytes by what they were for. `updates`, `background` and `startUp` add up to all that the run sent. */
+export interface CostsMeasurement {
+  /** Of the messages that carried measured updates. */
+  readonly updates: number;
+  /** All else from the start of the window on. */
+  readonly background: number;
+  /** All else before the window, and the later copies of what was published then. */
+  readonly startUp: number;
+  /** The background per second of the window; null for an empty window. */
+  readonly backgroundRate: number | null;
+  /** Its long-term rate; null if the run does not show it. */
+  readonly steadyBackgroundRate: number | null;
+  /** Over the updates that the times cover; null without any. */
+  readonly perUpdate: (UpdateCost & UpdateRoutes) | null;
+  readonly byKind: readonly (UpdateCost & { readonly pattern: string })[];
+  /** Whether updates keep coming until the end, so that the rates of all traffic last. */
+  readonly recurs: boolean;
+}
+
+export interface UpdateCost {
+  /** The mean, for all nodes together. */
+  readonly bytes: number;
+  /** Copies were still being sent when the run ended, so this is a lower bound. */
+  readonly censored?: true;
+}
+
+/** Parts of an update's cost. */
+export interface UpdateRoutes {
+  readonly crossSite: number;
+  readonly busiest: number;
+  readonly busiestNode: number;
+}

@@ -1,0 +1,214 @@
+import { describe, expect, test } from "vitest";
+import { defineScenario, simulate } from "../../src/index.ts";
+import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
+
+const [ms, second] = [1e6, 1e9];
+const [udp, tcp, syn] = [28, 52, 60];
+const lan = { sites: { latency: "10 ms" } };
+const once = { key: "news", from: 1, size: "100 B" };
+
+/** Floods a fixed overlay. `more` adds to a node, and `size` changes what a message is said to weigh. */
+const flood = ({ size = (item) => ({ bytes: 20 + item.bytes, items: [item] }), more = (_host, _held) => {} } = {}) => ({
+  name: "flood",
+  start(host) {
+    const held = new Map();
+    const forward = (item, from = 0) => {
+      held.set(item.version, item);
+      for (const peer of host.neighbours) if (peer !== from) host.send(peer, item, size(item));
+    };
+    more(host, held);
+    return {
+      publish: (item) => forward(item),
+      receive(from, item) {
+        if (item === null || held.has(item.version)) return;
+        host.deliver(item, from);
+        forward(item, from);
+      },
+    };
+  },
+});
+
+const every = (host, period, action) =>
+  host.after(period, () => {
+    action();
+    every(host, period, action);
+  });
+
+function runOf(fields, protocol = flood()) {
+  const written = { version: 2, name: "costs", cluster: { nodes: 7, overlay: "tree" }, network: lan, workload: [once] };
+  return withKindMetrics(simulate(defineScenario({ ...written, ...fields }), { protocol }));
+}
+
+const copy = 20 + 100 + udp;
+
+describe("an update that crosses each link of a tree once", () => {
+  test("costs one datagram for each link, whatever else is sent and however long the run is", () => {
+    const pinging = flood({ more: (host) => every(host, second, () => host.send(host.neighbours[0], null, 10)) });
+    for (const duration of ["15 s", "150 s"]) {
+      const { metrics } = runOf(
+        { duration, cluster: { nodes: 7, overlay: "tree", start: { within: "0 s" } } },
+        pinging,
+      );
+      expect(metrics["bytes.wirePerUpdate"]).toBe(6 * copy);
+      expect(metrics["steady.backgroundWirePerSecond"]).toBe(7 * (10 + udp));
+      expect(metrics["workload.recurs"]).toBe(0);
+    }
+  });
+
+  test("has its parts across sites, and at the busiest node", () => {
+    const network = { sites: { names: ["a", "b"], latency: "10 ms" } };
+    const groups = [
+      { name: "near", nodes: 5, site: "a" },
+      { name: "far", nodes: 2, site: "b" },
+    ];
+    const { metrics } = runOf({ network, cluster: { groups, overlay: "star" }, workload: [{ ...once, from: 2 }] });
+    expect(metrics).toMatchObject({
+      "bytes.crossSiteWirePerUpdate": 2 * copy,
+      "bytes.busiestNodeWirePerUpdate": 5 * copy,
+      "bytes.busiestNodeOfUpdates": 1,
+    });
+  });
+
+  test("costs as much when the last updates are still under way at the end", () => {
+    const { metrics } = runOf({
+      duration: "8 s",
+      cluster: { nodes: 21, overlay: "line" },
+      network: { sites: { latency: "100 ms" } },
+      workload: [{ ...once, key: "news:{seq}", every: "100 ms" }],
+    });
+    // A third of the copies come after the end.
+    expect(metrics["bytes.wire"] / metrics["workload.updates"]).toBeLessThan(0.7 * 20 * copy);
+    expect(metrics["bytes.wirePerUpdate"]).toBeCloseTo(20 * copy, 6);
+    expect(metrics["workload.recurs"]).toBe(1);
+  });
+
+  test("costs as much when duplicates outlast the deliveries, and so the run", () => {
+    const repeating = flood({
+      more: (host, held) =>
+        every(host, 100 * ms, () => {
+          for (const item of host.id === 1 ? held.values() : [])
+            if (item.version + 20 > held.size) host.send(2, item, { bytes: 120, items: [item] });
+        }),
+    });
+    const workload = [{ ...once, key: "news:{seq}", every: "100 ms" }];
+    const { metrics } = runOf({ duration: "9 s", cluster: { nodes: 2, overlay: "line" }, workload }, repeating);
+    // Each update is sent once, and again in each of the next twenty rounds.
+    expect(metrics["bytes.wire"] / metrics["workload.updates"] / (21 * copy)).toBeLessThan(0.8);
+    expect(metrics["bytes.wirePerUpdate"] / (21 * copy)).toBeCloseTo(1, 1);
+  });
+
+  test("has a cost for each kind of key, which an expectation can select", () => {
+    const workload = [
+      { ...once, key: "small:{seq}", every: "1 s" },
+      { key: "large", from: 2, size: "1000 B" },
+    ];
+    const expectations = {
+      "bytes.wirePerUpdate": [
+        { keys: "large", max: "1 kB" },
+        { keys: "small:*", max: "1 kB" },
+      ],
+    };
+    const { metrics, measurements } = runOf({ workload, expect: expectations });
+    const costs = [6 * (copy + 900), 6 * copy];
+    expect([metrics["bytes.wirePerUpdate.large"], metrics["bytes.wirePerUpdate.small:*"]]).toEqual(costs);
+    expect(measurements.expected.map(({ value }) => value)).toEqual(costs);
+  });
+
+  test("pays only for its own part of a message with `background`", () => {
+    const size = (item) => ({ bytes: 400, items: [item], background: 300 });
+    expect(runOf({}, flood({ size })).metrics["bytes.wirePerUpdate"]).toBe((6 * (400 + udp)) / 4);
+    const tooMuch = (item) => ({ bytes: 400, items: [item], background: 301 });
+    expect(() => runOf({}, flood({ size: tooMuch }))).toThrow("cannot hold items and background of 401");
+  });
+});
+
+describe("with anti-entropy", () => {
+  const pair = { cluster: { nodes: 2, overlay: "line", start: { within: "0 s" } } };
+  const resending = flood({
+    more: (host, held) =>
+      every(host, second, () => {
+        const items = [...held.values()];
+        if (host.id === 1 && items.length > 0)
+          host.send(2, null, { bytes: items.reduce((sum, { bytes }) => sum + bytes, 20), items });
+      }),
+  });
+  const workload = [{ ...once, at: "5.5 s" }];
+
+  test.for([
+    ["5 s", "20 s", 5],
+    ["5 s", "200 s", 5],
+    ["2 s", "20 s", 2],
+  ])("copies count for a `settle` of %s after the last delivery, in a run of %s", ([settle, duration, rounds]) => {
+    const { metrics, censored } = runOf({ ...pair, duration, workload, measure: { settle } }, resending);
+    expect(metrics["bytes.wirePerUpdate"]).toBe((1 + rounds) * copy);
+    expect(metrics["steady.backgroundWirePerSecond"]).toBe(copy);
+    expect(censored).toBeUndefined();
+  });
+
+  test("a run that ends before that gives a lower bound", () => {
+    const { metrics, censored } = runOf({ ...pair, duration: "9.1 s", workload }, resending);
+    expect(metrics["bytes.wirePerUpdate"]).toBe(5 * copy);
+    expect(censored).toContain("bytes.wirePerUpdate");
+  });
+
+  test("a message with other infos too is shared by length", () => {
+    const other = { key: "other", from: 1, at: "5.5 s", size: "302 B" };
+    const fields = { ...pair, duration: "20 s", workload: [...workload, other], measure: { keys: "news" } };
+    // An info weighs a byte more than its data, so news has 101 of 404.
+    expect(runOf(fields, resending).metrics["bytes.wirePerUpdate"]).toBeCloseTo(copy + (5 * (422 + udp)) / 4, 6);
+  });
+});
+
+test("a connection that serves one update is part of its cost, with all its packets", () => {
+  const dialling = {
+    name: "dial",
+    start: (host) => ({
+      publish(item) {
+        const stream = host.connect(2, { receive() {} });
+        stream.send(item, { bytes: item.bytes, items: [item] });
+        stream.close();
+      },
+      accept: (stream) => ({ receive: (item) => host.deliver(item, stream.peer) }),
+    }),
+  };
+  const { metrics } = runOf({ cluster: { nodes: 2 } }, dialling);
+  expect(metrics["bytes.wire"]).toBeGreaterThan(2 * syn + 100 + 4 * tcp);
+  expect(metrics).toMatchObject({ "bytes.wirePerUpdate": metrics["bytes.wire"], "bytes.backgroundWireRate": 0 });
+});
+
+test.for([{ loss: "10 %" }, { duplicate: "20 %" }])(
+  "retransmissions and acknowledgements are the update's, with %o",
+  (degrade) => {
+    const streaming = {
+      name: "stream",
+      start(host) {
+        let stream = null;
+        if (host.id === 1) host.after(500 * ms, () => (stream = host.connect(2, { receive() {} })));
+        return {
+          publish: (item) => stream.send(item, { bytes: item.bytes, items: [item] }),
+          accept: ({ peer }) => ({ receive: (item) => host.deliver(item, peer) }),
+        };
+      },
+    };
+    const fields = {
+      duration: "60 s",
+      cluster: { nodes: 2 },
+      workload: [{ ...once, size: "300 KiB" }],
+      faults: [{ at: "4 s", degrade: { nodes: 2, ...degrade } }],
+    };
+    const { metrics } = runOf(fields, streaming);
+    expect(metrics["wire.retransmitted"]).toBeGreaterThan(0);
+    expect(metrics).toMatchObject({ "bytes.wirePerUpdate": metrics["bytes.wire"], "bytes.backgroundWireRate": 0 });
+  },
+);
+
+test("a module that lists no items has no costs, rather than costs of zero", () => {
+  const silent = { name: "silent", start: (host) => ({ publish: () => host.send(2, null, 100) }) };
+  const { metrics, measurements } = runOf({}, silent);
+  expect(metrics).toMatchObject({
+    "bytes.wire": 100 + udp,
+    "bytes.wirePerUpdate": null,
+    "bytes.backgroundWireRate": null,
+  });
+  expect(measurements.bytes.costs).toBeUndefined();
+});
