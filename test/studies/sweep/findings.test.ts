@@ -105,24 +105,28 @@ describe("the scorecard", () => {
   it("keeps, where it is too wide, what differs, what is bad and what the user asked for", () => {
     const analysis = analyseSweep(
       makeSweep({ axes: [stamps], metrics: ["hops.max"] }, ([at]) => ({
-        "bytes.wire": 100 + at!,
+        "bytes.wirePerUpdate": 100 + at!,
         "membership.time": null,
       })),
     );
     const shown = narrowScorecard(sweepScorecard(analysis), analysis)
       .rows.filter(({ isDetail }) => !isDetail)
       .map(({ label }) => label);
-    expect(shown).toEqual(expect.arrayContaining(["delivered", "start-up", "wire bytes", "hops at arrival, max"]));
+    expect(shown).toEqual(
+      expect.arrayContaining(["delivered", "start-up", "bytes per update", "hops at arrival, max"]),
+    );
     expect(shown).not.toContain("median update");
   });
 
   it("says where environments fail and what they change, and calls none of them best", () => {
     const judge = (point: number) => [{ subject: "bytes.wire", met: point === 0, finding: "", miss: point }];
-    const card = cardOf({ axes: [loss], expect: { limits: [], judge } }, ([at]) => ({ "bytes.wire": 100 * (1 + at!) }));
+    const card = cardOf({ axes: [loss], expect: { limits: [], judge } }, ([at]) => ({
+      "bytes.wirePerUpdate": 100 * (1 + at!),
+    }));
     expect(card.best).toEqual([]);
     expect(card.sentences).toEqual([
       "1 of 3 points meets expect; 1 % and 5 % packet loss fail on bytes.wire.",
-      "As packet loss goes from 0 % to 5 %, wire bytes goes from 100 B to 300 B.",
+      "As packet loss goes from 0 % to 5 %, bytes per update goes from 100 B to 300 B.",
     ]);
   });
 });
