@@ -85,7 +85,14 @@ test("a busy service fails on a rare kind of key or on its background, but not o
     outcome(1, /5 %: bytes per update, schema\S* \+7/),
   );
   // The pooled cost rises by over 5 %, and the total by less.
-  const mixed = await check("--strict", "--verbose", "--set", "workload.1.every=3.5s", "--set", "workload.0.every=104ms");
+  const mixed = await check(
+    "--strict",
+    "--verbose",
+    "--set",
+    "workload.1.every=3.5s",
+    "--set",
+    "workload.0.every=104ms",
+  );
   expect(mixed).toMatchObject(outcome(0, /bytes per update {2}.* \+[5-9]\.\d+ %/));
   edit("flood.mjs", '"beat", 100', '"beat", 111');
   expect(await check()).toMatchObject(outcome(1, /5 %: background \+8/));

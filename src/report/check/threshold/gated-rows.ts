@@ -6,6 +6,7 @@ import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import { hasIqm, iqmMetric, iqmOf } from "../../scorecard/median-jump.ts";
 import { type RowDefinition, rowsFor, startUpCosts } from "../../scorecard/rows.ts";
 import { backgroundMetric, updateCostMetric } from "../../scorecard/traffic-view.ts";
+import { largeInfoSizes } from "./info-sizes.ts";
 import { updateCosts } from "./primary.ts";
 
 /** Parts of the pooled cost of an update, which move with the mix of kinds as it does. */
@@ -27,9 +28,8 @@ export function gatedRows(
     if (ofAllKinds(metric) === updateCostMetric) return !costs.includes(metric);
     return isContext;
   };
-  return withIqmFirst(recordedRows(rowsFor(runs, asked), before), runs).map((row) =>
-    row.isAsked ? row : { ...row, isContext: isContext(row) },
-  );
+  const rows = recordedRows(rowsFor(runs, [...asked, ...largeInfoSizes(before)]), before);
+  return withIqmFirst(rows, runs).map((row) => (row.isAsked ? row : { ...row, isContext: isContext(row) }));
 }
 
 /** Leaves out the costs that a baseline from before 0.7.0 lacks. */

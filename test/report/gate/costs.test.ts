@@ -1,0 +1,92 @@
+import { expect, test } from "vitest";
+import { withInfoSizes } from "../../../src/report/check/threshold/info-sizes.ts";
+import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
+import { sensitivityLines } from "../../../src/report/check/threshold/text.ts";
+import { headlineMetrics } from "../../../src/scenario/expect/threshold.ts";
+import { gated, gateOn, runsOf, seeds } from "./support.ts";
+
+type Columns = Record<string, (number | string | null)[]>;
+
+const gate = { ...gateOn(...headlineMetrics), isDefault: true };
+const [cost, background] = ["bytes.wirePerUpdate", "bytes.backgroundWireRate"];
+
+/** Every seed has the same values: those of a healthy run, the pooled cost, and the cost of each kind. */
+function columns(count: number, pooled: number, kinds: Record<string, number>): Columns {
+  const values = {
+    ...{ "bytes.wire": 1e6, "bytes.total": 1e6, "dissemination.delivered": 1, [background]: 100, [cost]: pooled },
+    ...{ "dissemination.t99.p50": 1e6, "dissemination.t99.iqm": 1e6, "workload.kinds": Object.keys(kinds).length },
+    ...Object.fromEntries(Object.entries(kinds).map(([kind, bytes]) => [`${cost}.${kind}`, bytes])),
+  };
+  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, seeds(count, value)]));
+}
+
+/** The metrics that did not pass. */
+function findings(before: Columns, after: Columns, rules = gate): string[] {
+  const { metrics } = gated(before, after, rules).gate;
+  return metrics.flatMap(({ metric, result }) => (result === "ok" ? [] : `${metric.name} ${result}`));
+}
+
+const usual = { a: 100, b: 1000 };
+/** Twenty seeds around a mean, each off by 30 %. */
+const noisy = (mean: number, phase = 0): number[] =>
+  seeds(20, 0).map((_, seed) => mean * ((seed + phase) % 2 ? 1.3 : 0.7));
+
+test.for<[string, number, Record<string, number>, string[]]>([
+  ["a rare kind is 8 % dearer", 111, { a: 100, b: 1080 }, [`${cost}.b worse`]],
+  ["a rare kind is 4 % dearer", 111, { a: 100, b: 1040 }, []],
+  ["the mix changes", 200, usual, []],
+  ["a dear kind is added", 200, { ...usual, c: 9000 }, []],
+  ["a kind is renamed", 110, { a: 100, c: 1000 }, []],
+  ["a renamed kind is dearer", 120, { a: 100, c: 2000 }, [`${cost} worse`]],
+])("with three seeds, %s", ([, pooled, kinds, expected]) => {
+  expect(findings(columns(3, 110, usual), columns(3, pooled, kinds))).toEqual(expected);
+});
+
+test("dearer background fails although the totals hold, unless baseline.metrics leaves it out", () => {
+  const before = columns(3, 110, usual);
+  const after = { ...before, [background]: seeds(3, 108) };
+  expect(findings(before, after)).toEqual([`${background} worse`]);
+  expect(findings(before, after, gateOn("bytes.wire"))).toEqual([]);
+});
+
+test("a noisy cost asks for more seeds, and the recording names the least sensitive kind's figure", () => {
+  const runs = runsOf({ ...columns(20, 110, usual), [`${cost}.b`]: noisy(1000) });
+  expect(nextSeeds(runs, gate, 1)).toHaveLength(180);
+  expect(nextSeeds(runsOf(columns(20, 110, usual)), gate, 1)).toEqual([]);
+  expect(sensitivityLines(sensitivityOf(runs, gate), 20)[0]).toMatch(/ 6\d\.\d % in each kind's bytes.wirePerUpdate/);
+});
+
+test("a cost that the seeds cannot resolve leaves no check undecided, but fails if every seed rises", () => {
+  const side = (values: number[]) => ({ ...columns(20, 110, usual), [`${cost}.b`]: values });
+  expect(findings(side(noisy(1000)), side(noisy(1000, 1)))).toEqual([]);
+  expect(findings(side(noisy(1000)), side(noisy(1080)))).toEqual([`${cost}.b worse`]);
+});
+
+test("a seed that never publishes a kind, or ends amid its copies, fails nothing", () => {
+  const before = columns(20, 110, usual);
+  for (const first of [null, ">900"])
+    expect(findings(before, { ...before, [`${cost}.b`]: seeds(20, 1000, first) })).toEqual([]);
+});
+
+test("the size of infos is known with compression, for a prefix that only one kind has", () => {
+  const sizesWith = (compression: number) => {
+    const metrics = {
+      ...{ "dissemination.t99.p50.a:*": 1, "dissemination.t99.p50.b:x": 1, "dissemination.t99.p50.b:y": 1 },
+      ...{ "infos.bytes.a": 600, "infos.sent.a": 3, "infos.bytes.b": 9, "infos.sent.b": 1 },
+      ...{ "infos.bytes.node": 9, "infos.sent.node": 1, "wire.compression": compression },
+    };
+    return Object.entries(withInfoSizes([{ metrics }])[0].metrics).filter(([name]) => name.startsWith("infos.size"));
+  };
+  expect([sizesWith(-50), sizesWith(0)]).toEqual([[["infos.size.a", 200]], []]);
+});
+
+test.for<[number, string[]]>([
+  [127, []],
+  [128, ["infos.size.a worse"]],
+])("infos of %i B that grow by a tenth give %j", ([size, expected]) => {
+  const [before, after] = [size, 1.1 * size].map((bytes) => ({
+    ...columns(3, 110, usual),
+    "infos.size.a": seeds(3, bytes),
+  }));
+  expect(findings(before, after)).toEqual(expected);
+});
