@@ -1,10 +1,8 @@
-import { formatRate } from "../../kernel/units.ts";
 import { readAxisUnit, readAxisValue } from "../../scenario/axis-value.ts";
 import type { AxisSettings } from "../../scenario/charts.ts";
-import { formatMetric } from "../format.ts";
-import { formatTick } from "./axis.ts";
+import { formatOn } from "./axis.ts";
 import { valuesOn } from "./panel.ts";
-import type { AxisQuantity, ChartAxis, Panel, Point } from "./picture.ts";
+import type { ChartAxis, Panel, Point } from "./picture.ts";
 
 type Warn = (problem: string) => void;
 
@@ -36,8 +34,10 @@ function withScale(axis: ChartAxis, { scale }: AxisSettings, values: readonly nu
   }
   if (axis.ticks?.some(({ value }) => value <= 0)) warn("a log scale has no place for 0, which is drawn at the edge");
   const [least, most] = rangeOf(positive);
+  const { max = most, ...uncut } = open;
   return {
-    ...open,
+    // A logarithmic scale has room for the peaks that a linear one cuts off.
+    ...(max < most ? uncut : open),
     logarithmic: true,
     from: least / 1.2,
     to: Math.min(1.2 * most, axis.quantity === "share" ? 1 : Infinity),
@@ -108,7 +108,9 @@ function withRange(panel: Panel, on: "x" | "y", settings: AxisSettings, warn: Wa
 function hasDataIn({ curves }: Panel, on: "x" | "y", min: number, max: number): boolean {
   return curves.some(({ points, kind, isGuide, area }) => {
     const startOf = (point: Point, index: number) =>
-      on === "y" && (kind === "bars" || area) ? 0 : (points[kind === "dots" ? index : index - 1] ?? point)[on];
+      on === "y" && (kind === "bars" || kind === "columns" || area)
+        ? 0
+        : (points[kind === "dots" ? index : index - 1] ?? point)[on];
     return (
       !isGuide &&
       points.some((point, index) => {
@@ -121,11 +123,6 @@ function hasDataIn({ curves }: Panel, on: "x" | "y", min: number, max: number): 
 
 function rangeOf(values: readonly number[]): [number, number] {
   return [values.reduce((a, b) => Math.min(a, b), Infinity), values.reduce((a, b) => Math.max(a, b), -Infinity)];
-}
-
-function formatOn(quantity: AxisQuantity, value: number): string {
-  if (quantity === "count") return formatTick(value);
-  return quantity === "bit/s" ? formatRate(value) : formatMetric(value, quantity);
 }
 
 const examples = {

@@ -1,4 +1,6 @@
 import { hour, minute } from "../../kernel/time.ts";
+import { formatRate } from "../../kernel/units.ts";
+import { formatMetric } from "../format.ts";
 import { wrap } from "../text-layout.ts";
 import type { AxisQuantity, ChartAxis } from "./picture.ts";
 import { colours, fontStack } from "./style.ts";
@@ -75,6 +77,12 @@ export function formatTick(value: number): string {
   return isTiny
     ? Number(value.toPrecision(3)).toExponential()
     : value.toLocaleString("en", { maximumSignificantDigits: 4 });
+}
+
+/** A value with its unit. */
+export function formatOn(quantity: AxisQuantity, value: number): string {
+  if (quantity === "count") return formatTick(value);
+  return quantity === "bit/s" ? formatRate(value) : formatMetric(value, quantity);
 }
 
 /** The axis for Chart.js, which counts in the unit of the extent. */

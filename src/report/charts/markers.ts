@@ -12,7 +12,7 @@ export function drawKey(ctx: Context, curve: Curve, { x, y }: Point): void {
   ctx.save();
   ctx.strokeStyle = look.colour;
   ctx.fillStyle = area ?? look.colour;
-  if (kind === "bars" || area !== undefined) {
+  if (kind === "bars" || kind === "columns" || area !== undefined) {
     ctx.lineWidth = 0.5;
     const left = look.shape ? 16 : 8;
     ctx.fillRect(x + left, y - 6, keyWidth - left - 1, 12);

@@ -1,10 +1,10 @@
 import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
 import { wrap } from "../text-layout.ts";
-import { type Extent, extentOf, scaleOf } from "./axis.ts";
+import { type Extent, extentOf, formatOn, scaleOf } from "./axis.ts";
 import { alignedLabel, drawMarkLabels, drawPointLabels, markLabels, type PanelScales, rowHeight } from "./labels.ts";
 import { drawBarMarkers, drawLineMarkers } from "./markers.ts";
 import type { Curve, Panel, Point } from "./picture.ts";
-import { colours, fontStack } from "./style.ts";
+import { colours, font, fontStack } from "./style.ts";
 
 /** All vertical axes are at least as wide, so that panels below each other are aligned. */
 const axisWidth = 76;
@@ -41,7 +41,7 @@ function heldUntil({ points, until = 0 }: Curve, end: number): Curve["points"] {
  * would get a false slope, and a stack is left alone, since it would grow.
  */
 function withZerosAtEdge(curve: Curve, panel: Panel, extents: Record<"x" | "y", Extent>): Curve {
-  if (curve.stacked || curve.kind === "bars") return curve;
+  if (curve.stacked || curve.kind === "bars" || curve.kind === "columns") return curve;
   if (curve.kind !== "steps" && !curve.radius)
     return {
       ...curve,
@@ -105,19 +105,13 @@ export function panelConfig({ panel, x, y, labels, titleLines }: ReturnType<type
       {
         id: "annotations",
         beforeDatasetsDraw: draw((ctx, places) => {
-          ctx.beginPath();
-          ctx.rect(
-            places.area.left,
-            places.area.top,
-            places.area.right - places.area.left,
-            places.area.bottom - places.area.top,
-          );
-          ctx.clip();
+          clipTo(ctx, places.area);
           drawBands(ctx, places, panel);
-          for (const curve of curves) drawIntervals(ctx, places, curve);
+          for (const curve of curves.filter(({ kind }) => kind !== "columns")) drawIntervals(ctx, places, curve);
         }),
         afterDatasetsDraw: draw((ctx, places, chart) => {
           drawBarMarkers(chart, curves);
+          drawColumnValues(ctx, places, { ...panel, curves });
           for (const curve of curves) drawLowerBounds(ctx, places, curve);
           drawLineMarkers(
             ctx,
@@ -141,7 +135,8 @@ function datasetOf(curves: readonly Curve[], index: number, [xUnit, yUnit]: read
   const { colour, dash = [], shape = { style: "circle", turn: 0 } } = look;
   const isFirst = !curves.slice(0, index).some((other) => other.stacked);
   return {
-    type: kind === "bars" ? "bar" : "line",
+    type: kind === "bars" || kind === "columns" ? "bar" : "line",
+    ...(kind === "columns" && { grouped: false }),
     data: points.map(({ x, y }) => ({ x: x / xUnit, y: y / yUnit })),
     // Chart.js draws the highest first; it also stacks, and sets bars side by side, in this order.
     order: kind === "bars" || stacked ? 0 : -index,
@@ -149,7 +144,7 @@ function datasetOf(curves: readonly Curve[], index: number, [xUnit, yUnit]: read
     stepped: kind === "steps",
     showLine: kind !== "dots",
     borderColor: colour,
-    backgroundColor: area ?? colour,
+    backgroundColor: kind === "columns" && caveat ? "#ffffff" : (area ?? colour),
     borderWidth: width,
     borderDash: [...dash],
     pointRadius: radius,
@@ -215,6 +210,32 @@ function drawIntervals(
   ctx.strokeStyle = look.colour;
   ctx.lineWidth = 1.2;
   ctx.stroke();
+}
+
+/** The range of each column in front of it, and its value above both where the neighbours leave room. */
+function drawColumnValues(ctx: Chart["ctx"], places: PanelScales, { curves, y: { quantity } }: Panel): void {
+  const { x, y, area } = places;
+  Object.assign(ctx, { font: font(13), fillStyle: colours.ink, textAlign: "center", textBaseline: "bottom" });
+  const columns = curves.filter(({ kind, isGuide }) => kind === "columns" && !isGuide);
+  const textsOf = ({ points }: Curve) =>
+    points.map((point) => (point.isLowerBound ? "> " : "") + formatOn(quantity, point.y));
+  const hasRoom = columns.flatMap(textsOf).every((text) => ctx.measureText(text).width < x(1) - x(0) - 2);
+  for (const curve of columns) {
+    for (const [index, point] of hasRoom ? curve.points.entries() : []) {
+      const top = Math.min(y(curve.intervals?.[index]?.y?.[1] ?? point.y), y(point.y) - (point.isLowerBound ? 14 : 0));
+      if (top > area.top && top <= area.bottom) ctx.fillText(textsOf(curve)[index] ?? "", x(point.x), top - 4);
+    }
+    ctx.save();
+    clipTo(ctx, area);
+    drawIntervals(ctx, places, { ...curve, look: { colour: colours.ink } });
+    ctx.restore();
+  }
+}
+
+function clipTo(ctx: Chart["ctx"], { left, top, right, bottom }: PanelScales["area"]): void {
+  ctx.beginPath();
+  ctx.rect(left, top, right - left, bottom - top);
+  ctx.clip();
 }
 
 function drawLowerBounds(ctx: Chart["ctx"], { x, y, area }: PanelScales, { points, look, radius = 0 }: Curve): void {

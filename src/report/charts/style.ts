@@ -50,6 +50,7 @@ export const colours = {
   band: "rgba(190, 60, 60, 0.13)",
   bandLabel: "#f6e6e6",
   unmeasured: "#999999",
+  startUp: "#bdbdbd",
   limit: "#c23b1e",
   first: "#173f5f",
   second: "#d1603d",
