@@ -10,14 +10,16 @@ const fixedNames = [
   ..."topology updates busiest-node dissemination convergence overview tail detection membership bytes bandwidth".split(
     " ",
   ),
-  ..."bandwidth-steady bytes-per-node hops components comparison time-and-bytes".split(" "),
+  ..."bandwidth-steady bandwidth.updates bandwidth.background bytes-per-update wire-rate".split(" "),
+  ..."bytes-per-node hops components comparison time-and-bytes".split(" "),
   ...ofReplay.map((name) => `replay.${name}`),
 ];
 
 /** Whether any command can draw it. Only a run tells the names of gauges and of panels. */
 export function isFigureName(name: string): boolean {
   const parent = name.slice(0, Math.max(0, name.lastIndexOf(".")));
-  const isPanel = ["topology", "bytes-per-node", "time-and-bytes"].includes(parent) || metricByName.has(parent);
+  const isPanel =
+    ["topology", "bytes-per-node", "bytes-per-update", "time-and-bytes"].includes(parent) || metricByName.has(parent);
   return fixedNames.includes(name) || metricByName.has(name) || isPanel || /^gauge\../.test(name);
 }
 

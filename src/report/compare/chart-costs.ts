@@ -1,0 +1,123 @@
+import { mean } from "../../kernel/sum.ts";
+import { kindsWith } from "../../measure/kind-metrics.ts";
+import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
+import { kindIn } from "../../scenario/metrics/by-key.ts";
+import { namesAxis } from "../charts/axis.ts";
+import { partNames } from "../charts/figures.ts";
+import type { ChartAxis, Curve, Panel } from "../charts/picture.ts";
+import { visibleLine } from "../safe-text.ts";
+import { busiestMetric } from "../scorecard/rows.ts";
+import { trafficViews, updateCostMetric } from "../scorecard/traffic-view.ts";
+
+/** A figure has room for so many kinds of key. */
+const maxKinds = 3;
+
+/** The cost of an update. With several kinds of key that depends on their mix, so the dearest kinds stand in for it. */
+export function costMetrics(runs: readonly RunMetrics[]): string[] {
+  const highest = (name: string) => runs.reduce((most, { metrics }) => Math.max(most, metrics[name] ?? 0), 0);
+  const kinds = kindsWith(updateCostMetric, runs)
+    .map((pattern) => `${updateCostMetric}.${pattern}`)
+    .filter(highest);
+  const dearest = kinds.toSorted((a, b) => highest(b) - highest(a)).slice(0, maxKinds);
+  return kinds.length > 1 ? kinds.filter((name) => dearest.includes(name)) : [updateCostMetric];
+}
+
+export interface CostedSide extends Pick<Curve, "label" | "name" | "look" | "caveat"> {
+  readonly runs: readonly RunMetrics[];
+}
+
+/** Bytes per update, in a panel for each of `costMetrics`. Empty unless every run has that cost. */
+export function updateCostPanels(sides: readonly CostedSide[]): Panel[] {
+  const runs = sides.flatMap(({ runs }) => runs);
+  if (!runs.every(({ metrics }) => metrics[updateCostMetric])) return [];
+  const y = { title: "bytes per update", quantity: "B" } as const;
+  const all = columnsPanel(sides, updateCostMetric, y);
+  const pooled = { ...all, name: "bytes-per-update", curves: [...all.curves, ...crossSiteColumns(sides)] };
+  const kinds = costMetrics(runs).flatMap((metric) => kindIn(metric) ?? []);
+  if (kinds.length === 0) return [pooled];
+  const names = partNames(
+    pooled.name,
+    kinds.map(({ pattern }) => pattern),
+  );
+  const byKind = kinds.map(({ metric, pattern }, index) => ({
+    ...columnsPanel(sides, `${metric}.${pattern}`, { ...y, title: "bytes by kind", ownTitle: y.title }),
+    name: names[index] ?? "",
+    title: visibleLine(pattern, 32),
+  }));
+  return [...byKind, { ...pooled, isSpare: true }];
+}
+
+/** The part of each column that crosses sites, as a shade over it. */
+function crossSiteColumns(sides: readonly CostedSide[]): Curve[] {
+  const points = sides.flatMap(({ runs, label, name = label }, x) => {
+    const values = valuesOf(runs, "bytes.crossSiteWirePerUpdate");
+    return values.length === 0 ? [] : { x, y: mean(values), name: `${name}, across sites` };
+  });
+  const shade = "rgba(0, 0, 0, 0.45)";
+  return points.some(({ y }) => y > 0)
+    ? [
+        {
+          label: "across sites",
+          isGuide: true,
+          points,
+          kind: "columns",
+          look: { colour: shade },
+          area: shade,
+          width: 0,
+        },
+      ]
+    : [];
+}
+
+export function wireRatePanel(sides: readonly CostedSide[]): Panel {
+  return { ...columnsPanel(sides, "bytes.wireRate", { title: "all nodes", quantity: "B/s" }), name: "wire-rate" };
+}
+
+/**
+ * Topologies with as many links send as much in all, and differ in who sends it. As in the scorecard, that is a rate
+ * unless updates come only once. The last panel is always the rate.
+ */
+export function busiestPanels(sides: readonly CostedSide[]): Panel[] {
+  const name = "busiest-node";
+  const rate = { ...columnsPanel(sides, busiestMetric, { title: "busiest node", quantity: "B/s" }), name };
+  if (trafficViews(sides.flatMap(({ runs }) => runs)).join() !== "once") return [rate];
+  const y = { title: "busiest node per update", quantity: "B" } as const;
+  const perUpdate = { ...columnsPanel(sides, "bytes.busiestNodeWirePerUpdate", y), name };
+  return [perUpdate, { ...rate, isSpare: true, formerPlace: 0 }];
+}
+
+/** The mean of each side's seeds, with their range. */
+function columnsPanel(sides: readonly CostedSide[], metric: string, y: ChartAxis): Panel {
+  const curves = sides.map(({ runs, look: { colour }, ...side }, x): Curve => {
+    const values = valuesOf(runs, metric);
+    const isLowerBound = runs.some((run) => isCensored(run, metric));
+    return {
+      ...side,
+      points: values.length === 0 ? [] : [{ x, y: mean(values), ...(isLowerBound && { isLowerBound }) }],
+      kind: "columns",
+      // With a caveat it is hollow.
+      width: side.caveat ? 2 : 0,
+      look: { colour },
+      ...(values.length > 1 && { intervals: [rangeOf(values)] }),
+    };
+  });
+  const x = namesAxis(
+    "",
+    sides.map(({ label }) => label),
+  );
+  const highest = Math.max(0, ...sides.flatMap(({ runs }) => valuesOf(runs, metric)));
+  return {
+    x: { ...x, ticks: (x.ticks ?? []).map((tick) => ({ ...tick, label: visibleLine(tick.name ?? "", 18) })) },
+    // The values stand above the columns.
+    y: { ...y, to: 1.12 * highest },
+    curves,
+  };
+}
+
+function valuesOf(runs: readonly RunMetrics[], metric: string): number[] {
+  return runs.flatMap(({ metrics }) => metrics[metric] ?? []);
+}
+
+export function rangeOf(values: readonly number[]): { y: readonly [number, number] } {
+  return { y: [Math.min(...values), Math.max(...values)] };
+}
