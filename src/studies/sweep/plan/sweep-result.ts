@@ -1,7 +1,9 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
+import type { MetricValues } from "../../../measure/metric-values.ts";
 import { faultsClause } from "../../../report/planned-faults.ts";
 import { guessRemarks, settingRemarks } from "../../../report/run/remarks.ts";
+import { trafficViews, updateCostMetric } from "../../../report/scorecard/traffic-view.ts";
 import { formatSubjectAndKeys } from "../../../report/subject.ts";
 import { formatWindows } from "../../../report/window.ts";
 import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";
@@ -36,19 +38,15 @@ export function sweepResult(
   const firstRuns = points.flatMap((_, point) => {
     for (const index of seeds.keys()) {
       const run = finished(assertDefined(runs[index * points.length + point]));
-      if (run !== null) return { names: dueMetrics(run.metrics), hasOwnKeys: Boolean(run.metrics["workload.kinds"]) };
+      if (run !== null) return [run.metrics];
     }
     return [];
   });
-  const measured = firstRuns.flatMap(({ names }) => names);
+  const measured = firstRuns.flatMap((metrics) => dueMetrics(metrics));
   const kinds = kindsOfPoints(study, ofSubject);
   const { metrics, unranked } = sweep.metrics
     ? { metrics: sweep.metrics, unranked: [] }
-    : usualMetrics(
-        kinds,
-        measured,
-        firstRuns.some(({ hasOwnKeys }) => hasOwnKeys),
-      );
+    : usualMetrics(kinds, measured, firstRuns);
   const isOfStartUp = metrics.includes("membership.time") && !unranked.some((name) => name === "membership.time");
   return {
     name: scenario.name,
@@ -107,11 +105,14 @@ function unrecorded({ metrics }: FinishedSweepRun): Record<string, null> {
   return Object.fromEntries(dueMetrics(metrics).map((name) => [name, null]));
 }
 
-/** Most studies ask for time against bytes: the time of the user's keys, if there are any. */
+/**
+ * Most studies ask for time against bytes: what an update of the user's keys takes and costs, if there are any. Unless
+ * every point has that cost, the total rate stands in, or the total of runs that stop by themselves.
+ */
 function usualMetrics(
   kinds: readonly Scenario[],
   measured: readonly string[],
-  hasOwnKeys: boolean,
+  runs: readonly MetricValues[],
 ): { metrics: MetricName[]; unranked: MetricName[] } {
   const hasMembership = kinds.some(({ cluster }) => cluster.descriptors);
   // Protocols differ in what they add to their payload.
@@ -123,8 +124,11 @@ function usualMetrics(
     bytes,
   ];
   const general = plane(time, isOneProtocol ? "bytes.total" : "bytes.wire");
-  const ranked = hasOwnKeys ? plane("dissemination.t99.p50", "bytes.wire") : general;
-  const unranked = general.filter((name) => !ranked.includes(name));
+  if (!runs.some((metrics) => metrics["workload.kinds"])) return { metrics: general, unranked: [] };
+  const views = trafficViews(runs.map((metrics) => ({ metrics })));
+  const cost = !views.includes("rates") ? updateCostMetric : views.includes("total") ? "bytes.wire" : "bytes.wireRate";
+  const ranked = plane("dissemination.t99.p50", cost);
+  const unranked = [...new Set<MetricName>(["bytes.wire", ...general])].filter((name) => !ranked.includes(name));
   return { metrics: [...ranked, ...unranked], unranked };
 }
 

@@ -1,6 +1,8 @@
+import { assertDefined } from "../../../kernel/assert.ts";
 import type { Panel, Picture } from "../../../report/charts/picture.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
+import { updateCostMetric } from "../../../report/scorecard/traffic-view.ts";
 import { kindIn } from "../../../scenario/metrics/by-key.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepAnalysis } from "./analysis.ts";
@@ -14,20 +16,16 @@ import { metricStatistics } from "./statistics.ts";
  */
 export function linesByKind(analysis: SweepAnalysis, name: MetricName): Picture | null {
   const pooled = linesPicture(analysis, name);
-  const ofAll = metricByName.get(name);
+  const quantity = name === updateCostMetric ? "bytes" : metricByName.get(name)?.unit === "ns" ? "time" : null;
   const rows = analysis.rows.filter(({ isDetail }) => !isDetail);
-  if (ofAll?.unit !== "ns" || pooled?.panels.length !== 1 || rows.some(({ metric }) => metric === name)) return pooled;
+  if (quantity === null || pooled?.panels.length !== 1 || rows.some(({ metric }) => metric === name)) return pooled;
   const panels = rows.flatMap(({ metric }): Panel[] => {
     const kind = kindIn(metric);
     if (kind?.metric !== name) return [];
-    const points = analysis.points.map((point) => ({
-      ...point,
-      metrics: new Map(point.metrics).set(name, metricStatistics(point.runs, { ...ofAll, name: metric })),
-    }));
-    return (linesPicture({ ...analysis, points }, name)?.panels ?? []).map((panel) => ({
+    return (linesPicture(ofKind(analysis, [name], kind.pattern), name)?.panels ?? []).map((panel) => ({
       ...panel,
       title: visibleLine(kind.pattern, 32),
-      y: { ...panel.y, title: "time by kind", ownTitle: rowLabel(name) },
+      y: { ...panel.y, title: `${quantity} by kind`, ownTitle: rowLabel(name) },
     }));
   });
   if (panels.length === 0) return pooled;
@@ -37,4 +35,18 @@ export function linesByKind(analysis: SweepAnalysis, name: MetricName): Picture 
     heading: pooled.heading.replace(` (${allKeys})`, ""),
     panels: [...panels, ...pooled.panels.map((panel) => ({ ...panel, name, isSpare: true }))],
   };
+}
+
+/** The analysis with the values of one kind of key in place of those of all keys, for these metrics. */
+export function ofKind(analysis: SweepAnalysis, names: readonly MetricName[], pattern: string): SweepAnalysis {
+  const points = analysis.points.map((point) => {
+    const metrics = new Map(point.metrics);
+    for (const name of names)
+      metrics.set(
+        name,
+        metricStatistics(point.runs, { ...assertDefined(metricByName.get(name)), name: `${name}.${pattern}` }),
+      );
+    return { ...point, metrics };
+  });
+  return { ...analysis, points };
 }

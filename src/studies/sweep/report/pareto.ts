@@ -4,6 +4,7 @@ import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
 import { evidenceOn } from "./differences.ts";
 import { exactMean, type PointStatistics, type SweepStatistics } from "./statistics.ts";
+import { rankedMetrics } from "./sweep.ts";
 
 /**
  * The Pareto front of a sweep in time and bytes, among points that are real alternatives and delivered as much as the
@@ -34,7 +35,7 @@ export interface FrontGroup {
 
 /** Null where the sweep draws no time, or neither a size nor a rate. */
 export function sweepFront({ sweep, points }: SweepStatistics): Front | null {
-  const plane = planeOf(sweep.metrics);
+  const plane = planeOf(rankedMetrics(sweep));
   if (plane === null) return null;
   const { time, bytes } = plane;
   const groups = choicesIn(sweep.axes, points)

@@ -1,0 +1,220 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import Papa from "papaparse";
+import { describe, expect, test } from "vitest";
+import { mean, sum } from "../../src/kernel/sum.ts";
+import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
+import type { Curve, Panel, Picture } from "../../src/report/charts/picture.ts";
+import { withSettings } from "../../src/report/charts/settings.ts";
+import { runPictures } from "../../src/report/run/charts.ts";
+import type { Report } from "../../src/report/run/report.ts";
+import type { FigureSettings } from "../../src/scenario/charts.ts";
+import { folderWith, gossipsim } from "../cli/support.ts";
+
+const scenario = (workload: string, more = "") => `version: 2
+name: s
+warmup: 4 s
+duration: 20 s
+cluster: { nodes: 12 }
+network: { sites: { names: [eu, us], latency: 20 ms, within: 1 ms } }
+workload: [${workload}]
+${more}
+`;
+const news = "{ key: news, from: 1, at: 4 s, size: 500 B }";
+const twoKinds =
+  '{ key: big, from: 1, every: 5 s, size: 4 KiB }, { key: "beat:{node}", from: all, every: 4 s, size: 9 B }';
+const overlays = ["star", "random"];
+const shapes = `seeds: 2\nsweep: { cluster.overlay: [${overlays}] }`;
+
+async function written(text: string, command: "run" | "compare" | "sweep") {
+  const cwd = folderWith({ "s.yaml": text });
+  const { code, err } = await gossipsim(cwd, [command, "s.yaml", "-q", "--no-html"]);
+  expect(code, err).toBe(0);
+  const folder = join(cwd, "reports", { run: "s", compare: "s-compared", sweep: "s-sweep" }[command]);
+  // The folder is removed after the next test.
+  const texts = new Map(readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), "utf8")]));
+  const read = (file: string) => texts.get(file)!;
+  const json = (file: string) => JSON.parse(read(`${file}.json`));
+  return {
+    cwd,
+    folder,
+    json,
+    pictures: (): Picture[] => (command === "run" ? runPictures(json("report")) : json("figures").pictures),
+    csv: (figure: string) => Papa.parse(read(`${figure}.csv`).trim(), { header: true, dynamicTyping: true }),
+  };
+}
+
+/** The figure as it is drawn with these settings, none of which may be refused. */
+function drawn(pictures: readonly Picture[], name: string, settings: FigureSettings = {}): Picture {
+  const warnings: string[] = [];
+  const { files } = withSettings(pictures, { figures: { [name]: settings } }, (warning) => warnings.push(warning));
+  expect(warnings).toEqual([]);
+  expect(files.map(({ file }) => file)).toEqual([name]);
+  return files[0]!;
+}
+
+/** The metrics of each overlay's runs, from `run`. */
+async function metricsBySide(workload: string) {
+  const sides = [];
+  for (const overlay of overlays) {
+    const text = scenario(workload, "seeds: 2").replace("nodes: 12", `nodes: 12, overlay: ${overlay}`);
+    sides.push(((await written(text, "run")).json("report") as Report).runs.map(withKindMetrics));
+  }
+  return (metric: string) => sides.map((runs) => mean(runs.map(({ metrics }) => metrics[metric]!)));
+}
+
+const near = (values: readonly number[]) => values.map((value) => expect.closeTo(value, 3));
+const heights = ({ curves }: Panel) => curves.flatMap(({ points }) => points.map(({ y }) => y));
+const curveOf = ({ curves }: Panel, label: string) => curves.find((curve) => curve.label === label)!;
+const areaBelow = ({ points }: Curve) =>
+  sum(points.slice(1).map(({ x }, at) => (points[at]!.y * (x - points[at]!.x)) / 1e9));
+
+describe("a run", async () => {
+  const run = await written(scenario(news, "charts: { figures: [bandwidth, bytes] }"), "run");
+  const report: Report = run.json("report");
+  const metric = (name: string) => report.runs[0]!.metrics[name]!;
+
+  test("`bandwidth` stacks the three costs, on an axis that suits the measured time", () => {
+    const { panels, notes } = drawn(run.pictures(), "bandwidth");
+    const [panel] = panels as [Panel];
+    expect(panels).toHaveLength(1);
+    expect(areaBelow(curveOf(panel, "updates"))).toBeCloseTo(metric("bytes.wirePerUpdate"), -1);
+    expect(areaBelow(curveOf(panel, "background")) / 16).toBeCloseTo(metric("bytes.backgroundWireRate"), 0);
+    expect(areaBelow(curveOf(panel, "start-up"))).toBeCloseTo(metric("warmup.wire"), 0);
+    const total = curveOf(panel, "total on the wire").points;
+    const measured = Math.max(...total.filter(({ x }) => x >= 4e9).map(({ y }) => y));
+    expect(total[0]!.y).toBeGreaterThan(3 * measured);
+    expect(panel.y.max! / measured).toBeCloseTo(1.2);
+    expect(notes.join()).toMatch(/cut off: a peak of [\d.]+ KiB\/s at start-up/);
+    expect(drawn(run.pictures(), "bandwidth", { y: { scale: "log" } }).panels[0]!.y.max).toBeUndefined();
+  });
+
+  test("`bandwidth` keeps the components in its CSV, and draws them for settings that name one", () => {
+    const { data, meta } = run.csv("bandwidth");
+    expect(meta.fields).toEqual(["figure", "series", "virtual_time_ns", "sent_bytes_per_second"]);
+    expect(data.map(({ series }) => series)).toEqual(expect.arrayContaining(["infos", "high-water stamps"]));
+    const { panels } = drawn(run.pictures(), "bandwidth", { colours: { infos: "red" } });
+    expect(panels[1]!.curves[0]).toMatchObject({ name: "infos", area: "red" });
+    expect(drawn(run.pictures(), "bandwidth", { hide: ["identity"] }).panels).toHaveLength(1);
+  });
+
+  test("`bandwidth` of a report without the bytes of updates shows the components", () => {
+    const old = run.json("report");
+    delete old.runs[0].measurements.bytes.perSecond.updates;
+    const names = drawn(runPictures(old), "bandwidth").panels[0]!.curves.map(({ name, label }) => name ?? label);
+    expect(names).toEqual(["infos", "high-water stamps", "identity", "envelope", "total on the wire"]);
+  });
+
+  test("`bytes` counts the warm-up, and keeps the columns of its CSV", () => {
+    const { points } = drawn(run.pictures(), "bytes").panels[0]!.curves[0]!;
+    expect(points.find(({ x }) => x === 4e9)!.y).toBe(metric("warmup.wire"));
+    expect(points.at(-1)!.y).toBe(metric("warmup.wire") + metric("bytes.wire"));
+    const { data, meta } = run.csv("bytes");
+    expect(meta.fields).toEqual(["figure", "series", "virtual_time_ns", "wire_bytes", "measured_wire_bytes"]);
+    expect(data.at(-1).measured_wire_bytes).toBe(metric("bytes.wire"));
+  });
+});
+
+describe("one kind of key", async () => {
+  const means = await metricsBySide(news);
+  const compared = await written(scenario(news, shapes), "compare");
+
+  test("`overview` has bars of bytes per update, with the part across sites", () => {
+    const { panels } = drawn(compared.pictures(), "overview");
+    expect(panels.map(({ name }) => name)).toEqual(["dissemination", "bytes-per-update"]);
+    expect(heights(panels[1]!)).toEqual(
+      near([...means("bytes.wirePerUpdate"), ...means("bytes.crossSiteWirePerUpdate")]),
+    );
+  });
+
+  test("`overview` draws the busiest node for an axis that was written for it", () => {
+    const { panels } = drawn(compared.pictures(), "overview", { y: { max: "1 MiB/s" } });
+    expect(panels.map(({ name }) => name)).toEqual(["dissemination", "bytes-per-update", "busiest-node"]);
+    expect(heights(panels[2]!)).toEqual(near(means("bytes.wirePerSecondPerNode.max")));
+    expect(compared.csv("overview").meta.fields.slice(6, 8)).toEqual(["category", "busiest_node_bytes_per_second"]);
+  });
+
+  test("`busiest-node` is per update where updates do not recur", () => {
+    const { panels } = drawn(compared.pictures(), "busiest-node");
+    expect(panels.map(heights)).toEqual([near(means("bytes.busiestNodeWirePerUpdate"))]);
+  });
+
+  test("a comparison's `bandwidth` has a panel for updates and one for the rest", () => {
+    const [updates, rest] = drawn(compared.pictures(), "bandwidth").panels.map(({ curves }) => curves.map(areaBelow));
+    for (const side of overlays.keys()) {
+      expect(updates![side]).toBeCloseTo(means("bytes.wirePerUpdate")[side]!, -1);
+      expect(updates![side]! + rest![side]!).toBeCloseTo(means("warmup.wire")[side]! + means("bytes.wire")[side]!, 0);
+    }
+    expect(drawn(compared.pictures(), "bandwidth.background").panels).toHaveLength(1);
+  });
+
+  test("figures.json of the last format is redrawn", async () => {
+    const { cwd, folder, json } = await written(scenario(news, shapes), "compare");
+    const { pictures, settings } = json("figures");
+    const stored = {
+      format: "gossipsim-figures/2",
+      settings,
+      pictures: pictures.filter(({ file }) => file === "tail"),
+    };
+    writeFileSync(join(folder, "figures.json"), JSON.stringify(stored));
+    const { code, err } = await gossipsim(cwd, ["view", folder, "--set", "charts.figures=tail"]);
+    expect(code, err).toBe(0);
+    expect(readFileSync(join(folder, "tail.csv"), "utf8")).toContain("\ntail,star,");
+  });
+
+  test("`time-and-bytes` plots bytes per update, and keeps the total in its CSV", async () => {
+    const { data, meta } = (await written(scenario(news, shapes), "sweep")).csv("time-and-bytes");
+    const [, , time = "", total = "", cost = ""] = meta.fields.filter((name) => !/_(?:low|high)_/.test(name));
+    const column = (name: string) => overlays.map((overlay) => data.find(({ series }) => series === overlay)[name]);
+    expect(total).toBe("bytes_on_the_wire_bytes");
+    expect(column(time)).toEqual(near(means("dissemination.t99.p50")));
+    expect(column(total)).toEqual(near(means("bytes.wire")));
+    expect(column(cost)).toEqual(near(means("bytes.wirePerUpdate")));
+  });
+});
+
+describe("several kinds of key", async () => {
+  const means = await metricsBySide(twoKinds);
+
+  test("each has its cost in the notes of a run's `bandwidth`", async () => {
+    const { notes } = drawn((await written(scenario(twoKinds), "run")).pictures(), "bandwidth");
+    expect(notes[1]).toMatch(/^bytes per update, beat:\* [\d.]+ KiB · bytes per update, big [\d.]+ KiB/);
+  });
+
+  test("each has its bars in `overview`", async () => {
+    const pictures = (await written(scenario(twoKinds, shapes), "compare")).pictures();
+    const [, ...bars] = drawn(pictures, "overview").panels;
+    expect(bars.map(({ title }) => title)).toEqual(["beat:*", "big"]);
+    for (const panel of bars) expect(heights(panel)).toEqual(near(means(`bytes.wirePerUpdate.${panel.title}`)));
+    expect(drawn(pictures, "bytes-per-update.big").graphs).toBeUndefined();
+  });
+
+  test("each has its plane in `time-and-bytes`", async () => {
+    const { panels } = drawn((await written(scenario(twoKinds, shapes), "sweep")).pictures(), "time-and-bytes");
+    expect(panels.map(({ title }) => title)).toEqual(["beat:*", "big"]);
+    for (const { title, curves } of panels) {
+      const spots = overlays.map((side) => curves.flatMap(({ points }) => points).find(({ name }) => name === side)!);
+      expect(spots.map(({ x }) => x)).toEqual(near(means(`dissemination.t99.p50.${title}`)));
+      expect(spots.map(({ y }) => y)).toEqual(near(means(`bytes.wirePerUpdate.${title}`)));
+    }
+  });
+});
+
+test("without a cost per update, `overview` has the total rate", async () => {
+  const text = scenario("", shapes).replace("warmup: 4 s", "warmup: 0 s");
+  const compared = await written(text, "compare");
+  const bars = drawn(compared.pictures(), "overview").panels.at(-1)!;
+  const { cells } = compared.json("comparison").scorecard.rows.find(({ metric }) => metric === "bytes.wireRate");
+  expect(heights(bars)).toEqual(near(cells.map(({ value }) => value)));
+  expect(compared.pictures().map(({ file }) => file)).not.toContain("bytes-per-update");
+});
+
+test("the legend of `time-and-bytes` names each environment, and still knows its released labels", async () => {
+  const sweep = "sweep: { network.loss: [0 %, 5 %], cluster.overlay: [star, full-mesh, line] }";
+  const pictures = (await written(scenario(news, sweep), "sweep")).pictures();
+  const labels = { "Pareto front, packet loss 5 %": "lossy" };
+  const legend = (settings: FigureSettings) =>
+    drawn(pictures, "time-and-bytes", settings).panels[0]!.curves.map(({ label }) => label);
+  expect(legend({})).toEqual(["not on the Pareto front", "packet loss 0 %", "packet loss 5 %"]);
+  expect(legend({ labels, hide: ["others"] })).toEqual(["packet loss 0 %", "lossy"]);
+});
