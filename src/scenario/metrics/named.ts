@@ -1,11 +1,15 @@
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import { show } from "../written.ts";
+import { kindIn } from "./by-key.ts";
 import { listedMetrics, metricByName } from "./catalog.ts";
 
 /** Null if this is the name of a metric that can be compared. */
 export function whyNoMetric(name: string): string | null {
   if (metricByName.has(`${name}.p50`)) return `${name} needs a statistic, as in ${name}.p50 or ${name}.max`;
+  const kind = kindIn(name);
+  if (kind !== null)
+    return `${show(name)} is the row of one kind of key; name ${kind.metric}, and select the kind with measure.keys`;
   const known = listedMetrics.map((listed) => listed.name);
   return metricByName.has(name) ? whyNoQuantity(name) : `no metric is called ${show(name)}${suggestion(name, known)}`;
 }
