@@ -215,6 +215,7 @@ function drawIntervals(
 /** The range of each column in front of it, and its value above both where the neighbours leave room. */
 function drawColumnValues(ctx: Chart["ctx"], places: PanelScales, { curves, y: { quantity } }: Panel): void {
   const { x, y, area } = places;
+  ctx.save();
   Object.assign(ctx, { font: font(13), fillStyle: colours.ink, textAlign: "center", textBaseline: "bottom" });
   const columns = curves.filter(({ kind, isGuide }) => kind === "columns" && !isGuide);
   const textsOf = ({ points }: Curve) =>
@@ -230,6 +231,7 @@ function drawColumnValues(ctx: Chart["ctx"], places: PanelScales, { curves, y: {
     drawIntervals(ctx, places, { ...curve, look: { colour: colours.ink } });
     ctx.restore();
   }
+  ctx.restore();
 }
 
 function clipTo(ctx: Chart["ctx"], { left, top, right, bottom }: PanelScales["area"]): void {
