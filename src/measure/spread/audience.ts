@@ -36,11 +36,16 @@ export class Audience {
     this.#count(node, 1);
   }
 
+  /** A node that returns after the end of the run is owed nothing new. */
+  nodeBack(time: Time, node: number): void {
+    if (this.hasBeenDown(node)) this.#upSince[node] = time;
+  }
+
   nodeDown(node: number): void {
+    if (Number.isFinite(this.#startNumber[node])) this.#count(node, -1);
     this.#hasBeenDown.add(node);
     this.#upSince[node] = Number.POSITIVE_INFINITY;
     this.#startNumber[node] = Number.POSITIVE_INFINITY;
-    this.#count(node, -1);
   }
 
   /** The size of the audience of a version that this node publishes now. */
@@ -63,7 +68,8 @@ export class Audience {
   }
 
   awaits(node: number, version: SpreadVersion): boolean {
-    return this.hasRunSince(node, version) && this.#countsIn[node] === this.#clusters[version.origin];
+    if (!this.hasRunSince(node, version)) return version.absentees?.has(node) ?? false;
+    return this.#countsIn[node] === this.#clusters[version.origin];
   }
 
   /** Whether the node is live, and started after the publication. A restarted origin is not owed its own infos. */

@@ -26,6 +26,8 @@ export class CatchUps {
   /** How long a node of a healthy cluster needs at most. */
   readonly #deadline: Duration;
   readonly #byNode = new Map<number, CatchUp>();
+  /** By node: the overdue catch-ups that outages cut short. They end with the node's next one. */
+  readonly #interrupted = new Map<number, { readonly since: Time; readonly waited: Duration }[]>();
   /** By key and node: the version that the node lacks. */
   readonly #wanted = new Map<TrackedKey, Map<number, SpreadVersion>>();
 
@@ -66,8 +68,9 @@ export class CatchUps {
   /** Call this once the node has left the audience. A catch-up that it cuts short counts only if it was overdue. */
   nodeDown(time: Time, node: number): void {
     this.#expireAll(time);
-    const waited = time - (this.#byNode.get(node)?.since ?? time);
-    if (waited > this.#deadline) this.times.addCensored(waited);
+    const since = this.#byNode.get(node)?.since ?? time;
+    if (time - since > this.#deadline)
+      this.#interrupted.set(node, [...(this.#interrupted.get(node) ?? []), { since, waited: time - since }]);
     this.#byNode.delete(node);
     for (const [key, versions] of this.#wanted) {
       this.#release(time, node, key);
@@ -87,6 +90,7 @@ export class CatchUps {
   close(time: Time): void {
     this.#expireAll(time);
     for (const { since } of this.#byNode.values()) this.times.addCensored(time - since);
+    for (const { waited } of [...this.#interrupted.values()].flat()) this.times.addCensored(waited);
   }
 
   #waitingFor(key: TrackedKey): Iterable<number> {
@@ -114,8 +118,12 @@ export class CatchUps {
     this.#byNode.delete(node);
     const took = catchUp.until - catchUp.since;
     // A node that merely outlasted all the data has not caught up.
-    if (catchUp.hasReceived) this.times.add(took);
-    else if (took > this.#deadline) this.times.addCensored(took);
+    if (!catchUp.hasReceived) {
+      if (took > this.#deadline) this.times.addCensored(took);
+      return;
+    }
+    for (const { since } of [catchUp, ...(this.#interrupted.get(node) ?? [])]) this.times.add(catchUp.until - since);
+    this.#interrupted.delete(node);
   }
 }
 

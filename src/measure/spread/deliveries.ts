@@ -1,4 +1,4 @@
-import type { Time } from "../../kernel/time.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
 import type { AccountDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { DeliveryAccount, Miss, MissReason } from "../account.ts";
 import type { PathBound } from "../bound.ts";
@@ -79,31 +79,54 @@ export class Deliveries {
     const holds = hasVersion(node, version);
     if (!holds && version.expiry <= closing.time) return;
     this.owe(version, 1);
+    if (!holds && closing.reason === "down" && this.postpone(node, version, closing)) {
+      version.audience++;
+      return;
+    }
     version.lateNodes++;
-    if (holds) this.#done(version, true, false);
+    if (holds) this.caughtUp(version);
     else this.close(node, version, closing);
+  }
+
+  /** A node that started after the publication has the version. */
+  caughtUp(version: SpreadVersion): void {
+    this.#done(version, true, false);
+  }
+
+  /** Keeps a delivery open that would be missed because its node goes down now. Returns whether it did. */
+  postpone(node: number, version: SpreadVersion, closing: Closing): boolean {
+    if (version.group === null || node === version.origin) return false;
+    const earlier = version.absentees?.get(node);
+    const reason = earlier?.reason ?? this.#whyMissed(node, version, closing);
+    if (reason === null || (earlier === undefined && this.isExpired(closing.time, node, version))) return false;
+    const isTimed = earlier?.isTimed ?? this.#audience.hasRunSince(node, version);
+    version.absentees ??= new Map();
+    version.absentees.set(node, { reason, age: this.#ageAt(closing.time, node, version), isTimed });
+    return true;
   }
 
   /** Settles a delivery that has not been made. */
   close(node: number, version: SpreadVersion, closing: Closing): void {
     if (version.group === null || node === version.origin) return;
     const isDown = closing.reason === "down";
-    const reason = this.#whyMissed(node, version, closing);
+    const absence = version.absentees?.get(node);
+    const isGone = !Number.isFinite(this.#audience.upSince(node));
+    const reason = absence && isGone ? absence.reason : this.#whyMissed(node, version, closing);
     if (reason === null && (version.isOutranked || isDown)) {
       this.#counts.excused++;
       if (version.isOutranked) this.#counts.outranked++;
       return;
     }
     version.shortfall ??= { age: 0, awaited: 0, departed: 0, late: 0, bound: 0, node: 0 };
-    const { shortfall, publishedAt, origin } = version;
-    shortfall.age = Math.max(shortfall.age, closing.time - Math.max(publishedAt, this.#audience.upSince(node)));
+    const { shortfall, origin } = version;
+    shortfall.age = Math.max(shortfall.age, this.#ageAt(closing.time, node, version));
     if (reason === null) {
       this.#counts.underWay++;
       this.#lastDue = Math.max(this.#lastDue ?? 0, this.#dueAt(node, version));
       return;
     }
-    this.#miss(reason, node, version);
-    shortfall[this.#audience.isLateFor(node, version) ? "late" : isDown ? "departed" : "awaited"]++;
+    this.#miss(absence?.reason ?? reason, node, version);
+    shortfall[this.#audience.awaits(node, version) ? (isDown ? "departed" : "awaited") : "late"]++;
     shortfall.node ||= node;
     shortfall.bound = Math.max(shortfall.bound, this.#bound(origin, node));
   }
@@ -111,6 +134,13 @@ export class Deliveries {
   account(): DeliveryAccount {
     const misses = [...this.#misses.values()].sort((a, b) => b.count - a.count);
     return { deadline: this.#deadlines.delivery, ...this.#counts, lastDue: this.#lastDue, misses };
+  }
+
+  /** How long the node has lacked the version, not counting an outage that still lasts. */
+  #ageAt(time: Time, node: number, { publishedAt, absentees }: SpreadVersion): Duration {
+    const [upSince, absence] = [this.#audience.upSince(node), absentees?.get(node)];
+    if (absence?.isTimed && Number.isFinite(upSince)) return time - publishedAt;
+    return Math.max(absence?.age ?? 0, time - Math.max(publishedAt, upSince));
   }
 
   #dueAt(node: number, { publishedAt, originUpSince }: SpreadVersion): Time {

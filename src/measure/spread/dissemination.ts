@@ -150,7 +150,10 @@ export class DisseminationProbe extends LivenessProbe {
   }
 
   #enter(time: Time, node: number): void {
-    if (this.#endTime !== null) return;
+    if (this.#endTime !== null) {
+      this.#audience.nodeBack(time, node);
+      return;
+    }
     this.#audience.nodeUp(time, node);
     const isLate = this.#audience.hasBeenDown(node) || !this.#options.isColdStart(time, node);
     if (isLate && this.#tracker.isInWindow(time)) this.#tracker.catchUps.begin(time, node, this.#tracker.keys.values());

@@ -124,6 +124,7 @@ export class SpreadTracker {
       reached: 0,
       exact: 0,
       passedOverAt: null,
+      absentees: null,
       times: [],
       wasAwaited: false,
       reachedLateNode: false,
@@ -150,11 +151,7 @@ export class SpreadTracker {
     const tied = isNewest ? [] : tiedWith(version);
     sequence.last = version;
     this.#cross(time, version);
-    if (!isSettled(version)) {
-      sequence.open.push(version);
-      sequence.valueTimes.push(write.time);
-      this.#open.add(sequence);
-    }
+    if (!isSettled(version)) this.#keepOpen(version);
     this.arrive(time, origin, version);
     for (const other of tied) {
       other.coversUpTo = index;
@@ -180,6 +177,7 @@ export class SpreadTracker {
       for (const version of sequence.open) {
         if (version.origin === node) version.originDownAt = Math.min(version.originDownAt, time);
         if (!this.#audience.awaits(node, version) || version.passedOverAt?.has(node)) continue;
+        if (!hasVersion(node, version) && this.deliveries.postpone(node, version, closing)) continue;
         version.audience--;
         if (hasVersion(node, version)) version.reached--;
         else this.#giveUp(node, version, closing);
@@ -252,9 +250,18 @@ export class SpreadTracker {
     const version = this.#owedToLateNodes(key, closing.time);
     if (version === null) return;
     for (const node of nodes) {
-      if (this.#audience.isLateFor(node, version) && !this.#kept.get(node)?.has(version))
-        this.deliveries.closeLate(node, version, closing);
+      if (!this.#audience.isLateFor(node, version) || this.#audience.awaits(node, version)) continue;
+      if (!this.#kept.get(node)?.has(version)) this.deliveries.closeLate(node, version, closing);
     }
+    if (!isSettled(version) && !version.sequence.open.includes(version)) this.#keepOpen(version);
+  }
+
+  #keepOpen(version: SpreadVersion): void {
+    const { sequence, index, valueTime } = version;
+    const position = positionAfter(sequence, index);
+    sequence.open.splice(position, 0, version);
+    sequence.valueTimes.splice(position, 0, valueTime);
+    this.#open.add(sequence);
   }
 
   /**
@@ -295,7 +302,8 @@ export class SpreadTracker {
       const version = assertDefined(open[position]);
       if (version.index > index) break;
       if (!this.#audience.awaits(node, version)) continue;
-      if (this.#standsIn(time, node, version, arrived)) this.#reach(time, node, version, arrived);
+      if (version.absentees?.has(node)) this.#reachAbsentee(time, node, version, arrived);
+      else if (this.#standsIn(time, node, version, arrived)) this.#reach(time, node, version, arrived);
       else this.deliveries.passOver(time, node, version);
       isAnySettled ||= isSettled(version);
     }
@@ -332,6 +340,20 @@ export class SpreadTracker {
     if (isExact && isTimed && time < part.to && this.#endTime === null) this.samples.deliveredBytes += version.length;
   }
 
+  /** The node has returned, and its wait is over. From here on it is like any node that started later. */
+  #reachAbsentee(time: Time, node: number, version: SpreadVersion, arrived: SpreadVersion): void {
+    if (!this.#standsIn(time, node, version, arrived)) this.deliveries.passOver(time, node, version);
+    else if (version.absentees?.get(node)?.isTimed) this.#reach(time, node, version, arrived);
+    else {
+      version.audience--;
+      version.reachedLateNode = true;
+      this.deliveries.caughtUp(version);
+      this.#cross(time, version);
+    }
+    version.absentees?.delete(node);
+    this.#kept.set(node, (this.#kept.get(node) ?? new Set()).add(version));
+  }
+
   /** The node goes down without the version, which has taken this long at least. */
   #giveUp(node: number, version: SpreadVersion, closing: Closing): void {
     this.deliveries.close(node, version, closing);
@@ -345,6 +367,7 @@ export class SpreadTracker {
   /** Notes the thresholds that the version has crossed. */
   #cross(time: Time, version: SpreadVersion): void {
     const { times, publishedAt } = version;
+    if (isComplete(version)) return;
     const took = time - publishedAt;
     while (times.length < thresholds.length && crosses(version.reached, version.audience, times.length)) {
       if (thresholds[times.length] === 990 && version.group !== null && version.wasAwaited) this.#t99SoFar.add(took);

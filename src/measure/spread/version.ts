@@ -1,5 +1,6 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { ClockTime } from "../../simulation/traced.ts";
+import type { MissReason } from "../account.ts";
 import type { Sample } from "../sample.ts";
 
 /** Nodes that a version has to reach, in thousandths. */
@@ -24,7 +25,7 @@ export interface GroupSamples {
 
 /**
  * One published value of a key. Its audience is the nodes of its origin's cluster that have been live since the
- * publication.
+ * publication, and its `absentees`.
  */
 export interface SpreadVersion {
   readonly sequence: Sequence;
@@ -61,6 +62,8 @@ export interface SpreadVersion {
   exact: number;
   /** The nodes of its audience that will never take it: its replacement came after its expiry, or was written earlier. */
   passedOverAt: Set<number> | null;
+  /** By node: those that went down when they should have had it. They may still get it after a restart. */
+  absentees: Map<number, Postponement> | null;
   /** How long it took to each of `thresholds` that it has crossed. */
   readonly times: Duration[];
   /**
@@ -80,6 +83,15 @@ export interface SpreadVersion {
   isMissed: boolean;
   /** Null unless a delivery was never made, or is still under way at the end. */
   shortfall: Shortfall | null;
+}
+
+/** The miss that a delivery becomes, unless its node returns and gets the version. */
+export interface Postponement {
+  readonly reason: MissReason;
+  /** How long the node had lacked the version when it last went down. */
+  readonly age: Duration;
+  /** False for a node that started after the publication, whose wait `catchUp` times. */
+  readonly isTimed: boolean;
 }
 
 /** What is known of a measured key. */

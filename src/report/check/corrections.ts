@@ -25,6 +25,8 @@ export interface Correction {
 
 const ofSpread = /^(?:dissemination\.|hops\.|bound\.|recovery\.dissemination)/;
 
+const ofDeliveries = /^(?:dissemination\.|catchUp\.|hops\.|bound\.|workload\.overtaken|recovery\.dissemination)/;
+
 const corrections: readonly Correction[] = [
   {
     since: "0.3.0",
@@ -268,7 +270,7 @@ const corrections: readonly Correction[] = [
   {
     since: "0.6.0",
     reason: "a run waits for the deliveries that a recurring fault holds up at its end",
-    changes: /^(?:dissemination\.|catchUp\.|hops\.|bound\.|workload\.overtaken|recovery\.dissemination)/,
+    changes: ofDeliveries,
     affects: (scenario) => faultOverrun(scenario) > 0,
   },
   {
@@ -300,6 +302,12 @@ const corrections: readonly Correction[] = [
     reason: "a module's `accept` is called when a peer has connected, not with its first message",
     changes: "events",
     affects: ({ protocol }) => isUsersProtocol(protocol) && !isProgram(protocol),
+  },
+  {
+    since: "0.7.0",
+    reason: "an overdue update is delivered if its node gets it, or a newer one, after a restart",
+    changes: ofDeliveries,
+    affects: ({ faults }) => faults.length > 0,
   },
 ];
 

@@ -284,3 +284,33 @@ test.for([0, 1, 2])("of three tied values of housekeeping, number %i stands in f
   [1, 2, 3].map((origin) => publish(10, { origin }))[arriving](30, 4);
   expect(end(999)).toMatchObject({ complete: 3, overtaken: 3, account: { owed: 9, done: 9 }, t100: { min: 20 } });
 });
+
+describe("a node that goes down after the deadline", () => {
+  const restart = (probe, time: number) => [probe.nodeDown(time, 2), probe.nodeUp(time + 5, 2)];
+
+  test.for([1, 3])("has the update delivered once, with its whole time, after %i restarts", (restarts) => {
+    const { publish, probe, end } = tracking(2);
+    const deliver = publish(10);
+    for (const turn of ids(restarts)) restart(probe, 200 * turn);
+    deliver(700, 2);
+    expect(end(999)).toMatchObject({ complete: 1, t100: { max: 690 }, account: { owed: 1, done: 1, missed: 0 } });
+  });
+
+  test("misses it once if it never gets it", () => {
+    const { publish, probe, outcome } = tracking(2);
+    publish(10);
+    for (const time of [200, 400]) restart(probe, time);
+    expect(outcome(999)).toBe("1 overdue");
+  });
+
+  test("catches up in a later life, if it had started after the update", () => {
+    const { publish, probe, end } = tracking(3, { up: [1, 3] });
+    publish(10)(12, 3);
+    probe.nodeUp(20, 2);
+    restart(probe, 200);
+    const deliver = publish(300);
+    for (const node of [2, 3]) deliver(310, node);
+    const { incomplete, account, catchUp, t100 } = end(999);
+    expect([incomplete, account.missed, catchUp.max, catchUp.censored, t100.max]).toEqual([0, 0, 290, undefined, 10]);
+  });
+});
