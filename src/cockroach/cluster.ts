@@ -25,9 +25,9 @@ import {
   isLibraryCluster,
   libraryNodesOf,
 } from "../scenario/cockroach/library-nodes.ts";
-import { isCut } from "../scenario/cockroach/range-layout.ts";
 import type { BackgroundSettings } from "../scenario/cockroach/settings.ts";
 import { baseRelease, cockroachSettings, type NodeRelease, type PolicyName } from "../scenario/cockroach/settings.ts";
+import { isCut } from "../scenario/faults/kinds.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { fitsAny } from "../scenario/workload/published-keys.ts";
 import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";

@@ -1,6 +1,6 @@
 import { formatDuration } from "../kernel/units.ts";
 import { lastEffectOf } from "../scenario/faults/fault-end.ts";
-import type { Fault } from "../scenario/faults/settings.ts";
+import { nounOf } from "../scenario/faults/kinds.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { NamedFault } from "./charts/bands.ts";
 import { andList } from "./format.ts";
@@ -25,19 +25,10 @@ export function plannedFaults({ faults }: Pick<Scenario, "faults">): NamedFault[
           ? fault.until
           : lastEffectOf(fault);
     const to = Math.min(end, ...heals.map(({ at }) => at));
-    const kind = faultNouns[fault.kind] ?? fault.kind;
+    const kind = nounOf(fault);
     return { from: fault.at, to: Number.isFinite(to) ? to : null, words: isRepeated ? `${kind} (recurring)` : kind };
   });
 }
-
-const faultNouns: Partial<Record<Fault["kind"], string>> = {
-  powerOff: "power off",
-  linkDown: "link down",
-  degrade: "degradation",
-  "one-way": "partition",
-  slow: "slowdown",
-  clock: "clock skew",
-};
 
 const maxTimed = 2;
 

@@ -1,8 +1,9 @@
 import { backgrounds } from "../../gossip/releases/versions.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
-import { hasFirstRange, isCut } from "../../scenario/cockroach/range-layout.ts";
+import { hasFirstRange } from "../../scenario/cockroach/range-layout.ts";
 import { baseRelease, cockroachSettings } from "../../scenario/cockroach/settings.ts";
+import { isCut } from "../../scenario/faults/kinds.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { FirstRange, type RangeNodes } from "./first-range.ts";
 import { nowhere, positionsOf } from "./placement.ts";

@@ -38,7 +38,7 @@ export class ViewWatch {
     const stale = new StaleViews(fault, this.#views, this.#nodes);
     if (stale.remain()) {
       this.#times.set(fault, null);
-      if (fault.action === "slows") this.#slowing.add(fault);
+      if (!fault.severs) this.#slowing.add(fault);
       else this.#severing.set(fault, stale);
     } else if (fault.effect.kind === "stop") {
       // Its leave has reached everybody during the drain.
@@ -56,7 +56,7 @@ export class ViewWatch {
   of(fault: ActiveFault): Pick<FaultImpact, "detection" | "cutOff"> {
     const time = this.#times.get(fault);
     const by = time === undefined ? "nothing" : "views";
-    return { detection: { severs: fault.action !== "slows", connections: 0, time: time ?? null, by }, cutOff: null };
+    return { detection: { severs: fault.severs, connections: 0, time: time ?? null, by }, cutOff: null };
   }
 
   #suspected(time: Time, node: number, peer: number): void {
@@ -66,7 +66,7 @@ export class ViewWatch {
 
   #replaced(node: number, life: number): void {
     for (const fault of this.#severing.keys())
-      if (fault.action === "stops" && "nodes" in fault.effect && fault.effect.nodes.includes(node))
+      if (fault.severs && "nodes" in fault.effect && fault.effect.nodes.includes(node))
         this.#former.set(fault, [...(this.#former.get(fault) ?? []), { node, life }]);
   }
 
@@ -116,9 +116,9 @@ class StaleViews {
   }
 
   *#pairs(): Generator<Pair, undefined> {
-    const { effect, hits, action } = this.#fault;
+    const { effect, hits } = this.#fault;
     const peers = "nodes" in effect ? effect.nodes : this.#nodes;
-    const stopped = new Set(action === "stops" ? peers : []);
+    const stopped = new Set(this.#fault.severs && "nodes" in effect ? peers : []);
     for (const peer of peers)
       for (const observer of this.#nodes)
         if (this.#views.takesForMember(observer, peer) && !stopped.has(observer) && hits(observer, peer))

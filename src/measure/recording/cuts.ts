@@ -1,17 +1,21 @@
 import { Routes } from "../../network/fabric/routes.ts";
+import { isCut, linksHit } from "../../scenario/faults/kinds.ts";
+import type { LinkReach } from "../../scenario/faults/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 
 /** Nothing passes between a node of one list and a node of the other, in at least one direction. */
 export type Cut = readonly [a: readonly number[], b: readonly number[]];
 
+type Cluster = Pick<Scenario, "cluster" | "network">;
+
 /** The nodes that a fault cuts off from each other; empty for most kinds of faults. */
-export function cutsOf(effect: FaultEffect, { cluster, network }: Pick<Scenario, "cluster" | "network">): Cut[] {
-  if (effect.kind === "one-way") return [[effect.from, effect.to]];
-  if (effect.kind === "partition")
-    return effect.sides.slice(1).map((side, index) => [effect.sides.slice(0, index + 1).flat(), side]);
-  if (effect.kind !== "linkDown" || effect.only) return [];
-  const { reach } = effect;
+export function cutsOf(effect: FaultEffect, scenario: Cluster): Cut[] {
+  return isCut(effect) ? (linksHit(effect) ?? []).flatMap((reach) => endsOf(reach, scenario)) : [];
+}
+
+/** The nodes whose packets take these links: from the first list to the second and, unless it is one way, back. */
+export function endsOf(reach: LinkReach, { cluster, network }: Cluster): Cut[] {
   if (reach.kind === "between") return [[reach.from, reach.to]];
   if (reach.kind === "nodes") return [[reach.nodes, cluster.nodes.map((_, index) => index + 1)]];
   const members: number[][] = network.sites.map(() => []);

@@ -11,6 +11,7 @@ import type { NetworkSettings } from "../network/settings.ts";
 import { type FieldPath, show } from "../written.ts";
 import { isEndless } from "./fault-end.ts";
 import { maxTimes } from "./fault-fields.ts";
+import { actionOf } from "./kinds.ts";
 import { resolveLinkFault } from "./link-faults.ts";
 import { parseOutages } from "./outage-table.ts";
 import type { DeclaredFault } from "./schema.ts";
@@ -395,8 +396,8 @@ function statedOutages(fault: Fault): { at: Time; kind: string; ends: End[] }[] 
 const maxEnds = 100_000;
 
 /** A fault that ends processes. */
-function isOutage(fault: Fault): fault is Extract<Fault, { kind: "crash" | "stop" | "powerOff" | "upgrade" }> {
-  return fault.kind === "crash" || fault.kind === "stop" || fault.kind === "powerOff" || fault.kind === "upgrade";
+function isOutage(fault: Fault): fault is Extract<Fault, { restart: unknown }> {
+  return actionOf(fault) === "stops" && "restart" in fault;
 }
 
 function lastBeginning({ at, within, every, times }: FaultTimes): Time {

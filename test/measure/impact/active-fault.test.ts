@@ -11,15 +11,17 @@ const link = { kind: "link", from: 1, to: 2 };
 
 test.for([
   [crash(1), "stops", "12 13"],
+  [{ kind: "pause", nodes: [1] }, "pauses", "12 13"],
+  [degrade(between([1], [2])), "slows", "12"],
   [{ kind: "slow", nodes: [2] }, "slows", "12 23"],
   [{ kind: "clock", nodes: [3] }, "slows", "13 23"],
-  [partition([1], [2], [3]), "blocks", "12 13 23"],
-  [{ kind: "one-way", from: [3], to: [1] }, "blocks", "13"],
-  [degrade(between([1], [2]), { loss: 0.99 }), "slows", "12"],
-  [degrade(link, { loss: 1 }), "blocks", "13 14 23 24", rerouting],
-  [down({ kind: "nodes", nodes: [2] }), "blocks", "12 23 24", rerouting],
-  [down(link, { only: "udp" }), "slows", "23"],
-  [down(link), "blocks", "13 14 23 24", line],
+  [partition([1], [2], [3]), "cuts", "12 13 23"],
+  [{ kind: "one-way", from: [3], to: [1] }, "cuts", "13"],
+  [degrade(between([1], [2]), { loss: 0.99 }), "drops", "12"],
+  [degrade(link, { loss: 1 }), "cuts", "13 14 23 24", rerouting],
+  [down({ kind: "nodes", nodes: [2] }), "cuts", "12 23 24", rerouting],
+  [down(link, { only: "udp" }), "drops", "23"],
+  [down(link), "cuts", "13 14 23 24", line],
   [down(link), "slows", "13 14 23 24", rerouting],
 ])("%j %s the pairs %s, in both directions", ([effect, action, pairs, scenario = flat]) => {
   const fault = activeFaultOf(0, effect, 0, scenario);
@@ -32,7 +34,7 @@ test.for([
 test("cuts list each pair once, and leave out empty sites and links that still carry TCP", () => {
   const text = (effect, scenario = line) => cutsOf(effect, scenario).map((cut) => cut.join("|"));
   expect(text(partition([1], [2], [3]))).toEqual(["1|2", "1,2|3"]);
-  expect(text(down(link))).toEqual(["1,2|3,4"]);
+  expect([text(down(link)), text(degrade(link, { loss: 1 }))]).toEqual([["1,2|3,4"], ["1,2|3,4"]]);
   expect(text(down(link), { ...line, cluster: { nodes: [{ site: 3 }] } })).toEqual([]);
   expect([down(link, { only: "udp" }), degrade(link), crash(1)].flatMap((effect) => text(effect))).toEqual([]);
 });
