@@ -17,6 +17,7 @@ export function* drain(world: World, faults: FaultTimeline, onStep: () => void, 
   const limit = longestDrain(end);
   const maxEvents = mostEvents(scheduler.executed, world.machines.length);
   const lastEvent = scheduler.executed + maxEvents;
+  let budget: string | undefined;
 
   /** Returns why the run cannot go on, or null. One step may hold any amount of work, so it is done in slices. */
   function* runUntil(until: Time): Resumable<string | null> {
@@ -30,8 +31,10 @@ export function* drain(world: World, faults: FaultTimeline, onStep: () => void, 
         if (!(error instanceof UserError)) throw error;
         return `the run could not go on (${error.message})`;
       }
-      if (scheduler.executed >= lastEvent)
-        return `the nodes were still busy ${formatCount(maxEvents)} events after the end of the run`;
+      if (scheduler.executed >= lastEvent) {
+        budget = `${formatCount(maxEvents)} events`;
+        return `the nodes were still busy ${budget} after the end of the run`;
+      }
       if (scheduler.executed < pauseAt || isHalted()) return null;
     }
   }
@@ -42,8 +45,12 @@ export function* drain(world: World, faults: FaultTimeline, onStep: () => void, 
     const time = scheduler.now;
     if (isHalted()) obstacle ??= "the run was interrupted";
     const isIdle = scheduler.isIdle && obstacle === null;
-    if (time - end >= limit) obstacle ??= `they were not yet due ${formatDuration(limit)} after the end of the run`;
-    if (!trace.isWaiting({ time, isIdle, faultsOverSince: faults.overSince, obstacle }) || obstacle !== null) return;
+    if (time - end >= limit && obstacle === null) {
+      budget = formatDuration(limit);
+      obstacle = `they were not yet due ${budget} after the end of the run`;
+    }
+    const moment = { time, isIdle, faultsOverSince: faults.overSince, obstacle, budget };
+    if (!trace.isWaiting(moment) || obstacle !== null) return;
     obstacle = yield* runUntil(Math.min(end + limit, time + Math.max(millisecond, Math.floor((time - end) / 16))));
   }
 }

@@ -102,10 +102,16 @@ describe("a version that a live node lacks at the end", () => {
       [cutOff3("5 s"), { crash: [3], at: "6 s", restart: "2 s" }],
       12,
     ],
-    ["behind a link that loses everything", [x("10 s")], [{ degrade: { nodes: [3], loss: "99.9 %" }, at: "5 s" }], 10],
   ])("counts %s", (_, workload, faults, age) => {
     const { metrics, censored } = star(workload, { faults });
     expect(metrics["dissemination.t100.max"]).toBe(age * second);
+    expect(censored).toContain("dissemination.t100.max");
+  });
+
+  test("counts behind a link that loses everything, for as long as the run waited for it", () => {
+    const faults = [{ degrade: { nodes: [3], loss: "99.9 %" }, at: "5 s" }];
+    const { metrics, censored, measurements } = star([x("10 s")], { faults });
+    expect(metrics["dissemination.t100.max"]).toBe(measurements.dissemination.account.closedAt - 10 * second);
     expect(censored).toContain("dissemination.t100.max");
   });
 
@@ -127,10 +133,10 @@ describe("no sample is", () => {
     expect([report.censored, report.verdicts[0]!.met]).toEqual([undefined, true]);
   });
 
-  test("exact for an update that misses its deadline after the end", () => {
+  test("lost for an update that arrives after its deadline and the end", () => {
     const slow = { degrade: { nodes: [3], latency: "x20" }, at: "19 s" };
     const report = star([x("19.5 s")], { faults: [slow], expect: { "dissemination.t99": { max: "300 ms" } } });
-    expect(findings(report)).toEqual([[false, expect.stringMatching(/^> 1\.\d+ s, at most 300 ms expected/)]]);
+    expect(findings(report)).toEqual([[false, expect.stringMatching(/^2\.00 s, at most 300 ms expected/)]]);
   });
 
   test("a version that only a dead node lacks", () => {

@@ -73,11 +73,11 @@ describe("a run goes on", () => {
       const { scheduler, finish } = begin(scenario, { seed: 1, probes: stopped.probes });
       scheduler.run(scenario.duration);
       finish();
-      // How many updates a fault left incomplete is a part of the account.
+      // How many updates a fault left incomplete, and so failed to recover, is a part of the account.
       const uncounted = ({ impact, ...fault }) => ({
         ...fault,
         ...impact,
-        spread: { ...impact.spread, incomplete: 0 },
+        spread: { ...impact.spread, incomplete: 0, recovered: impact.spread.recovered === true },
       });
       const rest = ({ measurements, fingerprint }) => [
         fingerprint(),

@@ -1,5 +1,8 @@
 // An update is lost, and has a cause, only on evidence from the run.
 import { describe, expect, test } from "vitest";
+import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
+import { undecidedIn } from "../../src/report/run/unfinished.ts";
+import { modules } from "./modules.ts";
 import { reportOf } from "./support.ts";
 
 describe("a node that restarts", () => {
@@ -16,5 +19,72 @@ describe("a node that restarts", () => {
     expect(t100.censored).toBeUndefined();
     // An update waits for a parent's outage, and then for that of the node itself.
     expect(t100.max).toBeGreaterThan(5e9);
+  });
+});
+
+describe("across a bottleneck", { tags: "slow" }, () => {
+  /** Two cliques with one link between them. */
+  const barbell = (half: number, more: object = {}, module = "./push.mjs") => {
+    const [left, right] = [`1-${half}`, `${half + 1}-${2 * half}`];
+    return reportOf(
+      {
+        version: 2,
+        protocol: { module, options: { interval: "1 s" } },
+        cluster: {
+          nodes: 2 * half,
+          overlay: {
+            edges: [
+              [left, left],
+              [right, right],
+              [half, half + 1],
+            ],
+          },
+        },
+        workload: [{ key: "news", from: 1, size: "100 B" }],
+        ...more,
+      },
+      modules,
+    );
+  };
+  const accountsOf = ({ runs }) => runs.map(({ measurements }) => measurements.dissemination.account);
+
+  test.each(["./push.mjs", "./pull.mjs"])("%s is slow, and loses nothing", (module) => {
+    const accounts = accountsOf(barbell(20, { seeds: 20 }, module));
+    expect(accounts).toMatchObject(Array(20).fill({ done: 39, missed: 0 }));
+    // The link is tried once in 20 rounds, so about every fourth seed outlasts the 34 s of the deadline.
+    expect(accounts.some(({ late }) => late > 0)).toBe(true);
+  });
+
+  test("the states are compared once the update has arrived", () => {
+    const { runs } = barbell(20, { seeds: 10, expect: { invariants: "converge" } });
+    expect(runs.map(({ measurements }) => measurements.invariants)).toEqual(Array(10).fill(null));
+  });
+
+  test("an update that outlasts the wait is still spreading, and needs time and no waiver", () => {
+    const report = barbell(20, { faults: [{ at: "0 s", degrade: { between: [20, 21], loss: "99.99 %" } }] });
+    expect(accountsOf(report)).toMatchObject([{ done: 19, underWay: 20, missed: 0 }]);
+    expect(undecidedIn(report.runs)).toMatch(/^20 of 39 .*still spreading .* try a longer `duration`$/);
+    const defects = defectsOf(report.runs, report.scenario);
+    expect(defects.map(({ words }) => words).join()).toContain("still spreading");
+    expect(allowanceAdvice(defects)).toBe("try a longer `duration`");
+  });
+
+  test.for([
+    { linkDown: { between: [20, 21] } },
+    { linkDown: { between: [20, 21], only: "udp" } },
+    { partition: { from: "1-20", to: "21-40" } },
+    { crash: 21 },
+    { pause: 20 },
+  ])("with %j the update is lost, and the run does not wait beyond its deadline", (fault) => {
+    const [{ done, underWay, missed, closedAt, deadline }] = accountsOf(
+      barbell(20, { faults: [{ at: "1 s", ...fault }] }),
+    );
+    expect([done < 20, underWay, missed > 18]).toEqual([true, 0, true]);
+    expect(closedAt).toBeLessThan(5e9 + 1.1 * deadline);
+  });
+
+  test("a cut of the way back does not stop it", () => {
+    const faults = [{ at: "1 s", partition: { from: "21-40", to: "1-20" } }];
+    expect(accountsOf(barbell(20, { seeds: 8, faults }))).toMatchObject(Array(8).fill({ missed: 0 }));
   });
 });

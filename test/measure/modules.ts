@@ -25,6 +25,32 @@ export const modules = {
       };
     },
   };`,
+  // Anti-entropy: asks a random neighbour for what it lacks, so no copy travels between nodes that agree.
+  "pull.mjs": `export default {
+    name: "pull",
+    options: { interval: { type: "duration", default: "200 ms" } },
+    start(host, { interval }) {
+      const held = new Map();
+      const round = () => {
+        const peers = host.neighbours ?? Array.from({ length: host.nodes }, (_, at) => at + 1);
+        const digest = new Map([...held].map(([key, item]) => [key, item.version]));
+        host.send(peers[Math.floor(host.random() * peers.length)], { digest }, 8);
+        host.after(interval, round);
+      };
+      host.after(interval, round);
+      return {
+        publish: (item) => void held.set(item.key, item),
+        receive(from, { digest, items = [] }) {
+          for (const item of items.filter(({ key, version }) => version > (held.get(key)?.version ?? 0))) {
+            held.set(item.key, item);
+            host.deliver(item, from);
+          }
+          const lacked = [...held.values()].filter(({ key, version }) => digest && version > (digest.get(key) ?? 0));
+          if (lacked.length > 0) host.send(from, { items: lacked }, { bytes: 200 * lacked.length, items: lacked });
+        },
+      };
+    },
+  };`,
   "app.mjs": `export default function (node, host) {
     const { ttl = "10 s", every = "2 s", atStart = false } = host.options;
     if (atStart) node.addInfo("hello/" + node.id, 1);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { causesOf, whyUnconverged } from "../../src/report/run/causes.ts";
 import { livePartsOf } from "../../src/report/run/obstacles.ts";
+import { rateWarnings } from "../../src/report/run/unfinished.ts";
 import { reportOf } from "../measure/support.ts";
 
 const sites = { latency: "5 ms" };
@@ -115,7 +116,7 @@ test.each([
       workload: [update],
       faults: [
         { at: "5 s", pause: 4, for: "10 s" },
-        { at: "15 s", crash: 4, restart: "1 s" },
+        { at: "15 s", crash: 4 },
       ],
     },
     { faults: [{ at: "5 s", pause: 4, for: "10 s" }] },
@@ -140,12 +141,6 @@ test.each([
     },
     { workload: [use] },
   ],
-  [
-    "`network.host.down`",
-    { workload: flood, network: { sites, host: { down: "200 kbit/s" } } },
-    { network: { sites } },
-  ],
-  ["the link from a to b", { workload: flood, network: twoSites("200 kbit/s") }, { network: twoSites("1 Gbit/s") }],
   ["`host.processing`", { workload: flood, host: { processing: { message: "400 ms" } } }, { host: {} }],
   [
     "(`ttl`)",
@@ -181,6 +176,18 @@ test.each([
   const mended = reportOf({ ...fields, ...remedy });
   expect(whyUnconverged(mended)).toBeNull();
   expect(causesOf(mended).join()).not.toContain(advice);
+});
+
+test.each([
+  ["`network.host.down`", { sites, host: { down: "200 kbit/s" } }, { sites }],
+  ["the link from a to b", twoSites("200 kbit/s"), twoSites("1 Gbit/s")],
+])("a backlog makes updates late and not lost, and the warning names %s", (name, network, remedy) => {
+  const fields = { duration: "12 s", cluster: { nodes: 4 }, workload: flood };
+  const report = reportOf({ ...fields, network });
+  expect(rateWarnings(report).join()).toContain(name);
+  expect(report.metrics["dissemination.delivered"]).toBe(1);
+  expect(report.metrics["dissemination.late"]).toBeGreaterThan(0);
+  expect(rateWarnings(reportOf({ ...fields, network: remedy })).join()).not.toContain(name);
 });
 
 test.each([2, 3, 4])("of equal parts, that of publisher %i is not the one that is cut off", (from) => {

@@ -59,11 +59,6 @@ test.each([
     { ...hubless, faults: [...hubless.faults, { at: "6 s", linkDown: { between: [[3], [4]] } }] },
     "recovery.split",
   ],
-  [
-    "a node that is awaited in vain",
-    { ...line, faults: [{ at: "4 s", degrade: { nodes: 4, loss: "99.9 %" } }], measure: { deadline: "2 h" } },
-    "dissemination.undecided",
-  ],
   ["a star without its hub", hubless, "recovery.split"],
   ["halves that forgot each other", forgotten, "recovery.split"],
   ["nodes that never met", stranded, "recovery.split"],
@@ -72,6 +67,18 @@ test.each([
   expect(defects.map(({ metric }) => metric)).toContain(metric);
   const allowed = reportOf({ ...fields, ...parse(allowanceAdvice(defects).split("`")[1]) });
   expect([defectsIn(allowed), allowed.verdicts.filter(({ met }) => !met)]).toEqual([[], []]);
+});
+
+test("a node that is awaited in vain is broken, and the advice is more time", { tags: "slow" }, () => {
+  const fields = {
+    ...line,
+    faults: [{ at: "4 s", degrade: { nodes: 4, loss: "99.9 %" } }],
+    measure: { deadline: "2 h" },
+  };
+  const undecided = defectsIn(reportOf(fields)).filter(({ metric }) => metric === "dissemination.undecided");
+  expect([undecided.length, allowanceAdvice(undecided)]).toEqual([1, "try a longer `duration`"]);
+  const allowed = reportOf({ ...fields, expect: parse(undecided[0].allowance) });
+  expect(defectsIn(allowed).map(({ metric }) => metric)).not.toContain("dissemination.undecided");
 });
 
 test.each([

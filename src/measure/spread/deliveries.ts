@@ -16,6 +16,8 @@ export interface Closing {
   isCutOff(origin: number, node: number): boolean;
   /** Whether a link or a processor cannot keep up. */
   readonly isSaturated: boolean;
+  /** Whether the version is still spreading towards the node, in a run that cannot go on. */
+  mayArrive?(node: number, version: SpreadVersion): boolean;
 }
 
 export interface OwedDelivery {
@@ -26,6 +28,8 @@ export interface OwedDelivery {
 /** Puts each delivery into exactly one state. Only versions of the measured window are counted. */
 export class Deliveries {
   endTime: Time = Number.POSITIVE_INFINITY;
+  /** When a delivery was last made after its deadline. */
+  lastLateArrival: Time = Number.NEGATIVE_INFINITY;
   readonly #deadlines: AccountDeadlines;
   readonly #audience: Audience;
   readonly #bound: PathBound;
@@ -52,17 +56,24 @@ export class Deliveries {
     return version.isPerishable && node !== version.origin && version.expiry <= this.#wallTime(node, time);
   }
 
-  /** Whether a delivery that was owed has yet to be made, and could still be made in time. */
-  isUndecided(time: Time, node: number, version: SpreadVersion): boolean {
-    if (hasVersion(node, version) || version.isOutranked) return false;
-    const isLive = Number.isFinite(this.#audience.upSince(node));
-    return isLive && !this.isExpired(time, node, version) && time <= this.#dueAt(node, version);
+  /** Whether a delivery that was owed has yet to be made, and the node would still take the version. */
+  isOpen(time: Time, node: number, version: SpreadVersion): boolean {
+    if (hasVersion(node, version) || version.isOutranked || this.isExpired(time, node, version)) return false;
+    return Number.isFinite(this.#audience.upSince(node)) || this.#audience.awaits(node, version);
+  }
+
+  /** Whether the node is live, and its deadline for the version has not passed. */
+  isInTime(time: Time, node: number, version: SpreadVersion): boolean {
+    return Number.isFinite(this.#audience.upSince(node)) && time <= this.#dueAt(node, version);
   }
 
   /** `isExact`: the node got this very version, and not a newer one. */
   arrived(time: Time, node: number, version: SpreadVersion, isExact: boolean): void {
     const isLate = time - version.publishedAt > this.#deadlines.delivery;
-    if (isLate) this.#counts.late++;
+    if (isLate) {
+      this.#counts.late++;
+      this.lastLateArrival = time;
+    }
     if (isLate && this.#deadlines.isStrict) this.#miss("late", node, version);
     else this.#done(version, isExact, time > this.endTime);
   }
@@ -151,6 +162,7 @@ export class Deliveries {
   #whyMissed(node: number, version: SpreadVersion, closing: Closing): MissReason | null {
     const { origin, publishedAt } = version;
     const waited = closing.time - Math.max(publishedAt, this.#audience.upSince(node));
+    if (closing.mayArrive?.(node, version)) return null;
     if ((waited > 0 || closing.reason !== "down") && closing.isCutOff(origin, node)) return "cutOff";
     if (version.isOutranked) return null;
     const due = this.#dueAt(node, version);

@@ -9,6 +9,7 @@ import type { DisseminationMeasurement } from "../measurements.ts";
 import { everything } from "../part.ts";
 import { Audience } from "./audience.ts";
 import type { OwedDelivery } from "./deliveries.ts";
+import type { Outlook } from "./prospects.ts";
 import type { SampleUpdate } from "./sample-update.ts";
 import type { SpreadSamples } from "./samples.ts";
 import { hasVersion, versionAt, versionWith } from "./sequence.ts";
@@ -17,7 +18,7 @@ import type { SpreadVersion, TrackedKey } from "./version.ts";
 
 export interface DisseminationOptions
   extends TrackerOptions,
-    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart" | "isHeldUp"> {
+    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart" | "prospects"> {
   /** Called when a version enters the store of its origin, also when the library publishes it again. */
   readonly onStamped?: (time: Time, info: TracedInfo, version: SpreadVersion) => void;
 }
@@ -30,6 +31,7 @@ export interface DisseminationOptions
 export class DisseminationProbe extends LivenessProbe {
   readonly #options: DisseminationOptions;
   readonly #audience: Audience;
+  readonly #outlook: Outlook;
   readonly #isMeasured: (key: string) => boolean;
   #selection: KeyClasses["selection"];
   #tracker: SpreadTracker;
@@ -48,6 +50,7 @@ export class DisseminationProbe extends LivenessProbe {
     const hasOwnKeys = part.hasKey !== everything.hasKey;
     this.#options = options;
     this.#audience = new Audience(clusters, part.hasNode);
+    this.#outlook = options.prospects.outlook();
     this.#isMeasured = hasOwnKeys ? part.hasKey : keys.isMeasured;
     this.#selection = hasOwnKeys ? "some" : keys.selection;
     this.#tracker = new SpreadTracker(options, this.#audience);
@@ -130,7 +133,8 @@ export class DisseminationProbe extends LivenessProbe {
 
   /** The collected samples. Call this after the run. */
   samples(): SpreadSamples {
-    if (this.#closed === null) this.#close({ time: this.#endTime ?? 0, isIdle: false, obstacle: null });
+    if (this.#closed === null)
+      this.#close({ time: this.#endTime ?? 0, isIdle: false, obstacle: null, faultsOverSince: null });
     return this.#tracker.samples;
   }
 
@@ -218,7 +222,10 @@ export class DisseminationProbe extends LivenessProbe {
   }
 
   /** What is decided stays so, so the search goes on where it stopped. */
-  #isAnyUndecided({ time, faultsOverSince }: DrainMoment): boolean {
+  #isAnyUndecided(moment: DrainMoment): boolean {
+    const { time, faultsOverSince } = moment;
+    const { deliveries } = this.#tracker;
+    const mayArrive = this.#prospectsAt(moment);
     if (this.#unmade === null) {
       const rest = this.#tracker.unmade(time);
       this.#unmade = { next: rest.next(), rest };
@@ -229,14 +236,34 @@ export class DisseminationProbe extends LivenessProbe {
       // An older version may have crossed before the partition began.
       const isFinal = faultsOverSince !== null && faultsOverSince <= version.publishedAt;
       if (isFinal && isPartitioned(version.origin, node)) continue;
-      const asOf = this.#options.isHeldUp(time) ? version.publishedAt : time;
-      if (this.#tracker.deliveries.isUndecided(asOf, node, version)) return true;
+      if (!deliveries.isOpen(time, node, version)) continue;
+      if (deliveries.isInTime(time, node, version) || mayArrive(node, version)) return true;
     }
     return this.#tracker.catchUps.isUndecided(time);
   }
 
-  #close({ time, isIdle, obstacle }: Omit<DrainMoment, "faultsOverSince">): void {
-    this.#closed = { time, obstacle };
-    this.#tracker.close(this.#options.closing(time, isIdle ? "idle" : "end"));
+  /** Whether a version may still reach a node. Callers go version by version, so only the last answer is kept. */
+  #prospectsAt(moment: DrainMoment): (node: number, version: SpreadVersion) => boolean {
+    let last: { readonly version: SpreadVersion; readonly nodes: ReadonlySet<number> } | undefined;
+    return (node, version) => {
+      if (last?.version !== version)
+        last = { version, nodes: this.#outlook(moment, this.#tracker.deliveries.lastLateArrival, version) };
+      return last.nodes.has(node);
+    };
+  }
+
+  #close(moment: DrainMoment): void {
+    const { time, isIdle, obstacle, budget } = moment;
+    const prospects = this.#prospectsAt(moment);
+    let isSpreading = false;
+    const mayArrive = (node: number, version: SpreadVersion): boolean => {
+      if (obstacle === null || isIdle || !this.#tracker.deliveries.isOpen(time, node, version)) return false;
+      if (!prospects(node, version)) return false;
+      isSpreading = true;
+      return true;
+    };
+    this.#tracker.close({ ...this.#options.closing(time, isIdle ? "idle" : "end"), mayArrive });
+    const spreading = `still spreading ${budget} after the end of the run; try a longer \`duration\``;
+    this.#closed = { time, obstacle: isSpreading && budget !== undefined ? spreading : obstacle };
   }
 }

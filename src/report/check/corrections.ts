@@ -5,7 +5,6 @@ import { outlivesDescriptors } from "../../scenario/cockroach/descriptor-traffic
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import { hasFirstRange } from "../../scenario/cockroach/range-layout.ts";
 import { isCut } from "../../scenario/faults/kinds.ts";
-import { faultOverrun } from "../../scenario/faults/overrun.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol/settings.ts";
@@ -272,7 +271,7 @@ const corrections: readonly Correction[] = [
     since: "0.6.0",
     reason: "a run waits for the deliveries that a recurring fault holds up at its end",
     changes: ofDeliveries,
-    affects: (scenario) => faultOverrun(scenario) > 0,
+    affects: ({ faults }) => faults.some((fault) => "for" in fault && fault.times > 1),
   },
   {
     since: "0.6.0",
@@ -309,6 +308,12 @@ const corrections: readonly Correction[] = [
     reason: "an overdue update is delivered if its node gets it, or a newer one, after a restart",
     changes: ofDeliveries,
     affects: ({ faults }) => faults.length > 0,
+  },
+  {
+    since: "0.7.0",
+    reason: "a run waits for an overdue update as long as it is still spreading",
+    changes: ofDeliveries,
+    affects: ({ measure }) => measure.deadline === undefined,
   },
 ];
 

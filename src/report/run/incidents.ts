@@ -24,7 +24,7 @@ export function incidentsOf(report: Report): Row[] {
         : {
             keys: formatUnpublished(report),
             dissemination:
-              isTimed || dissemination.published === 0
+              isTimed || dissemination.published === 0 || dissemination.account?.underWay
                 ? null
                 : (whyUntimed(dissemination) ?? "no update reached 99 % of the nodes"),
             undecided: undecidedIn(runs),
