@@ -1,0 +1,138 @@
+// Holds the account of deliveries against a plain log of what the nodes stored, in a run that is ten times as long.
+import { expect, test } from "vitest";
+import { scenarioOfSeed } from "../../src/scenario/overlay/of-seed.ts";
+import type { Probe } from "../../src/simulation/trace.ts";
+import fc, { cases } from "../property.ts";
+import { measure, run } from "../running.ts";
+import { modules } from "./modules.ts";
+import { ids, s } from "./rig.ts";
+import { scenarioOf } from "./support.ts";
+
+const seconds = 20;
+const between = (min: number, max: number) => fc.integer({ min, max });
+
+const protocols = fc.constantFrom<object>(
+  ...["push", "push-pull", "pull", "rumour"].map((name) => ({
+    module: `./${name}.mjs`,
+    options: { interval: "500 ms" },
+  })),
+  { module: "./flood.mjs" },
+  { preset: "cockroach-25.4" },
+  { preset: "memberlist-lan" },
+  { preset: "consul-lan" },
+);
+
+function overlays(nodes: number) {
+  const half = nodes >> 1;
+  const [left, right] = [`1-${half}`, `${half + 1}-${nodes}`];
+  const barbell = {
+    edges: [
+      [left, left],
+      [right, right],
+      [half, half + 1],
+    ],
+  };
+  return fc.constantFrom<unknown>(barbell, barbell, "ring", "tree", "star", "random", undefined);
+}
+
+function faults(nodes: number) {
+  const fields = { at: between(4, 18), lasts: between(1, 12), node: between(1, nodes), isFinal: between(0, 4) };
+  const kinds = fc.constantFrom("crash", "crash", "kept", "rolling", "pause", "partition", "one-way", "linkDown");
+  return fc.tuple(kinds, fc.record(fields)).map(([kind, { at, lasts, node, isFinal }]) => {
+    const until = (name: string) => ({
+      at: `${at} s`,
+      ...(isFinal > 0 && { [name]: `${Math.min(lasts, 19 - at)} s` }),
+    });
+    const [some, others] = [`1-${Math.min(node, nodes - 1)}`, `${Math.min(node + 1, nodes)}-${nodes}`];
+    if (kind === "crash") return { crash: node, ...until("restart") };
+    if (kind === "kept") return { crash: node, at: `${at} s`, restart: "1 s", memory: "kept" };
+    if (kind === "rolling") return { stop: [1, 2, 3], at: `${Math.min(at, 10)} s`, each: "3 s", restart: "2 s" };
+    if (kind === "pause") return { pause: node, ...until("for") };
+    if (kind === "linkDown") return { linkDown: { between: [node, 1 + (node % nodes)] }, ...until("for") };
+    return { partition: kind === "partition" ? [[some], [others]] : { from: others, to: some }, ...until("for") };
+  });
+}
+
+const worlds = between(6, 20).chain((nodes) =>
+  fc.record({
+    seed: between(1, 1000),
+    protocol: protocols,
+    cluster: fc.record({ nodes: fc.constant(nodes), overlay: overlays(nodes) }),
+    network: fc.record({ sites: fc.constant({ latency: "5 ms" }), loss: fc.constantFrom("0 %", "0 %", "20 %") }),
+    faults: fc.array(faults(nodes), { maxLength: 3 }),
+    workload: fc
+      .array(fc.tuple(between(1, nodes), between(3, 19), between(0, 3)), { minLength: 1, maxLength: 3 })
+      .map((updates) =>
+        updates.map(([from, at, kind], index) => ({
+          key: "abc"[index],
+          from,
+          at: `${at}.5 s`,
+          size: "50 B",
+          ...(kind === 0 && { every: "1 s" }),
+        })),
+      ),
+  }),
+);
+
+/** When each node stored which value, and when it started and lost its memory. It goes on beyond the end. */
+function plainLog() {
+  const stored: { time: number; node: number; key: string; value: number; isOwn: boolean }[] = [];
+  const down: { time: number; node: number }[] = [];
+  const probe: Probe = {
+    stored: (time, node, { key, record, peerId }) =>
+      stored.push({ time, node, key, value: Number(record.time), isOwn: peerId === 0 }),
+    nodeDown: (time, node) => down.push({ time, node }),
+    isWaiting: () => false,
+  };
+  /** Whether the node holds this value or a newer one at that time. */
+  const holds = (node: number, { key, value }: (typeof stored)[number], time: number) => {
+    const born = down.findLast((one) => one.node === node && one.time <= time)?.time ?? 0;
+    const isIt = (one) => one.node === node && one.key === key && one.value >= value;
+    return stored.some((one) => isIt(one) && one.time >= born && one.time <= time);
+  };
+  return { probe, stored, holds };
+}
+
+function scenarioFor(fields: object, length: number, seed: number) {
+  try {
+    return scenarioOfSeed(scenarioOf({ version: 2, warmup: "3 s", ...fields, duration: `${length} s` }, modules), seed);
+  } catch (error) {
+    // Two outages may hit the same node.
+    fc.pre(!/down already|already down/.test(String(error)));
+    throw error;
+  }
+}
+
+test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {
+  const seen = { lost: 0, late: 0 };
+  const property = fc.property(worlds, ({ seed, ...fields }) => {
+    const [scenario, short, long] = [scenarioFor(fields, seconds, seed), plainLog(), plainLog()];
+    const measuring = measure(scenario);
+    run(scenario, { seed, probes: [...measuring.probes, short.probe] });
+    const { account, byKey } = measuring.measurements().dissemination;
+    const lost = byKey.filter(({ deliveries }) => deliveries.missed > 0).map(({ key }) => key);
+    seen.late += Number(account.late > 0);
+    if (lost.length === 0) return;
+    seen.lost++;
+    run(scenarioFor(fields, 10 * seconds, seed), { seed, probes: [long.probe] });
+    const nodes = ids(fields.cluster.nodes);
+    for (const key of lost) {
+      const updates = short.stored.filter((one) => one.key === key && one.isOwn && one.time < seconds * s);
+      const lacks = (log, time: number) =>
+        updates.flatMap((update) =>
+          nodes.flatMap((node) =>
+            node === update.node || log.holds(node, update, time) ? [] : `${node} ${update.value}`,
+          ),
+        );
+      const [then, inTheEnd] = [lacks(short, account.closedAt), lacks(long, 10 * seconds * s)];
+      expect(inTheEnd, `who lacks ${key}`).not.toEqual([]);
+      if (account.underWay === 0)
+        expect(
+          then.filter((one) => !inTheEnd.includes(one)),
+          `who got ${key} later`,
+        ).toEqual([]);
+    }
+  });
+  fc.assert(property, { numRuns: cases(1200) });
+  expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
+});
