@@ -42,6 +42,10 @@ export interface Miss {
   readonly node: number;
   /** How many nodes wrote the key; absent for one. */
   readonly writers?: number;
+  /** The index, in `Measurements.faults`, of a fault that lay on its way. Absent for none, and before 0.7.0. */
+  readonly fault?: number;
+  /** The copies that the network lost on its way, with the sender and the receiver of the first. Absent for none. */
+  readonly lostCopies?: { readonly count: number; readonly from: number; readonly to: number };
 }
 
 /** Says which deliveries were left undecided, in runs that could not go on; null for none. */

@@ -1,6 +1,7 @@
 // An update is lost, and has a cause, only on evidence from the run.
 import { describe, expect, test } from "vitest";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
+import { closingRows, whyUnconverged } from "../../src/report/run/causes.ts";
 import { undecidedIn } from "../../src/report/run/unfinished.ts";
 import { modules } from "./modules.ts";
 import { reportOf } from "./support.ts";
@@ -86,5 +87,72 @@ describe("across a bottleneck", { tags: "slow" }, () => {
   test("a cut of the way back does not stop it", () => {
     const faults = [{ at: "1 s", partition: { from: "21-40", to: "1-20" } }];
     expect(accountsOf(barbell(20, { seeds: 8, faults }))).toMatchObject(Array(8).fill({ missed: 0 }));
+  });
+});
+
+describe("a cause", { tags: "slow" }, () => {
+  const config = [{ key: "config", from: 2, every: "1 s", size: "64 B" }];
+  const once = [{ key: "k", from: 1, at: "6 s", size: "64 B" }];
+  const causeOf = (fields: object) => whyUnconverged(reportOf({ version: 2, ...fields }, modules));
+  const flood = { protocol: { module: "./flood.mjs" }, workload: once };
+
+  test.each(["cockroach-25.4", "./flood.mjs"])("is a star's crashed hub, and no lossy link beside it: %s", (name) => {
+    const cause = causeOf({
+      protocol: name.endsWith(".mjs") ? { module: name } : { preset: name },
+      cluster: { nodes: 9, overlay: "star" },
+      network: {
+        sites: { names: ["eu", "us", "ap"], latency: "40 ms", within: "0.5 ms" },
+        links: [{ between: ["us", "ap"], loss: "20 %" }],
+      },
+      workload: config,
+      faults: [{ at: "20 s", crash: 1 }],
+    });
+    expect(cause).toContain("crash of node 1");
+    expect(cause).not.toMatch(/los[est]|network/);
+  });
+
+  test("is the fault on the way, of several", () => {
+    const faults = [
+      { at: "1 s", degrade: { between: [1, 2], latency: "x2" } },
+      { at: "2 s", linkDown: { between: [1, 5] } },
+      { at: "3 s", crash: 6 },
+      { at: "5 s", for: "2 s", linkDown: { between: [3, 4] } },
+    ];
+    expect(causeOf({ ...flood, cluster: { nodes: 6, overlay: "line" }, faults })).toMatch(
+      /node 4 never got .* blocked by the link down between node 3 and node 4\.$/,
+    );
+  });
+
+  test("is the copy that was lost before the node", () => {
+    const faults = [{ at: "1 s", degrade: { between: [2, 3], loss: "99.999 %" } }];
+    expect(causeOf({ ...flood, cluster: { nodes: 5, overlay: "line" }, faults })).toContain(
+      "the network lost the copy from node 2 to node 3, during the degradation",
+    );
+  });
+
+  test("is left out if nobody sent the update, whatever the settings", () => {
+    const fields = {
+      ...flood,
+      protocol: { module: "./flood.mjs", options: { fanout: 0 } },
+      cluster: { nodes: 4 },
+      network: { sites: { latency: "1 ms" }, loss: "30 %" },
+      faults: [
+        { at: "1 s", slow: { node: 2, factor: "x2" } },
+        { at: "1 s", linkDown: { between: [3, 4] } },
+        { at: "1 s", degrade: { nodes: 2, loss: "10 %" } },
+      ],
+    };
+    expect(causeOf(fields)).toMatch(/every node: node 2 never got the update of "k" at 6 s\.$/);
+  });
+
+  test("is not given for a ring that converges around a cut link", () => {
+    const report = reportOf({
+      version: 2,
+      cluster: { nodes: 30, overlay: "ring" },
+      network: { sites: { latency: "10 ms" } },
+      workload: [{ key: "news", from: 1, every: "1 s", size: "100 B" }],
+      faults: [{ at: "10 s", linkDown: { between: [1, 2] } }],
+    });
+    expect([report.metrics["dissemination.delivered"], closingRows(report)]).toEqual([1, []]);
   });
 });

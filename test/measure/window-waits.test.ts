@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { everything } from "../../src/measure/part.ts";
 import { WindowWaitProbe } from "../../src/measure/window-waits.ts";
-import { gravestCauses } from "../../src/report/run/causes.ts";
+import { closingRows } from "../../src/report/run/causes.ts";
 import { relayed, version } from "./rig.ts";
 import { reportOf } from "./support.ts";
 
@@ -42,7 +42,10 @@ describe("waits for TCP's window", { tags: "slow" }, () => {
       { key: "load:{node}", from: "all", every: "200 ms", size: "9 B" },
       { ...large, at: "8 s" },
     ]);
-    expect(gravestCauses(report).join()).toContain('held up the updates of "block" (`network.congestionWindow`)');
+    expect(closingRows(report)).toContainEqual([
+      "remark",
+      expect.stringContaining('held up the updates of "block" (`network.congestionWindow`)'),
+    ]);
   });
 });
 

@@ -104,7 +104,7 @@ faults: [{ at: 8 s, crash: [2] }]`,
     ["cluster: { nodes: 4 }\nfaults: [{ at: 0 s, crash: [1] }]", "name more nodes in `cluster.join`"],
     [
       "cluster: { nodes: 9 }\nnetwork: { loss: 70 %, sites: { latency: 5 ms } }",
-      "70 % of all packets are lost (`network.loss`)",
+      "of the bytes were retransmissions (`network.loss`)",
     ],
     [
       "cluster: { nodes: 3 }\nnetwork: { connectTimeout: 1 s, sites: { latency: 600 ms } }",

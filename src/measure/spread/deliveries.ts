@@ -4,6 +4,7 @@ import type { DeliveryAccount, Miss, MissReason } from "../account.ts";
 import type { PathBound } from "../bound.ts";
 import type { WallTime } from "../clocks.ts";
 import type { Audience } from "./audience.ts";
+import type { Hindrances } from "./hindrances.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -34,15 +35,22 @@ export class Deliveries {
   readonly #audience: Audience;
   readonly #bound: PathBound;
   readonly #wallTime: WallTime;
+  readonly #hindrances: Pick<Hindrances, "of">;
   readonly #counts = { owed: 0, done: 0, underWay: 0, missed: 0, excused: 0, late: 0, outranked: 0, afterEnd: 0 };
   readonly #misses = new Map<MissReason, Omit<Miss, "count"> & { count: number }>();
   #lastDue: Time | null = null;
 
   constructor(
-    { deadlines, bound, wallTime }: { deadlines: AccountDeadlines; bound: PathBound; wallTime: WallTime },
+    {
+      deadlines,
+      bound,
+      wallTime,
+      hindrances,
+    }: { deadlines: AccountDeadlines; bound: PathBound; wallTime: WallTime; hindrances: Pick<Hindrances, "of"> },
     audience: Audience,
   ) {
     this.#wallTime = wallTime;
+    this.#hindrances = hindrances;
     this.#deadlines = deadlines;
     this.#audience = audience;
     this.#bound = bound;
@@ -112,7 +120,12 @@ export class Deliveries {
     if (reason === null || (earlier === undefined && this.isExpired(closing.time, node, version))) return false;
     const isTimed = earlier?.isTimed ?? this.#audience.hasRunSince(node, version);
     version.absentees ??= new Map();
-    version.absentees.set(node, { reason, age: this.#ageAt(closing.time, node, version), isTimed });
+    version.absentees.set(node, {
+      reason,
+      downAt: closing.time,
+      age: this.#ageAt(closing.time, node, version),
+      isTimed,
+    });
     return true;
   }
 
@@ -184,6 +197,9 @@ export class Deliveries {
 
   #miss(reason: MissReason, node: number, version: SpreadVersion): void {
     const { key, origin, publishedAt, group, sequence } = version;
+    // The outage that keeps a node away came after it should have had the version.
+    const isGone = !Number.isFinite(this.#audience.upSince(node));
+    const due = isGone ? (version.absentees?.get(node)?.downAt ?? 0) - 1 : this.#dueAt(node, version);
     const writers = sequence.key.sequences.length;
     const miss = this.#misses.get(reason) ?? {
       reason,
@@ -193,6 +209,7 @@ export class Deliveries {
       publishedAt,
       node,
       ...(writers > 1 && { writers }),
+      ...this.#hindrances.of({ node, version, reason, due }),
     };
     this.#misses.set(reason, miss);
     miss.count++;

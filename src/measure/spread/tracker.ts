@@ -27,7 +27,10 @@ import {
 } from "./version.ts";
 
 export interface TrackerOptions
-  extends Pick<Conditions, "clusters" | "bound" | "deadlines" | "wallTime" | "untimedUntil" | "excludedEnd"> {
+  extends Pick<
+    Conditions,
+    "clusters" | "bound" | "deadlines" | "wallTime" | "untimedUntil" | "excludedEnd" | "hindrances"
+  > {
   readonly part: Part;
   readonly sampler?: UpdateSampler;
   readonly onPublish?: (time: Time, origin: number) => void;

@@ -88,7 +88,8 @@ export interface SpreadVersion {
 /** The miss that a delivery becomes, unless its node returns and gets the version. */
 export interface Postponement {
   readonly reason: MissReason;
-  /** How long the node had lacked the version when it last went down. */
+  /** When the node last went down, and how long it had lacked the version by then. */
+  readonly downAt: Time;
   readonly age: Duration;
   /** False for a node that started after the publication, whose wait `catchUp` times. */
   readonly isTimed: boolean;

@@ -1,6 +1,6 @@
 import { scorecardLines } from "../scorecard/layout.ts";
 import { aligned } from "../text-layout.ts";
-import { gravestCauses } from "./causes.ts";
+import { closingRows } from "./causes.ts";
 import { incidentsOf } from "./incidents.ts";
 import type { Report } from "./report.ts";
 import { type Row, remarkRows, runHeading, verdictLines, warningRows } from "./rows.ts";
@@ -16,7 +16,6 @@ export function briefSummary(
   where: readonly Row[],
   shownRemarks?: readonly string[],
 ): string {
-  const causes = gravestCauses(report).map((cause): Row => ["cause", cause]);
   const lines = [
     runHeading(report),
     ...aligned(warningRows(report), width),
@@ -26,7 +25,7 @@ export function briefSummary(
     ...aligned([...remarkRows(report, shownRemarks), ...incidentsOf(report)], width),
     ...verdictLines(report, width),
     ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),
-    ...aligned(causes, width),
+    ...aligned(closingRows(report), width),
   ];
   return `${lines.join("\n").trimEnd()}\n`;
 }

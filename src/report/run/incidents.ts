@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { whyUntimed } from "../../measure/expectation-notes.ts";
-import { gravestCauses } from "./causes.ts";
+import { closingRows } from "./causes.ts";
 import { formatUnpublished } from "./key-kinds.ts";
 import { formatMembership } from "./membership-words.ts";
 import { formatLag } from "./real-time.ts";
@@ -44,6 +44,6 @@ export function noticeRows(report: Report): Row[] {
     ...warningRows(report),
     ...remarkRows(report),
     ...incidentsOf(report).filter(([label]) => label !== "fault" && label !== "real time"),
-    ...gravestCauses(report).map((cause): Row => ["cause", cause.replace(/\.$/, "")]),
+    ...closingRows(report).map(([label, text]): Row => [label, text.replace(/\.$/, "")]),
   ];
 }

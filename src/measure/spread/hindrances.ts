@@ -1,0 +1,134 @@
+import type { Time } from "../../kernel/time.ts";
+import { actionOf } from "../../scenario/faults/kinds.ts";
+import { isLossy } from "../../scenario/network/rates.ts";
+import type { Driver } from "../../simulation/driver.ts";
+import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { TracedMessage } from "../../simulation/traced.ts";
+import type { Miss, MissReason } from "../account.ts";
+import { type ActiveFault, activeFaultOf } from "../impact/active-fault.ts";
+import type { Reach } from "../reach.ts";
+import { hasVersion } from "./sequence.ts";
+import type { SpreadVersion } from "./version.ts";
+
+/** Bounds the memory. Later losses go unrecorded, and a miss that they cause gets no cause. */
+const maxLostMessages = 200_000;
+
+/** A delivery that was missed, and when it was due. */
+export interface Missed {
+  readonly node: number;
+  readonly version: SpreadVersion;
+  readonly reason: MissReason;
+  readonly due: Time;
+}
+
+/** Records what can stop an update, faults and lost messages, and finds those that lay on its way to a node. */
+export class Hindrances {
+  readonly probes: readonly Probe[];
+  /** Those that began before the end of the run, in the order of `Measurements.faults`. */
+  readonly faults: ActiveFault[] = [];
+  readonly #driver: Driver;
+  readonly #reach: Reach;
+  /** The messages with updates that were sent to a running node, past all faults, and have not been received. */
+  readonly #unreceived = new Map<TracedMessage, { readonly time: Time; readonly from: number; readonly to: number }>();
+
+  constructor(driver: Driver, reach: Reach) {
+    const { scenario, hasOverlay } = driver;
+    this.#driver = driver;
+    this.#reach = reach;
+    const active = new Map<FaultEffect, ActiveFault>();
+    const faults: Probe = {
+      fault: (time, effect, isActive, source) => {
+        const fault = active.get(effect) ?? activeFaultOf(time, effect, source, scenario);
+        if (isActive) {
+          active.set(effect, fault);
+          this.faults.push(fault);
+        } else {
+          active.delete(effect);
+          fault.to = time;
+        }
+      },
+    };
+    const messages: Probe = {
+      messageSent: (time, from, message, to) => {
+        if (message.infoCount > 0 && this.#unreceived.size < maxLostMessages && reach.passes(from, to))
+          this.#unreceived.set(message, { time, from, to });
+      },
+      messageReceived: (_time, _node, message) => void this.#unreceived.delete(message),
+      isWaiting: () => false,
+    };
+    const drops = scenario.network.buffer !== undefined || scenario.faults.some((one) => actionOf(one) === "drops");
+    // Lasting connections retransmit what is lost.
+    this.probes = !hasOverlay && (drops || isLossy(scenario.network)) ? [faults, messages] : [faults];
+  }
+
+  of(missed: Missed): Pick<Miss, "fault" | "lostCopies"> {
+    const { version, reason, due } = missed;
+    const since = this.faults.filter(({ to }) => to === null || to > version.publishedAt);
+    const inTime = since.filter(({ from }) => from <= due);
+    const severing = (faults: ActiveFault[]) => faults.filter(({ severs }) => severs);
+    const blocking = this.#separating(missed, severing(inTime));
+    const lostCopies = blocking === undefined ? this.#lostCopies(missed) : undefined;
+    // What delays or drops some messages cannot be the reason that nobody sent one.
+    const mayDelay = this.#driver.hasOverlay || reason === "expired" || reason === "saturated";
+    const fault =
+      blocking ??
+      (lostCopies
+        ? inTime.find(({ action, hits }) => action === "drops" && hits(lostCopies.from, lostCopies.to))
+        : (this.#separating(
+            missed,
+            mayDelay ? inTime : inTime.filter(({ severs, effect }) => severs || "only" in effect),
+          ) ?? (reason === "cutOff" ? this.#separating(missed, severing(since)) : undefined)));
+    return { ...(fault && { fault: this.faults.indexOf(fault) }), ...(lostCopies && { lostCopies }) };
+  }
+
+  /** If these faults lie on all ways from the version's holders to the node: the first on the way back to its origin. */
+  #separating({ node, version }: Missed, faults: readonly ActiveFault[]): ActiveFault | undefined {
+    // One that lasts is more to blame than one that has ended.
+    const ranked = faults.toSorted((a, b) => Number(a.to !== null) - Number(b.to !== null));
+    const on = (a: number, b: number) => ranked.find(({ hits }) => hits(a, b));
+    if (faults.length === 0 || !this.#reach.keepsToOverlay()) {
+      const { nodes } = this.#driver.scenario.cluster;
+      const isFree = (_: unknown, at: number) => holds(at + 1, version) && on(node, at + 1) === undefined;
+      return faults.length === 0 || nodes.some(isFree) ? undefined : on(node, version.origin);
+    }
+    const free = this.#search(node, (a, b) => on(a, b) === undefined);
+    if ([...free.keys()].some((other) => other !== node && holds(other, version))) return undefined;
+    const towardsOrigin = this.#search(version.origin, () => true);
+    for (let at = node, next = towardsOrigin.get(at); next; at = next, next = towardsOrigin.get(at)) {
+      const fault = on(at, next);
+      if (fault !== undefined) return fault;
+    }
+    return undefined;
+  }
+
+  /** The copies that were lost on their way to the node, or to nodes that could have passed them on to it. */
+  #lostCopies({ node, version, reason, due }: Missed): Miss["lostCopies"] {
+    // These close while copies may still be in flight.
+    if (reason === "expired" || reason === "late") return undefined;
+    const lacking = this.#search(node, (_, peer) => !holds(peer, version));
+    const isCopy = ({ key, record }: TracedMessage["delta"][number]) =>
+      key === version.key && record.time >= version.valueTime;
+    const lost = [...this.#unreceived].filter(
+      ([message, { time, to }]) => time <= due && lacking.has(to) && message.delta.some(isCopy),
+    );
+    const first = lost[0]?.[1];
+    return first && { count: lost.length, from: first.from, to: first.to };
+  }
+
+  /** Searches the fixed overlay breadth first. Gives each node found with its predecessor, which is 0 for `start`. */
+  #search(start: number, crosses: (from: number, to: number) => boolean): Map<number, number> {
+    const found = new Map([[start, 0]]);
+    for (const node of found.keys()) {
+      for (const peer of this.#reach.neighboursOf(node) ?? []) {
+        if (!found.has(peer) && crosses(node, peer)) found.set(peer, node);
+      }
+    }
+    return found;
+  }
+}
+
+/** A replacement that came too late does not count. */
+function holds(node: number, version: SpreadVersion): boolean {
+  return hasVersion(node, version) && !version.passedOverAt?.has(node);
+}
