@@ -1,6 +1,7 @@
 import type { Time } from "../kernel/time.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import type { ActiveFault } from "./impact/active-fault.ts";
 import { siteLayout } from "./recording/site-layout.ts";
 import type { SampleUpdate } from "./spread/sample-update.ts";
 
@@ -11,6 +12,8 @@ export const maxTopologyNodes = 5000;
 export interface TopologyMeasurement {
   /** As columns: the fixed overlay, or else the connections that were open when `update` reached its last node. */
   readonly links: { readonly from: readonly number[]; readonly to: readonly number[] };
+  /** Those of `links` that a fault cut while `update` spread, or later and for good, and from when. Absent for none. */
+  readonly cut?: { readonly from: readonly number[]; readonly to: readonly number[]; readonly since: readonly Time[] };
   /** Null if no measured key was published. The connections are then those at the end of the run. */
   readonly update: SampleUpdate | null;
   /** Each site's place on a map. Absent unless the sites have coordinates. */
@@ -21,13 +24,23 @@ export function topologyOf(
   { cluster, network, protocol }: Scenario,
   update: SampleUpdate | null,
   openAt: (time: Time) => readonly (readonly [number, number])[],
+  faults: readonly ActiveFault[] = [],
 ): { topology?: TopologyMeasurement } {
   if (cluster.nodes.length > maxTopologyNodes) return {};
   const time = update === null ? Infinity : update.publishedAt + (update.arrivals.delay.at(-1) ?? 0);
   const links = cluster.overlay?.connections ?? openAt(time);
+  const cuts = faults.filter(
+    ({ action, from, to }) => action === "cuts" && (to === null || (from <= time && to > (update?.publishedAt ?? 0))),
+  );
+  const cut = links.flatMap(([from, to]) => {
+    const since = cuts.find(({ hits }) => hits(from, to))?.from;
+    return since === undefined ? [] : { from, to, since };
+  });
+  const column = (name: "from" | "to" | "since"): number[] => cut.map((link) => link[name]);
   return {
     topology: {
       links: { from: links.map(([from]) => from), to: links.map(([, to]) => to) },
+      ...(cut.length > 0 && { cut: { from: column("from"), to: column("to"), since: column("since") } }),
       update: update !== null && isProgram(protocol) ? withoutSenders(update) : update,
       ...(network.positions?.length && { map: siteLayout(network) }),
     },
@@ -44,6 +57,6 @@ function withoutSenders(update: SampleUpdate): SampleUpdate {
   };
 }
 
-export function linkPairs({ links }: TopologyMeasurement): [from: number, to: number][] {
+export function linkPairs({ links }: Pick<TopologyMeasurement, "links">): [from: number, to: number][] {
   return links.from.map((from, index) => [from, links.to[index] ?? from]);
 }

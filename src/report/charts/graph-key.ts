@@ -2,7 +2,7 @@ import type { Chart } from "chart.js";
 import { sum } from "../../kernel/sum.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { type ArrivalScale, arrivalScale, rampColour } from "./arrival-scale.ts";
-import { drawnLinks, linkColours, nodeMarks } from "./graph.ts";
+import { cutDash, linkColours, nodeMarks, workingLinks } from "./graph.ts";
 import { drawKey, keyWidth } from "./markers.ts";
 import type { Curve, Graph } from "./picture.ts";
 import { colours, font } from "./style.ts";
@@ -52,13 +52,19 @@ function marksOf(graphs: readonly Graph[]): Curve[] {
       const look = { colour, shape: { style, turn: 0 } };
       return { label, points: [], kind: "dots", look, ...(isHollow && { caveat: label }) };
     });
-  const line = (label: string, colour: string): Curve => ({ label, points: [], kind: "line", look: { colour } });
+  const line = (label: string, colour: string, dash: readonly number[] = []): Curve => ({
+    label,
+    points: [],
+    kind: "line",
+    look: { colour, dash },
+  });
   const hasPath = graphs.some(({ path }) => path.length > 0);
-  const hasLinks = graphs.some((graph) => drawnLinks(graph).length > 0);
+  const hasLinks = graphs.some((graph) => workingLinks(graph).length > 0);
   return [
     ...dots,
     ...(hasPath ? [line("path", linkColours.path)] : []),
     ...(hasLinks ? [line(hasPath ? "other link" : "link", linkColours.other)] : []),
+    ...(graphs.some(({ cut }) => cut) ? [line("cut link", linkColours.cut, cutDash)] : []),
   ];
 }
 

@@ -17,15 +17,27 @@ export const nodeMarks = {
   down: { colour: colours.ink, style: "crossRot", isHollow: false },
 } as const;
 
-export const linkColours = { path: "#39424e", other: "#86abd1" } as const;
+export const linkColours = { path: "#39424e", other: "#86abd1", cut: "#b0307f" } as const;
+
+/** Dotted, as in the page's replay. */
+export const cutDash = [2, 4] as const;
+
+/** More strokes across cut links would hide the nodes. */
+const maxStrokes = 40;
 
 /** Links that cross the picture this many times in all are a haze, in which none can be followed. */
 const maxCrossings = 250;
 
 /** The links beside the update's path, unless they would hide it. A grid has many, but short ones. */
-export function drawnLinks(graph: Graph): readonly GraphLink[] {
+function drawnLinks(graph: Graph): readonly GraphLink[] {
   const { links, width, height } = graph;
   return lengthOf(graph, links) > maxCrossings * Math.max(width, height) ? [] : links;
+}
+
+/** The drawn links that no fault has cut. */
+export function workingLinks(graph: Graph): readonly GraphLink[] {
+  const cut = new Set(graph.cut?.map(String));
+  return drawnLinks(graph).filter((link) => !cut.has(String(link)));
 }
 
 function endsOf({ nodes }: Graph, links: readonly GraphLink[]) {
@@ -90,8 +102,9 @@ export function graphConfig(graph: Graph, scale: ArrivalScale | null, frame: Fra
           if (graph.title !== "") ctx.strokeRect(3, 1, frame.width - 6, frame.height - 4);
           drawHeading(ctx, placed, frame.width);
           drawSites(ctx, placed);
-          drawLinks(ctx, placed, drawnLinks(placed), linkColours.other);
+          drawLinks(ctx, placed, workingLinks(placed), linkColours.other);
           drawLinks(ctx, placed, placed.path, linkColours.path);
+          drawCuts(ctx, placed);
           ctx.restore();
         },
         afterDatasetsDraw: ({ ctx }) => drawNames(ctx, placed, scale, frame),
@@ -170,12 +183,35 @@ function drawLinks(ctx: Context, graph: Graph, links: readonly GraphLink[], colo
   for (const [from, to] of endsOf(graph, links)) {
     ctx.beginPath();
     ctx.moveTo(from.x, from.y);
-    const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
-    // Drawn straight, a link that wraps around a torus would hide behind its row or column.
-    const wraps = (dy === 0 && dx > 0.8 * graph.width) || (dx === 0 && dy > 0.8 * graph.height);
-    const bow = 3.5 * graph.nodeRadius;
-    if (wraps) ctx.quadraticCurveTo((from.x + to.x) / 2 + bow, (from.y + to.y) / 2 + bow, to.x, to.y);
+    const bow = bowOf(graph, from, to);
+    if (bow > 0) ctx.quadraticCurveTo((from.x + to.x) / 2 + bow, (from.y + to.y) / 2 + bow, to.x, to.y);
     else ctx.lineTo(to.x, to.y);
+    ctx.stroke();
+  }
+}
+
+/** Drawn straight, a link that wraps around a torus would hide behind its row or column. */
+function bowOf({ width, height, nodeRadius }: Graph, from: DrawnNode, to: DrawnNode): number {
+  const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
+  return (dy === 0 && dx > 0.8 * width) || (dx === 0 && dy > 0.8 * height) ? 3.5 * nodeRadius : 0;
+}
+
+/** Dots alone are easily missed on a short link, so each also gets a stroke across its middle. */
+function drawCuts(ctx: Context, graph: Graph): void {
+  const { cut = [], nodeRadius } = graph;
+  ctx.setLineDash([...cutDash]);
+  drawLinks(ctx, graph, cut, linkColours.cut);
+  ctx.setLineDash([]);
+  if (cut.length > maxStrokes) return;
+  Object.assign(ctx, { globalAlpha: 1, lineWidth: 2 });
+  for (const [from, to] of endsOf(graph, cut)) {
+    const shift = bowOf(graph, from, to) / 2;
+    const [x, y] = [(from.x + to.x) / 2 + shift, (from.y + to.y) / 2 + shift];
+    const scale = Math.max(5, 0.8 * nodeRadius) / Math.hypot(to.x - from.x, to.y - from.y);
+    const [dx, dy] = [scale * (from.y - to.y), scale * (to.x - from.x)];
+    ctx.beginPath();
+    ctx.moveTo(x - dx, y - dy);
+    ctx.lineTo(x + dx, y + dy);
     ctx.stroke();
   }
 }

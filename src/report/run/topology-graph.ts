@@ -31,10 +31,12 @@ export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeas
   const nodeRadius = rounded(layout.nodeRadius);
   const used = new Set(path.map(pairOf));
   const others = links.filter((link) => !used.has(pairOf(link)));
+  const cutPairs = new Set(topology.cut && linkPairs({ links: topology.cut }).map(pairOf));
+  const cut = [...path, ...others].filter((link) => cutPairs.has(pairOf(link)));
   return {
     title: "",
     name: scenario.name,
-    caption: captionOf(links.length > 0 ? path.length + others.length : 0, nodes),
+    caption: captionOf(links.length > 0 ? path.length + others.length : 0, formatCut(cut.length, topology), nodes),
     ...size,
     nodeRadius,
     nodes,
@@ -44,6 +46,7 @@ export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeas
         : layout.sites.map(({ name, x, y, radius }) => ({ name, ...moved(x, y), radius: rounded(radius) })),
     path,
     links: others,
+    ...(cut.length > 0 && { cut }),
   };
 }
 
@@ -75,11 +78,19 @@ function outcomes(update: SampleUpdate | null): (id: number) => Pick<DrawnNode, 
   };
 }
 
-function captionOf(links: number, nodes: readonly DrawnNode[]): string {
+/** The time tells whether the update met the cut. */
+function formatCut(count: number, { cut }: TopologyMeasurement): string {
+  const [first, ...later] = [...new Set(cut?.since)].sort((a, b) => a - b);
+  return first === undefined
+    ? ""
+    : `${formatCount(count)} cut ${later.length > 0 ? "from" : "at"} ${formatDuration(first)}`;
+}
+
+function captionOf(links: number, cut: string, nodes: readonly DrawnNode[]): string {
   const unreached = nodes.filter(({ state }) => state === "unreached").length;
   const last = Math.max(...nodes.map(({ arrival = 0 }) => arrival));
   const outcome = unreached > 0 ? `${formatCount(unreached)} unreached` : last > 0 && `done in ${formatDuration(last)}`;
-  return [links > 0 && countOf(links, "link"), outcome].filter(Boolean).join(", ");
+  return [links > 0 && countOf(links, "link"), cut, outcome].filter(Boolean).join(", ");
 }
 
 /** A report keeps no latencies for very many sites. Without coordinates, those stand in a grid. */

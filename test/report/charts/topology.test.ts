@@ -47,9 +47,28 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     expect(nodes![0]).toBe("figure,series,node,site,state,arrival_ns,x,y,name");
     expect(nodes!.slice(1).map((row) => Math.round(Number(row.split(",")[5]) / (50 * ms)))).toEqual([1, 0, 1, 2, 2]);
     expect(edges!.sort()).toEqual([
-      "figure,series,source,target,on_path",
-      ...["1,5,true", "2,1,true", "2,3,true", "3,4,true", "4,5,false"].map((row) => `topology,ring,${row}`),
+      "figure,series,source,target,on_path,cut",
+      ...["1,5,true", "2,1,true", "2,3,true", "3,4,true", "4,5,false"].map((row) => `topology,ring,${row},false`),
     ]);
+  });
+
+  test.each([
+    ["a link that is down", "{ at: 3 s, linkDown: { between: [2, 3] } }", ["3,2,false"]],
+    [
+      "a partition that heals",
+      "{ at: 3 s, for: 1500 ms, partition: [[1, 2], [3, 4, 5]] }",
+      [/^(1,5|5,1)/, /^(2,3|3,2)/],
+    ],
+    ["total loss", "{ at: 3 s, degrade: { between: [4, 5], loss: 100 % } }", [/^(4,5|5,4),false/]],
+    ["some loss", "{ at: 3 s, degrade: { between: [4, 5], loss: 5 % } }", []],
+  ])("marks the links that are cut by %s", async (_, fault, expected) => {
+    const picture = pictureOf({
+      ring: simulated("nodes: 5, overlay: ring", { workload: repeated, faults: `[${fault}]` }),
+    });
+    const rows = figureTables(picture)[1]!.text().trim().split("\n");
+    const cut = rows.filter((row) => row.endsWith(",true")).map((row) => row.replace("topology,ring,", ""));
+    expect(cut.sort()).toEqual(expected.map((row) => expect.stringMatching(row)));
+    expect((await svgOf(picture)).includes("cut link")).toBe(expected.length > 0);
   });
 
   test.each(["cockroach-25.4", "memberlist-lan"])("agrees with the metrics without a fixed overlay: %s", (preset) => {
@@ -118,7 +137,11 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     const links = Array.from({ length: 5001 }, (): GraphLink => [1, 3]);
     const dense = { ...pictureOf({ report }), graphs: [{ ...graphOf(report), links }] };
     expect(await svgOf(dense)).toContain("5,001 other links are too many to draw");
-    expect(figureTables(dense)[1]!.text().match(/false/g)).toHaveLength(5001);
+    expect(
+      figureTables(dense)[1]!
+        .text()
+        .match(/false,false/g),
+    ).toHaveLength(5001);
     const large = simulated("nodes: 5001, overlay: line, descriptors: false", {
       duration: "1 ms",
       workload: "[{ key: k, from: 1, size: 1 B, ttl: 1 ms }]",
