@@ -128,6 +128,13 @@ metrics:
   wire.handshake: [1180, 1404]
   wire.heartbeat: [0, 0]
   wire.retransmitted: [0, 0]
+  bytes.wirePerUpdate: [null, null]
+  bytes.crossSiteWirePerUpdate: [null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null]
+  bytes.busiestNodeOfUpdates: [null, null]
+  bytes.backgroundWireRate: [5753, 5550]
+  steady.backgroundWirePerSecond: [null, null]
+  workload.recurs: [null, null]
   warmup.bytes: [null, null]
   warmup.wire: [null, null]
   warmup.updates: [null, null]
@@ -141,6 +148,7 @@ metrics:
   steady.bytesPerSecondPerNode: [414.5, 309]
   steady.crossSiteBytesPerSecond: [0, 0]
   steady.crossSiteWirePerSecond: [0, 0]
+  steady.busiestNodeWirePerSecond: [953.956759962239, 730.2200473232685]
   steady.messagesPerSecond: [6, 4]
   beforeFaults.crossSiteWirePerSecond: [null, null]
   steady.needs: [30000000000, 30000000000]
@@ -255,4 +263,4 @@ metrics:
 runs:
   - { seed: 1, fingerprint: "64ff69db3ecd4fae", events: 226, marks: "Tsi-r5rHhsfZ23L_R7IAw8eTDae7k_jZ9MQuqsKcRU9HpQW1v5fM-u16I7-QjnObDWUCU82a1tVKA6aBKOkIcqUsLsL4Yd6fPDY-DN4QOC2JcdB4j0WXL5lcdybdbp8NE70Q7Y_imZFsOhFhNPbbo8mel43SGue1oObBVINi5Qcv-N3_yg07VJ8GzhQq7lKXaVhhXac0Jbn2" }
   - { seed: 2, fingerprint: "0ea6cb9ea65bd320", events: 215, marks: "5YzUYWCk46KXWKWpLnjoAHTSqsoPSmqvcq-U0n9WNuj1Bt6BQM0kuE-aWHUgCRNeiaLivmKRpxeAo77vlouTpGGQ2JefWhMubcqVsV-KcDYZrxsH2vvghn6tdRABLfVQg3br4FDitM0gIc5saDr_BXi7py5TWLCt1h6XaEusYEjotEPhmroYTQ7ltacL8GzplM87qUeus" }
-digest: "7c88cf57"
+digest: "f5e07ecc"
