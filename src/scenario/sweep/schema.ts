@@ -81,7 +81,7 @@ export const sweepSchema = mappingAndMore(
     metrics: listOf(text("the name of a metric"), "a list of metrics", 1)
       .exactOptional()
       .describe(
-        "Metrics to rank and chart (default: the median time of your keys and wire bytes; without keys, start-up and payload).",
+        "Metrics to rank and chart (default: the median time and the bytes of an update; without keys, start-up and payload).",
       ),
   },
   levels.describe("Levels for any path that `--set` takes: a list or a range."),
