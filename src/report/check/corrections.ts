@@ -21,6 +21,8 @@ export interface Correction {
   readonly changes: RegExp | "events";
   /** Absent: any scenario may be affected. */
   readonly affects?: (scenario: Scenario) => boolean;
+  /** It affects only baselines with a delivery that was not made. */
+  readonly isOfMisses?: true;
 }
 
 const ofSpread = /^(?:dissemination\.|hops\.|bound\.|recovery\.dissemination)/;
@@ -307,12 +309,14 @@ const corrections: readonly Correction[] = [
     since: "0.7.0",
     reason: "an overdue update is delivered if its node gets it, or a newer one, after a restart",
     changes: ofDeliveries,
+    isOfMisses: true,
     affects: ({ faults }) => faults.length > 0,
   },
   {
     since: "0.7.0",
     reason: "a run waits for an overdue update as long as it is still spreading",
     changes: ofDeliveries,
+    isOfMisses: true,
     affects: ({ measure }) => measure.deadline === undefined,
   },
 ];
@@ -326,10 +330,16 @@ function hasLossyOrThinLinks(scenario: Scenario): boolean {
  * The corrections that came after a baseline; all of them for a table, which does not name its version. Without the
  * `scenario`, none can be ruled out.
  */
-export function correctionsSince({ inputs }: Baseline, scenario?: Scenario): Correction[] {
+export function correctionsSince({ inputs, runs }: Baseline, scenario?: Scenario): Correction[] {
+  const hasMisses = runs.some(
+    ({ metrics, censored = [] }) =>
+      (metrics["dissemination.delivered"] ?? 1) < 1 || metrics["dissemination.undecided"] || censored.length > 0,
+  );
   return corrections.filter(
-    ({ since, affects }) =>
-      isBefore(inputs?.gossipsim ?? "0", since) && (scenario === undefined || (affects?.(scenario) ?? true)),
+    ({ since, affects, isOfMisses }) =>
+      isBefore(inputs?.gossipsim ?? "0", since) &&
+      (hasMisses || !isOfMisses) &&
+      (scenario === undefined || (affects?.(scenario) ?? true)),
   );
 }
 

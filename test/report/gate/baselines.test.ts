@@ -149,7 +149,7 @@ describe("changed inputs", () => {
 });
 
 describe("corrections", () => {
-  const since = (gossipsim, scenario = undefined) => correctionsSince({ inputs: { gossipsim } }, scenario);
+  const since = (gossipsim, scenario = undefined) => correctionsSince({ inputs: { gossipsim }, runs: [] }, scenario);
 
   test.each([
     ["0.2.9", ["0.3.0", "0.4.0", "0.5.0", "0.6.0"]],
@@ -205,6 +205,15 @@ describe("corrections", () => {
     expect(compareToBaseline({ ...record(1), ...fields }, current, { tolerances: [] }, scenarioOf({})).verdict).toBe(
       verdict,
     );
+  });
+
+  test.for([
+    [{ "dissemination.delivered": 1 }, 0],
+    [{ "dissemination.delivered": 0.9 }, 2],
+    [{ "dissemination.delivered": 1, "dissemination.undecided": 3 }, 2],
+  ])("of missed deliveries need a baseline with one: %j", ([metrics, count]) => {
+    const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics }] };
+    expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(count);
   });
 
   test("excuse no event of the default scenario", () =>
