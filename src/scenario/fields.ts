@@ -281,7 +281,10 @@ export const uncompiled = { jitless: true };
  * A mapping with these keys and no others. An issue about unknown keys has one line of message for each; `misplaced`
  * says it of keys that a reader may well look for here.
  */
-export function mapping<Shape extends z.ZodRawShape>(shape: Shape, misplaced: ReadonlyMap<string, string> = new Map()) {
+export function mapping<Shape extends z.ZodRawShape>(
+  shape: Shape,
+  misplaced: Pick<ReadonlyMap<string, string>, "get"> = new Map(),
+) {
   const known = Object.keys(shape);
   return z.strictObject(shape, {
     error: (issue) =>

@@ -202,6 +202,13 @@ test.for([{ loss: "10 %" }, { duplicate: "20 %" }])(
   },
 );
 
+test.for([{ expect: { "bytes.wirePerUpdate.news": { max: "1 kB" } } }, { scorecard: ["bytes.wirePerUpdate.news"] }])(
+  "the name of a kind's row leads to the ways to select that kind: %j",
+  (fields) => {
+    expect(() => runOf(fields)).toThrow('name bytes.wirePerUpdate, and select "news" with "keys" in expect');
+  },
+);
+
 test("a module that lists no items has no costs, rather than costs of zero", () => {
   const silent = { name: "silent", start: (host) => ({ publish: () => host.send(2, null, 100) }) };
   const { metrics, measurements } = runOf({}, silent);

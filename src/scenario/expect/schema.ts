@@ -29,6 +29,7 @@ import {
   traitsOf,
 } from "../metrics/catalog.ts";
 import type { Metric, MetricUnit, Qualifier } from "../metrics/metric.ts";
+import { whyNoKind } from "../metrics/named.ts";
 import { wordingOf } from "../metrics/wording.ts";
 import { show } from "../written.ts";
 
@@ -59,30 +60,33 @@ export function expectationFields() {
     anyKeys(own(`${family}.`), "a mapping from names to expectations")
       .exactOptional()
       .describe(description);
-  return mapping({
-    invariants: enumOf("hold", "converge")
-      .exactOptional()
-      .describe(
-        "`hold` ends a run at the first violated invariant. `converge` also requires timely convergence after the start and after faults; with other protocols, by the end of the run. If your code calls `host.state`, all nodes must end in the same state.",
-      ),
-    ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>),
-    gauge: anyKeys(
-      mapping({ time: ofGauge("time"), min: ofGauge("min"), median: ofGauge("median"), max: ofGauge("max") }),
-      "a mapping from names of gauges to their metrics",
-    )
-      .exactOptional()
-      .describe("For each gauge name, limits on its convergence time and on the nodes' final values."),
-    protocol: mappingAndMore(
-      {
-        messages: byName("messages", "By kind of message: how many are sent."),
-        bytes: byName("bytes", "By kind of message: their bytes."),
-        parts: byName("parts", "By part of a message: its bytes."),
-      },
-      own(""),
-    )
-      .exactOptional()
-      .describe("A protocol's own metrics: its counters by name, and these."),
-  });
+  return mapping(
+    {
+      invariants: enumOf("hold", "converge")
+        .exactOptional()
+        .describe(
+          "`hold` ends a run at the first violated invariant. `converge` also requires timely convergence after the start and after faults; with other protocols, by the end of the run. If your code calls `host.state`, all nodes must end in the same state.",
+        ),
+      ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>),
+      gauge: anyKeys(
+        mapping({ time: ofGauge("time"), min: ofGauge("min"), median: ofGauge("median"), max: ofGauge("max") }),
+        "a mapping from names of gauges to their metrics",
+      )
+        .exactOptional()
+        .describe("For each gauge name, limits on its convergence time and on the nodes' final values."),
+      protocol: mappingAndMore(
+        {
+          messages: byName("messages", "By kind of message: how many are sent."),
+          bytes: byName("bytes", "By kind of message: their bytes."),
+          parts: byName("parts", "By part of a message: its bytes."),
+        },
+        own(""),
+      )
+        .exactOptional()
+        .describe("A protocol's own metrics: its counters by name, and these."),
+    },
+    { get: (key) => whyNoKind(key) ?? undefined },
+  );
 }
 
 /** A metric, or a distribution. */

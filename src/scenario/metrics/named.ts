@@ -7,11 +7,17 @@ import { listedMetrics, metricByName } from "./catalog.ts";
 /** Null if this is the name of a metric that can be compared. */
 export function whyNoMetric(name: string): string | null {
   if (metricByName.has(`${name}.p50`)) return `${name} needs a statistic, as in ${name}.p50 or ${name}.max`;
-  const kind = kindIn(name);
-  if (kind !== null)
-    return `${show(name)} is the row of one kind of key; name ${kind.metric}, and select the kind with measure.keys`;
+  const ofKind = whyNoKind(name);
+  if (ofKind !== null) return ofKind;
   const known = listedMetrics.map((listed) => listed.name);
   return metricByName.has(name) ? whyNoQuantity(name) : `no metric is called ${show(name)}${suggestion(name, known)}`;
+}
+
+/** Null unless this is how reports name a metric of one kind of key, which scenarios select in other ways. */
+export function whyNoKind(name: string): string | null {
+  const kind = kindIn(name);
+  if (kind === null || metricByName.has(name)) return null;
+  return `${show(name)} is a row for one kind of key; name ${kind.metric}, and select ${show(kind.pattern)} with "keys" in expect, or with measure.keys`;
 }
 
 /** Null unless the metric is an id, of which a mean or a limit makes no sense. */

@@ -3,7 +3,7 @@ import { exactDuration } from "../../kernel/units.ts";
 import { expectedMetric } from "../expect/schema.ts";
 import { distributions, isOf, type MetricName, metricByName } from "../metrics/catalog.ts";
 import type { Metric } from "../metrics/metric.ts";
-import { whyNoQuantity } from "../metrics/named.ts";
+import { whyNoKind, whyNoQuantity } from "../metrics/named.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { SourcePosition } from "../scenario-error.ts";
@@ -82,7 +82,10 @@ export function objectivesOf(
 }
 
 function unknownMetric(name: string): string {
-  return `no metric is called ${show(name)}${suggestion(name, [...metricByName.keys(), ...distributions])}`;
+  return (
+    whyNoKind(name) ??
+    `no metric is called ${show(name)}${suggestion(name, [...metricByName.keys(), ...distributions])}`
+  );
 }
 
 function problemOf({ metric: { name, worse }, direction }: Objective, earlier: readonly Objective[]): string | null {

@@ -85,7 +85,7 @@ test("a full table makes room for every row that differs", () => {
 
 test("the payload is shown where only it tells that the traffic differs", () => {
   expect(metricsIn(doubled([median, "bytes.total"]))).toContain("bytes.total");
-  expect(metricsIn(doubled([wire, "bytes.total"]))).not.toContain("bytes.total");
+  expect(metricsIn(doubled([wire, "bytes.wireRate", "bytes.total"]))).not.toContain("bytes.total");
 });
 
 test("failures come on top of the ten rows", () => {
