@@ -13,7 +13,6 @@ import { formatDisagreement, type Held } from "./difference.ts";
 export class StatesProbe implements Probe {
   broken: BrokenInvariant | null = null;
   readonly #deadline: Duration;
-  readonly #isSpreading: () => boolean;
   /** Null: only an earlier process of that node had a state. */
   readonly #readers = new Map<number, (() => Snapshot) | null>();
   readonly #stopped = new Set<number>();
@@ -21,9 +20,8 @@ export class StatesProbe implements Probe {
   #due: Time = 0;
   #nextLook: Time = 0;
 
-  /** `deadline`: how long a write may take to reach every node, unless it `isSpreading` even then. */
-  constructor(deadline: Duration, isSpreading = (): boolean => false) {
-    this.#isSpreading = isSpreading;
+  /** `deadline`: how long a write may take to reach every node. */
+  constructor(deadline: Duration) {
     this.#deadline = deadline;
   }
 
@@ -63,7 +61,6 @@ export class StatesProbe implements Probe {
   }
 
   isWaiting({ time, isIdle, obstacle }: DrainMoment): boolean {
-    if (this.#isSpreading()) this.#due = Math.max(this.#due, time + 1);
     if (this.broken === null || this.broken.time >= this.#due) return false;
     if (isIdle || obstacle !== null) this.#due = time;
     if (time >= Math.min(this.#nextLook, this.#due)) this.#compare(time);
