@@ -169,7 +169,7 @@ describe("tune", () => {
     );
     expect(most.recommended[0]).toMatchObject({
       settings: ["protocol.options.reach=2"],
-      metrics: [{ change: { relative: 1 } }, {}, {}, {}, {}],
+      metrics: [{ change: { relative: 1 } }, {}, {}, {}, {}, {}, {}],
     });
   });
 

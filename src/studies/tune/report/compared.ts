@@ -11,11 +11,11 @@ const sideEffects = [
   "membership.time",
   "dissemination.t100.p50",
   "dissemination.t100.max",
-  "bytes.wirePerUpdate",
-  "bytes.backgroundWireRate",
   "bytes.wire",
   "bytes.perNode.max",
   "detection.dead.max",
+  "bytes.wirePerUpdate",
+  "bytes.backgroundWireRate",
 ];
 
 /** The objectives and the side effects of `runs`, against the `usual` runs with the same seeds. */
