@@ -160,7 +160,17 @@ export interface LimitedQueue {
   readonly queue: Pick<HostQueue, "loadAt" | "isUnlimited">;
 }
 
+/** A datagram, or the messages of one direction of a stream. */
+export interface UnderWay {
+  readonly from: number;
+  readonly to: number;
+  /** None of them was sent earlier. */
+  readonly sentAt: Time;
+}
+
 export interface NetworkLimits {
   limitsBetween: LimitsBetween;
   hasOnlyHostLimits(): boolean;
+  /** The messages that may yet arrive. It searches the whole network, so call it seldom. */
+  underWay(): Iterable<UnderWay>;
 }

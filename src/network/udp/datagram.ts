@@ -23,6 +23,7 @@ export class Datagram extends Event {
   path: Path | null = null;
   /** How many queues on its path it has passed. */
   hop = 0;
+  sentAt = 0;
   /** The queue of the receiver's host is taking it in. */
   isWaiting = false;
 

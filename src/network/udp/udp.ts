@@ -3,7 +3,7 @@ import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import type { Fabric } from "../fabric/fabric.ts";
-import type { HostQueue } from "../fabric/host-queue.ts";
+import type { HostQueue, UnderWay } from "../fabric/host-queue.ts";
 import type { Path } from "../fabric/path.ts";
 import type { NetworkObserver, Payer, Waypoint } from "../observer.ts";
 import { Datagram, type DatagramCarrier } from "./datagram.ts";
@@ -34,6 +34,7 @@ export class Udp implements DatagramCarrier {
   readonly #buffered = new Map<Endpoint, number>();
   /** When datagrams leave thin uplinks. */
   readonly #queued = new Map<Datagram, Time>();
+  readonly #all: Datagram[] = [];
   readonly #spare: Datagram[] = [];
   readonly #parts = { messageBytes: 0, compression: 0, framing: 0, tls: 0, headers: 0 };
 
@@ -115,14 +116,25 @@ export class Udp implements DatagramCarrier {
   }
 
   #load(from: number, to: number, message: unknown, bytes: number): Datagram {
-    const datagram = this.#spare.pop() ?? new Datagram(this);
+    const datagram = this.#spare.pop() ?? this.#newDatagram();
     datagram.from = from;
     datagram.to = to;
     datagram.message = message;
     datagram.bytes = bytes;
     datagram.hop = 0;
+    datagram.sentAt = this.#fabric.scheduler.now;
     this.#fabric.messages.inFlight++;
     return datagram;
+  }
+
+  #newDatagram(): Datagram {
+    const datagram = new Datagram(this);
+    this.#all.push(datagram);
+    return datagram;
+  }
+
+  underWay(): UnderWay[] {
+    return this.#all.filter(({ message }) => message !== null);
   }
 
   #pathOf(from: number, to: number): Path | null {
