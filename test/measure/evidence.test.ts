@@ -90,6 +90,89 @@ describe("across a bottleneck", { tags: "slow" }, () => {
   });
 });
 
+describe("a slow update is not lost", { tags: "slow" }, () => {
+  const network = { sites: { latency: "5 ms" } };
+  const line = (nodes: number) => ({ nodes, overlay: "line" });
+  const push = (interval: string) => ({ module: "./push.mjs", options: { interval } });
+  const degrade = (how: object) => ({ at: "4 s", degrade: { between: [2, 3], ...how } });
+  const once = (at: string, size: string) => [{ key: "k", from: 1, at, size }];
+  const burst = (count: number, spacing: string, size: string) => [
+    { key: "k:{seq}", from: 1, at: "5 s", burst: { count, spacing }, size },
+  ];
+  const accountsOf = (fields: object) =>
+    reportOf({ version: 2, duration: "20 s", network, cluster: line(4), ...fields }, modules).runs.map(
+      ({ measurements }) => measurements.dissemination.account,
+    );
+  const slow = (node: number, factor: string) => ({ at: "4 s", slow: { node, factor } });
+
+  test.for(
+    Object.entries({
+      "on a thin link": { workload: once("5 s", "500 KiB"), faults: [degrade({ rate: "64 kbit/s" })] },
+      "behind others": { workload: burst(15, "1 s", "50 KiB"), faults: [degrade({ rate: "64 kbit/s" })] },
+      "behind datagrams": {
+        protocol: push("50 ms"),
+        workload: burst(2, "10 s", "600 B"),
+        faults: [degrade({ rate: "8 kbit/s" })],
+      },
+      "at a slow processor": { workload: burst(5, "1 s", "100 B"), faults: [slow(3, "x500000")] },
+      "on a thin link, after its only holder has crashed": {
+        protocol: { module: "./flood.mjs" },
+        workload: [{ ...once("5 s", "50 KiB")[0], from: 2 }],
+        faults: [degrade({ rate: "8 kbit/s" }), { at: "6 s", crash: [1, 2] }],
+      },
+      "at a slow processor, after its only holder has crashed": {
+        protocol: { module: "./flood.mjs" },
+        workload: once("5 s", "100 B"),
+        faults: [slow(2, "x500000"), { at: "6 s", crash: 1 }],
+      },
+      "on a thin link, and then at a slow processor": {
+        workload: once("5 s", "500 KiB"),
+        faults: [degrade({ rate: "64 kbit/s" }), { ...slow(3, "x200000"), at: "15 s" }],
+      },
+    }),
+  )("while it waits %s", ([, fields]) => {
+    const [{ missed, underWay, late }] = accountsOf(fields);
+    expect([missed, underWay, late > 0]).toEqual([0, 0, true]);
+  });
+
+  test.for(
+    Object.entries({
+      "TCP dials again": { workload: once("10 s", "10 KiB"), faults: [{ ...degrade({ loss: "50 %" }), at: "9 s" }] },
+      "TCP retransmits": { workload: once("15 s", "200 KiB"), faults: [{ ...degrade({ loss: "25 %" }), at: "9 s" }] },
+      "the network loses hundreds of copies": {
+        cluster: line(3),
+        protocol: push("100 ms"),
+        workload: once("10 s", "100 B"),
+        faults: [degrade({ loss: "99.5 %" })],
+      },
+      "newer values are flooded over lossy links": {
+        cluster: line(8),
+        network: { ...network, loss: "20 %" },
+        protocol: { module: "./flood.mjs" },
+        workload: [{ ...once("15.5 s", "50 B")[0], every: "1 s" }],
+      },
+      "Serf has yet to reconnect": {
+        duration: "85 s",
+        cluster: { nodes: 8 },
+        protocol: { preset: "consul-lan" },
+        workload: once("20 s", "100 B"),
+        faults: [{ at: "10 s", for: "70 s", partition: [["1-7"], [8]] }],
+      },
+    }),
+  )("while %s", ([, fields]) => {
+    expect(accountsOf({ ...fields, seeds: 6 })).toMatchObject(Array(6).fill({ missed: 0 }));
+  });
+
+  test("but one that nobody holds on its way is, although the link is never idle", () => {
+    const [{ missed, underWay }] = accountsOf({
+      protocol: { module: "./flood.mjs" },
+      workload: [...once("5 s", "100 B"), { key: "load", from: 1, at: "7 s", every: "100 ms", size: "900 B" }],
+      faults: [degrade({ rate: "64 kbit/s" }), { at: "4 s", for: "2 s", linkDown: { between: [2, 3] } }],
+    });
+    expect([missed, underWay]).toEqual([2, 0]);
+  });
+});
+
 describe("a cause", { tags: "slow" }, () => {
   const config = [{ key: "config", from: 2, every: "1 s", size: "64 B" }];
   const once = [{ key: "k", from: 1, at: "6 s", size: "64 B" }];

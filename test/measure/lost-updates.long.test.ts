@@ -37,7 +37,8 @@ function overlays(nodes: number) {
 
 function faults(nodes: number) {
   const fields = { at: between(4, 18), lasts: between(1, 12), node: between(1, nodes), isFinal: between(0, 4) };
-  const kinds = fc.constantFrom("crash", "crash", "kept", "rolling", "pause", "partition", "one-way", "linkDown");
+  const outages = ["crash", "crash", "kept", "rolling", "pause", "partition", "one-way", "linkDown"];
+  const kinds = fc.constantFrom(...outages, "thin", "thin", "lossy", "slow");
   return fc.tuple(kinds, fc.record(fields)).map(([kind, { at, lasts, node, isFinal }]) => {
     const until = (name: string) => ({
       at: `${at} s`,
@@ -49,6 +50,10 @@ function faults(nodes: number) {
     if (kind === "rolling") return { stop: [1, 2, 3], at: `${Math.min(at, 10)} s`, each: "3 s", restart: "2 s" };
     if (kind === "pause") return { pause: node, ...until("for") };
     if (kind === "linkDown") return { linkDown: { between: [node, 1 + (node % nodes)] }, ...until("for") };
+    // Bottlenecks last, since the updates that they hold up must be overdue after the end.
+    if (kind === "thin") return { degrade: { nodes: node, rate: `${8 * lasts} kbit/s` }, at: `${at} s` };
+    if (kind === "lossy") return { degrade: { nodes: node, loss: `${4 * lasts} %` }, at: `${at} s` };
+    if (kind === "slow") return { slow: { node, factor: `x${50_000 * lasts}` }, at: `${at} s` };
     return { partition: kind === "partition" ? [[some], [others]] : { from: others, to: some }, ...until("for") };
   });
 }
@@ -67,7 +72,7 @@ const worlds = between(6, 20).chain((nodes) =>
           key: "abc"[index],
           from,
           at: `${at}.5 s`,
-          size: "50 B",
+          size: kind === 1 ? "20 KiB" : "50 B",
           ...(kind === 0 && { every: "1 s" }),
         })),
       ),

@@ -46,7 +46,8 @@ export const modules = {
             host.deliver(item, from);
           }
           const lacked = [...held.values()].filter(({ key, version }) => digest && version > (digest.get(key) ?? 0));
-          if (lacked.length > 0) host.send(from, { items: lacked }, { bytes: 200 * lacked.length, items: lacked });
+          const bytes = lacked.reduce((sum, item) => sum + Math.max(200, item.bytes), 0);
+          if (lacked.length > 0) host.send(from, { items: lacked }, { bytes, items: lacked });
         },
       };
     },

@@ -1,17 +1,21 @@
+import { sumBy } from "../../kernel/sum.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
-import { isCut } from "../../scenario/faults/kinds.ts";
+import type { NetworkLimits } from "../../network/fabric/host-queue.ts";
+import type { TransportComponent } from "../../network/observer.ts";
+import { actionOf, isCut } from "../../scenario/faults/kinds.ts";
 import { isLossy } from "../../scenario/network/rates.ts";
 import { longestDrain } from "../../simulation/drain.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { DrainMoment, Probe } from "../../simulation/trace.ts";
-import type { ClockTime, TracedMessage } from "../../simulation/traced.ts";
+import type { ClockTime, TracedMessage, TracedVersion } from "../../simulation/traced.ts";
 import type { Pace } from "../pace.ts";
 import type { Reach } from "../reach.ts";
+import type { StateTable } from "../state-table.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
-/** So many copies in vain show that a link lets nothing through, or that its receiver refuses the update. */
+/** So many copies that arrived in vain show that their receivers refuse the update. */
 const maxCopiesInVain = 200;
 
 /** So many messages between nodes with and without an update show that the protocol does not repair it. */
@@ -20,8 +24,8 @@ const maxMessagesInVain = 20;
 interface Copies {
   /** By sender: the last value that it sent, and when. */
   readonly senders: Map<number, { value: ClockTime; at: Time; repeatedAt: Time }>;
-  /** By receiver and value. */
-  readonly receivers: Map<number, Map<ClockTime, { count: number; at: Time }>>;
+  /** By receiver and value: when a copy was last sent, and how many have arrived. */
+  readonly receivers: Map<number, Map<ClockTime, { at: Time; arrived: number }>>;
 }
 
 /** The messages since a delivery was first found overdue. */
@@ -31,30 +35,71 @@ class Traffic {
   readonly lastSent = new Map<number, Time>();
   readonly exchanged = new Map<number, Map<number, number>>();
   readonly byKey = new Map<string, Copies>();
+  /** By node and peer: when they last tried to connect. */
+  readonly handshakes = new Map<number, Map<number, Time>>();
+  /** By receiver and stage of the way: when a backlog there was found gone; Infinity while it lasts. */
+  readonly #cleared = new Map<number, Time[]>();
+  readonly #lookedAt: Time[] = [];
 
   constructor(since: Time) {
     this.since = since;
   }
 
-  add(time: Time, from: number, to: number, message: TracedMessage, passes: boolean): void {
+  sent(time: Time, from: number, to: number, message: TracedMessage, passes: boolean): void {
     this.lastSent.set(from, time);
-    if (passes) {
-      this.#count(from, to);
-      this.#count(to, from);
-    }
     for (let place = 0; place < message.infoCount; place++) {
       const record = message.versionAt(place);
-      const { senders, receivers } = entryOf(this.byKey, record.key.text, () => ({
-        senders: new Map(),
-        receivers: new Map(),
-      }));
+      const { senders } = this.#copiesOf(record);
       const sent = entryOf(senders, from, () => ({ value: record.time, at: time, repeatedAt: -Infinity }));
       if (sent.value === record.time && sent.at < time) sent.repeatedAt = time;
       [sent.value, sent.at] = [record.time, time];
-      if (!passes) continue;
-      const values = entryOf(receivers, to, () => new Map());
-      values.set(record.time, { count: (values.get(record.time)?.count ?? 0) + 1, at: time });
+      if (passes) this.#copiesTo(to, record).at = time;
     }
+  }
+
+  /** Only what arrives can be in vain: the next try may succeed where the network lost or still holds the last. */
+  received(from: number, to: number, message: TracedMessage): void {
+    this.#count(from, to);
+    this.#count(to, from);
+    for (let place = 0; place < message.infoCount; place++) this.#copiesTo(to, message.versionAt(place)).arrived++;
+  }
+
+  /**
+   * Whether a message that was sent by `sentBy` may still be on its way to the node. `backlogs`: since when each stage
+   * of the way has held something. What leaves one stage enters the next, however much later that is.
+   */
+  isHeldUp(time: Time, node: number, sentBy: Time, backlogs: readonly Time[]): boolean {
+    const cleared = entryOf(this.#cleared, node, () => []);
+    if (this.#lookedAt.at(-1) !== time) this.#lookedAt.push(time);
+    // Between two looks, a message may have passed any stage unseen.
+    let enteredBy = this.#lookedAt.find((at) => at >= sentBy) ?? time;
+    for (const [stage, since] of backlogs.entries()) {
+      if (since <= enteredBy) {
+        cleared[stage] = Infinity;
+        return true;
+      }
+      if (cleared[stage] === Infinity) cleared[stage] = time;
+      enteredBy = Math.max(enteredBy, cleared[stage] ?? -Infinity);
+    }
+    return false;
+  }
+
+  /** The copies of the version, or of a newer one, since the watch began. */
+  copiesFor(node: number, { key, valueTime }: SpreadVersion): { at: Time; arrived: number } {
+    const all = { at: -Infinity, arrived: 0 };
+    for (const [value, { at, arrived }] of this.byKey.get(key)?.receivers.get(node) ?? []) {
+      if (value >= valueTime) [all.at, all.arrived] = [Math.max(all.at, at), all.arrived + arrived];
+    }
+    return all;
+  }
+
+  #copiesOf({ key }: TracedVersion): Copies {
+    return entryOf(this.byKey, key.text, () => ({ senders: new Map(), receivers: new Map() }));
+  }
+
+  #copiesTo(node: number, record: TracedVersion): { at: Time; arrived: number } {
+    const values = entryOf(this.#copiesOf(record).receivers, node, () => new Map());
+    return entryOf(values, record.time, () => ({ at: -Infinity, arrived: 0 }));
   }
 
   #count(node: number, peer: number): void {
@@ -75,22 +120,31 @@ export class Prospects implements Probe {
   readonly #driver: Driver;
   readonly #pace: Pace;
   readonly #reach: Reach;
+  readonly #table: StateTable;
   readonly #nodes: readonly number[];
   readonly #watches: Traffic[] = [];
   readonly #cutSince = new Map<FaultEffect, Time>();
+  /** The faults that lose some packets now. */
+  readonly #dropping = new Set<FaultEffect>();
+  #network: Pick<NetworkLimits, "underWay"> | undefined;
+  /** By receiver and sender: when the oldest message was sent that the network holds at `time`. */
+  #underWay: { readonly time: Time; readonly sentAt: Map<number, Map<number, Time>> } | undefined;
   #lastFault: Time = -Infinity;
   /** Exponential back-off can double an outage. */
   #backsOffUntil: Time = -Infinity;
 
-  constructor(driver: Driver, pace: Pace, reach: Reach) {
+  constructor(driver: Driver, pace: Pace, reach: Reach, table: StateTable) {
     this.#driver = driver;
     this.#pace = pace;
     this.#reach = reach;
+    this.#table = table;
     this.#nodes = driver.scenario.cluster.nodes.map((_, index) => index + 1);
   }
 
   fault(time: Time, effect: FaultEffect, isActive: boolean): void {
     this.#lastFault = time;
+    if (isActive && actionOf(effect) === "drops" && !("only" in effect && effect.only)) this.#dropping.add(effect);
+    else this.#dropping.delete(effect);
     if (isActive && isCut(effect)) this.#cutSince.set(effect, time);
     const since = this.#cutSince.get(effect);
     if (!isActive && since !== undefined) this.#backsOffUntil = Math.max(this.#backsOffUntil, 2 * time - since);
@@ -98,7 +152,24 @@ export class Prospects implements Probe {
 
   messageSent(time: Time, node: number, message: TracedMessage, to: number): void {
     if (this.#watches.length === 0) return;
-    for (const traffic of this.#watches) traffic.add(time, node, to, message, this.#reach.passes(node, to));
+    for (const traffic of this.#watches) traffic.sent(time, node, to, message, this.#reach.passes(node, to));
+  }
+
+  messageReceived(_: Time, node: number, message: TracedMessage, from: number): void {
+    if (this.#watches.length === 0) return;
+    for (const traffic of this.#watches) traffic.received(from, node, message);
+  }
+
+  wireControl(time: Time, node: number, component: TransportComponent, _: number, to: number): void {
+    if (this.#watches.length === 0 || component !== "handshake" || !this.#reach.passes(node, to)) return;
+    for (const { handshakes } of this.#watches) {
+      entryOf(handshakes, node, () => new Map()).set(to, time);
+      entryOf(handshakes, to, () => new Map()).set(node, time);
+    }
+  }
+
+  networkCreated(network: NetworkLimits): void {
+    this.#network = network;
   }
 
   isWaiting(): boolean {
@@ -132,53 +203,116 @@ export class Prospects implements Probe {
     // The fault that is in the way may be one that has yet to end.
     const mayHeal = faultsOverSince === null && obstacle === null && holders.length > 0;
     const isReachable = new Set(reachable);
-    const heldUp = mayHeal ? lacking.filter((node) => !isReachable.has(node)) : [];
+    const outlived = this.#behindOldBacklog(time, version, lacking);
+    const heldUp = [
+      ...(mayHeal ? lacking.filter((node) => !isReachable.has(node)) : []),
+      ...outlived,
+      ...reach.downstream(outlived, lacking),
+    ];
     const from = time - this.#patience(holders.length);
     if (time <= this.#lastFault + this.#recovery() || lastLateArrival >= from)
       return new Set([...heldUp, ...reachable]);
     // Packet loss breaks connections that come back by themselves.
-    const tied =
-      this.#driver.hasOverlay && isLossy(this.#driver.scenario.network) ? reachable : reach.tiedTo(holders, reachable);
+    const mayBreak = this.#driver.hasOverlay && (isLossy(this.#driver.scenario.network) || this.#dropping.size > 0);
+    const tied = mayBreak ? reachable : reach.tiedTo(holders, reachable);
     if (tied.length === 0) return new Set(heldUp);
     const traffic = watch(time);
+    const awaiting = this.#behindBacklog(time, traffic, version, holders, tied);
     if (traffic.since > from || (reach.hasStreams() && time <= this.#backsOffUntil + this.#pace.deadlines.delivery))
       return new Set([...heldUp, ...tied]);
+    if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
+    const redials = (node: number): boolean =>
+      [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
+    const next = [...awaiting, ...(mayBreak ? tied.filter(redials) : [])];
     const sources = this.#sources(traffic, version, { holders, lacking: tied, from, isLast: obstacle !== null });
-    return new Set([...heldUp, ...reach.downstream(sources, tied)]);
+    return new Set([...heldUp, ...next, ...reach.downstream([...sources, ...next], tied)]);
+  }
+
+  /**
+   * The nodes for which a copy may still wait at a holder's processor, in the network, or at their own processor. What
+   * was sent before the watch began is unknown, so each such message counts as a copy.
+   */
+  #behindBacklog(time: Time, traffic: Traffic, version: SpreadVersion, holders: number[], lacking: number[]): number[] {
+    const busySince = (node: number): Time => this.#busySince(time, node);
+    const busy = holders.filter((node) => busySince(node) < Infinity);
+    const underWay = this.#underWayAt(time);
+    return lacking.filter((node) => {
+      const sends = (peer: number): boolean => hasVersion(peer, version) && this.#reach.passes(peer, node);
+      let [atHolder, inNetwork] = [Infinity, Infinity];
+      for (const peer of this.#reach.neighboursOf(node) ?? busy)
+        if (sends(peer)) atHolder = Math.min(atHolder, busySince(peer));
+      for (const [peer, sentAt] of underWay.get(node) ?? []) if (sends(peer)) inNetwork = Math.min(inNetwork, sentAt);
+      const sentBy = Math.max(traffic.since, traffic.copiesFor(node, version).at);
+      return traffic.isHeldUp(time, node, sentBy, [atHolder, inNetwork, busySince(node)]);
+    });
+  }
+
+  /** The nodes that wait for something from before the last fault: a copy outlives its sender, and its way. */
+  #behindOldBacklog(time: Time, version: SpreadVersion, lacking: number[]): number[] {
+    if (version.publishedAt > this.#lastFault) return [];
+    const reach = this.#reach;
+    const underWay = this.#underWayAt(time);
+    // A node that is down may have had the version. What a stream holds does not cross a cut.
+    const mayBring = (peer: number, node: number): boolean =>
+      !this.#table.isLive(peer) || (hasVersion(peer, version) && (!reach.hasStreams() || reach.passes(peer, node)));
+    return lacking.filter(
+      (node) =>
+        reach.runs(node) &&
+        (this.#busySince(time, node) <= this.#lastFault ||
+          [...(underWay.get(node) ?? [])].some(([peer, sentAt]) => sentAt <= this.#lastFault && mayBring(peer, node))),
+    );
+  }
+
+  /** Infinity for a processor that is idle. */
+  #busySince(time: Time, node: number): Time {
+    const backlog = this.#table.isLive(node) ? this.#table.loadOf(node).currentBacklog : 0;
+    return backlog > 0 ? time - backlog : Infinity;
+  }
+
+  #underWayAt(time: Time): Map<number, Map<number, Time>> {
+    if (this.#underWay?.time !== time) {
+      this.#underWay = { time, sentAt: new Map() };
+      for (const { from, to, sentAt } of this.#network?.underWay() ?? []) {
+        const senders = entryOf(this.#underWay.sentAt, to, () => new Map());
+        senders.set(from, Math.min(sentAt, senders.get(from) ?? Infinity));
+      }
+    }
+    return this.#underWay.sentAt;
   }
 
   /** The holders whose messages since `from` may yet bring the version to the nodes that lack it. */
   #sources(
-    { byKey, lastSent, exchanged }: Traffic,
+    traffic: Traffic,
     version: SpreadVersion,
     { holders, lacking, from, isLast }: { holders: number[]; lacking: number[]; from: Time; isLast: boolean },
   ): number[] {
-    const copies = byKey.get(version.key);
-    const inVain = { copies: 0, lastCopy: -Infinity, messages: 0 };
-    for (const node of lacking) {
-      for (const [value, { count, at }] of copies?.receivers.get(node) ?? []) {
-        if (value < version.valueTime) continue;
-        inVain.copies += count;
-        inVain.lastCopy = Math.max(inVain.lastCopy, at);
-      }
-      for (const [peer, count] of exchanged.get(node) ?? []) if (hasVersion(peer, version)) inVain.messages += count;
-    }
-    if (inVain.copies >= maxCopiesInVain) return [];
     // Nodes with lasting connections leave nothing to chance: they send an update to each peer that lacks it.
-    if (this.#driver.hasOverlay) return inVain.lastCopy >= from && !isLast ? holders : [];
+    if (this.#driver.hasOverlay)
+      return !isLast && lacking.some((node) => traffic.copiesFor(node, version).at >= from) ? holders : [];
+    const { byKey, lastSent, exchanged } = traffic;
+    const copies = byKey.get(version.key);
+    let inVain = 0;
+    for (const node of lacking) {
+      for (const [peer, count] of exchanged.get(node) ?? []) if (hasVersion(peer, version)) inVain += count;
+    }
     // At last only retries count: what is passed on just once has taken the same ways for the whole wait.
     const senders = holders.filter(
       (node) => (copies?.senders.get(node)?.[isLast ? "repeatedAt" : "at"] ?? -Infinity) >= from,
     );
+    // Each newer value starts afresh, and may get past the holders at which the last one stopped.
+    if (!isLast && senders.some((node) => (copies?.senders.get(node)?.value ?? 0) > version.valueTime)) return holders;
     // Anti-entropy sends no copy before a digest has crossed the bottleneck.
-    const mayRepair = !isLast && this.#reach.keepsToOverlay() && inVain.messages < maxMessagesInVain;
+    const mayRepair = !isLast && this.#reach.keepsToOverlay() && inVain < maxMessagesInVain;
     return mayRepair ? holders.filter((node) => (lastSent.get(node) ?? -Infinity) >= from) : senders;
   }
 
   /** How long nodes may need after a fault to find each other again, and to pass an update on. */
   #recovery(): Duration {
     const { join, delivery, detection } = this.#pace.deadlines;
-    return join + (this.#driver.hasOverlay || this.#driver.scenario.cluster.descriptors ? detection : delivery);
+    const { reconnect = 0 } = this.#pace.timing;
+    return (
+      reconnect + join + (this.#driver.hasOverlay || this.#driver.scenario.cluster.descriptors ? detection : delivery)
+    );
   }
 
   /** How long it takes to see that no copies travel any more. It must fit into the wait several times. */
