@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { everything } from "../../src/measure/part.ts";
 import { WindowWaitProbe } from "../../src/measure/window-waits.ts";
-import { closingRows } from "../../src/report/run/causes.ts";
+import { causesInRun, closingRows } from "../../src/report/run/causes.ts";
 import { relayed, version } from "./rig.ts";
 import { reportOf } from "./support.ts";
 
@@ -46,6 +46,7 @@ describe("waits for TCP's window", { tags: "slow" }, () => {
       "remark",
       expect.stringContaining('held up the updates of "block" (`network.congestionWindow`)'),
     ]);
+    expect(causesInRun(report.runs[0].measurements, report.scenario)).toEqual([]);
   });
 });
 
