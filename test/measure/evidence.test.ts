@@ -228,6 +228,52 @@ describe("a cause", { tags: "slow" }, () => {
     expect(causeOf(fields)).toMatch(/every node: node 2 never got the update of "k" at 6 s\.$/);
   });
 
+  test("is the cut in the update's direction", () => {
+    const faults = [
+      { at: "1 s", linkDown: { from: 4, to: 3 } },
+      { at: "5 s", for: "2 s", linkDown: { from: 3, to: 4 } },
+    ];
+    expect(causeOf({ ...flood, cluster: { nodes: 5, overlay: "line" }, faults })).toMatch(
+      /blocked by the link down from node 3 to node 4\.$/,
+    );
+  });
+
+  test("is the lost copy, and no cut that the update never got to", () => {
+    const faults = [
+      { at: "5 s", for: "3 s", linkDown: { between: [1, 2] } },
+      { at: "5 s", for: "3 s", degrade: { between: [4, 5], loss: "99.999 %" } },
+    ];
+    const workload = [{ ...once[0], from: 5 }];
+    expect(causeOf({ ...flood, workload, cluster: { nodes: 5, overlay: "line" }, faults })).toContain(
+      "the network lost the copy from node 5 to node 4, during the degradation",
+    );
+  });
+
+  test.for([
+    { at: "1 s", partition: { from: [3], to: [1, 2, "4-12"] } },
+    { at: "25 s", partition: [[3], ["rest"]] },
+    { at: "25 s", partition: [[1], ["rest"]] },
+  ])("is left out for a rumour that died by itself, beside %j", (fault) => {
+    const protocol = { module: "./flood.mjs", options: { fanout: 0 } };
+    expect(causeOf({ protocol, workload: once, duration: "30 s", cluster: { nodes: 12 }, faults: [fault] })).toMatch(
+      /every node: node 2 never got the update of "k" at 6 s\.$/,
+    );
+  });
+
+  test("of a split is the cut that has just ended, and no short pause behind it", () => {
+    const cause = causeOf({
+      duration: "30 s",
+      cluster: { nodes: 8, overlay: "tree" },
+      network: { sites: { latency: "5 ms" } },
+      workload: [{ key: "k:{seq}", from: 1, at: "8 s", burst: { count: 6, spacing: "4 s" }, size: "100 B" }],
+      faults: [
+        { at: "8 s", for: "21 s", linkDown: { from: 1, to: 2 } },
+        { at: "11 s", pause: 5, for: "2 s" },
+      ],
+    });
+    expect(cause).toContain("stayed cut off after the link down from node 1 to node 2, and the run ended 1 s later");
+  });
+
   test("is not given for a ring that converges around a cut link", () => {
     const report = reportOf({
       version: 2,

@@ -1,5 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
-import { actionOf } from "../../scenario/faults/kinds.ts";
+import { actionOf, linksHit } from "../../scenario/faults/kinds.ts";
 import { isLossy } from "../../scenario/network/rates.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
@@ -7,7 +7,7 @@ import type { Probe } from "../../simulation/trace.ts";
 import type { TracedMessage } from "../../simulation/traced.ts";
 import type { Miss, MissReason } from "../account.ts";
 import { type ActiveFault, activeFaultOf } from "../impact/active-fault.ts";
-import type { Reach } from "../reach.ts";
+import { directedEnds, type Reach } from "../reach.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -29,6 +29,7 @@ export class Hindrances {
   readonly faults: ActiveFault[] = [];
   readonly #driver: Driver;
   readonly #reach: Reach;
+  readonly #ends = new Map<ActiveFault, Set<number>[][]>();
   /** The messages with updates that were sent to a running node, past all faults, and have not been received. */
   readonly #unreceived = new Map<TracedMessage, { readonly time: Time; readonly from: number; readonly to: number }>();
 
@@ -71,35 +72,49 @@ export class Hindrances {
     const lostCopies = blocking === undefined ? this.#lostCopies(missed) : undefined;
     // What delays or drops some messages cannot be the reason that nobody sent one.
     const mayDelay = this.#driver.hasOverlay || reason === "expired" || reason === "saturated";
+    // Only lasting connections are sure to have gone on trying after the deadline.
+    const mayBeCutLater = reason === "cutOff" && this.#driver.hasOverlay;
     const fault =
       blocking ??
       (lostCopies
-        ? inTime.find(({ action, hits }) => action === "drops" && hits(lostCopies.from, lostCopies.to))
+        ? inTime.find((one) => one.action === "drops" && this.#hinders(one, lostCopies.from, lostCopies.to))
         : (this.#separating(
             missed,
             mayDelay ? inTime : inTime.filter(({ severs, effect }) => severs || "only" in effect),
-          ) ?? (reason === "cutOff" ? this.#separating(missed, severing(since)) : undefined)));
+          ) ?? (mayBeCutLater ? this.#separating(missed, severing(since)) : undefined)));
     return { ...(fault && { fault: this.faults.indexOf(fault) }), ...(lostCopies && { lostCopies }) };
   }
 
-  /** If these faults lie on all ways from the version's holders to the node: the first on the way back to its origin. */
+  /** If these faults lie on all ways from the version's holders to the node: the nearest one that it has got to. */
   #separating({ node, version }: Missed, faults: readonly ActiveFault[]): ActiveFault | undefined {
+    if (faults.length === 0) return undefined;
     // One that lasts is more to blame than one that has ended.
     const ranked = faults.toSorted((a, b) => Number(a.to !== null) - Number(b.to !== null));
-    const on = (a: number, b: number) => ranked.find(({ hits }) => hits(a, b));
-    if (faults.length === 0 || !this.#reach.keepsToOverlay()) {
+    const on = (from: number, to: number) => ranked.find((fault) => this.#hinders(fault, from, to));
+    if (!this.#reach.keepsToOverlay()) {
       const { nodes } = this.#driver.scenario.cluster;
-      const isFree = (_: unknown, at: number) => holds(at + 1, version) && on(node, at + 1) === undefined;
-      return faults.length === 0 || nodes.some(isFree) ? undefined : on(node, version.origin);
+      const isFree = (_: unknown, at: number) => holds(at + 1, version) && on(at + 1, node) === undefined;
+      return nodes.some(isFree) ? undefined : on(version.origin, node);
     }
-    const free = this.#search(node, (a, b) => on(a, b) === undefined);
-    if ([...free.keys()].some((other) => other !== node && holds(other, version))) return undefined;
-    const towardsOrigin = this.#search(version.origin, () => true);
-    for (let at = node, next = towardsOrigin.get(at); next; at = next, next = towardsOrigin.get(at)) {
-      const fault = on(at, next);
-      if (fault !== undefined) return fault;
+    const free = this.#search(node, (to, from) => on(from, to) === undefined);
+    if ([...free].some((other) => other !== node && holds(other, version))) return undefined;
+    // The origin had the version, even if it has lost its memory since.
+    const had = (peer: number) => peer === version.origin || holds(peer, version);
+    for (const lacking of this.#search(node, (_, peer) => !had(peer))) {
+      for (const peer of this.#reach.neighboursOf(lacking) ?? []) {
+        const fault = had(peer) ? on(peer, lacking) : undefined;
+        if (fault !== undefined) return fault;
+      }
     }
     return undefined;
+  }
+
+  /** A stream needs both directions, and a datagram only its own. */
+  #hinders(fault: ActiveFault, from: number, to: number): boolean {
+    if (this.#reach.hasStreams() || linksHit(fault.effect) === null) return fault.hits(from, to);
+    const ends = this.#ends.get(fault) ?? directedEnds(fault.effect, this.#driver.scenario);
+    this.#ends.set(fault, ends);
+    return ends.some(([senders, receivers]) => senders?.has(from) && receivers?.has(to));
   }
 
   /** The copies that were lost on their way to the node, or to nodes that could have passed them on to it. */
@@ -116,12 +131,12 @@ export class Hindrances {
     return first && { count: lost.length, from: first.from, to: first.to };
   }
 
-  /** Searches the fixed overlay breadth first. Gives each node found with its predecessor, which is 0 for `start`. */
-  #search(start: number, crosses: (from: number, to: number) => boolean): Map<number, number> {
-    const found = new Map([[start, 0]]);
-    for (const node of found.keys()) {
+  /** Searches the fixed overlay breadth first, and gives the nodes in the order found. */
+  #search(start: number, crosses: (from: number, to: number) => boolean): Set<number> {
+    const found = new Set([start]);
+    for (const node of found) {
       for (const peer of this.#reach.neighboursOf(node) ?? []) {
-        if (!found.has(peer) && crosses(node, peer)) found.set(peer, node);
+        if (!found.has(peer) && crosses(node, peer)) found.add(peer);
       }
     }
     return found;
