@@ -283,7 +283,7 @@ export const uncompiled = { jitless: true };
  */
 export function mapping<Shape extends z.ZodRawShape>(
   shape: Shape,
-  misplaced: Pick<ReadonlyMap<string, string>, "get"> = new Map(),
+  misplaced: { get(key: string): string | undefined } = new Map(),
 ) {
   const known = Object.keys(shape);
   return z.strictObject(shape, {

@@ -79,12 +79,15 @@ describe("a run goes on", () => {
         ...impact,
         spread: { ...impact.spread, incomplete: 0, recovered: impact.spread.recovered === true },
       });
+      const perUpdate = { perUpdate: 0, byKind: 0 };
       const rest = ({ measurements, fingerprint }) => [
         fingerprint(),
         {
           ...measurements(),
           faults: measurements().faults.map(uncounted),
           dissemination: 0,
+          // An update's cost covers the same time as its deliveries.
+          bytes: { ...measurements().bytes, costs: { ...measurements().bytes.costs, ...perUpdate } },
           bound: 0,
           topology: measurements().topology.update.publishedAt,
           workload: measurements().workload.updates,

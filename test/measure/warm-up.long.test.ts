@@ -88,16 +88,16 @@ describe("a steady rate", () => {
     { cluster: { nodes: 16, overlay: "random" } },
     { workload: [blob, { ...blob, key: "small", at: "1 s", size: "1 B" }], measure: { keys: "small" } },
   ])("after one transfer is that of an idle cluster, with %j", (change) => {
-    const { cells, metrics } = shown({ ...transfer, ...change });
+    const { cells, all, metrics } = shown({ ...transfer, ...change });
     const idle = shown({ ...transfer, ...change, duration: "20 s", workload: [], measure: { from: "10 s" } }).cells;
-    expect(cells["steady rate"].value / idle["all nodes"].value).toBeCloseTo(1, 1);
+    expect(all["steady rate"].value / idle["all nodes"].value).toBeCloseTo(1, 1);
     expect(cells["across sites a month"].text).toBe(idle["across sites a month"].text);
     expect(metrics["dissemination.late"]).toBe(0);
   });
 
   test("that a transfer has not left time for is marked, and gives no monthly figure", () => {
-    const { cells } = shown({ ...transfer, duration: "8 s" });
-    expect([cells["steady rate"].text[0], cells["across sites a month"]]).toEqual(["~", undefined]);
+    const { all } = shown({ ...transfer, duration: "8 s" });
+    expect([all["steady rate"].text[0], all["across sites a month"]]).toEqual(["~", undefined]);
   });
 
   test("includes faults that recur until the end, and no others", () => {
@@ -206,8 +206,8 @@ describe("the warm-up", () => {
       for (const kind of ["hello", "load"]) node.addInfo(`${kind}:${node.id}`, 0);
       host.every("1 s", () => node.addInfo(`load:${node.id}`, 1));
     };
-    const { cells } = shown({ ...plain, cluster: { nodes: 6, start: { within: "2 s" } } }, { app });
-    expect(cells["slow update (p99), load:*"].value).toBeLessThan(0.1 * s);
+    const { cells, all } = shown({ ...plain, cluster: { nodes: 6, start: { within: "2 s" } } }, { app });
+    expect(all["slow update (p99), load:*"].value).toBeLessThan(0.1 * s);
     expect(cells).toHaveProperty(["median update, hello:* at start-up"]);
   });
 
@@ -280,14 +280,14 @@ test("the window covers what a test or an app writes before the scenario's first
 });
 
 test("a monthly figure names a fault that came too early for a healthy rate", () => {
-  const { cells } = shown({
+  const { all } = shown({
     version: 2,
     cluster: { nodes: 10, overlay: "ring" },
     network: { sites: { names: ["eu", "us"], latency: "40 ms" } },
     workload: [{ key: "load:{node}", from: "all", every: "2 s", size: "100 B" }],
     faults: [{ at: "5 s", crash: 5 }],
   });
-  expect(Object.keys(cells)).toContain("across sites a month, with faults");
+  expect(Object.keys(all)).toContain("across sites a month, with faults");
 });
 
 test("a new key a second is 60 a minute, whoever publishes it", () => {

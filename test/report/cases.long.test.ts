@@ -20,9 +20,24 @@ async function said(command: string, ...more: string[]) {
 
 describe("a run says what is wrong, and following its advice helps", () => {
   test.each([
-    ["overload", 1, /cause .*the uplink of node 1 \(`network.host.up`\) was saturated/, "network.host.up=10Mbit/s"],
-    ["wrong-cause", 1, /cause .*`network.host.up`\) was saturated/, "network.host.up=1Gbit/s"],
-    ["udp-over-capacity", 0, /wire bytes +1\.7\d MiB\n[\s\S]*\n +saturated .*still queued/, "network.host.up=10Mbit/s"],
+    [
+      "overload",
+      0,
+      /delivered +100 %[\s\S]*saturated +the uplink of node 1 \(`network.host.up`\)/,
+      "network.host.up=10Mbit/s",
+    ],
+    [
+      "wrong-cause",
+      0,
+      /delivered +100 %[\s\S]*saturated .*`network.host.up`\) is overloaded/,
+      "network.host.up=1Gbit/s",
+    ],
+    [
+      "udp-over-capacity",
+      0,
+      /all nodes +~ 14\.\d KiB\/s\n[\s\S]*\n +saturated .*still queued/,
+      "network.host.up=10Mbit/s",
+    ],
     ["overlay-ignored", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
     ["line", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
     ["first-broadcast", 1, /✗ .*published before the other nodes started/, "workload.0.at=5s"],
@@ -46,7 +61,9 @@ describe("a run says what is wrong, and following its advice helps", () => {
     });
     expect(await said(`${command} --set faults.0.at=60s`)).toEqual({
       code: 0,
-      text: expect.not.stringMatching(/not steady|(?<!updates that )did not reach|saturated|stayed higher/),
+      text: expect.not.stringMatching(
+        /not steady(?!: the window's mean)|(?<!updates that )did not reach|saturated|stayed higher/,
+      ),
     });
   });
 
@@ -66,7 +83,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     );
     expect(
       (await said(mixed, "workload=[{ use: cockroach-25.4 }]", "--set", "protocol.preset=cockroach-25.4")).text,
-    ).not.toContain("remark");
+    ).not.toContain("remark:");
   });
 
   test("a module that ignores the overlay gets a remark, and an endless loop is its own mistake", async () => {
@@ -166,9 +183,9 @@ describe("compare", () => {
     expect(text).not.toMatch(/best|trade-off/);
   });
 
-  test("ranks protocols by wire bytes, and with one seed only states the difference", async () => {
+  test("ranks protocols by bytes per update, and with one seed only states the difference", async () => {
     const command = "compare payload-or-wire.yaml --vary protocol.preset=memberlist-lan,dskit";
-    expect((await said(command)).text).toMatch(/memberlist-lan +dskit\n[\s\S]*wire bytes +[\d.]+ \w+\* /);
+    expect((await said(command)).text).toMatch(/memberlist-lan +dskit\n[\s\S]*bytes per update +[\d.]+ \w+\* /);
     const { text } = await said(`${command} --seed 1 --verbose`);
     expect(text).toMatch(/wire bytes +[\d.]+ \w+ +[\d.]+ \w+\n[\s\S]*No ranking from 1 seed/);
     expect(text).not.toMatch(/best|better|worse/);

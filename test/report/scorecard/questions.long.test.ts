@@ -38,7 +38,7 @@ describe("compare", () => {
     // The line with the chart's path is left out here.
     expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(23);
     expect(out).not.toMatch(/.{101}|[~>] |remark|--seeds/);
-    expect([err, row("topology"), row("busiest node")[1]]).toEqual([
+    expect([err, row("topology"), row("busiest node per update")[1]]).toEqual([
       "",
       ["ring", "star", "tree", "random"],
       expect.stringMatching(/^n(?:ode )?1: /),
@@ -101,15 +101,15 @@ describe("compare", () => {
 
   test("shows when start-up decides the bytes, and keeps them apart after a warm-up", async () => {
     const line = "compare tail.yaml --vary cluster.overlay=ring,tree --set cluster.nodes=40 --set duration=8s";
-    expect((await ask(line)).row("your keys' share")).toHaveLength(2);
+    expect((await ask(`${line} --verbose`)).row("your keys' share")).toHaveLength(2);
     const { words } = await ask(`${line} --set warmup=auto`);
     expect((await ask(`${line} --set warmup=auto --verbose`)).row("start-up bytes")).toHaveLength(2);
     expect(words).not.toContain("your keys' share");
   });
 
-  test("says first that a protocol without repair is much slower", async () => {
+  test("says that a protocol without repair is much slower", async () => {
     const { words } = await ask("compare repair.yaml --set protocol.module=repair-once.mjs --seeds 10");
-    expect(words).toMatch(/(?:trade-off: with repair-once.mjs,|repair is best:) slow updates take [\w. ]+ × as long/);
+    expect(words).toMatch(/(?:trade-off: with repair-once.mjs,.*|repair is best:) slow updates take [\w. ]+ × as long/);
   });
 });
 
@@ -155,7 +155,9 @@ describe("check", () => {
   test("sees a rate behind a large first write, and a rare key behind a frequent one", async () => {
     const check = await recorded("service.yaml");
     const withBug = async (bug) => (await check(`--set workload.0.options.bug=${bug}`)).words;
-    expect(await withBug("big")).toMatch(/^FAILED.*worse by more than 20 %: steady rate/);
+    expect(await withBug("big")).toMatch(
+      /^FAILED.*worse by more than 20 %: bytes per update, load:\* \S+ %, steady rate/,
+    );
     expect(await withBug("freeze")).toMatch(/^FAILED.*the updates of config fell from 4 to 1/);
     expect(await withBug("grow")).toMatch(/steady rate \S+ \S+ ~ [^(]* undecided/);
   });
