@@ -73,7 +73,8 @@ test.each(faults)("%j from code is the same run as from a scenario", async (faul
   const drained = written.measurements.dissemination.account;
   expect([owed, done]).toEqual([drained.owed, drained.done - drained.afterEnd]);
   const isComparable = ([name]) =>
-    drained.closedAt === measurements.endTime || !/^(dissemination|bound|workload\.overtaken)/.test(name);
+    drained.closedAt === measurements.endTime ||
+    !/^(dissemination|bound|workload\.overtaken|bytes\.\w+(PerUpdate|OfUpdates))/.test(name);
   const comparable = (values) => Object.entries(values).filter(isComparable);
   expect([fingerprint, comparable(metrics)]).toEqual([written.fingerprint, comparable(written.metrics)]);
 });

@@ -136,7 +136,7 @@ test("what an application writes at its start has a cost, and the start-up bytes
   expect(large.cells["start-up bytes"].value).toBe(large.metrics["warmup.wire"]);
   expect(large.cells["start-up bytes"].value).toBeGreaterThan(8 * 7 * 50 * KiB);
   // Each of the other seven nodes gets a copy, and the headers add about 5 %.
-  expect(large.cells["bytes per update, table:*"].value / (7 * 50 * KiB)).toBeCloseTo(1.05, 1);
+  expect(large.cells["bytes per update, table:* at start-up"].value / (7 * 50 * KiB)).toBeCloseTo(1.05, 1);
   expect(large.metrics["bytes.wirePerUpdate.load:*"] / small.metrics["bytes.wirePerUpdate.load:*"]).toBeCloseTo(1, 1);
   const { updates, startUp } = large.measurements.bytes.costs;
   expect(updates).toBeGreaterThan(8 * 7 * 50 * KiB);

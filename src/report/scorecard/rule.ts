@@ -8,7 +8,7 @@ import { isOf } from "../../scenario/metrics/catalog.ts";
 import { isMilestone } from "../format.ts";
 import { metricNamed, type RecordedMetric } from "../run/record.ts";
 import { hasIqm, iqmOf, isMedianJump } from "./median-jump.ts";
-import { isMeasuredIn, isStartUpTime } from "./rows.ts";
+import { isMeasuredIn, isOfStartUp } from "./rows.ts";
 
 export interface SeededRun extends RunMetrics {
   readonly seed: number;
@@ -55,7 +55,7 @@ export function setbackIn(
   const isCatchUp = isOf(metric, "catchUp");
   const counts = (run: SeededRun) => (isCatchUp ? run.metrics[metric] != null : isMeasuredIn(run, metric));
   const pairs = pairBySeed(others, runs).filter(
-    (pair) => pair.every(counts) && isStartUpTime(pair[0], metric) === isStartUpTime(pair[1], metric),
+    (pair) => pair.every(counts) && isOfStartUp(pair[0], metric) === isOfStartUp(pair[1], metric),
   );
   const hypothesis = { ...strictness, metric };
   // The mean flatters a side in which many seeds never finished.
