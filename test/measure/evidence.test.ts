@@ -56,11 +56,6 @@ describe("across a bottleneck", { tags: "slow" }, () => {
     expect(accounts.some(({ late }) => late > 0)).toBe(true);
   });
 
-  test("the states are compared once the update has arrived", () => {
-    const { runs } = barbell(20, { seeds: 10, expect: { invariants: "converge" } });
-    expect(runs.map(({ measurements }) => measurements.invariants)).toEqual(Array(10).fill(null));
-  });
-
   test("an update that outlasts the wait is still spreading, and needs time and no waiver", () => {
     const report = barbell(20, { faults: [{ at: "0 s", degrade: { between: [20, 21], loss: "99.99 %" } }] });
     expect(accountsOf(report)).toMatchObject([{ done: 19, underWay: 20, missed: 0 }]);

@@ -259,7 +259,7 @@ export class DisseminationProbe extends LivenessProbe {
     const mayArrive = (node: number, version: SpreadVersion): boolean => {
       if (obstacle === null || isIdle || !this.#tracker.deliveries.isOpen(time, node, version)) return false;
       if (!prospects(node, version)) return false;
-      isSpreading = true;
+      isSpreading ||= !this.#tracker.deliveries.isInTime(time, node, version);
       return true;
     };
     this.#tracker.close({ ...this.#options.closing(time, isIdle ? "idle" : "end"), mayArrive });

@@ -20,8 +20,6 @@ export const keyMetrics: ReadonlySet<string> = new Set([
   crossSiteMetric,
   "bytes.total",
   "bytes.wire",
-  "bytes.wirePerUpdate",
-  "bytes.backgroundWireRate",
   "bytes.perNode.p99",
   "dissemination.t50.p50",
   "dissemination.t99.p50",

@@ -45,11 +45,17 @@ test.for([
     const rows = shownRows(card);
     expect(rows.length, scorecardLines(card, 100).join("\n")).toBeLessThanOrEqual(10);
     expect(rows.map(({ section }) => section).join(" ")).toMatch(/^(delivery )+(time )+(traffic ?)+$/);
-    expect(rows.find(({ metric }) => metric === busiest).cells[0].text).toContain(
-      `node ${metrics["bytes.busiestNode"]}:`,
-    );
+    const [name, id] =
+      metrics["workload.recurs"] === 0
+        ? ["bytes.busiestNodeWirePerUpdate", "bytes.busiestNodeOfUpdates"]
+        : [busiest, "bytes.busiestNode"];
+    expect(rows.find(({ metric }) => metric === name).cells[0].text).toContain(`node ${metrics[id]}:`);
+    if (metrics["bytes.wirePerUpdate"] != null) expect(metricsIn(card).join()).toContain("bytes.wirePerUpdate");
+    // Bytes per update show what copies cost, so these give way in a full table.
     if (metrics["overlay.cutOff"] != null)
-      expect(metricsIn(card)).toEqual(expect.arrayContaining(["overlay.cutOff", "infos.copies"]));
+      expect(metricsIn(card)).toEqual(
+        expect.arrayContaining(["overlay.cutOff", ...(rows.length < 10 ? ["infos.copies"] : [])]),
+      );
     const slowest = (some) =>
       Math.max(...some.map(({ metric, cells }) => (metric?.startsWith("dissemination.t99") ? cells[0].value : 0)));
     expect(slowest(rows)).toBe(slowest(card.rows));
