@@ -32,7 +32,7 @@ test("too few seeds for a ranking still show a plain difference, and it comes fi
   expect(sweepScorecard(sweepOf(sides)).sentences).toContain(words);
 });
 
-test("compare says first that total and steady bytes disagree, and only if they do", () => {
+test("compare says first that the costs of two kinds disagree, and only if they do", () => {
   const side = (name, size, load) => {
     const workload = [
       { key: "routes:{node}", from: "all", at: "1 s", size },
@@ -42,7 +42,9 @@ test("compare says first that total and steady bytes disagree, and only if they 
   };
   const before = side("before", "100 kB", "100 B");
   const verdict = (size) => cardOf([before, side("after", size, "1 kB")]).sentences[0];
-  expect(verdict("70 kB")).toMatch(/^A trade-off: with after, the settled cluster sends [\d.]+ × as much, but .*\.$/);
+  expect(verdict("70 kB")).toMatch(
+    /^A trade-off: with after, an update of load:\* costs [\d.]+ × as much, but .*routes.*\.$/,
+  );
   expect(verdict("200 kB")).toMatch(/^before is best/);
 });
 
