@@ -32,7 +32,7 @@ test("run and compare work without a file, state their defaults, and write comma
 
 test("run --watch follows the scenario and its code, survives a mistake, and shows what changed", async () => {
   const code = readFileSync(join(repository, "examples/protocols/push.mjs"), "utf8");
-  const scenario = `name: w\nduration: 3 s\ncluster: { nodes: 4 }\nnetwork: { sites: { latency: 1 ms } }
+  const scenario = `name: w\nduration: 20 s\ncluster: { nodes: 4 }\nnetwork: { sites: { latency: 1 ms } }
 protocol: { module: ./p.mjs }\nworkload: [{ key: k, size: 10 B, from: 1, at: 1 s }]\n`;
   const folder = folderWith({ "w.yaml": scenario, "p.mjs": code });
   const stop = new AbortController();
