@@ -117,6 +117,7 @@ export type Outlook = (moment: DrainMoment, lastLateArrival: Time, version: Spre
  */
 export class Prospects implements Probe {
   readonly borrowsMessages = true;
+  readonly watchesDrain = true;
   readonly #driver: Driver;
   readonly #pace: Pace;
   readonly #reach: Reach;
