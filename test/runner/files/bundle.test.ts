@@ -88,7 +88,8 @@ describe("a debug bundle", () => {
 
   test("is refused if its central directory is wrong", async () => {
     const lying = zip({ "nodes/1/gossip.json": "x" });
-    const entry = lying.lastIndexOf(0x50, lying.length - 23);
+    // The whole signature, since the entry holds the time of day, which may contain its first byte.
+    const entry = Buffer.from(lying).lastIndexOf("PK\x01\x02");
     for (const offset of [20, 42]) {
       const changed = lying.slice();
       changed.fill(0x7f, entry + offset, entry + offset + 4);
