@@ -2,7 +2,7 @@ import { assertDefined } from "../kernel/assert.ts";
 import { type Duration, second } from "../kernel/time.ts";
 import { Endpoint } from "./endpoint.ts";
 import { Fabric, type FabricOptions } from "./fabric/fabric.ts";
-import type { LimitedQueue, RateLimit, UnderWay } from "./fabric/host-queue.ts";
+import type { InFlight, LimitedQueue, RateLimit } from "./fabric/host-queue.ts";
 import type { Rule, Rules } from "./rules/rules.ts";
 import { Connection } from "./tcp/connection.ts";
 import { type Counted, type Overhead, plainOverheadOf } from "./tcp/overhead.ts";
@@ -131,7 +131,7 @@ export class Network extends Fabric implements Transport {
     return limits;
   }
 
-  underWay(): UnderWay[] {
+  underWay(): InFlight[] {
     const connections = new Set(this.#endpoints.flatMap((endpoint) => endpoint.connections()));
     return [...this.udp.underWay(), ...[...connections].flatMap((connection) => connection.underWay())];
   }

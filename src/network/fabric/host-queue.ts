@@ -161,7 +161,7 @@ export interface LimitedQueue {
 }
 
 /** A datagram, or the messages of one direction of a stream. */
-export interface UnderWay {
+export interface InFlight {
   readonly from: number;
   readonly to: number;
   /** None of them was sent earlier. */
@@ -172,5 +172,5 @@ export interface NetworkLimits {
   limitsBetween: LimitsBetween;
   hasOnlyHostLimits(): boolean;
   /** The messages that may yet arrive. It searches the whole network, so call it seldom. */
-  underWay(): Iterable<UnderWay>;
+  underWay(): Iterable<InFlight>;
 }

@@ -1,6 +1,6 @@
 import { assert, InvariantError, notNull } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { UnderWay } from "../fabric/host-queue.ts";
+import type { InFlight } from "../fabric/host-queue.ts";
 import type { Payer } from "../observer.ts";
 import { type Carrier, type MessageEnd, MessagePacket } from "./packet.ts";
 import { TimedBytes } from "./timed-bytes.ts";
@@ -144,7 +144,7 @@ export class StreamEnd implements MessageEnd {
   }
 
   /** What it has sent and the peer may still receive; null for nothing. */
-  underWay(): UnderWay | null {
+  underWay(): InFlight | null {
     const { carrier, peer } = this;
     if (this.#sent === peer.#received || !peer.#open || !carrier.isAlive) return null;
     return { from: carrier.from.id, to: this.peerHost, sentAt: this.#oldestSentAt };

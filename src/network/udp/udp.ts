@@ -3,7 +3,7 @@ import type { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Endpoint } from "../endpoint.ts";
 import type { Fabric } from "../fabric/fabric.ts";
-import type { HostQueue, UnderWay } from "../fabric/host-queue.ts";
+import type { HostQueue, InFlight } from "../fabric/host-queue.ts";
 import type { Path } from "../fabric/path.ts";
 import type { NetworkObserver, Payer, Waypoint } from "../observer.ts";
 import { Datagram, type DatagramCarrier } from "./datagram.ts";
@@ -133,7 +133,7 @@ export class Udp implements DatagramCarrier {
     return datagram;
   }
 
-  underWay(): UnderWay[] {
+  underWay(): InFlight[] {
     return this.#all.filter(({ message }) => message !== null);
   }
 
