@@ -15,10 +15,10 @@ import type { StateTable } from "../state-table.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
-/** So many copies that arrived in vain show that their receivers refuse the update. */
+/** After this many copies have arrived without effect, the receivers are taken to be rejecting the update. */
 const maxCopiesInVain = 200;
 
-/** So many messages between nodes with and without an update show that the protocol does not repair it. */
+/** After this many messages between nodes with and without an update, the protocol is taken not to repair it. */
 const maxMessagesInVain = 20;
 
 interface Copies {
@@ -296,7 +296,7 @@ export class Prospects implements Probe {
     for (const node of lacking) {
       for (const [peer, count] of exchanged.get(node) ?? []) if (hasVersion(peer, version)) inVain += count;
     }
-    // At last only retries count: what is passed on just once has taken the same ways for the whole wait.
+    // When the wait runs out, only retries count: copies forwarded just once have taken the same paths all along.
     const senders = holders.filter(
       (node) => (copies?.senders.get(node)?.[isLast ? "repeatedAt" : "at"] ?? -Infinity) >= from,
     );

@@ -20,7 +20,7 @@ export class Acknowledgements {
   /** The direction in which they travel. */
   readonly #link: CountedLink;
   #lastPayload: Time = Number.NEGATIVE_INFINITY;
-  /** That of the last packet received. */
+  /** The payer of the last packet received. */
   #payer: Payer | null = null;
   #isPending = false;
   #answersQuickly = false;

@@ -30,7 +30,7 @@ export class Connection implements WholeConnection, StreamConnection, Alarmed {
   #connectTimer: Pick<Timer, "cancel"> | null;
   #heartbeat: Alarm | null = null;
   #isUp = false;
-  /** For the packets that end it. */
+  /** Pays for the packets that close the connection. */
   protected payer: Payer | null = null;
 
   constructor(network: Transport, dialer: Endpoint, target: Endpoint) {

@@ -87,7 +87,7 @@ export class StreamEnd implements MessageEnd {
   handler: StreamHandler | null = null;
   /** True until the side that dialled has sent its first message, or called `introduce`. */
   isOpening: boolean;
-  /** That of the only message that it has sent; null after none or several. */
+  /** The payer of the only message sent; null after none or several. */
   solePayer: Payer | null = null;
   #open = true;
   #sent = 0;

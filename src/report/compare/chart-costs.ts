@@ -9,7 +9,7 @@ import { visibleLine } from "../safe-text.ts";
 import { busiestMetric } from "../scorecard/rows.ts";
 import { trafficViews, updateCostMetric } from "../scorecard/traffic-view.ts";
 
-/** A figure has room for so many kinds of key. */
+/** The number of kinds of key that fit in one figure. */
 const maxKinds = 3;
 
 /** The cost of an update. With several kinds of key that depends on their mix, so the dearest kinds stand in for it. */
