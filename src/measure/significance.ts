@@ -14,6 +14,9 @@ export interface Hypothesis {
 /** For one metric. A verdict covers about ten, and must name a winner among equals in at most 5 % of the cases. */
 const usualLevel = 0.005;
 
+/** The relative difference that is too small to matter, unless a gate sets its own. */
+export const usualThreshold = 0.05;
+
 const maxSeeds = 1000;
 
 /** Whether the mean of paired differences is clearly not 0, by Student's t test. */

@@ -6,6 +6,7 @@ import { andList } from "./format.ts";
 /** A field's title, and how a sentence says a number of it (`#`) where "a title of #" would not do. */
 const fields: readonly (readonly [path: RegExp, title: string, phrase?: string])[] = [
   [/^(?:cluster\.)?nodes$/, "number of nodes", "# nodes"],
+  [/^cluster\.groups\.\d+\.nodes$/, "group size", "a group of #"],
   [/^(?:cluster\.)?overlay(?:\.kind|\.file)?$/, "topology"],
   [/overlay\.within(?:\.kind)?$/, "topology within sites"],
   [/overlay\.between(?:\.kind)?$/, "topology between sites"],

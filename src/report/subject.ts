@@ -6,6 +6,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { shortList } from "./format.ts";
 import type { ReportedScenario } from "./run/reported-scenario.ts";
 import { visibleLine } from "./safe-text.ts";
+import { formatWindows } from "./window.ts";
 
 type Simulated = Scenario | ReportedScenario;
 
@@ -25,12 +26,22 @@ export function formatSubject(scenarios: readonly Simulated[], except = ""): str
       releases,
       policies && policies !== "default" && `${policies} policy`,
       overlays?.replace(/(?<!fixed) topology(?= \/ )/g, ""),
-      scenarios.some(({ cluster }) => cluster.overlay?.perSeed) && "a random graph per seed",
-      scenarios.length > 0 && scenarios.every(lacksDescriptors) && "no membership gossip",
     ]
       .filter(Boolean)
       .join(", "),
   );
+}
+
+/** What a heading leaves to `--verbose`: the window, the measured `keys`, and choices that the simulator made. */
+export function formatMethod(scenarios: readonly Simulated[], keys: string | null): string {
+  return [
+    formatWindows(scenarios),
+    keys !== null && `updates of ${keys}`,
+    scenarios.some(({ cluster }) => cluster.overlay?.perSeed) && "a random graph per seed",
+    scenarios.length > 0 && scenarios.every(lacksDescriptors) && "no membership gossip",
+  ]
+    .filter(Boolean)
+    .join("; ");
 }
 
 /** The title of a scenario's variants. Alone, a name such as "ring" would pass for one of them. */
@@ -42,9 +53,9 @@ export function lacksDescriptors({ protocol, cluster }: Simulated): boolean {
   return isCockroach(protocol) && !cluster.descriptors;
 }
 
-/** The same, with the measured keys as far as the scenarios name them. */
-export function formatSubjectAndKeys(scenarios: readonly Scenario[]): string {
-  return formatSubject(scenarios) + keysClause(formatPatterns(scenarios.flatMap(namedPatterns)));
+/** The measured keys, as far as the scenarios name them. */
+export function formatNamedKeys(scenarios: readonly Scenario[]): string | null {
+  return formatPatterns(scenarios.flatMap(namedPatterns));
 }
 
 /** `config, load:*`; null for none. */

@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { worstCrash } from "../../src/measure/worst-crash.ts";
 import { formatOverlayFacts } from "../../src/report/run/overlay-facts.ts";
 import { rowsFor } from "../../src/report/scorecard/rows.ts";
+import { formatVerdict } from "../../src/report/scorecard/sentences.ts";
 import { standingOf } from "../../src/report/scorecard/standing.ts";
-import { formatVerdict } from "../../src/report/scorecard/verdict.ts";
 import fc, { cases } from "../property.ts";
 import { reportOf, scenarioOf } from "./support.ts";
 

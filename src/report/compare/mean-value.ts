@@ -6,13 +6,13 @@ import { absentMetric, describeMetric, isMilestone } from "../format.ts";
 
 /** One metric over the runs of one side. */
 export interface MeanValue {
-  /** The mean; null unless every run has a value, since the mean of the others would flatter the side. */
+  /** The mean; null if only some runs have a value, or only some finished, since their mean would flatter the side. */
   readonly value: number | null;
-  /** The value of some run is only a lower bound, and so is the mean. */
+  /** The value of some run is only a lower bound. */
   readonly isCensored: boolean;
   /** Some run never got there. */
   readonly isNever?: true;
-  /** `1.32 s`, `> 55 s`, `never`, `never (1 of 3 seeds)`. */
+  /** `1.32 s`, `> 55 s`, `never`, `never (1 of 3 seeds)`, `131 ms, unfinished in 1 of 5 seeds`. */
   readonly words: string;
 }
 
@@ -36,11 +36,20 @@ export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Me
       words: `${absentMetric(name)}${some}`,
     };
   }
+  const finished = runs.filter(({ censored }) => !censored?.includes(name));
+  const isCensored = finished.length < runs.length;
+  if (isCensored && finished.length > 0 && unit !== "share") {
+    const { words } = meanValueOf(finished, { name, unit });
+    return { value: null, isCensored, words: words + unfinishedClause(runs.length - finished.length, runs.length) };
+  }
   const value = mean(values);
-  const isCensored = runs.some(({ censored }) => censored?.includes(name));
   return {
     value,
     isCensored,
     words: unit === "share" ? formatShare(value) : describeMetric({ name, unit }, value, isCensored),
   };
+}
+
+export function unfinishedClause(count: number, seeds: number): string {
+  return `, unfinished in ${count} of ${seeds} seeds`;
 }

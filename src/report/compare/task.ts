@@ -15,3 +15,8 @@ export function isTaskField(path: string): boolean {
     !/^(?:workload\.\d+\.(?:options|module|failureTimeout)|cluster\.groups\.\d+\.protocol)\b/.test(path)
   );
 }
+
+/** Whether the field is a condition that a cluster meets, such as its size or latency, and no choice of design. */
+export function isConditionField(path: string): boolean {
+  return isTaskField(path) || /^(?:network|host)\b/.test(path);
+}

@@ -51,7 +51,7 @@ function entry(row: OverviewRow, id: string, isOpen: boolean, recording: Recordi
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}"${isOpen ? html` open` : null}>
 <summary><span class="scenario"><span class="state is-${fails ? "failed" : state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${fails || deliveryCaveat(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
 ${cells.map((cell) => bars(cell.title, cell))}</summary>
-${checked.subject === undefined ? null : html`<p class="note">${checked.subject}</p>`}${details(checked, id, recording, commandOf)}
+${checked.subject === undefined ? null : html`<p class="note">${[checked.subject, checked.method].filter(Boolean).join("; ")}</p>`}${details(checked, id, recording, commandOf)}
 </details>\n`;
 }
 

@@ -4,6 +4,7 @@ import {
   type ComparedPair,
   type ComparedReports,
   changedSettings,
+  comparisonMethod,
   comparisonName,
   formatConditions,
   onlyPair,
@@ -52,7 +53,7 @@ ${remarksOnSides(table).map(warning)}
 ${pair === null ? null : settingsChanged(pair)}
 ${figuresBlock(options)}
 ${pairs.length === 0 ? null : pair === null ? html`<section><h2 id="changes">Against ${names[0] ?? ""}</h2>${pairs.map((other, index) => alternative(other, names[index + 1] ?? ""))}</section>` : pairSections(pair, runs.length > 0)}
-<section><h2>Repeat this comparison</h2>${commandBlock(options.command)}</section>`,
+<section><h2>Repeat this comparison</h2><p class="note">${comparisonMethod(table)}</p>${commandBlock(options.command)}</section>`,
   };
 }
 

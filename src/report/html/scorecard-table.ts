@@ -12,7 +12,7 @@ export function scorecardBlock(card: Scorecard, name = "scorecard"): Markup {
 ${footnotes.length === 0 ? null : html`<p class="note">${withCode(footnotes.join("; "))}</p>`}
 ${details.length === 0 ? null : html`<details><summary>More rows</summary>${table(card, details, `${name}, more rows`)}</details>`}
 </div>
-${sentences.length === 0 ? null : html`<div class="verdict">${sentences.map((sentence) => html`<p>${withCode(sentence)}</p>`)}</div>`}`;
+${sentences.map((sentence) => html`<p>${withCode(sentence)}</p>`)}`;
 }
 
 function table(card: Scorecard, rows: readonly GroupedRow[], name: string): Markup {
@@ -58,10 +58,8 @@ function labelOf({ metric, label }: GroupedRow): Markup {
   return html`<span title="${metric}">${label}</span>`;
 }
 
-function cellOf(cell: ScorecardCell): Markup {
-  const { isBest, isBad } = cell;
-  const text = `${isBest ? "* " : ""}${cell.text}`;
-  return html`<td class="number">${isBest || isBad ? html`<strong class="${isBad ? "worse" : "better"}">${text}</strong>` : text}</td>`;
+function cellOf({ text, ratio, isBad }: ScorecardCell): Markup {
+  return html`<td class="number">${isBad ? html`<strong class="worse">${text}</strong>` : text}${ratio ? html`<span class="ratio"> ${ratio}</span>` : null}</td>`;
 }
 
 function withCode(text: string): Markup {

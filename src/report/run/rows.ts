@@ -2,7 +2,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
 import { andMore, countOf, shortList } from "../format.ts";
-import { formatSubject, keysClause } from "../subject.ts";
+import { formatMethod, formatSubject } from "../subject.ts";
 import { hanging } from "../text-layout.ts";
 import { formatSpan } from "../window.ts";
 import { whyUnconverged } from "./causes.ts";
@@ -19,10 +19,16 @@ export type Row = readonly [label: string, text: string];
 
 export function runHeading(report: Report): string {
   const { name, cluster } = report.scenario;
+  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${formatClock(report)}; ${formatSubject([report.scenario])}`;
+}
+
+export function runMethod({ scenario, runs }: Report): string {
   // An interrupt, or the test that drives a run, may end it early.
-  const duration = report.runs.reduce((last, { measurements }) => Math.max(last, measurements.endTime), 0);
-  const window = formatWindow({ ...report.scenario, duration: Math.max(duration, report.scenario.measure.from ?? 0) });
-  return `${name}: ${countOf(cluster.nodes, "node")}, ${countSeeds(report)}, ${lengthOfRuns(report)} of ${formatClock(report)}${window === null ? "" : `, measured ${window}`}; ${formatSubject([report.scenario])}${keysClause(formatKeys(report.runs))}`;
+  const duration = runs.reduce(
+    (last, { measurements }) => Math.max(last, measurements.endTime),
+    scenario.measure.from ?? 0,
+  );
+  return formatMethod([{ ...scenario, duration }], formatKeys(runs));
 }
 
 /** "from 20 s to 40 s" where `measure` restricts the metrics; null for the whole run. */

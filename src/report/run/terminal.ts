@@ -22,6 +22,7 @@ import {
   refusalRows,
   remarkRows,
   runHeading,
+  runMethod,
   suspicionRows,
   verdictLines,
   warningRows,
@@ -36,6 +37,7 @@ export function terminalSummary(report: Report, width: number, shownRemarks?: re
   const shown = report.runs.length > 1 ? [] : card.rows.map(({ metric }) => metric);
   const lines = [
     ...wrap(runHeading(report), width),
+    ...wrap(runMethod(report), width),
     ...aligned(warningRows(report), width),
     "",
     ...scorecardLines(card, width, true),

@@ -26,14 +26,10 @@ export interface Strictness extends Omit<Hypothesis, "metric"> {
   readonly worse?: "higher" | "lower";
 }
 
-export const usualThreshold = 0.05;
-
 /** How one side is worse than another in one metric. */
 export interface Setback {
   /** False where the seeds point that way, but are too few to prove it. */
   readonly isClear: boolean;
-  /** The larger mean over the smaller; infinite where the side never finished. */
-  readonly factor: number;
 }
 
 /** Null unless `runs` are worse than `others` in the metric, seed by seed. */
@@ -80,8 +76,7 @@ export function setbackInRow(
   const shown = setbackIn(metric, runs, others, strictness);
   const iqm = iqmOf(metric);
   if (shown === null || iqm === null || isAsked || !hasIqm([...runs, ...others])) return shown;
-  const judged = setbackIn(iqm, runs, others, strictness);
-  return judged && { ...judged, factor: shown.factor };
+  return setbackIn(iqm, runs, others, strictness);
 }
 
 type Pairs = readonly (readonly [other: SeededRun, run: SeededRun])[];
@@ -92,9 +87,7 @@ function stuckSeeds(pairs: Pairs, hypothesis: Hypothesis): Setback | null {
   if (sum(stuck) <= 0) return null;
   const isSudden = mean(stuck) > 0.5 && !pairs.some(([other]) => isStuck(other));
   const isClear = isSignificant(stuck, hypothesis) || (isSudden && sum(stuck) >= minStuck);
-  return isClear || isSudden || pairs.every(([, run]) => isStuck(run))
-    ? { isClear, factor: Number.POSITIVE_INFINITY }
-    : null;
+  return isClear || isSudden || pairs.every(([, run]) => isStuck(run)) ? { isClear } : null;
 }
 
 /** So many seeds, and most of all, hardly stop finishing by chance where every seed of the other side finished. */
@@ -120,7 +113,7 @@ function higherValues(pairs: Pairs, rule: Strictness & Hypothesis): Setback | nu
   const agreeing = meanBy(values, ({ was, rise }) => Number(rise >= rule.threshold * Math.abs(was)));
   const factor = Math.max(is / was, was / is);
   const isLikely = agreeing === 1 || (rule.heedsMostSeeds && factor >= 1.5 && agreeing >= 2 / 3);
-  return isClear || isLikely ? { isClear, factor } : null;
+  return isClear || isLikely ? { isClear } : null;
 }
 
 /** Whether `after` is clearly worse or better than `before` in the metric. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
+import { formatLosses, formatVerdict } from "../../../src/report/scorecard/sentences.ts";
 import { largestDifference, standingOf, winsRow } from "../../../src/report/scorecard/standing.ts";
-import { formatLosses, formatVerdict } from "../../../src/report/scorecard/verdict.ts";
 import { bytes, delivered, runsOf, seeds } from "../gate/support.ts";
 
 /** Each side has one cost in all its ten seeds. */

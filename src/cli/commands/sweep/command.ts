@@ -43,6 +43,7 @@ export const sweep: Command = {
     },
     queue: executorOptions.queue,
     yes: { type: "boolean", describe: "Start even a very large sweep" },
+    verbose: { type: "boolean", describe: "Print all rows, and how the runs were measured" },
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   valueOptional: ["queue"],
@@ -120,6 +121,7 @@ function outputOf({ study }: SeededStudy, given: Arguments): SweepOutput {
     ...readReportFormats(given),
     ...readPageChoice(given, "sweep", given.text("shard") !== undefined && "a shard writes none"),
     pages: readPages(given),
+    verbose: given.flag("verbose"),
     quiet: given.flag("quiet"),
   };
 }

@@ -33,6 +33,7 @@ export interface SweepOutput extends PageChoice {
   /** Holds the runs that were recorded for these pages. */
   readonly pageRuns?: RunCache;
   /** Print nothing but errors, and the JSON asked for. */
+  readonly verbose: boolean;
   readonly quiet: boolean;
   /** Print sweep.json instead of the summary. */
   readonly json: boolean;
@@ -82,7 +83,8 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
   const remarks = (analysis.sweep.remarks ?? []).filter((remark) => !output.shownRemarks?.includes(remark));
   const printed = { ...analysis, sweep: { ...analysis.sweep, remarks } };
   if (output.json) io.out(json);
-  else if (!quiet) io.out(visibleText(`${sweepTerminal(printed, io.textWidth(), setLine)}  report: ${folder}\n`));
+  else if (!quiet)
+    io.out(visibleText(`${sweepTerminal(printed, io.textWidth(), setLine, output.verbose)}  report: ${folder}\n`));
 }
 
 function hasCompleteReport(folder: string): boolean {

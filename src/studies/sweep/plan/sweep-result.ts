@@ -4,8 +4,7 @@ import type { MetricValues } from "../../../measure/metric-values.ts";
 import { faultsClause } from "../../../report/planned-faults.ts";
 import { guessRemarks, settingRemarks } from "../../../report/run/remarks.ts";
 import { trafficViews, updateCostMetric } from "../../../report/scorecard/traffic-view.ts";
-import { formatSubjectAndKeys } from "../../../report/subject.ts";
-import { formatWindows } from "../../../report/window.ts";
+import { formatMethod, formatNamedKeys, formatSubject } from "../../../report/subject.ts";
 import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";
 import { overlayFileRemarks } from "../../../scenario/compat/released-remarks.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
@@ -50,7 +49,8 @@ export function sweepResult(
   const isOfStartUp = metrics.includes("membership.time") && !unranked.some((name) => name === "membership.time");
   return {
     name: scenario.name,
-    subject: `${formatWindows(kindsOfPoints(study, ofWindow))}; ${formatSubjectAndKeys(kinds)}${faultsClause(kindsOfPoints(study, /^faults\b/))}`,
+    subject: formatSubject(kinds) + faultsClause(kindsOfPoints(study, /^faults\b/)),
+    method: formatMethod([...kindsOfPoints(study, ofWindow), ...kinds], formatNamedKeys(kinds)),
     setUp: { warmup: kinds[0]?.warmup ?? 0, oldDefaults: kinds.flatMap(({ oldDefaults = [] }) => oldDefaults) },
     defectsAt: (point, runs) => pointDefects(study, point, runs),
     remarks: [...new Set(kinds.flatMap((kind) => remarksOn(kind, sweep, isOfStartUp)))].slice(0, 2),

@@ -1,7 +1,8 @@
+import { usualThreshold } from "../../../measure/significance.ts";
 import { meanOfMetric } from "../../../report/compare/delivery-gap.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { isJudged } from "../../../report/scorecard/rows.ts";
-import { pairsAmong, signOf, usualThreshold } from "../../../report/scorecard/rule.ts";
+import { pairsAmong, signOf } from "../../../report/scorecard/rule.ts";
 import { type Standing, standingOf } from "../../../report/scorecard/standing.ts";
 import { type Choices, choicesIn, withoutLosers } from "./choices.ts";
 import { meetsExpect, type PointStatistics, type SweepStatistics } from "./statistics.ts";

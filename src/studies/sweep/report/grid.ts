@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { isTaskField } from "../../../report/compare/task.ts";
+import { isConditionField } from "../../../report/compare/task.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import type { SweepResult } from "./sweep.ts";
 
@@ -50,7 +50,7 @@ export function evenlyPicked<Item>(items: readonly Item[], max: number): readonl
   );
 }
 
-/** Fields that describe the environment of a cluster. Their best value is not a choice, only the easiest task. */
+/** Whether an axis changes the environment of a cluster. Its best level is not a choice, only the easiest task. */
 export function isEnvironment({ paths }: Pick<Axis, "paths">): boolean {
-  return paths.every((path) => isTaskField(path) || /^(?:network|host)\b/.test(path));
+  return paths.some(isConditionField);
 }

@@ -13,7 +13,7 @@ export function sweepJson(analysis: SweepAnalysis): string {
   const { sweep, metrics, points, differences, growths, front, best, runs, missing } = analysis;
   const axisName = (axis: number) => assertDefined(sweep.axes[axis]).name;
   const fields = {
-    format: "gossipsim-sweep/5",
+    format: "gossipsim-sweep/6",
     name: sweep.name,
     description: sweep.description,
     kind: isGrid(sweep) ? "grid" : "sample",

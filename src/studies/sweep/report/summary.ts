@@ -37,7 +37,7 @@ export function sweepMarkdown(analysis: SweepAnalysis, options: SweepSummaryOpti
       `**${plain(label)}:**`,
       codeBlock([line], "sh"),
     ]),
-    `${plain(formatSize(analysis))}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
+    `${plain(formatSize(analysis))}${sweep.method ? `; ${plain(sweep.method)}` : ""}. ${sweep.axes.length === 1 ? "The axis" : "The axes"}:`,
     sweep.axes.map(axisLine).join("\n"),
     `${code("sweep.csv")} has every run, ${code("sweep.json")} the statistics of every point.`,
     ...options.charts.map(({ file, title }) => `![${plain(title)}](${file})`),

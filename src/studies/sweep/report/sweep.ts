@@ -16,6 +16,8 @@ export interface SweepResult {
   readonly description: string;
   /** The protocols, policies and overlays of its points. */
   readonly subject?: string;
+  /** How it was measured, for `--verbose`. */
+  readonly method?: string;
   /** Of all points together. */
   readonly setUp?: SetUp;
   /** Warnings about settings that do not do what they seem to. */

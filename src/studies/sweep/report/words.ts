@@ -1,4 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { mean as meanOf } from "../../../kernel/sum.ts";
+import { unfinishedClause } from "../../../report/compare/mean-value.ts";
 import { formatShare } from "../../../report/delivery.ts";
 import { absentMetric, countOf, describeMetric } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
@@ -73,8 +75,13 @@ export function formatIncomplete({
 
 /** `3.21 MiB ± 120 KiB`: the mean with half its interval, and how many seeds have no value. */
 export function describeMean(statistics: MetricStatistics): string {
-  const { name, unit, over, missing, isMeasured } = statistics;
+  const { name, unit, over, missing, values, isMeasured } = statistics;
   if (over === null) return missing.length === 0 ? "no run" : isMeasured ? absentMetric(name) : "not measured";
+  const finished = values.filter(({ censored }) => !censored).map(({ value }) => value);
+  if (unit !== "share" && finished.length > 0 && finished.length < values.length)
+    return (
+      describeMetric(statistics, meanOf(finished)) + unfinishedClause(values.length - finished.length, values.length)
+    );
   const half = over.interval === null ? 0 : over.interval[1] - over.mean;
   const mean =
     unit === "share" ? formatShare(over.mean) : describeMetric(statistics, over.mean, isCensoredAt(statistics));

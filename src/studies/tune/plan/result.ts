@@ -1,8 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import { formatLoss } from "../../../report/compare/delivery-gap.ts";
-import { formatSubjectAndKeys } from "../../../report/subject.ts";
-import { formatWindows } from "../../../report/window.ts";
+import { formatSubject } from "../../../report/subject.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { comparedMetrics } from "../report/compared.ts";
 import type { SkippedCandidate, TunedSettings, TuningResult } from "../report/result.ts";
@@ -59,7 +58,7 @@ export function tuningResult(
   const result: TuningResult = {
     format: "gossipsim-tuning/1",
     name: scenario.name,
-    subject: `${formatWindows([scenario])}; ${formatSubjectAndKeys([scenario])}`,
+    subject: formatSubject([scenario]),
     outcome: nearest !== null ? "infeasible" : isTuned ? "tuned" : usual.meets ? "unchanged" : "unconfirmed",
     objectives: objectives.map(({ metric: { name, unit }, direction }) => ({ metric: name, unit, direction })),
     axes: space.axes.map(({ path, values, presentValue }) => ({ path, values, present: presentValue })),

@@ -3,11 +3,11 @@ import { formatCount } from "../../../kernel/units.ts";
 import { countOf } from "../../../report/format.ts";
 import { metricTitle } from "../../../report/scorecard/rows.ts";
 import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
-import { formatViolations, maxSentences } from "../../../report/scorecard/verdict.ts";
+import { formatViolations, maxSentences } from "../../../report/scorecard/sentences.ts";
 import type { Requirement, TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
 import { formatChanges, formatComparedMean, formatInterval, notSteady, shortPath } from "./words.ts";
 
-/** Adds the search's outcome and warnings to the verdict on its sides. */
+/** Adds the search's outcome and warnings to the sentences on its sides. */
 export function withOutcome(card: Scorecard, result: TuningResult): Scorecard {
   const { outcome, recommended, present: usual, nearest, rejected } = result;
   const warnings = [...new Set(recommended.flatMap(({ warnings }) => warnings))].map((warning) => {
@@ -17,8 +17,8 @@ export function withOutcome(card: Scorecard, result: TuningResult): Scorecard {
   const finalist = rejected.find(({ warnings }) => outcome === "unconfirmed" || warnings.includes(notSteady));
   const sentences = [
     `${formatOutcome(result)}.`,
-    ...card.sentences.slice(0, 1),
-    ...(warnings.length > 0 ? [`WARNING: ${warnings.join("; ")}.`] : card.sentences.slice(1)),
+    ...(warnings.length > 0 ? [`WARNING: ${warnings.join("; ")}.`] : []),
+    ...card.sentences,
     ...(outcome !== "tuned" && finalist ? [`A finalist was ${formatRejected(finalist)}.`] : []),
   ];
   const unmet = formatViolations((nearest ?? usual).requirements);

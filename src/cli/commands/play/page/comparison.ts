@@ -1,6 +1,7 @@
 import { faultBands, unmeasuredBands } from "../../../../report/charts/bands.ts";
 import { categoryLooks } from "../../../../report/charts/style.ts";
 import { curvePictures } from "../../../../report/compare/chart-convergence.ts";
+import { ratioNotes, ratiosOf } from "../../../../report/scorecard/ratios.ts";
 import { withUnitsTied } from "../../../../report/text-layout.ts";
 import { button, make } from "../../../../report/web/dom.ts";
 import { showFigures } from "../../../../report/web/figures.ts";
@@ -62,7 +63,11 @@ export class PinBoard {
     const looks = categoryLooks(runs.length);
     const heads = runs.map((run, index) => this.#head(run, labels[index] ?? "", looks[index]?.colour ?? ""));
     const head = make("tr", {}, make("th", { scope: "col", colspan: 2 }, "run"), ...heads);
-    this.#table.replaceChildren(make("table", {}, make("thead", {}, head), ...groupsOf(runs)));
+    const seeds = Math.max(0, ...runs.flatMap(({ result }) => result.figures.map(({ sample }) => sample.length)));
+    this.#table.replaceChildren(
+      make("table", {}, make("thead", {}, head), ...groupsOf(runs)),
+      ...(runs.length > 1 ? [make("p", { class: "note" }, ratioNotes(seeds, "write seeds: 10").join("; "))] : []),
+    );
     this.element.style.setProperty("--runs", `${runs.length}`);
     const timelines = runs.map(({ result }) => result.timeline);
     const end = Math.max(...timelines.map(({ duration }) => duration));
@@ -111,10 +116,17 @@ export class PinBoard {
 /** The rows that any of the runs shows, in the groups of the scorecard. */
 function groupsOf(runs: readonly PlayedRun[]): HTMLElement[] {
   const shown = runs.flatMap(({ result }) => result.figures).filter(({ isDetail }) => !isDetail);
-  const cellsOf = (label: string) =>
-    runs.map(({ result }) =>
-      make("td", { class: "number" }, withUnitsTied(result.figures.find((one) => one.label === label)?.text ?? "–")),
+  const cellsOf = (label: string) => {
+    const figures = runs.map(({ result }) => result.figures.find((one) => one.label === label));
+    return ratiosOf(figures.map((one) => one?.sample ?? [])).map((ratio, run) =>
+      make(
+        "td",
+        { class: "number" },
+        withUnitsTied(figures[run]?.text ?? "–"),
+        ratio ? make("span", { class: "ratio" }, ` ${ratio}`) : null,
+      ),
     );
+  };
   return [...new Set(shown.map(({ section }) => section))].map((section) => {
     const labels = [...new Set(shown.filter((row) => row.section === section).map(({ label }) => label))];
     const group = make("th", { scope: "rowgroup", rowspan: labels.length }, section);

@@ -1,0 +1,37 @@
+import { meanBy } from "../../kernel/sum.ts";
+import { formatCount } from "../../kernel/units.ts";
+import { pairBySeed } from "../../measure/pair-by-seed.ts";
+import { isSignificant } from "../../measure/significance.ts";
+import { usualThreshold } from "../../measure/significance.ts";
+
+/** One side's values in a row. Empty if the side has no ratio there. */
+export type Sample = readonly { readonly seed: number; readonly value: number }[];
+
+const meanOf = (sample: Sample): number => meanBy(sample, ({ value }) => value);
+
+/** For each sample, the ratio of its mean to the lowest: `2.6×` or `≈`. The lowest itself has none. */
+export function ratiosOf(samples: readonly Sample[]): (string | undefined)[] {
+  const [lowest = []] = samples.filter(({ length }) => length > 0).sort((a, b) => meanOf(a) - meanOf(b));
+  return samples.map((sample) => {
+    if (sample.length === 0 || sample === lowest) return undefined;
+    const ratio = meanOf(sample) / meanOf(lowest);
+    if (!(ratio > 1 + usualThreshold) || (ratio < maxNoise && isNoise(sample, lowest))) return "≈";
+    if (!Number.isFinite(ratio)) return "∞";
+    return `${ratio < 9.95 ? ratio.toFixed(ratio < 1.195 ? 2 : 1) : formatCount(ratio)}×`;
+  });
+}
+
+/** Few seeds prove little, and `≈` must not hide a difference this large. */
+const maxNoise = 1.5;
+
+/** Whether some seed has it the other way round, and a paired t test at 5 % cannot tell the means apart. */
+function isNoise(sample: Sample, lowest: Sample): boolean {
+  const rises = pairBySeed(lowest, sample).map(([low, high]) => high.value - low.value);
+  return rises.some((rise) => rise < 0) && !isSignificant(rises, { metric: "", tests: 1, level: 0.05 });
+}
+
+/** The footnotes of a table with ratios. `moreSeeds` says how its reader gets more than one seed. */
+export function ratioNotes(seeds: number, moreSeeds: string): string[] {
+  const key = "× ratio to the lowest in the row; ≈ within 5 %";
+  return seeds > 1 ? [`${key} or the seeds' noise`] : [key, `one seed cannot show noise; for more, ${moreSeeds}`];
+}

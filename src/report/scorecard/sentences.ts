@@ -1,0 +1,89 @@
+// The sentences below the scorecard. Each states a fact that its table shows.
+
+import { type DeliveryGap, formatDeliveryGap, formatLoss, meanOfMetric } from "../compare/delivery-gap.ts";
+import { noDeliverCall } from "../delivery.ts";
+import { andList } from "../format.ts";
+import { allowanceAdvice } from "../health/defect.ts";
+import { metricNamed } from "../run/record.ts";
+import type { Verdict } from "../run/verdicts.ts";
+import { signOf } from "./rule.ts";
+import type { Scorecard, ScorecardRow } from "./scorecard.ts";
+import { isWorking, lossOf, type ScoredSide, type Standing } from "./standing.ts";
+
+export const maxSentences = 3;
+
+/** `sentences`: the most important first. */
+export function withSentences(card: Scorecard, sentences: readonly (string | null)[]): Scorecard {
+  const kept = sentences.filter((sentence) => sentence !== null).slice(0, maxSentences);
+  return { ...card, sentences: kept.map(capitalized) };
+}
+
+/** A side's own name keeps its case, but not the article of a phrase such as "an uplink of 10 Mbit/s". */
+function capitalized(sentence: string): string {
+  return sentence.replace(/^(?:a(?=n? (?!is |and )[a-z -]+ of -?\d)|t(?=he ))/, (letter) => letter.toUpperCase());
+}
+
+/** A sentence for each side that Pareto-dominates others. `sides` are the columns of the `card`. */
+export function formatDominance(card: Scorecard, sides: readonly ScoredSide[], standing: Standing): string[] {
+  const rows = card.rows.filter(({ metric, isDetail }) => metric !== null && !isDetail);
+  const rivals = sides.filter((side) => standing.sides.includes(side) && isWorking(side) && !lossOf(standing, side));
+  // Noise may excuse a worse mean in the tests, but a reader would still see it in the table.
+  const looksWorse = (side: ScoredSide, other: ScoredSide, { metric, cells }: ScorecardRow) => {
+    const [own, theirs] = [side, other].map((one) => cells[sides.indexOf(one)]);
+    if (own?.value == null || theirs?.value == null) return own?.isBad === true;
+    const recorded = metricNamed(metric ?? "");
+    const excess = signOf(recorded) * (own.value - theirs.value);
+    return recorded.worse !== "neither" && excess > standing.strictness.threshold * Math.abs(theirs.value);
+  };
+  const rowsWon = (side: ScoredSide, other: ScoredSide) => {
+    const isWorse =
+      standing.defeats.some(({ loser, winner }) => loser === side && winner === other) ||
+      rows.some((row) => looksWorse(side, other, row));
+    const won = standing.defeats.filter(({ winner, loser, isClear }) => winner === side && loser === other && isClear);
+    return isWorse || side.meets === false
+      ? []
+      : rows.filter(({ metric }) => won.some(({ row }) => row?.metric === metric));
+  };
+  const named = new Set<ScoredSide>();
+  return rivals
+    .filter((side) => rivals.every((other) => rowsWon(other, side).length === 0))
+    .flatMap((side) => {
+      const losers = rivals.filter((other) => !named.has(other) && rowsWon(side, other).length > 0);
+      if (losers.length === 0) return [];
+      for (const loser of losers) named.add(loser);
+      const won = rows.filter((row) => losers.every((loser) => rowsWon(side, loser).includes(row)));
+      const labels = andList(won.map(({ label }) => `"${label}"`)) || "some row";
+      return `${side.name} is better than ${formatNames(losers)} in ${labels}, and worse in no row.`;
+    });
+}
+
+/** The sides that did not do their job, the worst first; null for none. */
+export function formatLosses<Of extends ScoredSide>(
+  sides: readonly Of[],
+  lossIn: (side: Of) => DeliveryGap | null,
+): string | null {
+  if (sides.length > 0 && sides.every(({ runs }) => runs.every(({ metrics }) => metrics.neverDelivers)))
+    return `On every side, ${noDeliverCall}.`;
+  const delivered = ({ runs }: ScoredSide) => meanOfMetric(runs, "dissemination.delivered") ?? 1;
+  const [first, ...others] = sides.filter(lossIn).sort((a, b) => delivered(a) - delivered(b));
+  const loss = first && lossIn(first);
+  if (!loss) {
+    const lost = formatLoss(sides.flatMap(({ runs }) => runs));
+    return lost && `In all, ${lost}.`;
+  }
+  const also =
+    others.length > 0 ? `; ${others.length > 2 ? `${others.length} others` : formatNames(others)} also fell short` : "";
+  // The line must not allow more than the sentence names.
+  const defects = sides.flatMap((side) => side.defects ?? []).filter(({ metric }) => metric === loss.metric);
+  const advice = defects.length > 0 ? `; ${allowanceAdvice(defects)}` : "";
+  return `${first.name} ${first.defects?.length ? `is broken: ${loss.words}` : formatDeliveryGap(loss)}${also}${advice}.`;
+}
+
+function formatNames(sides: readonly ScoredSide[]): string {
+  return andList(sides.map(({ name }) => name));
+}
+
+/** `bytes.total: 2 MiB, at most 1 MiB expected (2 × the limit)`; empty if all are met. */
+export function formatViolations(verdicts: readonly Pick<Verdict, "subject" | "met" | "finding">[]): string {
+  return verdicts.flatMap(({ subject, met, finding }) => (met ? [] : `${subject}: ${finding}`)).join("; ");
+}
