@@ -55,7 +55,9 @@ test("all sides of a comparison get descriptors if one needs them", async () => 
   ];
   expect(auto.out.split("report")[0]).toBe(full.out.split("report")[0]);
   expect((await run("compare", ...vary, "--verbose")).out).toMatch(/start-up +\d.* \d/);
-  expect((await run("compare", "--vary", "cluster.overlay=ring,star")).out).toMatch(/no\smembership\sgossip/);
+  expect((await run("compare", "--vary", "cluster.overlay=ring,star", "--verbose")).out).toMatch(
+    /no\smembership\sgossip/,
+  );
   expect((await run("compare", "--vary", "cluster.descriptors=auto,true")).out).toMatch(/start-up +– +\d/);
 });
 
@@ -115,8 +117,8 @@ test("an invented fault does not bring descriptors back, which would break a lim
   ]);
 });
 
-test("the heading says that descriptors are left out, and on which sides", async () => {
-  expect((await run("run")).out).toContain("ring topology, no membership gossip");
+test("--verbose says that descriptors are left out, and on which sides", async () => {
+  expect((await run("run", "--verbose")).out).toMatch(/ring topology\n.*; no membership gossip\n/);
   expect((await run("compare", "--set", "cluster.descriptors=true")).out).toMatch(
     /adds to the bytes only with membership gossip on/,
   );
@@ -132,5 +134,5 @@ test("a star whose hub dies after the last update is not the cheaper one", async
     "--set",
     "faults=[{ at: 5 s, crash: 1 }]",
   );
-  expect(out).toMatch(/ends connected +100 % +0 %.*a is best.*ended split/s);
+  expect(out).toMatch(/ends connected +100 % +0 %.*crash of node 1 at 5 s (?:is broken|ended split)/s);
 });

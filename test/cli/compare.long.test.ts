@@ -14,7 +14,7 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "tiny.yaml", "three.yaml", "--verbose"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny → three: 2 \/ 3 nodes, seed 1, measured from 0 s to the end; .*\n\n +tiny +three\n.*wire bytes .*No ranking from 1 seed.*\n\n {2}cluster\.nodes: 2 → 3\n/s,
+      /^tiny → three: 2 \/ 3 nodes, seed 1; .*\n\n +tiny +three\n.*wire bytes .*one seed cannot show noise.*\n\n {2}cluster\.nodes: 2 → 3\n/s,
     );
     expect(out).toMatch(/\n {2}bytes\.total .* %\n/);
     expect(out).toMatch(/\n {2}payload bytes: /);
@@ -61,7 +61,7 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny: 2 nodes, 5 seeds, measured from 0 s to the end; .*\n\n +tiny +a one-way latency of 2 ms\n/,
+      /^tiny: 2 nodes, 5 seeds; .*\nmeasured from 0 s to the end\n\n +tiny +a one-way latency of 2 ms\n/,
     );
     expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n(?:.*\n)* {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
     const [written = ""] = readdirSync(join(folder, "reports"));
@@ -98,14 +98,14 @@ describe("compare", () => {
     const { code, out } = await gossipsim(folder, ["compare", "reports/tiny", "tiny.yaml", "--no-charts"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /3 seeds, measured from 0 s to the end; .* reports\/tiny +tiny\.yaml\n.*Nothing differs: all runs are the same, event by event\.\n/s,
+      /3 seeds; .* reports\/tiny +tiny\.yaml\n.*Nothing differs: all runs are the same, event by event\.\n/s,
     );
   });
 
   test("compares the seeds that both sides have", async () => {
     const folder = folderWith({ "a.yaml": `${tiny}seeds: [1, 2, 3]\n`, "b.yaml": `${three}seeds: [3, 4]\n` });
     const { out } = await gossipsim(folder, ["compare", "a.yaml", "b.yaml", "--no-charts"]);
-    expect(out).toMatch(/^tiny → three: 2 \/ 3 nodes, seed 3, measured from 0 s to the end; .*\n/);
+    expect(out).toMatch(/^tiny → three: 2 \/ 3 nodes, seed 3; .*\n/);
   });
 
   test("--json prints everything, and writes files only with --out; --quiet prints nothing", async () => {
@@ -179,9 +179,9 @@ network: { sites: { latency: 5 ms } }
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny, three, four: 2 \/ 3 \/ 4 nodes, seed 1, measured from 0 s to the end; .*\n +tiny +three +four\n.*wire bytes(?: +[\d.]+ KiB){3}\n/s,
+      /^tiny, three, four: 2 \/ 3 \/ 4 nodes, seed 1; .*\n +tiny +three +four\n.*wire bytes +[\d.]+ KiB(?: +[\d.]+ KiB [\d.]+×){2}\n/s,
     );
-    expect(out).toContain("No ranking from 1 seed");
+    expect(out).toContain("for more, add `--seeds 10`");
     const written = join(folder, "reports/tiny-vs-three-vs-four");
     expect(readdirSync(written)).toEqual([
       "comparison.json",
@@ -216,9 +216,8 @@ network: { sites: { latency: 5 ms } }
     ]);
     const startUp = varied.scorecard.rows.find(({ metric }) => metric === "membership.time");
     expect(startUp.cells.map(({ isBest }) => isBest)).toEqual([false, true, false]);
-    expect(varied.ranking[0]).toMatch(
-      /^A trade-off: with star instead of \w+, the busiest node sends [\d.]+ × as much/,
-    );
+    expect(startUp.cells.map(({ ratio = "" }) => ratio.endsWith("×"))).toEqual([true, false, true]);
+    expect(varied.ranking).toEqual(varied.scorecard.sentences);
     expect((await figures("swept.yaml")).sides).toEqual(varied.sides);
   });
 });

@@ -114,7 +114,7 @@ const swept = `${limited}seeds: 6\nsweep: { cluster.nodes: [2, 3, 4] }\n`;
 
 test("an interrupted sweep judges, ranks and fits nothing", { tags: "slow" }, async () => {
   const folder = folderWith({ "a.yaml": swept });
-  const verdicts = /[✓✗]|exponent|Pareto|meets? expect|best|trade-off/;
+  const verdicts = /[✓✗]|exponent|Pareto|meets? expect|best|better|≈|\d×/;
   await cached(folder, ["sweep", "a.yaml", "--no-charts", "-q", "--set", "sweep.cluster.nodes=[2, 3, 4]"]);
   expect(read(folder, "reports/a-sweep/summary.md")).toMatch(verdicts);
   await cached(folder, ["sweep", "a.yaml", "--no-charts", "-q", "--set", "sweep.cluster.nodes=[2, 3, 4, 5]"], 1);

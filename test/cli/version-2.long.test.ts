@@ -25,8 +25,8 @@ workload: [{ key: config, from: 1, size: 1 KiB }]`,
   for (const args of [["run"], ["check", "--update"], ["check", "--strict"]]) {
     const { code, out, err } = await gossipsim(folder, [...args, "four.yaml"]);
     expect(code).toBe(0);
-    expect(out).toContain("measured from");
-    expect(out + err).not.toMatch(/remark|~|`/);
+    expect(out).toContain("; cockroach-25.4, random topology\n");
+    expect(out + err).not.toMatch(/remark|~|`|measured from|membership gossip/);
   }
   expect(existsSync(join(folder, "reports/four/convergence.png"))).toBe(true);
 });
@@ -38,9 +38,10 @@ test("a ring is slower than a cluster that has organized itself, in one window",
     "new.yaml",
     "--vary",
     "cluster.overlay=ring,self-organizing",
+    "--verbose",
     ...quick,
   ]);
-  const [, ring, own] = /update time +([\d.]+) ms +([\d.]+) ms\*/.exec(out);
+  const [, ring, own] = /update time +([\d.]+) ms [\d.]+× +([\d.]+) ms\n/.exec(out);
   expect(ring / own).toBeGreaterThan(2.5);
   expect(ring / own).toBeLessThan(3.7);
   expect(out).toMatch(/measured from \d+ s to \d+ s;/);
@@ -48,9 +49,17 @@ test("a ring is slower than a cluster that has organized itself, in one window",
 
 test("a longer batch delay fails the gate, at the baseline's warm-up and duration", async () => {
   const folder = folderWith(files);
-  const [window] = /measured from .*?;/.exec((await gossipsim(folder, ["check", "new.yaml", "--update"])).out);
+  const [window] = /measured from .*?;/.exec(
+    (await gossipsim(folder, ["check", "new.yaml", "--update", "--verbose"])).out,
+  );
   for (const delay of ["50ms", "400ms"]) {
-    const { code, out } = await gossipsim(folder, ["check", "new.yaml", "--set", `protocol.batchDelay=${delay}`]);
+    const { code, out } = await gossipsim(folder, [
+      "check",
+      "new.yaml",
+      "--set",
+      `protocol.batchDelay=${delay}`,
+      "--verbose",
+    ]);
     expect(code).toBe(1);
     expect(out).toContain(window);
     expect(out).toMatch(/update time.*worse/);

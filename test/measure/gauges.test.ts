@@ -147,7 +147,7 @@ describe("on the command line", { tags: "slow" }, () => {
     const folder = folderOf("seeds: 8\nsweep: { cluster.overlay: [line, full-mesh] }");
     const compared = await cli(folder, "compare", "--no-charts");
     for (const { out, err } of [compared, await cli(folder, "sweep", "--no-charts")])
-      expect(out, err).toMatch(/line +full-mesh\n[\s\S]*estimate converged +never.* [\d.]+ m?s\*\n/);
+      expect(out, err).toMatch(/line +full-mesh\n[\s\S]*estimate converged +never.* [\d.]+ m?s\n/);
   });
 
   test("a gate fails when saving bytes stops it from converging", async () => {

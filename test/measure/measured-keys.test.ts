@@ -3,14 +3,14 @@ import { Simulation } from "../../src/library/simulation.ts";
 import { keyClassesOf } from "../../src/measure/measured-keys.ts";
 import { deliveryGapOf } from "../../src/report/compare/delivery-gap.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
-import { briefSummary } from "../../src/report/run/brief.ts";
+import { terminalSummary } from "../../src/report/run/terminal.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { modules } from "./modules.ts";
 import { reportOf, scenarioOf } from "./support.ts";
 
 const item = (key: string, more = {}) => ({ key, from: 1, at: "3 s", size: "8 B", ...more });
 const small = { duration: "5 s", cluster: { nodes: 3 } };
-const summaryOf = (fields) => briefSummary(reportOf(fields), 1000, []);
+const summaryOf = (fields) => terminalSummary(reportOf(fields), 1000);
 const compared = (sides) =>
   sideBySide(Object.entries(sides).map(([name, fields]) => ({ name, report: reportOf(fields) }))).scorecard;
 const winnerIn = ({ sides, rows }, row: string) =>

@@ -4,7 +4,6 @@ import { describe, expect, test } from "vitest";
 import { worstCrash } from "../../src/measure/worst-crash.ts";
 import { formatOverlayFacts } from "../../src/report/run/overlay-facts.ts";
 import { rowsFor } from "../../src/report/scorecard/rows.ts";
-import { formatVerdict } from "../../src/report/scorecard/sentences.ts";
 import { standingOf } from "../../src/report/scorecard/standing.ts";
 import fc, { cases } from "../property.ts";
 import { reportOf, scenarioOf } from "./support.ts";
@@ -138,9 +137,11 @@ describe("a cheaper side with a single point of failure", () => {
   };
 
   test.each([0, null])("is a trade-off against one with %s", (cutOff) => {
-    expect(formatVerdict(against({ "overlay.cutOff": cutOff }))).toBe(
-      "A trade-off: with star, one crash can cut off 48 nodes, but the cluster sends 50 % less.",
-    );
+    const { best, defeats } = against({ "overlay.cutOff": cutOff });
+    expect([best, defeats.map(({ loser, row }) => `${loser.name}: ${row.metric}`)]).toEqual([
+      [],
+      ["star: overlay.cutOff", "other: bytes.wire"],
+    ]);
   });
 
   test("does not win because the faults spared its hub", () => {

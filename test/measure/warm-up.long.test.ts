@@ -3,7 +3,7 @@ import { carefulAnswer, offBy, plainAnswer } from "../../bench/first-answers/ans
 import { question } from "../../bench/first-answers/questions.mjs";
 import { defineScenario, Simulation, simulate } from "../../src/index.ts";
 import { buildReport } from "../../src/report/run/report.ts";
-import { runHeading } from "../../src/report/run/rows.ts";
+import { runHeading, runMethod } from "../../src/report/run/rows.ts";
 import { runScorecard } from "../../src/report/run/run-scorecard.ts";
 import fc, { cases } from "../property.ts";
 
@@ -20,7 +20,14 @@ function shown(fields: object, options = {}) {
     rows.filter(({ isDetail }) => !isDetail).map(({ label, cells }) => [label, cells[0]]),
   );
   const all = Object.fromEntries(rows.map(({ label, cells }) => [label, cells[0]]));
-  return { ...run, cells, all, sentences, heading: runHeading(report), verdicts: report.verdicts };
+  return {
+    ...run,
+    cells,
+    all,
+    sentences,
+    heading: `${runHeading(report)}\n${runMethod(report)}`,
+    verdicts: report.verdicts,
+  };
 }
 
 test("the table adds up over the window in its heading, and the warm-up has the other bytes", () => {
@@ -43,9 +50,7 @@ test("the table adds up over the window in its heading, and the warm-up has the 
       network: { sites: { names: ["a", "b"], latency: "5 ms" }, ...links },
       workload: [{ key: "k:{node}", size: "100 B", ...item }],
     });
-    const [, whole, from = "0 s", to = whole] = /seed 1, (.+) of virtual time(?:, measured from (.+?) to (.+?))?;/.exec(
-      heading,
-    );
+    const [, from, to] = /seed 1, .+ of virtual time.*\nmeasured from (.+?) to ([^;]+)/.exec(heading);
     const seconds = (text: string) =>
       [...text.matchAll(/([\d.]+) (ms|s|min)/g)].reduce(
         (sum, [, number, unit]) => sum + number * { ms: 0.001, s: 1, min: 60 }[unit],

@@ -155,7 +155,7 @@ test("a module without timers gets no rounds to make up for what it lost", async
 test("a side that is mostly under way says so, and does not win with the bytes that it has not sent yet", async () => {
   const { text } = await said("compare slow-rounds.yaml --vary protocol.options.interval=2s,100ms --seeds 5");
   expect(text).toMatch(/An interval of 2 s delivered less: .* came after the end/);
-  expect(text).not.toMatch(/2 s is best|wire bytes +[\d.]+ \w+\*/);
+  expect(text).not.toMatch(/2 s is better/);
 });
 
 test("a dense random overlay is drawn", async () => {
@@ -173,21 +173,23 @@ test("explain ranks causes by their sums over all hops", async () => {
 describe("compare", () => {
   test("does not call an unnoticed outage better, and it violates the limit", async () => {
     const { text } = await said("compare unnoticed-outage.yaml --set protocol.suspicionMult=20 --seeds 5");
-    expect(text).toMatch(/detection +[\d.]+ s\* +> 15 s\n/);
-    expect(text).toMatch(/expect +✗ +✗\n[\s\S]*outages unnoticed +0 +1\n[\s\S]*unnoticed-outage is best/);
+    expect(text).toMatch(/detection +[\d.]+ s +> 15 s\n/);
+    expect(text).toMatch(/expect +✗ +✗\n[\s\S]*outages unnoticed +0 +1\n[\s\S]* detected less: /);
   });
 
   test("names no winner among equal protocols", async () => {
     const { text } = await said("compare noise.yaml --vary protocol.options.salt=0,1,2,3");
-    expect(text).toMatch(/No row clearly differs/);
-    expect(text).not.toMatch(/best|trade-off/);
+    expect(text).toMatch(/≈/);
+    expect(text).not.toMatch(/best|better/);
   });
 
   test("ranks protocols by bytes per update, and with one seed only states the difference", async () => {
     const command = "compare payload-or-wire.yaml --vary protocol.preset=memberlist-lan,dskit";
-    expect((await said(command)).text).toMatch(/memberlist-lan +dskit\n[\s\S]*bytes per update +[\d.]+ \w+\* /);
+    expect((await said(command)).text).toMatch(
+      /memberlist-lan +dskit\n[\s\S]*bytes per update +[\d.]+ \w+ +[\d.]+ \w+ [\d.]+×/,
+    );
     const { text } = await said(`${command} --seed 1 --verbose`);
-    expect(text).toMatch(/wire bytes +[\d.]+ \w+ +[\d.]+ \w+\n[\s\S]*No ranking from 1 seed/);
+    expect(text).toMatch(/wire bytes .*×[\s\S]*one seed cannot show noise/);
     expect(text).not.toMatch(/best|better|worse/);
   });
 

@@ -76,7 +76,7 @@ test("a split that never heals is not better than one that does", { tags: "slow"
     { name: "split", report: split },
   ]);
   expect(new Set(standing.defeats.map(({ winner }) => winner.name))).toEqual(new Set(["healed"]));
-  expect(scorecard.sentences).toContainEqual(expect.stringMatching(/^split delivered less: /));
+  expect(scorecard.sentences).toContainEqual(expect.stringMatching(/^split is broken: /));
 
   const [whole, cut] = [healed, split].map(({ runs: [run] }) => convergenceCurves(run!.measurements));
   expect(whole!.dissemination.at(-1)![1]).toBe(1);

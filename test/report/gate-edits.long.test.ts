@@ -29,8 +29,8 @@ test("no command prefers an application that publishes less without saying so", 
   expect(compared.replace(/\s+/g, " ")).toContain(
     "interval of 8 s published less: 4 updates were published instead of 16",
   );
-  expect(compared).toMatch(/^ {2}s is best/m);
-  expect(await output("sweep s.yaml --no-charts")).toMatch(/2 s is best.*8 s published less/s);
+  expect(compared).not.toContain("is better");
+  expect(await output("sweep s.yaml --no-charts")).toMatch(/8 s published less/);
   const { points } = JSON.parse(readFileSync(join(folder, "reports/s-sweep/sweep.json"), "utf8"));
   expect(points.map(({ deliveredLess }) => deliveredLess !== null)).toEqual([false, true]);
   // For most of so short a run, the slower application has published nothing.

@@ -257,7 +257,8 @@ test.each([
   const cheaper = counts.map((count) => ({ "workload.updates": count, [wire]: 5e5 }));
   const { compare, sweep, check } = verdictsOn(times(5), cheaper);
   expect([compare.best.includes(1), sweep.recommended === 1, check.result === "better"]).toEqual(times(3, isBest));
-  expect(compare.sentences.join(" ").includes("published less")).toBe(!isBest);
+  expect(compare.sentences.join(" ").includes("after is better")).toBe(isBest);
+  expect(compare.rows.find(({ label }) => label === "updates published").isDetail).toBe(isBest);
 });
 
 test("to tune, a split with a loss is no nearer to working than a split alone", () => {

@@ -10,7 +10,9 @@ const cardOf = (sides) => sideBySide(sides).scorecard;
 const winnersIn = ({ rows, sides }, label) =>
   rows.find((row) => row.label === label).cells.flatMap(({ isBest }, side) => (isBest ? sides[side] : []));
 
-test("too few seeds for a ranking still show a plain difference, and it comes first", () => {
+const ratiosIn = ({ rows }, label) => rows.find((row) => row.label === label).cells.map(({ ratio }) => ratio);
+
+test("too few seeds for a ranking still show a plain difference", () => {
   const report = reportOf({ seeds: 3, duration: "3 s", cluster: { nodes: 2 } });
   const sides = Object.entries({ ring: [14, 15, 17.2], random: [1.9, 2, 2.1], star: [2.2, 1.9, 2.1] }).map(
     ([name, times]) => {
@@ -26,13 +28,11 @@ test("too few seeds for a ranking still show a plain difference, and it comes fi
       return { name, report: { ...report, runs } };
     },
   );
-  const words =
-    "No ranking from 3 seeds (try --seeds 10): the median update takes 7.7 × as long with ring as with random.";
-  expect(cardOf(sides).sentences[0]).toBe(words);
-  expect(sweepScorecard(sweepOf(sides)).sentences).toContain(words);
+  for (const card of [cardOf(sides), sweepScorecard(sweepOf(sides))])
+    expect([card.best, ratiosIn(card, "median update")]).toEqual([[], ["7.7×", undefined, "≈"]]);
 });
 
-test("compare says first that the costs of two kinds disagree, and only if they do", () => {
+test("compare shows where the costs of two kinds disagree", () => {
   const side = (name, size, load) => {
     const workload = [
       { key: "routes:{node}", from: "all", at: "1 s", size },
@@ -41,14 +41,15 @@ test("compare says first that the costs of two kinds disagree, and only if they 
     return { name, report: reportOf({ seeds: 3, duration: "20 s", cluster: { nodes: 3, overlay: "star" }, workload }) };
   };
   const before = side("before", "100 kB", "100 B");
-  const verdict = (size) => cardOf([before, side("after", size, "1 kB")]).sentences[0];
-  expect(verdict("70 kB")).toMatch(
-    /^A trade-off: with after, an update of load:\* costs [\d.]+ × as much, but .*routes.*\.$/,
-  );
-  expect(verdict("200 kB")).toMatch(/^before is best/);
+  const dearerSides = (size) =>
+    cardOf([before, side("after", size, "1 kB")])
+      .rows.filter(({ label, isDetail }) => label.startsWith("bytes per update, ") && !isDetail)
+      .map(({ label, cells }) => [label.slice(18), cells.findIndex(({ ratio }) => ratio?.endsWith("×"))]);
+  expect(Object.fromEntries(dearerSides("70 kB"))).toEqual({ "load:*": 1, "routes:*": 0 });
+  expect(Object.fromEntries(dearerSides("200 kB"))).toEqual({ "load:*": 1, "routes:*": 1 });
 });
 
-test("the verdict names a large saving across sites, unless that side delivered less", () => {
+test("a sentence names a large saving across sites, unless that side delivered less", () => {
   const report = reportOf({ seeds: 5, duration: "10 s", cluster: { nodes: 2 }, assumed: ["size"] });
   const side = (name, rate, delivered = 1) => {
     const changed = { "steady.crossSiteWirePerSecond": rate, "steady.needs": 0, "dissemination.delivered": delivered };
@@ -57,7 +58,7 @@ test("the verdict names a large saving across sites, unless that side delivered 
   };
   const against = (other) => cardOf([side("flat", 900), other]);
   const { sentences, footnotes } = against(side("zoned", 300));
-  expect(sentences[0]).toBe("zoned is best: in the long run sites exchange 3 × as much with flat.");
+  expect(sentences[0]).toBe('zoned is better than flat in "steady rate across sites", and worse in no row.');
   expect(footnotes.join()).toContain("(assumed: size)");
   expect(against(side("zoned", 860)).best).toEqual([]);
   const split = against(side("split", 0, 0.5));
@@ -71,11 +72,13 @@ test("sides that deliver nothing win nothing", () => {
       const network = { sites: { latency: "50 ms" } };
       return { name: size, report: reportOf({ seeds: 6, duration: "5 s", cluster: { nodes: 2 }, network, workload }) };
     });
+    // A workload has no winner, so both sides claim to have run the same one.
+    sides[1].report = { ...sides[1].report, scenario: sides[0].report.scenario };
     return cardOf(sides);
   };
   expect(winnersIn(verdict("1 min"), "wire bytes")).toEqual(["1 kB"]);
   const expired = verdict("30 ms");
-  expect(expired.sentences[0]).toBe("No side delivered any update.");
+  expect(expired.sentences[0]).toMatch(/^1 kB is broken: .*9 kB also fell short/);
   expect([expired.best, winnersIn(expired, "wire bytes")]).toEqual([[], []]);
 });
 
@@ -133,7 +136,7 @@ function hasWinner({ best, rows, sentences }): boolean {
   return (
     best.length > 0 ||
     rows.some(({ cells }) => cells.some(({ isBest }) => isBest)) ||
-    /trade-off|wins on/.test(sentences.join())
+    /is better than/.test(sentences.join())
   );
 }
 

@@ -4,7 +4,6 @@ import { causesInRun } from "../../src/report/run/causes.ts";
 import { lastProgress } from "../../src/report/run/progress.ts";
 import { withUnitsTied, wrap } from "../../src/report/text-layout.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
-import { cardOf, median, times, wire } from "./scorecard/commands.ts";
 import { reportOf } from "./simulated-report.ts";
 
 test("a line to paste stays as it is, in a terminal of any width and on a page", () => {
@@ -15,23 +14,6 @@ test("a line to paste stays as it is, in a terminal of any width and on a page",
     expect(wrap(text, width).join(" ")).toBe(text);
   }
   expect(withUnitsTied(text)).toBe(text.replace("5 s", "5\u00A0s"));
-});
-
-test("a trade-off gives the gain and the price of the later side, the larger first", () => {
-  const [fast, cheap] = [times(6, { [median]: 1e8, [wire]: 4e6 }), times(6, { [median]: 2e8, [wire]: 1e6 })];
-  expect([cardOf({ fast, cheap }).sentences[0], cardOf({ cheap, fast }).sentences[0]]).toEqual([
-    "A trade-off: with cheap, the cluster sends 75 % less, but the median update takes 2 × as long.",
-    "A trade-off: with fast, the cluster sends 4 × as much, but the median update takes 50 % less time.",
-  ]);
-});
-
-test("a trade-off is between working sides, even if one that broke in a single seed differs more", () => {
-  const [fast, cheap] = [times(6, { [median]: 1e8, [wire]: 4e6 }), times(6, { [median]: 2e8, [wire]: 2e6 })];
-  const fastest = { [median]: 1e7, [wire]: 9e7 };
-  const split = [...times(5, fastest), { ...fastest, connected: 0, "recovery.split": 9e9 }];
-  const { sentences } = cardOf({ split, fast, cheap });
-  expect(sentences[0]).toMatch(/trade-off.*: with cheap instead of fast/);
-  expect(sentences[1]).toMatch(/^split /);
 });
 
 test.each([

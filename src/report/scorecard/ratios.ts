@@ -1,8 +1,7 @@
 import { meanBy } from "../../kernel/sum.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { pairBySeed } from "../../measure/pair-by-seed.ts";
-import { isSignificant } from "../../measure/significance.ts";
-import { usualThreshold } from "../../measure/significance.ts";
+import { isSignificant, usualThreshold } from "../../measure/significance.ts";
 
 /** One side's values in a row. Empty if the side has no ratio there. */
 export type Sample = readonly { readonly seed: number; readonly value: number }[];

@@ -20,7 +20,7 @@ export const rowLabels: ReadonlyMap<string, string> = new Map([
   ["dissemination.t99.p99", "slow update (p99)"],
   ["dissemination.t99.iqm", "typical update (IQM)"],
   ["dissemination.t99.mean", "mean update"],
-  ["dissemination.t50.max", "slowest update to half"],
+  ["dissemination.t50.max", "slowest to half the nodes"],
   ["bound.time", "shortest path to all"],
   ["catchUp.max", "catch-up"],
   ["detection.dead.max", "detection"],

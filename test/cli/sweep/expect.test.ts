@@ -33,7 +33,7 @@ describe("a sweep with a budget", { tags: "slow" }, () => {
     expect(code).toBe(0);
     expect(out).toMatch(/ line +ring +full-mesh\n {2}expect +✓ +✓ +✗\n/);
     expect(out).toContain("2 of 3 points meet expect; full-mesh fails on steady.bytesPerSecondPerNode.\n");
-    expect(out).toContain("ring wins on median update, but ");
+    expect(out).toMatch(/median update +[\d.]+ ms [\d.]+× +[\d.]+ ms/);
     expect(out).toContain("\n  lowest median update: --set cluster.overlay=ring\n");
     expect(read("summary.md")).toContain("--set cluster.overlay=ring\n");
     expect(json.front).toMatchObject({ bytes: "steady.bytesPerSecondPerNode", points: [2, 1, 0] });

@@ -208,7 +208,7 @@ test("a comparison says by how much the bill changes", { tags: "slow" }, async (
     "--no-html",
   ]);
   const [before, after] = /across sites a month +([\d.]+) GB +([\d.]+) GB/.exec(out).slice(1).map(Number);
-  const [was, is] = /across sites +([\d.]+ \w+)\/s\*? +([\d.]+ \w+)\/s/
+  const [was, is] = /across sites +([\d.]+ \w+)\/s(?: [\d.]+×)? +([\d.]+ \w+)\/s/
     .exec(out)
     .slice(1)
     .map((size) => parseSize(size));

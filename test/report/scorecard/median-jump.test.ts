@@ -23,14 +23,9 @@ test.each([3, 8, 19])("one update that tips the median in %i of 20 seeds decides
   }
 });
 
-test("a comparison says why, and advises more seeds only for another row", () => {
-  const sentencesOn = (after) => verdictsOn(times(20, even), after).compare.sentences;
-  expect(sentencesOn([even, ...times(19, tipped)])).toEqual([
-    "No row clearly differs: the median update takes 1.4 × as long with after, but the mean and p99 are about the same.",
-  ]);
-  expect(sentencesOn([even, ...times(18, tipped), { ...tipped, "catchUp.max": 5e9 }])).toEqual([
-    expect.stringMatching(/catching up .*\(try --seeds 80/),
-  ]);
+test("a comparison shows the median's ratio, and calls no side better for it", () => {
+  const { rows, sentences } = verdictsOn(times(20, even), [even, ...times(19, tipped)]).compare;
+  expect([rows.find(({ metric }) => metric === median).cells[1].ratio, sentences]).toEqual(["1.4×", []]);
 });
 
 test("a check passes a jump that triples the median of a rarer kind of key", () => {
@@ -84,13 +79,13 @@ describe("runs with an interquartile mean", () => {
       [],
       [],
     ]);
-    expect(compare.sentences[0]).toMatch(/median update .* but the interquartile mean is about the same/);
+    expect(compare.sentences).toEqual([]);
   });
 
   test("where both rise, a comparison names the median", () => {
     const { check, compare } = verdictsOn(side(even, 120), side(updates([50, 120], [50, 140]), 130));
     expect([resultOf(check, iqm), resultOf(check, median), compare.best]).toEqual(["worse", "worse", [0]]);
-    expect(compare.sentences[0]).toMatch(/the median update takes 1.2 ×/);
+    expect(compare.sentences[0]).toMatch(/^before is better than after in "median update"/);
   });
 
   test("a slowdown counts although the median holds", () => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
+import { gapLabel } from "../../../src/report/compare/delivery-gap.ts";
 import { scorecardLines } from "../../../src/report/scorecard/layout.ts";
 import { judgeKeys } from "../../../src/studies/tune/plan/safeguards.ts";
 import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
@@ -34,7 +35,7 @@ test("no command contradicts another, or the factors that made the sides", { tag
     expect(cardOf({ after, before }).best.map((index) => 1 - index)).toEqual(best);
     if (best.length > 0) expect([sweep.recommended]).toEqual(best);
     if (best.includes(1)) expect(check.result).not.toBe("worse");
-    if (check.result === "better") expect(compare.sentences[0]).not.toMatch(/trade-off|before is best/);
+    if (check.result === "better") expect(compare.sentences.join()).not.toMatch(/before is better/);
     for (const name of rows) {
       const [first, second] = rowIn(compare, name).cells;
       const said = [
@@ -49,7 +50,7 @@ test("no command contradicts another, or the factors that made the sides", { tag
     const isBroken = Object.keys(lapse).length > 0;
     const [isWorse, isBetter] = [isBroken || Math.max(...factors) > 1.1, !isBroken && Math.min(...factors) < 0.9];
     expect(best).toEqual(isWorse === isBetter ? [] : [Number(isBetter)]);
-    expect(compare.sentences[0].startsWith("A trade-off")).toBe(isWorse && isBetter);
+    if (isWorse && isBetter) expect(compare.sentences).toEqual([]);
     expect(check.result).toBe(isWorse ? "worse" : isBetter ? "better" : "ok");
   });
   fc.assert(property);
@@ -98,10 +99,12 @@ test.each([
   [{ "workload.overtaken": 0.4 }, "skipped updates", { savings: true, tune: true }],
 ])("half the bytes with %j: it %s", (lapse, label, allowed) => {
   const { compare, library, check, sweep, tune } = verdictsOn(times(5), times(5, { ...lapse, [wire]: 5e5 }));
-  expect(check.result).toBe("worse");
-  for (const { best, sentences } of [compare, library.scorecard, sweep, tune]) {
+  expect([check.result, gapLabel(library.shortfall)]).toEqual(["worse", label]);
+  for (const { best, rows, ...card } of [compare, library.scorecard, sweep, tune]) {
+    const sentences = card.sentences.filter((sentence) => !sentence.endsWith("meet expect."));
     expect(best).toEqual(allowed.savings ? [] : [0]);
-    expect(sentences.join(" ")).toContain(`after ${label}`);
+    if (allowed.savings) expect([sentences, rowIn({ rows }, Object.keys(lapse)[0]).isDetail]).toEqual([[], false]);
+    else expect(sentences[0]).toMatch(new RegExp(`^after (?:is broken|${label}): `));
   }
   const savings = [
     rowIn(compare, wire).cells[1].isBest,
@@ -181,7 +184,7 @@ describe("the rule", () => {
     expect([compare.best, check.result]).toEqual([best, result]);
   });
 
-  test("holds no skipped updates against the side that healed, and stars no value above a broken side's", () => {
+  test("holds no skipped updates against the side that healed, and marks as best no value above a broken side's", () => {
     const split = { "dissemination.delivered": 0.5, "dissemination.incomplete": 60, [wire]: 1 };
     const card = cardOf({
       split: times(5, split),
@@ -226,7 +229,7 @@ describe("the rule", () => {
     ).toBe("undecided");
   });
 
-  test.each([2, 3, 4, 5, 8])("among %i sides, a time and a cost get their stars from the same seed on", (count) => {
+  test.each([2, 3, 4, 5, 8])("among %i sides, a time and a cost are marked as best from the same seed on", (count) => {
     const starred = [2, 3, 4, 5].map((seeds) => {
       const sides = times(count).map((_, side) => [side, times(seeds, side ? {} : { [wire]: 1e5, [median]: 1e7 })]);
       const card = cardOf(Object.fromEntries(sides));
@@ -278,10 +281,7 @@ describe("the rule", () => {
 
   test("calls no side best for its bytes where the seeds are too few to rank its time", () => {
     const { best, sentences } = cardOf({ a: times(3), b: times(3), c: times(3, { [wire]: 5e5, [median]: 4e8 }) });
-    expect([best, sentences[0]]).toEqual([
-      [],
-      expect.stringMatching(/^No ranking from 3 seeds .* with c instead of a, .* 4 × as long/),
-    ]);
+    expect([best, sentences]).toEqual([[], []]);
   });
 });
 
@@ -300,25 +300,6 @@ test.each([60, 100])("twelve sides stay within %i columns, and lose no value", (
   const lines = scorecardLines(cardOf(sides), width);
   expect(lines.filter(({ length }) => length > width)).toEqual([]);
   for (let index = 0; index < 12; index++) expect(lines.join("\n")).toContain(`${201 + index} ms`);
-});
-
-test("a large difference that the seeds do not prove is named", () => {
-  const { compare } = verdictsOn(
-    times(4),
-    [1, 1, 1, 2.2].map((factor) => ({ [median]: factor * 1e8 })),
-  );
-  expect([compare.best, compare.sentences[0]]).toEqual([[], expect.stringMatching(/1\.3 ×.*after.*noise.*--seeds 16/)]);
-});
-
-test("of two differences that the seeds do not prove, the larger is named", () => {
-  // The means are 1.3 and 1.6 times as high.
-  const card = cardOf({ a: times(4), b: [...times(3), { [median]: 2.2e8, [wire]: 3.4e6 }] });
-  expect(card.sentences[0]).toMatch(/1\.6 × as much.*noise/);
-});
-
-test("a mean with one unfinished seed is not named as a difference", () => {
-  const card = cardOf({ a: times(4), b: [...times(3), { [median]: 2.2e8, censored: [median] }] });
-  expect(card.sentences[0]).toBe("No row clearly differs by more than 5 %.");
 });
 
 test.each([

@@ -12,13 +12,14 @@ files["repair-once.mjs"] = files["repair.mjs"].replace("host.after(1e9, tick);",
 async function ask(line, folder = folderWith(files)) {
   const options = ["--allow-code", "--no-html", ...(line.startsWith("check") ? [] : ["--no-charts"])];
   const { code, out, err } = await gossipsim(folder, [...line.split(" "), ...options]);
-  const row = (label) =>
+  const row = (label, hasRatios = false) =>
     out
       .split("\n")
       .map((text) =>
         text
           .replace(/^ {2}(?:delivery|time|traffic|other) /, "")
           .trim()
+          .replace(/ (?:[\d.,]+×|≈)(?= |$)/g, (ratio) => (hasRatios ? `${ratio} ` : "  "))
           .split(/ {2,}/),
       )
       .find(([first]) => first === label)
@@ -38,26 +39,28 @@ describe("compare", () => {
     // The line with the chart's path is left out here.
     expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(23);
     expect(out).not.toMatch(/.{101}|[~>] |remark|--seeds/);
-    expect([err, row("topology"), row("busiest node per update")[1]]).toEqual([
+    expect([err, row("topology"), row("busiest node per update", true)[1]]).toEqual([
       "",
       ["ring", "star", "tree", "random"],
-      expect.stringMatching(/^n(?:ode )?1: /),
+      expect.stringMatching(/ KiB [\d.]+×$/),
     ]);
+    expect(out).toMatch(/busiest node per update.*\n? *node 1/);
     // A hundred hops of 5 ms, each after 10 ms of batching.
     expect(row("update time")[0]).toBe("1.50 s");
   });
 
   test("shows the slow updates of a partition, and does not call it best", async () => {
     const { row, words } = await ask("compare two-regions.yaml --set faults= --seeds 10");
-    expect(row("slow update (p99)")).toEqual([expect.stringMatching(/^[\d.]+ s$/), expect.stringMatching(/ ms\*$/)]);
-    expect(words).toMatch(
-      /trade-off: with no faults, slow updates take \d+ ms against [\d.]+ s, but the median update/,
-    );
+    expect(row("slow update (p99)", true)).toEqual([
+      expect.stringMatching(/^[\d.]+ s \d+×$/),
+      expect.stringMatching(/ ms$/),
+    ]);
+    expect(words).not.toMatch(/best|better/);
   });
 
   test("shows what loss does to the tail, and any other metric on request", async () => {
-    const { row, words } = await ask("compare tail.yaml --vary network.loss=0%,5% --seeds 3 --metric hops.max");
-    expect(words).toMatch(/slow updates take [\d.]+ × as long with 5 % packet loss/);
+    const { row } = await ask("compare tail.yaml --vary network.loss=0%,5% --seeds 3 --metric hops.max");
+    expect(row("slow update (p99)", true)[1]).toMatch(/×$/);
     expect(row("hops at arrival, max")).toEqual(["9", "9"]);
     expect(await ask("compare tail.yaml --set duration=9s --metric hops")).toMatchObject({
       code: 2,
@@ -66,16 +69,16 @@ describe("compare", () => {
   });
 
   test("names the hub of a star", async () => {
-    const { row, words } = await ask("compare hub.yaml --vary cluster.overlay=star,tree --seeds 3");
-    expect(row("busiest node")[0]).toMatch(/^node 1: /);
-    expect(words).toMatch(/with tree, the busiest node sends [\d.]+ KiB\/s against \d+ KiB\/s/);
+    const { row } = await ask("compare hub.yaml --vary cluster.overlay=star,tree --seeds 3");
+    expect(row("busiest node", true)[0]).toMatch(/^node 1: .* \d\d×$/);
   });
 
   test("calls no side best for having lost nodes", async () => {
     const { words } = await ask(
       'compare tail.yaml --set-both duration=20s --seeds 5 --set faults=[{"at":3s,"crash":8-10}]',
     );
-    expect(words).toMatch(/A trade-off: .* had less to deliver/);
+    expect(words).toMatch(/bytes per update [^×]+×/);
+    expect(words).not.toMatch(/best|better/);
   });
 
   test.each([
@@ -89,9 +92,10 @@ describe("compare", () => {
     });
   });
 
-  test("gives the reason where only a job row decides", async () => {
-    const { words } = await ask("compare tail.yaml --set-both workload.0.every=2s --set workload.0.ttl=1s --seeds 3");
-    expect(words).toContain("is best: a TTL of 1 s held fewer keys");
+  test("shows a job row in which alone the sides differ", async () => {
+    const { row } = await ask("compare tail.yaml --set-both workload.0.every=2s --set workload.0.ttl=1s --seeds 3");
+    const [long, short] = row("readable keys").map(Number);
+    expect(short).toBeLessThan(0.6 * long);
   });
 
   test("shows the updates that a thin link skips", async () => {
@@ -108,20 +112,20 @@ describe("compare", () => {
   });
 
   test("says that a protocol without repair is much slower", async () => {
-    const { words } = await ask("compare repair.yaml --set protocol.module=repair-once.mjs --seeds 10");
-    expect(words).toMatch(/(?:trade-off: with repair-once.mjs,.*|repair is best:) slow updates take [\w. ]+ × as long/);
+    const { row } = await ask("compare repair.yaml --set protocol.module=repair-once.mjs --seeds 10");
+    expect(row("slow update (p99)", true)[1]).toMatch(/×$|unfinished|^> /);
   });
 });
 
 describe("sweep", () => {
   test("recommends the overlay on which the user's key is fastest", async () => {
     const { words } = await ask("sweep config.yaml");
-    expect(words).toMatch(/tree is best.* --set cluster.overlay=tree/);
+    expect(words).toMatch(/best: --set cluster.overlay=tree/);
   });
 
   test("shows what fan-out does to the user's updates", async () => {
     const { words } = await ask("sweep fanout.yaml --set sweep.protocol.gossipNodes=[1,6]");
-    expect(words).toMatch(/with 6 gossip nodes, .*updates? takes? \d+ % less time/);
+    expect(words).toMatch(/(?:median update|update time) [\d.]+ m?s [\d.]+× [\d.]+ ms [a-z]/);
   });
 });
 

@@ -9,14 +9,14 @@ const setback = (values, others, fields = {}) =>
 
 test.each([
   [125, null],
-  [126, { isClear: true, factor: 1.26 }],
+  [126, { isClear: true }],
 ])("with a threshold of a quarter, %i against 100 in every seed gives %j", (value, expected) => {
   expect(setback(seeds(10, value), seeds(10, 100))).toEqual(expected);
 });
 
 test("runs are paired by their seeds, and a seed that only one side has is left out", () => {
   const runs = sideOf([200, 2000, 9e9]).toReversed();
-  expect(setbackIn(time, runs, sideOf([100, 1000]), strictness)).toEqual({ isClear: false, factor: 2 });
+  expect(setbackIn(time, runs, sideOf([100, 1000]), strictness)).toEqual({ isClear: false });
 });
 
 test.each([
@@ -28,7 +28,7 @@ test.each([
   ["three of five seeds double it", [100, 100, 150, 150, 500], true, false],
 ])("an unproven setback where %s", (_, values, heedsMostSeeds, isLikely) => {
   const found = setback(values, seeds(values.length, 100), { heedsMostSeeds, tests: 1000 });
-  expect(found).toEqual(isLikely ? { isClear: false, factor: expect.any(Number) } : null);
+  expect(found).toEqual(isLikely ? { isClear: false } : null);
 });
 
 test("a lower bound can lose, but not win", () => {

@@ -97,14 +97,15 @@ test("the payload is shown where only it tells that the traffic differs", () => 
 test("failures come on top of the ten rows", () => {
   const broken = times(1, { ...crowded, connected: 0, "app.errors": 1 });
   const shown = metricsIn(cardOf({ a: broken, b: broken }));
-  expect(shown.toSorted()).toEqual([...metricsIn(doubled([])), "connected", "app.errors"].sort());
+  // The row that says which side is broken is no metric.
+  expect(shown.toSorted()).toEqual([...metricsIn(doubled([])), "connected", "app.errors", null].sort());
 });
 
-test("a single update has one time, in the table and in the verdict", () => {
+test("a single update has one time, in the table and in the sentence", () => {
   const side = (time) => times(6, { "workload.updates": 1, [median]: time, [tail]: time });
   const card = cardOf({ a: side(1e8), b: side(3e8) });
   expect(timesIn(card)).toEqual(["update time", "catch-up", "detection"]);
-  expect(card.sentences[0]).toContain("the update takes 3 × as long with b");
+  expect(card.sentences[0]).toContain('a is better than b in "update time",');
 });
 
 test("late deliveries are a detail, which names the deadline", () => {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
-import { formatLosses, formatVerdict } from "../../../src/report/scorecard/sentences.ts";
-import { largestDifference, standingOf, winsRow } from "../../../src/report/scorecard/standing.ts";
+import { formatLosses } from "../../../src/report/scorecard/sentences.ts";
+import { standingOf, winsRow } from "../../../src/report/scorecard/standing.ts";
 import { bytes, delivered, runsOf, seeds } from "../gate/support.ts";
 
 /** Each side has one cost in all its ten seeds. */
@@ -30,21 +30,6 @@ test.each([
 ])("a side wins a row only by beating every other: of 100, %i and 300 bytes", (cost, wins) => {
   const found = standing({ a: { cost: 100 }, b: { cost }, c: { cost: 300 } });
   expect(found.sides.map((side) => winsRow(found, side, bytes))).toEqual(wins);
-});
-
-test.each([
-  [150, undefined],
-  [151, { factor: 1.51, loser: { name: "b" }, winner: { name: "c" } }],
-])("the largest difference must exceed twice the threshold: %i against 100", (cost, expected) => {
-  const found = largestDifference(standing({ a: { cost: 120 }, b: { cost }, c: { cost: 100 } }));
-  expect({ found }).toMatchObject({ found: expected });
-});
-
-test.each([
-  [0.991, /^a is best: /],
-  [0.989, /^a is best, but delivered only 98\.9 %/],
-])("the verdict on a best side that delivered %d", (share, verdict) => {
-  expect(formatVerdict(standing({ a: { cost: 100, share }, b: { cost: 200, share } }))).toMatch(verdict);
 });
 
 test("the side that delivered least is named first", () => {

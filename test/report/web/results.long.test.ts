@@ -59,13 +59,13 @@ describe.skipIf(isMissing)("at 390 px", () => {
   });
 
   test.each([
-    ["compare", "overlays-compared", [], /^No ranking from 1\sseed/],
-    ["sweep", "overlays-sweep", ["--pages", "0"], /^3\sof 3\spoints meet expect/],
-  ])("the page of %s opens with its verdict, and draws the curves", async (command, written, more, verdict) => {
+    ["compare", "overlays-compared", [], /\d×.*one seed cannot show noise/s],
+    ["sweep", "overlays-sweep", ["--pages", "0"], /\d×.*3\sof 3\spoints meet expect/s],
+  ])("the page of %s opens with its ratios, and draws the curves", async (command, written, more, verdict) => {
     const folder = folderWith({ "s.yaml": overlays });
     await gossipsim(folder, [command, "s.yaml", "--no-charts", ...more]);
     const page = await onPhone(join(folder, "reports", written, "report.html"));
-    expect(await page.locator(".verdict").textContent()).toMatch(verdict);
+    expect(await page.locator(".intro:has(.scorecard)").textContent()).toMatch(verdict);
     expect(await page.locator("[data-figure=bytes] .legend button").allTextContents()).toEqual([
       "line",
       "ring",

@@ -8,7 +8,7 @@ import type { SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
-import { effectsOf, makeSweep, names } from "./support.ts";
+import { makeSweep, names } from "./support.ts";
 
 const second = 1e9;
 const options = { charts: [], pictures: [], command: "", commandOf: () => "", pageOf: () => null, setLine: String };
@@ -45,14 +45,10 @@ describe("a point that delivered less", () => {
   });
 
   test("never has a saving named without that being said", () => {
-    const naming = effectsOf(analyseSweep({ ...sweep, asked: ["bytes.total"] })).filter((finding) =>
-      finding.includes("split"),
-    );
     expect(sweepScorecard(analysis).sentences).toContain(
       "split delivered less: 400 of 500 updates did not reach every node.",
     );
-    expect(naming.length).toBeGreaterThan(0);
-    for (const finding of naming) expect(finding).toContain("delivered less");
+    expect(sweepScorecard(analysis).sentences.join()).not.toContain("split is better");
   });
 
   test("is marked in every table and chart, with its censored time as a lower bound", () => {
@@ -79,8 +75,8 @@ test("no point is recommended where none delivered anything", () => {
   );
   const analysis = analyseSweep({ ...dead, expect: sweep.expect });
   for (const text of [sweepTerminal(analysis, 120, String), sweepPage(analysis, options).body.text]) {
-    expect(text).toContain("No side delivered any update.");
-    expect(text).not.toMatch(/best:|(is|clearly) best|protocol\.policy=b/);
+    expect(text).toMatch(/broken.*broken.*In all, 1,000\sof 1,000\supdates did not reach every node/s);
+    expect(text).not.toMatch(/best:|is better|protocol\.policy=b/);
   }
 });
 
@@ -102,9 +98,8 @@ test("a point that is cheaper because it published less has not delivered less",
       "dissemination.delivered": 1,
     }),
   );
-  const text = effectsOf(analyseSweep(lighter)).join("\n");
-  expect(text).toContain("but quiet had less to deliver");
-  expect(text).not.toContain("delivered less");
+  const { sentences, best } = sweepScorecard(analyseSweep(lighter));
+  expect([sentences, best]).toEqual([[], []]);
 });
 
 test("each point is judged by its own scenario, so only a single node may reach nobody", () => {

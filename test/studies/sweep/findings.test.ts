@@ -4,15 +4,11 @@ import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { growthTables } from "../../../src/studies/sweep/report/growth-table.ts";
 import { narrowScorecard, sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
-import { effectsOf, type MadeRun, makeSweep, names, numbers } from "./support.ts";
+import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20, 40]);
 const stamps = names("stamps", ["full", "delta"]);
 const metrics = ["bytes.total"] as const;
-
-function found(axes: Parameters<typeof makeSweep>[0]["axes"], run: (levels: PointLevels, seed: number) => MadeRun) {
-  return effectsOf(analyseSweep(makeSweep({ axes, metrics, seeds: [1, 2, 3] }, run)));
-}
 
 describe("growth", () => {
   const growth = (run: (levels: PointLevels, seed: number) => number, axes = [nodes]) => {
@@ -52,29 +48,38 @@ describe("growth", () => {
   });
 });
 
-describe("effects", () => {
-  it("are the largest relative changes that are significant", () => {
-    const [effect] = found([stamps, names("transport", ["a", "b"])], ([level, other], seed) => ({
-      // At a 1000 more than a million, at b 40 less than 200, which is more.
-      "bytes.total": seed + (other === 0 ? 1e6 + 1000 * level! : 198 - 40 * level!),
-    })).filter((text) => text.includes("as stamps"));
-    expect(effect).toBe("With b, as stamps goes from full to delta, payload goes from 200 B to 160 B.");
-  });
+describe("ratios", () => {
+  const ratios = (made: Parameters<typeof makeSweep>[0], run: (levels: PointLevels, seed: number) => MadeRun) =>
+    sweepScorecard(analyseSweep(makeSweep({ metrics, seeds: [1, 2, 3], ...made }, run)))
+      .rows.find(({ metric }) => metric === "bytes.total")
+      ?.cells.map(({ ratio }) => ratio);
 
-  it("exclude changes that may be due to chance", () => {
-    expect(found([stamps], ([level], seed) => ({ "bytes.total": 100 + level! * [50, -40, 10][seed - 1]! }))).toEqual([
-      "No time or cost clearly changes with stamps.",
+  it("are to the lowest of all points", () => {
+    const axes = [stamps, names("network.loss", ["0 %", "1 %"])];
+    expect(ratios({ axes }, ([level, loss]) => ({ "bytes.total": (200 - 100 * level!) * (1 + 2 * loss!) }))).toEqual([
+      "2.0×",
+      "6.0×",
+      undefined,
+      "3.0×",
     ]);
   });
 
+  it("exclude changes that may be due to chance", () => {
+    const run = ([level], seed) => ({ "bytes.total": 100 + level! * [50, -40, 10][seed - 1]! });
+    expect(ratios({ axes: [stamps] }, run)).toEqual([undefined, "≈"]);
+  });
+
   it("exclude a small change in a single seed", () => {
-    const sweep = makeSweep({ axes: [stamps], metrics, seeds: [1] }, ([level]) => ({ "bytes.total": 100 + level! }));
-    expect(effectsOf(analyseSweep(sweep))).toEqual(["No time or cost clearly changes with stamps."]);
+    expect(ratios({ axes: [stamps], seeds: [1] }, ([level]) => ({ "bytes.total": 100 + level! }))).toEqual([
+      undefined,
+      "≈",
+    ]);
   });
 });
 
 describe("the scorecard", () => {
   const loss = names("network.loss", ["0 %", "1 %", "5 %"]);
+  const better = (a, b) => `${a} is better than ${b} in "bytes per update", and worse in no row.`;
   const cardOf = (...made: Parameters<typeof makeSweep>) => sweepScorecard(analyseSweep(makeSweep(...made)));
 
   it("counts the seeds that never finished", () => {
@@ -88,12 +93,23 @@ describe("the scorecard", () => {
   });
 
   it.each([
-    [[50, 50, 50], "delta is best throughout."],
-    [[50, 50, 200], "delta is best with 0 % and 1 % packet loss; full is best with 5 % packet loss."],
-    [[50, 100, 100], "delta is best with 0 % packet loss."],
-  ])("judges every environment: %j against 100", (bytes, sentence) => {
-    const card = cardOf({ axes: [loss, stamps] }, ([at, kind]) => ({ "bytes.wire": kind === 0 ? 100 : bytes[at!]! }));
-    expect(card.sentences[0]).toBe(sentence);
+    [[50, 50, 50], [better("delta", "full")]],
+    [
+      [50, 50, 200],
+      [`With 0 % and 1 % packet loss, ${better("delta", "full")}`, `With 5 % packet loss, ${better("full", "delta")}`],
+    ],
+    [[50, 100, 100], [`With 0 % packet loss, ${better("delta", "full")}`]],
+  ])("judges every environment: %j against 100", (bytes, sentences) => {
+    const card = cardOf({ axes: [loss, stamps] }, ([at, kind]) => ({
+      "bytes.wirePerUpdate": kind === 0 ? 100 : bytes[at!]!,
+    }));
+    expect(card.sentences).toEqual(sentences);
+  });
+
+  it("names no winner along an axis that changes the size too", () => {
+    const axis = names("design", ["small", "large"], { paths: ["protocol.maxPeers", "cluster.nodes"] });
+    const card = cardOf({ axes: [axis] }, ([at]) => ({ "bytes.wirePerUpdate": 100 * (1 + at!) }));
+    expect([card.best, card.sentences, card.rows.filter(({ cells }) => cells[0].isBest)]).toEqual([[], [], []]);
   });
 
   it("shows the whole range of a long axis", () => {
@@ -124,10 +140,9 @@ describe("the scorecard", () => {
       "bytes.wirePerUpdate": 100 * (1 + at!),
     }));
     expect(card.best).toEqual([]);
-    expect(card.sentences).toEqual([
-      "1 of 3 points meets expect; 1 % and 5 % packet loss fail on bytes.wire.",
-      "As packet loss goes from 0 % to 5 %, bytes per update goes from 100 B to 300 B.",
-    ]);
+    expect(card.sentences).toEqual(["1 of 3 points meets expect; 1 % and 5 % packet loss fail on bytes.wire."]);
+    const { cells } = card.rows.find(({ label }) => label === "bytes per update");
+    expect(cells.map(({ ratio }) => ratio)).toEqual([undefined, "2.0×", "3.0×"]);
   });
 });
 
@@ -143,10 +158,10 @@ it("findings and charts repeat an import's guesses wherever they show traffic be
     ),
   );
   const isMarked = (text: string) => text.includes("(assumed: size)");
-  const all = [...effectsOf(analysis), ...growthTables(analysis).map(({ title }) => title)];
-  // The effect of each axis, and growth.
+  const all = [...sweepScorecard(analysis).footnotes, ...growthTables(analysis).map(({ title }) => title)];
+  // The table, and growth.
   expect(all.filter(isMarked)).toEqual(all.filter((text) => text.includes(billed) || text.includes("across sites")));
-  expect(all.filter(isMarked)).toHaveLength(3);
+  expect(all.filter(isMarked)).toHaveLength(2);
   const charts = sweepPictures(analysis).filter(({ notes }) => notes.some(isMarked));
   expect(charts.map(({ file }) => file).sort()).toEqual([billed, "time-and-bytes"]);
 });

@@ -1,6 +1,5 @@
 import { type MetricName, metrics } from "../../../src/scenario/metrics/catalog.ts";
 import type { Axis, PointLevels } from "../../../src/scenario/sweep/sweep.ts";
-import { largestEffect } from "../../../src/studies/sweep/report/effects.ts";
 import type { FailedSweepRun, SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
 
 /** Numbers that stand in a scenario as they are. */
@@ -101,5 +100,3 @@ export function noise(seed: number, purpose = 0): number {
   }
   return state / 0x1_0000_0000;
 }
-
-export const effectsOf = (analysis) => analysis.sweep.axes.flatMap((_, axis) => largestEffect(analysis, axis) ?? []);

@@ -38,8 +38,13 @@ test("the scorecard says what a saving costs in another row", () => {
     runs: [1, 2, 3].map((seed) => ({ seed, metrics: { "membership.time": time, "bytes.wire": bytes } })),
   });
   const sides = [side("present", 1e9, 200), side("tuned", 4e9, 100)];
-  expect(tuningScorecard({ scenario, space: { axes: [] }, objectives: [] }, sides).sentences).toEqual([
-    "A trade-off: with tuned, start-up takes 4 × as long, but the cluster sends 50 % less.",
+  const { rows, sentences } = tuningScorecard({ scenario, space: { axes: [] }, objectives: [] }, sides);
+  expect([rows.map(({ label, cells }) => [label, ...cells.map(({ ratio }) => ratio)]), sentences]).toEqual([
+    [
+      ["start-up", undefined, "4.0×"],
+      ["wire bytes", "2.0×", undefined],
+    ],
+    [],
   ]);
 });
 

@@ -1,0 +1,55 @@
+// Newcomers' comparisons, and the finding that each table must show.
+
+import { expect, test } from "vitest";
+import { folderWith, gossipsim } from "../../cli/support.ts";
+
+const news = "workload: [{ key: news, from: 1, every: 1 s, size: 100 B }]";
+const scenario = (nodes, latency, more = "") =>
+  `version: 2\ncluster: { nodes: ${nodes} }\nnetwork: { sites: { latency: ${latency} } }\n${news}\n${more}`;
+
+async function asked(text, line) {
+  const [command, ...options] = line.split(" ");
+  const { out } = await gossipsim(folderWith({ "s.yaml": text }), [
+    ...[command, "s.yaml", ...options],
+    ...["--json", "--no-charts", "--no-html"],
+  ]);
+  const { rows, sentences, best } = JSON.parse(out).scorecard;
+  const cells = (name) => rows.find(({ label, isDetail }) => label === name && !isDetail).cells;
+  const ratios = (name) => cells(name).map(({ ratio }) => ratio);
+  return { rows, sentences, best, cells, ratios };
+}
+
+test("a ring takes half the time of a line, for about the same bytes", async () => {
+  const { ratios, sentences } = await asked(scenario(32, "10 ms"), "compare --vary cluster.overlay=line,ring");
+  // 31 hops against 16, and 32 copies against 31.
+  expect([ratios("median update"), ratios("bytes per update"), sentences]).toEqual([
+    ["1.9×", undefined],
+    [undefined, "≈"],
+    [],
+  ]);
+});
+
+test("a size is no choice", async () => {
+  const line = "compare --set-both cluster.overlay=tree --vary cluster.nodes=8,16,32 --seeds 4";
+  const { rows, ratios, sentences, best } = await asked(scenario(8, "10 ms"), line);
+  // Three, four and five hops.
+  expect(ratios("median update")).toEqual([undefined, "1.3×", "1.7×"]);
+  expect([sentences, best, rows.filter(({ cells }) => cells.some(({ isBest }) => isBest))]).toEqual([[], [], []]);
+});
+
+test("a sweep marks a large difference in time as it does a smaller one in bytes", async () => {
+  const sweep = "seeds: 3\nsweep: { network.loss: [10 %], cluster.overlay: [tree, random] }";
+  const { ratios } = await asked(scenario(30, "10 ms", sweep), "sweep");
+  expect([ratios("slow update (p99)")[0], ratios("bytes per update")[1]]).toEqual(
+    Array(2).fill(expect.stringMatching(/×$/)),
+  );
+});
+
+test("a pause that stalls half of a tree is told from one that stalls a single node", async () => {
+  const text = scenario(40, "5 ms", "faults: [{ at: 10 s, for: 5 s, pause: 2 }]");
+  const { ratios, cells } = await asked(text, "compare --vary cluster.overlay=tree,random");
+  expect(ratios("slow update (p99)")).toContain("≈");
+  const [tree, random] = cells("slowest to half the nodes").map(({ value }) => value / 1e9);
+  expect(tree).toBeGreaterThan(4);
+  expect(random).toBeLessThan(0.2);
+});

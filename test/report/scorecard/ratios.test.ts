@@ -1,0 +1,141 @@
+import { expect, test } from "vitest";
+import { sideBySide } from "../../../src/report/compare/sides.ts";
+import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
+import { scorecardLines, scorecardMarkdown } from "../../../src/report/scorecard/layout.ts";
+import { reportOf } from "../../measure/support.ts";
+import fc from "../../property.ts";
+import { busiest, cardOf, median, reportWith, tail, times, wire } from "./commands.ts";
+
+const cellsIn = ({ rows }, name) => rows.find(({ metric }) => metric === name).cells;
+const ratiosIn = (card, name) => cellsIn(card, name).map(({ ratio }) => ratio);
+const timed = (...milliseconds) => milliseconds.map((time) => ({ [median]: time * 1e6 }));
+const split = { "dissemination.delivered": 0.5, "dissemination.incomplete": 60 };
+
+test.each([
+  ["5 % more", [105], [100], "≈"],
+  ["6 % more in one seed", [106], [100], "1.06×"],
+  ["a multiple", [260], [100], "2.6×"],
+  ["a large multiple", [6400], [100], "64×"],
+  ["seeds that disagree", [90, 150, 100, 140], [100, 100, 100, 100], "≈"],
+  ["too few seeds for a proof, which agree", [110, 150, 101], [100, 100, 100], "1.2×"],
+  ["one seed that disagrees with many", [99, ...Array(9).fill(120)], Array(10).fill(100), "1.18×"],
+  ["a large difference in noisy seeds", [90, 1500, 630], [100, 100, 100], "7.4×"],
+  ["something against nothing", [5], [0], "∞"],
+  ["nothing on both sides", [0], [0], undefined],
+])("the ratio of %s", (_, values, lowest, ratio) => {
+  expect(ratiosIn(cardOf({ a: timed(...values), b: timed(...lowest) }), median)[0]).toBe(ratio);
+});
+
+test("a broken side has no ratio, and is not what the others are measured by", () => {
+  const card = cardOf({ split: times(5, { ...split, [wire]: 1 }), a: times(5), b: times(5, { [wire]: 3e6 }) });
+  expect(ratiosIn(card, wire)).toEqual([undefined, undefined, "3.0×"]);
+  expect(card.rows[0].cells.map(({ text }) => text)).toEqual(["broken", "working", "working"]);
+  expect(card.sentences).toEqual([
+    expect.stringMatching(/^split is broken: 300 of 500 updates did not reach every node/),
+    'a is better than b in "wire bytes", and worse in no row.',
+  ]);
+});
+
+test("finished and unfinished seeds are not averaged, and a lower bound has no ratio", () => {
+  const stuck = { [median]: 11.5e9, censored: [median] };
+  const card = cardOf({ some: [...timed(121, 141, 131, 131), stuck], all: times(5, stuck), none: times(5) });
+  expect(cellsIn(card, median).map(({ text, value, ratio }) => [text, value, ratio])).toEqual([
+    ["131 ms, unfinished in 1 of 5 seeds", null, undefined],
+    ["> 11.5 s", 11.5e9, undefined],
+    ["100 ms", 1e8, undefined],
+  ]);
+});
+
+test("every format has the ratios, and no stars", () => {
+  const card = cardOf({ a: times(5), b: times(5, { [median]: 2.6e8 }) });
+  expect(cellsIn(card, median)[0].isBest).toBe(true);
+  expect(scorecardLines(card, 100).join("\n")).toMatch(/^[^*]*median update +100 ms +260 ms 2\.6×\n[^*]*$/);
+  expect(scorecardMarkdown(card)[0]).toMatch(/median update +\| +100 ms \| +260 ms \(2\.6×\) \|/);
+  expect(scorecardBlock(card).text).toMatch(/^[^*]*260 ms<span class="ratio"> 2\.6×[^*]*$/);
+});
+
+test.each([
+  [1, true],
+  [2, false],
+])("with %i seeds, a line says how to get more: %s", (seeds, expected) => {
+  const { footnotes } = cardOf({ a: times(seeds), b: times(seeds) });
+  expect(footnotes.some((note) => note.includes("--seeds"))).toBe(expected);
+});
+
+const rows = [median, tail, wire, busiest];
+const factors = fc.array(fc.constantFrom(1, 1, 1.02, 1.3, 9, 700), { minLength: 4, maxLength: 4 });
+const usual = { [median]: 1e8, [tail]: 3e8, [wire]: 1e6, [busiest]: 1e3 };
+const scaled = (by) => Object.fromEntries(rows.map((name, row) => [name, usual[name] * by[row]]));
+
+test("the sentences name exactly the dominated sides, and only sides that dominate them", { tags: "slow" }, () => {
+  const dominates = (a, b) => a.some((x, row) => b[row] > 1.05 * x) && a.every((x, row) => x <= 1.05 * b[row]);
+  const property = fc.property(fc.array(factors, { minLength: 2, maxLength: 4 }), (all) => {
+    const { sentences } = cardOf(Object.fromEntries(all.map((by, side) => [`s${side}`, times(5, scaled(by))])));
+    const claims = sentences.flatMap((sentence) => {
+      const [winner, ...losers] = sentence.match(/(?<=\bs)\d/g) ?? [];
+      return losers.map((loser) => [Number(winner), Number(loser)]);
+    });
+    expect(claims.filter(([winner, loser]) => !dominates(all[winner], all[loser]))).toEqual([]);
+    const dominated = all.flatMap((by, side) => (all.some((other) => dominates(other, by)) ? side : []));
+    expect(claims.map(([, loser]) => loser).sort()).toEqual(dominated);
+  });
+  fc.assert(property);
+});
+
+test("four sides fit into 100 columns, each row on the line of its label", { tags: "slow" }, () => {
+  const side = fc.record({
+    name: fc.constantFrom("ring", "cockroach-25.4", "two-level (3 gateways, ring between sites)"),
+    by: factors,
+    isStuck: fc.boolean(),
+    needs: fc.constantFrom(0, null),
+  });
+  const kinds = { [`${median}.membership-table:*`]: 1e8, [`${median}.load:*`]: 2e8, "bytes.busiestNode": 1234 };
+  const property = fc.property(fc.array(side, { minLength: 4, maxLength: 4 }), (all) => {
+    const runsOf = ({ by, isStuck, needs }) =>
+      times(12).map((_, seed) => ({
+        ...{ ...scaled(by), ...kinds, "steady.needs": needs },
+        censored: isStuck && seed > 0 ? [tail] : [],
+      }));
+    const card = cardOf(Object.fromEntries(all.map((one, index) => [`${one.name} ${index}`, runsOf(one)])));
+    const lines = scorecardLines({ ...card, sentences: [] }, 100);
+    expect(lines.filter((line) => line.length > 100 || line === "")).toEqual([]);
+    const values = cellsIn(card, wire).map(({ text, ratio }) => (ratio ? `${text} ${ratio}` : text));
+    expect(
+      lines
+        .find((line) => line.includes("wire bytes"))
+        .split(/ {2,}/)
+        .slice(-4),
+    ).toEqual(values);
+  });
+  fc.assert(property);
+});
+
+const base = {
+  duration: "1 s",
+  cluster: { nodes: 2 },
+  network: { sites: { latency: "1 ms" } },
+  workload: [{ key: "k", from: 1, size: "1 B" }],
+};
+
+test.each([
+  ["size", { cluster: { nodes: 3 } }, false],
+  ["workload", { workload: [{ key: "k", from: 1, size: "9 B" }] }, false],
+  ["latency", { network: { sites: { latency: "2 ms" } } }, false],
+  ["loss", { network: { ...base.network, loss: "1 %" } }, false],
+  ["faults", { faults: [{ at: "500 ms", for: "1 ms", pause: 2 }] }, false],
+  ["topology", { cluster: { nodes: 2, overlay: "line" } }, true],
+  ["protocol", { protocol: { preset: "memberlist-lan" } }, true],
+  ["duration", { duration: "2 s" }, true],
+])("sides that differ in %s can have a winner: %s", { tags: "slow" }, (_, changed, hasWinner) => {
+  const sides = [{}, changed].map((fields, side) => ({
+    name: `s${side}`,
+    report: {
+      ...reportWith(times(5, { [median]: 1e8 * (1 + side) })),
+      scenario: reportOf({ ...base, ...fields }).scenario,
+    },
+  }));
+  const card = sideBySide(sides).scorecard;
+  const isNamed = card.sentences.some((sentence) => sentence.includes("better"));
+  expect([card.best.length > 0, cellsIn(card, median)[0].isBest, isNamed]).toEqual(times(3, hasWinner));
+  expect(ratiosIn(card, median)).toEqual([undefined, "2.0×"]);
+});
