@@ -410,7 +410,7 @@ describe("expectations", () => {
       "--verbose",
     ]);
     expect(code).toBe(0);
-    expect(out).toMatch(/\n {2}✓ bytes.total: .*, at most 1 MiB expected/);
+    expect(out).toMatch(/\n {2}✓ payload: .*, at most 1 MiB expected/);
     expect(out.match(/[✓✗]/g)).toEqual(["✓", "✓", "✓"]);
   });
 
@@ -418,7 +418,7 @@ describe("expectations", () => {
     const folder = folderWith({ "a.yaml": promising("100 B"), "b.yaml": named("b") });
     const { code, out, err } = await gossipsim(folder, ["run", "a.yaml", "b.yaml", "--no-charts", "--verbose"]);
     expect(code).toBe(1);
-    expect(out).toMatch(/\n {2}✗ bytes.total: 4.03 KiB, at most 100 B expected/);
+    expect(out).toMatch(/\n {2}✗ payload: 4.03 KiB, at most 100 B expected/);
     expect(out.match(/✗|✓ [\w.]+/g).sort()).toEqual(["✓ hops.max", "✗", "✗"]);
     expect(err).toMatch(/^engine: .*\n$/);
     expect(readFileSync(join(folder, "reports", "tiny", "summary.md"), "utf8")).toContain(

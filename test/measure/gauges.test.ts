@@ -134,7 +134,7 @@ describe("on the command line", { tags: "slow" }, () => {
     );
     const { code, out } = await cli(folder, "run", "--set", "expect.gauge.estimate.min.min=-1");
     expect(code).toBe(1);
-    expect(out).toMatch(/✗ gauge.estimate.time: \d/);
+    expect(out).toMatch(/✗ estimate converged: \d/);
     expect(out).toContain("✓ gauge.estimate.min: 5, at least -1 expected");
     expect(out).toMatch(/no node set this gauge.*"estimate"/);
     expect(read(folder, "a/summary.md")).toContain("(gauge.estimate.png)");

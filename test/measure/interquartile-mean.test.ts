@@ -67,5 +67,5 @@ expect:
 `;
   const { out } = await gossipsim(folderWith({ "two.yaml": scenario }), ["run", "two.yaml", "--verbose"]);
   expect(out).toMatch(/\(IQM\) +90.3 ms\n.*\(IQM\), far:\* +120 ms\n.*\(IQM\), hub:\* +60.3 ms/);
-  expect(out).toMatch(/✓ dissemination.t99.iqm of hub:.* 60.3 ms.*\n.*✗ dissemination.t99.iqm of far:.* 120 ms/);
+  expect(out).toMatch(/✓ typical update \(IQM\) of hub:.* 60.3 ms.*\n.*✗ typical update \(IQM\) of far:.* 120 ms/);
 });

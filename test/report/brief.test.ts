@@ -25,8 +25,8 @@ test("a healthy run answers in a few lines", { tags: "slow" }, () => {
     expect.stringMatching(/^ {12}steady rate +[\d.]+ KiB\/s$/),
     "  ~ not steady: the window's mean differs from the long-term rate",
     "",
-    expect.stringMatching(/^ {2}✓ membership.time: /),
-    expect.stringMatching(/^ {2}✗ bytes.total: /),
+    expect.stringMatching(/^ {2}✓ start-up: /),
+    expect.stringMatching(/^ {2}✗ payload: /),
     "  report          a.html",
   ]);
 });

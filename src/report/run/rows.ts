@@ -2,6 +2,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
 import { andMore, countOf, shortList } from "../format.ts";
+import { rowLabel } from "../scorecard/rows.ts";
 import { formatSubject, keysClause } from "../subject.ts";
 import { hanging } from "../text-layout.ts";
 import { formatSpan } from "../window.ts";
@@ -65,10 +66,13 @@ export function remarkRows(report: Report, shown: readonly string[] = []): Row[]
     .map((remark) => ["remark", remark]);
 }
 
+/** A verdict for people. Its stored `subject` begins with the metric's name, where they know the row's label. */
+export function formatExpected({ subject, finding }: { readonly subject: string; readonly finding: string }): string {
+  return `${subject.replace(/^\S+/, (name) => rowLabel(name))}: ${finding}`;
+}
+
 export function verdictLines({ verdicts }: Report, width: number): string[] {
-  return verdicts.flatMap(({ met, subject, finding }) =>
-    hanging(`  ${met ? "✓" : "✗"} `, `${subject}: ${finding}`, width),
-  );
+  return verdicts.flatMap((verdict) => hanging(`  ${verdict.met ? "✓" : "✗"} `, formatExpected(verdict), width));
 }
 
 /** What became of the deliveries and detections that were owed. */
