@@ -1,21 +1,25 @@
 import type { ReportedRun } from "../report/run/report.ts";
 import { type MetricName, metricByName } from "../scenario/metrics/catalog.ts";
-import { suggestion } from "../scenario/nearest-name.ts";
+import { metricSuggestion, whyOnlyRow } from "../scenario/metrics/named.ts";
+import { type MetricLabel, metricNameOf } from "../scenario/metrics/row-labels.ts";
 
 /**
- * The value of a metric in its unit: nanoseconds, bytes, a fraction of one. Unlike `run.metrics`, which has null for
- * what never happened, this throws: in a test, `null < limit` would pass. If updates never arrived, a dissemination
- * time may be only a lower bound, so test `isCensored` too.
+ * The value of a metric, given by its name or its row's label, in its unit: nanoseconds, bytes, a fraction of one.
+ * Unlike `run.metrics`, which has null for what never happened, this throws: in a test, `null < limit` would pass. If
+ * updates never arrived, a dissemination time may be only a lower bound, so test `isCensored` too.
  *
  * @throws RangeError in one line when there is no such metric, or the run has no value for it.
  * @example
  * assert(metricOf(simulate(scenario), "membership.time") < parseDuration("2 s"));
  */
-export function metricOf({ seed, metrics }: Pick<ReportedRun, "seed" | "metrics">, name: MetricName): number {
+export function metricOf(
+  { seed, metrics }: Pick<ReportedRun, "seed" | "metrics">,
+  metric: MetricName | MetricLabel,
+): number {
+  const name = metricNameOf(String(metric));
   if (!metricByName.has(name)) {
-    throw new RangeError(
-      `metricOf: unknown metric ${JSON.stringify(name)}${suggestion(name, [...metricByName.keys()])}`,
-    );
+    const why = whyOnlyRow(name) ?? `unknown metric ${JSON.stringify(name)}${metricSuggestion(name)}`;
+    throw new RangeError(`metricOf: ${why}`);
   }
   const value = metrics[name];
   if (typeof value !== "number") throw new RangeError(`metricOf: ${name} has no value in the run with seed ${seed}`);

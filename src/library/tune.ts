@@ -3,6 +3,7 @@ import { fileURLToPath } from "node:url";
 import { maxSeed } from "../kernel/max-seed.ts";
 import { createSimulator } from "../runner/create-simulator.ts";
 import { localRunner } from "../runner/jobs/local-runner.ts";
+import { metricNameOf } from "../scenario/metrics/row-labels.ts";
 import { planTuning } from "../studies/tune/plan/plan.ts";
 import { tuneScenario } from "../studies/tune/plan/tune.ts";
 import type { TuningResult } from "../studies/tune/report/result.ts";
@@ -42,8 +43,8 @@ export async function tune(file: string | URL, options: TuneOptions = {}): Promi
   const { minimize = [], maximize = [], set = [], signal = new AbortController().signal } = options;
   const jobs = wholeOption("jobs", options.jobs, 1) ?? availableParallelism();
   const request = {
-    minimize: [minimize].flat(),
-    maximize: [maximize].flat(),
+    minimize: [minimize].flat().map(metricNameOf),
+    maximize: [maximize].flat().map(metricNameOf),
     overrides: set,
     runs: wholeOption("runs", options.runs, 1),
     confirm: wholeOption("confirm", options.confirm, 2),

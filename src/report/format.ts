@@ -4,7 +4,6 @@ import type { Summary } from "../measure/statistics.ts";
 import { metricByName, traitsOf } from "../scenario/metrics/catalog.ts";
 import { gaugeIn } from "../scenario/metrics/gauge-settings.ts";
 import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/metric.ts";
-import { wordingOf } from "../scenario/metrics/wording.ts";
 
 /**
  * A metric's value for people, with its unit: `1.32 s`, `24.1 MiB`, `61.2 %`, `2.31 ×`. A censored one is a lower
@@ -87,10 +86,4 @@ export function andList(items: readonly string[]): string {
 /** Share of the whole, "0 %" of nothing. */
 export function shareOf(part: number, whole: number): string {
   return formatPercent(whole === 0 ? 0 : part / whole);
-}
-
-/** A metric's label for readers, which says whether bytes are payload. */
-export function labelOf({ name, label, unit }: Pick<Metric, "name" | "label" | "unit">): string {
-  const isBare = (unit === "B" || unit === "B/s") && traitsOf(name).layer !== "wire" && !label.includes("payload");
-  return `${wordingOf({ name, label })}${isBare ? " (payload)" : ""}`;
 }

@@ -1,5 +1,6 @@
 import type * as z from "zod";
 import { asMapping } from "./layers.ts";
+import type { MetricLabel } from "./metrics/row-labels.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import type { scenarioSchema } from "./schema.ts";
 import type { Entry, FieldPath, Written, WrittenMapping } from "./written.ts";
@@ -10,7 +11,9 @@ import type { Entry, FieldPath, Written, WrittenMapping } from "./written.ts";
  */
 export type ScenarioDefinition = WholeScenario | ShortScenario | ScenarioLayer;
 
-type Fields = z.input<typeof scenarioSchema>;
+type Named = z.input<typeof scenarioSchema>;
+type Limits = NonNullable<Named["expect"]>;
+type Fields = Omit<Named, "expect"> & { expect?: Limits & { [Label in MetricLabel]?: Limits["bytes.total"] } };
 
 type Unlayered = Fixed<Omit<Fields, "extends">> & { readonly extends?: never };
 

@@ -1,6 +1,6 @@
 import { type ChartSettings, chosenFigures } from "./charts.ts";
 import { metricByName } from "./metrics/catalog.ts";
-import { suggestion } from "./nearest-name.ts";
+import { metricSuggestion } from "./metrics/named.ts";
 import { throwMistakes } from "./scenario-error.ts";
 import { placeOf, type Written } from "./written.ts";
 
@@ -41,5 +41,5 @@ export function checkFigureNames(charts: ChartSettings, written: () => Written):
 function hintFor(name: string): string {
   if (name.includes(",")) return "; a list needs brackets";
   const meant = /^(?:overlay|graph|network)s?$/.test(name) ? "topology" : name;
-  return suggestion(meant, [...fixedNames, ...metricByName.keys()]);
+  return metricSuggestion(meant, fixedNames);
 }

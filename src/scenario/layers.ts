@@ -1,6 +1,7 @@
 import { readDocument } from "./document.ts";
 import { resolvePath } from "./file-path.ts";
 import { isUnderOwnMetrics } from "./metrics/own-metrics.ts";
+import { withMetricNames } from "./metrics/written-labels.ts";
 import { withKeptNetwork } from "./overlay/file/kept-network.ts";
 import { layeredOverlay } from "./overlay/layering.ts";
 import { overridePath } from "./override-path.ts";
@@ -83,7 +84,7 @@ function readMapping(file: string, text: string): WrittenMapping {
 
 /** A scenario is a mapping. Throws `ScenarioError` for anything else. */
 export function asMapping(tree: Written): WrittenMapping {
-  if (tree.kind === "mapping") return withNestedMetrics(tree);
+  if (tree.kind === "mapping") return withNestedMetrics(withMetricNames(tree));
   // The file may be anything, even confidential, so its contents are not quoted.
   const found =
     tree.kind === "list"
@@ -175,7 +176,7 @@ function override(tree: WrittenMapping, assignment: string): WrittenMapping {
   // A shell removes the quotes of the pattern "*" and of a colour, and neither an alias nor a comment makes sense here.
   const isText = text.startsWith("*") || (path[0] === "charts" && text.startsWith("#"));
   const value = readDocument(isText ? JSON.stringify(text) : text, () => place) ?? nothing;
-  return withNestedMetrics(assign(tree, path, value));
+  return withNestedMetrics(assign(tree, path, withMetricNames(value, path.join("."))));
 }
 
 /** The tree with another value at a path. Throws `ScenarioError` for an item that a list does not have. */

@@ -1,6 +1,8 @@
 import { isExpectationField } from "./expect/schema.ts";
 import { distributions, metricByName } from "./metrics/catalog.ts";
 import { isUnderOwnMetrics } from "./metrics/own-metrics.ts";
+import { metricNameOf } from "./metrics/row-labels.ts";
+import { nameIn } from "./metrics/written-labels.ts";
 
 /**
  * The steps of the path of a `--set`. Names of metrics, and of fields that are swept, have dots in them and are one
@@ -18,11 +20,12 @@ export function overridePath(text: string): string[] {
   if (text.startsWith("tune.")) return ["tune", text.slice("tune.".length)];
   const [, parent, rest] = /^(expect|baseline\.tolerance)\.(.+)$/.exec(text) ?? [];
   if (parent === undefined || rest === undefined) return text.split(".");
-  if (parent !== "expect") return [...parent.split("."), rest];
+  if (parent !== "expect") return [...parent.split("."), nameIn(parent, rest)];
   const steps = rest.split(".");
   if (isUnderOwnMetrics(rest)) return [parent, ...steps];
   const length = metricLength(steps);
-  return [parent, steps.slice(0, length).join("."), ...steps.slice(length)];
+  const name = nameIn(parent, steps.slice(0, length).join("."));
+  return [parent, ...(isUnderOwnMetrics(name) ? name.split(".") : [name]), ...steps.slice(length)];
 }
 
 /** Figures are named after metrics, and series after levels such as `0.5 %`. */
@@ -31,13 +34,14 @@ function chartsPath(text: string): string[] {
   if (rest.length === 0 || !["figures", "titles", "labels", "colours"].includes(first)) return [first, ...rest];
   const isField = (step: string) => /^(?:title|x|y|width|height|labels|colou?rs|order|hide)$/.test(step);
   const field = rest.findIndex((step, index) => index > (rest[0] === "gauge" ? 1 : 0) && isField(step));
-  if (first !== "figures" || field < 0) return [first, rest.join(".")];
-  return [first, rest.slice(0, field).join("."), ...chartsPath(rest.slice(field).join("."))];
+  if (first !== "figures" || field < 0) return [first, nameIn(`charts.${first}`, rest.join("."))];
+  return [first, nameIn("charts.figures", rest.slice(0, field).join(".")), ...chartsPath(rest.slice(field).join("."))];
 }
 
 /** How many of the steps after `expect` name the metric, or were meant to. */
 function metricLength(steps: readonly string[]): number {
-  const isMetric = (name: string) => metricByName.has(name) || distributions.includes(name);
+  const isMetric = (name: string) =>
+    metricByName.has(name) || distributions.includes(name) || metricNameOf(name) !== name;
   const isField = (step = "") => isExpectationField(step) || /^\d+$/.test(step);
   const known = steps.map((_, index) => index + 1).filter((count) => isMetric(steps.slice(0, count).join(".")));
   // `dissemination.t99.max` is the `max` of what is expected of `dissemination.t99`: a field follows the name where it

@@ -172,10 +172,14 @@ describe("the types", () => {
     export const metrics: readonly Metric[] = gossipsim.metrics;
     // @ts-expect-error: known by their types, not of any
     export const nodes: string = run.measurements.nodes;
+    gossipsim.metricOf(run, "slow update (p99)");
+    // @ts-expect-error: no such label
+    gossipsim.metricOf(run, "median updat");
     // @ts-expect-error: no such metric
     gossipsim.metricOf(run, "bytes.totl");
     const whole = { name: "x", duration: "1 s", cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } } } as const;
     gossipsim.defineScenario(whole);
+    gossipsim.defineScenario({ ...whole, expect: { delivered: { min: "9 %" }, "median update, a:*": { max: "1 s" } } });
     export const mistaken: readonly ScenarioDefinition[] = [
       // @ts-expect-error: a duration has a unit
       { ...whole, duration: 10 },

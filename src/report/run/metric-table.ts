@@ -1,6 +1,7 @@
 import { minSeedsForInterval } from "../../measure/statistics.ts";
 import type { Metric } from "../../scenario/metrics/metric.ts";
-import { absentMetric, describeMetric, formatMetric, labelOf } from "../format.ts";
+import { labelOf } from "../../scenario/metrics/wording.ts";
+import { absentMetric, describeMetric, formatMetric } from "../format.ts";
 import { rowLabel } from "../scorecard/rows.ts";
 import { isPending } from "./interrupted.ts";
 import { isKeyMetric, keyMetrics } from "./key-metrics.ts";

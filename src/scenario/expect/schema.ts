@@ -29,7 +29,8 @@ import {
   traitsOf,
 } from "../metrics/catalog.ts";
 import type { Metric, MetricUnit, Qualifier } from "../metrics/metric.ts";
-import { whyNoKind } from "../metrics/named.ts";
+import { unknownMetric, whyOnlyRow } from "../metrics/named.ts";
+import { plainLabels } from "../metrics/row-labels.ts";
 import { wordingOf } from "../metrics/wording.ts";
 import { show } from "../written.ts";
 
@@ -54,6 +55,8 @@ export function expectationFields() {
   };
   const names = listedMetrics.flatMap(({ name }) => distributions.filter((of) => name === `${of}.mean`).concat(name));
   const fields = Object.fromEntries(names.map((name) => [name, fieldOf(assertDefined(expectedMetric(name)))]));
+  // Labels have become names before a scenario is checked. They are here for editors and suggestions.
+  for (const [name, label] of plainLabels) fields[label] = assertDefined(fields[name]).describe(`Same as \`${name}\`.`);
   const own = (family: string) => fieldOf(assertDefined(metricByName.get(`protocol.${family}NAME`)));
   const ofGauge = (part: string) => fieldOf(assertDefined(metricByName.get(`gauge.NAME.${part}`)));
   const byName = (family: string, description: string) =>
@@ -85,7 +88,7 @@ export function expectationFields() {
         .exactOptional()
         .describe("A protocol's own metrics: its counters by name, and these."),
     },
-    { get: (key) => whyNoKind(key) ?? undefined },
+    { get: (key) => (key.includes(" ") ? unknownMetric(key) : (whyOnlyRow(key) ?? undefined)) },
   );
 }
 

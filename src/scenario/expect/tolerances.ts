@@ -1,10 +1,9 @@
 import { distributions, listedMetrics as metrics } from "../metrics/catalog.ts";
+import { unknownMetric } from "../metrics/named.ts";
 import { isUnderOwnMetrics } from "../metrics/own-metrics.ts";
-import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import type { Scenario } from "../scenario.ts";
 import { wildcard } from "../wildcard.ts";
-import { show } from "../written.ts";
 import type { DeclaredTolerance } from "./schema.ts";
 
 /**
@@ -18,11 +17,8 @@ export function resolveTolerances(declared: DeclaredTolerance | undefined, probl
     const fits = wildcard(pattern);
     if (!isUnderOwnMetrics(pattern) && !metrics.some(({ name }) => fits(name))) {
       const areas = new Set(metrics.map(({ name }) => `${name.split(".", 1)}.*`));
-      const known = [...areas, ...distributions.map((name) => `${name}.*`), ...metrics.map(({ name }) => name)];
-      problems.add(
-        ["baseline", "tolerance", pattern],
-        `no metric is called ${show(pattern)}${suggestion(pattern, known)}`,
-      );
+      const known = [...areas, ...distributions.map((name) => `${name}.*`)];
+      problems.add(["baseline", "tolerance", pattern], unknownMetric(pattern, known));
     }
     return { metrics: pattern, tolerance };
   });

@@ -1,14 +1,14 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
 import { type MetricName, metricByName } from "../metrics/catalog.ts";
-import { suggestion } from "../nearest-name.ts";
+import { unknownMetric } from "../metrics/named.ts";
 import { isWhole, outlinesAt } from "../outline.ts";
 import { overridePath } from "../override-path.ts";
 import type { Problems } from "../problems.ts";
 import type { DeclaredRange } from "../sweep/schema.ts";
 import { levelRangeOf, listedValues } from "../sweep/sweep-levels.ts";
 import { checkVariedField } from "../sweep/varied-field.ts";
-import { type FieldPath, show, type Written, type WrittenMapping } from "../written.ts";
+import type { FieldPath, Written, WrittenMapping } from "../written.ts";
 import { type DeclaredExploration, type InventedKind, inventedKinds } from "./schema.ts";
 
 /** What `gossipsim explore` looks for, and where. */
@@ -38,12 +38,7 @@ export function resolveExploration(
   problems: Problems,
 ): Exploration {
   const { metric = null, vary, faults, recovery = null } = declared ?? {};
-  if (metric !== null && !metricByName.has(metric)) {
-    problems.add(
-      ["explore", "metric"],
-      `no metric is called ${show(metric)}${suggestion(metric, [...metricByName.keys()])}`,
-    );
-  }
+  if (metric !== null && !metricByName.has(metric)) problems.add(["explore", "metric"], unknownMetric(metric));
   const paths = Object.keys(vary ?? {});
   const columns = paths.map((path) => ({ path, at: [path] }));
   const add = (path: FieldPath, problem: string) => problems.add(["explore", "vary", ...path], problem);

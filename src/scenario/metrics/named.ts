@@ -2,19 +2,40 @@ import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import { show } from "../written.ts";
 import { kindIn } from "./by-key.ts";
-import { listedMetrics, metricByName } from "./catalog.ts";
+import { metricByName } from "./catalog.ts";
+import { metricNameOf, plainLabels } from "./row-labels.ts";
 
 /** Null if this is the name of a metric that can be compared. */
 export function whyNoMetric(name: string): string | null {
   if (metricByName.has(`${name}.p50`)) return `${name} needs a statistic, as in ${name}.p50 or ${name}.max`;
-  const ofKind = whyNoKind(name);
-  if (ofKind !== null) return ofKind;
-  const known = listedMetrics.map((listed) => listed.name);
-  return metricByName.has(name) ? whyNoQuantity(name) : `no metric is called ${show(name)}${suggestion(name, known)}`;
+  return metricByName.has(name) ? whyNoQuantity(name) : unknownMetric(name);
 }
 
-/** Null unless this is how reports name a metric of one kind of key, which scenarios select in other ways. */
-export function whyNoKind(name: string): string | null {
+/** What to say of a text that names no metric. `others` are accepted in this place too. */
+export function unknownMetric(text: string, others: readonly string[] = []): string {
+  return whyOnlyRow(text) ?? `no metric is called ${show(text)}${metricSuggestion(text, others)}`;
+}
+
+/** The nearest name or label, for the end of a message. */
+export function metricSuggestion(text: string, others: readonly string[] = []): string {
+  const suffix = /(?:,.*| at start-up)$/.exec(text)?.[0] ?? "";
+  const labels = plainLabels.map(([, label]) => label + suffix).filter((label) => metricNameOf(label) !== label);
+  return suggestion(text, [...others, ...metricByName.keys(), ...labels]);
+}
+
+/** The metrics of an option such as `--metric a,b`. A comma before a space may also be part of a label. */
+export function metricNamesOfList(list: string): string[] {
+  return list.split(/,(?! )/).flatMap((part) => {
+    const [whole, names] = [metricNameOf(part.trim()), part.split(",").map((one) => metricNameOf(one.trim()))];
+    return whole === part.trim() || names.every(metricByName.has) ? names : whole;
+  });
+}
+
+/** Null unless tables have such a row although it is no metric, as for one kind of key. */
+export function whyOnlyRow(name: string): string | null {
+  if (/^(?:monthly bill|across sites a month)(?:, with faults)?$/.test(name))
+    return `${show(name)} is no metric; it follows from "steady rate across sites", so name that`;
+  if (name.startsWith("info size, ")) return `${show(name)} is no metric; only a baseline with a threshold judges it`;
   const kind = kindIn(name);
   if (kind === null || metricByName.has(name)) return null;
   return `${show(name)} is a row for one kind of key; name ${kind.metric}, and select ${show(kind.pattern)} with "keys" in expect, or with measure.keys`;

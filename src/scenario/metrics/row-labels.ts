@@ -1,5 +1,9 @@
-/** What the scorecard calls its metrics. */
-export const rowLabels: ReadonlyMap<string, string> = new Map([
+import { kindIn } from "./by-key.ts";
+import { distributions, listedMetrics, metricByName } from "./catalog.ts";
+import { isGaugeTime } from "./gauge-settings.ts";
+import { labelOf, wordingOf } from "./wording.ts";
+
+const rows = [
   ["workload.updates", "updates published"],
   ["workload.sources", "publishers"],
   ["workload.kinds", "kinds of key"],
@@ -51,4 +55,35 @@ export const rowLabels: ReadonlyMap<string, string> = new Map([
   ["steady.bytesPerSecond", "steady payload"],
   ["bytes.perNode.max", "busiest node's payload"],
   ["bytes.crossSite", "payload across sites"],
-]);
+] as const;
+
+/** What the scorecard calls its metrics. */
+export const rowLabels: ReadonlyMap<string, string> = new Map(rows);
+
+/** The labels without a variable part, each with its metric. */
+export const plainLabels = [...rows, ["dissemination.t99.p50", "update time"]] as const;
+
+/** What a table calls a metric, such as `median update` or `median update, load:*`. */
+export type MetricLabel =
+  | (typeof plainLabels)[number][1]
+  | `${string}, ${string}`
+  | `${string} at start-up`
+  | `${string} converged`
+  | `later than ${string}`;
+
+/** A metric without a row of its own is labelled in the catalogue's words. Those that two metrics share name neither. */
+const byLabel = new Map<string, string | undefined>();
+for (const metric of listedMetrics)
+  for (const label of new Set([wordingOf(metric), labelOf(metric)]))
+    byLabel.set(label, byLabel.has(label) ? undefined : metric.name);
+for (const [name, label] of plainLabels) byLabel.set(label, name);
+
+/** The name of the metric that a table labels so. Any other text, a name above all, stays as it is. */
+export function metricNameOf(text: string): string {
+  if (metricByName.has(text) || distributions.includes(text)) return text;
+  const label = text.replace(/(?:, partly)? at start-up$/, "");
+  const [, head = "", pattern] = /^(.*?), (.+)$/s.exec(label) ?? [];
+  const [ofKind, ofGauge] = [`${byLabel.get(head)}.${pattern}`, `gauge.${label.replace(/ converged$/, ".time")}`];
+  const composed = kindIn(ofKind) ? ofKind : label.endsWith(" converged") && isGaugeTime(ofGauge) ? ofGauge : text;
+  return byLabel.get(/^later than [\d.]+ ?[a-zµ]+(?: |$)/.test(label) ? "late" : label) ?? composed;
+}

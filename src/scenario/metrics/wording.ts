@@ -1,6 +1,6 @@
 // The catalogue's labels are stored in reports, and so cannot change. Readers see these standard terms instead.
 
-import { isOf } from "./catalog.ts";
+import { isOf, traitsOf } from "./catalog.ts";
 import type { Metric } from "./metric.ts";
 
 /** The start of a stored label, and its replacement. */
@@ -30,4 +30,10 @@ export function wordingOf({ name, label }: Pick<Metric, "name" | "label">): stri
   const text = shown + label.slice(stored.length);
   // Only these metrics say "version" for an update; in others the word may be a user's key.
   return isOf(name, "dissemination", "bound") ? text.replace(/(?:info )?version/, "update") : text;
+}
+
+/** A metric's label for readers, which says whether bytes are payload. */
+export function labelOf({ name, label, unit }: Pick<Metric, "name" | "label" | "unit">): string {
+  const isBare = (unit === "B" || unit === "B/s") && traitsOf(name).layer !== "wire" && !label.includes("payload");
+  return `${wordingOf({ name, label })}${isBare ? " (payload)" : ""}`;
 }

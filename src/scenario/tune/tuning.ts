@@ -1,17 +1,16 @@
 import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import { expectedMetric } from "../expect/schema.ts";
-import { distributions, isOf, type MetricName, metricByName } from "../metrics/catalog.ts";
+import { distributions, isOf, type MetricName } from "../metrics/catalog.ts";
 import type { Metric } from "../metrics/metric.ts";
-import { whyNoKind, whyNoQuantity } from "../metrics/named.ts";
-import { suggestion } from "../nearest-name.ts";
+import { unknownMetric, whyNoQuantity } from "../metrics/named.ts";
 import type { Problems } from "../problems.ts";
 import type { SourcePosition } from "../scenario-error.ts";
 import type { DeclaredRange } from "../sweep/schema.ts";
 import type { LevelValue } from "../sweep/sweep-levels.ts";
 import { type LevelRange, levelRangeOf, listedValues, quantityIn, type RangeOptions } from "../sweep/sweep-levels.ts";
 import { checkVariedField } from "../sweep/varied-field.ts";
-import { type FieldPath, placeOf, show, type WrittenMapping } from "../written.ts";
+import { type FieldPath, placeOf, type WrittenMapping } from "../written.ts";
 import type { DeclaredTuning } from "./schema.ts";
 
 /** What a scenario's `tune` says. */
@@ -73,19 +72,12 @@ export function objectivesOf(
     const metric = expectedMetric(name) as Metric<MetricName> | undefined;
     const problem =
       metric === undefined
-        ? unknownMetric(name)
+        ? unknownMetric(name, distributions)
         : (whyNoQuantity(name) ?? problemOf({ metric, direction }, objectives));
     if (problem !== null) add(direction, problem);
     else objectives.push({ metric: assertDefined(metric), direction });
   }
   return objectives;
-}
-
-function unknownMetric(name: string): string {
-  return (
-    whyNoKind(name) ??
-    `no metric is called ${show(name)}${suggestion(name, [...metricByName.keys(), ...distributions])}`
-  );
 }
 
 function problemOf({ metric: { name, worse }, direction }: Objective, earlier: readonly Objective[]): string | null {

@@ -4,8 +4,10 @@ import type { Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
 import type { MetricValues } from "../../measure/metric-values.ts";
 import { expectedMetric } from "../../scenario/expect/schema.ts";
+import { ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { isOf } from "../../scenario/metrics/catalog.ts";
 import { isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
+import { metricNameOf } from "../../scenario/metrics/row-labels.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type FieldPath, type WrittenMapping, writtenAt } from "../../scenario/written.ts";
 import { scalarAt, stepsIn, timeAt, withField, without } from "./edits.ts";
@@ -19,10 +21,8 @@ interface Limit {
 /** The last first, so that removing one leaves the paths of the others valid. */
 function limitsIn(tree: WrittenMapping, path: FieldPath = ["expect"]): Limit[] {
   const has = (field: string) => scalarAt(tree, [...path, field]) !== undefined;
-  const metric = path
-    .slice(1)
-    .filter((step) => typeof step === "string")
-    .join(".");
+  const steps = path.slice(1).filter((step) => typeof step === "string");
+  const metric = ofAllKinds(metricNameOf(steps.join(".")));
   if (has("max") || has("min")) return [{ metric, path, has }];
   return stepsIn(writtenAt(tree, path))
     .reverse()

@@ -1,6 +1,7 @@
 import { table } from "../../../scripts/docs/blocks.mjs";
 import { defaultsByVersion } from "../../../src/scenario/defaults.ts";
 import { listedMetrics as metrics } from "../../../src/scenario/metrics/catalog.ts";
+import { metricNameOf } from "../../../src/scenario/metrics/row-labels.ts";
 import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
 import { examples } from "./examples.ts";
 import { defaultOf, presetDefault } from "./explained.ts";
@@ -93,7 +94,9 @@ function fieldAt(key: string, path: string, outline: Outline, form = ""): Field 
 }
 
 const isMetric = ({ key }: Field) =>
-  key === "protocol" || key === "gauge" || metrics.some(({ name }) => name === key || name.startsWith(`${key}.`));
+  key === "protocol" ||
+  key === "gauge" ||
+  metrics.some(({ name }) => name === metricNameOf(key) || name.startsWith(`${key}.`));
 
 const anyMetric: Row = [
   "`expect.METRIC`",

@@ -1,5 +1,6 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
+import { metricNamesOfList } from "../../../scenario/metrics/named.ts";
 import { chartOptions, readCharts } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readJobs } from "../../jobs.ts";
@@ -86,7 +87,7 @@ function readRequest(given: Arguments): CompareRequest {
   return {
     files,
     vary,
-    metrics: given.list("metric").flatMap((names) => names.split(",")),
+    metrics: given.list("metric").flatMap(metricNamesOfList),
     overrides: vary === null ? overrides : [],
     both: [...given.list("set-both"), ...(vary === null ? [] : overrides)],
     seeds: readSeeds(given.text("seed"), given.text("seeds")),

@@ -3,7 +3,8 @@ import { withSimulator } from "../../../runner/with-simulator.ts";
 import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { distributions, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { explainable, isAboutConnections, isExplainable } from "../../../scenario/metrics/explainable.ts";
-import { suggestion } from "../../../scenario/nearest-name.ts";
+import { unknownMetric } from "../../../scenario/metrics/named.ts";
+import { metricNameOf } from "../../../scenario/metrics/row-labels.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readTime } from "../../read-time.ts";
 import { announceDefaults, setOption, yesOption } from "../../scenario-arguments.ts";
@@ -100,15 +101,11 @@ function readQuestion(given: Arguments): ExplainRequest["question"] {
   return { about: "metric", metric: readMetric(metric ?? "") };
 }
 
-/** Reads a metric's name. The bare name of a distribution means its worst value. */
+/** Reads a metric's name or label. The bare name of a distribution means its worst value. */
 function readMetric(text: string): MetricName {
-  const name = distributions.includes(text) ? `${text}.max` : text;
+  const name = distributions.includes(text) ? `${text}.max` : metricNameOf(text);
   const metric = metricByName.get(name)?.name;
-  if (metric === undefined) {
-    throw new UserError(
-      `--metric: no metric is called ${JSON.stringify(text)}${suggestion(text, [...metricByName.keys()])}`,
-    );
-  }
+  if (metric === undefined) throw new UserError(`--metric: ${unknownMetric(name)}`);
   if (isExplainable(metric)) return metric as MetricName;
   throw new UserError(`--metric: ${metric} has no last or slowest case; these have: ${explainable.join(", ")}`);
 }

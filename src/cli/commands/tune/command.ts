@@ -1,4 +1,5 @@
 import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
+import { metricNamesOfList } from "../../../scenario/metrics/named.ts";
 import { chartOptions, readCharts } from "../../charts.ts";
 import type { Command } from "../../command.ts";
 import { readCount } from "../../count.ts";
@@ -49,11 +50,9 @@ export const tune: Command = {
   ],
   prepare: (given) => {
     const file = given.text("file") ?? defaultScenarioFile;
-    const metrics = (option: string) =>
-      given.list(option).flatMap((names) => names.split(",").map((name) => name.trim()));
     const request = {
-      minimize: metrics("minimize"),
-      maximize: metrics("maximize"),
+      minimize: given.list("minimize").flatMap(metricNamesOfList),
+      maximize: given.list("maximize").flatMap(metricNamesOfList),
       overrides: given.list("set"),
       runs: readCount(given, "runs", "runs", 1),
       confirm: readCount(given, "confirm", "seeds", 2),
