@@ -22,4 +22,4 @@ scorecard: [infos.copies]
 
 expect:
   invariants: hold                    # not `converge`: a node that was away never gets what it missed
-  dissemination.delivered: { min: 100 % }
+  delivered: { min: 100 % }

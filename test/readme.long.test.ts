@@ -24,7 +24,7 @@ test("its scenario meets its expectation, and shows what the text describes", as
   const { code, out } = await gossipsim(folder, ["run", "two-regions.yaml"]);
   expect(code).toBe(0);
   expect(out.replace(/\s+/g, " ")).toMatch(
-    /slow update \(p99\) [\d.]+ s .* cut off .*traffic stayed higher.*✓ dissemination/,
+    /slow update \(p99\) [\d.]+ s .* cut off .*traffic stayed higher.*✓ median update/,
   );
 });
 
