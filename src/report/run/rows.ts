@@ -2,6 +2,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import type { ViewCounts } from "../../measure/measurements.ts";
 import { andMore, countOf, shortList } from "../format.ts";
+import { formatExpected } from "../scorecard/sentences.ts";
 import { formatMethod, formatSubject } from "../subject.ts";
 import { hanging } from "../text-layout.ts";
 import { formatSpan } from "../window.ts";
@@ -72,9 +73,7 @@ export function remarkRows(report: Report, shown: readonly string[] = []): Row[]
 }
 
 export function verdictLines({ verdicts }: Report, width: number): string[] {
-  return verdicts.flatMap(({ met, subject, finding }) =>
-    hanging(`  ${met ? "✓" : "✗"} `, `${subject}: ${finding}`, width),
-  );
+  return verdicts.flatMap((verdict) => hanging(`  ${verdict.met ? "✓" : "✗"} `, formatExpected(verdict), width));
 }
 
 /** What became of the deliveries and detections that were owed. */

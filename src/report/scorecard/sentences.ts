@@ -6,6 +6,7 @@ import { andList } from "../format.ts";
 import { allowanceAdvice } from "../health/defect.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Verdict } from "../run/verdicts.ts";
+import { rowLabel } from "./rows.ts";
 import { signOf } from "./rule.ts";
 import type { Scorecard, ScorecardRow } from "./scorecard.ts";
 import { isWorking, lossOf, type ScoredSide, type Standing } from "./standing.ts";
@@ -83,7 +84,17 @@ function formatNames(sides: readonly ScoredSide[]): string {
   return andList(sides.map(({ name }) => name));
 }
 
-/** `bytes.total: 2 MiB, at most 1 MiB expected (2 × the limit)`; empty if all are met. */
+/** A verdict's stored `subject` begins with the metric's name, but readers know the row's label. */
+export function labelled(subject: string): string {
+  return subject.replace(/^\S+/, (name) => rowLabel(name));
+}
+
+/** `payload: 2 MiB, at most 1 MiB expected (2 × the limit)`. */
+export function formatExpected({ subject, finding }: Pick<Verdict, "subject" | "finding">): string {
+  return `${labelled(subject)}: ${finding}`;
+}
+
+/** Empty if all are met. */
 export function formatViolations(verdicts: readonly Pick<Verdict, "subject" | "met" | "finding">[]): string {
-  return verdicts.flatMap(({ subject, met, finding }) => (met ? [] : `${subject}: ${finding}`)).join("; ");
+  return verdicts.flatMap((verdict) => (verdict.met ? [] : formatExpected(verdict))).join("; ");
 }

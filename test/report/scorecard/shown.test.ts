@@ -108,10 +108,10 @@ test("a single update has one time, in the table and in the sentence", () => {
   expect(card.sentences[0]).toContain('a is better than b in "update time",');
 });
 
-test("late deliveries are a detail, which names the deadline", () => {
+test("late deliveries are a detail, under one name for any deadline", () => {
   const report = reportOf({ duration: "3 s", cluster: { nodes: 2 }, measure: { deadline: "700 ms" } });
   for (const { rows } of [runScorecard(report), sideBySide(["a", "b"].map((name) => ({ name, report }))).scorecard])
-    expect(rows).toContainEqual(expect.objectContaining({ label: "later than 700 ms", isDetail: true }));
+    expect(rows).toContainEqual(expect.objectContaining({ label: "later than the deadline", isDetail: true }));
 });
 
 test.each([2, 12])("each format names the groups of %i sides", (count) => {

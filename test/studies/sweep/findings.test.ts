@@ -140,7 +140,7 @@ describe("the scorecard", () => {
       "bytes.wirePerUpdate": 100 * (1 + at!),
     }));
     expect(card.best).toEqual([]);
-    expect(card.sentences).toEqual(["1 of 3 points meets expect; 1 % and 5 % packet loss fail on bytes.wire."]);
+    expect(card.sentences).toEqual(["1 of 3 points meets expect; 1 % and 5 % packet loss fail on wire bytes."]);
     const { cells } = card.rows.find(({ label }) => label === "bytes per update");
     expect(cells.map(({ ratio }) => ratio)).toEqual([undefined, "2.0×", "3.0×"]);
   });

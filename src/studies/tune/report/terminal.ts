@@ -2,6 +2,7 @@ import { formatCount } from "../../../kernel/units.ts";
 import { countOf } from "../../../report/format.ts";
 import { codeBlock, plain } from "../../../report/safe-text.ts";
 import { scorecardLines, scorecardMarkdown } from "../../../report/scorecard/layout.ts";
+import { formatExpected } from "../../../report/scorecard/sentences.ts";
 import { wrap } from "../../../report/text-layout.ts";
 import type { TuningResult } from "./result.ts";
 import { formatRejected } from "./verdict.ts";
@@ -31,7 +32,7 @@ export function tuningSubject(result: TuningResult): string {
 export function evidenceLines({ recommended, nearest, present: usual, rejected }: TuningResult): string[] {
   const { requirements } = recommended.length > 1 ? { requirements: [] } : (recommended[0] ?? nearest ?? usual);
   return [
-    ...requirements.map(({ subject, met, finding }) => `${met ? "✓" : "✗"} ${subject}: ${finding}`),
+    ...requirements.map((one) => `${one.met ? "✓" : "✗"} ${formatExpected(one)}`),
     ...rejected.map(formatRejected),
   ];
 }

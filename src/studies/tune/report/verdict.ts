@@ -3,7 +3,7 @@ import { formatCount } from "../../../kernel/units.ts";
 import { countOf } from "../../../report/format.ts";
 import { metricTitle } from "../../../report/scorecard/rows.ts";
 import type { Scorecard } from "../../../report/scorecard/scorecard.ts";
-import { formatViolations, maxSentences } from "../../../report/scorecard/sentences.ts";
+import { formatExpected, formatViolations, maxSentences } from "../../../report/scorecard/sentences.ts";
 import type { Requirement, TriedCandidate, TunedSettings, TuningResult } from "./result.ts";
 import { formatChanges, formatComparedMean, formatInterval, notSteady, shortPath } from "./words.ts";
 
@@ -24,7 +24,7 @@ export function withOutcome(card: Scorecard, result: TuningResult): Scorecard {
   const unmet = formatViolations((nearest ?? usual).requirements);
   const chosen = recommended.length === 1 ? assertDefined(recommended[0]).requirements.filter(isExpected) : [];
   const marks = [
-    ...chosen.map(({ subject, finding }) => `✓ tuned has ${subject}: ${finding}`),
+    ...chosen.map((one) => `✓ tuned has ${formatExpected(one)}`),
     ...(unmet ? [`✗ ${nearest?.settings.length ? "nearest" : "present"} fails ${unmet}`] : []),
   ];
   return {
