@@ -4,12 +4,12 @@ import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { isSignificant, usualThreshold } from "../../measure/significance.ts";
 
 /** One side's values in a row. Empty if the side has no ratio there. */
-export type Sample = readonly { readonly seed: number; readonly value: number }[];
+export type RowValues = readonly { readonly seed: number; readonly value: number }[];
 
-const meanOf = (sample: Sample): number => meanBy(sample, ({ value }) => value);
+const meanOf = (sample: RowValues): number => meanBy(sample, ({ value }) => value);
 
 /** For each sample, the ratio of its mean to the lowest: `2.6×` or `≈`. The lowest itself has none. */
-export function ratiosOf(samples: readonly Sample[]): (string | undefined)[] {
+export function ratiosOf(samples: readonly RowValues[]): (string | undefined)[] {
   const [lowest = []] = samples.filter(({ length }) => length > 0).sort((a, b) => meanOf(a) - meanOf(b));
   return samples.map((sample) => {
     if (sample.length === 0 || sample === lowest) return undefined;
@@ -24,7 +24,7 @@ export function ratiosOf(samples: readonly Sample[]): (string | undefined)[] {
 const maxNoise = 1.5;
 
 /** Whether some seed has it the other way round, and a paired t test at 5 % cannot tell the means apart. */
-function isNoise(sample: Sample, lowest: Sample): boolean {
+function isNoise(sample: RowValues, lowest: RowValues): boolean {
   const rises = pairBySeed(lowest, sample).map(([low, high]) => high.value - low.value);
   return rises.some((rise) => rise < 0) && !isSignificant(rises, { metric: "", tests: 1, level: 0.05 });
 }

@@ -2,7 +2,7 @@
 
 import type { NamedFault } from "../../../report/charts/bands.ts";
 import type { ConvergenceSeries } from "../../../report/compare/curve-panels.ts";
-import type { Sample } from "../../../report/scorecard/ratios.ts";
+import type { RowValues } from "../../../report/scorecard/ratios.ts";
 import type { ScorecardRow } from "../../../report/scorecard/scorecard.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Mistake } from "../../../scenario/scenario-error.ts";
@@ -50,7 +50,7 @@ export interface PlayResult {
   readonly figures: readonly (Pick<ScorecardRow, "label" | "isDetail"> & {
     readonly section: string;
     readonly text: string;
-    readonly sample: Sample;
+    readonly sample: RowValues;
   })[];
   /** The rows of the command line's summary. */
   readonly rows: readonly (readonly [string, string])[];
