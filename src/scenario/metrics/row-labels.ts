@@ -24,7 +24,7 @@ const rows = [
   ["dissemination.t99.p99", "slow update (p99)"],
   ["dissemination.t99.iqm", "typical update (IQM)"],
   ["dissemination.t99.mean", "mean update"],
-  ["dissemination.t50.max", "slowest to half the nodes"],
+  ["dissemination.t90.max", "slowest to 90 % of nodes"],
   ["bound.time", "shortest path to all"],
   ["catchUp.max", "catch-up"],
   ["detection.dead.max", "detection"],

@@ -139,3 +139,9 @@ test.each([
   expect([card.best.length > 0, cellsIn(card, median)[0].isBest, isNamed]).toEqual(times(3, hasWinner));
   expect(ratiosIn(card, median)).toEqual([undefined, "2.0×"]);
 });
+
+test("the monthly volume has the ratio of its rate", () => {
+  const side = (rate) => times(2, { "steady.crossSiteWirePerSecond": rate });
+  const { cells } = cardOf({ a: side(3000), b: side(1000) }).rows.find(({ label }) => label === "across sites a month");
+  expect(cells.map(({ ratio }) => ratio)).toEqual(["3.0×", undefined]);
+});
