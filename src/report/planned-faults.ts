@@ -1,12 +1,18 @@
 import { formatDuration } from "../kernel/units.ts";
+import { formatIds } from "../scenario/cluster/node-words.ts";
 import { lastEffectOf } from "../scenario/faults/fault-end.ts";
 import { nounOf } from "../scenario/faults/kinds.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { NamedFault } from "./charts/bands.ts";
 import { andList } from "./format.ts";
 
+export interface PlannedFault extends NamedFault {
+  /** The ids of the nodes that it hits, if the scenario lists them. */
+  readonly nodes?: readonly number[];
+}
+
 /** The faults of a scenario, each from its earliest start to its latest end. */
-export function plannedFaults({ faults }: Pick<Scenario, "faults">): NamedFault[] {
+export function plannedFaults({ faults }: Pick<Scenario, "faults">): PlannedFault[] {
   return faults.flatMap((fault) => {
     if (fault.kind === "heal") return [];
     const isRepeated = "times" in fault && fault.times > 1;
@@ -26,7 +32,12 @@ export function plannedFaults({ faults }: Pick<Scenario, "faults">): NamedFault[
           : lastEffectOf(fault);
     const to = Math.min(end, ...heals.map(({ at }) => at));
     const kind = nounOf(fault);
-    return { from: fault.at, to: Number.isFinite(to) ? to : null, words: isRepeated ? `${kind} (recurring)` : kind };
+    return {
+      from: fault.at,
+      to: Number.isFinite(to) ? to : null,
+      words: isRepeated ? `${kind} (recurring)` : kind,
+      ...("nodes" in fault && Array.isArray(fault.nodes) && { nodes: fault.nodes }),
+    };
   });
 }
 
@@ -43,7 +54,8 @@ export function faultsClause(scenarios: readonly Pick<Scenario, "faults">[]): st
   return `; faults${isShared ? "" : " on some sides"}: ${kinds.join(", ")}`;
 }
 
-function formatTimed({ words, from, to }: NamedFault): string {
+function formatTimed({ words, from, to, nodes }: PlannedFault): string {
+  const what = nodes ? `${words} of node${nodes.length === 1 ? "" : "s"} ${formatIds(nodes, 3)}` : words;
   const start = formatDuration(from);
-  return to === null || to === from ? `${words} at ${start}` : `${words} from ${start} to ${formatDuration(to)}`;
+  return to === null || to === from ? `${what} at ${start}` : `${what} from ${start} to ${formatDuration(to)}`;
 }

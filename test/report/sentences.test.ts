@@ -27,6 +27,8 @@ test.each([
     ["{ at: 2 s, partition: [[1], [2]] }, { at: 3 s, heal: all }, { at: 5 s, for: 1 s, partition: [[1], [2]] }"],
     "; partition from 2 s to 3 s and partition from 5 s to 6 s",
   ],
+  [["{ at: 2 s, crash: 1 }", "{ at: 2 s, crash: 1 }"], "; crash of node 1 at 2 s"],
+  [["{ at: 2 s, crash: { random: 1 } }"], "; crash at 2 s"],
   [["{ at: 2 s, crash: 1 }", "{ at: 3 s, crash: 1 }"], "; faults: crash"],
   [["", "{ at: 3 s, crash: 1 }"], "; faults on some sides: crash"],
 ])("a heading names the faults %j", (sides, clause) => {
