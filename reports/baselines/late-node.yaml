@@ -4,11 +4,11 @@ format: gossipsim-baseline/5
 scenario: late-node
 settings: "d69f9a6d"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.7.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3734522e", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
-  membership.time: [20103278408]
+  membership.time: [8288235]
   membership.share: [1]
   membership.lost: [0]
   settled.time: [1042825670]
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [940966057]
   dissemination.t99.p99: [1001624406]
   dissemination.t99.max: [1001624406]
+  dissemination.t99.iqm: [3755597.564705882]
   dissemination.t99.9.mean: [150179200.33529413]
   dissemination.t99.9.p50: [3739239]
   dissemination.t99.9.p90: [940966057]
@@ -127,6 +128,13 @@ metrics:
   wire.handshake: [26377]
   wire.heartbeat: [61920]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [189407.53333333333]
+  steady.backgroundWirePerSecond: [192237.5]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +148,7 @@ metrics:
   steady.bytesPerSecondPerNode: [7034.952380952381]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [28984.16754718599]
   steady.messagesPerSecond: [385]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +210,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.7635854341736694]
   infos.perNodeAndUpdate: [0.9314425770308123]
   workload.updates: [0]
@@ -215,7 +225,9 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  running: [21]
   overlay.edges: [20]
   overlay.diameter: [6]
   overlay.degree.max: [4]
@@ -250,4 +262,4 @@ metrics:
   infos.sent.system-db: [20]
 runs:
   - { seed: 1, fingerprint: "2c1b3e08bdc5e5e2", events: 56370, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxizaPAcsfr5_GH-XKYeBBnABgwvVq-nLmxzKEvOOFprNvIFJxVl9I3YNyoW5erbdRgWzho6OWhzFLdLodoZ-rm-zzUVj1lARQ9fw7HIiVu3-xlM32tPgY4Yf0JeHs_9-9wOltlYkxLQf3UmCC7omXyIugxB5beEDvFXG9ypXLcV_yf7-fmzeiPTdcObOIJR9haOkJrBItiScvk2Pol2Zn6YwytUZXMuRiVkZ6TzFqyhENkdFcd1VDfrkJ3_szexUqaLwQP0mZ2_Tkx1f8NBMO1Z2IFPU42pzenegMimSoc2p7b2gaazCTCRw2ffR-YGnBCbQkHYdkUsNlsezf2OwsbpoM4MwPASRw_Kytzg9IuiellTpigQ1-OxBXhLLrjF4LI4z" }
-digest: "68103dcf"
+digest: "3fafd488"

@@ -11,7 +11,8 @@ const maxPoints = 50_000;
 
 /** When every live node knew every live node. */
 export function membershipProbe(options: {
-  nodes: number;
+  /** By node id - 1. */
+  startDelays: readonly Duration[];
   hasMemberLists?: boolean;
   /** How long a node may take to be known again after a restart. */
   rejoin: Duration;
@@ -19,7 +20,10 @@ export function membershipProbe(options: {
 }): Probe & {
   measurement(): MembershipMeasurement;
 } {
-  const membership = new Membership(options.nodes, options.hasMemberLists);
+  const { startDelays } = options;
+  const lastDelay = startDelays.reduce((a, b) => Math.max(a, b), 0);
+  let lateStart: Time | undefined;
+  const membership = new Membership(startDelays.length, options.hasMemberLists);
   const changes: { time: Time; complete: boolean; planned?: true }[] = [];
   let series: { time: Time; share: number }[] = [];
   let first: Time | null = null;
@@ -56,9 +60,14 @@ export function membershipProbe(options: {
     if (isComplete) setbacks = membership.setbacks;
   });
 
+  const lives = livesIn(membership);
   return {
     membership,
-    ...livesIn(membership),
+    ...lives,
+    nodeUp(time, node) {
+      if (first === null && startDelays[node - 1] === lastDelay) lateStart ??= time;
+      lives.nodeUp(time, node);
+    },
     stored: (time, node, info) => membership.stored(time, node, info),
     viewChanged: (time, node, peer, state) => membership.viewChanged(time, node, peer, state),
     memberChanged: (time, node, peer, state) => membership.memberChanged(time, node, peer, state),
@@ -67,7 +76,14 @@ export function membershipProbe(options: {
       if (!complete && time - (changes.at(-1)?.time ?? 0) <= options.rejoin) excuseGap();
       record(time);
     },
-    measurement: () => ({ time: first, complete, changes, series, down: options.nodes - membership.live }),
+    measurement: () => ({
+      time: first,
+      ...(lastDelay > 0 && { lateStart: lateStart ?? lastDelay }),
+      complete,
+      changes,
+      series,
+      down: startDelays.length - membership.live,
+    }),
   };
 }
 

@@ -142,7 +142,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
   const { overlay } = m.connections;
   const { connections, liveness, returned } = m.detection;
   return {
-    "membership.time": m.membership.time,
+    "membership.time": membershipTime(m),
     "membership.share": membershipShare(m),
     "membership.lost": m.membership.changes.filter(({ complete, planned }) => !complete && !planned).length,
     "settled.time": m.settled.time,
@@ -425,4 +425,11 @@ export function metricNamesIn(runs: readonly RunMetrics[]): string[] {
   const names = new Set<string>();
   for (const { metrics } of runs) for (const name of Object.keys(metrics)) names.add(name);
   return [...names];
+}
+
+/** How long membership took to become complete. The wait for a late group is the scenario's, and does not count. */
+export function membershipTime({
+  membership: { time, lateStart = 0 },
+}: Pick<Measurements, "membership">): number | null {
+  return time === null ? null : time - lateStart;
 }

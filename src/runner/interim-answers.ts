@@ -28,7 +28,7 @@ export function formatUnderWay({ scenario, label, progress: [time, membership, i
 export function formatFinishedRun({ scenario, label }: RunUnderWay, run: RunMetrics): string {
   const { "membership.time": time = null, "dissemination.undelivered": missed, "bytes.total": bytes } = run.metrics;
   const median = isCensored(run, "dissemination.t99.p50") ? null : (run.metrics["dissemination.t99.p50"] ?? null);
-  const known = `membership ${time === null ? "never complete" : `at ${formatMetric(time, "ns")}`}`;
+  const known = `membership ${time === null ? "never complete" : `in ${formatMetric(time, "ns")}`}`;
   const figures = [
     ...(scenario.cluster.descriptors ? [known] : []),
     ...formatInterim({ median, bytes: bytes ?? 0 }),

@@ -6,7 +6,11 @@ import { ids, startAcquainted } from "./rig.ts";
 
 function acquainted(nodes: number) {
   const completions: number[] = [];
-  const probe = membershipProbe({ nodes, rejoin: 10, onFirstComplete: (time) => completions.push(time) });
+  const probe = membershipProbe({
+    startDelays: Array(nodes).fill(0),
+    rejoin: 10,
+    onFirstComplete: (time) => completions.push(time),
+  });
   startAcquainted(probe, nodes);
   probe.startsOver(1);
   return { probe, completions };
@@ -118,7 +122,7 @@ test("a curve has at most 80 points", () => {
 });
 
 test("what a node knows counts again when it returns with its memory", () => {
-  const probe = membershipProbe({ nodes: 3, rejoin: 10, onFirstComplete() {} });
+  const probe = membershipProbe({ startDelays: [0, 0, 0], rejoin: 10, onFirstComplete() {} });
   startAcquainted(probe, 3);
   probe.startsOver(0);
   probe.suspended(10, 3, true);

@@ -75,11 +75,11 @@ export function decidingCaseProbe(
   };
 }
 
-function nearestCase(cases: readonly Case[], metric: MetricName, value: number, { faults }: Measurements): Case | null {
-  // These are moments, or count from the end of a fault.
+function nearestCase(cases: readonly Case[], metric: MetricName, value: number, run: Measurements): Case | null {
+  // These are moments, or count from a late start or the end of a fault.
   const recovery = metric === "recovery.membership" ? "membership" : "connections";
-  const slowest = faults.find((fault) => isOf(metric, "recovery") && fault.recovery?.[recovery] === value);
-  const moment = value + (slowest?.to ?? 0);
+  const slowest = run.faults.find((fault) => isOf(metric, "recovery") && fault.recovery?.[recovery] === value);
+  const moment = value + ((metric === "membership.time" ? run.membership.lateStart : slowest?.to) ?? 0);
   const distance = ({ time, took }: Case) => (took === null ? Math.abs(time - moment) : Math.abs(took - value));
   const nearest = cases.reduce<Case | null>(
     (best, found) => (best === null || distance(found) < distance(best) ? found : best),

@@ -319,6 +319,12 @@ const corrections: readonly Correction[] = [
     isOfMisses: true,
     affects: ({ measure }) => measure.deadline === undefined,
   },
+  {
+    since: "0.7.0",
+    reason: "a late group's join is timed from its own start",
+    changes: /^membership\.time$/,
+    affects: ({ cluster }) => cluster.nodes.some(({ startDelay }) => startDelay > 0),
+  },
 ];
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {

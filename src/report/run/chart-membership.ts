@@ -71,7 +71,8 @@ function marksOf(runs: readonly Measurements[]): Mark[] {
   return [
     ...markAt(
       runs.map(({ membership }) => membership.time),
-      rowLabel("membership.time"),
+      // The scorecard's time then counts from the late start, and the axis does not.
+      runs.some(({ membership }) => membership.lateStart) ? "complete at" : rowLabel("membership.time"),
     ),
     ...(changes.length > 4
       ? []

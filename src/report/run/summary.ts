@@ -3,6 +3,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes, formatCount, formatDuration } from "../../kernel/units.ts";
 import type { BytesMeasurement, Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
+import { membershipTime } from "../../measure/metric-values.ts";
 import type { Summary } from "../../measure/statistics.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { wordingOf } from "../../scenario/metrics/wording.ts";
@@ -81,7 +82,7 @@ function seedTable({ runs, scenario }: Report): string {
   const time = (value: number | null) => (value === null ? "never" : formatDuration(value));
   const bySeed = runs.map(({ seed, measurements, fingerprint }) => [
     `${seed}`,
-    scenario.cluster.descriptors ? time(measurements.membership.time) : "–",
+    scenario.cluster.descriptors ? time(membershipTime(measurements)) : "–",
     isApplicable("settled.time", scenario) ? time(measurements.settled.time) : "–",
     formatBytes(measurements.bytes.total),
     formatBytes(measurements.bytes.wire.total),
