@@ -38,7 +38,9 @@ export function graphLayout(graph: UnplacedGraph, width: number, height: number)
   const span = (axis: "x" | "y") =>
     Math.max(...places.map((at) => at[axis])) - Math.min(...places.map((at) => at[axis]));
   const isWide = span("x") > 1.3 * span("y");
-  return { ...fitPlaces(places, isWide ? width : height, height), nodeRadius };
+  // A mesh stays on its circle, since a node in the middle would look like a hub.
+  const room = shape?.kind === "full-mesh" ? Math.max(2, (1.7 * height) / nodeSite.length) : Infinity;
+  return { ...fitPlaces(places, isWide ? width : height, height), nodeRadius: Math.min(nodeRadius, room) };
 }
 
 /** In a larger disc, the links of the path cross each other into a haze. A radial tree has no crossings. */
@@ -60,7 +62,6 @@ const maxShaped: Readonly<Record<string, number>> = {
   nearest: 60,
   "two-level": 60,
   hypercube: 64,
-  "full-mesh": 60,
 };
 
 function byShape({ nodeSite: { length }, shape, links, path }: UnplacedGraph): NodePoint[] | null {

@@ -1,7 +1,6 @@
 import type { Chart, ChartConfiguration, ChartDataset } from "chart.js";
 import { assertDefined } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
-import { formatCount } from "../../kernel/units.ts";
 import { wrap } from "../text-layout.ts";
 import { type ArrivalScale, rampColour } from "./arrival-scale.ts";
 import { drawNames } from "./graph-names.ts";
@@ -25,13 +24,14 @@ export const cutDash = [2, 4] as const;
 /** More strokes across cut links would hide the nodes. */
 const maxStrokes = 40;
 
-/** Links that cross the picture this many times in all are a haze, in which none can be followed. */
-const maxCrossings = 250;
+/** Beyond this many, and two for each node, links are a haze in which no line can be seen. */
+const maxLinks = 500;
 
-/** The links beside the update's path, unless they would hide it. A grid has many, but short ones. */
-function drawnLinks(graph: Graph): readonly GraphLink[] {
-  const { links, width, height } = graph;
-  return lengthOf(graph, links) > maxCrossings * Math.max(width, height) ? [] : links;
+/** The links beside the update's path or, of too many, an even sample. Without them a mesh would look like a star. */
+function drawnLinks({ links, nodes }: Graph): readonly GraphLink[] {
+  const share = Math.max(maxLinks, 2 * nodes.length) / links.length;
+  // Multiples of the golden ratio do not fall in step with the rows of a regular graph.
+  return links.filter((_, index) => (index * 0.618034) % 1 < share);
 }
 
 /** The drawn links that no fault has cut. */
@@ -56,8 +56,7 @@ function graphHeading(ctx: Context, graph: Graph, width: number) {
     const room = Math.floor((text.length * (width - 12)) / ctx.measureText(text).width);
     return text === "" ? [] : wrap(text, room).map((line) => ({ line, style, colour, height }));
   };
-  const omitted =
-    links.length > drawnLinks(graph).length ? `${formatCount(links.length)} other links are too many to draw` : "";
+  const omitted = links.length > drawnLinks(graph).length ? "a sample of the links is drawn" : "";
   return [
     ...lines(title, font(14, "bold"), colours.ink, 17).slice(0, 3),
     ...[caption, omitted].flatMap((text) => lines(text, font(11), colours.guide, 14)),
@@ -102,8 +101,10 @@ export function graphConfig(graph: Graph, scale: ArrivalScale | null, frame: Fra
           if (graph.title !== "") ctx.strokeRect(3, 1, frame.width - 6, frame.height - 4);
           drawHeading(ctx, placed, frame.width);
           drawSites(ctx, placed);
-          drawLinks(ctx, placed, workingLinks(placed), linkColours.other);
-          drawLinks(ctx, placed, placed.path, linkColours.path);
+          // In a dense graph the path is a small part, and must not pass for the whole.
+          const density = Math.min(6, Math.max(1, graph.links.length / graph.nodes.length / 2));
+          drawLinks(ctx, placed, workingLinks(placed), linkColours.other, density);
+          drawLinks(ctx, placed, placed.path, linkColours.path, 1 / Math.sqrt(density));
           drawCuts(ctx, placed);
           ctx.restore();
         },
@@ -174,8 +175,8 @@ function drawSites(ctx: Context, { sites }: Graph): void {
 }
 
 /** Links fade as they crowd the picture. Each is stroked alone, so that bundles stand out. */
-function drawLinks(ctx: Context, graph: Graph, links: readonly GraphLink[], colour: string): void {
-  const length = 1 + lengthOf(graph, links);
+function drawLinks(ctx: Context, graph: Graph, links: readonly GraphLink[], colour: string, weight = 1): void {
+  const length = (1 + lengthOf(graph, links)) / weight;
   const lineWidth = Math.min(1.4, 0.3 + graph.nodeRadius / 7);
   ctx.strokeStyle = colour;
   ctx.lineWidth = lineWidth;
@@ -191,9 +192,10 @@ function drawLinks(ctx: Context, graph: Graph, links: readonly GraphLink[], colo
 }
 
 /** Drawn straight, a link that wraps around a torus would hide behind its row or column. */
-function bowOf({ width, height, nodeRadius }: Graph, from: DrawnNode, to: DrawnNode): number {
+function bowOf({ width, height, nodeRadius, nodes }: Graph, from: DrawnNode, to: DrawnNode): number {
   const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
-  return (dy === 0 && dx > 0.8 * width) || (dx === 0 && dy > 0.8 * height) ? 3.5 * nodeRadius : 0;
+  const along = dy === 0 && dx > 0.8 * width ? "y" : dx === 0 && dy > 0.8 * height ? "x" : null;
+  return along && nodes.filter((node) => node[along] === from[along]).length > 2 ? 3.5 * nodeRadius : 0;
 }
 
 /** Dots alone are easily missed on a short link, so each also gets a stroke across its middle. */

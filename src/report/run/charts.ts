@@ -27,6 +27,7 @@ export function runPictures(report: Report, hasReplay = false): Picture[] {
   const dissemination = disseminationPicture(report);
   const side = { runs, scenario, label: "", name: scenario.name };
   const updates = updatesPicture([side], { heading: scenario.name, notes: [runConditions(report)] });
+  const withFaults = runConditions(report) + faultsClause([scenario]);
   const deliveries = curves.find(({ file }) => file === "dissemination");
   const hasKeys = measurementsOf(report).some(({ dissemination }) => dissemination.keys);
   const convergence =
@@ -44,10 +45,7 @@ export function runPictures(report: Report, hasReplay = false): Picture[] {
     ...curves
       .filter(({ file }) => file === "tail" || file === "detection")
       .map((picture) => ({ ...picture, isOptional: picture.file === "tail" && picture.isOffPage === true })),
-    topologyPicture([side], {
-      heading: headingOf(report, "topology"),
-      notes: [runConditions(report) + faultsClause([scenario])],
-    }),
+    inReplay(topologyPicture([side], { heading: headingOf(report, "topology"), notes: [withFaults] })),
     ...bytesPerNodePictures(report).map(inReplay),
     inReplay(hopsPicture(report)),
     ...curves.filter(({ file }) => file === "bytes").map(offPage),

@@ -3,6 +3,7 @@ import { arrivalScale } from "../../../src/report/charts/arrival-scale.ts";
 import { figureTables } from "../../../src/report/charts/csv.ts";
 import { discPlaces } from "../../../src/report/charts/disc-layout.ts";
 import { withSinglePanels } from "../../../src/report/charts/figures.ts";
+import { workingLinks } from "../../../src/report/charts/graph.ts";
 import type { Graph, GraphLink, Picture } from "../../../src/report/charts/picture.ts";
 import { renderSvg } from "../../../src/report/charts/render.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
@@ -132,11 +133,36 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     expect(files.map(({ graphs }) => graphs!.map(({ name }) => name))).toEqual([["hub", "line"], ["line"]]);
   });
 
+  test.each([30, 70])("a full mesh of %d has links at every node, and no node in its middle", (count) => {
+    const graph = graphOf(simulated(`nodes: ${count}, overlay: full-mesh, descriptors: false`, { duration: "4 s" }));
+    const drawn = workingLinks(graph);
+    expect(drawn.length).toBeGreaterThan(5 * count);
+    expect(drawn.length).toBeLessThan(510);
+    expect(new Set(drawn.flat()).size).toBe(count - 1);
+    for (const { x, y } of graph.nodes)
+      expect(Math.hypot(x - graph.width / 2, y - graph.height / 2)).toBeGreaterThan(0.45 * graph.width);
+  });
+
+  test("bends only the links that would hide behind a row of nodes", async () => {
+    const bends = async (overlay: string) => {
+      const svg = await svgOf(pictureOf({ report: simulated(`nodes: 16, overlay: ${overlay}`, { duration: "4 s" }) }));
+      return svg.match(/ d="M[\d. ]+Q[\d. ]+"/g)?.length ?? 0;
+    };
+    expect([await bends("torus"), await bends("full-mesh")]).toEqual([8, 0]);
+  });
+
+  test("is on a run's page only without a replay, which draws the same", () => {
+    const report = simulated("nodes: 3, overlay: line");
+    const isOnPage = (hasReplay: boolean) =>
+      withSettings(runPictures(report, hasReplay)).page.some(({ file }) => file === "topology");
+    expect([isOnPage(false), isOnPage(true)]).toEqual([true, false]);
+  });
+
   test("says where it stops drawing", async () => {
     const report = simulated("nodes: 3, overlay: line");
     const links = Array.from({ length: 5001 }, (): GraphLink => [1, 3]);
     const dense = { ...pictureOf({ report }), graphs: [{ ...graphOf(report), links }] };
-    expect(await svgOf(dense)).toContain("5,001 other links are too many to draw");
+    expect(await svgOf(dense)).toContain("a sample of the links is drawn");
     expect(
       figureTables(dense)[1]!
         .text()
