@@ -1,6 +1,7 @@
 import { mean, sum } from "../../kernel/sum.ts";
 import { second } from "../../kernel/time.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import { median } from "../../measure/statistics.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { formatOn } from "../charts/axis.ts";
 import type { ChartAxis, Point } from "../charts/picture.ts";
@@ -22,7 +23,12 @@ const maxSteps = 300;
 /** How wide a step has to be for all these runs. */
 export function stepWidth(runs: readonly Measurements[]): number {
   return Math.max(
-    ...runs.map(({ bytes: { perSecond } }) => perSecond.bin * Math.ceil(perSecond.wire.length / maxSteps)),
+    ...runs.map(({ bytes: { perSecond }, dissemination: { keys, slowest = [] } }) => {
+      // Many updates that are some bins apart would draw a comb, so a step then holds one each.
+      const gaps = slowest.slice(1).map(({ publishedAt }, index) => publishedAt - (slowest[index]?.publishedAt ?? 0));
+      const bins = (keys && gaps.length >= 20 && Math.round((median(gaps) ?? 0) / perSecond.bin)) || 1;
+      return perSecond.bin * bins * Math.ceil(perSecond.wire.length / bins / maxSteps);
+    }),
   );
 }
 
