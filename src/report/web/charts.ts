@@ -77,11 +77,6 @@ export class PanelChart {
     this.#drawn = null;
   }
 
-  get isInView(): boolean {
-    const { top, bottom } = this.#canvas.getBoundingClientRect();
-    return bottom > 0 && top < window.innerHeight;
-  }
-
   /** The element has to be on the page. */
   draw(): void {
     if (this.#drawn !== null) return;
@@ -257,21 +252,7 @@ function datasetOf(
   };
 }
 
-/** Draws the charts that are in view, and the others one at a time while the browser has nothing else to do. */
-export function drawInTurn(charts: readonly PanelChart[]): void {
-  const later = charts.filter((chart) => {
-    if (chart.isInView) chart.draw();
-    return !chart.isInView;
-  });
-  const drawNext = () => {
-    later.shift()?.draw();
-    if (later.length > 0) whenIdle(drawNext);
-  };
-  // Not before the first frame: the browser may be idle while it waits for that.
-  requestAnimationFrame(() => whenIdle(drawNext));
-}
-
-/** For charts that may well be replaced before anybody scrolls to them. */
+/** Most charts are never opened or scrolled to. */
 export function drawWhenSeen(charts: readonly PanelChart[], signal: AbortSignal): void {
   const observer = new IntersectionObserver((entries) => {
     for (const { target, isIntersecting } of entries)
@@ -279,10 +260,4 @@ export function drawWhenSeen(charts: readonly PanelChart[], signal: AbortSignal)
   });
   for (const { element } of charts) observer.observe(element);
   signal.addEventListener("abort", () => observer.disconnect());
-}
-
-function whenIdle(action: () => void): void {
-  // Safari has no idle callbacks.
-  if ("requestIdleCallback" in window) requestIdleCallback(action, { timeout: 300 });
-  else setTimeout(action, 20);
 }

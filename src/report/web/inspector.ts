@@ -275,7 +275,6 @@ export class Inspector {
     return [
       make("h3", {}, "Key ", make("code", {}, key), stop),
       facts([
-        ["update", `${place + 1} of ${versions.length}`],
         ["published", `${clockText(version.time, to - from)} by node ${version.origin}`],
         ["received by", `${reached} of ${owed.length} nodes so far, ${times.length} in total`],
         ["delivered", formatPercent(owed.length > 1 ? Math.max(0, times.length - 1) / (owed.length - 1) : 1)],

@@ -20,7 +20,8 @@ function start(): void {
   const difference = exact ? Number(exact) : a && b ? firstDifferenceTime(a.run, b.run) : null;
   const marks =
     difference === null ? [] : [{ time: difference, label: "first difference", kind: "difference" as const }];
-  startViewer(viewer, models, { marks });
+  const figures = [...document.querySelectorAll<HTMLElement>(".chart")].flatMap(({ dataset }) => dataset.figure ?? []);
+  startViewer(viewer, models, { marks, figures });
   // A link to a moment is a link to the replay, which may stand below the scorecard.
   if (location.hash !== "" && viewer.getBoundingClientRect().top > innerHeight / 2) viewer.scrollIntoView();
 }

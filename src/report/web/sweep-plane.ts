@@ -244,7 +244,7 @@ function datasetsOf(
 }
 
 /** One for each task: of those there is no choice. */
-function frontsOf({ axes }: SweepData, shown: readonly Shown[], { x, y }: PlaneChoice): Shown[][] {
+export function frontsOf({ axes }: SweepData, shown: readonly Shown[], { x, y }: PlaneChoice): Shown[][] {
   const groups = new Map<string, Shown[]>();
   for (const each of shown) {
     const { mayBeOptimal, censored } = each.point;
@@ -252,7 +252,9 @@ function frontsOf({ axes }: SweepData, shown: readonly Shown[], { x, y }: PlaneC
     const task = each.point.levels.filter((_, axis) => axes[axis]?.isTask).join();
     groups.set(task, [...(groups.get(task) ?? []), each]);
   }
-  return [...groups.values()].map((group) => paretoFront(group, ({ x, y }) => [x, y]));
+  const fronts = [...groups.values()].map((group) => paretoFront(group, ({ x, y }) => [x, y]));
+  // A ring around every point would tell nothing.
+  return fronts.flat().length < shown.length ? fronts : [];
 }
 
 function scaleOf({ metrics }: SweepData, metric: number, values: readonly number[]) {

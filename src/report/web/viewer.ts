@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
 import { addressOfView, viewOfAddress } from "./address.ts";
-import { drawInTurn, drawWhenSeen, PanelChart } from "./charts.ts";
+import { drawWhenSeen, PanelChart } from "./charts.ts";
 import { makeControls } from "./controls.ts";
 import { make, onCanvasResize } from "./dom.ts";
 import { Inspector } from "./inspector.ts";
@@ -20,6 +20,8 @@ import { speedOf, type View } from "./view.ts";
 
 export interface ViewerOptions {
   readonly marks?: readonly TimelineMark[];
+  /** The names of the page's figures. The viewer's charts do not repeat them, and are then behind a click. */
+  readonly figures?: readonly string[];
   /** For a page that shows one run after another, and has its own use for the address. */
   readonly embedded?: {
     /** Aborted to release the viewer's listeners and charts. */
@@ -32,7 +34,7 @@ export interface ViewerOptions {
 export function startViewer(
   root: HTMLElement,
   models: readonly ReportedModel[],
-  { marks: moreMarks = [], embedded }: ViewerOptions = {},
+  { marks: moreMarks = [], figures = [], embedded }: ViewerOptions = {},
 ): ViewStore {
   const [first] = models;
   if (first === undefined) throw new RangeError("nothing to show");
@@ -67,9 +69,10 @@ export function startViewer(
   const controls = makeControls(store, first.run, movement, end);
   const stages = models.map((model) => makeStage(model, store, models.find((other) => other !== model)?.run ?? null));
   const inspectors = models.map((model) => new Inspector(model, store, models.length > 1));
-  const charts = panelsOf(models).map(
-    (panel) => new PanelChart(panel, faults, store.view, (time) => store.update({ time, isPlaying: false })),
-  );
+  const charts = panelsOf(models)
+    .filter(({ name, figure = name }) => !figures.includes(figure) && !figures.includes(`replay.${name}`))
+    .map((panel) => new PanelChart(panel, faults, store.view, (time) => store.update({ time, isPlaying: false })));
+  const panels = make("div", { class: "panels" }, ...charts.map(({ element }) => element));
   root.replaceChildren(
     controls.element,
     make(
@@ -79,7 +82,7 @@ export function startViewer(
       make("div", { class: "inspectors" }, ...inspectors.map(({ element }) => element)),
     ),
     make("div", { class: "dock" }, timeline.element),
-    make("div", { class: "panels" }, ...charts.map(({ element }) => element)),
+    figures.length === 0 ? panels : make("details", {}, make("summary", {}, "More charts"), panels),
   );
 
   const showText = () => {
@@ -104,8 +107,7 @@ export function startViewer(
     signal.addEventListener("abort", () => chart.destroy());
   }
   play(store, end, signal);
-  if (embedded === undefined) drawInTurn(charts);
-  else drawWhenSeen(charts, signal);
+  drawWhenSeen(charts, signal);
   return store;
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
@@ -90,7 +90,6 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
     // It opens on the scenario's own key, as that spreads.
     expect(await page.getByLabel("follow a key").inputValue()).toBe("hello:1");
     expect(await page.locator(".clock").inputValue()).toMatch(/^2\.0\d\d s$/);
-    expect(await page.locator(".panel").first().textContent()).toContain("Update times of hello:1");
     for (const isByPath of [true, false]) {
       await page.getByLabel("arrange by path").setChecked(isByPath);
       await expect.poll(() => page.locator(".publisher").isVisible()).toBe(isByPath);
@@ -139,6 +138,15 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
       .map((line) => line.split(",").map(Number));
     const page = await open(join(folder, "small", "report.html"));
     await page.setViewportSize({ width: 390, height: 800 });
+    // The replay has all its charts on a page without figures.
+    const html = read("report.html").replace(/<!--figures-->.*<!--\/figures-->/s, "");
+    writeFileSync(join(folder, "small", "report.html"), html);
+    await page.reload();
+    for (const title of ["Membership", "Payload by component", "Connections"]) {
+      const panel = page.locator(`.panel:has(figcaption:text-is("${title}"))`);
+      await panel.scrollIntoViewIfNeeded();
+      await panel.locator(".cursor").waitFor();
+    }
     const legend = (title: string) =>
       page.locator(`.panel:has(figcaption:text-is("${title}")) .value`).first().textContent();
     const shown = () =>
@@ -208,11 +216,33 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
     expect(problems).toEqual([]);
   });
 
+  test("shows each thing once", async () => {
+    const titlesOf = async (text: string) => {
+      const page = await open((await reportOf(text, "small")).page);
+      expect(await page.locator(".panel:visible, [data-figure=topology]").count()).toBe(0);
+      // The recording also holds updates that the scorecard does not count.
+      expect(await page.locator(".inspector").textContent()).not.toMatch(/update\d+ of/);
+      const titles = (await page.locator("figure:is(.chart, .panel) figcaption").allTextContents()).join("\n");
+      return [/^update times.*/gim, /^membership.*/gim, /^(wire bytes per second b|payload by component).*/gim].map(
+        (subject) => titles.match(subject),
+      );
+    };
+    expect(await titlesOf(smallScenario)).toEqual([
+      [expect.stringContaining("update times over the run")],
+      [expect.any(String)],
+      [expect.stringContaining("bandwidth")],
+    ]);
+    const [updates] = await titlesOf(smallScenario.replace(/^faults:.*/ms, ""));
+    expect(updates).toEqual([expect.stringContaining("Update times of hello:1")]);
+  });
+
   test("draws every chart, and shows pictures on paper and without scripts instead", async () => {
     const { page: file } = await reportOf(smallScenario, "small");
     const page = await open(file);
     // Whoever takes a picture of a page or prints it does so when it has loaded.
     await page.reload({ waitUntil: "load" });
+    await page.setViewportSize({ width: 1400, height: 4000 });
+    await page.getByText("More charts").click();
     const charts = await page.locator(".panel").count();
     expect(charts).toBeGreaterThan(5);
     await expect.poll(() => page.locator(".panel .cursor:visible").count()).toBe(charts);

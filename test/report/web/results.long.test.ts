@@ -119,6 +119,8 @@ charts: { labels: { 2: "<img src=x>" } }
     const page = await browser.newPage({ viewport: { width: 1280, height: 4000 } });
     await page.goto(`file://${join(folder, "reports", written, "report.html")}`);
     await page.locator(".chart .plot canvas").last().waitFor();
+    for (const more of await page.getByText("More charts").all()) await more.click();
+    await expect.poll(() => page.locator(".panel .cursor[hidden]").count()).toBe(0);
     expect(await page.locator(".chart").first().getAttribute("data-figure")).toBe(first);
     expect(await page.locator("img:not(.pictures img)").count()).toBe(0);
     const offers = await page.locator(".downloads").all();
