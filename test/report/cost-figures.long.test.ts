@@ -6,6 +6,7 @@ import { mean, sum } from "../../src/kernel/sum.ts";
 import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
 import type { Curve, Panel, Picture } from "../../src/report/charts/picture.ts";
 import { withSettings } from "../../src/report/charts/settings.ts";
+import { looksOf } from "../../src/report/charts/style.ts";
 import { runPictures } from "../../src/report/run/charts.ts";
 import type { Report } from "../../src/report/run/report.ts";
 import type { FigureSettings } from "../../src/scenario/charts.ts";
@@ -217,4 +218,50 @@ test("the legend of `time-and-bytes` names each environment, and still knows its
     drawn(pictures, "time-and-bytes", settings).panels[0]!.curves.map(({ label }) => label);
   expect(legend({})).toEqual(["not on the Pareto front", "packet loss 0 %", "packet loss 5 %"]);
   expect(legend({ labels, hide: ["others"] })).toEqual(["packet loss 0 %", "lossy"]);
+});
+
+test("`comparison` shows components only on request, and keeps their rows", async () => {
+  const compared = await written(scenario(news, shapes), "compare");
+  const names = (settings: FigureSettings) =>
+    drawn(compared.pictures(), "comparison", settings).panels.map(({ name }) => name);
+  expect(names({}).slice(-3)).toEqual(["dissemination", "bandwidth.updates", "bandwidth.background"]);
+  expect(names({ labels: { infos: "values" } })).toContain("components");
+  const figures = [...new Set(compared.csv("comparison").data.map(({ figure }) => figure))];
+  expect(figures.slice(-5, -2)).toEqual(["dissemination", "bandwidth", "components"]);
+});
+
+describe("the curves of a sweep over two axes", async () => {
+  const sweep = "sweep: { network.loss: [0 %, 2 %, 5 %], cluster.overlay: [star, line] }";
+  const swept = await written(scenario(news, sweep), "sweep");
+  const legendOf = ({ curves }: Panel) => curves.map(({ label, look }) => [label, look.colour]);
+
+  test.each(["convergence", "dissemination", "bytes"])("have a panel for each level of one, in `%s`", (name) => {
+    const { panels, legendTitle } = drawn(swept.pictures(), name);
+    expect(panels.map(({ title }) => title)).toEqual(["0 %", "2 %", "5 %"].map((loss) => `packet loss ${loss}`));
+    expect(legendTitle).toBe("topology");
+    const ofMetric = legendOf(drawn(swept.pictures(), "bytes.wirePerUpdate").panels[0]!);
+    for (const panel of panels) {
+      expect(legendOf(panel)).toEqual(ofMetric);
+      expect([panel.x, panel.y]).toEqual([panels[0]!.x, panels[0]!.y]);
+      expect(panel.y.to).toBeGreaterThanOrEqual(Math.max(...panel.curves.map(({ points }) => points.at(-1)!.y)));
+    }
+  });
+
+  test("are styled by level, or in one panel by point", () => {
+    const byLevel = drawn(swept.pictures(), "dissemination", { colours: { line: "black" } });
+    expect(byLevel.panels.map((panel) => legendOf(panel)[1])).toEqual(Array(3).fill(["line", "black"]));
+    const byPoint = drawn(swept.pictures(), "dissemination", { colours: { "2 % · line": "black" } });
+    expect(byPoint.panels.map((panel) => legendOf(panel)[3])).toEqual([["2 % · line", "black"]]);
+  });
+
+  test("keep the names of their figures and points in the CSV", () => {
+    const rows = new Set(swept.csv("convergence").data.map(({ figure, series }) => `${figure}: ${series}`));
+    for (const figure of ["dissemination", "bytes"]) expect(rows).toContain(`${figure}: 5 % · line`);
+  });
+});
+
+test("along one axis of numbers, curves go from dark to light, and no point is called a Pareto front", async () => {
+  const pictures = (await written(scenario(news, "sweep: { network.loss: [0 %, 2 %, 5 %] }"), "sweep")).pictures();
+  expect(drawn(pictures, "dissemination").panels[0]!.curves.map(({ look }) => look)).toEqual(looksOf(3));
+  expect(drawn(pictures, "time-and-bytes").notes.join()).not.toContain("Pareto");
 });

@@ -1,4 +1,5 @@
-import { maxLines } from "../../../report/charts/style.ts";
+import type { Look } from "../../../report/charts/picture.ts";
+import { categoryLooks, looksOf, maxLines } from "../../../report/charts/style.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { formatLevel } from "./level-words.ts";
 import { axisHeading } from "./point-names.ts";
@@ -50,9 +51,9 @@ export function chartLayoutOf(axes: readonly Axis[]): ChartLayout | null {
 /** More panels than this in one picture are too small to read. */
 export const maxPanels = 9;
 
-/** How many of these panels are side by side. */
-export function columnsFor(panels: number): number {
-  return panels === 4 ? 2 : Math.min(panels, 3);
+/** For a line at each level: hues for names, and shades in their order for numbers. */
+export function looksAlong(axis: Axis | undefined, count: number): Look[] {
+  return (axis && isNamed(axis) ? categoryLooks : looksOf)(count);
 }
 
 /** Whether the axis is categorical, so that no line or area should connect its levels. */

@@ -1,4 +1,5 @@
 import { isWide } from "../../../report/charts/axis.ts";
+import { columnsFor } from "../../../report/charts/facets.ts";
 import type { ChartAxis, Mark, Panel, Picture } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
 import { assumedNotes } from "../../../report/cross-site.ts";
@@ -6,7 +7,7 @@ import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { meanAt } from "./chart-bounds.ts";
-import { columnsFor, maxPanels } from "./chart-layout.ts";
+import { maxPanels } from "./chart-layout.ts";
 import { levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf } from "./chart-marks.ts";
 import { formatAbsent, metricAxis, sweepHeading, sweepNotes } from "./chart-words.ts";
