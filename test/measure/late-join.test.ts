@@ -7,18 +7,20 @@ import { correctionsSince } from "../../src/report/check/corrections.ts";
 import { membershipPicture } from "../../src/report/run/chart-membership.ts";
 import { reportOf } from "../report/simulated-report.ts";
 import { decidingCaseProbe, run } from "../running.ts";
+import { parse } from "../scenario/support.ts";
 
 const joining = (delay: string, within = "0 s") =>
-  reportOf(`duration: 50 s
+  `duration: 50 s
 protocol: { preset: memberlist-lan }
 cluster:
   groups: [{ name: old, nodes: 5 }, { name: new, nodes: 1, startDelay: ${delay} }]
   start: { within: ${within} }
-network: { sites: { latency: 0.5 ms } }`);
+network: { sites: { latency: 0.5 ms } }`;
+const scenarioOf = (text: string) => parse(`name: small\n${text}`);
 
 describe("a late node's join", { tags: "slow" }, () => {
   test("is timed from its own start, while figures keep the moment", () => {
-    const report = joining("40 s");
+    const report = reportOf(joining("40 s"));
     const { measurements } = report.runs[0]!;
     const moment = measurements.membership.time!;
     expect(moment).toBeGreaterThan(40 * second);
@@ -27,7 +29,8 @@ describe("a late node's join", { tags: "slow" }, () => {
   });
 
   test("is explained by the last node to know", () => {
-    const { scenario, runs } = joining("40 s", "2 s");
+    const text = joining("40 s", "2 s");
+    const [scenario, { runs }] = [scenarioOf(text), reportOf(text)];
     const explaining = decidingCaseProbe(scenario, "membership.time");
     run(scenario, { seed: 1, probes: explaining.probes });
     expect(explaining.decidingCase()?.case.time).toBe(runs[0]!.measurements.membership.time);
@@ -36,7 +39,7 @@ describe("a late node's join", { tags: "slow" }, () => {
   test("is a corrected result only with a delay", () => {
     const old = { inputs: { gossipsim: "0.6.0" }, runs: [] } as unknown as Baseline;
     const isCorrected = (delay: string) =>
-      correctionsSince(old, joining(delay).scenario).some(({ reason }) => reason.includes("late group"));
+      correctionsSince(old, scenarioOf(joining(delay))).some(({ reason }) => reason.includes("late group"));
     expect([isCorrected("40 s"), isCorrected("0 s")]).toEqual([true, false]);
   });
 });

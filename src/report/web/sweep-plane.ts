@@ -1,6 +1,5 @@
 import { Chart, type ChartDataset } from "chart.js";
 import { isWide } from "../charts/axis.ts";
-import { paretoFront } from "../charts/pareto-front.ts";
 import type { Curve, Look, Picture } from "../charts/picture.ts";
 import { categoryLooks } from "../charts/style.ts";
 import { formatMetric } from "../format.ts";
@@ -9,17 +8,9 @@ import { copyableCommand } from "./command-block.ts";
 import { make } from "./dom.ts";
 import { downloadButtons } from "./downloads.ts";
 import { type PlaneChoice, planeControls } from "./sweep-controls.ts";
+import { frontsOf, type PlanePoint } from "./sweep-fronts.ts";
 import { onThemeChange, theme } from "./theme.ts";
 import { binaryTicks, logarithmicBinaryTicks } from "./ticks.ts";
-
-/** A point where it is drawn. */
-interface Shown {
-  readonly x: number;
-  readonly y: number;
-  /** Index into the points of the sweep. */
-  readonly index: number;
-  readonly point: SweepPoint;
-}
 
 /** The points of a sweep in a plane of two of its metrics, with their Pareto front. */
 export function startPlane(root: HTMLElement, data: SweepData): void {
@@ -67,16 +58,16 @@ export function startPlane(root: HTMLElement, data: SweepData): void {
           displayColors: false,
           // A point may have rings around it.
           filter: ({ raw }, place, items) =>
-            items.findIndex((other) => (other.raw as Shown).index === (raw as Shown).index) === place,
+            items.findIndex((other) => (other.raw as PlanePoint).index === (raw as PlanePoint).index) === place,
           callbacks: {
             label: ({ raw }) => {
-              const { point } = raw as Shown;
+              const { point } = raw as PlanePoint;
               const { x: across, y: up } = controls.choice();
               const marks = point.warnings.map((warning) => warning.replace(/:.*/s, ""));
               return [...settingsOf(data, point), wordsOf(data, point, across), wordsOf(data, point, up), ...marks];
             },
             footer: ([item]) => {
-              const { point } = (item?.raw ?? {}) as Partial<Shown>;
+              const { point } = (item?.raw ?? {}) as Partial<PlanePoint>;
               return point?.page == null ? "Click for the command that shows its run" : "Click to open its run";
             },
           },
@@ -84,7 +75,7 @@ export function startPlane(root: HTMLElement, data: SweepData): void {
       },
       onClick: (_, [element]) => {
         if (element === undefined) return;
-        const hit = chart.data.datasets[element.datasetIndex]?.data[element.index] as Partial<Shown> | undefined;
+        const hit = chart.data.datasets[element.datasetIndex]?.data[element.index] as Partial<PlanePoint> | undefined;
         if (hit?.index === undefined) return;
         select(hit.index);
         // In a tab of its own, so that one can look at several.
@@ -175,7 +166,7 @@ function caveatIn({ points }: SweepData): string {
   return [...new Set(flaws)].join(" or ");
 }
 
-function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): Shown[] {
+function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): PlanePoint[] {
   return data.points.flatMap((point, index) => {
     const [across, up] = [point.values[x], point.values[y]];
     return isShown(point) && across != null && up != null ? [{ x: across, y: up, index, point }] : [];
@@ -189,7 +180,7 @@ function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): Shown[] {
 function datasetsOf(
   data: SweepData,
   choice: PlaneChoice,
-  shown: readonly Shown[],
+  shown: readonly PlanePoint[],
   selected: number | null,
 ): ChartDataset<"scatter">[] {
   const { series, ink, muted, surface } = theme();
@@ -241,20 +232,6 @@ function datasetsOf(
   };
   const hollow = { ...ring, label: caveatIn(data), data: [], borderColor: muted, borderWidth: 1.8 };
   return [...clouds, ...lines, ...(shown.some(({ point }) => point.warnings.length > 0) ? [hollow] : []), ring];
-}
-
-/** One for each task: of those there is no choice. */
-export function frontsOf({ axes }: SweepData, shown: readonly Shown[], { x, y }: PlaneChoice): Shown[][] {
-  const groups = new Map<string, Shown[]>();
-  for (const each of shown) {
-    const { mayBeOptimal, censored } = each.point;
-    if (!mayBeOptimal || censored.includes(x) || censored.includes(y)) continue;
-    const task = each.point.levels.filter((_, axis) => axes[axis]?.isTask).join();
-    groups.set(task, [...(groups.get(task) ?? []), each]);
-  }
-  const fronts = [...groups.values()].map((group) => paretoFront(group, ({ x, y }) => [x, y]));
-  // A ring around every point would tell nothing.
-  return fronts.flat().length < shown.length ? fronts : [];
 }
 
 function scaleOf({ metrics }: SweepData, metric: number, values: readonly number[]) {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { frontsOf } from "../../../src/report/web/sweep-plane.ts";
+import { frontsOf } from "../../../src/report/web/sweep-fronts.ts";
 
 test("the page of a sweep marks a Pareto front only if some point is not on it", () => {
   const point = { mayBeOptimal: true, censored: [], levels: [] };
