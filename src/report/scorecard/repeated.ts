@@ -5,7 +5,7 @@ import { isUnsteady } from "./rule.ts";
 import { backgroundMetric, lastingRate } from "./traffic-view.ts";
 
 /** Rates over different spans are this far apart by chance. */
-export const sameRate = 1.1;
+const sameRate = 1.1;
 
 /** Whether a row says nothing that another does not, on any side. */
 export function isRepeated(
