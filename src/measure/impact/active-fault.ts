@@ -2,6 +2,7 @@ import type { Time } from "../../kernel/time.ts";
 import { actionOf, type FaultAction, linksHit } from "../../scenario/faults/kinds.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
+import type { Probe } from "../../simulation/trace.ts";
 import { victimsOf } from "../alarms.ts";
 import { endsOf } from "../recording/cuts.ts";
 
@@ -18,21 +19,57 @@ export interface ActiveFault {
   readonly severs: boolean;
   /** Whether it hits a connection between two nodes. */
   readonly hits: (a: number, b: number) => boolean;
+  /** Whether it hits what one node sends to another. */
+  readonly hitsFrom: (from: number, to: number) => boolean;
+  /** The senders and the receivers on its links, once for each direction; none for a fault of nodes. */
+  readonly ends: readonly (readonly [senders: ReadonlySet<number>, receivers: ReadonlySet<number>])[];
+}
+
+/** Follows the faults of a run. It must hear of each before the probes that read it. */
+export class FaultLog implements Probe {
+  /** Those that began before the end of the run, as they stood then, in the order of `Measurements.faults`. */
+  readonly all: ActiveFault[] = [];
+  /** Those that act now, also after the end. */
+  readonly active = new Map<FaultEffect, ActiveFault>();
+  readonly #scenario: Scenario;
+  #hasEnded = false;
+
+  constructor(scenario: Scenario) {
+    this.#scenario = scenario;
+  }
+
+  fault(time: Time, effect: FaultEffect, isActive: boolean, source: number): void {
+    const fault = this.active.get(effect) ?? activeFaultOf(time, effect, source, this.#scenario);
+    if (isActive) this.active.set(effect, fault);
+    else this.active.delete(effect);
+    if (this.#hasEnded) return;
+    if (isActive) this.all.push(fault);
+    else fault.to = time;
+  }
+
+  ended(): void {
+    this.#hasEnded = true;
+  }
+
+  isWaiting(): boolean {
+    return false;
+  }
 }
 
 export function activeFaultOf(from: Time, effect: FaultEffect, source: number, scenario: Scenario): ActiveFault {
   const action = isRerouted(effect, scenario) ? "slows" : actionOf(effect);
-  const fault = { effect, source, from, to: null, action, severs: severs[action] };
   const links = linksHit(effect);
-  if (links === null) {
-    const nodes = new Set(victimsOf(effect));
-    return { ...fault, hits: (a, b) => nodes.has(a) || nodes.has(b) };
-  }
-  const ends = links.flatMap((reach) => endsOf(reach, scenario)).map(([a, b]) => [new Set(a), new Set(b)] as const);
-  return {
-    ...fault,
-    hits: (a, b) => ends.some(([one, other]) => (one.has(a) && other.has(b)) || (one.has(b) && other.has(a))),
-  };
+  const nodes = new Set(links === null ? victimsOf(effect) : []);
+  const ends = (links ?? []).flatMap((reach) =>
+    endsOf(reach, scenario).flatMap(([a, b]) => {
+      const forth = [new Set(a), new Set(b)] as const;
+      return "oneWay" in reach && reach.oneWay ? [forth] : [forth, [forth[1], forth[0]] as const];
+    }),
+  );
+  const hitsFrom = (a: number, b: number): boolean =>
+    nodes.has(a) || nodes.has(b) || ends.some(([senders, receivers]) => senders.has(a) && receivers.has(b));
+  const hits = (a: number, b: number): boolean => hitsFrom(a, b) || hitsFrom(b, a);
+  return { effect, source, from, to: null, action, severs: severs[action], hits, hitsFrom, ends };
 }
 
 const severs: Readonly<Record<FaultAction, boolean>> = {

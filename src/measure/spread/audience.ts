@@ -68,7 +68,7 @@ export class Audience {
   }
 
   awaits(node: number, version: SpreadVersion): boolean {
-    if (!this.hasRunSince(node, version)) return version.absentees?.has(node) ?? false;
+    if (!this.hasRunSince(node, version)) return version.postponed?.has(node) ?? false;
     return this.#countsIn[node] === this.#clusters[version.origin];
   }
 

@@ -4,7 +4,7 @@ import type { DeliveryAccount, Miss, MissReason } from "../account.ts";
 import type { PathBound } from "../bound.ts";
 import type { WallTime } from "../clocks.ts";
 import type { Audience } from "./audience.ts";
-import type { Hindrances } from "./hindrances.ts";
+import type { MissEvidence } from "./evidence.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -35,7 +35,7 @@ export class Deliveries {
   readonly #audience: Audience;
   readonly #bound: PathBound;
   readonly #wallTime: WallTime;
-  readonly #hindrances: Pick<Hindrances, "of">;
+  readonly #evidence: Pick<MissEvidence, "of">;
   readonly #counts = { owed: 0, done: 0, underWay: 0, missed: 0, excused: 0, late: 0, outranked: 0, afterEnd: 0 };
   readonly #misses = new Map<MissReason, Omit<Miss, "count"> & { count: number }>();
   #lastDue: Time | null = null;
@@ -45,12 +45,12 @@ export class Deliveries {
       deadlines,
       bound,
       wallTime,
-      hindrances,
-    }: { deadlines: AccountDeadlines; bound: PathBound; wallTime: WallTime; hindrances: Pick<Hindrances, "of"> },
+      evidence,
+    }: { deadlines: AccountDeadlines; bound: PathBound; wallTime: WallTime; evidence: Pick<MissEvidence, "of"> },
     audience: Audience,
   ) {
     this.#wallTime = wallTime;
-    this.#hindrances = hindrances;
+    this.#evidence = evidence;
     this.#deadlines = deadlines;
     this.#audience = audience;
     this.#bound = bound;
@@ -115,12 +115,12 @@ export class Deliveries {
   /** Keeps a delivery open that would be missed because its node goes down now. Returns whether it did. */
   postpone(node: number, version: SpreadVersion, closing: Closing): boolean {
     if (version.group === null || node === version.origin) return false;
-    const earlier = version.absentees?.get(node);
+    const earlier = version.postponed?.get(node);
     const reason = earlier?.reason ?? this.#whyMissed(node, version, closing);
     if (reason === null || (earlier === undefined && this.isExpired(closing.time, node, version))) return false;
     const isTimed = earlier?.isTimed ?? this.#audience.hasRunSince(node, version);
-    version.absentees ??= new Map();
-    version.absentees.set(node, {
+    version.postponed ??= new Map();
+    version.postponed.set(node, {
       reason,
       downAt: closing.time,
       age: this.#ageAt(closing.time, node, version),
@@ -133,7 +133,7 @@ export class Deliveries {
   close(node: number, version: SpreadVersion, closing: Closing): void {
     if (version.group === null || node === version.origin) return;
     const isDown = closing.reason === "down";
-    const absence = version.absentees?.get(node);
+    const absence = version.postponed?.get(node);
     const isGone = !Number.isFinite(this.#audience.upSince(node));
     const reason = absence && isGone ? absence.reason : this.#whyMissed(node, version, closing);
     if (reason === null && (version.isOutranked || isDown)) {
@@ -161,8 +161,8 @@ export class Deliveries {
   }
 
   /** How long the node has lacked the version, not counting an outage that still lasts. */
-  #ageAt(time: Time, node: number, { publishedAt, absentees }: SpreadVersion): Duration {
-    const [upSince, absence] = [this.#audience.upSince(node), absentees?.get(node)];
+  #ageAt(time: Time, node: number, { publishedAt, postponed }: SpreadVersion): Duration {
+    const [upSince, absence] = [this.#audience.upSince(node), postponed?.get(node)];
     if (absence?.isTimed && Number.isFinite(upSince)) return time - publishedAt;
     return Math.max(absence?.age ?? 0, time - Math.max(publishedAt, upSince));
   }
@@ -199,7 +199,7 @@ export class Deliveries {
     const { key, origin, publishedAt, group, sequence } = version;
     // The outage that keeps a node away came after it should have had the version.
     const isGone = !Number.isFinite(this.#audience.upSince(node));
-    const due = isGone ? (version.absentees?.get(node)?.downAt ?? 0) - 1 : this.#dueAt(node, version);
+    const due = isGone ? (version.postponed?.get(node)?.downAt ?? 0) - 1 : this.#dueAt(node, version);
     const writers = sequence.key.sequences.length;
     const miss = this.#misses.get(reason) ?? {
       reason,
@@ -209,7 +209,7 @@ export class Deliveries {
       publishedAt,
       node,
       ...(writers > 1 && { writers }),
-      ...this.#hindrances.of({ node, version, reason, due }),
+      ...this.#evidence.of({ node, version, reason, due }),
     };
     this.#misses.set(reason, miss);
     miss.count++;

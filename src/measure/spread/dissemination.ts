@@ -9,7 +9,7 @@ import type { DisseminationMeasurement } from "../measurements.ts";
 import { everything } from "../part.ts";
 import { Audience } from "./audience.ts";
 import type { OwedDelivery } from "./deliveries.ts";
-import type { Outlook } from "./prospects.ts";
+import type { Forecast } from "./forecast.ts";
 import type { SampleUpdate } from "./sample-update.ts";
 import type { SpreadSamples } from "./samples.ts";
 import { hasVersion, versionAt, versionWith } from "./sequence.ts";
@@ -18,7 +18,7 @@ import type { SpreadVersion, TrackedKey } from "./version.ts";
 
 export interface DisseminationOptions
   extends TrackerOptions,
-    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart" | "prospects"> {
+    Pick<Conditions, "keys" | "closing" | "reach" | "isColdStart" | "forecast"> {
   /** Called when a version enters the store of its origin, also when the library publishes it again. */
   readonly onStamped?: (time: Time, info: TracedInfo, version: SpreadVersion) => void;
 }
@@ -31,7 +31,7 @@ export interface DisseminationOptions
 export class DisseminationProbe extends LivenessProbe {
   readonly #options: DisseminationOptions;
   readonly #audience: Audience;
-  readonly #outlook: Outlook;
+  readonly #forecast: Forecast;
   readonly #isMeasured: (key: string) => boolean;
   #selection: KeyClasses["selection"];
   #tracker: SpreadTracker;
@@ -50,7 +50,7 @@ export class DisseminationProbe extends LivenessProbe {
     const hasOwnKeys = part.hasKey !== everything.hasKey;
     this.#options = options;
     this.#audience = new Audience(clusters, part.hasNode);
-    this.#outlook = options.prospects.outlook();
+    this.#forecast = options.forecast.create();
     this.#isMeasured = hasOwnKeys ? part.hasKey : keys.isMeasured;
     this.#selection = hasOwnKeys ? "some" : keys.selection;
     this.#tracker = new SpreadTracker(options, this.#audience);
@@ -225,7 +225,7 @@ export class DisseminationProbe extends LivenessProbe {
   #isAnyUndecided(moment: DrainMoment): boolean {
     const { time, faultsOverSince } = moment;
     const { deliveries } = this.#tracker;
-    const mayArrive = this.#prospectsAt(moment);
+    const mayArrive = this.#forecastAt(moment);
     if (this.#unmade === null) {
       const rest = this.#tracker.unmade(time);
       this.#unmade = { next: rest.next(), rest };
@@ -243,22 +243,22 @@ export class DisseminationProbe extends LivenessProbe {
   }
 
   /** Whether a version may still reach a node. Callers go version by version, so only the last answer is kept. */
-  #prospectsAt(moment: DrainMoment): (node: number, version: SpreadVersion) => boolean {
+  #forecastAt(moment: DrainMoment): (node: number, version: SpreadVersion) => boolean {
     let last: { readonly version: SpreadVersion; readonly nodes: ReadonlySet<number> } | undefined;
     return (node, version) => {
       if (last?.version !== version)
-        last = { version, nodes: this.#outlook(moment, this.#tracker.deliveries.lastLateArrival, version) };
+        last = { version, nodes: this.#forecast(moment, this.#tracker.deliveries.lastLateArrival, version) };
       return last.nodes.has(node);
     };
   }
 
   #close(moment: DrainMoment): void {
     const { time, isIdle, obstacle, budget } = moment;
-    const prospects = this.#prospectsAt(moment);
+    const forecast = this.#forecastAt(moment);
     let isSpreading = false;
     const mayArrive = (node: number, version: SpreadVersion): boolean => {
       if (obstacle === null || isIdle || !this.#tracker.deliveries.isOpen(time, node, version)) return false;
-      if (!prospects(node, version)) return false;
+      if (!forecast(node, version)) return false;
       isSpreading ||= !this.#tracker.deliveries.isInTime(time, node, version);
       return true;
     };

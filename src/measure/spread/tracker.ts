@@ -29,7 +29,7 @@ import {
 export interface TrackerOptions
   extends Pick<
     Conditions,
-    "clusters" | "bound" | "deadlines" | "wallTime" | "untimedUntil" | "excludedEnd" | "hindrances"
+    "clusters" | "bound" | "deadlines" | "wallTime" | "untimedUntil" | "excludedEnd" | "evidence"
   > {
   readonly part: Part;
   readonly sampler?: UpdateSampler;
@@ -127,7 +127,7 @@ export class SpreadTracker {
       reached: 0,
       exact: 0,
       passedOverAt: null,
-      absentees: null,
+      postponed: null,
       times: [],
       wasAwaited: false,
       reachedLateNode: false,
@@ -305,7 +305,7 @@ export class SpreadTracker {
       const version = assertDefined(open[position]);
       if (version.index > index) break;
       if (!this.#audience.awaits(node, version)) continue;
-      if (version.absentees?.has(node)) this.#reachAbsentee(time, node, version, arrived);
+      if (version.postponed?.has(node)) this.#reachPostponed(time, node, version, arrived);
       else if (this.#standsIn(time, node, version, arrived)) this.#reach(time, node, version, arrived);
       else this.deliveries.passOver(time, node, version);
       isAnySettled ||= isSettled(version);
@@ -344,16 +344,16 @@ export class SpreadTracker {
   }
 
   /** The node has returned, and its wait is over. From here on it is like any node that started later. */
-  #reachAbsentee(time: Time, node: number, version: SpreadVersion, arrived: SpreadVersion): void {
+  #reachPostponed(time: Time, node: number, version: SpreadVersion, arrived: SpreadVersion): void {
     if (!this.#standsIn(time, node, version, arrived)) this.deliveries.passOver(time, node, version);
-    else if (version.absentees?.get(node)?.isTimed) this.#reach(time, node, version, arrived);
+    else if (version.postponed?.get(node)?.isTimed) this.#reach(time, node, version, arrived);
     else {
       version.audience--;
       version.reachedLateNode = true;
       this.deliveries.caughtUp(version);
       this.#cross(time, version);
     }
-    version.absentees?.delete(node);
+    version.postponed?.delete(node);
     this.#kept.set(node, (this.#kept.get(node) ?? new Set()).add(version));
   }
 

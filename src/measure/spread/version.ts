@@ -25,7 +25,7 @@ export interface GroupSamples {
 
 /**
  * One published value of a key. Its audience is the nodes of its origin's cluster that have been live since the
- * publication, and its `absentees`.
+ * publication, and its `postponed`.
  */
 export interface SpreadVersion {
   readonly sequence: Sequence;
@@ -63,7 +63,7 @@ export interface SpreadVersion {
   /** The nodes of its audience that will never take it: its replacement came after its expiry, or was written earlier. */
   passedOverAt: Set<number> | null;
   /** By node: those that went down when they should have had it. They may still get it after a restart. */
-  absentees: Map<number, Postponement> | null;
+  postponed: Map<number, Postponement> | null;
   /** How long it took to each of `thresholds` that it has crossed. */
   readonly times: Duration[];
   /**

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { FaultLog } from "../../../src/measure/impact/active-fault.ts";
 import { impactProbes } from "../../../src/measure/impact/impact-probe.ts";
 import { everything } from "../../../src/measure/part.ts";
 import { fanOut } from "../../../src/simulation/trace.ts";
@@ -14,8 +15,9 @@ function impactsOf(
   faults: number[][],
   { steadyIn = steadyBefore, window = everything, act = (_impact, _trace) => {} } = {},
 ) {
-  const impact = impactProbes(scenario, window);
-  const trace = fanOut(impact.probes);
+  const log = new FaultLog(scenario);
+  const impact = impactProbes(scenario, log, window);
+  const trace = fanOut([log, ...impact.probes]);
   start(trace, [1, 2]);
   for (const [source, ...times] of faults) {
     const effect = source === 0 ? crash(2) : partition([1], [2]);
@@ -28,8 +30,8 @@ function impactsOf(
 }
 
 test("only a run that can have faults gets probes", () => {
-  expect(impactProbes(clusterOf(2), everything).probes).toEqual([]);
-  expect(impactProbes(clusterOf(2), everything, undefined, true).probes).not.toEqual([]);
+  expect(impactProbes(clusterOf(2), new FaultLog(scenario), everything).probes).toEqual([]);
+  expect(impactProbes(clusterOf(2), new FaultLog(scenario), everything, undefined, true).probes).not.toEqual([]);
 });
 
 test.for([

@@ -22,8 +22,8 @@ export function tracking(
     keys: { isUsers, isMeasured: isUsers, selection, kindOf: String, prefixOf: groupOf },
     closing: (time, reason) => ({ time, reason, isCutOff: () => false, isSaturated: false, ...closing }),
     reach: { partitioned: () => () => false },
-    hindrances: { of: () => ({}) },
-    prospects: { outlook: () => () => new Set() },
+    evidence: { of: () => ({}) },
+    forecast: { create: () => () => new Set() },
     isColdStart: (time) => time === 0,
     ...more,
   });

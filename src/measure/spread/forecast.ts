@@ -8,10 +8,12 @@ import { longestDrain } from "../../simulation/drain.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { DrainMoment, Probe } from "../../simulation/trace.ts";
-import type { ClockTime, TracedMessage, TracedVersion } from "../../simulation/traced.ts";
+import type { TracedMessage } from "../../simulation/traced.ts";
 import type { Pace } from "../pace.ts";
+import { connectedComponents, type Paths } from "../paths.ts";
 import type { Reach } from "../reach.ts";
 import type { StateTable } from "../state-table.ts";
+import { entryOf, OverdueTraffic } from "./overdue-traffic.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -19,125 +21,42 @@ import type { SpreadVersion } from "./version.ts";
 const maxCopiesInVain = 200;
 
 /** After this many messages between nodes with and without an update, the protocol is taken not to repair it. */
-const maxMessagesInVain = 20;
-
-interface Copies {
-  /** By sender: the last value that it sent, and when. */
-  readonly senders: Map<number, { value: ClockTime; at: Time; repeatedAt: Time }>;
-  /** By receiver and value: when a copy was last sent, and how many have arrived. */
-  readonly receivers: Map<number, Map<ClockTime, { at: Time; arrived: number }>>;
-}
-
-/** The messages since a delivery was first found overdue. */
-class Traffic {
-  readonly since: Time;
-  /** By node: when it last sent anything, and how many messages it has exchanged with each peer. */
-  readonly lastSent = new Map<number, Time>();
-  readonly exchanged = new Map<number, Map<number, number>>();
-  readonly byKey = new Map<string, Copies>();
-  /** By node and peer: when they last tried to connect. */
-  readonly handshakes = new Map<number, Map<number, Time>>();
-  /** By receiver and stage of the way: when a backlog there was found gone; Infinity while it lasts. */
-  readonly #cleared = new Map<number, Time[]>();
-  readonly #lookedAt: Time[] = [];
-
-  constructor(since: Time) {
-    this.since = since;
-  }
-
-  sent(time: Time, from: number, to: number, message: TracedMessage, passes: boolean): void {
-    this.lastSent.set(from, time);
-    for (let place = 0; place < message.infoCount; place++) {
-      const record = message.versionAt(place);
-      const { senders } = this.#copiesOf(record);
-      const sent = entryOf(senders, from, () => ({ value: record.time, at: time, repeatedAt: -Infinity }));
-      if (sent.value === record.time && sent.at < time) sent.repeatedAt = time;
-      [sent.value, sent.at] = [record.time, time];
-      if (passes) this.#copiesTo(to, record).at = time;
-    }
-  }
-
-  /** Only what arrives can be in vain: the next try may succeed where the network lost or still holds the last. */
-  received(from: number, to: number, message: TracedMessage): void {
-    this.#count(from, to);
-    this.#count(to, from);
-    for (let place = 0; place < message.infoCount; place++) this.#copiesTo(to, message.versionAt(place)).arrived++;
-  }
-
-  /**
-   * Whether a message that was sent by `sentBy` may still be on its way to the node. `backlogs`: since when each stage
-   * of the way has held something. What leaves one stage enters the next, however much later that is.
-   */
-  isHeldUp(time: Time, node: number, sentBy: Time, backlogs: readonly Time[]): boolean {
-    const cleared = entryOf(this.#cleared, node, () => []);
-    if (this.#lookedAt.at(-1) !== time) this.#lookedAt.push(time);
-    // Between two looks, a message may have passed any stage unseen.
-    let enteredBy = this.#lookedAt.find((at) => at >= sentBy) ?? time;
-    for (const [stage, since] of backlogs.entries()) {
-      if (since <= enteredBy) {
-        cleared[stage] = Infinity;
-        return true;
-      }
-      if (cleared[stage] === Infinity) cleared[stage] = time;
-      enteredBy = Math.max(enteredBy, cleared[stage] ?? -Infinity);
-    }
-    return false;
-  }
-
-  /** The copies of the version, or of a newer one, since the watch began. */
-  copiesFor(node: number, { key, valueTime }: SpreadVersion): { at: Time; arrived: number } {
-    const all = { at: -Infinity, arrived: 0 };
-    for (const [value, { at, arrived }] of this.byKey.get(key)?.receivers.get(node) ?? []) {
-      if (value >= valueTime) [all.at, all.arrived] = [Math.max(all.at, at), all.arrived + arrived];
-    }
-    return all;
-  }
-
-  #copiesOf({ key }: TracedVersion): Copies {
-    return entryOf(this.byKey, key.text, () => ({ senders: new Map(), receivers: new Map() }));
-  }
-
-  #copiesTo(node: number, record: TracedVersion): { at: Time; arrived: number } {
-    const values = entryOf(this.#copiesOf(record).receivers, node, () => new Map());
-    return entryOf(values, record.time, () => ({ at: -Infinity, arrived: 0 }));
-  }
-
-  #count(node: number, peer: number): void {
-    const peers = entryOf(this.exchanged, node, () => new Map());
-    peers.set(peer, (peers.get(peer) ?? 0) + 1);
-  }
-}
+export const maxMessagesInVain = 20;
 
 /** `lastLateArrival`: when a delivery was last made after its deadline. */
-export type Outlook = (moment: DrainMoment, lastLateArrival: Time, version: SpreadVersion) => ReadonlySet<number>;
+export type Forecast = (moment: DrainMoment, lastLateArrival: Time, version: SpreadVersion) => ReadonlySet<number>;
 
 /**
  * Tells from the run which nodes may still get an update that is overdue, since an estimated deadline knows nothing of
  * bottlenecks, backlogs or repairs. It looks at messages only from then on, so a run without losses pays nothing.
  */
-export class Prospects implements Probe {
+export class SpreadForecast implements Probe {
   readonly borrowsMessages = true;
   readonly watchesDrain = true;
   readonly #driver: Driver;
   readonly #pace: Pace;
   readonly #reach: Reach;
+  readonly #paths: Paths;
   readonly #table: StateTable;
   readonly #nodes: readonly number[];
-  readonly #watches: Traffic[] = [];
+  readonly #watches: OverdueTraffic[] = [];
   readonly #cutSince = new Map<FaultEffect, Time>();
   /** The faults that lose some packets now. */
   readonly #dropping = new Set<FaultEffect>();
   #network: Pick<NetworkLimits, "underWay"> | undefined;
   /** By receiver and sender: when the oldest message was sent that the network holds at `time`. */
   #underWay: { readonly time: Time; readonly sentAt: Map<number, Map<number, Time>> } | undefined;
+  #knows: ((observer: number, peer: number) => boolean) | undefined;
+  #byViews: Map<number, number> | undefined;
   #lastFault: Time = -Infinity;
   /** Exponential back-off can double an outage. */
   #backsOffUntil: Time = -Infinity;
 
-  constructor(driver: Driver, pace: Pace, reach: Reach, table: StateTable) {
+  constructor(driver: Driver, pace: Pace, reach: Reach, paths: Paths, table: StateTable) {
     this.#driver = driver;
     this.#pace = pace;
     this.#reach = reach;
+    this.#paths = paths;
     this.#table = table;
     this.#nodes = driver.scenario.cluster.nodes.map((_, index) => index + 1);
   }
@@ -153,7 +72,7 @@ export class Prospects implements Probe {
 
   messageSent(time: Time, node: number, message: TracedMessage, to: number): void {
     if (this.#watches.length === 0) return;
-    for (const traffic of this.#watches) traffic.sent(time, node, to, message, this.#reach.passes(node, to));
+    for (const traffic of this.#watches) traffic.sent(time, node, to, message, this.#paths.passes(node, to));
   }
 
   messageReceived(_: Time, node: number, message: TracedMessage, from: number): void {
@@ -162,7 +81,7 @@ export class Prospects implements Probe {
   }
 
   wireControl(time: Time, node: number, component: TransportComponent, _: number, to: number): void {
-    if (this.#watches.length === 0 || component !== "handshake" || !this.#reach.passes(node, to)) return;
+    if (this.#watches.length === 0 || component !== "handshake" || !this.#paths.passes(node, to)) return;
     for (const { handshakes } of this.#watches) {
       entryOf(handshakes, node, () => new Map()).set(to, time);
       entryOf(handshakes, to, () => new Map()).set(node, time);
@@ -177,30 +96,35 @@ export class Prospects implements Probe {
     return false;
   }
 
+  /** Hands over the nodes' views, if they have any. */
+  followViews(takesForMember: (observer: number, peer: number) => boolean): void {
+    this.#knows = takesForMember;
+  }
+
   /** Each probe takes its own, so that what it finds does not depend on when others began to watch. */
-  outlook(): Outlook {
-    let traffic: Traffic | undefined;
-    const watch = (time: Time): Traffic => {
-      traffic ??= new Traffic(time);
+  create(): Forecast {
+    let traffic: OverdueTraffic | undefined;
+    const watch = (time: Time): OverdueTraffic => {
+      traffic ??= new OverdueTraffic(time);
       if (!this.#watches.includes(traffic)) this.#watches.push(traffic);
       return traffic;
     };
     return (moment, lastLateArrival, version) =>
-      this.#pace.deadlines.isStrict ? new Set() : this.#hopefulNodes(moment, lastLateArrival, version, watch);
+      this.#pace.deadlines.isStrict ? new Set() : this.#mayReach(moment, lastLateArrival, version, watch);
   }
 
-  #hopefulNodes(
+  #mayReach(
     { time, faultsOverSince, obstacle }: DrainMoment,
     lastLateArrival: Time,
     version: SpreadVersion,
-    watch: (time: Time) => Traffic,
+    watch: (time: Time) => OverdueTraffic,
   ): Set<number> {
-    const reach = this.#reach;
+    const paths = this.#paths;
     const holders = this.#nodes.filter((node) => hasVersion(node, version));
     const { nodes } = this.#driver.scenario.cluster;
     const cluster = nodes[version.origin - 1]?.cluster;
     const lacking = this.#nodes.filter((node) => !hasVersion(node, version) && nodes[node - 1]?.cluster === cluster);
-    const reachable = reach.downstream(holders, lacking);
+    const reachable = paths.downstream(holders, lacking);
     // The fault that is in the way may be one that has yet to end.
     const mayHeal = faultsOverSince === null && obstacle === null && holders.length > 0;
     const isReachable = new Set(reachable);
@@ -208,39 +132,57 @@ export class Prospects implements Probe {
     const heldUp = [
       ...(mayHeal ? lacking.filter((node) => !isReachable.has(node)) : []),
       ...outlived,
-      ...reach.downstream(outlived, lacking),
+      ...paths.downstream(outlived, lacking),
     ];
     const from = time - this.#patience(holders.length);
     if (time <= this.#lastFault + this.#recovery() || lastLateArrival >= from)
       return new Set([...heldUp, ...reachable]);
     // Packet loss breaks connections that come back by themselves.
     const mayBreak = this.#driver.hasOverlay && (isLossy(this.#driver.scenario.network) || this.#dropping.size > 0);
-    const tied = mayBreak ? reachable : reach.tiedTo(holders, reachable);
+    const tied = mayBreak ? reachable : this.#tiedTo(holders, reachable);
     if (tied.length === 0) return new Set(heldUp);
     const traffic = watch(time);
     const awaiting = this.#behindBacklog(time, traffic, version, holders, tied);
-    if (traffic.since > from || (reach.hasStreams() && time <= this.#backsOffUntil + this.#pace.deadlines.delivery))
+    if (traffic.since > from || (paths.hasStreams && time <= this.#backsOffUntil + this.#pace.deadlines.delivery))
       return new Set([...heldUp, ...tied]);
     if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
     const redials = (node: number): boolean =>
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
     const next = [...awaiting, ...(mayBreak ? tied.filter(redials) : [])];
     const sources = this.#sources(traffic, version, { holders, lacking: tied, from, isLast: obstacle !== null });
-    return new Set([...heldUp, ...next, ...reach.downstream([...sources, ...next], tied)]);
+    return new Set([...heldUp, ...next, ...paths.downstream([...sources, ...next], tied)]);
+  }
+
+  /** Those of `nodes` that the protocol's own connections or views join to any of `sources`; all if it has neither. */
+  #tiedTo(sources: readonly number[], nodes: number[]): number[] {
+    if (nodes.length === 0) return nodes;
+    const knows = this.#knows;
+    // Views are not followed beyond the end of the run.
+    if (knows) this.#byViews ??= connectedComponents(this.#table.live(), (a, b) => knows(a, b) || knows(b, a));
+    const components =
+      this.#driver.hasOverlay && !this.#paths.keepsToOverlay() ? this.#reach.connected() : this.#byViews;
+    const ofSources = new Set(sources.map((node) => components?.get(node)));
+    return nodes.filter((node) => !components?.has(node) || ofSources.has(components.get(node)));
   }
 
   /**
    * The nodes for which a copy may still wait at a holder's processor, in the network, or at their own processor. What
    * was sent before the watch began is unknown, so each such message counts as a copy.
    */
-  #behindBacklog(time: Time, traffic: Traffic, version: SpreadVersion, holders: number[], lacking: number[]): number[] {
+  #behindBacklog(
+    time: Time,
+    traffic: OverdueTraffic,
+    version: SpreadVersion,
+    holders: number[],
+    lacking: number[],
+  ): number[] {
     const busySince = (node: number): Time => this.#busySince(time, node);
     const busy = holders.filter((node) => busySince(node) < Infinity);
     const underWay = this.#underWayAt(time);
     return lacking.filter((node) => {
-      const sends = (peer: number): boolean => hasVersion(peer, version) && this.#reach.passes(peer, node);
+      const sends = (peer: number): boolean => hasVersion(peer, version) && this.#paths.passes(peer, node);
       let [atHolder, inNetwork] = [Infinity, Infinity];
-      for (const peer of this.#reach.neighboursOf(node) ?? busy)
+      for (const peer of this.#paths.neighboursOf(node) ?? busy)
         if (sends(peer)) atHolder = Math.min(atHolder, busySince(peer));
       for (const [peer, sentAt] of underWay.get(node) ?? []) if (sends(peer)) inNetwork = Math.min(inNetwork, sentAt);
       const sentBy = Math.max(traffic.since, traffic.copiesFor(node, version).at);
@@ -251,14 +193,14 @@ export class Prospects implements Probe {
   /** The nodes that wait for something from before the last fault: a copy outlives its sender, and its way. */
   #behindOldBacklog(time: Time, version: SpreadVersion, lacking: number[]): number[] {
     if (version.publishedAt > this.#lastFault) return [];
-    const reach = this.#reach;
+    const paths = this.#paths;
     const underWay = this.#underWayAt(time);
     // A node that is down may have had the version. What a stream holds does not cross a cut.
     const mayBring = (peer: number, node: number): boolean =>
-      !this.#table.isLive(peer) || (hasVersion(peer, version) && (!reach.hasStreams() || reach.passes(peer, node)));
+      !this.#table.isLive(peer) || (hasVersion(peer, version) && (!paths.hasStreams || paths.passes(peer, node)));
     return lacking.filter(
       (node) =>
-        reach.runs(node) &&
+        this.#reach.runs(node) &&
         (this.#busySince(time, node) <= this.#lastFault ||
           [...(underWay.get(node) ?? [])].some(([peer, sentAt]) => sentAt <= this.#lastFault && mayBring(peer, node))),
     );
@@ -283,7 +225,7 @@ export class Prospects implements Probe {
 
   /** The holders whose messages since `from` may yet bring the version to the nodes that lack it. */
   #sources(
-    traffic: Traffic,
+    traffic: OverdueTraffic,
     version: SpreadVersion,
     { holders, lacking, from, isLast }: { holders: number[]; lacking: number[]; from: Time; isLast: boolean },
   ): number[] {
@@ -303,7 +245,7 @@ export class Prospects implements Probe {
     // Each newer value starts afresh, and may get past the holders at which the last one stopped.
     if (!isLast && senders.some((node) => (copies?.senders.get(node)?.value ?? 0) > version.valueTime)) return holders;
     // Anti-entropy sends no copy before a digest has crossed the bottleneck.
-    const mayRepair = !isLast && this.#reach.keepsToOverlay() && inVain < maxMessagesInVain;
+    const mayRepair = !isLast && this.#paths.keepsToOverlay() && inVain < maxMessagesInVain;
     return mayRepair ? holders.filter((node) => (lastSent.get(node) ?? -Infinity) >= from) : senders;
   }
 
@@ -324,10 +266,4 @@ export class Prospects implements Probe {
     const wanted = this.#driver.hasOverlay ? deadlines.detection : Math.max(deadlines.delivery, ...periods);
     return Math.min(wanted, longestDrain(scenario.duration) / 4);
   }
-}
-
-function entryOf<Key, Value>(map: Map<Key, Value>, key: Key, make: () => NoInfer<Value>): Value {
-  const value = map.get(key) ?? make();
-  map.set(key, value);
-  return value;
 }

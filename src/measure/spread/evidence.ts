@@ -1,13 +1,12 @@
 import type { Time } from "../../kernel/time.ts";
-import { actionOf, linksHit } from "../../scenario/faults/kinds.ts";
+import { actionOf } from "../../scenario/faults/kinds.ts";
 import { isLossy } from "../../scenario/network/rates.ts";
 import type { Driver } from "../../simulation/driver.ts";
-import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedMessage } from "../../simulation/traced.ts";
 import type { Miss, MissReason } from "../account.ts";
-import { type ActiveFault, activeFaultOf } from "../impact/active-fault.ts";
-import { directedEnds, type Reach } from "../reach.ts";
+import type { ActiveFault, FaultLog } from "../impact/active-fault.ts";
+import type { Paths } from "../paths.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -23,36 +22,22 @@ export interface Missed {
 }
 
 /** Records what can stop an update, faults and lost messages, and finds those that lay on its way to a node. */
-export class Hindrances {
+export class MissEvidence {
   readonly probes: readonly Probe[];
-  /** Those that began before the end of the run, in the order of `Measurements.faults`. */
-  readonly faults: ActiveFault[] = [];
   readonly #driver: Driver;
-  readonly #reach: Reach;
-  readonly #ends = new Map<ActiveFault, Set<number>[][]>();
+  readonly #paths: Paths;
+  readonly #faults: readonly ActiveFault[];
   /** The messages with updates that were sent to a running node, past all faults, and have not been received. */
   readonly #unreceived = new Map<TracedMessage, { readonly time: Time; readonly from: number; readonly to: number }>();
 
-  constructor(driver: Driver, reach: Reach) {
+  constructor(driver: Driver, paths: Paths, faults: FaultLog) {
     const { scenario, hasOverlay } = driver;
     this.#driver = driver;
-    this.#reach = reach;
-    const active = new Map<FaultEffect, ActiveFault>();
-    const faults: Probe = {
-      fault: (time, effect, isActive, source) => {
-        const fault = active.get(effect) ?? activeFaultOf(time, effect, source, scenario);
-        if (isActive) {
-          active.set(effect, fault);
-          this.faults.push(fault);
-        } else {
-          active.delete(effect);
-          fault.to = time;
-        }
-      },
-    };
+    this.#paths = paths;
+    this.#faults = faults.all;
     const messages: Probe = {
       messageSent: (time, from, message, to) => {
-        if (message.infoCount > 0 && this.#unreceived.size < maxLostMessages && reach.passes(from, to))
+        if (message.infoCount > 0 && this.#unreceived.size < maxLostMessages && paths.passes(from, to))
           this.#unreceived.set(message, { time, from, to });
       },
       messageReceived: (_time, _node, message) => void this.#unreceived.delete(message),
@@ -60,12 +45,12 @@ export class Hindrances {
     };
     const drops = scenario.network.buffer !== undefined || scenario.faults.some((one) => actionOf(one) === "drops");
     // Lasting connections retransmit what is lost.
-    this.probes = !hasOverlay && (drops || isLossy(scenario.network)) ? [faults, messages] : [faults];
+    this.probes = !hasOverlay && (drops || isLossy(scenario.network)) ? [messages] : [];
   }
 
   of(missed: Missed): Pick<Miss, "fault" | "lostCopies"> {
     const { version, reason, due } = missed;
-    const since = this.faults.filter(({ to }) => to === null || to > version.publishedAt);
+    const since = this.#faults.filter(({ to }) => to === null || to > version.publishedAt);
     const inTime = since.filter(({ from }) => from <= due);
     const severing = (faults: ActiveFault[]) => faults.filter(({ severs }) => severs);
     const blocking = this.#separating(missed, severing(inTime));
@@ -82,7 +67,7 @@ export class Hindrances {
             missed,
             mayDelay ? inTime : inTime.filter(({ severs, effect }) => severs || "only" in effect),
           ) ?? (mayBeCutLater ? this.#separating(missed, severing(since)) : undefined)));
-    return { ...(fault && { fault: this.faults.indexOf(fault) }), ...(lostCopies && { lostCopies }) };
+    return { ...(fault && { fault: this.#faults.indexOf(fault) }), ...(lostCopies && { lostCopies }) };
   }
 
   /** If these faults lie on all ways from the version's holders to the node: the nearest one that it has got to. */
@@ -91,7 +76,7 @@ export class Hindrances {
     // One that lasts is more to blame than one that has ended.
     const ranked = faults.toSorted((a, b) => Number(a.to !== null) - Number(b.to !== null));
     const on = (from: number, to: number) => ranked.find((fault) => this.#hinders(fault, from, to));
-    if (!this.#reach.keepsToOverlay()) {
+    if (!this.#paths.keepsToOverlay()) {
       const { nodes } = this.#driver.scenario.cluster;
       const isFree = (_: unknown, at: number) => holds(at + 1, version) && on(at + 1, node) === undefined;
       return nodes.some(isFree) ? undefined : on(version.origin, node);
@@ -101,7 +86,7 @@ export class Hindrances {
     // The origin had the version, even if it has lost its memory since.
     const had = (peer: number) => peer === version.origin || holds(peer, version);
     for (const lacking of this.#search(node, (_, peer) => !had(peer))) {
-      for (const peer of this.#reach.neighboursOf(lacking) ?? []) {
+      for (const peer of this.#paths.neighboursOf(lacking) ?? []) {
         const fault = had(peer) ? on(peer, lacking) : undefined;
         if (fault !== undefined) return fault;
       }
@@ -111,10 +96,7 @@ export class Hindrances {
 
   /** A stream needs both directions, and a datagram only its own. */
   #hinders(fault: ActiveFault, from: number, to: number): boolean {
-    if (this.#reach.hasStreams() || linksHit(fault.effect) === null) return fault.hits(from, to);
-    const ends = this.#ends.get(fault) ?? directedEnds(fault.effect, this.#driver.scenario);
-    this.#ends.set(fault, ends);
-    return ends.some(([senders, receivers]) => senders?.has(from) && receivers?.has(to));
+    return this.#paths.hasStreams ? fault.hits(from, to) : fault.hitsFrom(from, to);
   }
 
   /** The copies that were lost on their way to the node, or to nodes that could have passed them on to it. */
@@ -135,7 +117,7 @@ export class Hindrances {
   #search(start: number, crosses: (from: number, to: number) => boolean): Set<number> {
     const found = new Set([start]);
     for (const node of found) {
-      for (const peer of this.#reach.neighboursOf(node) ?? []) {
+      for (const peer of this.#paths.neighboursOf(node) ?? []) {
         if (!found.has(peer) && crosses(node, peer)) found.add(peer);
       }
     }

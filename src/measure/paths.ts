@@ -1,0 +1,104 @@
+import type { Time } from "../kernel/time.ts";
+import type { TransportComponent } from "../network/observer.ts";
+import { overlayNeighbours } from "../scenario/overlay/graph.ts";
+import { isUsersProtocol } from "../scenario/protocol/settings.ts";
+import type { Driver } from "../simulation/driver.ts";
+import type { Probe } from "../simulation/trace.ts";
+import type { ActiveFault, FaultLog } from "./impact/active-fault.ts";
+import type { Reach } from "./reach.ts";
+
+/** The ways that a message can take from node to node, given the overlay and the faults. */
+export class Paths {
+  readonly probe: Probe;
+  /** Whether the protocol uses TCP. Known only in a scenario with faults. */
+  hasStreams: boolean;
+  readonly #driver: Driver;
+  readonly #reach: Reach;
+  readonly #hasLeftOverlay: () => boolean;
+  /** The faults that drop everything on their links now, or all datagrams. */
+  #blocking: ActiveFault[] = [];
+  #neighbours: number[][] | undefined;
+
+  constructor(driver: Driver, reach: Reach, faults: FaultLog, hasLeftOverlay: () => boolean) {
+    this.#driver = driver;
+    this.#reach = reach;
+    this.#hasLeftOverlay = hasLeftOverlay;
+    this.hasStreams = driver.hasOverlay;
+    const wireControl = (_time: Time, _node: number, component: TransportComponent): void => {
+      this.hasStreams ||= component === "handshake";
+    };
+    this.probe = {
+      ...(!driver.hasOverlay && driver.scenario.faults.length > 0 && { wireControl }),
+      fault: () => {
+        this.#blocking = [...faults.active.values()].filter((one) => one.action === "cuts" || "only" in one.effect);
+      },
+      isWaiting: () => false,
+    };
+  }
+
+  /** Whether both nodes run, and no fault drops all that the first sends to the second. */
+  passes(from: number, to: number): boolean {
+    for (const { action, hitsFrom } of this.#blocking) {
+      if ((action === "cuts" || !this.hasStreams) && hitsFrom(from, to)) return false;
+    }
+    return this.#reach.runs(from) && this.#reach.runs(to);
+  }
+
+  /** Whether the nodes have sent only to their neighbours in a fixed overlay. memberlist only joins along one. */
+  keepsToOverlay(): boolean {
+    const { scenario, hasOverlay } = this.#driver;
+    if (scenario.cluster.overlay === undefined) return false;
+    return hasOverlay || (isUsersProtocol(scenario.protocol) && !this.#hasLeftOverlay());
+  }
+
+  /** In ascending order. Undefined unless the nodes keep to an overlay. */
+  neighboursOf(node: number): readonly number[] | undefined {
+    const { overlay, nodes } = this.#driver.scenario.cluster;
+    if (overlay === undefined || !this.keepsToOverlay()) return undefined;
+    this.#neighbours ??= overlayNeighbours(overlay, nodes.length).map(({ dials, admits }) =>
+      [...dials, ...admits].sort((a, b) => a - b),
+    );
+    return this.#neighbours[node - 1];
+  }
+
+  /** Those of `nodes` to which a message can get from any of `sources`, directly or by way of others of `nodes`. */
+  downstream(sources: readonly number[], nodes: readonly number[]): number[] {
+    const { runs } = this.#reach;
+    const [found, left] = [sources.filter(runs), new Set(nodes.filter(runs))];
+    const first = found.length;
+    const senders = this.#blocking.flatMap(({ ends }) => ends.map(([from]) => from));
+    const tried = new Set<string>();
+    for (const node of found) {
+      if (left.size === 0) break;
+      const peers = this.neighboursOf(node) ?? left;
+      if (peers === left) {
+        // Nodes on the same sides of all cuts reach the same others.
+        const sides = senders.map((side) => side.has(node)).join();
+        if (tried.has(sides)) continue;
+        tried.add(sides);
+      }
+      for (const peer of peers) if (left.has(peer) && this.passes(node, peer) && left.delete(peer)) found.push(peer);
+    }
+    return found.slice(first);
+  }
+}
+
+/** For each node, the first of its connected component. Without `neighboursOf`, any two nodes may be joined. */
+export function connectedComponents(
+  nodes: readonly number[],
+  joins: (a: number, b: number) => boolean,
+  neighboursOf?: Paths["neighboursOf"],
+): Map<number, number> {
+  const [components, left] = [new Map<number, number>(), new Set(nodes)];
+  for (const first of left) {
+    left.delete(first);
+    const found = [first];
+    for (const node of found) {
+      components.set(node, first);
+      for (const peer of neighboursOf?.(node) ?? left) {
+        if (left.has(peer) && joins(node, peer) && left.delete(peer)) found.push(peer);
+      }
+    }
+  }
+  return components;
+}
