@@ -23,6 +23,9 @@ const maxCopiesInVain = 200;
 /** After this many messages between nodes with and without an update, the protocol is taken not to repair it. */
 export const maxMessagesInVain = 20;
 
+/** A node's first push/pull can come two periods after its start, and its peer may lack the update too. */
+const repairRounds = 3;
+
 /** `lastLateArrival`: when a delivery was last made after its deadline. */
 export type Forecast = (moment: DrainMoment, lastLateArrival: Time, version: SpreadVersion) => ReadonlySet<number>;
 
@@ -143,8 +146,9 @@ export class SpreadForecast implements Probe {
     if (tied.length === 0) return new Set(heldUp);
     const traffic = watch(time);
     const awaiting = this.#behindBacklog(time, traffic, version, holders, tied);
-    if (traffic.since > from || (paths.hasStreams && time <= this.#backsOffUntil + this.#pace.deadlines.delivery))
-      return new Set([...heldUp, ...tied]);
+    const backsOff = paths.hasStreams && time <= this.#backsOffUntil + this.#pace.deadlines.delivery;
+    const repairsUntil = Math.max(traffic.since, lastLateArrival) + repairRounds * (this.#pace.timing.antiEntropy ?? 0);
+    if (traffic.since > from || backsOff || time < repairsUntil) return new Set([...heldUp, ...tied]);
     if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
     const redials = (node: number): boolean =>
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
@@ -176,17 +180,16 @@ export class SpreadForecast implements Probe {
     holders: number[],
     lacking: number[],
   ): number[] {
-    const busySince = (node: number): Time => this.#busySince(time, node);
-    const busy = holders.filter((node) => busySince(node) < Infinity);
+    const busy = holders.filter((node) => this.#oldestJobSince(node) < Infinity);
     const underWay = this.#underWayAt(time);
     return lacking.filter((node) => {
       const sends = (peer: number): boolean => hasVersion(peer, version) && this.#paths.passes(peer, node);
       let [atHolder, inNetwork] = [Infinity, Infinity];
       for (const peer of this.#paths.neighboursOf(node) ?? busy)
-        if (sends(peer)) atHolder = Math.min(atHolder, busySince(peer));
+        if (sends(peer)) atHolder = Math.min(atHolder, this.#oldestJobSince(peer));
       for (const [peer, sentAt] of underWay.get(node) ?? []) if (sends(peer)) inNetwork = Math.min(inNetwork, sentAt);
       const sentBy = Math.max(traffic.since, traffic.copiesFor(node, version).at);
-      return traffic.isHeldUp(time, node, sentBy, [atHolder, inNetwork, busySince(node)]);
+      return traffic.isHeldUp(time, node, sentBy, [atHolder, inNetwork, this.#oldestJobSince(node)]);
     });
   }
 
@@ -201,15 +204,14 @@ export class SpreadForecast implements Probe {
     return lacking.filter(
       (node) =>
         this.#reach.runs(node) &&
-        (this.#busySince(time, node) <= this.#lastFault ||
+        (this.#oldestJobSince(node) <= this.#lastFault ||
           [...(underWay.get(node) ?? [])].some(([peer, sentAt]) => sentAt <= this.#lastFault && mayBring(peer, node))),
     );
   }
 
   /** Infinity for a processor that is idle. */
-  #busySince(time: Time, node: number): Time {
-    const backlog = this.#table.isLive(node) ? this.#table.loadOf(node).currentBacklog : 0;
-    return backlog > 0 ? time - backlog : Infinity;
+  #oldestJobSince(node: number): Time {
+    return this.#table.isLive(node) ? this.#table.loadOf(node).oldestJobSince() : Infinity;
   }
 
   #underWayAt(time: Time): Map<number, Map<number, Time>> {

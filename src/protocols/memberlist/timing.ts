@@ -25,6 +25,7 @@ export function memberlistTiming(options: MemberlistOptions, { nodes, updates }:
     hops: (fanout < 3 ? 2 : 1) * doublings(nodes) + Math.ceil(transmissions / fanout),
     round,
     ...(isDskit(options) && { repair: pushPullPeriod(pushPullInterval, nodes) }),
+    ...((isDskit(options) || isSerf(options)) && { antiEntropy: pushPullPeriod(pushPullInterval, nodes) }),
     reconnect: Math.max(options.reconnectInterval, rejoinInterval),
     join: joined + 2 * second + drained,
     detection: 5 * probeInterval + 2 * suspicionBounds(options, nodes).min,
