@@ -12,8 +12,14 @@ export const maxTopologyNodes = 5000;
 export interface TopologyMeasurement {
   /** As columns: the fixed overlay, or else the connections that were open when `update` reached its last node. */
   readonly links: { readonly from: readonly number[]; readonly to: readonly number[] };
-  /** Those of `links` that a fault cut while `update` spread, or later and for good, and from when. Absent for none. */
-  readonly cut?: { readonly from: readonly number[]; readonly to: readonly number[]; readonly since: readonly Time[] };
+  /** Those of `links` that a fault cut while `update` spread, or later and for good. Absent for none. */
+  readonly cut?: {
+    readonly from: readonly number[];
+    readonly to: readonly number[];
+    readonly since: readonly Time[];
+    /** Whether only what `from` sends to `to` is lost. */
+    readonly oneWay: readonly boolean[];
+  };
   /** Null if no measured key was published. The connections are then those at the end of the run. */
   readonly update: SampleUpdate | null;
   /** Each site's place on a map. Absent unless the sites have coordinates. */
@@ -32,15 +38,18 @@ export function topologyOf(
   const cuts = faults.filter(
     ({ action, from, to }) => action === "cuts" && (to === null || (from <= time && to > (update?.publishedAt ?? 0))),
   );
-  const cut = links.flatMap(([from, to]) => {
-    const since = cuts.find(({ hits }) => hits(from, to))?.from;
-    return since === undefined ? [] : { from, to, since };
+  const cut = links.flatMap(([a, b]) => {
+    const since = cuts.find(({ hits }) => hits(a, b))?.from;
+    const [forth, back] = [cuts.some(({ hitsFrom }) => hitsFrom(a, b)), cuts.some(({ hitsFrom }) => hitsFrom(b, a))];
+    return since === undefined ? [] : { from: forth ? a : b, to: forth ? b : a, since, oneWay: forth !== back };
   });
-  const column = (name: "from" | "to" | "since"): number[] => cut.map((link) => link[name]);
+  const column = <Name extends keyof (typeof cut)[number]>(name: Name) => cut.map((link) => link[name]);
   return {
     topology: {
       links: { from: links.map(([from]) => from), to: links.map(([, to]) => to) },
-      ...(cut.length > 0 && { cut: { from: column("from"), to: column("to"), since: column("since") } }),
+      ...(cut.length > 0 && {
+        cut: { from: column("from"), to: column("to"), since: column("since"), oneWay: column("oneWay") },
+      }),
       update: update !== null && isProgram(protocol) ? withoutSenders(update) : update,
       ...(network.positions?.length && { map: siteLayout(network) }),
     },

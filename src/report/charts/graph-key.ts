@@ -58,13 +58,14 @@ function marksOf(graphs: readonly Graph[]): Curve[] {
     kind: "line",
     look: { colour, dash },
   });
+  const cutLabel = graphs.some(({ oneWay }) => oneWay) ? "cut link (arrow: only that way)" : "cut link";
   const hasPath = graphs.some(({ path }) => path.length > 0);
   const hasLinks = graphs.some((graph) => workingLinks(graph).length > 0);
   return [
     ...dots,
     ...(hasPath ? [line("path", linkColours.path)] : []),
     ...(hasLinks ? [line(hasPath ? "other link" : "link", linkColours.other)] : []),
-    ...(graphs.some(({ cut }) => cut) ? [line("cut link", linkColours.cut, cutDash)] : []),
+    ...(graphs.some(({ cut }) => cut) ? [line(cutLabel, linkColours.cut, cutDash)] : []),
   ];
 }
 

@@ -196,21 +196,23 @@ function bowOf({ width, height, nodeRadius }: Graph, from: DrawnNode, to: DrawnN
   return (dy === 0 && dx > 0.8 * width) || (dx === 0 && dy > 0.8 * height) ? 3.5 * nodeRadius : 0;
 }
 
-/** Dots alone are easily missed on a short link, so each also gets a stroke across its middle. */
+/** Dots alone are easily missed on a short link, so each also gets a stroke across its middle, or an arrowhead. */
 function drawCuts(ctx: Context, graph: Graph): void {
-  const { cut = [], nodeRadius } = graph;
+  const { cut = [], oneWay = [], nodeRadius } = graph;
   ctx.setLineDash([...cutDash]);
   drawLinks(ctx, graph, cut, linkColours.cut);
   ctx.setLineDash([]);
-  if (cut.length > maxStrokes) return;
+  const directed = new Set(oneWay.flatMap((link) => [String(link), String(link.toReversed())]));
+  const twoWay = cut.length > maxStrokes ? [] : cut.filter((link) => !directed.has(String(link)));
   Object.assign(ctx, { globalAlpha: 1, lineWidth: 2 });
-  for (const [from, to] of endsOf(graph, cut)) {
+  for (const [index, [from, to]] of endsOf(graph, [...oneWay, ...twoWay]).entries()) {
     const shift = bowOf(graph, from, to) / 2;
     const [x, y] = [(from.x + to.x) / 2 + shift, (from.y + to.y) / 2 + shift];
     const scale = Math.max(5, 0.8 * nodeRadius) / Math.hypot(to.x - from.x, to.y - from.y);
     const [dx, dy] = [scale * (from.y - to.y), scale * (to.x - from.x)];
     ctx.beginPath();
     ctx.moveTo(x - dx, y - dy);
+    if (index < oneWay.length) ctx.lineTo(x + 1.5 * dy, y - 1.5 * dx);
     ctx.lineTo(x + dx, y + dy);
     ctx.stroke();
   }

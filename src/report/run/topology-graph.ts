@@ -31,7 +31,9 @@ export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeas
   const nodeRadius = rounded(layout.nodeRadius);
   const used = new Set(path.map(pairOf));
   const others = links.filter((link) => !used.has(pairOf(link)));
-  const cutPairs = new Set(topology.cut && linkPairs({ links: topology.cut }).map(pairOf));
+  const cutLinks = topology.cut ? linkPairs({ links: topology.cut }) : [];
+  const cutPairs = new Set(cutLinks.map(pairOf));
+  const oneWay = distinct(cutLinks.filter((_, index) => topology.cut?.oneWay[index]));
   const cut = [...path, ...others].filter((link) => cutPairs.has(pairOf(link)));
   return {
     title: "",
@@ -47,6 +49,7 @@ export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeas
     path,
     links: others,
     ...(cut.length > 0 && { cut }),
+    ...(oneWay.length > 0 && { oneWay }),
   };
 }
 

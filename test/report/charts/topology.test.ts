@@ -47,8 +47,8 @@ describe("the figure `topology`", { tags: "slow" }, () => {
     expect(nodes![0]).toBe("figure,series,node,site,state,arrival_ns,x,y,name");
     expect(nodes!.slice(1).map((row) => Math.round(Number(row.split(",")[5]) / (50 * ms)))).toEqual([1, 0, 1, 2, 2]);
     expect(edges!.sort()).toEqual([
-      "figure,series,source,target,on_path,cut",
-      ...["1,5,true", "2,1,true", "2,3,true", "3,4,true", "4,5,false"].map((row) => `topology,ring,${row},false`),
+      "figure,series,source,target,on_path,cut,cut_from",
+      ...["1,5,true", "2,1,true", "2,3,true", "3,4,true", "4,5,false"].map((row) => `topology,ring,${row},false,`),
     ]);
   });
 
@@ -66,9 +66,20 @@ describe("the figure `topology`", { tags: "slow" }, () => {
       ring: simulated("nodes: 5, overlay: ring", { workload: repeated, faults: `[${fault}]` }),
     });
     const rows = figureTables(picture)[1]!.text().trim().split("\n");
-    const cut = rows.filter((row) => row.endsWith(",true")).map((row) => row.replace("topology,ring,", ""));
+    const cut = rows.filter((row) => row.endsWith(",true,")).map((row) => row.replace("topology,ring,", ""));
     expect(cut.sort()).toEqual(expected.map((row) => expect.stringMatching(row)));
     expect((await svgOf(picture)).includes("cut link")).toBe(expected.length > 0);
+  });
+
+  test.each([
+    ["[{ at: 3 s, linkDown: { from: 2, to: 3 } }]", [2, 3]],
+    ["[{ at: 3 s, partition: { from: 3, to: 2 } }]", [3, 2]],
+    ["[{ at: 3 s, linkDown: { from: 2, to: 3 } }, { at: 3 s, linkDown: { from: 3, to: 2 } }]", undefined],
+  ])("gives the direction of the cut in %s: %j", async (faults, direction) => {
+    const picture = pictureOf({ ring: simulated("nodes: 5, overlay: ring", { workload: repeated, faults }) });
+    expect(picture.graphs![0]!.oneWay).toEqual(direction && [direction]);
+    expect(figureTables(picture)[1]!.text()).toMatch(new RegExp(`ring,(2,3|3,2),\\w+,true,${direction?.[0] ?? ""}\n`));
+    expect((await svgOf(picture)).includes("only that way")).toBe(direction !== undefined);
   });
 
   test.each(["cockroach-25.4", "memberlist-lan"])("agrees with the metrics without a fixed overlay: %s", (preset) => {
