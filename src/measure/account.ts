@@ -42,10 +42,15 @@ export interface Miss {
   readonly node: number;
   /** How many nodes wrote the key; absent for one. */
   readonly writers?: number;
-  /** The index, in `Measurements.faults`, of a fault that lay on its way. Absent for none, and before 0.7.0. */
-  readonly fault?: number;
+  /** The faults that lay on its way, as indices into `Measurements.faults`. Absent for none, and before 0.7.0. */
+  readonly faults?: readonly number[];
   /** The copies that the network lost on its way, with the sender and the receiver of the first. Absent for none. */
   readonly lostCopies?: { readonly count: number; readonly from: number; readonly to: number };
+}
+
+/** The deliveries that were still under way when the run had to stop waiting for them. */
+export function undecidedOf(account: DeliveryAccount | undefined): number {
+  return account?.obstacle ? account.underWay : 0;
 }
 
 /** Says which deliveries were left undecided, in runs that could not go on; null for none. */

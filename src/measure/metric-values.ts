@@ -1,6 +1,7 @@
 import { meanBy, sum, sumBy } from "../kernel/sum.ts";
 import { listedMetrics, metrics } from "../scenario/metrics/catalog.ts";
 import { isApplicable } from "../scenario/metrics/meaning.ts";
+import { undecidedOf } from "./account.ts";
 import { alarmKinds } from "./alarms.ts";
 import type { CostsMeasurement } from "./costs/measurement.ts";
 import { finalValues, type GaugeMeasurement, noGaugeValues } from "./gauges/gauge.ts";
@@ -147,7 +148,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     "membership.lost": m.membership.changes.filter(({ complete, planned }) => !complete && !planned).length,
     "settled.time": m.settled.time,
     ...disseminationValues(m.dissemination),
-    "dissemination.undecided": m.dissemination.account?.obstacle ? m.dissemination.account.underWay : 0,
+    "dissemination.undecided": undecidedOf(m.dissemination.account),
     "dissemination.beforeEnd": shareBeforeEnd(m),
     ...perUpdateValues({ messages: m.bytes.messages, infos: m.infos.sent }, m.nodes * timedUpdates(m.dissemination)),
     ...named("workload", m.workload ?? { updates: null, kinds: null, sources: null, overtaken: null }),
@@ -205,7 +206,7 @@ export function disseminationValues(measured: Measurements["dissemination"]): Va
   const done = measured.account?.done ?? deliveries;
   return {
     ...named("dissemination", { published, complete, incomplete, overtaken, deliveries: done }),
-    "dissemination.delivered": ratioOf(done, done + undelivered),
+    "dissemination.delivered": ratioOf(done, done + undelivered + undecidedOf(measured.account)),
     ...spreadTimeValues(measured),
     ...statisticsOf("dissemination.arrival", measured.arrival ?? summarize([])),
     "dissemination.completeShare": done + incomplete === 0 ? null : ratioOf(complete, complete + incomplete),

@@ -1,4 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
+import type { ActiveFault } from "./impact/active-fault.ts";
 import { Sample } from "./sample.ts";
 
 /** A published version that reached every node, and how long that took. */
@@ -12,6 +13,8 @@ export interface LackingVersion {
   /** Its publication, or the later start of the node. */
   readonly since: Time;
   readonly isExpired: boolean;
+  /** Those that lay on its way. */
+  readonly faults: readonly ActiveFault[];
 }
 
 interface WatchedFault {

@@ -29,6 +29,8 @@ export interface Trial {
   readonly events?: number;
   /** The nodes reported their states, and these were compared. */
   readonly comparesStates?: true;
+  /** They agreed only after the estimated deadline. */
+  readonly agreedLate?: true;
   /** What happened in it; see coverage.ts. */
   readonly situations: readonly string[];
 }
@@ -73,6 +75,7 @@ export function* resumableTrial(
     ...runMetrics(measurements),
     events,
     ...(measurements.comparesStates && { comparesStates: true }),
+    ...(measured.agreedLate() && { agreedLate: true }),
     situations: coverage.situations(),
   };
 }

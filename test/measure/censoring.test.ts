@@ -97,8 +97,8 @@ describe("a version that a live node lacks at the end", () => {
     ["at a frozen node", [x("10 s")], [{ pause: [3], at: "5 s" }], 10],
     ["that died with its origin", [x("10 s", { from: 3 })], [cutOff3("5 s"), { crash: [3], at: "12 s" }], 10],
     [
-      "from the restart of a node that had it",
-      [x("3 s")],
+      "from the restart of a node that was down when it was published",
+      [x("7 s")],
       [cutOff3("5 s"), { crash: [3], at: "6 s", restart: "2 s" }],
       12,
     ],

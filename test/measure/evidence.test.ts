@@ -6,6 +6,97 @@ import { undecidedIn } from "../../src/report/run/unfinished.ts";
 import { modules } from "./modules.ts";
 import { reportOf } from "./support.ts";
 
+/** One update from node 1 at 10 s, which each node passes on once. */
+const floodReport = (fields: object) =>
+  reportOf(
+    {
+      version: 2,
+      duration: "30 s",
+      network: { sites: { latency: "5 ms" } },
+      protocol: { module: "./flood.mjs" },
+      workload: [{ key: "k", from: 1, at: "10 s", size: "100 B" }],
+      ...fields,
+    },
+    modules,
+  );
+
+const linkDown = (a: number, b: number, at: string, more = {}) => ({ at, linkDown: { between: [a, b] }, ...more });
+
+describe("a split after the last update", { tags: "slow" }, () => {
+  const [line, ring] = ["line", "ring"].map((overlay) => ({ nodes: 6, overlay }));
+  const halves = { partition: [["1-3"], ["4-6"]] };
+  const protocols = { cockroach: { preset: "cockroach-25.4" }, flood: { module: "./flood.mjs" } };
+  const defectsIn = ({ runs, scenario }) => defectsOf(runs, scenario).map(({ metric }) => metric);
+
+  describe.each(Object.entries(protocols))("of %s", (_, protocol) => {
+    test.for([
+      [ring, [{ at: "15 s", ...halves }], /partition of nodes 1–3 from nodes 4–6 lasted/],
+      [{ nodes: 6 }, [{ at: "29 s", ...halves }], /partition of nodes 1–3 from nodes 4–6 lasted/],
+      [line, [{ at: "29 s", crash: 3 }], /crash of node 3/],
+      [line, [{ at: "15 s", pause: 6 }], /pause of node 6 lasted/],
+      [
+        ring,
+        [linkDown(1, 4, "14 s"), linkDown(2, 3, "15 s"), linkDown(5, 6, "20 s")],
+        /split: the link down between node 2 and node 3 and the link down between node 5 and node 6 lasted/,
+      ],
+    ] as const)("is broken if it is permanent: %j, %j", ([cluster, faults, cause]) => {
+      const report = floodReport({ protocol, cluster, faults });
+      expect(report.metrics).toMatchObject({ "dissemination.delivered": 1, connected: 0 });
+      expect(defectsIn(report)).toEqual(["recovery.split"]);
+      expect(closingRows(report)).toContainEqual(["cause", expect.stringMatching(cause)]);
+    });
+
+    test.for([
+      [ring, [linkDown(2, 3, "15 s")]],
+      [line, [{ at: "15 s", crash: 6 }]],
+      [
+        ring,
+        [
+          { at: "15 s", ...halves },
+          { at: "20 s", heal: "all" },
+        ],
+      ],
+      [ring, [{ at: "15 s", for: "8 s", every: "10 s", ...halves }]],
+    ] as const)("is not broken, and has no cause, if a path remains or returns: %j, %j", ([cluster, faults]) => {
+      const report = floodReport({ protocol, cluster, faults });
+      expect([defectsIn(report), whyUnconverged(report)]).toEqual([[], null]);
+    });
+  });
+
+  test("is a remark while it may yet heal", () => {
+    const faults = [{ at: "15 s", for: "15 s", ...halves }];
+    expect(closingRows(floodReport({ protocol: protocols.cockroach, cluster: ring, faults }))).toEqual([
+      ["remark", expect.stringContaining("The run ended before a split could heal")],
+    ]);
+  });
+});
+
+describe("the line of a fault", { tags: "slow" }, () => {
+  const blamed = (report) => report.measurements.faults.map(({ impact }) => impact.spread.incomplete ?? 0);
+
+  test("counts only the updates on whose way it lay, and the cause names both cuts of a ring", () => {
+    const report = floodReport({
+      cluster: { nodes: 8, overlay: "ring" },
+      faults: [
+        { at: "6 s", for: "2 s", pause: 4 },
+        linkDown(2, 3, "9 s", { for: "3 s" }),
+        linkDown(3, 4, "9.2 s", { for: "3 s" }),
+        linkDown(5, 6, "9.5 s", { for: "3 s" }),
+      ],
+    });
+    expect(blamed(report)).toEqual([0, 1, 0, 1]);
+    expect(whyUnconverged(report)).toMatch(
+      /by the link down between node 2 and node 3 and the link .* node 5 and node 6\.$/,
+    );
+  });
+
+  test("counts an update for the cuts on both sides of its publisher", () => {
+    const faults = [linkDown(1, 2, "9 s", { for: "3 s" }), linkDown(4, 5, "9 s", { for: "3 s" })];
+    const workload = [{ key: "k", from: 3, at: "10 s", size: "100 B" }];
+    expect(blamed(floodReport({ cluster: { nodes: 5, overlay: "line" }, workload, faults }))).toEqual([1, 1]);
+  });
+});
+
 describe("a node that restarts", () => {
   test("has an update delivered when it gets a newer one after its return", { tags: "slow" }, () => {
     const { metrics, measurements } = reportOf({
@@ -20,6 +111,18 @@ describe("a node that restarts", () => {
     expect(t100.censored).toBeUndefined();
     // An update waits for a parent's outage, and then for that of the node itself.
     expect(t100.max).toBeGreaterThan(5e9);
+  });
+
+  test.for([
+    ["12 s", { missed: 0, done: 4 }],
+    ["9.5 s", { missed: 1, done: 3 }],
+  ] as const)("from %s on misses an update of 10 s only if it never had it", { tags: "slow" }, ([at, account]) => {
+    const { measurements } = floodReport({
+      cluster: { nodes: 5, overlay: "line" },
+      faults: [{ at, crash: 5, restart: "1 s", every: "3 s", times: 2 }],
+    });
+    expect(measurements.dissemination.account).toMatchObject(account);
+    expect(measurements.dissemination.catchUp.censored).toContain("max");
   });
 });
 
@@ -63,6 +166,33 @@ describe("across a bottleneck", { tags: "slow" }, () => {
     const defects = defectsOf(report.runs, report.scenario);
     expect(defects.map(({ words }) => words).join()).toContain("still spreading");
     expect(allowanceAdvice(defects)).toBe("try a longer `duration`");
+    expect(report.metrics["dissemination.delivered"]).toBe(19 / 39);
+    expect(report.measurements.dissemination.cdf.at(-1).share).toBeCloseTo(19 / 39);
+  });
+
+  describe.each(["./push.mjs", "./register.mjs"])("the states of %s", (module) => {
+    const converge = { expect: { invariants: "converge" } };
+    const broken = (more: object) =>
+      barbell(20, { ...converge, ...more }, module).runs.map(({ measurements }) => measurements.invariants?.text);
+    const lossy = (loss: string) => [{ at: "0 s", degrade: { between: [20, 21], loss } }];
+
+    test("are compared once the update has arrived", () => {
+      expect(broken({ seeds: 20 })).toEqual(Array(20).fill(undefined));
+    });
+
+    test("are compared at a deadline that the user has set", () => {
+      const workload = [{ key: "news", from: 1, at: "5 s", size: "100 B" }];
+      expect(broken({ duration: "6 s", workload, measure: { deadline: "2 s" } })).toEqual([
+        expect.stringContaining("the nodes differ"),
+      ]);
+    });
+
+    test("differ across a permanent cut, but prove nothing while the update may still cross", () => {
+      expect(broken({ faults: lossy("100 %") })).toEqual([expect.stringContaining("the nodes differ")]);
+      expect(broken({ faults: lossy("99.9999 %") })).toEqual([
+        expect.stringMatching(/^nothing shows it: still spreading/),
+      ]);
+    });
   });
 
   test.for([
@@ -146,6 +276,12 @@ describe("a slow update is not lost", { tags: "slow" }, () => {
         protocol: { module: "./flood.mjs" },
         workload: [{ ...once("15.5 s", "50 B")[0], every: "1 s" }],
       },
+      "Consul has yet to push and pull": {
+        duration: "60 s",
+        cluster: { nodes: 12 },
+        protocol: { preset: "consul-wan", retransmitMult: 1 },
+        workload: burst(4, "500 ms", "100 B"),
+      },
       "Serf has yet to reconnect": {
         duration: "85 s",
         cluster: { nodes: 8 },
@@ -163,6 +299,17 @@ describe("a slow update is not lost", { tags: "slow" }, () => {
       protocol: { module: "./flood.mjs" },
       workload: [...once("5 s", "100 B"), { key: "load", from: 1, at: "7 s", every: "100 ms", size: "900 B" }],
       faults: [degrade({ rate: "64 kbit/s" }), { at: "4 s", for: "2 s", linkDown: { between: [2, 3] } }],
+    });
+    expect([missed, underWay]).toEqual([2, 0]);
+  });
+
+  test.for([{}, { for: "2 s" }])("and so is one behind a cut (%j), although processors are never idle", (lasts) => {
+    const [{ missed, underWay }] = accountsOf({
+      protocol: { module: "./flood.mjs" },
+      host: { processing: { message: "60 ms" } },
+      workload: [...once("5 s", "100 B"), { key: "load", from: 4, at: "1 s", every: "50 ms", size: "10 B" }],
+      measure: { keys: "k" },
+      faults: [linkDown(2, 3, "4 s", lasts), { at: "6 s", for: "1 s", degrade: { between: [1, 2], latency: "x2" } }],
     });
     expect([missed, underWay]).toEqual([2, 0]);
   });
@@ -256,7 +403,8 @@ describe("a cause", { tags: "slow" }, () => {
   });
 
   test("of a split is the cut that has just ended, and no short pause behind it", () => {
-    const cause = causeOf({
+    const report = reportOf({
+      version: 2,
       duration: "30 s",
       cluster: { nodes: 8, overlay: "tree" },
       network: { sites: { latency: "5 ms" } },
@@ -266,7 +414,9 @@ describe("a cause", { tags: "slow" }, () => {
         { at: "11 s", pause: 5, for: "2 s" },
       ],
     });
-    expect(cause).toContain("stayed cut off after the link down from node 1 to node 2, and the run ended 1 s later");
+    expect(closingRows(report).join()).toContain(
+      "stayed cut off after the link down from node 1 to node 2, and the run ended 1 s later",
+    );
   });
 
   test("is not given for a ring that converges around a cut link", () => {

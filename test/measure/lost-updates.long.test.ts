@@ -130,6 +130,12 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
           ),
         );
       const [then, inTheEnd] = [lacks(short, account.closedAt), lacks(long, 10 * seconds * s)];
+      const neverGot = (update, node: number) =>
+        !short.stored.some((one) => one.node === node && one.key === key && one.value >= update.value);
+      expect(
+        updates.some((update) => nodes.some((node) => neverGot(update, node))),
+        `who never got ${key}`,
+      ).toBe(true);
       expect(inTheEnd, `who lacks ${key}`).not.toEqual([]);
       if (account.underWay === 0)
         expect(

@@ -52,6 +52,21 @@ export const modules = {
       };
     },
   };`,
+  // Pushes its state to a random neighbour, and tells the simulator of no item or delivery.
+  "register.mjs": `export default {
+    name: "register",
+    options: { interval: { type: "duration", default: "200 ms" } },
+    start(host, { interval }) {
+      let value = 0;
+      const round = () => {
+        host.send(host.neighbours[Math.floor(host.random() * host.neighbours.length)], value, 8);
+        host.after(interval, round);
+      };
+      host.after(interval, round);
+      host.state(() => value);
+      return { publish: () => void value++, receive: (_, other) => void (value = Math.max(value, other)) };
+    },
+  };`,
   "app.mjs": `export default function (node, host) {
     const { ttl = "10 s", every = "2 s", atStart = false } = host.options;
     if (atStart) node.addInfo("hello/" + node.id, 1);

@@ -34,6 +34,8 @@ export function referenceDeliveries(events, { delivery, join, isStrict }) {
       const isReplaced = updates.some(({ key, at }) => key === update.key && at > update.at && at < life.to);
       const isHeld = lives.some((other) => other.to >= life.to && copyIn(other)?.at < life.to);
       if (isLate && (isReplaced || !isHeld)) continue;
+      const isForgotten = !copyIn(life) && copies.some(({ node, at }) => node === life.node && at < life.from);
+      if (isForgotten) continue;
       const due = Math.max(update.time, origin.start + join, life.start + join) + delivery;
       enter(account, { doneAt: copyIn(life)?.time, closedAt: events[life.to].time, due, ...life }, isStrict && !isLate);
     }

@@ -100,12 +100,15 @@ test.each([
     { cluster: { nodes: 9, join: { first: 3 } } },
   ],
   [
-    "its publisher, node 3, lost it in the crash of nodes 3–4, and did not publish it again",
+    "its publisher, node 3, lost it in the crash of node 3, and did not publish it again",
     {
       duration: "30 s",
       cluster: { nodes: 4, overlay: "line", start: together },
       workload: [{ ...update, from: 3 }],
-      faults: [{ at: "8 s", crash: [3, 4], restart: "1 s" }],
+      faults: [
+        { at: "5 s", crash: 4, restart: "4 s" },
+        { at: "8 s", crash: 3, restart: "1 s" },
+      ],
     },
     { workload: [{ ...update, from: 3, every: "5 s" }] },
   ],

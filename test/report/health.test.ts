@@ -21,6 +21,7 @@ const halves = [
 const once = (key, at, from = 1) => ({ key, from, at, size: "10 B" });
 const line = { duration: "8 s", cluster: { nodes: 4, overlay: "line" }, workload: [once("config", "5 s")] };
 const cut = { ...line, faults: [{ at: "4 s", crash: 3 }] };
+const maySplit = { connected: { min: "0 %" } };
 // Each half forgets the other after 30 s, and memberlist never dials an address again.
 const forgotten = {
   duration: "120 s",
@@ -61,6 +62,9 @@ test.each([
   ],
   ["a star without its hub", hubless, "recovery.split"],
   ["halves that forgot each other", forgotten, "recovery.split"],
+  ["a partition that never ends", { ...forgotten, faults: [{ at: "10 s", partition: halves }] }, "recovery.split"],
+  ["a pause that never ends", { ...forgotten, faults: [{ at: "10 s", pause: 4 }] }, "recovery.split"],
+  ["a star that has just lost its hub", { ...hubless, faults: [{ at: "59 s", powerOff: 1 }] }, "recovery.split"],
   ["nodes that never met", stranded, "recovery.split"],
 ])("%s is broken, until the advised line is pasted", { tags: "slow" }, (_, fields, metric) => {
   const defects = defectsIn(reportOf(fields));
@@ -84,10 +88,7 @@ test("a node that is awaited in vain is broken, and the advice is more time", { 
 test.each([
   ["it heals", { protocol: { preset: "memberlist-lan", rejoinInterval: "10 s" } }],
   ["the partition has only just ended", { duration: "81 s" }],
-  ["the partition never ends", { faults: [{ at: "10 s", partition: halves }] }],
-  ["a pause never ends", { faults: [{ at: "10 s", pause: 4 }] }],
   ["a node has only just returned", { faults: [{ at: "10 s", crash: 4, restart: "109999 ms" }] }],
-  ["the hub has only just failed", { ...hubless, faults: [{ at: "59 s", powerOff: 1 }] }],
   ["the hub has only just returned", { ...hubless, faults: [{ at: "6 s", crash: 1, restart: "53999 ms" }] }],
 ])("a split is no defect if %s", { tags: "slow" }, (_, fields) =>
   expect(metricsOf({ ...forgotten, ...fields })).toEqual([]),
@@ -132,15 +133,15 @@ test.each([
   [{ "dissemination.delivered": { min: "10 %", to: "4 s" } }, false],
   [{ "dissemination.t50": { max: "1 s" } }, false],
 ])("%j allows the loss of one key: %s", (limits, isAllowed) =>
-  expect(metricsOf({ ...cut, workload: [once("early", "3 s"), once("late", "5 s")], expect: limits })).toEqual(
-    isAllowed ? [] : ["dissemination.delivered"],
-  ),
+  expect(
+    metricsOf({ ...cut, workload: [once("early", "3 s"), once("late", "5 s")], expect: { ...limits, ...maySplit } }),
+  ).toEqual(isAllowed ? [] : ["dissemination.delivered"]),
 );
 
 test("a limit on one key does not allow the rest of its kind to lose more", () => {
   const workload = [once("k:{node}", "3 s", 1), once("k:{node}", "5 s", 2)];
   const limits = { "dissemination.delivered": { min: "90 %", keys: "k:1" } };
-  expect(metricsOf({ ...cut, workload, expect: limits })).toEqual(["dissemination.delivered"]);
+  expect(metricsOf({ ...cut, workload, expect: { ...limits, ...maySplit } })).toEqual(["dissemination.delivered"]);
 });
 
 test("a loss in only some seeds is a defect, and names the worst first", () => {
@@ -292,11 +293,11 @@ test.each([{ pause: 3 }, { partition: halves }])(
   },
 );
 
-test("a protocol without connections or views is not split by a late fault", { tags: "slow" }, async () => {
+test("a protocol without connections or views is split by a late fault that never ends", { tags: "slow" }, async () => {
   const protocol = { name: "mute", start: () => ({ publish() {}, receive() {} }) };
   const fields = { name: "x", duration: "60 s", cluster: { nodes: 4 }, network: { sites: { latency: "1 ms" } } };
   const { metrics } = await simulate(defineScenario({ ...fields, faults: [{ at: "59 s", pause: 3 }] }), { protocol });
-  expect(metrics).toMatchObject({ connected: 0, "recovery.split": 0 });
+  expect(metrics).toMatchObject({ connected: 0, "recovery.split": 1e9 });
 });
 
 test("a side that breaks an invariant wins nothing", () => {

@@ -4,10 +4,19 @@ import type { Span } from "../phases.ts";
 import { fisherTail, type Proportion } from "../significance.ts";
 import type { CompletedSpread, LackingVersion } from "../spread-watch.ts";
 import { rankOf } from "../statistics.ts";
+import type { ActiveFault } from "./active-fault.ts";
 import { type FaultImpact, timeTolerance } from "./fault-impact.ts";
 
 /** Well below 5 %, since versions that travel together are not independent samples. */
 const falseAlarms = 0.01;
+
+/** From the start of a series of faults until the next fault that is judged apart, or infinity. */
+interface Struck extends Span {
+  /** When another fault first began after this one had ended; infinity for none. */
+  readonly nextFrom: Time;
+  /** Whether a fault belongs to the series. */
+  readonly includes: (fault: ActiveFault) => boolean;
+}
 
 /** When each version was published, and how long those took that reached every node. */
 export class SpreadLog {
@@ -29,26 +38,31 @@ export class SpreadLog {
   }
 
   /**
-   * `struck`: from the start of a fault until the next one that is judged apart, or infinity. Gossip misses a node now
-   * and then, so a few losses count only against a fault that `drops` messages, in a cluster that had none before.
+   * A loss counts against the faults that lay on its way. Gossip also misses a node now and then, so losses with no
+   * fault on their way count only if they are significantly more than before, and began before another fault did.
    */
-  compare(before: Span | null, after: Span | null, struck: Span, drops: boolean): FaultImpact["spread"] {
+  compare(before: Span | null, after: Span | null, struck: Struck): FaultImpact["spread"] {
     const times = this.#compareTimes(before, after);
     // What was under way when a fault struck is that fault's loss.
     const margin = (times.before ?? 0) * timeTolerance;
-    const usual = this.#lackingIn({ from: 0, to: struck.from - margin }, 0);
-    const since = this.#lackingIn({ from: struck.from - margin, to: struck.to - margin }, after?.from ?? struck.to);
-    if (since.hits === 0) return times;
-    const isClear = fisherTail(usual, since) < falseAlarms;
-    if (!isClear && (usual.hits > 0 || !drops)) return times;
-    return { ...times, recovered: isClear || times.recovered === false ? false : null, incomplete: since.hits };
+    const span = { from: struck.from - margin, to: struck.to - margin };
+    // Nobody needs an expired version any more, so it counts only if it was lost in the calm.
+    const lost = this.#lacking.filter(({ since, isExpired }) => !isExpired || since >= (after?.from ?? struck.to));
+    const own = lost.filter(({ since, faults }) => since < span.to && faults.some(struck.includes)).length;
+    const inSpan = lost.filter(({ since }) => isIn(span, since));
+    const unexplained = inSpan.filter(({ faults }) => faults.length === 0);
+    const hits = own + (unexplained.some(({ since }) => since < struck.nextFrom) ? unexplained.length : 0);
+    // Updates that another fault kept from arriving say nothing about the latency after this one.
+    if (hits === 0) return inSpan.length > 0 && !times.recovered ? { ...times, after: null, recovered: null } : times;
+    const usual = this.#lacking.filter(({ since }) => since < span.from).length;
+    const isClear =
+      fisherTail(this.#shareIn({ from: 0, to: span.from }, usual), this.#shareIn(span, hits)) < falseAlarms;
+    if (!isClear && own === 0) return times;
+    const recovered = isClear || times.recovered === false ? false : null;
+    return { ...times, recovered, incomplete: isClear ? hits : own };
   }
 
-  /** Nobody needs an expired version any more, so it counts only if it was lost in the calm, from `calmFrom` on. */
-  #lackingIn(span: Span, calmFrom: Time): Proportion {
-    const hits = this.#lacking.filter(
-      ({ since, isExpired }) => isIn(span, since) && (!isExpired || since >= calmFrom),
-    ).length;
+  #shareIn(span: Span, hits: number): Proportion {
     return { hits, count: Math.max(hits, this.#publishedIn(span)) };
   }
 

@@ -1,8 +1,10 @@
+import { notNull } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { AccountDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { DeliveryAccount, Miss, MissReason } from "../account.ts";
 import type { PathBound } from "../bound.ts";
 import type { WallTime } from "../clocks.ts";
+import type { ActiveFault } from "../impact/active-fault.ts";
 import type { Audience } from "./audience.ts";
 import type { MissEvidence } from "./evidence.ts";
 import { hasVersion } from "./sequence.ts";
@@ -35,7 +37,7 @@ export class Deliveries {
   readonly #audience: Audience;
   readonly #bound: PathBound;
   readonly #wallTime: WallTime;
-  readonly #evidence: Pick<MissEvidence, "of">;
+  readonly #evidence: Pick<MissEvidence, "of" | "faultsAgainst">;
   readonly #counts = { owed: 0, done: 0, underWay: 0, missed: 0, excused: 0, late: 0, outranked: 0, afterEnd: 0 };
   readonly #misses = new Map<MissReason, Omit<Miss, "count"> & { count: number }>();
   #lastDue: Time | null = null;
@@ -46,7 +48,12 @@ export class Deliveries {
       bound,
       wallTime,
       evidence,
-    }: { deadlines: AccountDeadlines; bound: PathBound; wallTime: WallTime; evidence: Pick<MissEvidence, "of"> },
+    }: {
+      deadlines: AccountDeadlines;
+      bound: PathBound;
+      wallTime: WallTime;
+      evidence: Pick<MissEvidence, "of" | "faultsAgainst">;
+    },
     audience: Audience,
   ) {
     this.#wallTime = wallTime;
@@ -155,6 +162,14 @@ export class Deliveries {
     shortfall.bound = Math.max(shortfall.bound, this.#bound(origin, node));
   }
 
+  /** The faults that lay on the way of a missed version to these live nodes. */
+  faultsAgainst(version: SpreadVersion, nodes: readonly number[]): ActiveFault[] {
+    const reason = notNull(version.missedFor);
+    return this.#evidence.faultsAgainst(
+      nodes.map((node) => ({ node, version, reason, due: this.#dueAt(node, version) })),
+    );
+  }
+
   account(): DeliveryAccount {
     const misses = [...this.#misses.values()].sort((a, b) => b.count - a.count);
     return { deadline: this.#deadlines.delivery, ...this.#counts, lastDue: this.#lastDue, misses };
@@ -215,6 +230,6 @@ export class Deliveries {
     miss.count++;
     this.#counts.missed++;
     if (group !== null) group.deliveries.missed++;
-    version.isMissed = true;
+    version.missedFor = reason;
   }
 }

@@ -42,6 +42,7 @@ export class DisseminationProbe extends LivenessProbe {
   #endTime: Time | null = null;
   /** After the end: the first delivery that may be undecided, and the rest. */
   #unmade: { next: IteratorResult<OwedDelivery, void>; readonly rest: Iterator<OwedDelivery, void> } | null = null;
+  #wasSpreading = false;
   #closed: Pick<DrainMoment, "time" | "obstacle"> | null = null;
 
   constructor(options: DisseminationOptions) {
@@ -103,6 +104,11 @@ export class DisseminationProbe extends LivenessProbe {
 
   get isClosed(): boolean {
     return this.#closed !== null;
+  }
+
+  /** Whether an update may still reach a node that lacks it: now, or when the run had to stop waiting. */
+  get isSpreading(): boolean {
+    return this.#closed === null || this.#wasSpreading;
   }
 
   /** Whether the node started with the cluster, but after the publication, and still lacks the version. */
@@ -255,15 +261,14 @@ export class DisseminationProbe extends LivenessProbe {
   #close(moment: DrainMoment): void {
     const { time, isIdle, obstacle, budget } = moment;
     const forecast = this.#forecastAt(moment);
-    let isSpreading = false;
     const mayArrive = (node: number, version: SpreadVersion): boolean => {
       if (obstacle === null || isIdle || !this.#tracker.deliveries.isOpen(time, node, version)) return false;
       if (!forecast(node, version)) return false;
-      isSpreading ||= !this.#tracker.deliveries.isInTime(time, node, version);
+      this.#wasSpreading ||= !this.#tracker.deliveries.isInTime(time, node, version);
       return true;
     };
     this.#tracker.close({ ...this.#options.closing(time, isIdle ? "idle" : "end"), mayArrive });
     const spreading = `still spreading ${budget} after the end of the run; try a longer \`duration\``;
-    this.#closed = { time, obstacle: isSpreading && budget !== undefined ? spreading : obstacle };
+    this.#closed = { time, obstacle: this.#wasSpreading && budget !== undefined ? spreading : obstacle };
   }
 }

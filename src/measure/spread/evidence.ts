@@ -3,10 +3,11 @@ import { actionOf } from "../../scenario/faults/kinds.ts";
 import { isLossy } from "../../scenario/network/rates.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { Probe } from "../../simulation/trace.ts";
-import type { TracedMessage } from "../../simulation/traced.ts";
+import type { ClockTime, TracedMessage } from "../../simulation/traced.ts";
 import type { Miss, MissReason } from "../account.ts";
 import type { ActiveFault, FaultLog } from "../impact/active-fault.ts";
 import type { Paths } from "../paths.ts";
+import { entryOf } from "./overdue-traffic.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -21,6 +22,14 @@ export interface Missed {
   readonly due: Time;
 }
 
+/** A message, when it was sent, and between whom. */
+interface Sent {
+  readonly message: TracedMessage;
+  readonly time: Time;
+  readonly from: number;
+  readonly to: number;
+}
+
 /** Records what can stop an update, faults and lost messages, and finds those that lay on its way to a node. */
 export class MissEvidence {
   readonly probes: readonly Probe[];
@@ -28,7 +37,9 @@ export class MissEvidence {
   readonly #paths: Paths;
   readonly #faults: readonly ActiveFault[];
   /** The messages with updates that were sent to a running node, past all faults, and have not been received. */
-  readonly #unreceived = new Map<TracedMessage, { readonly time: Time; readonly from: number; readonly to: number }>();
+  readonly #unreceived = new Map<TracedMessage, Sent>();
+  /** The same by key, built on demand. */
+  #unreceivedByKey: Map<string, { readonly sent: Sent; readonly value: ClockTime }[]> | undefined;
 
   constructor(driver: Driver, paths: Paths, faults: FaultLog) {
     const { scenario, hasOverlay } = driver;
@@ -37,8 +48,9 @@ export class MissEvidence {
     this.#faults = faults.all;
     const messages: Probe = {
       messageSent: (time, from, message, to) => {
-        if (message.infoCount > 0 && this.#unreceived.size < maxLostMessages && paths.passes(from, to))
-          this.#unreceived.set(message, { time, from, to });
+        if (message.infoCount === 0 || this.#unreceived.size >= maxLostMessages || !paths.passes(from, to)) return;
+        this.#unreceived.set(message, { message, time, from, to });
+        this.#unreceivedByKey = undefined;
       },
       messageReceived: (_time, _node, message) => void this.#unreceived.delete(message),
       isWaiting: () => false,
@@ -48,50 +60,72 @@ export class MissEvidence {
     this.probes = !hasOverlay && (drops || isLossy(scenario.network)) ? [messages] : [];
   }
 
-  of(missed: Missed): Pick<Miss, "fault" | "lostCopies"> {
+  of(missed: Missed): Pick<Miss, "faults" | "lostCopies"> {
+    const { faults, lostCopies } = this.#find(missed);
+    const indices = faults.map((fault) => this.#faults.indexOf(fault));
+    return { ...(indices.length > 0 && { faults: indices }), ...(lostCopies && { lostCopies }) };
+  }
+
+  /** All faults that lay on the way of these deliveries of one version. */
+  faultsAgainst(misses: readonly Missed[]): ActiveFault[] {
+    if (this.#faults.length === 0) return [];
+    const [found, explained] = [new Set<ActiveFault>(), new Set<number>()];
+    for (const missed of misses) {
+      const { node, version } = missed;
+      // Nodes that lack it side by side, or behind the same fault, have the same evidence.
+      if (explained.has(node)) continue;
+      if (!this.#paths.keepsToOverlay() && [...found].some((one) => this.#hinders(one, version.origin, node))) continue;
+      for (const fault of this.#find(missed).faults) found.add(fault);
+      for (const other of this.#search(node, (_, peer) => !had(peer, version))) explained.add(other);
+    }
+    return [...found];
+  }
+
+  /** Tries the strongest evidence first. */
+  #find(missed: Missed): { faults: ActiveFault[]; lostCopies?: Miss["lostCopies"] } {
     const { version, reason, due } = missed;
+    const { hasOverlay } = this.#driver;
     const since = this.#faults.filter(({ to }) => to === null || to > version.publishedAt);
     const inTime = since.filter(({ from }) => from <= due);
     const severing = (faults: ActiveFault[]) => faults.filter(({ severs }) => severs);
     const blocking = this.#separating(missed, severing(inTime));
-    const lostCopies = blocking === undefined ? this.#lostCopies(missed) : undefined;
+    if (blocking.length > 0) return { faults: blocking };
+    const lostCopies = this.#lostCopies(missed);
+    if (lostCopies !== undefined) {
+      const lossy = inTime.find((one) => one.action === "drops" && this.#hinders(one, lostCopies.from, lostCopies.to));
+      return { faults: lossy ? [lossy] : [], lostCopies };
+    }
     // What delays or drops some messages cannot be the reason that nobody sent one.
-    const mayDelay = this.#driver.hasOverlay || reason === "expired" || reason === "saturated";
+    const mayDelay = hasOverlay || reason === "expired" || reason === "saturated";
+    const suspects = inTime.filter(({ severs, effect }) => mayDelay || severs || "only" in effect);
+    const delaying = this.#separating(missed, suspects);
     // Only lasting connections are sure to have gone on trying after the deadline.
-    const mayBeCutLater = reason === "cutOff" && this.#driver.hasOverlay;
-    const fault =
-      blocking ??
-      (lostCopies
-        ? inTime.find((one) => one.action === "drops" && this.#hinders(one, lostCopies.from, lostCopies.to))
-        : (this.#separating(
-            missed,
-            mayDelay ? inTime : inTime.filter(({ severs, effect }) => severs || "only" in effect),
-          ) ?? (mayBeCutLater ? this.#separating(missed, severing(since)) : undefined)));
-    return { ...(fault && { fault: this.#faults.indexOf(fault) }), ...(lostCopies && { lostCopies }) };
+    if (delaying.length > 0 || reason !== "cutOff" || !hasOverlay) return { faults: delaying };
+    return { faults: this.#separating(missed, severing(since)) };
   }
 
-  /** If these faults lie on all ways from the version's holders to the node: the nearest one that it has got to. */
-  #separating({ node, version }: Missed, faults: readonly ActiveFault[]): ActiveFault | undefined {
-    if (faults.length === 0) return undefined;
-    // One that lasts is more to blame than one that has ended.
-    const ranked = faults.toSorted((a, b) => Number(a.to !== null) - Number(b.to !== null));
-    const on = (from: number, to: number) => ranked.find((fault) => this.#hinders(fault, from, to));
-    if (!this.#paths.keepsToOverlay()) {
-      const { nodes } = this.#driver.scenario.cluster;
-      const isFree = (_: unknown, at: number) => holds(at + 1, version) && on(at + 1, node) === undefined;
-      return nodes.some(isFree) ? undefined : on(version.origin, node);
-    }
-    const free = this.#search(node, (to, from) => on(from, to) === undefined);
-    if ([...free].some((other) => other !== node && holds(other, version))) return undefined;
-    // The origin had the version, even if it has lost its memory since.
-    const had = (peer: number) => peer === version.origin || holds(peer, version);
-    for (const lacking of this.#search(node, (_, peer) => !had(peer))) {
-      for (const peer of this.#paths.neighboursOf(lacking) ?? []) {
-        const fault = had(peer) ? on(peer, lacking) : undefined;
-        if (fault !== undefined) return fault;
+  /** If these faults lie on all ways from the version's holders to the node: those that it has got to. */
+  #separating({ node, version }: Missed, faults: readonly ActiveFault[]): ActiveFault[] {
+    if (faults.length === 0) return [];
+    const on = (from: number, to: number) => faults.filter((fault) => this.#hinders(fault, from, to));
+    const lastLinks: ActiveFault[][] = [];
+    if (this.#paths.keepsToOverlay()) {
+      for (const other of this.#search(node, (to, from) => on(from, to).length === 0)) {
+        if (other !== node && holds(other, version)) return [];
+      }
+      for (const lacking of this.#search(node, (_, peer) => !had(peer, version))) {
+        const peers = this.#paths.neighboursOf(lacking) ?? [];
+        for (const peer of peers) if (had(peer, version)) lastLinks.push(on(peer, lacking));
+      }
+    } else {
+      for (let peer = 1; peer <= this.#driver.scenario.cluster.nodes.length; peer++) {
+        if (!had(peer, version)) continue;
+        const inTheWay = on(peer, node);
+        if (inTheWay.length === 0 && holds(peer, version)) return [];
+        lastLinks.push(inTheWay);
       }
     }
-    return undefined;
+    return neededOf(lastLinks);
   }
 
   /** A stream needs both directions, and a datagram only its own. */
@@ -103,29 +137,59 @@ export class MissEvidence {
   #lostCopies({ node, version, reason, due }: Missed): Miss["lostCopies"] {
     // These close while copies may still be in flight.
     if (reason === "expired" || reason === "late") return undefined;
-    const lacking = this.#search(node, (_, peer) => !holds(peer, version));
-    const isCopy = ({ key, record }: TracedMessage["delta"][number]) =>
-      key === version.key && record.time >= version.valueTime;
-    const lost = [...this.#unreceived].filter(
-      ([message, { time, to }]) => time <= due && lacking.has(to) && message.delta.some(isCopy),
+    const copies = this.#unreceivedOf(version.key).filter(
+      ({ sent, value }) => value >= version.valueTime && sent.time <= due,
     );
-    const first = lost[0]?.[1];
-    return first && { count: lost.length, from: first.from, to: first.to };
+    if (copies.length === 0) return undefined;
+    const lacking = new Set(this.#search(node, (_, peer) => !holds(peer, version)));
+    const lost = new Set(
+      copies.map(({ sent }) => sent).filter(({ message, to }) => lacking.has(to) && this.#unreceived.has(message)),
+    );
+    const [first] = lost;
+    return first && { count: lost.size, from: first.from, to: first.to };
   }
 
-  /** Searches the fixed overlay breadth first, and gives the nodes in the order found. */
-  #search(start: number, crosses: (from: number, to: number) => boolean): Set<number> {
+  #unreceivedOf(key: string) {
+    if (this.#unreceivedByKey === undefined) {
+      this.#unreceivedByKey = new Map();
+      for (const sent of this.#unreceived.values()) {
+        for (const info of sent.message.delta)
+          entryOf(this.#unreceivedByKey, info.key, () => []).push({ sent, value: info.record.time });
+      }
+    }
+    return this.#unreceivedByKey.get(key) ?? [];
+  }
+
+  /** Searches the fixed overlay breadth first. */
+  *#search(start: number, crosses: (from: number, to: number) => boolean): Generator<number> {
     const found = new Set([start]);
     for (const node of found) {
+      yield node;
       for (const peer of this.#paths.neighboursOf(node) ?? []) {
         if (!found.has(peer) && crosses(node, peer)) found.add(peer);
       }
     }
-    return found;
   }
+}
+
+/** Given the faults on each of some links, drops every fault without which the same links are hit. */
+function neededOf(links: readonly (readonly ActiveFault[])[]): ActiveFault[] {
+  const needed = new Set(links.flat());
+  // One that lasts is more to blame than one that has ended, and an early one more than a late one.
+  const mildestFirst = [...needed].sort((a, b) => Number(a.to === null) - Number(b.to === null) || b.from - a.from);
+  for (const fault of mildestFirst) {
+    const isSpare = (link: readonly ActiveFault[]) => link.some((other) => other !== fault && needed.has(other));
+    if (links.every((link) => !link.includes(fault) || isSpare(link))) needed.delete(fault);
+  }
+  return [...needed];
 }
 
 /** A replacement that came too late does not count. */
 function holds(node: number, version: SpreadVersion): boolean {
   return hasVersion(node, version) && !version.passedOverAt?.has(node);
+}
+
+/** The origin had the version, even if it has lost its memory since. */
+function had(node: number, version: SpreadVersion): boolean {
+  return node === version.origin || holds(node, version);
 }

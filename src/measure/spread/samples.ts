@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { sum, sumBy } from "../../kernel/sum.ts";
 import type { Time } from "../../kernel/time.ts";
-import type { DeliveryAccount } from "../account.ts";
+import { type DeliveryAccount, undecidedOf } from "../account.ts";
 import { Histogram } from "../histogram.ts";
 import { groupOf } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement, WorkloadMeasurement } from "../measurements.ts";
@@ -77,7 +77,7 @@ export class SpreadSamples {
         if (stage === "timed") slowest?.add({ publishedAt, took });
       }
     }
-    if (version.isMissed) this.#addIncomplete(version);
+    if (version.missedFor !== null) this.#addIncomplete(version);
     else if (isComplete(version) && (wasAwaited || version.reachedLateNode)) this.#addComplete(version);
   }
 
@@ -87,7 +87,7 @@ export class SpreadSamples {
     const deliveries = this.stages.early.arrivals.total + this.stages.timed.arrivals.total;
     const { arrivals } = this.#shown();
     const { published, early } = this.#published();
-    const delivered = account.done / (account.done + account.missed);
+    const delivered = account.done / (account.done + account.missed + undecidedOf(account));
     return {
       published,
       ...(early > 0 && { early }),

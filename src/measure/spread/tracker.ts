@@ -60,6 +60,8 @@ export class SpreadTracker {
   readonly #t99SoFar = new Histogram();
   /** By node: the latest versions that it held when it went down, until it loses its memory. None is owed twice. */
   readonly #kept = new Map<number, Set<SpreadVersion>>();
+  /** By node and key: the version that it lost with its memory. That was delivered, so it cannot be missed. */
+  readonly #forgotten = new Map<number, Map<TrackedKey, SpreadVersion>>();
   #endTime: Time | null = null;
 
   constructor(options: TrackerOptions, audience: Audience) {
@@ -133,7 +135,7 @@ export class SpreadTracker {
       reachedLateNode: false,
       bound: 0,
       lateNodes: 0,
-      isMissed: false,
+      missedFor: null,
       shortfall: null,
     };
     this.deliveries.owe(version, version.audience - Number(this.#audience.awaits(origin, version)));
@@ -198,7 +200,10 @@ export class SpreadTracker {
 
   memoryLost(node: number): void {
     this.#kept.delete(node);
+    const forgotten = this.#forgotten.get(node) ?? new Map();
+    this.#forgotten.set(node, forgotten);
     for (const key of this.keys.values()) {
+      if (key.latest !== null && hasVersion(node, key.latest)) forgotten.set(key, key.latest);
       for (const sequence of key.sequences) sequence.held[sequence.heldAt + node] = 0;
     }
   }
@@ -254,9 +259,14 @@ export class SpreadTracker {
     if (version === null) return;
     for (const node of nodes) {
       if (!this.#audience.isLateFor(node, version) || this.#audience.awaits(node, version)) continue;
+      if (this.#hasForgotten(node, version)) continue;
       if (!this.#kept.get(node)?.has(version)) this.deliveries.closeLate(node, version, closing);
     }
     if (!isSettled(version) && !version.sequence.open.includes(version)) this.#keepOpen(version);
+  }
+
+  #hasForgotten(node: number, version: SpreadVersion): boolean {
+    return !hasVersion(node, version) && this.#forgotten.get(node)?.get(version.sequence.key) === version;
   }
 
   #keepOpen(version: SpreadVersion): void {
@@ -404,15 +414,21 @@ export class SpreadTracker {
 
   #finishAtClose(time: Time, version: SpreadVersion): void {
     this.#finish(time, version);
-    if (!version.isMissed || this.#options.onLacking === undefined) return;
+    if (version.missedFor === null || this.#options.onLacking === undefined) return;
     const audience = this.#audience;
-    const isOwedLate = (version.shortfall?.late ?? 0) > 0;
-    const upSince = this.#nodes.reduce((first, node) => {
-      const isOwed = audience.awaits(node, version) || (isOwedLate && audience.isLateFor(node, version));
-      return isOwed && !hasVersion(node, version) ? Math.min(first, audience.upSince(node)) : first;
-    }, Number.POSITIVE_INFINITY);
-    if (Number.isFinite(upSince))
-      this.#options.onLacking({ since: Math.max(upSince, version.publishedAt), isExpired: version.expiry <= time });
+    const { shortfall, publishedAt, expiry } = version;
+    const isOwedLate = (node: number): boolean =>
+      (shortfall?.late ?? 0) > 0 && audience.isLateFor(node, version) && !this.#hasForgotten(node, version);
+    const lacking = this.#nodes.filter(
+      (node) =>
+        Number.isFinite(audience.upSince(node)) &&
+        !hasVersion(node, version) &&
+        (audience.awaits(node, version) || isOwedLate(node)),
+    );
+    if (lacking.length === 0) return;
+    const upSince = lacking.reduce((first, node) => Math.min(first, audience.upSince(node)), Infinity);
+    const faults = this.deliveries.faultsAgainst(version, lacking);
+    this.#options.onLacking({ since: Math.max(upSince, publishedAt), isExpired: expiry <= time, faults });
   }
 
   #finish(time: Time, version: SpreadVersion): void {

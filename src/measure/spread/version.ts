@@ -79,8 +79,8 @@ export interface SpreadVersion {
   bound: Duration;
   /** How many nodes that started after the publication were owed it. */
   lateNodes: number;
-  /** Whether any of its deliveries was missed. */
-  isMissed: boolean;
+  /** Why the last of its missed deliveries was missed; null if none was. */
+  missedFor: MissReason | null;
   /** Null unless a delivery was never made, or is still under way at the end. */
   shortfall: Shortfall | null;
 }

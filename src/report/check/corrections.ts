@@ -4,6 +4,7 @@ import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
 import { outlivesDescriptors } from "../../scenario/cockroach/descriptor-traffic.ts";
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import { hasFirstRange } from "../../scenario/cockroach/range-layout.ts";
+import { isPermanent } from "../../scenario/faults/fault-end.ts";
 import { isCut } from "../../scenario/faults/kinds.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
@@ -21,8 +22,8 @@ export interface Correction {
   readonly changes: RegExp | "events";
   /** Absent: any scenario may be affected. */
   readonly affects?: (scenario: Scenario) => boolean;
-  /** It affects only baselines with a delivery that was not made. */
-  readonly isOfMisses?: true;
+  /** It affects only baselines with such a run. Absent: any. */
+  readonly affectsRun?: (run: Baseline["runs"][number]) => boolean;
 }
 
 const ofSpread = /^(?:dissemination\.|hops\.|bound\.|recovery\.dissemination)/;
@@ -307,19 +308,32 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
-    reason: "an overdue update is delivered if its node gets it, or a newer one, after a restart",
+    reason: "an update is delivered if its node gets it, or a newer one, before or after a restart",
     changes: ofDeliveries,
-    isOfMisses: true,
+    affectsRun: hasMisses,
     affects: ({ faults }) => faults.length > 0,
   },
   {
     since: "0.7.0",
     reason: "a run waits for an overdue update as long as it is still spreading",
     changes: ofDeliveries,
-    isOfMisses: true,
+    affectsRun: hasMisses,
     affects: ({ measure }) => measure.deadline === undefined,
   },
+  {
+    since: "0.7.0",
+    reason: "a cluster is split if permanent faults leave no path",
+    changes: /^(?:recovery\.split|connected)$/,
+    affectsRun: ({ metrics }) => metrics.connected !== undefined && !metrics["recovery.split"],
+    affects: ({ faults, duration }) => faults.some((fault) => isPermanent(fault, faults, duration)),
+  },
 ];
+
+function hasMisses({ metrics, censored = [] }: Baseline["runs"][number]): boolean {
+  return (
+    (metrics["dissemination.delivered"] ?? 1) < 1 || Boolean(metrics["dissemination.undecided"]) || censored.length > 0
+  );
+}
 
 function hasLossyOrThinLinks(scenario: Scenario): boolean {
   const { network } = scenario;
@@ -331,14 +345,10 @@ function hasLossyOrThinLinks(scenario: Scenario): boolean {
  * `scenario`, none can be ruled out.
  */
 export function correctionsSince({ inputs, runs }: Baseline, scenario?: Scenario): Correction[] {
-  const hasMisses = runs.some(
-    ({ metrics, censored = [] }) =>
-      (metrics["dissemination.delivered"] ?? 1) < 1 || metrics["dissemination.undecided"] || censored.length > 0,
-  );
   return corrections.filter(
-    ({ since, affects, isOfMisses }) =>
+    ({ since, affects, affectsRun }) =>
       isBefore(inputs?.gossipsim ?? "0", since) &&
-      (hasMisses || !isOfMisses) &&
+      (affectsRun === undefined || runs.some(affectsRun)) &&
       (scenario === undefined || (affects?.(scenario) ?? true)),
   );
 }

@@ -22,8 +22,9 @@ export function interruptedReport(
 /** Keeps the curve of dissemination below 100 % while deliveries are under way. */
 function withOpenDeliveries(run: Run): Run {
   const { dissemination } = run.measurements;
-  const { done = 0, missed = 0, underWay = 0 } = dissemination.account ?? {};
-  const decided = underWay === 0 ? 1 : (done + missed) / (done + missed + underWay);
+  const { done = 0, missed = 0, underWay = 0, obstacle } = dissemination.account ?? {};
+  // The curve already allows for those that the run gave up waiting for.
+  const decided = underWay === 0 || obstacle ? 1 : (done + missed) / (done + missed + underWay);
   const cdf = dissemination.cdf.map(({ time, share }) => ({ time, share: share * decided }));
   return { ...run, measurements: { ...run.measurements, dissemination: { ...dissemination, cdf } } };
 }

@@ -11,6 +11,13 @@ export function lastEffectOf(fault: Fault): Time {
   return begins + spanOf(fault) + ("drain" in fault ? fault.drain : 0) + (fault.restart ?? 0);
 }
 
+/** Whether nothing will end a fault that acts at `time`, given all `faults` of the scenario. */
+export function isPermanent(fault: Fault, faults: readonly Fault[], time: Time): boolean {
+  const healsLater = (other: Fault) => other.kind === "heal" && (other.every !== null || lastEffectOf(other) > time);
+  if ("name" in fault && faults.some(healsLater)) return false;
+  return "for" in fault ? fault.for === Number.POSITIVE_INFINITY : "restart" in fault && fault.restart === null;
+}
+
 /** Whether a fault, as written, recurs for as long as the run lasts. */
 export function isEndless<Written extends object>(fault: Written): fault is Written & { readonly every: Duration } {
   return "every" in fault && !("times" in fault) && !("until" in fault);

@@ -127,6 +127,7 @@ export class Explorer {
       this.#unprovenRuns++;
       this.#whyUnproven = found.failures.find(isUnproven)?.text.split(": ").at(-1) ?? null;
     }
+    if (found.agreedLate && found.failures.length === 0) this.#slowRuns++;
     const mayNeedTime = this.#huntsBugs ? trial.failures.length > 0 : trial.failures.some(isJudgedAtEnd);
     const rate = this.#eventRate ?? (trial.events ?? 0) / variant.scenario.duration;
     const longer = (purpose: "test" | "proof") =>

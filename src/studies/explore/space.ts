@@ -10,6 +10,7 @@ import { assign, withOverrides } from "../../scenario/layers.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { overridePath } from "../../scenario/override-path.ts";
 import { completeScenario, completeStudy } from "../../scenario/parse.ts";
+import { isUsersProtocol } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 import { autoValuesOf, pinnedSettings } from "../../scenario/timeline/auto-settings.ts";
@@ -85,7 +86,14 @@ export class Space {
     if (this.plan === null) return;
     const { calm, recovery } = this.plan;
     const lasting = withLastingLimits(this.asWritten, calm + recovery, healthy);
-    const longer = withTimeUntil(without(lasting.tree, ["stop"]), this.asWritten.scenario, calm + recovery);
+    const { scenario } = this.asWritten;
+    // A run waits for states beyond an estimated deadline, which would defeat a time to recover that the user has set.
+    const isLimited = this.#isRecoveryGiven && scenario.invariants === "converge" && isUsersProtocol(scenario.protocol);
+    const limited =
+      isLimited && scenario.measure.deadline === undefined
+        ? withField(lasting.tree, ["measure", "deadline"], exactDuration(recovery))
+        : lasting.tree;
+    const longer = withTimeUntil(without(limited, ["stop"]), scenario, calm + recovery);
     this.skipped = lasting.skipped;
     this.base = { tree: longer, scenario: this.#complete(longer), settings: [], calm };
   }

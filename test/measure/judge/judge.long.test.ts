@@ -72,8 +72,9 @@ function judge(lines, { nodes, ttl, outage, hidesExpired }, deadline: number) {
         outcome.time = Math.max(outcome.time, (got?.at ?? downAt) - update.at);
       }
       const isCurrent = update.at + ttl > end && counted.findLast(({ key }) => key === update.key) === update;
-      if (isBeforeReturn && outage.returns && isCurrent)
-        outcome[copies.some((copy) => copy.node === node && copy.at > downAt) ? "done" : "missed"]++;
+      if (!isBeforeReturn || !outage.returns || !isCurrent) continue;
+      if (copies.some((copy) => copy.node === node && copy.at > downAt)) outcome.done++;
+      else if (!copies.some((copy) => copy.node === node)) outcome.missed++;
     }
     return outcome;
   });

@@ -95,8 +95,8 @@ describe("a node that starts later", () => {
       (probe) => probe.stored(40, 2, relayed(version("k", 1, 10))),
     ],
     [
-      "it in each life",
-      "1 done, 1 startedLater",
+      "nothing that it had in an earlier life",
+      "1 done",
       (probe, deliver) => [deliver(40, 2), probe.nodeDown(41, 2), probe.nodeUp(42, 2)],
     ],
     ["nothing that nobody holds", "", (probe) => probe.nodeDown(40, 1)],

@@ -22,7 +22,7 @@ export function tracking(
     keys: { isUsers, isMeasured: isUsers, selection, kindOf: String, prefixOf: groupOf },
     closing: (time, reason) => ({ time, reason, isCutOff: () => false, isSaturated: false, ...closing }),
     reach: { partitioned: () => () => false },
-    evidence: { of: () => ({}) },
+    evidence: { of: () => ({}), faultsAgainst: () => [] },
     forecast: { create: () => () => new Set() },
     isColdStart: (time) => time === 0,
     ...more,

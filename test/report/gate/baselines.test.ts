@@ -216,6 +216,14 @@ describe("corrections", () => {
     expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(count);
   });
 
+  test.for([
+    [0, 1],
+    [40e9, 0],
+  ])("of permanent splits need a baseline that recorded none: %d", ([split, count]) => {
+    const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics: { connected: 0, "recovery.split": split } }] };
+    expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(count);
+  });
+
   test("excuse no event of the default scenario", () =>
     expect(since("0.3.0", scenarioOf({}))).toMatchObject([
       { reason: expect.stringContaining("open deliveries") },
