@@ -15,8 +15,16 @@ import { formatDisagreement, type Held } from "./difference.ts";
  * decides nothing, so after it the run still waits while there are signs that they may come to agree.
  */
 export class StatesProbe implements Probe {
-  readonly borrowsMessages = true;
-  readonly watchesDrain = true;
+  /** Apart from this probe, which needs the writes before the end too. */
+  readonly messages: Probe = {
+    borrowsMessages: true,
+    watchesDrain: true,
+    messageReceived: (time, node, _, from) => {
+      this.#lastMessage = time;
+      if (this.#seen.get(node) !== this.#seen.get(from)) this.#inVain++;
+    },
+    isWaiting: () => false,
+  };
   broken: BrokenInvariant | null = null;
   /** Whether the states came to agree only after the deadline. */
   agreedLate = false;
@@ -73,11 +81,6 @@ export class StatesProbe implements Probe {
 
   stored(time: Time, _: number, { peerId }: TracedInfo): void {
     if (peerId === 0) this.#lastWrite = time;
-  }
-
-  messageReceived(time: Time, node: number, _: unknown, from: number): void {
-    this.#lastMessage = time;
-    if (this.#seen.get(node) !== this.#seen.get(from)) this.#inVain++;
   }
 
   ended(time: Time): void {
