@@ -1,0 +1,195 @@
+import type { Time } from "../../kernel/time.ts";
+import { actionOf } from "../../scenario/faults/kinds.ts";
+import { isLossy } from "../../scenario/network/rates.ts";
+import type { Driver } from "../../simulation/driver.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { ClockTime, TracedMessage } from "../../simulation/traced.ts";
+import type { Miss, MissReason } from "../account.ts";
+import type { ActiveFault, FaultLog } from "../impact/active-fault.ts";
+import type { Paths } from "../paths.ts";
+import { entryOf } from "./overdue-traffic.ts";
+import { hasVersion } from "./sequence.ts";
+import type { SpreadVersion } from "./version.ts";
+
+/** Bounds the memory. Later losses go unrecorded, and a miss that they cause gets no cause. */
+const maxLostMessages = 200_000;
+
+/** A delivery that was missed, and when it was due. */
+export interface Missed {
+  readonly node: number;
+  readonly version: SpreadVersion;
+  readonly reason: MissReason;
+  readonly due: Time;
+}
+
+/** A message, when it was sent, and between whom. */
+interface Sent {
+  readonly message: TracedMessage;
+  readonly time: Time;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Records what can stop an update, faults and lost messages, and finds those that lay on its way to a node. */
+export class MissEvidence {
+  readonly probes: readonly Probe[];
+  readonly #driver: Driver;
+  readonly #paths: Paths;
+  readonly #faults: readonly ActiveFault[];
+  /** The messages with updates that were sent to a running node, past all faults, and have not been received. */
+  readonly #unreceived = new Map<TracedMessage, Sent>();
+  /** The same by key, built on demand. */
+  #unreceivedByKey: Map<string, { readonly sent: Sent; readonly value: ClockTime }[]> | undefined;
+
+  constructor(driver: Driver, paths: Paths, faults: FaultLog) {
+    const { scenario, hasOverlay } = driver;
+    this.#driver = driver;
+    this.#paths = paths;
+    this.#faults = faults.all;
+    const messages: Probe = {
+      messageSent: (time, from, message, to) => {
+        if (message.infoCount === 0 || this.#unreceived.size >= maxLostMessages || !paths.passes(from, to)) return;
+        this.#unreceived.set(message, { message, time, from, to });
+        this.#unreceivedByKey = undefined;
+      },
+      messageReceived: (_time, _node, message) => void this.#unreceived.delete(message),
+      isWaiting: () => false,
+    };
+    const drops = scenario.network.buffer !== undefined || scenario.faults.some((one) => actionOf(one) === "drops");
+    // Lasting connections retransmit what is lost.
+    this.probes = !hasOverlay && (drops || isLossy(scenario.network)) ? [messages] : [];
+  }
+
+  of(missed: Missed): Pick<Miss, "faults" | "lostCopies"> {
+    const { faults, lostCopies } = this.#find(missed);
+    const indices = faults.map((fault) => this.#faults.indexOf(fault));
+    return { ...(indices.length > 0 && { faults: indices }), ...(lostCopies && { lostCopies }) };
+  }
+
+  /** All faults that lay on the way of these deliveries of one version. */
+  faultsAgainst(misses: readonly Missed[]): ActiveFault[] {
+    if (this.#faults.length === 0) return [];
+    const [found, explained] = [new Set<ActiveFault>(), new Set<number>()];
+    for (const missed of misses) {
+      const { node, version } = missed;
+      // Nodes that lack it side by side, or behind the same fault, have the same evidence.
+      if (explained.has(node)) continue;
+      if (!this.#paths.keepsToOverlay() && [...found].some((one) => this.#hinders(one, version.origin, node))) continue;
+      for (const fault of this.#find(missed).faults) found.add(fault);
+      for (const other of this.#search(node, (_, peer) => !had(peer, version))) explained.add(other);
+    }
+    return [...found];
+  }
+
+  /** Tries the strongest evidence first. */
+  #find(missed: Missed): { faults: ActiveFault[]; lostCopies?: Miss["lostCopies"] } {
+    const { version, reason, due } = missed;
+    const { hasOverlay } = this.#driver;
+    const since = this.#faults.filter(({ to }) => to === null || to > version.publishedAt);
+    const inTime = since.filter(({ from }) => from <= due);
+    const severing = (faults: ActiveFault[]) => faults.filter(({ severs }) => severs);
+    const blocking = this.#separating(missed, severing(inTime));
+    if (blocking.length > 0) return { faults: blocking };
+    const lostCopies = this.#lostCopies(missed);
+    if (lostCopies !== undefined) {
+      const lossy = inTime.find((one) => one.action === "drops" && this.#hinders(one, lostCopies.from, lostCopies.to));
+      return { faults: lossy ? [lossy] : [], lostCopies };
+    }
+    // What delays or drops some messages cannot be the reason that nobody sent one.
+    const mayDelay = hasOverlay || reason === "expired" || reason === "saturated";
+    const suspects = inTime.filter(({ severs, effect }) => mayDelay || severs || "only" in effect);
+    const delaying = this.#separating(missed, suspects);
+    // Only lasting connections are sure to have gone on trying after the deadline.
+    if (delaying.length > 0 || reason !== "cutOff" || !hasOverlay) return { faults: delaying };
+    return { faults: this.#separating(missed, severing(since)) };
+  }
+
+  /** If these faults lie on all ways from the version's holders to the node: those that it has got to. */
+  #separating({ node, version }: Missed, faults: readonly ActiveFault[]): ActiveFault[] {
+    if (faults.length === 0) return [];
+    const on = (from: number, to: number) => faults.filter((fault) => this.#hinders(fault, from, to));
+    const lastLinks: ActiveFault[][] = [];
+    if (this.#paths.keepsToOverlay()) {
+      for (const other of this.#search(node, (to, from) => on(from, to).length === 0)) {
+        if (other !== node && holds(other, version)) return [];
+      }
+      for (const lacking of this.#search(node, (_, peer) => !had(peer, version))) {
+        const peers = this.#paths.neighboursOf(lacking) ?? [];
+        for (const peer of peers) if (had(peer, version)) lastLinks.push(on(peer, lacking));
+      }
+    } else {
+      for (let peer = 1; peer <= this.#driver.scenario.cluster.nodes.length; peer++) {
+        if (!had(peer, version)) continue;
+        const inTheWay = on(peer, node);
+        if (inTheWay.length === 0 && holds(peer, version)) return [];
+        lastLinks.push(inTheWay);
+      }
+    }
+    return neededOf(lastLinks);
+  }
+
+  /** A stream needs both directions, and a datagram only its own. */
+  #hinders(fault: ActiveFault, from: number, to: number): boolean {
+    return this.#paths.hasStreams ? fault.hits(from, to) : fault.hitsFrom(from, to);
+  }
+
+  /** The copies that were lost on their way to the node, or to nodes that could have passed them on to it. */
+  #lostCopies({ node, version, reason, due }: Missed): Miss["lostCopies"] {
+    // These close while copies may still be in flight.
+    if (reason === "expired" || reason === "late") return undefined;
+    const copies = this.#unreceivedOf(version.key).filter(
+      ({ sent, value }) => value >= version.valueTime && sent.time <= due,
+    );
+    if (copies.length === 0) return undefined;
+    const lacking = new Set(this.#search(node, (_, peer) => !holds(peer, version)));
+    const lost = new Set(
+      copies.map(({ sent }) => sent).filter(({ message, to }) => lacking.has(to) && this.#unreceived.has(message)),
+    );
+    const [first] = lost;
+    return first && { count: lost.size, from: first.from, to: first.to };
+  }
+
+  #unreceivedOf(key: string) {
+    if (this.#unreceivedByKey === undefined) {
+      this.#unreceivedByKey = new Map();
+      for (const sent of this.#unreceived.values()) {
+        for (const info of sent.message.delta)
+          entryOf(this.#unreceivedByKey, info.key, () => []).push({ sent, value: info.record.time });
+      }
+    }
+    return this.#unreceivedByKey.get(key) ?? [];
+  }
+
+  /** Searches the fixed overlay breadth first. */
+  *#search(start: number, crosses: (from: number, to: number) => boolean): Generator<number> {
+    const found = new Set([start]);
+    for (const node of found) {
+      yield node;
+      for (const peer of this.#paths.neighboursOf(node) ?? []) {
+        if (!found.has(peer) && crosses(node, peer)) found.add(peer);
+      }
+    }
+  }
+}
+
+/** Given the faults on each of some links, drops every fault without which the same links are hit. */
+function neededOf(links: readonly (readonly ActiveFault[])[]): ActiveFault[] {
+  const needed = new Set(links.flat());
+  // One that lasts is more to blame than one that has ended, and an early one more than a late one.
+  const mildestFirst = [...needed].sort((a, b) => Number(a.to === null) - Number(b.to === null) || b.from - a.from);
+  for (const fault of mildestFirst) {
+    const isSpare = (link: readonly ActiveFault[]) => link.some((other) => other !== fault && needed.has(other));
+    if (links.every((link) => !link.includes(fault) || isSpare(link))) needed.delete(fault);
+  }
+  return [...needed];
+}
+
+/** A replacement that came too late does not count. */
+function holds(node: number, version: SpreadVersion): boolean {
+  return hasVersion(node, version) && !version.passedOverAt?.has(node);
+}
+
+/** The origin had the version, even if it has lost its memory since. */
+function had(node: number, version: SpreadVersion): boolean {
+  return node === version.origin || holds(node, version);
+}
