@@ -177,16 +177,16 @@ function spreadInstrument(conditions: Conditions, part: Part, { keepsTimes }: { 
 }
 
 function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, part: Part): Instrument {
-  const probe = new CostProbe(scenario, conditions.keys, part, { probe: () => spread, flush() {} });
+  const { from, to } = part;
+  const counting = { scenario, kinds, bin: scenario.measure.bin };
+  const [whole, window] = [bytesProbe({ ...counting, earlyUntil: from }), bytesProbe({ ...counting, from, to })];
+  const probe = new CostProbe(scenario, conditions.keys, part, whole, { probe: () => spread, flush() {} });
   const spread: DisseminationProbe = new DisseminationProbe({
     ...conditions,
     part,
     onStamped: (time, info, version) => probe.stamped(time, info, version),
     onFinished: (version) => probe.finished(version),
   });
-  const { from, to } = part;
-  const counting = { scenario, kinds, bin: scenario.measure.bin };
-  const [whole, window] = [bytesProbe({ ...counting, earlyUntil: from }), bytesProbe({ ...counting, from, to })];
   return {
     probes: [spread, probe, whole, within(part, window)],
     read({ steadyIn }) {

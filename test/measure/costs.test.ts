@@ -159,6 +159,40 @@ describe("with anti-entropy", () => {
   });
 });
 
+describe("on a saturated link", () => {
+  // Node 1 offers 1,000 B/s of background, and node 2 a tenth of that.
+  const beating = flood({
+    more: (host) => every(host, host.id === 1 ? 100 * ms : second, () => host.send(3 - host.id, null, 100 - udp)),
+  });
+  const runWith = (up, item) =>
+    runOf(
+      {
+        warmup: "5 s",
+        duration: "45 s",
+        cluster: { nodes: 2, overlay: "line", start: { within: "0 s" } },
+        network: { ...lan, host: { up } },
+        workload: [{ key: "news:{seq}", from: 1, at: "5 s", ...item }],
+      },
+      beating,
+    );
+
+  test.for([
+    ["8 kbit/s", 250],
+    ["16 kbit/s", 500],
+  ])("of %s, updates and background share what it carries as they share what is offered", ([up, carried]) => {
+    const { metrics, measurements } = runWith(up, { every: "100 ms", size: `${300 - 20 - udp} B` });
+    const { costs, perSecond } = measurements.bytes;
+    expect(metrics["bytes.backgroundWireRate"] / (carried + 100)).toBeCloseTo(1, 1);
+    expect(costs.updates / (40 * 3 * carried)).toBeCloseTo(1, 1);
+    expect(perSecond.updates[30] / (3 * carried)).toBeCloseTo(1, 1);
+  });
+
+  test("a queue that has emptied takes nothing off the background", () => {
+    const { metrics } = runWith("16 kbit/s", { size: "10 kB" });
+    expect(metrics["bytes.backgroundWireRate"]).toBe(1100);
+  });
+});
+
 test("a connection that serves one update is part of its cost, with all its packets", () => {
   const dialling = {
     name: "dial",

@@ -74,11 +74,12 @@ export class CostProbe implements Probe {
   #flushedAt: Time = 0;
   #end: Time = 0;
 
-  constructor({ cluster, measure }: Scenario, keys: KeyClasses, part: Part, spread: FollowedSpread) {
+  constructor(scenario: Scenario, keys: KeyClasses, part: Part, wire: LedgerFrame["wire"], spread: FollowedSpread) {
+    const { cluster, measure } = scenario;
     const sites = Int32Array.from(cluster.nodes, ({ site }) => site);
     this.#spread = spread;
     this.#settle = measure.settle;
-    this.#frame = { sites, bin: measure.bin, window: part, stage: "running" };
+    this.#frame = { sites, bin: measure.bin, window: part, wire, stage: "running" };
     this.#isMeasured = part.hasKey === everything.hasKey ? keys.isMeasured : part.hasKey;
     this.#updates = new KeyGroups((key) => (this.#isMeasured(key) ? [] : unmeasured));
     this.#timed = new ByteLedger(this.#frame);

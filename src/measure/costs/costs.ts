@@ -36,7 +36,7 @@ export function costsOf(
   const [timed, early] = [kinds.flatMap(({ timed }) => timed ?? []), kinds.flatMap(({ early }) => early ?? [])];
   const recurs = mayRecur(scenario) && timed.some(({ publications }) => lastUntil(window.end, publications));
   const { series, background } = splitBins(whole, ledgers);
-  const inWindow = sum(window.queuedByBin) - sumBy(all, ({ inWindow }) => inWindow);
+  const inWindow = sum(window.queuedByBin) - sumBy(all, ({ inWindow }) => inWindow) - unsentIn(window, whole, scenario);
   const costs = {
     ...splitTotal(whole, ledgers),
     backgroundRate: rateOf(clamped(inWindow, window.sent), window.length),
@@ -56,14 +56,19 @@ export function costsOf(
 /** Those of the measured updates, and those of the others from before the window. */
 type Ledgers = Readonly<Record<"updates" | "others", readonly ByteLedger[]>>;
 
-/** What a saturated link never carried is taken off the updates first, since they are what fills links. */
+/** The background that was queued in the window, and that a saturated link had not carried by its end. */
+function unsentIn(window: WireRecord, whole: WireRecord, { measure }: Scenario): number {
+  const { wire = 0, uncharged = 0 } = whole.waitingByBin[Math.ceil(window.end / measure.bin) - 1] ?? {};
+  return wire === 0 ? 0 : (sum(window.queuedByBin) - window.sent) * (uncharged / wire);
+}
+
 function splitTotal(
-  { queuedByBin, queuedEarly, sent }: WireRecord,
+  { queuedByBin, queuedEarly, sent, waitingByBin }: WireRecord,
   { updates, others }: Ledgers,
 ): Pick<CostsMeasurement, "updates" | "background" | "startUp"> {
   const untilEnd = (ledgers: readonly ByteLedger[]) => sumBy(ledgers, ({ byBin }) => sum(byBin));
   const chargedEarly = sumBy([...updates, ...others], ({ beforeWindow }) => beforeWindow);
-  const rest = clamped(sum(queuedByBin) - untilEnd(updates), sent);
+  const rest = clamped(sum(queuedByBin) - untilEnd(updates) - (waitingByBin.at(-1)?.uncharged ?? 0), sent);
   const startUp = clamped(queuedEarly - chargedEarly + untilEnd(others), rest);
   return { updates: sent - rest, background: rest - startUp, startUp };
 }
@@ -99,9 +104,9 @@ function ledgersOf({ kinds, timed, earlier }: Charges): Ledgers {
   return { updates: [timed, ...early(true)], others: [earlier, ...early(false)] };
 }
 
-/** The bytes that left in each bin. Those that were queued for updates wait behind all others. */
+/** The bytes that left in each bin. */
 function splitBins(
-  { queuedByBin, sentByBin }: WireRecord,
+  { queuedByBin, sentByBin, waitingByBin }: WireRecord,
   { updates, others }: Ledgers,
 ): Record<"series" | "background", number[]> {
   let waiting = 0;
@@ -109,7 +114,7 @@ function splitBins(
   const series = sentByBin.map((sent, index) => {
     const of = (ledgers: readonly ByteLedger[]) => sumBy(ledgers, ({ byBin }) => byBin[index] ?? 0);
     waiting += (queuedByBin[index] ?? 0) - of(updates);
-    const rest = clamped(waiting, sent);
+    const rest = clamped(waiting - (waitingByBin[index]?.uncharged ?? 0), sent);
     waiting -= rest;
     background.push(Math.max(0, rest - of(others)));
     return sent - rest;

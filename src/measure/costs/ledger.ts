@@ -8,6 +8,8 @@ export interface LedgerFrame {
   readonly sites: Int32Array;
   readonly bin: Duration;
   readonly window: Span;
+  /** Counts all wire bytes of the run, and needs to know whose bytes wait for a full link. */
+  readonly wire: { charge(from: number, bytes: number): void };
   /** After the end of the run, bytes still count towards an update's cost, but belong to no span of time. */
   stage: "running" | "draining" | "closed";
 }
@@ -35,6 +37,7 @@ export class ByteLedger {
     this.bySender.add(from, bytes);
     if (sites[from - 1] !== sites[to - 1]) this.crossSite += bytes;
     if (stage !== "running") return;
+    this.frame.wire.charge(from, bytes);
     const index = Math.floor(time / bin);
     while (byBin.length <= index) byBin.push(0);
     byBin[index] = (byBin[index] ?? 0) + bytes;

@@ -34,8 +34,8 @@ export function countAcknowledgement(
   payer: Payer | null,
 ): void {
   if (overhead.acknowledgement === 0) return;
-  payer?.charge(time, link.senderId, link.receiverId, overhead.acknowledgement);
   observer?.transportSent(time, link.senderId, "acknowledgements", overhead.acknowledgement, link.receiverId);
+  payer?.charge(time, link.senderId, link.receiverId, overhead.acknowledgement);
   observer?.packets?.packetSent(time, link, { type: "acknowledgement" }, overhead.acknowledgement);
 }
 
@@ -57,10 +57,10 @@ function countControl(network: Transport, link: CountedLink, { cost, component, 
   const type = isReset ? "reset" : component === "heartbeat" ? "heartbeat" : "handshake";
   const bytes = bytesOf(cost);
   show(network, link, { type }, bytes);
-  payer?.charge(network.scheduler.now, link.senderId, link.receiverId, bytes);
   if (cost.content > 0) count(network, link, component, cost.content);
   if (cost.tls > 0) count(network, link, "tls", cost.tls);
   if (cost.headers > 0) count(network, link, "headers", cost.headers);
+  payer?.charge(network.scheduler.now, link.senderId, link.receiverId, bytes);
 }
 
 function count(
