@@ -180,7 +180,7 @@ function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, pa
   const { from, to } = part;
   const counting = { scenario, kinds, bin: scenario.measure.bin };
   const [whole, window] = [bytesProbe({ ...counting, earlyUntil: from }), bytesProbe({ ...counting, from, to })];
-  const probe = new CostProbe(scenario, conditions.keys, part, whole, { probe: () => spread, flush() {} });
+  const probe = new CostProbe(conditions, part, whole, { probe: () => spread, flush() {} });
   const spread: DisseminationProbe = new DisseminationProbe({
     ...conditions,
     part,

@@ -4,7 +4,7 @@ import type { Measurements } from "./measurements.ts";
 import type { RunMetrics } from "./metric-values.ts";
 
 /** Each kind takes columns of a baseline, and room in a line of a journal. */
-const maxKinds = 32;
+export const maxKinds = 32;
 const maxPatternLength = 72;
 
 /** What the user's code did, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */

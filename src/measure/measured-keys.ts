@@ -116,7 +116,7 @@ export function kindOfTemplate(template: string, { network, cluster }: Scenario)
   return { pattern: patternOfTemplate(template), fits: (key) => expression.test(key) };
 }
 
-function patternOfTemplate(template: string): string {
+export function patternOfTemplate(template: string): string {
   return template.replace(/(?:\{\w+\})+/g, "*");
 }
 

@@ -1,3 +1,4 @@
+import type { Duration } from "../kernel/time.ts";
 import type { Timing } from "../protocols/timing.ts";
 import { isUsersProtocol } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -14,6 +15,8 @@ export class Pace implements Probe {
   readonly scenario: Scenario;
   readonly deadlines: AccountDeadlines;
   timing: Timing;
+  /** The longest silence after which a node may send an update again. A module can only wait with a timer. */
+  longestPause: Duration;
   readonly #withTimers: Timing;
 
   constructor({ scenario, timing, timingWithoutTimers = timing }: Driver) {
@@ -21,6 +24,12 @@ export class Pace implements Probe {
     this.timing = timingWithoutTimers;
     this.#withTimers = timing;
     this.deadlines = decidableDeadlines(this);
+    const ofPreset = timing.sendsOnce === false ? Number.POSITIVE_INFINITY : timing.round;
+    this.longestPause = isUsersProtocol(scenario.protocol) ? 0 : ofPreset;
+  }
+
+  longestTimerSet(delay: Duration): void {
+    if (isUsersProtocol(this.scenario.protocol)) this.longestPause = delay;
   }
 
   hostUsed(member: HostMember): void {

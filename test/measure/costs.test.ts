@@ -159,6 +159,60 @@ describe("with anti-entropy", () => {
   });
 });
 
+describe("with a second copy three seconds after the first", () => {
+  const resending = (idleTimer) => ({
+    name: "resend",
+    start(host) {
+      host.after(idleTimer, () => {});
+      return {
+        publish(item) {
+          const send = () => host.send(2, item, { bytes: 120, items: [item] });
+          send();
+          host.after(3 * second, send);
+        },
+        receive: (from, item) => host.deliver(item, from),
+      };
+    },
+  });
+
+  test.for([
+    ["7 s", 0, 1, true],
+    ["9 s", 60, 2, true],
+    // Nothing is left that could send a copy.
+    ["9 s", 0, 2, false],
+    // Later copies would be background.
+    ["11 s", 60, 2, false],
+  ])("a run of %s with another timer at %i s sees %i copies; lower bound: %s", ([duration, timer, copies, isBound]) => {
+    const fields = { duration, cluster: { nodes: 2 }, workload: [{ ...once, at: "5 s" }] };
+    const { metrics, censored = [] } = runOf(fields, resending(timer * second));
+    expect(metrics["bytes.wirePerUpdate"]).toBe(copies * copy);
+    expect(censored.includes("bytes.wirePerUpdate")).toBe(isBound);
+  });
+
+  test("a silence that outlasts every timer of the protocol shows the whole cost", () => {
+    const pinging = flood({ more: (host) => every(host, second, () => host.send(host.neighbours[0], null, 10)) });
+    expect(runOf({ duration: "7 s", workload: [{ ...once, at: "5 s" }] }, pinging).censored).toBeUndefined();
+  });
+});
+
+describe("the forms of a kind of key", () => {
+  const formsOf = (workload) =>
+    Object.fromEntries(
+      runOf({ duration: "20 s", workload }).measurements.bytes.costs.byKind[0].forms.map(({ pattern, bytes }) => [
+        pattern,
+        bytes / 6 - 20 - udp,
+      ]),
+    );
+  const often = { key: "k:{node}", from: [1, 2], every: "1 s", size: "100 B" };
+
+  test.for([
+    [{ key: "k:{node}", from: 3, size: "50 B" }, { "k:{node} from 3 once": 50 }],
+    [{ key: "k:{node}", from: 1, at: "9.5 s", size: "500 B" }, { "k:{node} from 1 once": 500 }],
+  ])("are the entries of the workload that share its pattern: %j", ([rare, forms]) => {
+    expect(formsOf([often, rare])).toEqual({ "k:{node} from 1 every 1 s": 100, ...forms });
+  });
+});
+
 describe("on a saturated link", () => {
   // Node 1 offers 1,000 B/s of background, and node 2 a tenth of that.
   const beating = flood({

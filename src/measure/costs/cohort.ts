@@ -1,17 +1,31 @@
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { Payer } from "../../network/observer.ts";
+import type { SpreadVersion } from "../spread/version.ts";
 import type { ByteLedger } from "./ledger.ts";
 
 /** Copies are still flowing if the oldest update had one in this last share of the time for which it was watched. */
 const lastStretch = 0.2;
 
-/** The updates of one kind of key and one stage of the run, and their wire bytes by the age at which they were sent. */
+/** How long the updates were watched, and how long they would have had to be. */
+export interface Watch {
+  readonly end: Time;
+  /** For how long after the last delivery copies count. */
+  readonly settle: Duration;
+  /** The longest silence after which the protocol could still send a copy. */
+  readonly pause: Duration;
+}
+
+/** The updates of one kind or form of key and one stage of the run, and their wire bytes by the age at which they were sent. */
 export class Cohort {
   readonly ledger: ByteLedger;
   /** When they were published, in any order. */
   readonly publications: Time[] = [];
   first: Time = Number.POSITIVE_INFINITY;
   last: Time = 0;
+  /** When the first one reached its last node. */
+  #firstReached: Time = 0;
+  /** The infos that entered their origins' stores, and their bytes. */
+  readonly infos = { count: 0, bytes: 0 };
   /** By `ageBinOf`. */
   readonly bytesByAge: number[] = [];
   /** The payers of messages that hold nothing else, which saves an object for most messages. */
@@ -23,7 +37,30 @@ export class Cohort {
     this.ledger = ledger;
   }
 
-  published(time: Time): void {
+  /** One for the updates of all these, which share a ledger; undefined for none. */
+  static union(cohorts: readonly Cohort[]): Cohort | undefined {
+    if (cohorts[0] === undefined || cohorts.length === 1) return cohorts[0];
+    const all = new Cohort(cohorts[0].ledger);
+    for (const one of cohorts) {
+      if (one.first < all.first) all.#firstReached = one.#firstReached;
+      for (const time of one.publications) all.#add(time);
+      for (const [ageBin, bytes] of one.bytesByAge.entries())
+        all.bytesByAge[ageBin] = (all.bytesByAge[ageBin] ?? 0) + bytes;
+      all.oldestCopy = Math.max(all.oldestCopy, one.oldestCopy);
+      all.infos.count += one.infos.count;
+      all.infos.bytes += one.infos.bytes;
+    }
+    return all;
+  }
+
+  published({ publishedAt, lastReachedAt, length }: SpreadVersion): void {
+    if (publishedAt < this.first) this.#firstReached = lastReachedAt;
+    this.#add(publishedAt);
+    if (length > 0) this.infos.count++;
+    this.infos.bytes += length;
+  }
+
+  #add(time: Time): void {
     this.publications.push(time);
     this.first = Math.min(this.first, time);
     this.last = Math.max(this.last, time);
@@ -58,8 +95,10 @@ export class Cohort {
   }
 
   /** Whether no update was watched for long enough to see all its copies, so that `meanCost` is a lower bound. */
-  isCutShort(end: Time): boolean {
-    return this.oldestCopy > (1 - lastStretch) * (end - this.first);
+  isCutShort({ end, settle, pause }: Watch): boolean {
+    const silentFrom = Math.max(this.#firstReached, this.first + this.oldestCopy);
+    const mayResume = end < Math.min(silentFrom + pause, this.#firstReached + settle);
+    return mayResume || this.oldestCopy > (1 - lastStretch) * (end - this.first);
   }
 }
 

@@ -1,15 +1,16 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Payer } from "../../network/observer.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
 import type { DrainMoment, Probe } from "../../simulation/trace.ts";
 import type { ClockTime, TracedInfo, TracedMessage, TracedVersion } from "../../simulation/traced.ts";
+import type { Conditions } from "../conditions.ts";
 import { KeyGroups } from "../key-group.ts";
-import type { KeyClasses } from "../measured-keys.ts";
+import type { Pace } from "../pace.ts";
 import { everything, type Part } from "../part.ts";
 import type { DisseminationProbe } from "../spread/dissemination.ts";
 import { type GroupSamples, isSettled, type SpreadVersion, type UpdateStage } from "../spread/version.ts";
-import { Cohort, type CohortShare } from "./cohort.ts";
+import { Cohort, type CohortShare, type Watch } from "./cohort.ts";
+import { entriesByKind, KeyForms } from "./key-forms.ts";
 import { ByteLedger, type LedgerFrame } from "./ledger.ts";
 
 /** The probe that follows the same updates, and calls `stamped` and `finished`. */
@@ -19,21 +20,30 @@ export interface FollowedSpread {
   readonly flush: () => void;
 }
 
-/** The updates of one kind of key, by stage. */
-export interface KindCharges extends Partial<Record<UpdateStage, Cohort>> {
+type Stages = Partial<Record<UpdateStage, Cohort | undefined>>;
+
+/** The updates of one kind or form of key, by stage. */
+export interface KindCharges extends Stages {
   /** Undefined where all keys are measured. */
   readonly pattern: string | undefined;
 }
 
+interface Kind {
+  /** Null where all keys are measured. */
+  readonly forms: KeyForms | null;
+  readonly byForm: Map<string, Stages>;
+  /** Only the end shows which kinds of the warm-up are timed, so each has a ledger of its own. */
+  early?: ByteLedger;
+}
+
 /** What the probe has found when the run is over. */
 export interface Charges {
-  readonly kinds: readonly Readonly<KindCharges>[];
+  readonly kinds: readonly Readonly<KindCharges & { forms: readonly KindCharges[] }>[];
   /** Of the timed updates of all kinds. */
   readonly timed: ByteLedger;
   /** Of the updates from before the window that nothing times. */
   readonly earlier: ByteLedger;
-  /** Until when the updates were watched. */
-  readonly end: Time;
+  readonly watch: Watch;
 }
 
 /** A value of a measured key, under the time by which messages name it. */
@@ -63,19 +73,24 @@ const unmeasured: Update[] = [];
  */
 export class CostProbe implements Probe {
   readonly #spread: FollowedSpread;
+  readonly #pace: Pace;
   readonly #settle: Duration;
   readonly #frame: LedgerFrame;
   readonly #isMeasured: (key: string) => boolean;
   /** By key: the updates whose copies may still count, oldest first. */
   readonly #updates: KeyGroups<Update[]>;
-  readonly #kinds = new Map<GroupSamples, KindCharges>();
+  readonly #kinds = new Map<GroupSamples, Kind>();
+  readonly #entries: ReturnType<typeof entriesByKind>;
   readonly #timed: ByteLedger;
   readonly #earlier: Cohort;
   #flushedAt: Time = 0;
   #end: Time = 0;
+  #isIdle = false;
 
-  constructor(scenario: Scenario, keys: KeyClasses, part: Part, wire: LedgerFrame["wire"], spread: FollowedSpread) {
-    const { cluster, measure } = scenario;
+  constructor({ keys, pace }: Conditions, part: Part, wire: LedgerFrame["wire"], spread: FollowedSpread) {
+    const { cluster, measure } = pace.scenario;
+    this.#pace = pace;
+    this.#entries = entriesByKind(pace.scenario);
     const sites = Int32Array.from(cluster.nodes, ({ site }) => site);
     this.#spread = spread;
     this.#settle = measure.settle;
@@ -96,8 +111,7 @@ export class CostProbe implements Probe {
   }
 
   finished(version: SpreadVersion): void {
-    if (version.group !== null && this.#isMeasured(version.key))
-      this.#cohortOf(version)?.published(version.publishedAt);
+    if (version.group !== null && this.#isMeasured(version.key)) this.#cohortOf(version)?.published(version);
   }
 
   payerOf(time: Time, message: TracedMessage, to: number): Payer | null {
@@ -116,16 +130,22 @@ export class CostProbe implements Probe {
   }
 
   /** Watches for as long as the times do, and no longer, so that a cost does not depend on the other probes. */
-  isWaiting({ time }: DrainMoment): boolean {
+  isWaiting({ time, isIdle }: DrainMoment): boolean {
     if (this.#frame.stage === "closed") return false;
     this.#end = time;
+    this.#isIdle = isIdle;
     if (this.#spread.probe().isClosed) this.#frame.stage = "closed";
     return false;
   }
 
   /** Call this once the spread is closed. */
   charges(): Charges {
-    return { kinds: [...this.#kinds.values()], timed: this.#timed, earlier: this.#earlier.ledger, end: this.#end };
+    const kinds = [...this.#kinds].map(([{ pattern }, kind]) => {
+      const forms = finalForms(kind);
+      return { ...unionOf(pattern, forms), forms };
+    });
+    const watch = { end: this.#end, settle: this.#settle, pause: this.#isIdle ? 0 : this.#pace.longestPause };
+    return { kinds, timed: this.#timed, earlier: this.#earlier.ledger, watch };
   }
 
   #sharesOf(time: Time, message: TracedMessage, to: number): CohortShare | null {
@@ -178,14 +198,36 @@ export class CostProbe implements Probe {
     this.#spread.flush();
   }
 
-  #cohortOf({ group, stage, publishedAt }: SpreadVersion): Cohort | null {
+  #cohortOf(version: SpreadVersion): Cohort | null {
+    const { group, stage, publishedAt } = version;
     if (group === null) return publishedAt < this.#frame.window.from ? this.#earlier : null;
-    const cohorts = this.#kinds.get(group) ?? { pattern: group.pattern };
-    this.#kinds.set(group, cohorts);
-    // Only the end shows which kinds of the warm-up are timed, so each has a ledger of its own.
-    cohorts[stage] ??= new Cohort(stage === "timed" ? this.#timed : new ByteLedger(this.#frame));
+    const { pattern } = group;
+    const kind: Kind = this.#kinds.get(group) ?? {
+      forms: pattern === undefined ? null : new KeyForms(this.#pace.scenario, pattern, this.#entries.get(pattern)),
+      byForm: new Map(),
+    };
+    this.#kinds.set(group, kind);
+    const form = kind.forms?.of(version) ?? "";
+    const cohorts = kind.byForm.get(form) ?? {};
+    kind.byForm.set(form, cohorts);
+    if (stage === "early") kind.early ??= new ByteLedger(this.#frame);
+    cohorts[stage] ??= new Cohort(stage === "timed" ? this.#timed : assertDefined(kind.early));
     return cohorts[stage];
   }
+}
+
+function finalForms({ forms, byForm }: Kind): KindCharges[] {
+  const parts = new Map<string, Stages[]>();
+  for (const [form, stages] of byForm) {
+    const name = forms?.final(form) ?? form;
+    parts.set(name, [...(parts.get(name) ?? []), stages]);
+  }
+  return [...parts].map(([name, stages]) => unionOf(name, stages));
+}
+
+function unionOf(pattern: string | undefined, parts: readonly Stages[]): KindCharges {
+  const of = (stage: UpdateStage) => Cohort.union(parts.flatMap((part) => part[stage] ?? []));
+  return { pattern, timed: of("timed"), early: of("early") };
 }
 
 /** The part of a message that is there for its infos. */

@@ -7,11 +7,12 @@ import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { WireRecord } from "../bytes.ts";
+import { maxKinds } from "../kind-metrics.ts";
 import type { SteadyState } from "../steady.ts";
-import type { Cohort } from "./cohort.ts";
-import type { Charges } from "./cost-probe.ts";
+import type { Cohort, Watch } from "./cohort.ts";
+import type { Charges, KindCharges } from "./cost-probe.ts";
 import type { ByteLedger } from "./ledger.ts";
-import type { CostsMeasurement, UpdateCost } from "./measurement.ts";
+import type { CostsMeasurement, KindCost, UpdateCost } from "./measurement.ts";
 
 export interface RunTraffic {
   readonly whole: WireRecord;
@@ -29,7 +30,7 @@ export function costsOf(
   charges: Charges,
   { whole, window, steadyFrom }: RunTraffic,
 ): { readonly costs: CostsMeasurement; readonly series: readonly number[] } | undefined {
-  const { kinds, end } = charges;
+  const { kinds, watch } = charges;
   const ledgers = ledgersOf(charges);
   const all = [...ledgers.updates, ...ledgers.others];
   if (isProgram(scenario.protocol) || (kinds.length > 0 && all.every(({ total }) => total === 0))) return undefined;
@@ -41,13 +42,11 @@ export function costsOf(
     ...splitTotal(whole, ledgers),
     backgroundRate: rateOf(clamped(inWindow, window.sent), window.length),
     steadyBackgroundRate: steadyRateOf(background, steadyFrom(regularFrom(scenario, charges, recurs)), scenario),
-    perUpdate: pooledCost(timed.length > 0 ? timed : early, end),
-    byKind: kinds
-      .flatMap(({ pattern, timed, early }) => {
-        const cost = meanCost([timed ?? early ?? []].flat(), end);
-        return pattern === undefined || cost === null ? [] : { pattern, ...cost };
-      })
-      .sort((a, b) => (a.pattern < b.pattern ? -1 : 1)),
+    perUpdate: pooledCost(timed.length > 0 ? timed : early, watch),
+    byKind: kindCosts(kinds, watch).map((cost) => {
+      const forms = kindCosts(kinds.find(({ pattern }) => pattern === cost.pattern)?.forms ?? [], watch);
+      return { ...cost, ...(forms.length > 1 && forms.length <= maxKinds && { forms }) };
+    }),
     recurs,
   };
   return { costs, series };
@@ -122,16 +121,28 @@ function splitBins(
   return { series, background };
 }
 
-/** Null where no copy was seen: such an update is not known to be free. */
-function meanCost(cohorts: readonly Cohort[], end: Time): UpdateCost | null {
-  const published = cohorts.filter(({ publications }) => publications.length > 0);
-  const count = sumBy(published, ({ publications }) => publications.length);
-  const bytes = sumBy(published, (cohort) => cohort.meanCost(end) * (cohort.publications.length / count));
-  return bytes === 0 ? null : { bytes, ...(published.some((one) => one.isCutShort(end)) && { censored: true }) };
+function kindCosts(kinds: readonly KindCharges[], watch: Watch): KindCost[] {
+  return kinds
+    .flatMap(({ pattern, timed, early }) => {
+      const cohort = timed ?? early;
+      const cost = cohort && meanCost([cohort], watch);
+      if (pattern === undefined || !cohort || !cost) return [];
+      const size = cohort.infos.bytes / (cohort.infos.count || 1);
+      return { pattern, ...cost, size, ...(cohort === early && { early: cohort.publications.length }) };
+    })
+    .sort((a, b) => (a.pattern < b.pattern ? -1 : 1));
 }
 
-function pooledCost(cohorts: readonly Cohort[], end: Time): CostsMeasurement["perUpdate"] {
-  const cost = meanCost(cohorts, end);
+/** Null where no copy was seen: such an update is not known to be free. */
+function meanCost(cohorts: readonly Cohort[], watch: Watch): UpdateCost | null {
+  const published = cohorts.filter(({ publications }) => publications.length > 0);
+  const count = sumBy(published, ({ publications }) => publications.length);
+  const bytes = sumBy(published, (cohort) => cohort.meanCost(watch.end) * (cohort.publications.length / count));
+  return bytes === 0 ? null : { bytes, ...(published.some((one) => one.isCutShort(watch)) && { censored: true }) };
+}
+
+function pooledCost(cohorts: readonly Cohort[], watch: Watch): CostsMeasurement["perUpdate"] {
+  const cost = meanCost(cohorts, watch);
   if (cost === null) return null;
   const ledgers = [...new Set(cohorts.map(({ ledger }) => ledger))];
   const byNode = ledgers

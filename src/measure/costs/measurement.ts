@@ -12,7 +12,10 @@ export interface CostsMeasurement {
   readonly steadyBackgroundRate: number | null;
   /** Over the updates that the times cover; null without any. */
   readonly perUpdate: (UpdateCost & UpdateRoutes) | null;
-  readonly byKind: readonly (UpdateCost & { readonly pattern: string })[];
+  readonly byKind: readonly (KindCost & {
+    /** Its entries of the workload, or its keys without their numbers and ids; absent unless there are several. */
+    readonly forms?: readonly KindCost[];
+  })[];
   /** Whether updates keep coming until the end, so that the rates of all traffic last. */
   readonly recurs: boolean;
 }
@@ -20,8 +23,16 @@ export interface CostsMeasurement {
 export interface UpdateCost {
   /** The mean, for all nodes together. */
   readonly bytes: number;
-  /** Copies were still being sent when the run ended, so this is a lower bound. */
+  /** More copies could still follow when the run ended, so this is a lower bound. */
   readonly censored?: true;
+}
+
+export interface KindCost extends UpdateCost {
+  readonly pattern: string;
+  /** The mean length of its infos, before compression. */
+  readonly size: number;
+  /** The number of its updates, if all were in the warm-up. */
+  readonly early?: number;
 }
 
 /** Parts of an update's cost. */

@@ -1,3 +1,4 @@
+import { infoSizePrefix, withGatedCosts } from "../../measure/costs/gated-costs.ts";
 import type { DigestTrail } from "../../measure/digest-trail.ts";
 import { withKindMetrics } from "../../measure/kind-metrics.ts";
 import type { MetricValues, RunMetrics } from "../../measure/metric-values.ts";
@@ -39,7 +40,7 @@ export function recordOf({ scenario, runs, hasOldFingerprints }: Report): Record
     scenario: scenario.name,
     settings: settingsDigest(scenario),
     ...(hasOldFingerprints ? { hasOldFingerprints } : {}),
-    runs: (scenario.gate ? runs.map(withKindMetrics) : runs).map(
+    runs: (scenario.gate ? withGatedCosts(runs.map(withKindMetrics)) : runs).map(
       ({ seed, fingerprint, course, metrics, censored, measurements }) => ({
         seed,
         fingerprint,
@@ -53,9 +54,6 @@ export function recordOf({ scenario, runs, hasOldFingerprints }: Report): Record
 
 /** The description of a metric, by its name. */
 export type RecordedMetric = Pick<Metric, "name" | "unit" | "label" | "worse">;
-
-/** Begins the name of the mean size of the infos with one prefix, which a threshold's baseline holds. */
-export const infoSizePrefix = "infos.size.";
 
 /** A metric of the list, or one of a prefix of keys; of one that is not known any more, no more than the name. */
 export function metricNamed(name: string): RecordedMetric {

@@ -98,6 +98,37 @@ test("a busy service fails on a rare kind of key or on its background, but not o
   expect(await check()).toMatchObject(outcome(1, /5 %: background \+8/));
 });
 
+test("a rare kind fails if it is renamed and 8 % dearer, but not if it is only renamed", async () => {
+  const { check } = project("busy.yaml", "flood.mjs");
+  await check("--update");
+  const renamed = ["--strict", "--set", "workload.1.key=layout"];
+  expect(await check(...renamed)).toMatchObject({ code: 0 });
+  expect(await check(...renamed, "--set", "workload.1.size=2160B")).toMatchObject(
+    outcome(1, /5 %: bytes per update, layout \+7/),
+  );
+});
+
+test("a rare entry of the workload fails if it grows, although a frequent one has the same keys", async () => {
+  const { check, edit } = project("entries.yaml", "flood.mjs");
+  await check("--update");
+  expect(await check("--set", "workload.1.size=330B")).toMatchObject(
+    outcome(1, /5 %: bytes per update, load:\{node\} from 1 every 9 s \+[89]/),
+  );
+  edit("entries.yaml", "every: 9 s", "every: 8 s");
+  expect(await check("--strict")).toMatchObject({ code: 0 });
+});
+
+test("a rare key of an application fails if it grows, although a frequent one has the same prefix", async () => {
+  const { check, edit } = project("prefix.yaml", "prefix.mjs");
+  await check("--update");
+  edit("prefix.mjs", '"svc:routes", text(1000)', '"svc:routes", text(1100)');
+  expect(await check()).toMatchObject(outcome(1, /5 %: bytes per update, svc:routes \+[6-9]/));
+  edit("prefix.mjs", '"svc:schema", text(600)', '"svc:layout", text(700)');
+  expect(await check()).toMatchObject(outcome(1, /5 %: bytes per update, svc:layout.* \+1?\d/));
+  edit("prefix.mjs", '"svc:routes"', '"svc:tables"');
+  expect(await check("--strict")).toMatchObject({ code: 0 });
+});
+
 test("a rare value fails if it grows, even where compression hides that on the wire", async () => {
   const { check, edit } = project("padded.yaml", "padded.mjs");
   await check("--update");

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { withInfoSizes } from "../../../src/report/check/threshold/info-sizes.ts";
 import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
 import { sensitivityLines } from "../../../src/report/check/threshold/text.ts";
 import { headlineMetrics } from "../../../src/scenario/expect/threshold.ts";
@@ -37,7 +36,11 @@ test.for<[string, number, Record<string, number>, string[]]>([
   ["the mix changes", 200, usual, []],
   ["a dear kind is added", 200, { ...usual, c: 9000 }, []],
   ["a kind is renamed", 110, { a: 100, c: 1000 }, []],
-  ["a renamed kind is dearer", 120, { a: 100, c: 2000 }, [`${cost} worse`]],
+  ["a renamed kind is dearer", 120, { a: 100, c: 2000 }, [`${cost}.c worse`]],
+  ["a rare kind is renamed and 8 % dearer", 111, { a: 100, c: 1080 }, [`${cost}.c worse`]],
+  ["a kind is renamed, and a dear one is added", 200, { a: 100, c: 9000, d: 1000 }, []],
+  ["both kinds are renamed", 110, { z: 100, y: 1000 }, []],
+  ["both are renamed, and one is dearer", 111, { z: 100, y: 1080 }, [`${cost}.y worse`]],
 ])("with three seeds, %s", ([, pooled, kinds, expected]) => {
   expect(findings(columns(3, 110, usual), columns(3, pooled, kinds))).toEqual(expected);
 });
@@ -68,16 +71,26 @@ test("a seed that never publishes a kind, or ends amid its copies, fails nothing
     expect(findings(before, { ...before, [`${cost}.b`]: seeds(20, 1000, first) })).toEqual([]);
 });
 
-test("the size of infos is known with compression, for a prefix that only one kind has", () => {
-  const sizesWith = (compression: number) => {
-    const metrics = {
-      ...{ "dissemination.t99.p50.a:*": 1, "dissemination.t99.p50.b:x": 1, "dissemination.t99.p50.b:y": 1 },
-      ...{ "infos.bytes.a": 600, "infos.sent.a": 3, "infos.bytes.b": 9, "infos.sent.b": 1 },
-      ...{ "infos.bytes.node": 9, "infos.sent.node": 1, "wire.compression": compression },
-    };
-    return Object.entries(withInfoSizes([{ metrics }])[0].metrics).filter(([name]) => name.startsWith("infos.size"));
-  };
-  expect([sizesWith(-50), sizesWith(0)]).toEqual([[["infos.size.a", 200]], []]);
+test("a cost that is a lower bound in every seed leaves the check undecided if it moves", () => {
+  const side = (bytes: number) => ({ ...columns(3, 110, usual), [`${cost}.b`]: seeds(3, 0).map(() => `>${bytes}`) });
+  expect(findings(side(1000), side(1000))).toEqual([]);
+  expect(findings(side(1000), side(1080))).toEqual([`${cost}.b undecided`]);
+});
+
+test("the size of infos follows a renamed kind", () => {
+  const before = { ...columns(3, 110, usual), "infos.size.b": seeds(3, 500) };
+  const after = { ...columns(3, 110, { a: 100, c: 1000 }), "infos.size.c": seeds(3, 550) };
+  expect(findings(before, after)).toEqual(["infos.size.c worse"]);
+});
+
+test("a renamed kind's cost at start-up is compared only with one at start-up", () => {
+  const side = (kind: string, bytes: number, early: number) => ({
+    ...columns(3, 110, { a: 100, [kind]: bytes }),
+    ...{ "workload.updates": seeds(3, 50), "warmup.updates": seeds(3, 5) },
+    ...{ [`workload.updates.${kind}`]: seeds(3, 1), [`warmup.updates.${kind}`]: seeds(3, early) },
+  });
+  expect(findings(side("b", 1000, 1), side("c", 1080, 1))).toEqual([`${cost}.c worse`]);
+  expect(findings(side("b", 1000, 1), side("c", 1080, 0))).toEqual([]);
 });
 
 test.for<[number, string[]]>([

@@ -1,0 +1,45 @@
+// The costs that only a threshold's baseline holds: those of the forms of a kind of key, and the sizes of their infos.
+
+import type { Measurements } from "../measurements.ts";
+import type { RunMetrics } from "../metric-values.ts";
+import type { KindCost } from "./measurement.ts";
+
+/** Begins the name of the mean size of the infos of one kind or form. */
+export const infoSizePrefix = "infos.size.";
+
+const costPrefix = "bytes.wirePerUpdate.";
+
+/**
+ * Forms that all runs have get costs of their own, and replace their kind's if it has no others, since that moves with
+ * their mix. Test values often compress far better than real ones, so that they can double without costing more on the
+ * wire; with compression, the sizes show that.
+ */
+export function withGatedCosts<Run extends RunMetrics & { readonly measurements: Measurements }>(
+  runs: readonly Run[],
+): Run[] {
+  const kindsOf = ({ measurements, metrics }: Run) =>
+    (measurements.bytes.costs?.byKind ?? []).filter(({ pattern }) => costPrefix + pattern in metrics);
+  const kinds = runs.flatMap(kindsOf);
+  const seen = new Map<string, number>();
+  for (const { pattern } of kinds.flatMap(({ forms = [] }) => forms)) seen.set(pattern, (seen.get(pattern) ?? 0) + 1);
+  const isShared = ({ pattern }: KindCost) => seen.get(pattern) === runs.length;
+  const kept = new Set(kinds.flatMap(({ pattern, forms }) => (forms?.every(isShared) ? [] : pattern)));
+  const isCompressed = runs.some(({ metrics }) => metrics["wire.compression"]);
+  return runs.map((run) => {
+    const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
+    for (const kind of kindsOf(run)) {
+      const forms = (kind.forms ?? []).filter((form) => isShared(form) && !kept.has(form.pattern));
+      if (!kept.has(kind.pattern)) {
+        delete metrics[costPrefix + kind.pattern];
+        censored.delete(costPrefix + kind.pattern);
+      }
+      for (const { pattern, bytes, size, ...marks } of kept.has(kind.pattern) ? [kind, ...forms] : forms) {
+        metrics[costPrefix + pattern] = bytes;
+        if (isCompressed) metrics[infoSizePrefix + pattern] = size;
+        if (marks.censored) censored.add(costPrefix + pattern);
+        if (marks.early && pattern !== kind.pattern) metrics[`warmup.updates.${pattern}`] = marks.early;
+      }
+    }
+    return { ...run, metrics, ...(run.censored || censored.size > 0 ? { censored: [...censored] } : {}) };
+  });
+}

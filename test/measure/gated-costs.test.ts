@@ -1,0 +1,49 @@
+import { expect, test } from "vitest";
+import { withGatedCosts } from "../../src/measure/costs/gated-costs.ts";
+import { KeyForms } from "../../src/measure/costs/key-forms.ts";
+
+const cost = (pattern: string, bytes: number, more = {}) => ({ pattern, bytes, size: bytes / 10, ...more });
+
+function runWith(forms: object[] | undefined, compression = 0) {
+  return {
+    metrics: { "bytes.wirePerUpdate.a:*": 500, "wire.compression": compression },
+    measurements: { bytes: { costs: { byKind: [cost("a:*", 500, { forms })] } } },
+  };
+}
+
+const gated = (...runs: ReturnType<typeof runWith>[]) => {
+  const { "wire.compression": _, ...metrics } = withGatedCosts(runs)[0].metrics;
+  return metrics;
+};
+
+const [x, y] = [cost("a:x", 100), cost("a:y", 900)];
+
+test("forms that every run has replace their kind, and have sizes with compression", () => {
+  const costs = { "bytes.wirePerUpdate.a:x": 100, "bytes.wirePerUpdate.a:y": 900 };
+  expect(gated(runWith([x, y]), runWith([x, y]))).toEqual(costs);
+  expect(gated(runWith([x, y], -50))).toEqual({ ...costs, "infos.size.a:x": 10, "infos.size.a:y": 90 });
+  expect(gated(runWith(undefined, -50))).toEqual({ "bytes.wirePerUpdate.a:*": 500, "infos.size.a:*": 50 });
+});
+
+test("a kind stays for the forms that only some runs have", () => {
+  expect(gated(runWith([x, y]), runWith([x, cost("a:z", 900)]))).toEqual({
+    "bytes.wirePerUpdate.a:*": 500,
+    "bytes.wirePerUpdate.a:x": 100,
+  });
+});
+
+test("a form keeps the marks of a lower bound and of the start-up", () => {
+  const [{ metrics, censored }] = withGatedCosts([runWith([cost("a:x", 1, { censored: true }), { ...y, early: 2 }])]);
+  expect([censored, metrics["warmup.updates.a:y"]]).toEqual([["bytes.wirePerUpdate.a:x"], 2]);
+});
+
+test("the form of a key from code lacks its numbers, and any part that takes many names", () => {
+  const forms = new KeyForms({}, "app/*");
+  const users = [..."abcdefghijklmnopq"].map((name) => `app/v1/user/${name}/seen`);
+  const first = ["app/v1/load/12", "app/v1/routes", ...users].map((key) => forms.of({ key }));
+  expect([...new Set(first.map((form) => forms.final(form)))]).toEqual([
+    "app/v*/load/*",
+    "app/v*/routes",
+    "app/v*/user/*/seen",
+  ]);
+});
