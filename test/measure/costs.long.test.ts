@@ -97,6 +97,16 @@ test.for([
   expect(labels).not.toContain("wire bytes");
 });
 
+test.for([
+  ["consul-lan", true],
+  ["memberlist-lan", false],
+  ["cockroach-25.4", false],
+])("four seconds after an update, %s can still send a copy: %s", ([preset, isBound]) => {
+  const workload = [{ key: "config", from: 1, at: "16 s", size: "200 B" }];
+  const fields = { cluster: { nodes: 4 }, network: lan("1 ms"), warmup: "15 s", duration: "20 s", workload };
+  expect(shown({ ...fields, protocol: { preset } }).cells["bytes per update"].text.includes(">")).toBe(isBound);
+});
+
 describe("one update among 50 nodes", () => {
   const fields = (size, more) => ({ network: lan("5 ms"), workload: [{ key: "config", from: 1, size }], ...more });
 

@@ -195,6 +195,22 @@ describe("with a second copy three seconds after the first", () => {
   });
 });
 
+test("a reply without an update is background, even if it acknowledges one", () => {
+  const acknowledging = {
+    name: "acknowledge",
+    start: (host) => ({
+      publish: (item) => host.send(2, item, { bytes: 120, items: [item] }),
+      receive(from, item) {
+        if (item === null) return;
+        host.deliver(item, from);
+        host.send(from, null, 10);
+      },
+    }),
+  };
+  const { costs } = runOf({ cluster: { nodes: 2 } }, acknowledging).measurements.bytes;
+  expect(costs).toMatchObject({ updates: copy, background: 10 + udp });
+});
+
 describe("the forms of a kind of key", () => {
   const formsOf = (workload) =>
     Object.fromEntries(

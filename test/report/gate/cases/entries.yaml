@@ -3,7 +3,7 @@ name: entries
 seeds: 3
 duration: 20 s
 protocol: { module: ./flood.mjs }
-cluster: { nodes: 4, overlay: ring }
+cluster: { nodes: 4, overlay: line }
 network: { sites: { latency: 5 ms } }
 workload:
   - { key: "load:{node}", from: all, every: 200 ms, size: 100 B }
