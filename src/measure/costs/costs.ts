@@ -7,11 +7,12 @@ import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { WireRecord } from "../bytes.ts";
+import { maxKinds } from "../kind-metrics.ts";
 import type { SteadyState } from "../steady.ts";
-import type { Cohort } from "./cohort.ts";
-import type { Charges } from "./cost-probe.ts";
+import type { Cohort, Watch } from "./cohort.ts";
+import type { Charges, KindCharges } from "./cost-probe.ts";
 import type { ByteLedger } from "./ledger.ts";
-import type { CostsMeasurement, UpdateCost } from "./measurement.ts";
+import type { CostsMeasurement, KindCost, UpdateCost } from "./measurement.ts";
 
 export interface RunTraffic {
   readonly whole: WireRecord;
@@ -29,25 +30,23 @@ export function costsOf(
   charges: Charges,
   { whole, window, steadyFrom }: RunTraffic,
 ): { readonly costs: CostsMeasurement; readonly series: readonly number[] } | undefined {
-  const { kinds, end } = charges;
+  const { kinds, watch } = charges;
   const ledgers = ledgersOf(charges);
   const all = [...ledgers.updates, ...ledgers.others];
   if (isProgram(scenario.protocol) || (kinds.length > 0 && all.every(({ total }) => total === 0))) return undefined;
   const [timed, early] = [kinds.flatMap(({ timed }) => timed ?? []), kinds.flatMap(({ early }) => early ?? [])];
   const recurs = mayRecur(scenario) && timed.some(({ publications }) => lastUntil(window.end, publications));
   const { series, background } = splitBins(whole, ledgers);
-  const inWindow = sum(window.queuedByBin) - sumBy(all, ({ inWindow }) => inWindow);
+  const inWindow = sum(window.queuedByBin) - sumBy(all, ({ inWindow }) => inWindow) - unsentIn(window, whole, scenario);
   const costs = {
     ...splitTotal(whole, ledgers),
     backgroundRate: rateOf(clamped(inWindow, window.sent), window.length),
     steadyBackgroundRate: steadyRateOf(background, steadyFrom(regularFrom(scenario, charges, recurs)), scenario),
-    perUpdate: pooledCost(timed.length > 0 ? timed : early, end),
-    byKind: kinds
-      .flatMap(({ pattern, timed, early }) => {
-        const cost = meanCost([timed ?? early ?? []].flat(), end);
-        return pattern === undefined || cost === null ? [] : { pattern, ...cost };
-      })
-      .sort((a, b) => (a.pattern < b.pattern ? -1 : 1)),
+    perUpdate: pooledCost(timed.length > 0 ? timed : early, watch),
+    byKind: kindCosts(kinds, watch).map((cost) => {
+      const forms = kindCosts(kinds.find(({ pattern }) => pattern === cost.pattern)?.forms ?? [], watch);
+      return { ...cost, ...(forms.length > 1 && forms.length <= maxKinds && { forms }) };
+    }),
     recurs,
   };
   return { costs, series };
@@ -56,14 +55,19 @@ export function costsOf(
 /** Those of the measured updates, and those of the others from before the window. */
 type Ledgers = Readonly<Record<"updates" | "others", readonly ByteLedger[]>>;
 
-/** What a saturated link never carried is taken off the updates first, since they are what fills links. */
+/** The background that was queued in the window, and that a saturated link had not carried by its end. */
+function unsentIn(window: WireRecord, whole: WireRecord, { measure }: Scenario): number {
+  const { wire = 0, uncharged = 0 } = whole.waitingByBin[Math.ceil(window.end / measure.bin) - 1] ?? {};
+  return wire === 0 ? 0 : (sum(window.queuedByBin) - window.sent) * (uncharged / wire);
+}
+
 function splitTotal(
-  { queuedByBin, queuedEarly, sent }: WireRecord,
+  { queuedByBin, queuedEarly, sent, waitingByBin }: WireRecord,
   { updates, others }: Ledgers,
 ): Pick<CostsMeasurement, "updates" | "background" | "startUp"> {
   const untilEnd = (ledgers: readonly ByteLedger[]) => sumBy(ledgers, ({ byBin }) => sum(byBin));
   const chargedEarly = sumBy([...updates, ...others], ({ beforeWindow }) => beforeWindow);
-  const rest = clamped(sum(queuedByBin) - untilEnd(updates), sent);
+  const rest = clamped(sum(queuedByBin) - untilEnd(updates) - (waitingByBin.at(-1)?.uncharged ?? 0), sent);
   const startUp = clamped(queuedEarly - chargedEarly + untilEnd(others), rest);
   return { updates: sent - rest, background: rest - startUp, startUp };
 }
@@ -99,9 +103,9 @@ function ledgersOf({ kinds, timed, earlier }: Charges): Ledgers {
   return { updates: [timed, ...early(true)], others: [earlier, ...early(false)] };
 }
 
-/** The bytes that left in each bin. Those that were queued for updates wait behind all others. */
+/** The bytes that left in each bin. */
 function splitBins(
-  { queuedByBin, sentByBin }: WireRecord,
+  { queuedByBin, sentByBin, waitingByBin }: WireRecord,
   { updates, others }: Ledgers,
 ): Record<"series" | "background", number[]> {
   let waiting = 0;
@@ -109,7 +113,7 @@ function splitBins(
   const series = sentByBin.map((sent, index) => {
     const of = (ledgers: readonly ByteLedger[]) => sumBy(ledgers, ({ byBin }) => byBin[index] ?? 0);
     waiting += (queuedByBin[index] ?? 0) - of(updates);
-    const rest = clamped(waiting, sent);
+    const rest = clamped(waiting - (waitingByBin[index]?.uncharged ?? 0), sent);
     waiting -= rest;
     background.push(Math.max(0, rest - of(others)));
     return sent - rest;
@@ -117,16 +121,28 @@ function splitBins(
   return { series, background };
 }
 
-/** Null where no copy was seen: such an update is not known to be free. */
-function meanCost(cohorts: readonly Cohort[], end: Time): UpdateCost | null {
-  const published = cohorts.filter(({ publications }) => publications.length > 0);
-  const count = sumBy(published, ({ publications }) => publications.length);
-  const bytes = sumBy(published, (cohort) => cohort.meanCost(end) * (cohort.publications.length / count));
-  return bytes === 0 ? null : { bytes, ...(published.some((one) => one.isCutShort(end)) && { censored: true }) };
+function kindCosts(kinds: readonly KindCharges[], watch: Watch): KindCost[] {
+  return kinds
+    .flatMap(({ pattern, timed, early }) => {
+      const cohort = timed ?? early;
+      const cost = cohort && meanCost([cohort], watch);
+      if (pattern === undefined || !cohort || !cost) return [];
+      const size = cohort.infos.bytes / (cohort.infos.count || 1);
+      return { pattern, ...cost, size, ...(cohort === early && { early: cohort.publications.length }) };
+    })
+    .sort((a, b) => (a.pattern < b.pattern ? -1 : 1));
 }
 
-function pooledCost(cohorts: readonly Cohort[], end: Time): CostsMeasurement["perUpdate"] {
-  const cost = meanCost(cohorts, end);
+/** Null where no copy was seen: such an update is not known to be free. */
+function meanCost(cohorts: readonly Cohort[], watch: Watch): UpdateCost | null {
+  const published = cohorts.filter(({ publications }) => publications.length > 0);
+  const count = sumBy(published, ({ publications }) => publications.length);
+  const bytes = sumBy(published, (cohort) => cohort.meanCost(watch.end) * (cohort.publications.length / count));
+  return bytes === 0 ? null : { bytes, ...(published.some((one) => one.isCutShort(watch)) && { censored: true }) };
+}
+
+function pooledCost(cohorts: readonly Cohort[], watch: Watch): CostsMeasurement["perUpdate"] {
+  const cost = meanCost(cohorts, watch);
   if (cost === null) return null;
   const ledgers = [...new Set(cohorts.map(({ ledger }) => ledger))];
   const byNode = ledgers
