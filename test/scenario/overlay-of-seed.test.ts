@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { metricOf, parseScenario, simulate } from "../../src/index.ts";
 import { mean } from "../../src/kernel/sum.ts";
 import { reportedScenario } from "../../src/report/run/reported-scenario.ts";
-import { formatSubject } from "../../src/report/subject.ts";
+import { formatMethod } from "../../src/report/subject.ts";
 import { runKeys } from "../../src/runner/jobs/run-key.ts";
 import { scenarioOfSeed } from "../../src/scenario/overlay/of-seed.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
@@ -36,8 +36,8 @@ test("the seeds that are run change neither the scenario nor the key of a run", 
   expect(runKeys(other)(5)).toBe(runKeys(family)(5));
   expect(runKeys(pinned)(5)).not.toBe(runKeys(family)(5));
   expect(scenarioOfSeed(pinned, 5)).toBe(pinned);
-  expect(formatSubject([family])).toContain("graph per seed");
-  expect(formatSubject([pinned])).not.toContain("per seed");
+  expect(formatMethod([family], null)).toContain("graph per seed");
+  expect(formatMethod([pinned], null)).not.toContain("per seed");
 });
 
 test("a run, its export and its explanation have the graph of their seed", { tags: "slow" }, async () => {

@@ -18,7 +18,7 @@ export function unknownMetric(text: string, others: readonly string[] = []): str
 
 /** The nearest name or label, for the end of a message. */
 export function metricSuggestion(text: string, others: readonly string[] = []): string {
-  const suffix = /(?:,.*| at start-up)$/.exec(text)?.[0] ?? "";
+  const suffix = /,.*| at start-up$/.exec(text)?.[0] ?? "";
   const labels = plainLabels.map(([, label]) => label + suffix).filter((label) => metricNameOf(label) !== label);
   return suggestion(text, [...others, ...metricByName.keys(), ...labels]);
 }

@@ -85,5 +85,5 @@ network: { sites: { latency: 1 ms } }
   });
   expect(readFileSync(join(folder, "reports/my/summary.md"), "utf8")).toContain("--real");
   const compared = await gossipsim(folder, ["compare", "my.yaml", "--real", "--no-html", "--no-charts"]);
-  expect(compared).toMatchObject({ code: 0, out: expect.stringMatching(/seed 1, measured .*\n\n +my +real\n/) });
+  expect(compared).toMatchObject({ code: 0, out: expect.stringMatching(/seed 1; .*\n\n +my +real\n/) });
 });

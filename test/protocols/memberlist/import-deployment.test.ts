@@ -207,7 +207,7 @@ test("a comparison says by how much the bill changes", { tags: "slow" }, async (
     "--no-charts",
     "--no-html",
   ]);
-  const [before, after] = /across sites a month +([\d.]+) GB +([\d.]+) GB/.exec(out).slice(1).map(Number);
+  const [before, after] = /across sites a month +([\d.]+) GB [\d.]+× +([\d.]+) GB/.exec(out).slice(1).map(Number);
   const [was, is] = /across sites +([\d.]+ \w+)\/s(?: [\d.]+×)? +([\d.]+ \w+)\/s/
     .exec(out)
     .slice(1)

@@ -33,6 +33,6 @@ test("a graph's tables keep an arrival at 0, and mark only the edges of the path
   const tables = figureTables({ file: "f", panels: [], graphs: [graph] });
   expect(tables.map(({ text }) => linesOf(text()).slice(1))).toEqual([
     ["f,g,1,a,,0,3,4,", "f,g,2,a,,,3,4,"],
-    ["f,g,1,2,true,false", "f,g,2,3,false,false"],
+    ["f,g,1,2,true,false,", "f,g,2,3,false,false,"],
   ]);
 });
