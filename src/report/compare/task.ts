@@ -1,6 +1,7 @@
 // A task is what a scenario asks of its cluster. An application and its options are part of the answer.
 
 import type { ReportedScenario } from "../run/reported-scenario.ts";
+import { settingsDifferences } from "./settings-difference.ts";
 
 /** Equal for scenarios with the same task. */
 export function taskOf({ cluster, duration, workload, faults, measure }: ReportedScenario): string {
@@ -20,3 +21,14 @@ export function isTaskField(path: string): boolean {
 export function isConditionField(path: string): boolean {
   return isTaskField(path) || /^(?:network|host)\b/.test(path);
 }
+
+/** Whether two scenarios differ in no condition, apart from the defaults that follow from their other settings. */
+export function hasSameConditions(a: ReportedScenario, b: ReportedScenario): boolean {
+  const follows = (path: string) =>
+    /^(?:duration|measure)\b/.test(path) ||
+    (a.warmup !== b.warmup && /^workload\.\d+\.at$/.test(path)) ||
+    (a.protocol.preset !== b.protocol.preset && setByPresets.test(path));
+  return settingsDifferences(a, b).every(({ path }) => !isConditionField(path) || follows(path));
+}
+
+const setByPresets = /^(?:network\.(?:keepalive|connectTimeout|transport)|host\.persistAddresses)\b/;

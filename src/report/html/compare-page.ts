@@ -8,6 +8,7 @@ import {
   comparisonName,
   formatConditions,
   onlyPair,
+  shownComparison,
 } from "../compare/comparison-report.ts";
 import { causesOnSides } from "../compare/side-causes.ts";
 import { remarksOnSides } from "../compare/sides.ts";
@@ -74,7 +75,7 @@ function runBlocks(
 }
 
 function alternative(pair: ComparedPair, name: string): Markup {
-  const { comparison } = pair;
+  const comparison = shownComparison(pair);
   // A verdict on each pair would name several winners.
   const words =
     comparison.verdict === "same" ? "nothing differs" : countOf(comparison.changes.length, "changed metric");
@@ -82,7 +83,8 @@ function alternative(pair: ComparedPair, name: string): Markup {
 ${settingsChanged(pair)}${changeTable("changes", comparison.changes)}</details>`;
 }
 
-function pairSections({ before, comparison, divergence }: ComparedPair, isRecorded: boolean): Markup {
+function pairSections(pair: ComparedPair, isRecorded: boolean): Markup {
+  const [{ before, divergence }, comparison] = [pair, shownComparison(pair)];
   // When the shown runs part, in nanoseconds, where that is known exactly.
   const parting = divergence?.seed === before.report.runs[0]?.seed ? (divergence?.time ?? null) : null;
   const viewer = html`<h2>Both runs on one clock</h2>

@@ -74,10 +74,13 @@ export function formatLosses<Of extends ScoredSide>(
   }
   const also =
     others.length > 0 ? `; ${others.length > 2 ? `${others.length} others` : formatNames(others)} also fell short` : "";
-  // The line must not allow more than the sentence names.
-  const defects = sides.flatMap((side) => side.defects ?? []).filter(({ metric }) => metric === loss.metric);
-  const advice = defects.length > 0 ? `; ${allowanceAdvice(defects)}` : "";
-  return `${first.name} ${first.defects?.length ? `is broken: ${loss.words}` : formatDeliveryGap(loss)}${also}${advice}.`;
+  const own = first.defects ?? [];
+  if (own.length === 0) return `${first.name} ${formatDeliveryGap(loss)}${also}.`;
+  // The line must allow all that the sentence names, and no more.
+  const named = sides
+    .flatMap((side) => side.defects ?? [])
+    .filter((one) => own.some(({ metric }) => metric === one.metric));
+  return `${first.name} is broken: ${own.map(({ words }) => words).join(", and ")}${also}; ${allowanceAdvice(named)}.`;
 }
 
 function formatNames(sides: readonly ScoredSide[]): string {

@@ -53,3 +53,29 @@ test.each([2, 6])("a pause of node %i stalls a branch of a tree, but only itself
   expect(tree).toBeGreaterThan(4);
   expect(random).toBeLessThan(0.2);
 });
+
+test.each([
+  ["cluster.nodes=4,8", false],
+  ["cluster.overlay=star,line", true],
+])("the details of a comparison of %s call changes better or worse: %s", async (vary, isJudged) => {
+  const folder = folderWith({ "s.yaml": scenario(8, "10 ms") });
+  const { out } = await gossipsim(folder, [
+    "compare",
+    "s.yaml",
+    "--vary",
+    vary,
+    "--verbose",
+    "--no-charts",
+    "--no-html",
+  ]);
+  expect(out).toMatch(/bytes\.wirePerUpdate|dissemination\.t99/);
+  expect(/(?:better|worse)$/m.test(out)).toBe(isJudged);
+});
+
+test("each side that misses expect gets its reason", async () => {
+  const text = scenario(8, "10 ms", "expect: { median update: { max: 1 ms }, all nodes: { max: 1 B/s } }");
+  const { sentences } = await asked(text, "compare --vary cluster.overlay=star,line");
+  expect(sentences[0]).toMatch(
+    /^star violates median update.* and 1 more; line violates median update.* and 1 more\.$/,
+  );
+});

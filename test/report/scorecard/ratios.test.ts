@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
 import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
 import { scorecardLines, scorecardMarkdown } from "../../../src/report/scorecard/layout.ts";
+import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
 import { reportOf } from "../../measure/support.ts";
 import fc from "../../property.ts";
 import { busiest, cardOf, median, reportWith, tail, times, wire } from "./commands.ts";
@@ -124,7 +125,11 @@ test.each([
   ["loss", { network: { ...base.network, loss: "1 %" } }, false],
   ["faults", { faults: [{ at: "500 ms", for: "1 ms", pause: 2 }] }, false],
   ["topology", { cluster: { nodes: 2, overlay: "line" } }, true],
-  ["protocol", { protocol: { preset: "memberlist-lan" } }, true],
+  ...["cockroach-25.4", "gossipsim", "memberlist-lan", "consul-wan", "dskit"].map((preset) => [
+    `the preset ${preset}`,
+    { protocol: { preset } },
+    true,
+  ]),
   ["duration", { duration: "2 s" }, true],
 ])("sides that differ in %s can have a winner: %s", { tags: "slow" }, (_, changed, hasWinner) => {
   const sides = [{}, changed].map((fields, side) => ({
@@ -144,4 +149,25 @@ test("the monthly volume has the ratio of its rate", () => {
   const side = (rate) => times(2, { "steady.crossSiteWirePerSecond": rate });
   const { cells } = cardOf({ a: side(3000), b: side(1000) }).rows.find(({ label }) => label === "across sites a month");
   expect(cells.map(({ ratio }) => ratio)).toEqual(["3.0×", undefined]);
+});
+
+test.each([
+  ["network.sites.latency=1 ms", false],
+  ["protocol.batchDelay=1 ms", true],
+])("after tuning %s, the faster side is called better: %s", (setting, isBetter) => {
+  const reports = [times(5, { [median]: 2e8 }), times(5)].map(reportWith);
+  const sides = reports.map(({ runs }, side) => ({
+    name: `s${side}`,
+    runs,
+    settings: times(side, setting),
+    meets: true,
+  }));
+  const card = tuningScorecard({ scenario: reports[0].scenario, space: { axes: [] }, objectives: [] }, sides);
+  expect([card.best.length, card.sentences.length]).toEqual(times(2, Number(isBetter)));
+  expect(ratiosIn(card, median)).toEqual(["2.0×", undefined]);
+});
+
+test("the line to paste allows every defect of the broken side", () => {
+  const { sentences } = cardOf({ a: times(2, { ...split, "recovery.split": 9e9 }), b: times(2) });
+  expect(sentences[0]).toMatch(/did not reach every node, and .* split .*dissemination\.delivered: .*, connected: /);
 });
