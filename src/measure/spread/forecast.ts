@@ -147,7 +147,9 @@ export class SpreadForecast implements Probe {
     const traffic = watch(time);
     const awaiting = this.#behindBacklog(time, traffic, version, holders, tied);
     const backsOff = paths.hasStreams && time <= this.#backsOffUntil + this.#pace.deadlines.delivery;
-    const repairsUntil = Math.max(traffic.since, lastLateArrival) + repairRounds * (this.#pace.timing.antiEntropy ?? 0);
+    // A repair needs no watching, so its periods count from the last start, publication or change that could delay it.
+    const repairsFrom = Math.max(this.#driver.scenario.duration, this.#lastFault + this.#recovery(), lastLateArrival);
+    const repairsUntil = repairsFrom + repairRounds * (this.#pace.timing.antiEntropy ?? 0);
     if (traffic.since > from || backsOff || time < repairsUntil) return new Set([...heldUp, ...tied]);
     if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
     const redials = (node: number): boolean =>
