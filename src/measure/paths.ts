@@ -1,5 +1,6 @@
 import type { Time } from "../kernel/time.ts";
 import type { TransportComponent } from "../network/observer.ts";
+import { isLossy } from "../scenario/network/rates.ts";
 import { overlayNeighbours } from "../scenario/overlay/graph.ts";
 import { isUsersProtocol } from "../scenario/protocol/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
@@ -14,15 +15,25 @@ export class Paths {
   hasStreams: boolean;
   readonly #driver: Driver;
   readonly #reach: Reach;
+  readonly #faults: FaultLog;
   readonly #hasLeftOverlay: () => boolean;
+  readonly #isSaturated: () => boolean;
   /** The faults that drop everything on their links now, or all datagrams. */
   #blocking: ActiveFault[] = [];
   #neighbours: number[][] | undefined;
 
-  constructor(driver: Driver, reach: Reach, faults: FaultLog, hasLeftOverlay: () => boolean) {
+  constructor(
+    driver: Driver,
+    reach: Reach,
+    faults: FaultLog,
+    hasLeftOverlay: () => boolean,
+    isSaturated: () => boolean,
+  ) {
     this.#driver = driver;
     this.#reach = reach;
+    this.#faults = faults;
     this.#hasLeftOverlay = hasLeftOverlay;
+    this.#isSaturated = isSaturated;
     this.hasStreams = driver.hasOverlay;
     const wireControl = (_time: Time, _node: number, component: TransportComponent): void => {
       this.hasStreams ||= component === "handshake";
@@ -42,6 +53,17 @@ export class Paths {
       if ((action === "cuts" || !this.hasStreams) && hitsFrom(from, to)) return false;
     }
     return this.#reach.runs(from) && this.#reach.runs(to);
+  }
+
+  /** Whether loss or delay may break lasting connections. Those come back by themselves, at a time that nobody knows. */
+  strainsConnections(): boolean {
+    const { hasOverlay, scenario } = this.#driver;
+    const strains = ({ action, effect }: ActiveFault): boolean =>
+      action === "slows" || (action === "drops" && !("only" in effect && effect.only));
+    return (
+      hasOverlay &&
+      (isLossy(scenario.network) || this.#isSaturated() || [...this.#faults.active.values()].some(strains))
+    );
   }
 
   /** Whether the nodes have sent only to their neighbours in a fixed overlay. memberlist only joins along one. */

@@ -315,6 +315,29 @@ describe("a slow update is not lost", { tags: "slow" }, () => {
   });
 });
 
+describe("where a thin link breaks connections", { tags: "slow" }, () => {
+  const runsOf = (size: string, rate = "16 kbit/s") =>
+    reportOf({
+      version: 2,
+      seeds: 6,
+      cluster: { nodes: 6 },
+      network: { sites: { latency: "5 ms" } },
+      workload: [{ key: "a", from: 1, at: "12 s", size }],
+      faults: [{ at: "10 s", degrade: { between: [["1-3"], ["4-6"]], rate } }],
+    }).runs;
+
+  test.each(["8 kB", "13 kB"])("%s arrive, and the split does not last", (size) => {
+    const runs = runsOf(size);
+    expect(runs.some(({ measurements }) => measurements.isSplit)).toBe(true);
+    for (const { metrics } of runs)
+      expect(metrics).toMatchObject({ "dissemination.delivered": 1, "recovery.split": 0 });
+  });
+
+  test("a split that never heals is still one", () => {
+    for (const { metrics } of runsOf("8 kB", "100 bit/s")) expect(metrics["recovery.split"]).toBeGreaterThan(0);
+  });
+});
+
 describe("a cause", { tags: "slow" }, () => {
   const config = [{ key: "config", from: 2, every: "1 s", size: "64 B" }];
   const once = [{ key: "k", from: 1, at: "6 s", size: "64 B" }];

@@ -44,8 +44,6 @@ export class SpreadForecast implements Probe {
   readonly #nodes: readonly number[];
   readonly #watches: OverdueTraffic[] = [];
   readonly #cutSince = new Map<FaultEffect, Time>();
-  /** The faults that lose some packets now. */
-  readonly #dropping = new Set<FaultEffect>();
   #network: Pick<NetworkLimits, "underWay"> | undefined;
   /** By receiver and sender: when the oldest message was sent that the network holds at `time`. */
   #underWay: { readonly time: Time; readonly sentAt: Map<number, Map<number, Time>> } | undefined;
@@ -66,8 +64,6 @@ export class SpreadForecast implements Probe {
 
   fault(time: Time, effect: FaultEffect, isActive: boolean): void {
     this.#lastFault = time;
-    if (isActive && actionOf(effect) === "drops" && !("only" in effect && effect.only)) this.#dropping.add(effect);
-    else this.#dropping.delete(effect);
     if (isActive && isCut(effect)) this.#cutSince.set(effect, time);
     const since = this.#cutSince.get(effect);
     if (!isActive && since !== undefined) this.#backsOffUntil = Math.max(this.#backsOffUntil, 2 * time - since);
@@ -140,8 +136,7 @@ export class SpreadForecast implements Probe {
     const from = time - this.#patience(holders.length);
     if (time <= this.#lastFault + this.#recovery() || lastLateArrival >= from)
       return new Set([...heldUp, ...reachable]);
-    // Packet loss breaks connections that come back by themselves.
-    const mayBreak = this.#driver.hasOverlay && (isLossy(this.#driver.scenario.network) || this.#dropping.size > 0);
+    const mayBreak = paths.strainsConnections();
     const tied = mayBreak ? reachable : this.#tiedTo(holders, reachable);
     if (tied.length === 0) return new Set(heldUp);
     const traffic = watch(time);
