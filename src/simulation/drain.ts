@@ -39,6 +39,7 @@ export function* drain(world: World, faults: FaultTimeline, onStep: () => void, 
     }
   }
 
+  const timers = () => world.timers.pending();
   let obstacle: string | null = null;
   trace.beginDrain();
   for (;;) {
@@ -49,7 +50,7 @@ export function* drain(world: World, faults: FaultTimeline, onStep: () => void, 
       budget = formatDuration(limit);
       obstacle = `they were not yet due ${budget} after the end of the run`;
     }
-    const moment = { time, isIdle, faultsOverSince: faults.overSince, obstacle, budget };
+    const moment = { time, isIdle, faultsOverSince: faults.overSince, obstacle, budget, timers };
     if (!trace.isWaiting(moment) || obstacle !== null) return;
     obstacle = yield* runUntil(Math.min(end + limit, time + Math.max(millisecond, Math.floor((time - end) / 16))));
   }

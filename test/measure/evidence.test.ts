@@ -338,6 +338,40 @@ describe("where a thin link breaks connections", { tags: "slow" }, () => {
   });
 });
 
+describe("a module's timer", { tags: "slow" }, () => {
+  /** Floods an update into a partition. `timer` may call `resend`. */
+  const accountOf = (timer: string, at = 12) => {
+    const code = `export default { name: "retry", start(host) {
+      let held;
+      const resend = () => held && host.neighbours.forEach((peer) => host.send(peer, held, { bytes: 100, items: [held] }));
+      const every = (delay, act) => host.after(delay, () => { act(); every(delay, act); });
+      ${timer};
+      const publish = (item) => { held = item; resend(); };
+      return { publish, receive(from, item) { if (!held) { host.deliver(item, from); publish(item); } } };
+    } };`;
+    const fields = {
+      version: 2,
+      duration: `${at + 38} s`,
+      cluster: { nodes: 6, overlay: "line" },
+      protocol: { module: "./retry.mjs" },
+      workload: [{ key: "a", from: 1, at: `${at} s`, size: "100 B" }],
+      faults: [{ at: `${at - 2} s`, for: "5 s", partition: [["1-3"], ["4-6"]] }],
+    };
+    return reportOf(fields, { "retry.mjs": code }).measurements.dissemination.account;
+  };
+
+  test.for([
+    ["is awaited", "every(180e9, resend)", 12, { done: 5 }],
+    ["is awaited for minutes", "every(300e9, resend)", 12, { done: 5 }],
+    ["is awaited if it last fired before the update", "every(300e9, resend)", 312, { done: 5 }],
+    ["leaves the update undecided if it outlasts the wait", "every(3600e9, resend)", 12, { underWay: 3, missed: 0 }],
+    ["hides no loss once it has fired in vain", "every(300e9, () => {})", 12, { missed: 3 }],
+    ["hides no loss if it was cancelled", "host.after(3600e9, resend).cancel()", 12, { missed: 3 }],
+  ] as const)("%s", ([, timer, at, account]) => {
+    expect(accountOf(timer, at)).toMatchObject(account);
+  });
+});
+
 describe("a cause", { tags: "slow" }, () => {
   const config = [{ key: "config", from: 2, every: "1 s", size: "64 B" }];
   const once = [{ key: "k", from: 1, at: "6 s", size: "64 B" }];

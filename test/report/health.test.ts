@@ -322,9 +322,13 @@ test.each([
   expect(judgeKeys(usual.scenario, late.runs, usual.runs).length === 0).toBe(isAllowed);
 });
 
-test("a protocol's slow timer does not keep its losses from counting", { tags: "slow" }, async () => {
+test.for([
+  ["slow period does not keep its losses from counting", 1e9, 0],
+  ["timer that has yet to fire leaves them undecided", 3600e9, 1],
+] as const)("a protocol's %s", { tags: "slow" }, async ([, delay, undecided]) => {
   const start = (host) => {
-    host.after(3600e9, () => {});
+    const tick = () => host.after(delay, tick);
+    tick();
     return {
       publish: (item) => host.send(2, item, { bytes: 20, items: [item] }),
       receive: (from, item) => host.deliver(item, from),
@@ -333,5 +337,5 @@ test("a protocol's slow timer does not keep its losses from counting", { tags: "
   const fields = { name: "x", duration: "10 s", cluster: { nodes: 3 }, network: { sites: { latency: "1 ms" } } };
   const protocol = { name: "hourly", period: () => 3600e9, start };
   const { metrics } = await simulate(defineScenario({ ...fields, workload: [once("k", "5 s")] }), { protocol });
-  expect(metrics).toMatchObject({ "dissemination.delivered": 0.5, "dissemination.undecided": 0 });
+  expect(metrics).toMatchObject({ "dissemination.delivered": 0.5, "dissemination.undecided": undecided });
 });

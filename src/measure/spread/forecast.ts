@@ -2,12 +2,12 @@ import { sumBy } from "../../kernel/sum.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { NetworkLimits } from "../../network/fabric/host-queue.ts";
 import type { TransportComponent } from "../../network/observer.ts";
-import { actionOf, isCut } from "../../scenario/faults/kinds.ts";
-import { isLossy } from "../../scenario/network/rates.ts";
+import { isCut } from "../../scenario/faults/kinds.ts";
+import { isUsersProtocol } from "../../scenario/protocol/settings.ts";
 import { longestDrain } from "../../simulation/drain.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
-import type { DrainMoment, Probe } from "../../simulation/trace.ts";
+import type { DrainMoment, PendingTimer, Probe } from "../../simulation/trace.ts";
 import type { TracedMessage } from "../../simulation/traced.ts";
 import type { Pace } from "../pace.ts";
 import { connectedComponents, type Paths } from "../paths.ts";
@@ -113,7 +113,7 @@ export class SpreadForecast implements Probe {
   }
 
   #mayReach(
-    { time, faultsOverSince, obstacle }: DrainMoment,
+    { time, faultsOverSince, obstacle, timers }: DrainMoment,
     lastLateArrival: Time,
     version: SpreadVersion,
     watch: (time: Time) => OverdueTraffic,
@@ -147,11 +147,23 @@ export class SpreadForecast implements Probe {
     const repairsUntil = repairsFrom + repairRounds * (this.#pace.timing.antiEntropy ?? 0);
     if (traffic.since > from || backsOff || time < repairsUntil) return new Set([...heldUp, ...tied]);
     if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
+    const stuckSince = Math.max(version.publishedAt, this.#lastFault, lastLateArrival);
+    // When the wait runs out, a timer that has had a turn in vain is no evidence any more.
+    const waking = this.#waking(timers?.() ?? [], stuckSince, obstacle === null ? repairRounds : 1);
+    if ([...holders, ...tied].some((node) => waking.has(node))) return new Set([...heldUp, ...tied]);
     const redials = (node: number): boolean =>
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
     const next = [...awaiting, ...(mayBreak ? tied.filter(redials) : [])];
     const sources = this.#sources(traffic, version, { holders, lacking: tied, from, isLast: obstacle !== null });
     return new Set([...heldUp, ...next, ...paths.downstream([...sources, ...next], tied)]);
+  }
+
+  /** The nodes with a timer that has not had so many turns since `since`. A module may repair with any timer. */
+  #waking(timers: Iterable<PendingTimer>, since: Time, turns: number): Set<number> {
+    const nodes = new Set<number>();
+    if (!isUsersProtocol(this.#driver.scenario.protocol)) return nodes;
+    for (const { node, setAt, delay } of timers) if (setAt <= since + (turns - 1) * delay) nodes.add(node);
+    return nodes;
   }
 
   /** Those of `nodes` that the protocol's own connections or views join to any of `sources`; all if it has neither. */

@@ -1,7 +1,8 @@
 import { Event } from "../../kernel/event.ts";
-import type { Duration } from "../../kernel/time.ts";
+import { type Duration, second } from "../../kernel/time.ts";
 import type { Cancellable } from "../../protocols/protocol.ts";
 import type { Job } from "../job.ts";
+import type { PendingTimer } from "../trace.ts";
 import type { CodeProcess } from "./jobs.ts";
 
 /**
@@ -10,14 +11,23 @@ import type { CodeProcess } from "./jobs.ts";
  */
 export class TimerPool {
   readonly #spare: TimerJob[] = [];
+  /** Every deadline covers timers of up to a second, which spares most timers this bookkeeping. */
+  readonly #long = new Map<TimerJob, PendingTimer>();
 
   start(host: CodeProcess, delay: Duration, fire: () => void): Cancellable {
-    const job = this.#spare.pop() ?? new TimerJob(host, this.#spare);
+    const job = this.#spare.pop() ?? new TimerJob(host, this.#spare, this.#long);
     job.host = host;
     job.cost = host.processing.wakeUp;
     job.action = fire;
     host.scheduler.post(host.scheduler.now + delay, job, host.id);
+    if (delay > second) this.#long.set(job, { node: host.id, setAt: host.scheduler.now, delay });
     return new TimerHandle(job);
+  }
+
+  /** The long timers that have yet to go off, in processes that still exist. */
+  *pending(): Generator<PendingTimer> {
+    for (const [{ action, host }, timer] of this.#long)
+      if (action !== null && (!host.isSuspended || host.isPaused)) yield timer;
   }
 }
 
@@ -32,15 +42,18 @@ class TimerJob extends Event implements Job {
   /** How often it has been released. */
   uses = 0;
   readonly #spare: TimerJob[];
+  readonly #long: Map<TimerJob, PendingTimer>;
 
-  constructor(host: CodeProcess, spare: TimerJob[]) {
+  constructor(host: CodeProcess, spare: TimerJob[], long: Map<TimerJob, PendingTimer>) {
     super();
     this.host = host;
     this.#spare = spare;
+    this.#long = long;
   }
 
   override fire(): void {
     const { host } = this;
+    if (this.#long.size > 0) this.#long.delete(this);
     if (this.action === null) this.#release();
     else if (host.interleavesThreads && this.cost === 0 && host.processor.isBusy && !host.isSuspended) this.run();
     else host.processor.submitTimed(this);
