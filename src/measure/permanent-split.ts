@@ -6,25 +6,27 @@ import type { ActiveFault } from "./impact/active-fault.ts";
 import { connectedComponents } from "./paths.ts";
 
 /**
- * The faults that never end and together leave the live nodes of a cluster no path, in the order of their start; none
- * if a path remains. No protocol can mend such a split, so it needs neither a deadline nor an update to show it.
+ * The faults that never end and together leave a live node no path to another of its cluster, in the order of their
+ * start; none if all have one. No protocol can mend such a split, so it takes no deadline and no update to show it.
  */
 export function permanentSplit(
   { cluster, faults: planned }: Scenario,
   { faults, paths, table }: Pick<Conditions, "faults" | "paths" | "table">,
   end: Time,
 ): ActiveFault[] {
-  const nodes = cluster.nodes.map((_, index) => index + 1);
-  // Datagrams still cross a link of the topology that is cut one way, and only deliveries show whether that is enough.
+  // The search has to start from a live node.
+  const nodes = [...new Set([...table.live(), ...cluster.nodes.map((_, index) => index + 1)])];
+  // Datagrams still cross a link of the topology that is cut one way, so the way back may take other links.
   const needsBothWays = paths.hasStreams || !paths.keepsToOverlay();
   const splits = (some: readonly ActiveFault[]): boolean => {
     const isCut = (from: number, to: number) => some.some(({ hitsFrom }) => hitsFrom(from, to));
-    const joins = (a: number, b: number) =>
-      needsBothWays ? !isCut(a, b) && !isCut(b, a) : !isCut(a, b) || !isCut(b, a);
-    const components = connectedComponents(nodes, joins, (node) => paths.neighboursOf(node));
+    const leads = (a: number, b: number) => !isCut(a, b) && !(needsBothWays && isCut(b, a));
+    const [forth, back] = [leads, (a: number, b: number) => leads(b, a)].map((joins) =>
+      connectedComponents(nodes, joins, (node) => paths.neighboursOf(node)),
+    );
+    const partOf = (node: number) => `${cluster.nodes[node - 1]?.cluster} ${forth?.get(node)} ${back?.get(node)}`;
     const clusters = new Set(table.live().map((node) => cluster.nodes[node - 1]?.cluster));
-    const parts = new Set(table.live().map((node) => `${cluster.nodes[node - 1]?.cluster} ${components.get(node)}`));
-    return parts.size > clusters.size;
+    return new Set(table.live().map(partOf)).size > clusters.size;
   };
   let needed = faults.all.filter(({ to, severs, source, effect }) => {
     const [fault, blocks] = [planned[source], severs || ("only" in effect && !paths.hasStreams)];

@@ -63,6 +63,26 @@ describe("a split after the last update", { tags: "slow" }, () => {
     });
   });
 
+  test.for([
+    { linkDown: { from: 4, to: 3 } },
+    { linkDown: { from: 3, to: 4 } },
+    { partition: { from: [4], to: [3] } },
+    { partition: { from: "4-6", to: "1-3" } },
+  ])("is broken if datagrams have no way in one direction: %j", (fault) => {
+    const report = floodReport({ cluster: line, faults: [{ at: "15 s", ...fault }] });
+    expect([report.metrics.connected, defectsIn(report)]).toEqual([0, ["recovery.split"]]);
+    expect(closingRows(report)).toEqual([["cause", expect.stringMatching(/ended split: .* lasted until the end/)]]);
+  });
+
+  test("is none if datagrams can go the other way round", () => {
+    const faults = [
+      { at: "15 s", linkDown: { from: 4, to: 3 } },
+      { at: "15 s", linkDown: { from: 6, to: 5 } },
+    ];
+    const report = floodReport({ cluster: ring, faults });
+    expect([report.metrics.connected, defectsIn(report), closingRows(report)]).toEqual([1, [], []]);
+  });
+
   test("is a remark while it may yet heal", () => {
     const faults = [{ at: "15 s", for: "15 s", ...halves }];
     expect(closingRows(floodReport({ protocol: protocols.cockroach, cluster: ring, faults }))).toEqual([
