@@ -447,6 +447,15 @@ describe("a cause", { tags: "slow" }, () => {
     expect(causeOf(fields)).toMatch(/every node: node 2 never got the update of "k" at 6 s\.$/);
   });
 
+  test.for([
+    ["line", 1, [{ at: "5 s", crash: 3 }], "nodes 4–6 stayed cut off from the publisher, node 1, after the crash"],
+    ["star", 4, [{ at: "5 s", crash: 1 }], "nodes 2–3, 5–6 stayed cut off"],
+    ["line", 6, [{ at: "5 s", crash: 3 }], "nodes 1–2 stayed cut off after the crash"],
+    ["ring", 1, [linkDown(3, 4, "4 s"), { at: "5 s", crash: [2, 6] }], "nodes 3–5 stayed cut off from the publisher"],
+  ] as const)("names the side that missed the update: %s, from node %i", ([overlay, from, faults, cause]) => {
+    expect(causeOf({ cluster: { nodes: 6, overlay }, workload: [{ ...once[0], from }], faults })).toContain(cause);
+  });
+
   test("is the cut in the update's direction", () => {
     const faults = [
       { at: "1 s", linkDown: { from: 4, to: 3 } },
