@@ -103,3 +103,36 @@ test.for<[number, string[]]>([
   }));
   expect(findings(before, after)).toEqual(expected);
 });
+
+/** Sends 1000 B/s in the background, and `extra` bytes for updates. */
+function over(seconds: number, extra: number, recurs: number, more: Record<string, number> = {}): Columns {
+  const wire = 1000 * seconds + extra;
+  const values = {
+    ...{ "bytes.wire": wire, "bytes.total": wire / 2, "bytes.perNode.max": wire / 4, "bytes.crossSite": wire / 8 },
+    ...{ "bytes.wireRate": wire / seconds, "bytes.wirePerSecondPerNode.max": wire / seconds / 2 },
+    ...{ "steady.needs": 0, "steady.busiestNodeWirePerSecond": 1000, "workload.recurs": recurs, ...more },
+  };
+  const rest = Object.entries(values).map(([name, value]) => [name, seeds(8, value)]);
+  return { ...columns(8, 110, usual), ...Object.fromEntries(rest) };
+}
+
+test.for<[string, Columns, Columns, string[]]>([
+  ["a longer window", over(100, 1e5, 1), over(400, 4e5, 1), []],
+  ["a shorter window", over(400, 4e5, 1), over(100, 1e5, 1), []],
+  ["a window that cuts a period", over(100, 1e5, 1), over(110, 1.5e5, 1), []],
+  ["a shorter window around a single update", over(400, 1e5, 0), over(100, 1e5, 0), []],
+  ["a longer window with dearer background", over(100, 0, 0), over(400, 0, 0, { [background]: 108 }), [background]],
+  ["a longer window with a dearer kind", over(100, 0, 0), over(400, 0, 0, { [`${cost}.b`]: 1080 }), [`${cost}.b`]],
+])("%s is judged by what does not depend on it", ([, before, after, worse]) => {
+  expect(findings(before, after)).toEqual(worse.map((name) => `${name} worse`));
+});
+
+test("a total decides over the same window, in a run that stops by itself, if it is named, and in an old baseline", () => {
+  const [short, long, worse] = [over(100, 1e5, 0), over(400, 1e5, 0), "bytes.wire worse"];
+  const stops = { "workload.updates": seeds(8, null) };
+  const { "dissemination.t99.iqm": _, ...old } = short;
+  expect(findings(short, over(100, 2e5, 0))).toContain(worse);
+  expect(findings({ ...short, ...stops }, { ...long, ...stops })).toContain(worse);
+  expect(findings(short, long, gateOn("bytes.wire"))).toContain(worse);
+  expect(findings(old, long)).toContain(worse);
+});

@@ -8,6 +8,7 @@ import { type RowDefinition, rowsFor, startUpCosts } from "../../scorecard/rows.
 import { backgroundMetric, updateCostMetric } from "../../scorecard/traffic-view.ts";
 import { largeInfoSizes } from "./info-sizes.ts";
 import { updateCosts } from "./primary.ts";
+import { boundToWindow } from "./window.ts";
 
 /** Parts of the pooled cost of an update, which move with the mix of kinds as it does. */
 export const pooledParts: readonly string[] = ["bytes.busiestNodeWirePerUpdate", "bytes.crossSiteWirePerUpdate"];
@@ -21,7 +22,9 @@ export function gatedRows(
   const runs = [...before, ...after];
   const hasWarmUp = runs.some(({ metrics }) => metrics["warmup.wire"] != null);
   const costs = updateCosts(before, after);
+  const unlike = boundToWindow(before, after);
   const isContext = ({ metric, isContext = false }: RowDefinition): boolean => {
+    if (unlike.includes(metric)) return true;
     if (metric === backgroundMetric || startUpCosts.has(metric)) return false;
     if (metric === "membership.time" && hasWarmUp) return false;
     if (pooledParts.includes(metric)) return costs.join() !== updateCostMetric;
