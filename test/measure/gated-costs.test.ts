@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { withGatedCosts } from "../../src/measure/costs/gated-costs.ts";
 import { KeyForms } from "../../src/measure/costs/key-forms.ts";
 
-const cost = (pattern: string, bytes: number, more = {}) => ({ pattern, bytes, size: bytes / 10, ...more });
+const cost = (pattern: string, bytes: number, more = {}) => ({ pattern, bytes, count: 2, size: bytes / 10, ...more });
 
 function runWith(forms: object[] | undefined, compression = 0) {
   return {
@@ -19,16 +19,28 @@ const gated = (...runs: ReturnType<typeof runWith>[]) => {
 const [x, y] = [cost("a:x", 100), cost("a:y", 900)];
 
 test("forms that every run has replace their kind, and have sizes with compression", () => {
-  const costs = { "bytes.wirePerUpdate.a:x": 100, "bytes.wirePerUpdate.a:y": 900 };
+  const costs = {
+    "bytes.wirePerUpdate.a:x": 100,
+    "bytes.wirePerUpdate.a:y": 900,
+    "updates.costed.a:x": 2,
+    "updates.costed.a:y": 2,
+  };
   expect(gated(runWith([x, y]), runWith([x, y]))).toEqual(costs);
   expect(gated(runWith([x, y], -50))).toEqual({ ...costs, "infos.size.a:x": 10, "infos.size.a:y": 90 });
-  expect(gated(runWith(undefined, -50))).toEqual({ "bytes.wirePerUpdate.a:*": 500, "infos.size.a:*": 50 });
+  expect(gated(runWith(undefined, -50))).toEqual({
+    "bytes.wirePerUpdate.a:*": 500,
+    "infos.size.a:*": 50,
+    "updates.costed.a:*": 2,
+  });
 });
 
 test("a kind stays for the forms that only some runs have", () => {
   expect(gated(runWith([x, y]), runWith([x, cost("a:z", 900)]))).toEqual({
     "bytes.wirePerUpdate.a:*": 500,
     "bytes.wirePerUpdate.a:x": 100,
+    // No byte counts twice: the kind's 1,000 B are the form's 200 B and these.
+    "updates.costed.a:*": 1.6,
+    "updates.costed.a:x": 2,
   });
 });
 

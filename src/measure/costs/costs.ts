@@ -128,7 +128,8 @@ function kindCosts(kinds: readonly KindCharges[], watch: Watch): KindCost[] {
       const cost = cohort && meanCost([cohort], watch);
       if (pattern === undefined || !cohort || !cost) return [];
       const size = cohort.infos.bytes / (cohort.infos.count || 1);
-      return { pattern, ...cost, size, ...(cohort === early && { early: cohort.publications.length }) };
+      const count = cohort.publications.length;
+      return { pattern, ...cost, count, size, ...(cohort === early && { early: count }) };
     })
     .sort((a, b) => (a.pattern < b.pattern ? -1 : 1));
 }

@@ -1,11 +1,18 @@
 // The costs that only a threshold's baseline holds: those of the forms of a kind of key, and the sizes of their infos.
 
+import { sumBy } from "../../kernel/sum.ts";
 import type { Measurements } from "../measurements.ts";
 import type { RunMetrics } from "../metric-values.ts";
 import type { KindCost } from "./measurement.ts";
 
 /** Begins the name of the mean size of the infos of one kind or form. */
 export const infoSizePrefix = "infos.size.";
+
+/** Begins the name of the number of updates that the cost of one kind or form stands for. */
+export const costedCountPrefix = "updates.costed.";
+
+/** What an update costs together with its share of new kinds of key. A kind may follow, after a dot. */
+export const withNewKeysMetric = "bytes.withNewKeys";
 
 const costPrefix = "bytes.wirePerUpdate.";
 
@@ -33,8 +40,11 @@ export function withGatedCosts<Run extends RunMetrics & { readonly measurements:
         delete metrics[costPrefix + kind.pattern];
         censored.delete(costPrefix + kind.pattern);
       }
-      for (const { pattern, bytes, size, ...marks } of kept.has(kind.pattern) ? [kind, ...forms] : forms) {
+      // A kind stands only for the bytes that its forms do not.
+      const rest = { ...kind, count: kind.count - sumBy(forms, ({ count, bytes }) => count * bytes) / kind.bytes };
+      for (const { pattern, bytes, size, count, ...marks } of kept.has(kind.pattern) ? [rest, ...forms] : forms) {
         metrics[costPrefix + pattern] = bytes;
+        metrics[costedCountPrefix + pattern] = count;
         if (isCompressed) metrics[infoSizePrefix + pattern] = size;
         if (marks.censored) censored.add(costPrefix + pattern);
         if (marks.early && pattern !== kind.pattern) metrics[`warmup.updates.${pattern}`] = marks.early;

@@ -29,6 +29,8 @@ export interface UpdateCost {
 
 export interface KindCost extends UpdateCost {
   readonly pattern: string;
+  /** The number of updates that the mean covers. */
+  readonly count: number;
   /** The mean length of its infos, before compression. */
   readonly size: number;
   /** The number of its updates, if all were in the warm-up. */

@@ -142,3 +142,20 @@ test("other random numbers pass, although a few early writes decide the mean", a
   edit("early.mjs", "  const write", "  host.random();\n  host.random();\n  const write");
   expect(await check()).toMatchObject({ code: 0 });
 });
+
+test("a new key that goes with a rare one fails, although frequent ones dwarf both", async () => {
+  const app = (extra: string) => `export default function (node, host) {
+    const random = (length) => Uint8Array.from({ length }, () => Math.floor(host.random() * 256));
+    host.every("1 s", () => node.addInfo("hb:" + node.id, random(16)));
+    if (node.id === 1) host.every("10 s", () => { node.addInfo("config", random(400)); ${extra} });
+  }`;
+  const folder = folderWith({
+    "app.mjs": app(""),
+    "a.yaml": `{ version: 2, seeds: 8, duration: 45 s, cluster: { nodes: 3, overlay: line },
+      network: { sites: { latency: 1 ms } }, workload: [{ module: ./app.mjs }], baseline: { threshold: 5 % } }`,
+  });
+  const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", "--allow-code", "--no-html", ...args]);
+  await check("--update");
+  writeFileSync(join(folder, "app.mjs"), app('node.addInfo("signature", random(200));'));
+  expect(await check()).toMatchObject(outcome(1, /5 %: bytes per update with new keys, config \+/));
+});

@@ -8,6 +8,7 @@ type Columns = Record<string, (number | string | null)[]>;
 
 const gate = { ...gateOn(...headlineMetrics), isDefault: true };
 const [cost, background] = ["bytes.wirePerUpdate", "bytes.backgroundWireRate"];
+const withNew = "bytes.withNewKeys";
 
 /** Every seed has the same values: those of a healthy run, the pooled cost, and the cost of each kind. */
 function columns(count: number, pooled: number, kinds: Record<string, number>): Columns {
@@ -15,6 +16,7 @@ function columns(count: number, pooled: number, kinds: Record<string, number>): 
     ...{ "bytes.wire": 1e6, "bytes.total": 1e6, "dissemination.delivered": 1, [background]: 100, [cost]: pooled },
     ...{ "dissemination.t99.p50": 1e6, "dissemination.t99.iqm": 1e6, "workload.kinds": Object.keys(kinds).length },
     ...Object.fromEntries(Object.entries(kinds).map(([kind, bytes]) => [`${cost}.${kind}`, bytes])),
+    ...Object.fromEntries(Object.keys(kinds).map((kind) => [`updates.costed.${kind}`, 1])),
   };
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, seeds(count, value)]));
 }
@@ -34,11 +36,11 @@ test.for<[string, number, Record<string, number>, string[]]>([
   ["a rare kind is 8 % dearer", 111, { a: 100, b: 1080 }, [`${cost}.b worse`]],
   ["a rare kind is 4 % dearer", 111, { a: 100, b: 1040 }, []],
   ["the mix changes", 200, usual, []],
-  ["a dear kind is added", 200, { ...usual, c: 9000 }, []],
+  ["a dear kind is added", 200, { ...usual, c: 9000 }, [`${withNew} worse`]],
   ["a kind is renamed", 110, { a: 100, c: 1000 }, []],
   ["a renamed kind is dearer", 120, { a: 100, c: 2000 }, [`${cost}.c worse`]],
   ["a rare kind is renamed and 8 % dearer", 111, { a: 100, c: 1080 }, [`${cost}.c worse`]],
-  ["a kind is renamed, and a dear one is added", 200, { a: 100, c: 9000, d: 1000 }, []],
+  ["a kind is renamed, and a dear one is added", 200, { a: 100, c: 9000, d: 1000 }, [`${withNew} worse`]],
   ["both kinds are renamed", 110, { z: 100, y: 1000 }, []],
   ["both are renamed, and one is dearer", 111, { z: 100, y: 1080 }, [`${cost}.y worse`]],
 ])("with three seeds, %s", ([, pooled, kinds, expected]) => {
@@ -135,4 +137,20 @@ test("a total decides over the same window, in a run that stops by itself, if it
   expect(findings({ ...short, ...stops }, { ...long, ...stops })).toContain(worse);
   expect(findings(short, long, gateOn("bytes.wire"))).toContain(worse);
   expect(findings(old, long)).toContain(worse);
+});
+
+// Of the updates' 100,000 B, a has 96,000 and b 4,000.
+test.for<[string, number, number, string[]]>([
+  ["adds 8 % to the updates' bytes", 10, 800, [withNew]],
+  ["adds 4 % to them", 10, 400, []],
+  ["is written once, and small", 1, 100, []],
+  ["adds 20 % to each change of a rare kind", 4, 200, [`${withNew}.b`]],
+  ["adds 4 % to each of them", 4, 40, []],
+])("a new kind that %s", ([, count, bytes, worse]) => {
+  const counts = (all: Record<string, number>) =>
+    Object.fromEntries(Object.entries(all).map(([kind, n]) => [`updates.costed.${kind}`, seeds(3, n)]));
+  // The recorded mix is another, which must not matter.
+  const before = { ...columns(3, 110, usual), ...counts({ a: 960, b: 1 }) };
+  const after = { ...columns(3, 110, { ...usual, c: bytes }), ...counts({ a: 960, b: 4, c: count }) };
+  expect(findings(before, after)).toEqual(worse.map((name) => `${name} worse`));
 });

@@ -7,7 +7,7 @@ import { hasIqm, iqmMetric, iqmOf } from "../../scorecard/median-jump.ts";
 import { type RowDefinition, rowsFor, startUpCosts } from "../../scorecard/rows.ts";
 import { backgroundMetric, updateCostMetric } from "../../scorecard/traffic-view.ts";
 import { largeInfoSizes } from "./info-sizes.ts";
-import { updateCosts } from "./primary.ts";
+import { costsWithNewKinds, updateCosts } from "./primary.ts";
 import { boundToWindow } from "./window.ts";
 
 /** Parts of the pooled cost of an update, which move with the mix of kinds as it does. */
@@ -31,7 +31,7 @@ export function gatedRows(
     if (ofAllKinds(metric) === updateCostMetric) return !costs.includes(metric);
     return isContext;
   };
-  const rows = recordedRows(rowsFor(runs, [...asked, ...largeInfoSizes(before)]), before);
+  const rows = recordedRows(rowsFor(runs, [...asked, ...costsWithNewKinds(before), ...largeInfoSizes(before)]), before);
   return withIqmFirst(rows, runs).map((row) => (row.isAsked ? row : { ...row, isContext: isContext(row) }));
 }
 
