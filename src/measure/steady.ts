@@ -66,6 +66,18 @@ export class SteadyRates {
     this.#run = run;
   }
 
+  /**
+   * The traffic with which the run ends. A timer that never fired counts as a period of the protocol, but only for
+   * whether that traffic is steady, and for how long a run it takes.
+   */
+  longTerm(window: Span, unfiredTimer: Duration): SteadyState {
+    const state = this.underRecurringFaults(window) ?? this.in(window);
+    if (unfiredTimer === 0) return state;
+    const periodic = [...this.#timing.periodic, { name: "a timer that never fired", period: unfiredTimer }];
+    const rates = new SteadyRates({ scenario: this.#scenario, timing: { ...this.#timing, periodic } }, this.#run);
+    return { ...rates.longTerm(window, 0), traffic: state.traffic };
+  }
+
   in(window: Span): SteadyState {
     const { bin } = this.#scenario.measure;
     const { sources } = this.#rhythm;

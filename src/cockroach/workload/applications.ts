@@ -133,6 +133,10 @@ export class Applications implements Workload {
         random: () => own.uniform(),
         onGauge: (name, value) => core.trace.gauged(this.#world.scheduler.now, id, name, value),
         onInterval: (interval) => core.trace.intervalSet(interval),
+        onTimer: (delay, cancel) =>
+          delay < core.trace.slowTimer
+            ? cancel
+            : core.trace.watchedTimer(this.#world.scheduler.now, delay, cancel, () => !node.hasStopped),
         onState: (read) =>
           machine.host?.offerState(read, (error) =>
             this.#code.failure(asError(error), { node: id, time: this.#world.scheduler.now }),

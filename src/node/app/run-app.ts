@@ -1,7 +1,7 @@
 import { checkGauge } from "../../kernel/gauge.ts";
 import { checkStateReader } from "../../kernel/state.ts";
 import type { AppNode } from "./app-node.ts";
-import type { AppHost, FullApp } from "./interface.ts";
+import type { AppHost, Cancel, FullApp } from "./interface.ts";
 import { mustBeFunction } from "./listeners.ts";
 import type { Platform } from "./platform.ts";
 import { durationOfSpan, unixTimeOf } from "./time.ts";
@@ -15,13 +15,15 @@ export interface AppStart<Options> {
   readonly onGauge?: (name: string, value: number) => void;
   /** Only a simulation can be too short for a periodic timer. The interval is in nanoseconds. */
   readonly onInterval?: (interval: number) => void;
+  /** Sees each timer that the application sets, and returns what cancels it in place of `cancel`. */
+  readonly onTimer?: (delay: number, cancel: Cancel) => Cancel;
   /** Only a simulation compares states. */
   readonly onState?: (read: () => unknown) => void;
 }
 
 /** Starts an application on a node. Throws what the application throws. */
 export function runApp<Options>(node: AppNode, platform: Platform, start: AppStart<Options>): void {
-  const { app, options, random, onGauge, onInterval, onState } = start;
+  const { app, options, random, onGauge, onInterval, onState, onTimer = (_, cancel) => cancel } = start;
   const { timers, listeners } = node;
   const guarded = (method: string, callback: () => void) => {
     mustBeFunction(method, callback);
@@ -39,11 +41,14 @@ export function runApp<Options>(node: AppNode, platform: Platform, start: AppSta
       checkStateReader(read);
       onState?.(read);
     },
-    after: (delay, callback) => timers.after(durationOfSpan("after", delay, 0), guarded("after", callback)),
+    after(span, callback) {
+      const delay = durationOfSpan("after", span, 0);
+      return onTimer(delay, timers.after(delay, guarded("after", callback)));
+    },
     every(span, callback) {
       const interval = durationOfSpan("every", span);
       onInterval?.(interval);
-      return timers.every(interval, guarded("every", callback));
+      return onTimer(interval, timers.every(interval, guarded("every", callback)));
     },
   };
   node.mustRun("run");

@@ -10,6 +10,7 @@ import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { hasOwnCode } from "../../scenario/timeline/warm-up.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { Baseline } from "./baseline.ts";
 
@@ -332,6 +333,12 @@ const corrections: readonly Correction[] = [
     changes: /^(?:recovery\.split|connected)$/,
     affectsRun: ({ metrics }) => metrics.connected !== undefined && !metrics["recovery.split"],
     affects: ({ faults, duration }) => faults.some((fault) => isPermanent(fault, faults, duration)),
+  },
+  {
+    since: "0.7.0",
+    reason: "rates are not steady while a timer of your own code has never fired",
+    changes: /^steady\.needs$/,
+    affects: (scenario) => scenario.warmup !== undefined && hasOwnCode(scenario),
   },
 ];
 
