@@ -190,7 +190,7 @@ all.yaml: ok (10 nodes, 1 site, 5 seeds, 20 s)
     const folder = folderWith();
     await gossipsim(folder, ["init", "mine.yaml", "--template", "topologies"]);
     const small = ["--set", "cluster.nodes=5", "--set", "seeds=1", "--no-charts"];
-    const { code, out } = await gossipsim(folder, ["sweep", "mine.yaml", ...small]);
+    const { code, out } = await gossipsim(folder, ["sweep", "mine.yaml", ...small, "--verbose"]);
     expect(code).toBe(0);
     for (const overlay of ["ring", "star", "tree", "random"]) expect(out).toContain(overlay);
     expect(out).toMatch(/no\smembership\sgossip/);

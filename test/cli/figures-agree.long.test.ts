@@ -128,7 +128,9 @@ test.each(scenarios)("the default figures say what the scorecard says: scenario 
         .rows(metric)
         .map(Object.values)
         .find(([, name, level]) => name === metric && level === series);
-      expect(value / ofSweep(metric)).toBeCloseTo(1, 6);
+      // Where only some seeds finished, the cell has no value, and the figure a marked lower bound.
+      const mean = ofSweep(metric) ?? swept.json("sweep").points[side].metrics[metric].mean;
+      expect(value / mean).toBeCloseTo(1, 6);
     }
   }
 });

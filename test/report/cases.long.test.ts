@@ -174,7 +174,8 @@ describe("compare", () => {
   test("does not call an unnoticed outage better, and it violates the limit", async () => {
     const { text } = await said("compare unnoticed-outage.yaml --set protocol.suspicionMult=20 --seeds 5");
     expect(text).toMatch(/detection +[\d.]+ s +> 15 s\n/);
-    expect(text).toMatch(/expect +✗ +✗\n[\s\S]*outages unnoticed +0 +1\n[\s\S]* detected less: /);
+    expect(text).toMatch(/expect +✗ +✗\n[\s\S]*outages unnoticed +0 +1\n[\s\S]*of 20 violates/);
+    expect(text).not.toContain("of 20 is better");
   });
 
   test("names no winner among equal protocols", async () => {

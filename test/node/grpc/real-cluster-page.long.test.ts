@@ -34,7 +34,7 @@ test("the five commands of the guide work from running nodes to an answer", asyn
   const answer = await runAll(commands.replace("10.0.0.7:26257", address).replace("--for 60s", "--for 12s"), folder);
   expect(answer).toContain("cockroach-23.1 / cockroach-25.4");
   expect(answer).toContain("protocol.batchDelay: 0 s → 10 ms");
-  expect(answer).toMatch(/^ {2}time +median update +30\.\d ms +40\.\d ms$/m);
+  expect(answer).toMatch(/^ {2}time +median update +30\.\d ms +40\.\d ms 1\.3×$/m);
 });
 
 test("its other suggested changes are valid", async () => {

@@ -20,6 +20,7 @@ async function ask(line, folder = folderWith(files)) {
           .replace(/^ {2}(?:delivery|time|traffic|other) /, "")
           .trim()
           .replace(/ (?:[\d.,]+×|≈)(?= |$)/g, (ratio) => (hasRatios ? `${ratio} ` : "  "))
+          .trimEnd()
           .split(/ {2,}/),
       )
       .find(([first]) => first === label)

@@ -99,7 +99,7 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
     await expectNoCollisions(out);
   });
 
-  test("a comparison names one winner, although several sides beat the first", async () => {
+  test("a comparison of four sides shows their ratios, and no verdict on each pair", async () => {
     const out = await open(
       scenarios.healthy,
       "compare",
@@ -108,7 +108,8 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
       "--seeds",
       "5",
     );
-    expect((await page.locator("main").textContent())!.match(/ (?:is|are) best/g)).toHaveLength(1);
+    expect(await page.locator(".scorecard tr:has-text('median update') .ratio").count()).toBe(3);
+    expect((await page.locator(".alternative > summary").allTextContents()).join()).not.toMatch(/best|better/);
     await expectNoCollisions(out);
   });
 });

@@ -32,7 +32,7 @@ describe("tune", () => {
       expect.stringMatching(/copies +0, 1, 2, 3 \(now 3\)\n.*\nto do +at most 300 runs, about/),
     ]);
     expect(out.replace(/\s+/g, " ")).toMatch(/confirmed on 3 seeds that the search never saw/);
-    expect(out).toMatch(/payload +3\.5\d KiB +30\d B\*\n/);
+    expect(out).toMatch(/payload +3\.5\d KiB 12× +30\d B\n/);
     expect(out).toMatch(/payload −91\.\d % \(−91\.\d % to −91\.\d %\)/);
     const line = /^ +to use it +(--set .*)$/m.exec(out)![1]!;
     expect(shellWords(line)).toEqual(["cluster.start.within=1 ms", ...best].flatMap((one) => ["--set", one]));
