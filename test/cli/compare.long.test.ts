@@ -63,7 +63,8 @@ describe("compare", () => {
     expect(out).toMatch(
       /^tiny: 2 nodes, 5 seeds; .*\nmeasured from 0 s to the end\n\n +tiny +a one-way latency of 2 ms\n/,
     );
-    expect(out).toMatch(/membership\.time .* \+9 ms .*worse\n(?:.*\n)* {2}dissemination\.t99\.p50 .* ± .*unclear\n/);
+    // Another latency is a condition, so its changes are neither better nor worse.
+    expect(out).toMatch(/membership\.time .* \+9 ms .* %\n(?:.*\n)* {2}dissemination\.t99\.p50 .* ± .* %\n/);
     const [written = ""] = readdirSync(join(folder, "reports"));
     expect(written).toMatch(/^tiny-vs-\w/);
     expect(readdirSync(join(folder, "reports", written))).toEqual([

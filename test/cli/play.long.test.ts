@@ -134,7 +134,7 @@ workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, ev
     await open(folder);
     const bytes = async () =>
       (await page.locator('.pins tr:has(th:text-is("all nodes")) td').allInnerTexts()).map((cell) =>
-        cell.replace(/\s(?:≈|[\d.]+×)$/, "").replace(/\s/g, " "),
+        cell.replace(/\s+(?:≈|[\d.]+×)\s*$/, "").replace(/\s/g, " "),
       );
     expect(await bytes()).not.toContain(compared![0]);
     for (let pins = 1; pins <= 7; pins++) {
