@@ -58,7 +58,7 @@ test.each([
   ["cluster.nodes=4,8", false],
   ["cluster.overlay=star,line", true],
 ])("the details of a comparison of %s call changes better or worse: %s", async (vary, isJudged) => {
-  const folder = folderWith({ "s.yaml": scenario(8, "10 ms") });
+  const folder = folderWith({ "s.yaml": scenario(8, "10 ms", "seeds: 5") });
   const { out } = await gossipsim(folder, [
     "compare",
     "s.yaml",

@@ -108,7 +108,7 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
       "--seeds",
       "5",
     );
-    expect(await page.locator(".scorecard tr:has-text('median update') .ratio").count()).toBe(3);
+    expect(await page.locator(".scorecard tr:has-text('update time') .ratio").count()).toBe(3);
     expect((await page.locator(".alternative > summary").allTextContents()).join()).not.toMatch(/best|better/);
     await expectNoCollisions(out);
   });
