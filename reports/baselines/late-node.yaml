@@ -1,5 +1,5 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/late-node.yaml --update --allow-code
+# Recorded by: npx gossipsim check scenarios/late-node.yaml --update
 format: gossipsim-baseline/5
 scenario: late-node
 settings: "d69f9a6d"
@@ -148,7 +148,7 @@ metrics:
   steady.bytesPerSecondPerNode: [7034.952380952381]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
-  steady.busiestNodeWirePerSecond: [28984.16754718599]
+  steady.busiestNodeWirePerSecond: [31225.158635469932]
   steady.messagesPerSecond: [385]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -262,4 +262,4 @@ metrics:
   infos.sent.system-db: [20]
 runs:
   - { seed: 1, fingerprint: "2c1b3e08bdc5e5e2", events: 56370, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxizaPAcsfr5_GH-XKYeBBnABgwvVq-nLmxzKEvOOFprNvIFJxVl9I3YNyoW5erbdRgWzho6OWhzFLdLodoZ-rm-zzUVj1lARQ9fw7HIiVu3-xlM32tPgY4Yf0JeHs_9-9wOltlYkxLQf3UmCC7omXyIugxB5beEDvFXG9ypXLcV_yf7-fmzeiPTdcObOIJR9haOkJrBItiScvk2Pol2Zn6YwytUZXMuRiVkZ6TzFqyhENkdFcd1VDfrkJ3_szexUqaLwQP0mZ2_Tkx1f8NBMO1Z2IFPU42pzenegMimSoc2p7b2gaazCTCRw2ffR-YGnBCbQkHYdkUsNlsezf2OwsbpoM4MwPASRw_Kytzg9IuiellTpigQ1-OxBXhLLrjF4LI4z" }
-digest: "3fafd488"
+digest: "f3b4eea6"
