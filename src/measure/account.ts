@@ -46,6 +46,8 @@ export interface Miss {
   readonly faults?: readonly number[];
   /** The copies that the network lost on its way, with the sender and the receiver of the first. Absent for none. */
   readonly lostCopies?: { readonly count: number; readonly from: number; readonly to: number };
+  /** What ended it while those faults lasted: its expiry, or the outage of its only holder. Absent for neither. */
+  readonly ended?: { readonly by: "expired" | "originDown"; readonly at: Time };
 }
 
 /** The deliveries that were still under way when the run had to stop waiting for them. */

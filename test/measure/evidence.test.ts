@@ -516,3 +516,69 @@ describe("a cause", { tags: "slow" }, () => {
     expect([report.metrics["dissemination.delivered"], closingRows(report)]).toEqual([1, []]);
   });
 });
+
+describe("overlapping faults on a line", { tags: "slow" }, () => {
+  /** For each fault: the most nodes that it cut off, for how many whole seconds, and those that it still does. */
+  const cutOffBy = (...faults: object[]) =>
+    floodReport({
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes: 10, overlay: "line" },
+      faults,
+    }).measurements.faults.map(
+      ({ impact: { cutOff } }) => cutOff && [cutOff.nodes, Math.round(cutOff.longest / 1e9), cutOff.atEnd],
+    );
+
+  test("a short cut has only its own nodes and time, and the cut of an unused link none", () => {
+    expect(cutOffBy(linkDown(7, 8, "12 s"), linkDown(1, 2, "15 s", { for: "1 s" }), linkDown(2, 4, "20 s"))).toEqual([
+      [3, 18, [8, 9, 10]],
+      [1, 1, []],
+      null,
+    ]);
+  });
+
+  test("a cut that has ended leaves its nodes to the fault that still keeps them out", () => {
+    expect(cutOffBy(linkDown(3, 4, "12 s", { for: "2 s" }), { at: "13 s", crash: 4 })).toEqual([
+      [3, 2, []],
+      [3, 16, [1, 2, 3]],
+    ]);
+  });
+
+  test("a cut still counts when its smaller side has become the largest part", () => {
+    expect(cutOffBy(linkDown(4, 5, "12 s"), { at: "20 s", crash: "8-10" })[0]).toEqual([4, 18, [5, 6, 7]]);
+  });
+});
+
+test.for([
+  [{ ttl: "3 s" }, [], "it expired at 15 s (`ttl`)"],
+  [{}, [{ at: "16 s", crash: 1 }], "its only holder, node 1, went down at 16 s"],
+] as const)(
+  "the cause says why an update did not outlast a partition: %j, %j",
+  { tags: "slow" },
+  ([info, more, end]) => {
+    const report = floodReport({
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes: 5, overlay: "ring" },
+      workload: [{ key: "k", from: 1, at: "12 s", size: "100 B", ...info }],
+      faults: [{ at: "10 s", for: "10 s", partition: [[1], ["2-5"]] }, ...more],
+    });
+    expect(whyUnconverged(report)).toContain(`from nodes 2–5 held up the update of "k" at 12 s until ${end}.`);
+  },
+);
+
+test.for([
+  ["0 s", ["recovery.split"]],
+  ["3 min", []],
+] as const)(
+  "with a rejoin every %s, views that end split have the defects %j",
+  { tags: "slow" },
+  ([every, defects]) => {
+    const { runs, scenario, metrics } = floodReport({
+      duration: "150 s",
+      protocol: { preset: "memberlist-lan", rejoinInterval: every },
+      cluster: { nodes: 4 },
+      faults: [{ at: "15 s", for: "80 s", partition: [["1-2"], ["3-4"]] }],
+    });
+    expect(metrics["membership.share"]).toBe(0.5);
+    expect(defectsOf(runs, scenario).map(({ metric }) => metric)).toEqual(defects);
+  },
+);

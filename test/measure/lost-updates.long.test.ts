@@ -147,3 +147,37 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
   fc.assert(property, { numRuns: cases(1200) });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
 });
+
+test("views that a run calls split are still incomplete in a run ten times as long", () => {
+  const seen = { split: 0, healed: 0 };
+  const splits = fc.record({
+    seed: between(1, 1000),
+    protocol: fc.constantFrom<object>(
+      { preset: "memberlist-lan" },
+      { preset: "memberlist-lan", rejoinInterval: "150 s" },
+      { preset: "consul-lan" },
+    ),
+    sides: fc.tuple(between(1, 4), between(1, 4)),
+    kind: fc.constantFrom("partition", "one-way", "crash"),
+    lasts: between(10, 70),
+    calm: between(20, 60),
+  });
+  const property = fc.property(splits, ({ seed, protocol, sides: [left, right], kind, lasts, calm }) => {
+    const [some, others] = [`1-${left}`, `${left + 1}-${left + right}`];
+    const partition = kind === "partition" ? [[some], [others]] : { from: some, to: others };
+    const fault = kind === "crash" ? { crash: some, restart: `${lasts} s` } : { partition, for: `${lasts} s` };
+    const fields = { protocol, cluster: { nodes: left + right }, faults: [{ at: "10 s", ...fault }] };
+    const measuredOver = (length: number) => {
+      const scenario = scenarioFor(fields, length, seed);
+      const { probes, measurements } = measure(scenario);
+      run(scenario, { seed, probes });
+      return measurements();
+    };
+    const { lastingSplit, membership } = measuredOver(10 + lasts + calm);
+    if (membership.complete) return;
+    seen[lastingSplit ? "split" : "healed"]++;
+    if (lastingSplit) expect(measuredOver(10 * (10 + lasts + calm)).membership.complete).toBe(false);
+  });
+  fc.assert(property, { numRuns: cases(100) });
+  expect(Math.min(seen.split, seen.healed)).toBeGreaterThan(3);
+});

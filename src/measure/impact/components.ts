@@ -23,9 +23,10 @@ export class Components {
     return [...this.#findLargest()];
   }
 
-  outsiders(): number[] {
+  /** The nodes of each component but the largest. */
+  outerParts(): number[][] {
     const largest = this.#findLargest();
-    return [...this.#componentOf.keys()].filter((node) => !largest.has(node)).sort((a, b) => a - b);
+    return [...this.#all].filter((part) => part !== largest).map((part) => [...part]);
   }
 
   /** Of several largest components, takes the one with the most weight for the largest, and then the lowest node. */

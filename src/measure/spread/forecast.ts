@@ -26,6 +26,13 @@ export const maxMessagesInVain = 20;
 /** A node's first push/pull can come two periods after its start, and its peer may lack the update too. */
 const repairRounds = 3;
 
+/** The nodes with a timer that has not had so many turns since `since`. */
+export function nodesWithTurnsLeft(timers: Iterable<PendingTimer>, since: Time, turns = repairRounds): Set<number> {
+  const nodes = new Set<number>();
+  for (const { node, setAt, delay } of timers) if (setAt <= since + (turns - 1) * delay) nodes.add(node);
+  return nodes;
+}
+
 /** `lastLateArrival`: when a delivery was last made after its deadline. */
 export type Forecast = (moment: DrainMoment, lastLateArrival: Time, version: SpreadVersion) => ReadonlySet<number>;
 
@@ -137,7 +144,9 @@ export class SpreadForecast implements Probe {
     if (time <= this.#lastFault + this.#recovery() || lastLateArrival >= from)
       return new Set([...heldUp, ...reachable]);
     const mayBreak = paths.strainsConnections();
-    const tied = mayBreak ? reachable : this.#tiedTo(holders, reachable);
+    // An attempt to reconnect may pick a peer that is really down.
+    const mayRejoin = time <= this.#lastFault + repairRounds * (this.#pace.timing.reconnect ?? 0);
+    const tied = mayBreak || mayRejoin ? reachable : this.#tiedTo(holders, reachable);
     if (tied.length === 0) return new Set(heldUp);
     const traffic = watch(time);
     const awaiting = this.#behindBacklog(time, traffic, version, holders, tied);
@@ -148,22 +157,16 @@ export class SpreadForecast implements Probe {
     if (traffic.since > from || backsOff || time < repairsUntil) return new Set([...heldUp, ...tied]);
     if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
     const stuckSince = Math.max(version.publishedAt, this.#lastFault, lastLateArrival);
+    // A module may repair with any timer.
+    const repairTimers = isUsersProtocol(this.#driver.scenario.protocol) ? timers?.() : [];
     // When the wait runs out, a timer that has had a turn in vain is no evidence any more.
-    const waking = this.#waking(timers?.() ?? [], stuckSince, obstacle === null ? repairRounds : 1);
+    const waking = nodesWithTurnsLeft(repairTimers ?? [], stuckSince, obstacle === null ? repairRounds : 1);
     if ([...holders, ...tied].some((node) => waking.has(node))) return new Set([...heldUp, ...tied]);
     const redials = (node: number): boolean =>
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
     const next = [...awaiting, ...(mayBreak ? tied.filter(redials) : [])];
     const sources = this.#sources(traffic, version, { holders, lacking: tied, from, isLast: obstacle !== null });
     return new Set([...heldUp, ...next, ...paths.downstream([...sources, ...next], tied)]);
-  }
-
-  /** The nodes with a timer that has not had so many turns since `since`. A module may repair with any timer. */
-  #waking(timers: Iterable<PendingTimer>, since: Time, turns: number): Set<number> {
-    const nodes = new Set<number>();
-    if (!isUsersProtocol(this.#driver.scenario.protocol)) return nodes;
-    for (const { node, setAt, delay } of timers) if (setAt <= since + (turns - 1) * delay) nodes.add(node);
-    return nodes;
   }
 
   /** Those of `nodes` that the protocol's own connections or views join to any of `sources`; all if it has neither. */

@@ -26,14 +26,19 @@ export function formatImpact(bySeed: readonly (readonly FaultMeasurement[])[]): 
   const outcomes = [time, bytes].filter((outcome) => outcome !== null);
   const recovery = outcomes.length === 0 ? [] : [outcomes.map(({ words }) => words).join(", ")];
   return {
-    effects: [...noticing(all), formatTraffic(traffic, during, isOver), ...recovery],
+    effects: [
+      ...noticing(bySeed.map((struck) => struck.filter(isMeasured))),
+      formatTraffic(traffic, during, isOver),
+      ...recovery,
+    ],
     isLasting: outcomes.some(({ isWorse }) => isWorse),
   };
 }
 
 /** Without an overlay nobody is cut off, and only views tell that a fault was noticed. */
-function noticing(all: readonly Struck[]): string[] {
-  if (all.every(({ impact }) => impact.detection.by === undefined)) return [formatDetection(all), formatCutOff(all)];
+function noticing(bySeed: readonly (readonly Struck[])[]): string[] {
+  const all = bySeed.flat();
+  if (all.every(({ impact }) => impact.detection.by === undefined)) return [formatDetection(all), formatCutOff(bySeed)];
   return all.some(({ impact }) => impact.detection.by === "views") ? [formatDetection(all)] : [];
 }
 
@@ -53,13 +58,15 @@ function formatDetection(all: readonly Struck[]): string {
   return `noticed ${times.length > 1 ? "within" : "after"} ${formatDuration(longest)}${unnoticed}`;
 }
 
-function formatCutOff(all: readonly Struck[]): string {
-  const cuts = all.flatMap(({ impact }) => impact.cutOff ?? []);
+function formatCutOff(bySeed: readonly (readonly Struck[])[]): string {
+  const cutsBySeed = bySeed.map((struck) => struck.flatMap(({ impact }) => impact.cutOff ?? []));
+  const cuts = cutsBySeed.flat();
   if (cuts.length === 0) return "no live node cut off";
   const lasting = cuts.filter(({ atEnd }) => atEnd.length > 0);
   if (lasting.length > 0) {
-    const { longest, atEnd } = worstBy(lasting, (cut) => cut.longest);
-    return `${countOf(atEnd.length, "live node")} cut off for ${formatMetric(longest, "ns", true)}`;
+    const worst = worstBy(lasting, (cut) => cut.longest);
+    const nodes = new Set(cutsBySeed.find((own) => own.includes(worst))?.flatMap(({ atEnd }) => atEnd));
+    return `${countOf(nodes.size, "live node")} cut off for ${formatMetric(worst.longest, "ns", true)}`;
   }
   const { nodes } = worstBy(cuts, (cut) => cut.nodes);
   const { longest } = worstBy(cuts, (cut) => cut.longest);

@@ -41,12 +41,12 @@ test("the largest component follows added and removed nodes, and is the earlier 
   const components = new Components();
   expect(components.outside).toBe(0);
   for (const node of [5, 4, 3, 2, 1]) components.add(node);
-  expect(components.outsiders()).toEqual([1, 2, 3, 4]);
+  expect(components.outerParts().flat().sort()).toEqual([1, 2, 3, 4]);
   components.remove(5);
-  expect(components.outsiders()).toEqual([1, 2, 3]);
+  expect(components.outerParts().flat().sort()).toEqual([1, 2, 3]);
   components.connect(1, 2);
   components.connect(3, 4);
-  expect(components.outsiders()).toEqual([3, 4]);
+  expect(components.outerParts().flat().sort()).toEqual([3, 4]);
 });
 
 test.for([
@@ -60,5 +60,5 @@ test.for([
   components.connect(2, 3);
   components.connect(1, 4);
   components.breakTie((node) => weights[node] ?? 0);
-  expect(components.outsiders()).toEqual(outsiders);
+  expect(components.outerParts().flat().sort()).toEqual(outsiders);
 });

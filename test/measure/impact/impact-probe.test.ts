@@ -5,6 +5,7 @@ import { everything } from "../../../src/measure/part.ts";
 import { fanOut } from "../../../src/simulation/trace.ts";
 import { clusterOf, crash, partition, start } from "../rig.ts";
 
+const conditionsWith = (faults: FaultLog) => ({ faults, paths: { neighboursOf: () => undefined } });
 const scenario = clusterOf(2, { faults: [{ at: "1 s", crash: 2 }] });
 const phases = { endTime: 1000, quiet: [{ from: 250, to: 1000 }], settle: 50, unnoticed: 0, isSplit: false };
 /** The 100 ns before each end are steady, at a rate that tells which end it was. */
@@ -16,7 +17,7 @@ function impactsOf(
   { steadyIn = steadyBefore, window = everything, act = (_impact, _trace) => {} } = {},
 ) {
   const log = new FaultLog(scenario);
-  const impact = impactProbes(scenario, log, window);
+  const impact = impactProbes(scenario, conditionsWith(log), window);
   const trace = fanOut([log, ...impact.probes]);
   start(trace, [1, 2]);
   for (const [source, ...times] of faults) {
@@ -30,8 +31,10 @@ function impactsOf(
 }
 
 test("only a run that can have faults gets probes", () => {
-  expect(impactProbes(clusterOf(2), new FaultLog(scenario), everything).probes).toEqual([]);
-  expect(impactProbes(clusterOf(2), new FaultLog(scenario), everything, undefined, true).probes).not.toEqual([]);
+  expect(impactProbes(clusterOf(2), conditionsWith(new FaultLog(scenario)), everything).probes).toEqual([]);
+  expect(
+    impactProbes(clusterOf(2), conditionsWith(new FaultLog(scenario)), everything, undefined, true).probes,
+  ).not.toEqual([]);
 });
 
 test.for([

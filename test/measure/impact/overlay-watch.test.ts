@@ -7,7 +7,7 @@ const scenario = clusterOf(5);
 
 /** A line in which each node has dialled the next. */
 function line(of = scenario) {
-  const watch = new OverlayWatch(of, new Map());
+  const watch = new OverlayWatch(of, new Map(), () => undefined);
   const { probe } = watch;
   start(probe, ids(5));
   for (const node of ids(4)) connect(probe, 0, node, node + 1);
@@ -83,13 +83,13 @@ test.for(["keepaliveTimeout", "connectTimeout", "reset"])(
   },
 );
 
-test("a later fault is charged only with the nodes that it adds, unless it blocks links itself", () => {
+test("a later fault is charged only with the nodes that it adds, or isolates by itself", () => {
   const { probe, begin } = line();
   const faults = [begin(10, partition([1], [2])), begin(20, { kind: "slow", nodes: [3] })];
   probe.nodeDown(30, 4);
   faults.push(begin(30, crash(4)), begin(30, { kind: "slow", nodes: [2] }));
   connect(probe, 35, 5, 3);
-  faults.push(begin(40, partition([1], [3])));
+  faults.push(begin(40, partition([1], [3])), begin(40, partition([1], [2, 3, 4, 5])));
   probe.ended(50);
   const short = { nodes: 1, longest: 5, atEnd: [] };
   expect(faults.map(({ impact }) => impact().cutOff)).toEqual([
@@ -97,6 +97,7 @@ test("a later fault is charged only with the nodes that it adds, unless it block
     null,
     short,
     short,
+    null,
     { nodes: 1, longest: 10, atEnd: [1] },
   ]);
 });
