@@ -30,14 +30,12 @@ export function topologyOf(
   { cluster, network, protocol }: Scenario,
   update: SampleUpdate | null,
   openAt: (time: Time) => readonly (readonly [number, number])[],
-  faults: readonly ActiveFault[] = [],
+  allCuts: readonly ActiveFault[] = [],
 ): { topology?: TopologyMeasurement } {
   if (cluster.nodes.length > maxTopologyNodes) return {};
   const time = update === null ? Infinity : update.publishedAt + (update.arrivals.delay.at(-1) ?? 0);
   const links = cluster.overlay?.connections ?? openAt(time);
-  const cuts = faults.filter(
-    ({ action, from, to }) => action === "cuts" && (to === null || (from <= time && to > (update?.publishedAt ?? 0))),
-  );
+  const cuts = allCuts.filter(({ from, to }) => to === null || (from <= time && to > (update?.publishedAt ?? 0)));
   const cut = links.flatMap(([a, b]) => {
     const since = cuts.find(({ hits }) => hits(a, b))?.from;
     const [forth, back] = [cuts.some(({ hitsFrom }) => hitsFrom(a, b)), cuts.some(({ hitsFrom }) => hitsFrom(b, a))];

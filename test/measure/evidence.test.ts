@@ -582,3 +582,54 @@ test.for([
     expect(defectsOf(runs, scenario).map(({ metric }) => metric)).toEqual(defects);
   },
 );
+
+describe("a flood along a line", { tags: "slow" }, () => {
+  const cluster = { nodes: 6, overlay: "line" };
+
+  test.for([
+    ["k", "50 s", 0],
+    ["k:{seq}", "50 s", 4],
+    ["k", "1 h", 4],
+  ] as const)("of %s every %s misses %i deliveries after a short outage", ([key, every, missed]) => {
+    const { measurements } = floodReport({
+      cluster,
+      workload: [{ key, from: 1, at: "10 s", every, phase: "fixed", size: "100 B" }],
+      faults: [linkDown(2, 3, "9 s", { for: "2 s" })],
+    });
+    expect(measurements.dissemination.account).toMatchObject({ missed, underWay: 0 });
+  });
+
+  test("has the same cause for a lost packet with and without a later rolling restart", () => {
+    const lossy = { at: "9 s", for: "2 s", degrade: { between: [4, 5], loss: "99.9999 %" } };
+    const [alone, restarted] = [[], [{ at: "20 s", crash: "2-6", each: "1 s", restart: "500 ms" }]].map((more) =>
+      whyUnconverged(floodReport({ cluster, faults: [lossy, ...more] })),
+    );
+    expect(alone).toContain("the network lost the copy from node 4 to node 5");
+    expect(restarted).toBe(alone);
+  });
+
+  test("blames the cut that dropped a delayed update, and not one that had healed", () => {
+    const faults = [
+      { at: "9 s", for: "12 s", pause: 2 },
+      { at: "9 s", for: "3 s", partition: [["1-4"], ["5-6"]] },
+      linkDown(4, 5, "20 s", { for: "5 s" }),
+    ];
+    expect(whyUnconverged(floodReport({ cluster, faults }))).toMatch(/by the link down between node 4 and node 5\.$/);
+  });
+
+  test("has a link drawn as cut that drops only datagrams, unlike a protocol over TCP", () => {
+    const faults = [{ at: "9 s", linkDown: { between: [2, 3], only: "udp" } }];
+    const cutOf = (more: object) => floodReport({ cluster, faults, ...more }).measurements.topology.cut;
+    expect([cutOf({}).since, cutOf({ protocol: { preset: "cockroach-25.4" } })]).toEqual([[9e9], undefined]);
+  });
+});
+
+test("a star whose hub is due back from churn is not broken", { tags: "slow" }, () => {
+  const { runs, scenario, metrics } = floodReport({
+    duration: "90 s",
+    protocol: { preset: "cockroach-25.4" },
+    cluster: { nodes: 5, overlay: "star" },
+    faults: [{ at: "15 s", churn: { every: "1 s", down: "80 s", nodes: [1], keep: 0 } }],
+  });
+  expect([metrics.connected, defectsOf(runs, scenario)]).toEqual([0, []]);
+});

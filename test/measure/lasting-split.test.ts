@@ -5,7 +5,10 @@ import { ids, partition, start } from "./rig.ts";
 /** Three nodes in a run that ends at 200. They get 30 to find each other, or 50 after a fault. */
 function endedAfter(faults: number[][] = []) {
   const deadlines = { join: 10, delivery: 20, detection: 40 };
-  const probe = lastingSplitProbe({ clusters: [1, 1, 1], deadlines, reach: { isSplit: () => true } });
+  const probe = lastingSplitProbe(
+    { clusters: [1, 1, 1], deadlines, reach: { isSplit: () => true }, faults: { active: new Map() } },
+    [],
+  );
   start(probe, ids(3));
   for (const [from, to] of faults) {
     const effect = partition([1, 2], [3]);

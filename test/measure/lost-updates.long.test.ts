@@ -66,7 +66,7 @@ const worlds = between(6, 20).chain((nodes) =>
     network: fc.record({ sites: fc.constant({ latency: "5 ms" }), loss: fc.constantFrom("0 %", "0 %", "20 %") }),
     faults: fc.array(faults(nodes), { maxLength: 3 }),
     workload: fc
-      .array(fc.tuple(between(1, nodes), between(3, 19), between(0, 3)), { minLength: 1, maxLength: 3 })
+      .array(fc.tuple(between(1, nodes), between(3, 19), between(0, 4)), { minLength: 1, maxLength: 3 })
       .map((updates) =>
         updates.map(([from, at, kind], index) => ({
           key: "abc"[index],
@@ -74,6 +74,7 @@ const worlds = between(6, 20).chain((nodes) =>
           at: `${at}.5 s`,
           size: kind === 1 ? "20 KiB" : "50 B",
           ...(kind === 0 && { every: "1 s" }),
+          ...(kind === 4 && { every: "40 s" }),
         })),
       ),
   }),

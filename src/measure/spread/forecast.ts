@@ -13,6 +13,7 @@ import type { Pace } from "../pace.ts";
 import { connectedComponents, type Paths } from "../paths.ts";
 import type { Reach } from "../reach.ts";
 import type { StateTable } from "../state-table.ts";
+import { nextWrites } from "./next-write.ts";
 import { entryOf, OverdueTraffic } from "./overdue-traffic.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
@@ -22,6 +23,9 @@ const maxCopiesInVain = 200;
 
 /** After this many messages between nodes with and without an update, the protocol is taken not to repair it. */
 export const maxMessagesInVain = 20;
+
+/** After this many newer values have not reached a node either, the next one is not expected to. */
+const maxWritesInVain = 20;
 
 /** A node's first push/pull can come two periods after its start, and its peer may lack the update too. */
 const repairRounds = 3;
@@ -56,6 +60,7 @@ export class SpreadForecast implements Probe {
   #underWay: { readonly time: Time; readonly sentAt: Map<number, Map<number, Time>> } | undefined;
   #knows: ((observer: number, peer: number) => boolean) | undefined;
   #byViews: Map<number, number> | undefined;
+  #nextWrite: ReturnType<typeof nextWrites> | undefined;
   #lastFault: Time = -Infinity;
   /** Exponential back-off can double an outage. */
   #backsOffUntil: Time = -Infinity;
@@ -156,6 +161,7 @@ export class SpreadForecast implements Probe {
     const repairsUntil = repairsFrom + repairRounds * (this.#pace.timing.antiEntropy ?? 0);
     if (traffic.since > from || backsOff || time < repairsUntil) return new Set([...heldUp, ...tied]);
     if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
+    if (obstacle === null && this.#awaitsWrite(from, version)) return new Set([...heldUp, ...tied]);
     const stuckSince = Math.max(version.publishedAt, this.#lastFault, lastLateArrival);
     // A module may repair with any timer.
     const repairTimers = isUsersProtocol(this.#driver.scenario.protocol) ? timers?.() : [];
@@ -167,6 +173,14 @@ export class SpreadForecast implements Probe {
     const next = [...awaiting, ...(mayBreak ? tied.filter(redials) : [])];
     const sources = this.#sources(traffic, version, { holders, lacking: tied, from, isLast: obstacle !== null });
     return new Set([...heldUp, ...next, ...paths.downstream([...sources, ...next], tied)]);
+  }
+
+  /** Whether the key is written again after `from`. Without lasting connections, each value has a new chance. */
+  #awaitsWrite(from: Time, { key, index, sequence, publishedAt }: SpreadVersion): boolean {
+    if (this.#driver.hasOverlay || (sequence.last?.index ?? index) - index > maxWritesInVain) return false;
+    this.#nextWrite ??= nextWrites(this.#driver.scenario);
+    // A writer that was down has skipped its turns.
+    return from <= this.#nextWrite(key, Math.max(sequence.key.newest?.publishedAt ?? publishedAt, this.#lastFault));
   }
 
   /** Those of `nodes` that the protocol's own connections or views join to any of `sources`; all if it has neither. */

@@ -129,6 +129,7 @@ export class SpreadTracker {
       reached: 0,
       exact: 0,
       passedOverAt: null,
+      formerHolders: null,
       postponed: null,
       times: [],
       wasAwaited: false,
@@ -184,8 +185,10 @@ export class SpreadTracker {
         if (!this.#audience.awaits(node, version) || version.passedOverAt?.has(node)) continue;
         if (!hasVersion(node, version) && this.deliveries.postpone(node, version, closing)) continue;
         version.audience--;
-        if (hasVersion(node, version)) version.reached--;
-        else this.#giveUp(node, version, closing);
+        if (hasVersion(node, version)) {
+          version.reached--;
+          version.formerHolders = (version.formerHolders ?? new Set()).add(node);
+        } else this.#giveUp(node, version, closing);
         this.#cross(time, version);
       }
       this.#retire(time, sequence);

@@ -62,6 +62,8 @@ export interface SpreadVersion {
   exact: number;
   /** The nodes of its audience that will never take it: its replacement came after its expiry, or was written earlier. */
   passedOverAt: Set<number> | null;
+  /** The nodes that went down with it while it was spreading. */
+  formerHolders: Set<number> | null;
   /** By node: those that went down when they should have had it. They may still get it after a restart. */
   postponed: Map<number, Postponement> | null;
   /** How long it took to each of `thresholds` that it has crossed. */
@@ -88,8 +90,9 @@ export interface SpreadVersion {
 /** The miss that a delivery becomes, unless its node returns and gets the version. */
 export interface Postponement {
   readonly reason: MissReason;
-  /** When the node last went down, and how long it had lacked the version by then. */
-  readonly downAt: Time;
+  /** The deadline before the first outage, or the moment before that outage if it came sooner. */
+  readonly due: Time;
+  /** How long the node had lacked the version when it last went down. */
   readonly age: Duration;
   /** False for a node that started after the publication, whose wait `catchUp` times. */
   readonly isTimed: boolean;

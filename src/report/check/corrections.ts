@@ -336,6 +336,12 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
+    reason: "a split does not last if a rejoin heals it, or a node is due back",
+    changes: /^(?:recovery\.split|connected)$/,
+    affectsRun: ({ metrics }) => Boolean(metrics["recovery.split"]),
+  },
+  {
+    since: "0.7.0",
     reason: "rates are not steady while a timer of your own code has never fired",
     changes: /^steady\.needs$/,
     affects: (scenario) => scenario.warmup !== undefined && hasOwnCode(scenario),
