@@ -179,6 +179,6 @@ test("views that a run calls split are still incomplete in a run ten times as lo
     seen[lastingSplit ? "split" : "healed"]++;
     if (lastingSplit) expect(measuredOver(10 * (10 + lasts + calm)).membership.complete).toBe(false);
   });
-  fc.assert(property, { numRuns: cases(100) });
+  fc.assert(property, { numRuns: cases(400) });
   expect(Math.min(seen.split, seen.healed)).toBeGreaterThan(3);
 });
