@@ -29,7 +29,8 @@ export function visibleLine(text: string, maxLength = Number.POSITIVE_INFINITY):
 
 /** A cell of a CSV file (RFC 4180). Spreadsheets run what begins like a formula, unless an apostrophe precedes it. */
 export function csvCell(text: string): string {
-  const safe = /^[=+\-@\t\r]/.test(text) && !isNumber(text) ? `'${text}` : text;
+  const visible = visibleText(text);
+  const safe = /^[=+\-@\t\r]/.test(text) && !isNumber(text) ? `'${visible}` : visible;
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 

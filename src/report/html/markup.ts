@@ -1,3 +1,5 @@
+import { visibleText } from "../safe-text.ts";
+
 /** Text that is already HTML. Only created by `html` and `unescaped`. */
 export class Markup {
   readonly text: string;
@@ -27,5 +29,5 @@ function markupOf(part: Part): string {
 }
 
 export function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
+  return visibleText(text).replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

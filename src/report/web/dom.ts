@@ -1,6 +1,8 @@
+import { visibleText } from "../safe-text.ts";
+
 type Child = Node | string | null;
 
-/** Makes an element. Strings become text, never markup. */
+/** Makes an element. Strings become visible text, never markup. A `value` stays as it is, since it is read back. */
 export function make<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   attributes: Readonly<Record<string, string | number | boolean>> = {},
@@ -9,9 +11,9 @@ export function make<Tag extends keyof HTMLElementTagNameMap>(
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) {
     if (value === true) element.setAttribute(name, "");
-    else if (value !== false) element.setAttribute(name, String(value));
+    else if (value !== false) element.setAttribute(name, name === "value" ? `${value}` : visibleText(`${value}`));
   }
-  element.append(...children.filter((child) => child !== null));
+  element.append(...children.flatMap((child) => (typeof child === "string" ? visibleText(child) : (child ?? []))));
   return element;
 }
 
@@ -25,7 +27,8 @@ export function button(label: string, title: string, onClick: () => void): HTMLB
 
 /** Sets the text only if it is another one: the browser then has nothing to lay out. */
 export function setText(element: Element, text: string): void {
-  if (element.textContent !== text) element.textContent = text;
+  const visible = visibleText(text);
+  if (element.textContent !== visible) element.textContent = visible;
 }
 
 /**

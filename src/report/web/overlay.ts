@@ -1,4 +1,5 @@
 import { second } from "../../kernel/time.ts";
+import { visibleText } from "../safe-text.ts";
 import { fitCanvas, make, setText } from "./dom.ts";
 import { fitPlaces, type Layout, layoutNodes, maxNamedSites } from "./layout.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
@@ -232,8 +233,8 @@ function nameSites(context: CanvasRenderingContext2D, { sites }: Layout): void {
   context.strokeStyle = surface;
   context.fillStyle = ink;
   for (const { x, y, radius, name } of sites) {
-    context.strokeText(name, x, y - radius - 5);
-    context.fillText(name, x, y - radius - 5);
+    context.strokeText(visibleText(name), x, y - radius - 5);
+    context.fillText(visibleText(name), x, y - radius - 5);
   }
 }
 

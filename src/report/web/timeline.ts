@@ -1,7 +1,8 @@
 import type { Time } from "../../kernel/time.ts";
 import { formatBytes } from "../../kernel/units.ts";
+import { visibleText } from "../safe-text.ts";
 import { clockText, tickText } from "./clock-text.ts";
-import { fitCanvas, make, shownSize } from "./dom.ts";
+import { fitCanvas, make, setText, shownSize } from "./dom.ts";
 import { drawFaults } from "./fault-spans.ts";
 import type { TimelineMark } from "./marks.ts";
 import { type Points, type ReportedModel, trafficSeries, valueAt } from "./reported-series.ts";
@@ -96,9 +97,7 @@ export class Timeline {
     const time = this.#timeAt(clientX);
     const near = this.#marks.filter((mark) => Math.abs(mark.time - time) < ((to - from) / width) * 6);
     const rates = this.#traffic.map((rates) => `${formatBytes(valueAt(rates, time) ?? 0)}/s`);
-    this.#hint.textContent = [clockText(time, to - from), rates.join(" | "), ...near.map(({ label }) => label)].join(
-      " · ",
-    );
+    setText(this.#hint, [clockText(time, to - from), rates.join(" | "), ...near.map(({ label }) => label)].join(" · "));
     this.#hint.hidden = false;
     const half = this.#hint.offsetWidth / 2;
     this.#hint.style.left = `${Math.max(half, Math.min(width - half, clientX - left))}px`;
@@ -180,7 +179,8 @@ export class Timeline {
       const next = this.#marks[index + 1];
       const room = Math.min(width, next === undefined ? width : x(next.time) - 8) - at - 9;
       context.fillStyle = muted;
-      if (context.measureText(mark.label).width <= room) context.fillText(mark.label, at + 8, top - 3);
+      const label = visibleText(mark.label);
+      if (context.measureText(label).width <= room) context.fillText(label, at + 8, top - 3);
     }
     this.#drawAxis(context, { from, to, width, height, x });
   }
