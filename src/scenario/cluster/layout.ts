@@ -2,6 +2,7 @@ import { millisecond } from "../../kernel/time.ts";
 import type { Context } from "../context.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import { clusterOfGraph, type GraphCluster, readOverlayFile } from "../overlay/file/overlay-file.ts";
+import { sizeOfEdges } from "../overlay/written-edges.ts";
 import type { Declared } from "../schema.ts";
 import { formsOfSites } from "../sites/schema.ts";
 import type { Sites } from "../sites/settings.ts";
@@ -40,7 +41,9 @@ export function resolveLayout<Fields extends Declared>(
   const isSized = statedSize(written.cluster) !== undefined;
   const isOfGraph = stated !== undefined && "graph" in stated;
   if (!isSized && (file === null || (isOfGraph && read === null))) problems.throwIfAny();
-  const size = isSized ? undefined : (file?.count ?? (isOfGraph ? read?.names.length : undefined));
+  const size = isSized
+    ? undefined
+    : (file?.count ?? (isOfGraph ? read?.names.length : sizeOfEdges(written.cluster.overlay, read?.names ?? [])));
   const isSound = known !== undefined && file === undefined;
   const [declared, sites] = isSound ? [written, known] : [withoutSites(written), unknownSites];
   const nodes = resolveNodes({ ...(size && { nodes: size }), ...declared.cluster }, sites.names, problems);

@@ -1,11 +1,28 @@
 import { formatCount } from "../../kernel/units.ts";
+import { maxNodes } from "../cluster/node-fields.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import { formatIds } from "../cluster/node-words.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
 import { connectionsOf, overlayParts } from "./graph.ts";
+import type { DeclaredOverlay } from "./schema.ts";
 import type { FixedOverlay } from "./settings.ts";
 import type { Fail } from "./shape.ts";
 import { maxConnections } from "./shapes.ts";
+
+/**
+ * The number of nodes that listed edges imply: their highest id, and at least one for each site if they use names.
+ * Undefined for another overlay.
+ */
+export function sizeOfEdges(overlay: DeclaredOverlay, sites: readonly string[]): number | undefined {
+  if (typeof overlay === "string" || !("edges" in overlay)) return undefined;
+  const ends = overlay.edges.flat();
+  if (ends.length === 0 || ends.includes("all")) return undefined;
+  const sizes = ends.map((end) => Number(/^(?:\d+ ?- ?)?(\d+)$/.exec(String(end))?.[1] ?? sites.length));
+  return Math.min(
+    maxNodes,
+    sizes.reduce((most, size) => Math.max(most, size), 1),
+  );
+}
 
 /** `cluster.overlay.edges`. An end that names several nodes gives an edge to each. */
 export function overlayOfEdges(
