@@ -1,4 +1,4 @@
-import { type Remark, remark } from "./coded-remark.ts";
+import type { Remark } from "./coded-remark.ts";
 import { resolvePath } from "./file-path.ts";
 import { readNamed } from "./layers.ts";
 import { type FieldPath, placeOf, type WrittenMapping, writtenAt } from "./written.ts";
@@ -39,7 +39,9 @@ export function namedFiles(
     const file = beside === undefined ? named : resolvePath(named, beside);
     const note: ScenarioFile["note"] = (reading, doubts = []) => {
       readings.push(`${file}: ${reading}`);
-      remarks.push(...doubts.map(({ text }) => remark("namedFile")`${beside ?? name}: ${text}`));
+      remarks.push(
+        ...doubts.map(({ code, text }) => ({ code: `file ${code}`, values: [], text: `${beside ?? name}: ${text}` })),
+      );
     };
     return { file, name: file.slice(file.lastIndexOf("/") + 1), text: readNamed(read, file, place), note };
   };

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { microsecondsOfDate, secondsOnClock } from "../../src/scenario/faults/clock-text.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
+import { microsecondsOfDate, readSpan } from "../../src/scenario/table/time-text.ts";
 
 const text = `version: 2
 duration: 60 s
@@ -26,5 +26,31 @@ test.each(["06:30:00-03:30", "05:00-05", "15:45:00+0545"])("%s is ten o'clock in
 });
 
 test("a time on the clock has hours, minutes and seconds", () => {
-  expect(secondsOnClock("25:02:03.5")).toBe(90_123.5);
+  expect(readSpan("25:02:03.5")?.length).toBe(90_123.5e9);
+});
+
+test.each([
+  ["time", "0", "1m30s"],
+  ["time", "0:00:00", "0:01:30"],
+  ["time", "0 seconds", '"1 minute, 30 secs"'],
+  ["time_minutes", "0", "1.5"],
+  ["time_ns", "0", "90.000.000.000"],
+  ["time", "1772618400.001", "1772618490.001"],
+  ["timestamp", "1772618400000000000", "1772618490000000000"],
+  ["time", "2026-03-04", "2026-03-04 01:01:30 +0100 CET"],
+  ["time", "Wed Mar  4 10:00:00 UTC 2026", '"Wed, 04 Mar 2026 10:01:30 GMT"'],
+  ["date,time", "12/03/2026,23:59", "13/03/2026,00:00:30"],
+])("outages, traces and latency changes agree on %s: %s and %s", (heading, first, second) => {
+  const columns = { "c.csv": ["from,to,ms", "a,b,5"], o: ["node,duration", "2,1 s"], w: ["node,key,size", "1,k,1 B"] };
+  const read = (file: string) => {
+    const [header, row] = columns[file];
+    return `${heading},${header}\n${second},${row}\n${first},${row}`;
+  };
+  const overrides = ["duration=2 min", "faults=[{ replay: o, at: 0 s }]", "workload=[{ replay: w, at: 0 s }]"];
+  const times = [{ at: 0 }, { at: 90e9 }];
+  expect(parseScenario({ file: "s.yaml", text, read, overrides })).toMatchObject({
+    network: { latencyChanges: times },
+    faults: times,
+    workload: [{ replay: times }],
+  });
 });

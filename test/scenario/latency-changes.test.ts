@@ -47,7 +47,7 @@ describe("the file of latency changes", () => {
     [
       "time,from,to,latency\nsoon,wst,east,-5\n1,west,east,slow",
       [
-        'scenarios/l.csv:2:1: expected a time such as "12.5 s", found "soon"',
+        'scenarios/l.csv:2:1: expected a duration with its unit such as "60 s", found "soon"',
         'scenarios/l.csv:2:6: no site is called "wst"; did you mean "west"?',
         'scenarios/l.csv:2:15: expected a latency in milliseconds, or with its unit, found "-5"',
         'scenarios/l.csv:3:13: expected a latency in milliseconds, or with its unit, found "slow"',

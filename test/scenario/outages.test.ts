@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { faultLines, occurrenceLines } from "../../src/report/run/fault-lines.ts";
-import { microsecondsOfDate } from "../../src/scenario/faults/clock-text.ts";
+import { microsecondsOfDate } from "../../src/scenario/table/time-text.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
 import fc from "../property.ts";
 
@@ -26,6 +26,56 @@ describe("replayed outages", () => {
     expect(replayed(text, fields).faults).toEqual(
       written({ at: "10 s", crash: 2, restart: "2.5 s" }, { at: "30 s", crash: 3 }),
     );
+  });
+
+  test.each([
+    "node,start_s,end_s\n2,1772618400,1772618412\n4,1772618415,1772618420",
+    "node_id,event_start_time,event_end_time\n2,872618400000,872618412000\n4,872618415000,872618420000",
+    "time_s,node,event\n0,2,down\n12,2,up\n15,4,down\n20,4,up",
+    "time_s,node,env,state,status\n0,2,prod,Ohio,down\n12,2,prod,Ohio,up\n15,4,dev,Utah,down\n20,4,dev,Utah,up",
+    "time_s,node,action\n20,4,restart\n15,4,crash\n12,2,restart\n0,2,crash",
+    "ts,instance,up\n1772618300,2,1\n1772618400,2,0\n1772618405,2,0\n1772618412,2,1\n1772618415,4,0\n1772618420,4,1",
+    "Event,Monitor,Time,Duration\nDown,2,0,12 secs\nUp,2,12 s,1 hr\nDown,4,15 s,5 secs",
+    "node,start_s,duration_s,status\n2,0,12,resolved\n4,15,5,failed",
+    "host,date,start,end\n2,2026-03-04,23:59:50,00:00:02\n4,2026-03-05,00:00:05,00:00:10",
+    "node,start,start_time,duration\n2,12/31/2025,11:59:50 PM,PT12S\n4,1/1/2026,12:00:05 AM,0 days 00:00:05",
+    "# dates: day first\nnode,start,duration_s\n2,1/2/26 23:59:50,12\n4,2/2/26 0:00:05,5",
+    "node,start_s,end_s,duration\n2,0,12,12.4\n4,15,20,4.9",
+  ])("are read as people export them: %j", (text) => {
+    expect(replayed(text, { at: "10 s" }).faults).toEqual(
+      written({ at: "10 s", crash: 2, restart: "12 s" }, { at: "25 s", crash: 4, restart: "5 s" }),
+    );
+  });
+
+  test.each([
+    ["node,date,start,repair_date,end\n2,2026-03-04,0:00:10,2026-03-06,0:00:15", 'call them "end_date"'],
+    ["node,date,start,end_date,end\n2,2026-03-04,0:00:10,2026-03-06,", "expected a time such as"],
+  ])("never lose the date of their end: %j", (text, message) => {
+    expect(() => replayed(text, { at: "5 s" })).toThrow(message);
+  });
+
+  test("include those whose present state is up", () => {
+    expect(replayed("node,start_s,end_s,status\n2,1,3,up\n3,5,,down").faults).toEqual(
+      written({ at: "1 s", crash: 2, restart: "2 s" }, { at: "5 s", crash: 3 }),
+    );
+  });
+
+  test("last days where the dates have columns of their own", () => {
+    const text = `node,start_date,start_time,end_date,end_time
+2,2026-03-04,00:00:10,2026-03-06,00:00:15
+4,2026-03-09,00:00:12,2026-03-09,00:00:20`;
+    const { faults, remarks } = replayed(text, { at: "5 s" });
+    expect(faults).toEqual(written({ at: "5 s", crash: 2 }));
+    expect(remarks.join()).toContain("leaves out 1 of 2 outages");
+  });
+
+  test("remark on other types, rounded durations, ignored columns and empty outages", () => {
+    const text = `node,start,end,duration_minutes,type,ticket
+2,2026-03-04 10:00:00,2026-03-04 10:00:40,1,hardware,7
+4,2026-03-04 10:00:45,2026-03-04 10:00:45,0,planned,8`;
+    const { faults, remarks } = replayed(text, { at: "5 s" });
+    expect(faults).toEqual(written({ at: "5 s", crash: 2, restart: "40 s" }));
+    expect(remarks.join()).toMatch(/"hardware".*rounding.*ignored: "ticket".*lasting 0 s/);
   });
 
   test("have kinds and sites, and leave written faults their indices", () => {
@@ -61,9 +111,19 @@ describe("replayed outages", () => {
     ["node,start\n2,2 min", "all outages begin after the end"],
     ["node,start\n2,2026-03-01 10:00", 'write "at" beside "replay"'],
     ["node,start\n2,2026-02-30 10:00", "expected a time such as"],
-    ["node,start\n2,01/02/2026 10:00", "expected a time such as"],
+    ["node,start\n2,01/02/2026 10:00", "# dates: day first"],
     ["node,start,kind\n2,1 s,crush", 'did you mean "crash"'],
-    ["time,node,event\n1 s,2,down\n2 s,2,up", '"end" or "duration"'],
+    ["time,node,mended\n1 s,2,2 s", '"end" or "duration"'],
+    ["time,node,event\n1 s,2,down\n2 s,2,degraded", 'o.csv:3:7: expected down or up, found "degraded"'],
+    ["node,start_s,end_s,event_type\n2,1,2,0\n2,2,9,1", 'Call this column "up" or "down"'],
+    ["node,start,end\n2,1 s,1 s", "an outage longer than 0 s"],
+    ["node,start_s,end_s\n2,5,1772618400", "o.csv:2:5: expected a time without a date"],
+    ["node,start\n2,2026-03-04 10:00 CST", "an offset such as"],
+    ["node,seen,filed,start\n2,2026-03-04,2026-03-05,0:00:10", 'in "seen" or "filed"?'],
+    ["node,start\n2,46085.4166666667", "a spreadsheet's day number"],
+    ["node,day,start\n2,3,0:00:10", "o.csv:2:3: expected a date"],
+    ["node,date,start\n2,Mar 4,0:00:10", "o.csv:2:3: expected a date"],
+    ["node,date,down_time,up_time\n2,2026-03-04,10:00:00,10:00:05", '"date" has no time of day'],
   ])("refuse %j", (text, message) => {
     expect(() => replayed(text)).toThrow(message);
   });

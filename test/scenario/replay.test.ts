@@ -81,10 +81,7 @@ describe("a mistake in it", () => {
     ],
     [`${header}1 s,1,"k,1 B,\n`, "2:7: expected a closing quotation mark"],
     [`${header}-1 s,1,k,1 B,\n`, '2:1: expected a duration with its unit such as "60 s", found the negative "-1 s"'],
-    [
-      `${header}1,1,k,1 B,\n`,
-      '2:1: expected a duration with its unit such as "60 s", found "1"; did you mean "1 ms" or "1 s"?',
-    ],
+    [`${header}1,1,k,1 B,\n`, '2:1: expected a unit in the cell, or in the heading as in "time_s", found "1"'],
     [`${header},1,k,1 B,\n`, '2:1: expected a duration with its unit such as "60 s", found ""'],
     [`${header}1 s,10,k,1 B,\n`, "2:5: there is no node 10; ids are 1 to 9"],
     [`${header}1 s,0,k,1 B,\n`, "2:5: there is no node 0; ids are 1 to 9"],

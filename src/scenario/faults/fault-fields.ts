@@ -143,9 +143,7 @@ export function faultFields() {
       until: positiveDuration().exactOptional().describe("When the churn ends (default: with the run)."),
     }),
     replay: mapping({
-      replay: filePath("a CSV file").describe(
-        "CSV file, relative to this file, of outages: `node`, `start`, and `end` or `duration`.",
-      ),
+      replay: filePath("a CSV file").describe("CSV file, relative to this file, of outages (inputs.md#outages)."),
       at: duration().exactOptional().describe("Added to the file's times; with dates, when the first outage begins."),
       by: enumOf(...outageKinds)
         .prefault(defaults.churnBy)

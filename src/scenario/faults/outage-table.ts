@@ -1,22 +1,22 @@
-import { type Duration, microsecond, second, type Time } from "../../kernel/time.ts";
+import { type Duration, minute, second, type Time } from "../../kernel/time.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
 import { remark } from "../coded-remark.ts";
-import { duration } from "../fields.ts";
 import type { ScenarioFile } from "../named-file.ts";
-import { suggestion } from "../nearest-name.ts";
+import { nearestName, suggestion } from "../nearest-name.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
-import { headingWords, unitIn, unitName } from "../table/headings.ts";
-import { failAt, type TableRow } from "../table/rows.ts";
+import { headingWords } from "../table/headings.ts";
+import { cellText, failAt, type TableRow } from "../table/rows.ts";
+import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
-import { microsecondsOfDate, secondsOnClock } from "./clock-text.ts";
 import { maxTimes, outageKinds } from "./fault-fields.ts";
+import { type StateColumn, stateColumn } from "./outage-states.ts";
 import type { Fault } from "./settings.ts";
 
 type OutageKind = (typeof outageKinds)[number];
 
 export interface OutageOptions {
-  /** The time in the run of the table's time 0, or of its earliest date. */
+  /** The time in the run of the table's time 0, or with dates of its first outage. */
   readonly at: Time | undefined;
   /** For rows that name no kind. */
   readonly by: OutageKind;
@@ -25,40 +25,41 @@ export interface OutageOptions {
   readonly names: NodeNames;
 }
 
-/** Reads a table with one outage a row, and returns at least one fault, in order of time. Throws `ScenarioError`. */
+/**
+ * Reads a table with a row for each outage, or for each down and up. Returns at least one fault, in order of time.
+ * Throws `ScenarioError`.
+ */
 export function parseOutages(source: ScenarioFile, options: OutageOptions): Fault[] {
   const table = new HeadedTable(source, tableKind);
-  checkEnds(table);
-  const rows: TableRow[] = [];
-  for (const row of table.rows()) {
-    if (rows.push(row) > maxTimes) failAt(row, 0, `expected at most ${formatCount(maxTimes)} outages`);
-  }
-  const [first = failAt(table.header, 0, "expected rows below the header, found none")] = rows;
-  const reader = new OutageReader(table, rows, options);
+  const rows = table.allRows(maxRows);
+  for (const row of rows) table.checkLength(row);
+  const fail = (problem: string) => failAt(rows[0], table.index("start"), problem);
+  const times = new TimeReader(table, { start: "start", end: "end" });
+  if (times.isDated && options.at === undefined)
+    fail('with dates or Unix times, write "at" beside "replay": when in the run the first outage begins');
   // The order of rows must not affect the run.
-  const all = rows
-    .map((row) => reader.read(row))
+  const all = new OutageReader(table, times, options)
+    .read(rows)
     .sort((a, b) => a.at - b.at || (a.nodes[0] ?? 0) - (b.nodes[0] ?? 0) || a.lasts - b.lasts || 0);
-  const outages = all.filter(({ at }) => at < options.duration);
+  const lasting = all.filter(({ lasts }) => lasts > 0);
+  const [first = fail("expected an outage longer than 0 s, found none")] = lasting;
+  const origin = times.isDated ? first.at : 0;
+  const outages = lasting
+    .map((one) => ({ ...one, at: one.at - origin + (options.at ?? 0) }))
+    .filter(({ at }) => at < options.duration);
   const end = `the end of the run at ${formatDuration(options.duration)}`;
-  if (outages.length === 0) failAt(first, table.index("start"), `all outages begin after ${end}`);
+  if (outages.length === 0) fail(`all outages begin after ${end}`);
+  if (outages.length > maxTimes) fail(`expected at most ${formatCount(maxTimes)} outages before ${end}`);
+  const [empty, late] = [all.length - lasting.length, lasting.length - outages.length];
   source.note(table.describe(), [
     ...table.remarks(),
-    ...(outages.length < all.length
-      ? [remark("lateOutages")`${end} leaves out ${all.length - outages.length} of ${all.length} outages`]
-      : []),
+    ...(empty > 0 ? [remark("emptyOutages")`${empty} of ${all.length} outages left out for lasting 0 s`] : []),
+    ...(late > 0 ? [remark("lateOutages")`${end} leaves out ${late} of ${all.length} outages`] : []),
   ]);
   return outages.map((one) => faultOf(one.at + one.lasts > options.duration ? { ...one, lasts: never } : one));
 }
 
-/** Without ends, no node comes back. That is only believable if no other column could have held them. */
-function checkEnds(table: HeadedTable<Column>): void {
-  if (table.index("end") >= 0 || table.index("duration") >= 0) return;
-  const known = [table.index("node"), table.index("start"), table.index("kind")];
-  const other = table.header.fields.findIndex(({ text }, index) => text !== "" && !known.includes(index));
-  if (other >= 0)
-    failAt(table.header, other, 'expected a column "end" or "duration", left empty where a node stays down');
-}
+const maxRows = 100_000;
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -78,95 +79,160 @@ function faultOf({ kind, nodes, at, lasts }: Outage): Fault {
   return kind === "crash" ? { kind, ...shared, ...back } : { kind, ...shared, drain: 0, ...back };
 }
 
-type TimeColumn = "start" | "end" | "duration";
-type Column = "node" | "kind" | TimeColumn;
+type Column = "node" | "kind" | "start" | "end" | "duration";
+
+const subject = "(?:outage|event|incident|failure|fault|down ?time|prob(?:lem)?) ";
+const unit = "[nuμm]?s|\\w*sec(?:ond)?s?|millis|min(?:ute)?s?|h|hrs?|hours?|days|utc|unix|epoch";
 
 /** One of these names, with or without a unit. */
-const timed = (names: string) =>
-  new RegExp(`^(?:${names})(?: in)?(?: (?:[nuμm]?s|\\w*sec(?:ond)?s?|millis|min(?:ute)?s?|h|hours?|utc))?$`, "u");
+const timed = (names: string) => new RegExp(`^(?:${names})(?: in)?(?: (?:${unit})){0,2}$`, "u");
+
+/** Longer names of a moment, such as `outage_start_timestamp`, and then those of its date. */
+const momentNames = (verbs: string) => [
+  timed(`(?:${subject})?(?:${verbs})(?: ?(?:date ?)?time(?:stamp)?| ts| at| on)?|time (?:${verbs})`),
+  timed(`(?:${subject})?(?:${verbs}) ?(?:date|day)|date (?:${verbs})`),
+];
 
 const tableKind: TableKind<Column> = {
   what: "a table of outages",
   header: '"node,start,end" or "node,start,duration"',
   columns: {
-    node: called(/^nodes?$/, /^(?:node|host|server|machine|instance) ?(?:id|name)?$/, /^(?:site|zone|region|group)$/),
+    node: called(
+      /^nodes?$/,
+      /^(?:node|host|server|machine|instance) ?(?:id|name)?$/,
+      /^(?:site|zone|region|group)$/,
+      /^(?:node ?num|device|monitor|peer|pod)(?: id| name)?$/,
+    ),
     start: called(
       timed("start"),
       timed("(?:start(?:ed)?|begin|failed|crash(?:ed)?)(?: ?time| at)?|down at|from"),
       timed("time|timestamp|at|t"),
       timed("down"),
+      ...momentNames("start(?:ed|s)?|beg[ia]n|fail(?:ed|ure)|opened|from|down(?! ?time)"),
+      timed(`(?:${subject})?(?:(?:date ?|unix ?)?time(?:stamp)?|ts|epoch|hour)`),
+      timed(`(?:${subject})?date`),
     ),
     end: called(
       timed("end"),
       timed("(?:end(?:ed)?|stop|recovered|resolved)(?: ?time| at)?|(?:up|back)(?: at)?|to|until"),
+      ...momentNames(
+        "end(?:ed|s)?|stop|finish(?:ed)?|recover(?:ed|y)|resolved|restor(?:ed|ation)|fixed|closed|to|up(?! ?time)",
+      ),
     ),
-    duration: called(timed("duration"), timed("down ?time|(?:down )?for|length|restart")),
+    duration: called(
+      timed("duration"),
+      timed("down ?time|(?:down )?for|length|restart"),
+      timed(`${subject}(?:duration|length)|minutes|seconds`),
+    ),
     kind: called(/^kind$/, /^(?:by|fault|type|action)$/),
   },
   optional: ["end", "duration", "kind"],
+  exact: ["end"],
   numbers: ["start", "end", "duration"],
 };
 
-const timeField = duration();
-
+/** Reads outages at the table's own times. */
 class OutageReader {
   readonly #table: HeadedTable<Column>;
+  readonly #times: TimeReader<Column>;
   readonly #options: OutageOptions;
-  /** The earliest date, in microseconds; infinite in a table without dates. */
-  readonly #origin: number;
   readonly #hasNumberedGraph: boolean;
 
-  constructor(table: HeadedTable<Column>, rows: readonly TableRow[], options: OutageOptions) {
+  constructor(table: HeadedTable<Column>, times: TimeReader<Column>, options: OutageOptions) {
     this.#table = table;
+    this.#times = times;
     this.#options = options;
     this.#hasNumberedGraph = options.names.ofGraph.some((name) => /^\d+$/.test(name));
-    this.#origin = Math.min(...rows.map((row) => microsecondsOfDate(table.text(row, "start")) ?? never));
   }
 
-  read(row: TableRow): Outage {
-    this.#table.checkLength(row);
-    const at = this.#moment(row, "start");
+  read(rows: readonly TableRow[]): Outage[] {
+    const table = this.#table;
+    const ends = (["end", "duration"] as const).filter((column) => table.index(column) >= 0);
+    // A column called "up" may hold ends or states.
+    const candidates = [...table.ignored(), table.index("kind"), table.index("end")];
+    const state = stateColumn(table.header, rows, candidates, ends.length > 0);
+    if (state === undefined) {
+      // Without ends, no node comes back. That is only believable if no other column could have held them.
+      const [other] = table.ignored();
+      if (ends.length === 0 && other !== undefined)
+        failAt(
+          table.header,
+          other,
+          'expected a column "end" or "duration", left empty where a node stays down, or one that says down or up',
+        );
+      return rows.map((row) => this.#interval(row));
+    }
+    const downs = rows.filter(state.isDown);
+    const hasEnd = (row: TableRow) => ends.some((end) => table.index(end) !== state.index && this.#times.has(row, end));
+    if (downs.some(hasEnd)) {
+      table.use(state.index);
+      table.note(
+        remark("upRows")`${rows.length - downs.length} of ${rows.length} rows say that a node is up: left out`,
+      );
+      return downs.map((row) => this.#interval(row));
+    }
+    // In a list of outages with their present state, "down" only marks those that have not ended.
+    const isList = rows.some(hasEnd) && (ends.includes("end") || /start/i.test(table.heading("start")));
+    return isList ? rows.map((row) => this.#interval(row)) : this.#betweenEvents(rows, state);
+  }
+
+  /** An outage lasts from a down to the node's next up. Monitors repeat a state at each poll. */
+  #betweenEvents(rows: readonly TableRow[], state: StateColumn): Outage[] {
+    this.#table.use(state.index);
+    const events = rows.map((row) => ({ row, at: this.#times.moment(row, "start") }));
+    // Events of the same time keep their order, also in a log with the newest first.
+    if (events.every(({ at }, index) => at <= (events[index - 1]?.at ?? at)) && events[0]?.at !== events.at(-1)?.at)
+      events.reverse();
+    const ended: Outage[] = [];
+    const open = new Map<string, Outage>();
+    for (const { row, at } of events.sort((a, b) => a.at - b.at)) {
+      const nodes = this.#nodes(row);
+      const key = nodes.join();
+      const outage = open.get(key);
+      if (state.isDown(row)) {
+        open.set(
+          key,
+          outage ?? { nodes, at, lasts: never, kind: kindCalled(cellText(row, state.index)) ?? this.#kind(row) },
+        );
+      } else if (outage === undefined) {
+        this.#table.note(remark("idleUp")`an up that follows no down does nothing, as in line ${row.line}`);
+      } else {
+        ended.push({ ...outage, lasts: at - outage.at });
+        open.delete(key);
+      }
+    }
+    return [...ended, ...open.values()];
+  }
+
+  #interval(row: TableRow): Outage {
+    const at = this.#times.moment(row, "start");
     return { nodes: this.#nodes(row), kind: this.#kind(row), at, lasts: this.#downtime(row, at) };
   }
 
   #downtime(row: TableRow, at: Time): Duration {
-    const has = (column: Column) => !/^(?:|[-–—]|null|none|n\/?a|nan|never)$/i.test(this.#table.text(row, column));
-    const stated = has("duration") ? this.#span(row, "duration") : never;
-    if (stated === 0) this.#fail(row, "duration", "more than 0");
-    if (!has("end")) return stated;
-    const lasts = this.#moment(row, "end") - at;
-    if (lasts <= 0) this.#fail(row, "end", "a time after the start");
-    // A log may round its durations.
-    if (stated !== never && Math.abs(stated - lasts) >= second)
-      this.#fail(row, "duration", `${formatDuration(lasts)}, the time from start to end`);
+    const times = this.#times;
+    if (!times.has(row, "end")) return times.has(row, "duration") ? times.span(row, "duration").length : never;
+    const lasts = times.moment(row, "end") - at;
+    if (lasts < 0) this.#fail(row, "end", "a time after the start");
+    if (times.has(row, "duration")) this.#checkDuration(row, lasts);
     return lasts;
   }
 
-  #moment(row: TableRow, column: TimeColumn): Time {
-    const { at } = this.#options;
-    if (this.#origin === never) return (at ?? 0) + this.#span(row, column);
-    const date = microsecondsOfDate(this.#table.text(row, column));
-    if (date === undefined) return this.#fail(row, column, `a date like the others, such as ${exampleDate}`);
-    if (at !== undefined) return at + (date - this.#origin) * microsecond;
-    return failAt(
-      row,
-      this.#table.index(column),
-      'with dates, write "at" beside "replay": when in the run the first outage begins',
-    );
-  }
-
-  #span(row: TableRow, column: TimeColumn): Duration {
-    const seconds = secondsOnClock(this.#table.text(row, column));
-    if (seconds !== undefined) return Math.round(seconds * second);
-    const unit = unitOf(this.#table.heading(column));
-    const plain = this.#table.number(row, column, unit === "ns");
-    if (plain === "0") return 0;
-    const isBare = /^[-+]?[\d.]+(?:e[-+]?\d+)?$/i.test(plain);
-    if (isBare && unit === "") this.#fail(row, column, `a unit in the cell, or in the heading as in "${column}_s"`);
-    if (/\d[-/:]\d/.test(plain))
-      this.#fail(row, column, `a time such as "90 s" or "0:01:30"${column === "start" ? `, or ${exampleDate}` : ""}`);
-    const { data, error } = timeField.safeParse(isBare ? `${plain} ${unit}` : plain);
-    return data ?? failAt(row, this.#table.index(column), error?.issues[0]?.message ?? "expected a time");
+  /** A duration that contradicts its start and end shows that a column was misread, or that a clock changed. */
+  #checkDuration(row: TableRow, lasts: Duration): void {
+    const heading = show(this.#table.heading("duration"));
+    if (this.#times.lacksUnit(row, "duration")) {
+      this.#table.note(remark("plainDurations")`${heading} has no unit, so start and end count`);
+      return;
+    }
+    const { length, unit } = this.#times.span(row, "duration");
+    const error = Math.abs(length - lasts);
+    if (error < second) return;
+    // The timestamps may be the ones that were rounded.
+    const step = this.#times.isDated && lasts % minute === 0 ? minute : second;
+    if (error > Math.max(unit, step))
+      this.#fail(row, "duration", `${formatDuration(lasts)}, the time from start to end`);
+    this.#table.note(remark("roundedDurations")`${heading} differs by rounding, so start and end count`);
   }
 
   #nodes(row: TableRow): readonly number[] {
@@ -183,16 +249,22 @@ class OutageReader {
 
   #kind(row: TableRow): OutageKind {
     const text = this.#table.text(row, "kind");
-    if (text === "") return this.#options.by;
-    const found = outageKinds.find((kind) => kind.toLowerCase() === headingWords(text).replace(" ", ""));
-    return (
-      found ??
+    const { by } = this.#options;
+    const kind = text === "" ? by : kindCalled(text);
+    if (kind !== undefined) return kind;
+    const heading = this.#table.heading("kind");
+    if (/^(?:kind|by)$/i.test(heading) && nearestName(text, outageKinds) !== undefined)
       failAt(
         row,
         this.#table.index("kind"),
         `no kind of outage is called ${show(text)}${suggestion(text, outageKinds)}`,
-      )
+      );
+    this.#table.note(
+      remark(
+        "otherKinds",
+      )`words such as ${show(text)} under ${show(heading)} count as ${by}; "by" chooses another kind`,
     );
+    return by;
   }
 
   #fail(row: TableRow, column: Column, expected: string): never {
@@ -200,10 +272,7 @@ class OutageReader {
   }
 }
 
-const exampleDate = '"2026-03-01 14:05:00"';
-
-/** The unit that a heading gives the plain numbers below it; empty for none. */
-function unitOf(heading: string): string {
-  const unit = unitIn(heading);
-  return unit === undefined ? (/ (min|h)\w*$/.exec(headingWords(heading))?.[1] ?? "") : unitName(unit);
+function kindCalled(text: string): OutageKind | undefined {
+  const word = headingWords(text).replace(" ", "");
+  return outageKinds.find((kind) => kind.toLowerCase() === word);
 }

@@ -1,7 +1,6 @@
-import { type Duration, hour, millisecond, minute, second, type Time } from "../../kernel/time.ts";
-import { exactDuration, formatCount, formatDuration, parseDuration, QuantityError } from "../../kernel/units.ts";
+import { type Duration, millisecond, second, type Time } from "../../kernel/time.ts";
+import { exactDuration, formatCount, formatDuration } from "../../kernel/units.ts";
 import { type Remark, remark } from "../coded-remark.ts";
-import { withIsoDate } from "../faults/clock-text.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
 import { readAll } from "../scenario-error.ts";
@@ -12,6 +11,7 @@ import { nameFinder } from "../spelling.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { directionIn, endIn, latencyRank, unitIn, unitName } from "../table/headings.ts";
 import { cellText, failAt, type TableRow } from "../table/rows.ts";
+import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
 import type { LatencyChange } from "./settings.ts";
 
@@ -51,18 +51,11 @@ export function parseLatencyChanges(
   options: LatencyChangeOptions,
 ): { readonly changes: LatencyChange[]; readonly remarks: Remark[] } {
   const table = new HeadedTable(source, kind);
-  const rows: TableRow[] = [];
-  for (const row of table.rows()) {
-    if (rows.push(row) > maxRows) failAt(rows[0] ?? row, 0, `expected at most ${formatCount(maxRows)} rows`);
-  }
+  const rows = table.allRows(maxRows);
   const [first] = rows;
-  if (first === undefined) return failAt(table.header, 0, "expected rows below the header, found none");
   const reader = new ChangeReader(table, options);
   const written = readAll(rows, (row) => reader.read(row));
-  // Measurements have the time of a clock; the first of them is the start of the run.
-  const earliest = written.reduce((least, { at }) => Math.min(least, at), Number.POSITIVE_INFINITY);
-  const begin = earliest > unixTimes ? earliest : 0;
-  const changes = written.flatMap(({ at, links }) => links.map((link) => ({ at: at - begin, ...link })));
+  const changes = written.flatMap(({ at, links }) => links.map((link) => ({ at, ...link })));
   if (changes.length === 0)
     failAt(first, table.index("latency"), "expected a latency in some row; 0, -1 and dashes are no values");
   const during = changes.filter(({ at }) => at < options.duration).sort((a, b) => a.at - b.at);
@@ -89,9 +82,6 @@ export function parseLatencyChanges(
 }
 
 const maxRows = 100_000;
-
-/** No run is as long as the time from 1970 to 2001. */
-const unixTimes: Time = 1e9 * second;
 
 function rangeOf(changes: readonly LatencyChange[]): readonly [Duration, Duration] {
   const sorted = changes.map(({ latency }) => latency).sort((a, b) => a - b);
@@ -122,7 +112,7 @@ class ChangeReader {
   readonly #find: (name: string) => number;
   readonly #isRoundTrip: boolean;
   readonly #unit: Duration | undefined;
-  readonly #timeUnit: Duration | undefined;
+  readonly #times: TimeReader<Column>;
 
   constructor(table: HeadedTable<Column>, options: LatencyChangeOptions) {
     this.#table = table;
@@ -131,9 +121,7 @@ class ChangeReader {
     const heading = table.heading("latency");
     this.#isRoundTrip = (directionIn(heading) ?? (/ping/i.test(heading) ? "round-trip" : "one-way")) === "round-trip";
     this.#unit = unitIn(heading);
-    this.#timeUnit = /\bmin(?:utes)?\b/i.test(table.heading("time").replace("_", " "))
-      ? 60 * second
-      : unitIn(table.heading("time"));
+    this.#times = new TimeReader(table, { start: "time" }, second);
   }
 
   /** No links for a row without a value. */
@@ -141,7 +129,7 @@ class ChangeReader {
     // Notes may follow; digits are those behind a decimal comma.
     if (/^\d+$/.test(cellText(row, this.#table.header.fields.length))) this.#table.checkLength(row);
     const cells = [
-      () => this.#time(row),
+      () => this.#times.moment(row, "time"),
       () => this.#site(row, "from"),
       () => this.#site(row, "to"),
       () => this.#latency(row),
@@ -156,20 +144,6 @@ class ChangeReader {
 
   describe(): string {
     return `${this.#isRoundTrip ? "round trips" : "one-way latencies"}, plain numbers in ${unitName(this.#unit ?? millisecond)}`;
-  }
-
-  #time(row: TableRow): Time {
-    const text = this.#table.number(row, "time", this.#timeUnit === 1);
-    const time = readLatency(text, this.#timeUnit ?? unitOfStamp(Number(text))) ?? clockTime(text) ?? durationIn(text);
-    if (time !== undefined) return Math.round(time);
-    const isDate = /^\d+[/.-]\d+[/.-]\d/.test(text);
-    return this.#wrong(
-      row,
-      "time",
-      isDate
-        ? 'expected a date with the year first, such as "2026-03-14 10:00:00"'
-        : 'expected a time such as "12.5 s"',
-    );
   }
 
   /** 0 for no value. */
@@ -204,41 +178,3 @@ class ChangeReader {
 
 /** An hour. */
 const longest: Duration = 3600 * second;
-
-/** The time since 1970 has three more digits for each smaller unit. */
-function unitOfStamp(stamp: number): Duration {
-  return stamp > 1e17 ? 1 : stamp > 1e14 ? 1000 : stamp > 1e11 ? millisecond : second;
-}
-
-/** What has larger units than latencies have. */
-function durationIn(text: string): Duration | undefined {
-  try {
-    return parseDuration(text);
-  } catch (error) {
-    if (error instanceof QuantityError) return undefined;
-    throw error;
-  }
-}
-
-const pattern =
-  /^(?:(\d{4})-(0[1-9]|1[0-2])-([0-3]\d)[T ])?(\d{1,2}):([0-5]\d):([0-6]\d(?:[.,]\d+)?) ?(?:Z|UTC|([+-])(\d\d):?(\d\d)?)?$/;
-
-/**
- * Nanoseconds since 1970 of `2024-03-01T10:00:00Z`, UTC unless it has an offset; or the length of `0:01:30`. Undefined
- * for other text.
- */
-function clockTime(text: string): Time | undefined {
-  const found = pattern.exec(withIsoDate(text));
-  if (found === null) return undefined;
-  const part = (index: number) => Number(found[index]?.replace(",", ".") ?? 0);
-  const days = found[1] === undefined ? 0 : daysSince1970(part(1), part(2), part(3));
-  const offset = (found[7] === "-" ? -1 : 1) * (part(8) * hour + part(9) * minute);
-  return (days * 24 + part(4)) * hour + part(5) * minute - offset + part(6) * second;
-}
-
-/** Years are counted from March, so that leap days come last. */
-function daysSince1970(year: number, month: number, day: number): number {
-  const years = month <= 2 ? year - 1 : year;
-  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400);
-  return 365 * years + leapDays + Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 719_469;
-}

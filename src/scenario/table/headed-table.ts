@@ -1,10 +1,11 @@
+import { formatCount } from "../../kernel/units.ts";
 import { type Remark, remark } from "../coded-remark.ts";
 import type { NamedFile } from "../named-file.ts";
 import { nearestName } from "../nearest-name.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { show } from "../written.ts";
 import { isFooter, isUnitRow, repeats } from "./extra-rows.ts";
-import { headingWords } from "./headings.ts";
+import { headingWords, ignoredColumns } from "./headings.ts";
 import { NumberReader, statedMark } from "./numbers.ts";
 import { cellText, commentsAbove, failAt, readRows, sampleSize, separatorOf, type TableRow } from "./rows.ts";
 import { cellsOf, type Separator, separatorNames, splitLine } from "./split-line.ts";
@@ -29,6 +30,8 @@ export interface TableKind<Column extends string> {
   readonly header: string;
   readonly columns: Readonly<Record<Column, Fit>>;
   readonly optional?: readonly NoInfer<Column>[];
+  /** Optional columns for which a similar heading is no typo: "env" is not "end". */
+  readonly exact?: readonly NoInfer<Column>[];
   readonly numbers?: readonly NoInfer<Column>[];
   /** A column of free text, in which `#` and "total" mean nothing. */
   readonly text?: NoInfer<Column>;
@@ -45,6 +48,7 @@ export class HeadedTable<Column extends string> {
   readonly #kind: TableKind<Column>;
   readonly #separator: Separator;
   readonly #indexOf = new Map<Column, number>();
+  readonly #used = new Set<number>();
   readonly #units: TableRow | undefined;
   /** Whether the rows end with a separator that the header lacks. */
   readonly #isPadded: boolean;
@@ -89,6 +93,19 @@ export class HeadedTable<Column extends string> {
     }
   }
 
+  find(test: (row: TableRow) => boolean): TableRow | undefined {
+    for (const row of this.rows()) if (test(row)) return row;
+    return undefined;
+  }
+
+  /** All rows at once. Throws if there are none, or more than `max`. */
+  allRows(max: number): [TableRow, ...TableRow[]] {
+    const [first, ...rest] = firstOf(this.rows(), max + 1);
+    if (first === undefined) return failAt(this.header, 0, "expected rows below the header, found none");
+    if (rest.length === max) failAt(first, 0, `expected at most ${formatCount(max)} rows`);
+    return [first, ...rest];
+  }
+
   /** Throws where a row has cells beyond the header: most likely one of its cells holds the separator. */
   checkLength(row: TableRow): void {
     const expected = this.header.fields.length;
@@ -121,23 +138,47 @@ export class HeadedTable<Column extends string> {
     return this.#numbers.read(row, this.index(column), isWhole);
   }
 
-  /** What was assumed so far. */
+  /** The indices of the named columns that nothing reads. */
+  ignored(): number[] {
+    const fields = this.header.fields.slice(0, maxColumns);
+    return fields.flatMap(({ text }, index) => (this.#used.has(index) || text === "" ? [] : index));
+  }
+
+  /** Marks columns as read that were found by their cells. */
+  use(...indices: number[]): void {
+    for (const index of indices) this.#used.add(index);
+  }
+
+  /** Whether the heading at `index` is one of the column's names. */
+  fits(column: Column, index: number): boolean {
+    return Number.isFinite(this.#kind.columns[column](cellText(this.header, index)));
+  }
+
+  /** Whether a comment above the table begins with this setting. */
+  states(setting: string): boolean {
+    return commentsAbove(this.#source.text).some(({ text }) => headingWords(text).startsWith(headingWords(setting)));
+  }
+
+  /** Records an assumption, once for each code. */
+  note(assumption: Remark): void {
+    if (!this.#remarks.some(({ code }) => code === assumption.code)) this.#remarks.push(assumption);
+  }
+
+  /** What was assumed and ignored so far. */
   remarks(): Remark[] {
-    return [...this.#remarks, ...this.#numbers.remarks].map(({ code, values, text }) => ({
+    const ignored = ignoredColumns(this.ignored().map((index) => cellText(this.header, index)));
+    return [...this.#remarks, ...this.#numbers.remarks, ...ignored].map(({ code, values, text }) => ({
       code: `table ${code}`,
       values,
       text: `${this.#kind.what}: ${text}`,
     }));
   }
 
-  /** Which columns are read, and which are not. */
+  /** Which columns are read. */
   describe(): string {
-    const used = new Set(this.#indexOf.values());
-    const names = (isUsed: boolean) =>
-      this.header.fields.flatMap(({ text }, index) => (used.has(index) === isUsed && text !== "" ? show(text) : []));
-    const unused = names(false).length === 0 ? "" : `; ignored: ${names(false).slice(0, 5).join(", ")}`;
+    const names = this.header.fields.flatMap(({ text }, index) => (this.#used.has(index) ? show(text) : []));
     const separator = this.header.fields.length > 1 ? ` separated by ${separatorNames[this.#separator]}` : "";
-    return `${used.size > 1 ? "columns" : "column"} ${names(true).join(", ")}${separator}${unused}`;
+    return `${names.length > 1 ? "columns" : "column"} ${names.join(", ")}${separator}`;
   }
 
   get #columns(): Column[] {
@@ -177,11 +218,12 @@ export class HeadedTable<Column extends string> {
     const { header } = this;
     const headings = header.fields.slice(0, maxColumns).map(({ text }) => text);
     for (const column of this.#columns) {
-      const free = headings.map((text, index) => ([...this.#indexOf.values()].includes(index) ? "" : text));
+      const free = headings.map((text, index) => (this.#used.has(index) ? "" : text));
       const { indices, rank } = bestFits(free, this.#kind.columns[column]);
       const [index, second] = indices;
       if (index === undefined) continue;
       this.#indexOf.set(column, index);
+      this.use(index);
       if (second === undefined) continue;
       if (rank === 0) failAt(header, second, `duplicate column ${show(column)}`);
       this.#remarks.push(
@@ -192,9 +234,9 @@ export class HeadedTable<Column extends string> {
   }
 
   #checkMissing(headings: readonly string[]): void {
-    const missing = this.#columns.filter((column) => !this.#indexOf.has(column));
+    const missing = this.#columns.filter((column) => !this.#indexOf.has(column) && !this.#kind.exact?.includes(column));
     for (const [index, text] of headings.entries()) {
-      const meant = [...this.#indexOf.values()].includes(index) ? undefined : nearestName(text, missing);
+      const meant = this.#used.has(index) ? undefined : nearestName(text, missing);
       if (meant !== undefined)
         failAt(this.header, index, `no column is called ${show(text)}; did you mean ${show(meant)}?`);
     }

@@ -1,4 +1,6 @@
 import { type Duration, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
+import { type Remark, remark } from "../coded-remark.ts";
+import { show } from "../written.ts";
 
 /**
  * The words of a column's name in lower case, between single spaces: `avgRTT_ms` and `Avg RTT (ms)` are `avg rtt ms`.
@@ -16,6 +18,15 @@ export function headingWords(heading: string): string {
 
 /** Longer cells are no names. */
 const maxHeading = 200;
+
+/** Names the columns that were not read, if there are any. */
+export function ignoredColumns(headings: readonly string[]): Remark[] {
+  if (headings.length === 0) return [];
+  const more = headings.length > maxNamed ? ` and ${headings.length - maxNamed} more` : "";
+  return [remark("ignoredColumns")`ignored: ${headings.slice(0, maxNamed).map(show).join(", ")}${more}`];
+}
+
+const maxNamed = 30;
 
 const timeUnits: readonly (readonly [RegExp, Duration])[] = [
   [/^(?:ns|nsecs?|nanos|nanosec(?:ond)?s?)$/, nanosecond],
@@ -54,6 +65,21 @@ export function unitInSentence(sentence: string): Duration | undefined {
 
 export function unitName(unit: Duration): string {
   return unit === second ? "s" : unit === millisecond ? "ms" : unit === microsecond ? "µs" : "ns";
+}
+
+/** Whether a column is named as a length, with or without a unit. */
+export function isDistance(heading: string): boolean {
+  const words = headingWords(heading);
+  const isTime = unitIn(heading) !== undefined || latencyWords.test(words);
+  return !isTime && /\b(?:dist(?:ance)?|length|km|kilomet(?:er|re)s|miles)\b/.test(words);
+}
+
+/** The metres of the unit that a column of distances states, as in `length_km`; undefined for none. */
+export function metresIn(heading: string): number | undefined {
+  const words = isDistance(heading) ? headingWords(heading) : "";
+  if (/\b(?:km|kilomet(?:er|re)s)\b/.test(words)) return 1000;
+  if (/\b(?:mi|miles)\b/.test(words)) return 1609.344;
+  return /\b(?:m|met(?:er|re)s)\b/.test(words) ? 1 : undefined;
 }
 
 /** What a name says that latencies are; undefined where it says neither. */

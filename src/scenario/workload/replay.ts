@@ -1,13 +1,13 @@
-import type * as z from "zod";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { exactDuration, formatCount } from "../../kernel/units.ts";
 import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
-import { duration, positiveDurationOr, size } from "../fields.ts";
+import { size } from "../fields.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { type Mistake, ScenarioError, throwMistakes } from "../scenario-error.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
-import { headingWords, unitIn, unitName } from "../table/headings.ts";
+import { headingWords } from "../table/headings.ts";
 import { failAt, type TableRow } from "../table/rows.ts";
+import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
 import { keyProblems } from "./key-problems.ts";
 import { maxValueSize, type ReplayedInfo, type WorkloadItem } from "./settings.ts";
@@ -70,14 +70,13 @@ const maxMistakes = 10;
 const maxRows = 1_000_000;
 
 type Column = "time" | "node" | "key" | "size" | "ttl";
-type Quantity = Exclude<Column, "node" | "key">;
 
 const kind: TableKind<Column> = {
   what: "a recording",
   header: '"time,node,key,size,ttl"',
   columns: {
     ttl: called(/^ttl(?: \S+)?$/, /^time to live(?: \S+)?$/),
-    time: called(/^time(?: (?:[nuμm]?s|min|h))?$/u, /^(?:time|timestamp|at|t)(?: \S+)?$/),
+    time: called(/^time(?: (?:[nuμm]?s|min|h))?$/u, /^(?:time|timestamp|at|t)(?: \S+)?$/, /^date(?: ?time)?$/),
     node: called(/^node$/, /^(?:node id|nodeid|publisher|origin)$/),
     key: called(/^key$/, /^(?:info|gossip) key$/),
     size: called(/^size(?: (?:bytes|[kmg]?i? ?b))?$/, /^(?:bytes|(?:value|payload) size(?: \S+)?)$/),
@@ -88,41 +87,37 @@ const kind: TableKind<Column> = {
 };
 
 /** The unit that a heading gives the plain numbers below it; empty for none. */
-function unitOf(column: Quantity, heading: string): string {
-  if (column === "size") {
-    const [found, prefix = "", binary = ""] = /\b(?:([kmg])(i?) ?b|b|bytes)$/.exec(headingWords(heading)) ?? [];
-    if (found === undefined) return "";
-    return `${prefix === "k" && binary === "" ? prefix : prefix.toUpperCase()}${binary}B`;
-  }
-  const unit = unitIn(heading);
-  return unit === undefined ? (/\b(min|h)$/.exec(headingWords(heading))?.[1] ?? "") : unitName(unit);
+function sizeUnitIn(heading: string): string {
+  const [found, prefix = "", binary = ""] = /\b(?:([kmg])(i?) ?b|b|bytes)$/.exec(headingWords(heading)) ?? [];
+  if (found === undefined) return "";
+  return `${prefix === "k" && binary === "" ? prefix : prefix.toUpperCase()}${binary}B`;
 }
 
 class InfoReader {
   readonly #table: HeadedTable<Column>;
-  readonly #units: Readonly<Record<Quantity, string>>;
+  readonly #times: TimeReader<Column>;
+  readonly #sizeUnit: string;
   readonly #options: ReplayOptions;
-  /** Caches, since a trace repeats a few keys, sizes and TTLs many times. */
+  /** Caches, since a trace repeats a few keys and sizes many times. */
   readonly #keys = new Map<string, string>();
-  readonly #numbers = new Map<string, number>();
+  readonly #sizes = new Map<string, number>();
 
   constructor(table: HeadedTable<Column>, options: ReplayOptions) {
     this.#table = table;
-    const unit = (column: Quantity) => unitOf(column, table.heading(column));
-    this.#units = { time: unit("time"), size: unit("size"), ttl: unit("ttl") };
+    this.#times = new TimeReader(table, { start: "time" });
+    this.#sizeUnit = sizeUnitIn(table.heading("size"));
     this.#options = options;
   }
 
   read(row: TableRow): ReplayedInfo {
     this.#table.checkLength(row);
-    const hasTtl = !/^(?:|[-–—]|null|none|n\/a)$/i.test(this.#table.text(row, "ttl"));
     const key = this.#key(row);
     return {
-      at: this.#options.at + this.#number(row, "time", timeField),
+      at: this.#options.at + this.#times.moment(row, "time"),
       node: this.#node(row),
       key,
-      size: this.#number(row, "size", sizeField),
-      ttl: hasTtl ? this.#number(row, "ttl", ttlField) : Number.POSITIVE_INFINITY,
+      size: this.#size(row),
+      ttl: this.#ttl(row),
     };
   }
 
@@ -139,16 +134,22 @@ class InfoReader {
   }
 
   /** Read as it would be in a scenario, where a bare 0 is a number. */
-  #number(row: TableRow, column: Quantity, field: z.ZodType<number>): number {
-    const [index, unit] = [this.#table.index(column), this.#units[column]];
-    const plain = this.#table.number(row, column, unit === "ns" || unit === "B");
+  #size(row: TableRow): number {
+    const unit = this.#sizeUnit;
+    const plain = this.#table.number(row, "size", unit === "B");
     const text = unit !== "" && /\d$/.test(plain) ? `${plain} ${unit}` : plain;
-    const known = column === "time" ? undefined : this.#numbers.get(`${column} ${text}`);
+    const known = this.#sizes.get(text);
     if (known !== undefined) return known;
-    const result = field.safeParse(text === "0" ? 0 : text);
-    if (!result.success) return failAt(row, index, result.error.issues[0]?.message ?? "expected another value");
-    if (column !== "time" && this.#numbers.size < maxRemembered) this.#numbers.set(`${column} ${text}`, result.data);
-    return result.data;
+    const { data, error } = sizeField.safeParse(text === "0" ? 0 : text);
+    if (error) return failAt(row, this.#table.index("size"), error.issues[0]?.message ?? "expected a size");
+    if (this.#sizes.size < maxRemembered) this.#sizes.set(text, data);
+    return data;
+  }
+
+  #ttl(row: TableRow): Duration {
+    if (!this.#times.has(row, "ttl")) return Number.POSITIVE_INFINITY;
+    const { length } = this.#times.span(row, "ttl");
+    return length || failAt(row, this.#table.index("ttl"), "expected a duration longer than 0 s, or never");
   }
 
   #node(row: TableRow): number {
@@ -161,6 +162,4 @@ class InfoReader {
 
 const maxRemembered = 10_000;
 
-const timeField = duration();
 const sizeField = size(0, maxValueSize);
-const ttlField = positiveDurationOr("never");
