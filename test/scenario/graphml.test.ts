@@ -220,7 +220,7 @@ describe("attributes of edges and nodes", () => {
     expect(network(text.replaceAll("</node>", '<data key="bandwidthup">1024</data></node>')).remarks).toEqual([
       "1 of 1 edge without a speed: unlimited",
       "not read of nodes: bandwidthup",
-      'not read of edges: jitter, weight; "weightUnit: ms" (or km) takes weight, distance or length for a latency',
+      'not read of edges: jitter, weight; "weightUnit: km" reads weight, distance or length as kilometres, and "weightUnit: ms" as a latency',
       "n.graphml: latencies computed from distances at 200 km/ms",
     ]);
   });

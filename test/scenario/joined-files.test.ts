@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { printScenario } from "../../src/scenario/print.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
@@ -103,7 +105,7 @@ describe("a weighted graph, named once", () => {
   });
 
   test("takes the quickest of parallel edges", () => {
-    const { latency } = alone(table("a,b,5 a,b,2 a,b,9", "from,to,ms")).network;
+    const { latency } = alone("graph { a -- b [ms=5]; a -- b [ms=2]; a -- b [ms=9] }").network;
     expect(latency.map((each) => each / 1e6)).toEqual([0.1, 2, 2, 0.1]);
   });
 
@@ -267,4 +269,33 @@ test("a later copy over fewer hops is a duplicate", { tags: "slow" }, async () =
   const { metrics } = JSON.parse((await gossipsim(folder, ["run", "x.yaml", "--json", "--no-charts"])).out).runs[0];
   expect(metrics["infos.fresh"]).toBeGreaterThan(2);
   expect(metrics["infos.copies"]).toBe(metrics["infos.received"] / 2);
+});
+
+test.each([
+  ["[[1, 2], [2, 3], [3, 1]]", 3],
+  ["[[1, 2-5]]", 5],
+  ["[[eu, us]]", 2],
+])("the edges %s need no cluster.nodes", (edges, count) => {
+  const text = `version: 2\ncluster: { overlay: { edges: ${edges} } }\nnetwork: { sites: { names: [eu, us], latency: 10 ms } }`;
+  expect(parse(text).cluster.nodes).toHaveLength(count);
+});
+
+test("control characters in a graph's names are visible in every CSV and page", { tags: "slow" }, async () => {
+  const folder = folderWith({
+    g: JSON.stringify([
+      ["\u001b[31mred", "left\u202eright"],
+      ["left\u202eright", "plain"],
+    ]),
+    "x.yaml": `${head}network: { sites: { latency: 5 ms } }
+workload: [{ key: news, from: 2, at: 2 s, size: 10 B }]
+charts: { figures: [topology] }`,
+  });
+  await gossipsim(folder, ["run", "x.yaml", "--out", "out"]);
+  const textOf = (name: string) => readFileSync(join(folder, "out", name), "utf8");
+  expect(textOf("topology.csv")).toMatch(/\\u001b\[31mred.*left\\u202eright/s);
+  for (const name of readdirSync(join(folder, "out")).filter((each) => /\.(?:csv|html)$/.test(each)))
+    expect(
+      ["\u001b", "\u202e"].filter((raw) => textOf(name).includes(raw)),
+      name,
+    ).toEqual([]);
 });

@@ -131,7 +131,9 @@ describe("the column of latencies", () => {
   });
 
   test("is never one of losses", () => {
-    expect(refused("from,to,loss_pct\na,b,1\n")).toContain('which column has the latencies? Say "column: loss_pct"');
+    expect(refused("from,to,loss_pct\na,b,1\n")).toContain(
+      'if "loss_pct" is one, name it with "column", and give its "unit"',
+    );
   });
 
   test("loses no digits behind an unquoted decimal comma", () => {
@@ -281,9 +283,8 @@ describe("the other tables", () => {
   test("keys may look like comments and totals; columns that are not read are named", () => {
     const text = "key,time,node,size,by\n#1,1 s,1,1 B,\ntotal,1 s,1,1 B,\n";
     expect(parse(replay, given(text)).workload).toMatchObject([{ replay: [{ key: "#1" }, { key: "total" }] }]);
-    expect(readingsOf(replay, text)).toEqual([
-      'f: columns "key", "time", "node", "size" separated by commas; ignored: "by"',
-    ]);
+    expect(readingsOf(replay, text)).toEqual(['f: columns "key", "time", "node", "size" separated by commas']);
+    expect(parse(replay, given(text)).remarks).toContain('f: a recording: ignored: "by"');
   });
 
   test.each([

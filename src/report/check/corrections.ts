@@ -1,3 +1,4 @@
+import { second } from "../../kernel/time.ts";
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import { fastRate } from "../../network/fabric/host-queue.ts";
 import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
@@ -340,7 +341,33 @@ const corrections: readonly Correction[] = [
     changes: /^steady\.needs$/,
     affects: (scenario) => scenario.warmup !== undefined && hasOwnCode(scenario),
   },
+  {
+    since: "0.7.0",
+    reason:
+      "weighted graphs and latency tables are read alike: repeated rows, self-loops, distances, speeds and losses",
+    changes: "events",
+    affects: (scenario) =>
+      hasRemark(scenario, /^(?:pairLimits|distances|loopLatencies)$/) ||
+      (scenario.cluster.overlay !== undefined && hasRemark(scenario, /^repeatedPairs$/)),
+  },
+  {
+    since: "0.7.0",
+    reason: "a table's times of day are joined to their dates, and rows that say up are no outages",
+    changes: "events",
+    affects: (scenario) => hasRemark(scenario, /table (?:joinedDates|upRows)$/),
+  },
+  {
+    since: "0.7.0",
+    reason: "the dates and Unix times of latency changes are exact to the microsecond",
+    changes: "events",
+    affects: ({ network: { latencyChanges = [] } }) =>
+      latencyChanges[0]?.at === 0 && latencyChanges.some(({ at }) => at % second !== 0),
+  },
 ];
+
+function hasRemark(scenario: Scenario, codes: RegExp): boolean {
+  return [scenario, scenario.network].some(({ remarkCodes = [] }) => remarkCodes.some(({ code }) => codes.test(code)));
+}
 
 function hasMisses({ metrics, censored = [] }: Baseline["runs"][number]): boolean {
   return (

@@ -22,6 +22,28 @@ export function readSpeed(text: string): number | undefined {
   return speed !== undefined && bytes.test(text) ? believable(8 * speed) : speed;
 }
 
+/** The unit in a name such as `bandwidth_mbps` or `Speed (MB/s)`. */
+export function speedUnitIn(name: string): string | undefined {
+  const words = name.replace(/([a-z])([KMGT])/, "$1 $2");
+  return /(?<![a-z])(?:[kmgt]i?)?(?:bps|b(?:its?)?\/s|bits?)(?![a-z])/i.exec(words)?.[0].replace("BPS", "bps");
+}
+
+/**
+ * A link's loss: a fraction, unless the text or its `name` says percent, or the file `isMininet`'s. Undefined for other
+ * text.
+ */
+export function readLoss(
+  text: string,
+  name: string,
+  isMininet: boolean,
+): { share: number; reading: string } | undefined {
+  const hasSign = text.endsWith("%");
+  const isPercent = hasSign || isMininet || /%|pct|percent/i.test(name);
+  const share = Number(text.replace(/%$/, "") || Number.NaN) / (isPercent ? 100 : 1);
+  const reading = hasSign ? "with its unit" : isPercent ? "in percent" : "as a share of one";
+  return share >= 0 && share <= 1 ? { share, reading } : undefined;
+}
+
 /**
  * A speed with its unit, as in `10 Gbps`, `<2.5 Gbit/s` (where the bound is all that is known) and `2x10G`, or a name
  * such as `OC-3`.

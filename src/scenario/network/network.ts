@@ -66,7 +66,7 @@ export function resolveNetwork(
     ...(sites.positions === undefined ? {} : { positions: sites.positions }),
     ...remarkFields([...sites.remarks, ...(changed?.remarks ?? [])]),
     ...siteHosts(sites, context),
-    limits: withLosses(described, sites.losses ?? []),
+    limits: withFileLimits(described, sites.limits ?? []),
     ...(changed === null ? {} : { latencyChanges: changed.changes }),
     jitter: problems.attempt(() => resolveJitter(declared.jitter, ["network", "jitter"], { readFileAt, problems }), {
       kind: "none",
@@ -111,15 +111,17 @@ function withLatencies(sites: Sites, described: readonly DescribedLink[]): Sites
 }
 
 /** What the sites' file says of a link holds where the scenario says nothing of it. */
-function withLosses(described: readonly DescribedLink[], losses: NonNullable<Sites["losses"]>): LinkLimit[] {
-  const merged = new Map(
-    losses.map(({ from, to, loss }) => [`${from} ${to}`, { from, to, rate: null, loss } as LinkLimit]),
-  );
+function withFileLimits(described: readonly DescribedLink[], ofFile: readonly LinkLimit[]): LinkLimit[] {
+  const merged = new Map(ofFile.map((limit) => [`${limit.from} ${limit.to}`, limit]));
   for (const { latency, ...limit } of described) {
     const { rate, loss, jitter } = limit;
     if (rate === null && loss === null && jitter === undefined) continue;
     const key = `${limit.from} ${limit.to}`;
-    merged.set(key, { ...limit, loss: limit.loss ?? merged.get(key)?.loss ?? null });
+    merged.set(key, {
+      ...limit,
+      rate: rate ?? merged.get(key)?.rate ?? null,
+      loss: loss ?? merged.get(key)?.loss ?? null,
+    });
   }
   return [...merged.values()];
 }

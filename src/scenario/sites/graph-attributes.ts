@@ -1,6 +1,6 @@
 import { type Duration, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
 import { type Remark, remark } from "../coded-remark.ts";
-import { readLinkSpeed, readSpeed } from "../network/link-speed.ts";
+import { readLinkSpeed, readLoss, readSpeed, speedUnitIn } from "../network/link-speed.ts";
 import type { Mistake } from "../scenario-error.ts";
 import { directionIn, headingWords, timeUnitOf, unitIn, unitName } from "../table/headings.ts";
 import { show } from "../written.ts";
@@ -115,7 +115,7 @@ export function describeGraph(
     return names.has("weight") || names.has("distance") || names.has("length")
       ? remark(
           "unreadWeights",
-        )`not read of ${kind}: ${list}; "weightUnit: ms" (or km) takes weight, distance or length for a latency`
+        )`not read of ${kind}: ${list}; "weightUnit: km" reads weight, distance or length as kilometres, and "weightUnit: ms" as a latency`
       : remark("unreadAttributes")`not read of ${kind}: ${list}`;
   });
   if (zeros > 0)
@@ -237,17 +237,14 @@ class Attributes {
     if (found === undefined) return undefined;
     const [name, text] = found;
     const unit = this.#units.get(plainName(name)) ?? this.#units.get("loss");
-    const isPercent =
-      /%|pct|percent/i.test(`${name} ${unit ?? ""}`) ||
-      (unit === undefined && name === "loss" && this.#shared.isMininet);
-    const hasSign = text.endsWith("%");
-    const value = numberIn(hasSign ? text.slice(0, -1).trimEnd() : text) / (hasSign || isPercent ? 100 : 1);
-    this.#shared.read.add(
-      `${show(name)} ${hasSign ? "with its unit" : isPercent ? "in percent" : "as a share of one"}`,
+    const loss = readLoss(
+      text,
+      `${name} ${unit ?? ""}`,
+      unit === undefined && name === "loss" && this.#shared.isMininet,
     );
-    return value >= 0 && value <= 1
-      ? value
-      : this.#wrong(found, 'expected a share from 0 to 1, or a percentage such as "5 %"');
+    if (loss === undefined) return this.#wrong(found, 'expected a share from 0 to 1, or a percentage such as "5 %"');
+    this.#shared.read.add(`${show(name)} ${loss.reading}`);
+    return loss.share;
   }
 
   rate(): number | undefined {
@@ -268,10 +265,7 @@ class Attributes {
     if (plain === undefined || name === undefined || text === undefined) return undefined;
     const isBare = !Number.isNaN(numberIn(text));
     const stated = [plain, "bandwidth", "capacity"].map((each) => this.#units.get(each)).find(Boolean);
-    const unit =
-      headingWords(name)
-        .split(" ")
-        .find((word) => speedUnit.test(word)) ?? stated;
+    const unit = speedUnitIn(name) ?? stated;
     if (isBare && unit === undefined) return undefined;
     const speed = readSpeed(isBare ? `${numberIn(text)} ${unit}` : text);
     if (speed === undefined) return undefined;

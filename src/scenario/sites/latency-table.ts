@@ -12,7 +12,7 @@ import { layoutOf } from "./latencies/layout.ts";
 import { readMatrix } from "./latencies/matrix.ts";
 import { readPairs } from "./latencies/pairs.ts";
 import { namesCoordinates, placeRows, readPlaces } from "./latencies/places.ts";
-import { formatLatencies, implausibleLatencies } from "./latency-value.ts";
+import { formatLatencies, implausibleLatencies, implausibleLoss } from "./latency-value.ts";
 import type { Sites } from "./settings.ts";
 
 /**
@@ -77,8 +77,6 @@ function readLatencies(
   options: LatencyTableOptions,
 ): Omit<Sites, "links"> {
   const start = { file, line: 1, column: 1 };
-  if (options.propagation !== undefined)
-    throw new ScenarioError(start, 'there are no columns "lat" and "lon": leave "propagation" out');
   const [first, ...body] = rows;
   if (first === undefined) throw new ScenarioError(start, "expected latencies between sites, found an empty file");
   if (body.length === 0 && !first.fields.some((field) => isValueCell(field.text) && field.text !== "")) {
@@ -94,12 +92,16 @@ function readLatencies(
   const written =
     layout.kind === "pairs" ? readPairs(layout, first, units, cells) : readMatrix(layout, first, units, cells);
   throwMistakes(cells.mistakes);
+  if (options.propagation !== undefined && !cells.hasDistances)
+    throw new ScenarioError(start, 'there are no columns "lat" and "lon": leave "propagation" out');
   const sites = withoutGaps(cells.withZeros(written), options.within);
-  const warnings = implausibleLatencies(sites, "table");
+  const { limits = [] } = written;
+  const warnings = [...implausibleLatencies(sites, "table"), ...implausibleLoss(limits, sites.names)];
   const assumed = cells.assumed();
   const isUnnamed = layout.kind === "matrix" && layout.header === null && layout.side === null && !options.names;
   return {
     ...sites,
+    ...(limits.length > 0 && { limits }),
     ...(assumed && { assumed }),
     ...(layout.kind === "pairs" && { naming: "rows" }),
     ...(isUnnamed && { naming: "invented" }),

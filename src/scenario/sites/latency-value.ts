@@ -1,8 +1,9 @@
 import { type Duration, microsecond, second } from "../../kernel/time.ts";
-import { formatDuration } from "../../kernel/units.ts";
+import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import { type Remark, remark } from "../coded-remark.ts";
 import { timeUnitOf } from "../table/headings.ts";
 import { show } from "../written.ts";
+import type { SiteLimit } from "./settings.ts";
 
 /**
  * Nanoseconds of a measured latency in plain notation: `12.5`, `12 ms`; `unit` is that of a bare number. Null for what
@@ -81,4 +82,17 @@ export function implausibleLatencies(sites: Latencies, file: "table" | "graph"):
           "implausibleGraph",
         )`a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; is the unit right? A value such as "5 us" states it, or the attribute "delay_unit" of the graph`,
   );
+}
+
+/** A link that loses half of its packets carries no TCP connection; mostly a percentage was written as a share. */
+export function implausibleLoss(limits: readonly SiteLimit[], names: readonly string[]): Remark[] {
+  const losses = limits.map((limit) => ({ ...limit, loss: limit.loss ?? 0 }));
+  const [worst] = losses.filter(({ loss }) => loss >= 0.5).sort((a, b) => b.loss - a.loss);
+  if (worst === undefined) return [];
+  const [from, to] = [show(names[worst.from]), show(names[worst.to])];
+  return [
+    remark(
+      "implausibleLoss",
+    )`a loss of ${formatPercent(worst.loss)} from ${from} to ${to} is implausible; for percent, write "${worst.loss} %"`,
+  ];
 }

@@ -40,7 +40,7 @@ const graphmlSchema = mapping({
   graphml: filePath("a GraphML or GML file").describe(
     "GraphML or GML file, relative to this file, of sites and links (inputs.md#graphs).",
   ),
-  propagation: speed().prefault(defaults.propagation).describe("Signal speed between coordinates."),
+  propagation: speed().prefault(defaults.propagation).describe("Signal speed, for coordinates and distances."),
   within: within(),
   missing: oneOf({ word: enumOf("neighbours"), latency: positiveDuration() }, (value) =>
     value === "neighbours"
@@ -96,7 +96,7 @@ const tableFields = () => ({
   values: enumOf("round-trip", "one-way")
     .exactOptional()
     .describe("What the table holds (default: as its header says, or else round trips)."),
-  unit: enumOf("ms", "us", "ns", "s")
+  unit: enumOf("ms", "us", "ns", "s", "km")
     .exactOptional()
     .describe("Unit of plain numbers (default: from the header or title, or else `ms`)."),
   decimal: enumOf("point", "comma").exactOptional().describe("The decimal mark, if ambiguous."),
@@ -110,7 +110,7 @@ const tableFields = () => ({
   column: text("the name of a column")
     .exactOptional()
     .describe("In a list of pairs, the column that holds the latency."),
-  propagation: speed().exactOptional().describe("Signal speed between coordinates."),
+  propagation: speed().exactOptional().describe("Signal speed, for coordinates and distances."),
 });
 
 const generatedSchema = mapping({

@@ -19,14 +19,21 @@ export interface SiteHost {
   readonly down?: number;
 }
 
+/** What the sites' file says of one direction of a link, in bits per second and as a share; null where it is silent. */
+export interface SiteLimit {
+  readonly from: number;
+  readonly to: number;
+  readonly rate: number | null;
+  readonly loss: number | null;
+}
+
 export interface Sites {
   readonly names: readonly string[];
   /** Mean one-way latency, row-major: `latency[from * names.length + to]`. */
   readonly latency: readonly Duration[];
   /** The links that `latency` leads over; null: every pair of sites has one of its own. */
   readonly links: readonly Link[] | null;
-  /** Links whose file says how much is lost on them; one direction each. */
-  readonly losses?: readonly { readonly from: number; readonly to: number; readonly loss: number }[];
+  readonly limits?: readonly SiteLimit[];
   /** Sites whose file says how much their hosts can send and receive. */
   readonly hosts?: readonly SiteHost[];
   /** Where the sites are, if their file says so of all of them. Only for maps. */

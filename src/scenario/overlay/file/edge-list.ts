@@ -29,7 +29,8 @@ export function readEdgeList({ body, ends, head, remark }: EdgeLayout): NamedGra
   const [from = 0, to = 1] = ends;
   const graph = new NamedGraph(`an edge list${from + to === 1 ? "" : ` (columns ${from + 1} and ${to + 1})`}`);
   const header = head?.kind === "header" ? head.row.cells.join() : null;
-  const units = header !== null && body[0]?.cells[from] === "" && isUnitRow(body[0]) ? body[0] : undefined;
+  const units =
+    header !== null && body[0] && /^[-–—]?$/.test(cellText(body[0], from)) && isUnitRow(body[0]) ? body[0] : undefined;
   const headings = head?.kind === "header" ? [...head.row.cells] : [];
   // R writes no heading above its row numbers.
   if (!ends.includes(0) && body.every(({ cells }) => cells.length > headings.length)) headings.unshift("");

@@ -1,6 +1,8 @@
 import { formatCount } from "../../../kernel/units.ts";
 import { maxNodes } from "../../cluster/node-fields.ts";
 import type { NamedFile } from "../../named-file.ts";
+import { commentedHeader, namesEnds } from "../../sites/latencies/grid.ts";
+import { bestNamed } from "../../sites/latencies/latency-column.ts";
 import { plainName } from "../../spelling.ts";
 import { readRows, sampleSize, separatorOf, type TableRow } from "../../table/rows.ts";
 import type { Separator } from "../../table/split-line.ts";
@@ -37,7 +39,9 @@ export function graphRows({ file, text: original }: NamedFile): { rows: GraphRow
   // KONECT mixes spaces and tabs, and a weight may have a decimal comma.
   const isSplit = (cells: readonly string[]) => cells.length > 1 && !/^\d+\s+\d/.test(cells[0] ?? "");
   // In "1, 2" or a title, a space is no separator: it has to split clearly more rows than any other.
-  const separator = separatorOf(text, (rows, by) => rows.filter(isSplit).length * (/^ /.test(by) ? 0.5 : 1));
+  const separator = separatorOf(text, (rows, by) =>
+    by === "," && hasCommasInNames(rows) ? 0 : rows.filter(isSplit).length * (/^ /.test(by) ? 0.5 : 1),
+  );
   const rows: GraphRow[] = [];
   const distinct: Set<string>[] = [];
   for (const row of readRows({ file, text }, separator)) {
@@ -50,6 +54,23 @@ export function graphRows({ file, text: original }: NamedFile): { rows: GraphRow
       refuseGraph(file, tooManyNodes, row.line);
   }
   return { rows, separator };
+}
+
+/** Whether rows that were split at commas are two names and numbers between spaces, as in `Austin,TX Boston,MA 10`. */
+function hasCommasInNames(rows: readonly string[][]): boolean {
+  const [header = [], ...body] = rows.map((cells) => cells.join().split(/ +/));
+  if (rows[0]?.length === 1 && namesEnds(header) && body.every(({ length }) => length === header.length)) return true;
+  // "Core Switch,Rack 1" has the same form.
+  if (rows.every(({ length }) => length === 2)) return false;
+  const isEdge = (cells: readonly string[]) => /^(?:(?!\d+,)\S+ +){2}[-\d][-\d. ]*(?:\p{L}?s)?$/u.test(cells.join());
+  return rows.slice(rows.length > 1 ? 1 : 0).every(isEdge);
+}
+
+/** Adds a header that is written as a comment, if it names a latency. */
+export function withCommentedHeader(source: NamedFile, separator: Separator, rows: GraphRow[]): GraphRow[] {
+  const [header] = commentedHeader(source, separator, rows[0]);
+  const cells = header?.fields.map(({ text }) => text) ?? [];
+  return header && bestNamed(cells).length > 0 ? [{ ...header, cells, written: "" }, ...rows] : rows;
 }
 
 /** What networkx writes after an edge, as a Python dictionary. */

@@ -10,7 +10,14 @@ import {
   squareTableOf,
 } from "./adjacency.ts";
 import { type EdgeLayout, edgeLayoutOf, isRowNumbered, readEdgeList } from "./edge-list.ts";
-import { type GraphHints, type GraphRow, graphRows, isWholeNumber, nodesInColumns } from "./graph-rows.ts";
+import {
+  type GraphHints,
+  type GraphRow,
+  graphRows,
+  isWholeNumber,
+  nodesInColumns,
+  withCommentedHeader,
+} from "./graph-rows.ts";
 import { distinctEdges, NamedGraph, refuseGraph } from "./named-graph.ts";
 import { numberedIndices } from "./node-ids.ts";
 
@@ -28,7 +35,11 @@ interface Reading {
  */
 export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph {
   const { rows, separator } = graphRows(source);
-  const graph = graphInRows(source, rows, hints);
+  const graph = graphInRows(
+    source,
+    hints.header === undefined ? withCommentedHeader(source, separator, rows) : rows,
+    hints,
+  );
   const firstEdge = graph.attributes.get(0)?.line ?? 0;
   graph.table = { separator, titles: rows.filter(({ line }) => line < firstEdge).map(({ written }) => written) };
   // As SNAP and KONECT say it, or by arrows.

@@ -13,7 +13,7 @@ const graphFields = () => ({
   column: text("the name of a column")
     .exactOptional()
     .describe("The column or attribute that holds an edge's latency."),
-  unit: enumOf("ms", "us", "ns", "s").exactOptional().describe("Unit of edges' latencies."),
+  unit: enumOf("ms", "us", "ns", "s", "km").exactOptional().describe("Unit of edges' latencies or lengths."),
   values: enumOf("round-trip", "one-way").exactOptional().describe("Whether edges hold round-trip or one-way times."),
 });
 

@@ -1,22 +1,25 @@
+import type { Duration } from "../../../kernel/time.ts";
 import { parseDuration, parseSpeed } from "../../../kernel/units.ts";
+import { remark } from "../../coded-remark.ts";
 import { defaults } from "../../defaults.ts";
 import { suggestion } from "../../nearest-name.ts";
 import { throwMistakes } from "../../scenario-error.ts";
 import { graphSites } from "../../sites/graph-file-sites.ts";
 import { latencyAlong, maxSites } from "../../sites/graph-sites.ts";
 import { LatencyCells } from "../../sites/latencies/cells.ts";
-import { bestNamed } from "../../sites/latencies/pairs.ts";
-import { formatLatencies, implausibleLatencies, readLatency } from "../../sites/latency-value.ts";
+import { columnAdvice, latencyColumns } from "../../sites/latencies/latency-column.ts";
+import { endsOf, type Measurement, readMeasurements } from "../../sites/latencies/measurements.ts";
+import { formatLatencies, implausibleLatencies, implausibleLoss, readLatency } from "../../sites/latency-value.ts";
 import type { Link, Sites } from "../../sites/settings.ts";
 import { siteNames } from "../../sites/site-names.ts";
 import type { WrittenGraph } from "../../sites/written-graph.ts";
 import { nameFinder } from "../../spelling.ts";
-import { isOtherTime, timeUnitOf } from "../../table/headings.ts";
+import { isDistance } from "../../table/headings.ts";
 import { plainNumber, statedMark } from "../../table/numbers.ts";
-import { commentsAbove } from "../../table/rows.ts";
+import { cellText, commentsAbove } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { walkOverlay } from "../graph.ts";
-import { firstNames, type NamedGraph, refuseGraph } from "./named-graph.ts";
+import { type NamedGraph, refuseGraph } from "./named-graph.ts";
 import { nodeOrder, shownNames } from "./node-ids.ts";
 import { weightSettings } from "./schema.ts";
 import type { OverlayFile, OwnNetwork } from "./settings.ts";
@@ -25,12 +28,16 @@ const within = parseDuration(defaults.within);
 
 const noWeight = /^(?:|#|id|key|index|row|unnamed: 0|(?:edge|link)[ _]?id|penwidth|fontsize|color|pos)$/i;
 
-/** The names of the edges' numeric attributes. */
-export function weightNames({ attributes }: NamedGraph): string[] {
+/** The names of the edges' attributes that have a value of this form, except those that number or draw them. */
+export function attributeNames({ attributes }: NamedGraph, form = /./): string[] {
   const names = new Set<string>();
-  for (const { values } of attributes.values())
-    for (const [name, text] of values) if (/^[+-]?[.,]?\d/.test(text)) names.add(name);
+  for (const { values } of attributes.values()) for (const [name, text] of values) if (form.test(text)) names.add(name);
   return [...names].filter((name) => !noWeight.test(name)).sort();
+}
+
+/** The names of the edges' numeric attributes. */
+export function weightNames(graph: NamedGraph): string[] {
+  return attributeNames(graph, /^[+-]?[.,]?\d/);
 }
 
 /** Takes the weights of edges for latencies. Throws `ScenarioError`. */
@@ -49,10 +56,8 @@ export function ownNetwork(overlay: OverlayFile): OwnNetwork {
   const { written } = graph;
   if (written && weightSettings.every((name) => !(name in settings)) && isNetworkMap(written, column))
     return { sites: mapSites(overlay, written, homes), homes };
-  if (column === undefined) {
-    const choose = ` (if ${weights.map(show).join(" or ")} is one, name it with "column")`;
-    return refuse(`the edges have no latencies${weights.length > 0 ? choose : ""}`);
-  }
+  if (column === undefined)
+    return refuse(`the edges have no latencies${weights.length > 0 ? ` (${columnAdvice(weights)})` : ""}`);
   return { sites: weightedSites(overlay, column, homes), homes };
 }
 
@@ -76,19 +81,13 @@ function mapSites({ source, graph }: OverlayFile, written: WrittenGraph, homes: 
 
 const addSites = 'write "network: { sites: { latency: 5 ms } }", or a table of latencies';
 
-/** A capacity or a distance is never taken for a latency unless the scenario says so. */
 function latencyColumn({ source, settings }: OverlayFile, weights: readonly string[]): string | undefined {
   const { column } = settings;
   if (column !== undefined) {
     const problem = `the edges have no numbers called ${show(column)}${suggestion(column, weights)}`;
     return weights[nameFinder(weights)(column)] ?? refuseGraph(source.file, problem);
   }
-  const candidates = [...weights.keys()].filter((index) => !isOtherTime(weights[index] ?? ""));
-  const named = bestNamed(candidates, (index) => weights[index] ?? "")?.map((index) => weights[index]);
-  const plain = [/^(?:weight|w|value|column \d+)$/i, /^label$/].map((form) =>
-    weights.filter((name) => form.test(name)),
-  );
-  const [best, other] = named ?? plain.find(({ length }) => length > 0) ?? [];
+  const [best, other] = latencyColumns(weights, settings.unit);
   if (other !== undefined)
     refuseGraph(source.file, `is the latency ${show(best)} or ${show(other)}? Name it with "column"`);
   return best;
@@ -98,7 +97,7 @@ function latencyColumn({ source, settings }: OverlayFile, weights: readonly stri
 function isNetworkMap({ nodes, edges }: WrittenGraph, column: string | undefined): boolean {
   const has = (form: RegExp) =>
     [...nodes, ...edges].some(({ attributes }) => [...attributes.keys()].some((name) => form.test(name)));
-  if (column === undefined || column === "label") return has(/^lat(?:itude)?$/i);
+  if (column === undefined || column === "label" || isDistance(column)) return has(/^lat(?:itude)?$/i);
   return /^(?:latency|delay|rtt)(?:_?\w?s)?$/i.test(column) && has(/loss|bandwidth|capacity|^bw|speed|unit/i);
 }
 
@@ -111,22 +110,31 @@ function weightedSites(overlay: OverlayFile, column: string, homes: readonly num
   );
   const { names } = siteNames(nodes);
   const cells = cellsOf(overlay, column);
-  const links = linksOf(overlay, homes, column, cells);
+  const others = attributeNames(graph)
+    .filter((name) => name !== column)
+    .slice(0, maxAttributes);
+  // Formats that only hold graphs repeat an edge for a parallel link, and tables for another measurement.
+  const areParallel = graph.written !== undefined || graph.format === "DOT";
+  const rows = edgeRows(overlay, homes, [column, ...others]).filter(({ from, to }) => from !== to || !areParallel);
+  const columns = { column: 0, others: new Map(others.map((name, index) => [index + 1, name])) };
+  const { latencies, limits } = readMeasurements(rows, columns, cells, areParallel);
+  const links = linksOf(rows, latencies, ({ row, from, to }) => {
+    const [a, b] = [from, to].map((site) => show(shownNames(graph)[homes.indexOf(site)]));
+    cells.add(row, 0, `the edge between ${a} and ${b} has no ${show(column)}`);
+  });
+  throwMistakes(cells.mistakes);
+  if (links.some(({ from, to }) => from === to))
+    cells.note(remark("loopLatencies")`a self-loop gives the latency within its site`);
   const latency = latencyAlong(names.length, links, within);
   for (const link of links) latency[link.from * names.length + link.to] = link.latency;
-  const warnings = implausibleLatencies({ names, latency }, "table");
-  const others = weightNames(graph).filter((name) => name !== column);
-  const assumed = [
-    cells.assumed() && `${show(column)} ${cells.assumed()}`,
-    others.length > 0 && `${firstNames(others)} dropped`,
-  ]
-    .filter(Boolean)
-    .join("; ");
+  const warnings = [...implausibleLatencies({ names, latency }, "table"), ...implausibleLoss(limits, names)];
+  const assumed = cells.assumed() && `${show(column)} ${cells.assumed()}`;
   return {
     graphNodes: nodes,
     names,
     latency,
     links: null,
+    limits,
     remarks: [...cells.remarks(), ...warnings],
     warnings,
     reading: `${source.file}: ${show(column)} as ${cells.describe()}; ${formatLatencies({ names, latency })}`,
@@ -149,32 +157,33 @@ function cellsOf({ source, graph, settings }: OverlayFile, column: string): Late
   return cells;
 }
 
-/** Each direction once: the quickest of parallel edges, or else as the opposite direction. */
-function linksOf(
-  { source, graph }: OverlayFile,
-  homes: readonly number[],
-  column: string,
-  cells: LatencyCells,
-): Link[] {
-  const links = new Map<number, Link>();
-  const add = (from: number, to: number, latency: number) => {
-    const least = Math.min(latency, links.get(from * maxSites + to)?.latency ?? latency);
-    links.set(from * maxSites + to, { from, to, latency: least, rate: Number.POSITIVE_INFINITY });
-  };
-  const names = shownNames(graph);
-  for (const [index, [a, b]] of graph.edges.entries()) {
+/** Bounds the size of the edges' table, where every edge has attributes of its own. */
+const maxAttributes = 100;
+
+/** The edges as rows of a table with these columns. An undirected edge has a row for each direction. */
+function edgeRows({ source, graph }: OverlayFile, homes: readonly number[], columns: readonly string[]): Measurement[] {
+  return graph.edges.flatMap(([a, b], index) => {
     const [from = 0, to = 0] = [homes[a], homes[b]];
-    if (from === to) continue;
     const { line = 0, values } = graph.attributes.get(index) ?? {};
-    const text = values?.get(column) ?? "";
-    const row = { file: source.file, line, fields: [{ text, column: Math.min(line, 1) }] };
-    if (readLatency(plainNumber(text), 1) === null)
-      cells.add(row, 0, `the edge between ${show(names[a])} and ${show(names[b])} has no ${show(column)}`);
-    const latency = cells.latency(row, 0, { from, to, unit: timeUnitOf(values?.get("unit") ?? "") }) ?? 0;
-    add(from, to, latency);
-    if (graph.isDirected === false) add(to, from, latency);
+    const fields = columns.map((name) => ({ text: values?.get(name) ?? "", column: Math.min(line, 1) }));
+    const edge = { from, to, row: { file: source.file, line, fields } };
+    return graph.isDirected === false && from !== to ? [edge, { ...edge, from: to, to: from }] : [edge];
+  });
+}
+
+/** Each direction once. One without a value is like its opposite, and an edge with nothing but 0 takes no time. */
+function linksOf(
+  rows: readonly Measurement[],
+  latencies: ReadonlyMap<number, Duration>,
+  reportMissing: (edge: Measurement) => void,
+): Link[] {
+  const all = new Map(latencies);
+  for (const edge of rows) {
+    const [there, back] = [edge.from * maxSites + edge.to, edge.to * maxSites + edge.from];
+    if (there === back) continue;
+    const known = all.get(there) ?? all.get(back);
+    if (known === undefined && readLatency(plainNumber(cellText(edge.row, 0)), 1) === null) reportMissing(edge);
+    for (const pair of [there, back]) if (!all.has(pair)) all.set(pair, known ?? 0);
   }
-  throwMistakes(cells.mistakes);
-  for (const { from, to, latency } of links.values()) if (!links.has(to * maxSites + from)) add(to, from, latency);
-  return [...links.values()];
+  return Array.from(all, ([pair, latency]) => ({ ...endsOf(pair), latency, rate: Number.POSITIVE_INFINITY }));
 }

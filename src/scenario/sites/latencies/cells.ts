@@ -1,14 +1,24 @@
 import { type Duration, millisecond } from "../../../kernel/time.ts";
-import { formatDuration } from "../../../kernel/units.ts";
+import { formatDuration, parseSpeed } from "../../../kernel/units.ts";
 import { type Remark, remark } from "../../coded-remark.ts";
+import { defaults } from "../../defaults.ts";
 import { type Mistake, ScenarioError } from "../../scenario-error.ts";
 import { tidyName } from "../../spelling.ts";
-import { directionIn, timeUnitOf, unitIn, unitInSentence, unitName } from "../../table/headings.ts";
-import { type DecimalMark, NumberReader, plainNumber } from "../../table/numbers.ts";
+import {
+  directionIn,
+  isDistance,
+  metresIn,
+  timeUnitOf,
+  unitIn,
+  unitInSentence,
+  unitName,
+} from "../../table/headings.ts";
+import { type DecimalMark, type NumberContext, NumberReader, plainNumber } from "../../table/numbers.ts";
 import { cellText, placeOfField, type TableRow } from "../../table/rows.ts";
 import type { Separator } from "../../table/split-line.ts";
 import { show } from "../../written.ts";
-import { maxLatency, readLatency } from "../latency-value.ts";
+import { maxLatency, propagationDelay, readLatency } from "../latency-value.ts";
+import type { SiteLimit } from "../settings.ts";
 import { colocatedPairs, type SitePair } from "./colocated.ts";
 
 /** What a scenario may say of a table, where the table itself does not. */
@@ -22,11 +32,11 @@ export interface LatencyTableOptions {
   /** The column of a list that is meant. */
   readonly column?: string;
   /** The unit of numbers without one. */
-  readonly unit?: "ns" | "us" | "ms" | "s";
+  readonly unit?: "ns" | "us" | "ms" | "s" | "km";
   readonly decimal?: DecimalMark;
   /** The layout of a table that has nothing but numbers. */
   readonly layout?: "matrix" | "pairs";
-  /** Metres per second, for a list of coordinates. */
+  /** Metres per second, for coordinates and distances. */
   readonly propagation?: number;
 }
 
@@ -38,6 +48,7 @@ export interface WrittenLatencies {
   readonly latency: readonly (Duration | undefined)[];
   /** The name of the table's layout, such as "a matrix". */
   readonly layout: string;
+  readonly limits?: readonly SiteLimit[];
 }
 
 /** Whether a cell is a latency, or stands for none. */
@@ -61,9 +72,13 @@ export class LatencyCells {
   readonly options: LatencyTableOptions;
   readonly #remarks: Remark[] = [];
   readonly #titles: readonly string[];
+  readonly #notation: Omit<NumberContext, "cells">;
+  readonly #speed: number;
   readonly #numbers: NumberReader;
   #cells: () => Iterable<string> = () => [];
   #unit: Duration = millisecond;
+  /** The unit of plain numbers, if they are distances. */
+  #metres: number | undefined;
   #isOneWay = false;
   #hasDirection = false;
   #origin = "assumed";
@@ -81,12 +96,13 @@ export class LatencyCells {
   ) {
     this.options = options;
     this.#titles = titles;
-    this.#numbers = new NumberReader({
-      separator,
-      stated: options.decimal,
-      cells: () => this.#cells(),
-      setting,
-    });
+    this.#speed = options.propagation ?? parseSpeed(defaults.propagation);
+    this.#notation = { separator, stated: options.decimal, setting };
+    this.#numbers = new NumberReader({ ...this.#notation, cells: () => this.#cells() });
+  }
+
+  get hasDistances(): boolean {
+    return this.#metres !== undefined;
   }
 
   /**
@@ -96,6 +112,14 @@ export class LatencyCells {
   begin(heading: string, cells: () => Iterable<string>, usual: LatencyTableOptions["values"] = "round-trip"): void {
     this.#cells = cells;
     const { unit, values } = this.options;
+    if (unit === undefined || unit === "km") this.#metres = metresIn(heading) ?? (unit && 1000);
+    if (this.hasDistances) {
+      this.#isOneWay = values !== "round-trip";
+      this.note(remark("distances")`latencies are computed from distances at ${this.#speed / 1e6} km/ms`);
+      return;
+    }
+    if (unit === undefined && isDistance(heading))
+      this.note(remark("distanceAsTime")`${show(heading.trim())} is read as a time; for kilometres, write "unit: km"`);
     const sources = [
       { origin: "as the scenario says", unit: unit === undefined ? undefined : timeUnitOf(unit) },
       { origin: "as the header says", unit: unitIn(heading) },
@@ -132,11 +156,12 @@ export class LatencyCells {
     { from, to, unit }: { from: number; to: number; unit?: Duration | undefined },
   ): Duration | undefined {
     const text = this.#number(row, index, unit ?? this.#unit);
-    const value = text === undefined ? null : readLatency(text, unit ?? this.#unit);
+    const value = text === undefined ? null : this.#value(text, unit);
     if (value === null) return undefined;
     if (value === undefined || value > maxLatency) {
       const name = (unit ?? this.#unit) === millisecond ? "milliseconds" : unitName(unit ?? this.#unit);
-      this.add(row, index, `expected a latency in ${name}, or with its unit, found ${show(cellText(row, index))}`);
+      const expected = this.hasDistances ? "a distance" : `a latency in ${name}, or with its unit`;
+      this.add(row, index, `expected ${expected}, found ${show(cellText(row, index))}`);
       return undefined;
     }
     if (value === 0 && from !== to) this.#zeros.push([from, to]);
@@ -145,12 +170,21 @@ export class LatencyCells {
     return Math.round(this.#isOneWay ? value : value / 2);
   }
 
+  /** The cells of another column, in plain notation. */
+  numbers(rows: readonly { readonly row: TableRow }[], index: number): string[] {
+    const cells = () => [...rows.map(({ row }) => cellText(row, index)), ...this.#cells()];
+    const reader = new NumberReader({ ...this.#notation, cells });
+    const texts = rows.map(({ row }) => reader.read(row, index));
+    this.note(...reader.remarks);
+    return texts;
+  }
+
   add(row: TableRow, index: number, problem: string): void {
     if (this.mistakes.length < maxMistakes) this.mistakes.push({ place: placeOfField(row, index), problem });
   }
 
-  note(assumption: Remark): void {
-    this.#remarks.push(assumption);
+  note(...assumptions: Remark[]): void {
+    this.#remarks.push(...assumptions);
   }
 
   /** A 0 between two sites puts them in one place, or else is no value. Remarks on either. */
@@ -183,12 +217,14 @@ export class LatencyCells {
 
   /** "round trips in ms (assumed)" */
   describe(): string {
+    if (this.hasDistances) return "distances";
     const what = this.#isOneWay ? "one-way latencies" : "round trips";
     return !this.#hasBareNumbers ? `${what} with their units` : `${what} in ${unitName(this.#unit)} (${this.#origin})`;
   }
 
   /** Undefined where both the unit and the direction are stated. */
   assumed(): string | undefined {
+    if (this.hasDistances) return undefined;
     const lacksUnit = this.#hasBareNumbers && this.#origin === "assumed";
     const settings = [
       ...(this.#hasDirection ? [] : [`values: ${this.#isOneWay ? "one-way" : "round-trip"}`]),
@@ -197,6 +233,13 @@ export class LatencyCells {
     if (settings.length === 0) return undefined;
     const unit = this.#hasBareNumbers ? ` in ${unitName(this.#unit)}` : "";
     return `read as ${this.#isOneWay ? "one-way latencies" : "round trips"}${unit} (assuming \`${settings.join(", ")}\`)`;
+  }
+
+  /** As `readLatency`, but a distance gives the time that a signal takes. */
+  #value(text: string, unit: Duration | undefined): Duration | null | undefined {
+    const length = Number(this.#metres === 1000 ? text.replace(/km$/i, "") : text);
+    if (this.#metres === undefined || unit !== undefined || !(length > 0)) return readLatency(text, unit ?? this.#unit);
+    return propagationDelay(length * this.#metres, this.#speed, this.options.within);
   }
 
   /** Undefined for an ambiguous one, of which the first is reported: one setting decides them all. */

@@ -102,7 +102,11 @@ function startOf(rows: readonly TableRow[]): number {
 }
 
 /** gnuplot and NumPy write the header of a list as a comment. */
-function commentedHeader({ file, text }: NamedFile, separator: Separator, first: TableRow | undefined): TableRow[] {
+export function commentedHeader(
+  { file, text }: NamedFile,
+  separator: Separator,
+  first: TableRow | undefined,
+): TableRow[] {
   const comment = commentsAbove(text).at(-1);
   const fields = splitLine(comment?.text ?? "", separator);
   if (comment === undefined || first === undefined || !Array.isArray(fields) || hasNoNumbers(first)) return [];
@@ -117,7 +121,12 @@ export function namesEnds(cells: readonly string[]): boolean {
 
 /** Between spaces an empty corner is nothing, and R writes none: the names above are one less than the fields below. */
 function withCorner(header: TableRow, body: readonly TableRow[]): TableRow {
+  // `a,b,30,5` below `from,to,rtt` has a decimal comma, and no row name.
+  const hasSplitNumbers =
+    namesEnds(header.fields.map(({ text }) => text)) &&
+    body.every((row) => !isNumberCell(cellText(row, 0)) && countNumbers(row) === row.fields.length - 2);
   const lacksCorner =
+    !hasSplitNumbers &&
     body.length > 0 &&
     header.fields.every(({ text }) => /\p{L}/u.test(text)) &&
     body.every(({ fields }) => fields.length === header.fields.length + 1 && fields.at(-1)?.text !== "");

@@ -9,7 +9,9 @@ import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
 import { isNumberCell, isValueCell, type LatencyCells, siteNameOf, type WrittenLatencies } from "./cells.ts";
 import { namesEnds } from "./grid.ts";
+import { bestNamed, columnAdvice, latencyColumns } from "./latency-column.ts";
 import { type PairsLayout, widthOf } from "./layout.ts";
+import { endsOf, readMeasurements } from "./measurements.ts";
 
 /**
  * Reads a list of pairs; a pair in several rows gets their mean. `first` is the table's first row, `units` the one
@@ -34,32 +36,34 @@ export function readPairs(
   cells.begin(`${heading} ${units === undefined ? "" : cellText(units, column)}`.trim(), () =>
     body.map((row) => cellText(row, column)),
   );
-  const unitColumn = header?.fields.findIndex(({ text }) => /^units?$/i.test(text)) ?? -1;
   const sites = new SiteList(cells);
-  const sums = new Map<number, { sum: number; count: number }>();
-  for (const row of body) {
+  const rows = body.map((row) => {
     checkLength(row, header, cells);
-    const [from, to] = [sites.indexOf(row, layout.from), sites.indexOf(row, layout.to)];
-    const unit = timeUnitOf(cellText(row, unitColumn));
-    const value = cells.latency(row, column, { from, to, ...(unit === undefined ? {} : { unit }) });
-    if (value === undefined) continue;
-    const { sum, count } = sums.get(from * maxSites + to) ?? { sum: 0, count: 0 };
-    sums.set(from * maxSites + to, { sum: sum + value, count: count + 1 });
-  }
+    return { row, from: sites.indexOf(row, layout.from), to: sites.indexOf(row, layout.to) };
+  });
   const names = sites.end(first);
+  // In JSON, `units` holds the keys above the table, which describe only the latencies.
+  const headings = headingsOf(layout, units?.line === 0 ? undefined : units);
+  for (const index of [layout.from, layout.to, column]) headings.delete(index);
+  const { latencies, limits } = readMeasurements(rows, { column, others: headings }, cells);
   throwMistakes(cells.mistakes);
   const latency = new Array<Duration | undefined>(names.length * names.length).fill(undefined);
-  for (const [pair, { sum, count }] of sums) {
-    latency[Math.floor(pair / maxSites) * names.length + (pair % maxSites)] = Math.round(sum / count);
+  for (const [pair, value] of latencies) {
+    const { from, to } = endsOf(pair);
+    latency[from * names.length + to] = value;
   }
-  const repeated = [...sums.values()].filter(({ count }) => count > 1).length;
-  if (repeated > 0)
-    cells.note(
-      remark("repeatedPairs")`${repeated} of ${sums.size} pairs are in several rows: the mean of their values is used`,
-    );
   const nameOf = (index: number) => (header === null ? `column ${index + 1}` : show(cellText(header, index)));
   const words = `a list of pairs (sites in ${nameOf(layout.from)} and ${nameOf(layout.to)}, latencies in ${nameOf(column)})`;
-  return { place: first, names, latency, layout: words };
+  return { place: first, names, latency, limits, layout: words };
+}
+
+/** By index, each with the unit below it. */
+function headingsOf({ header, body }: PairsLayout, units: TableRow | undefined): Map<number, string> {
+  const names =
+    header?.fields.map(({ text }) => text) ??
+    Array.from({ length: widthOf(body) }, (_, index) => `column ${index + 1}`);
+  const headings = names.map((name, index) => `${name} ${units === undefined ? "" : cellText(units, index)}`.trim());
+  return new Map([...headings.entries()].filter(([, heading]) => heading !== ""));
 }
 
 /** A log or a list of records: nothing names a latency, no site is at both ends, and the pair is lost in other text. */
@@ -125,7 +129,7 @@ function valueColumn({ header, body, from, to }: PairsLayout, first: TableRow, c
   const width = header?.fields.length ?? widthOf(body);
   const columns = Array.from({ length: width }, (_, index) => index).filter((index) => index !== from && index !== to);
   const nameOf = (index: number) => (header === null ? `${index + 1}` : cellText(header, index));
-  const { column: wanted } = cells.options;
+  const { column: wanted, unit } = cells.options;
   if (wanted !== undefined) {
     const names = columns.map(nameOf);
     return (
@@ -133,28 +137,31 @@ function valueColumn({ header, body, from, to }: PairsLayout, first: TableRow, c
       failAt(first, 0, `no column is called ${show(wanted)}${suggestion(wanted, names)}`)
     );
   }
-  const numeric = columns.filter((index) => body.some((row) => isNumberCell(cellText(row, index))));
+  const numeric = columns.filter((index) => body.some((row) => isNumberCell(cellText(row, index).replace(/km$/, ""))));
   const clean = numeric.filter((index) => body.every((row) => isValueCell(cellText(row, index))));
   // Data frames number their rows in a first column without a name.
   const isIndex = (index: number) => index === 0 && /^(?:|#|index|unnamed: 0)$/i.test(nameOf(index));
   const unnamed = (clean.length > 0 ? clean : numeric).filter(
     (index) => !isOtherMeasure(nameOf(index)) && !isIndex(index),
   );
-  const [only, ...others] = bestNamed(numeric, nameOf) ?? bestNamed(columns, nameOf) ?? unnamed;
-  if (only === undefined && numeric.length === 0) failAt(first, width, "expected a column with latencies, found none");
-  if (only === undefined || others.length > 0) {
-    const choices = `Say "column: ${nameOf(only ?? numeric[0] ?? 0)}"; columns with numbers: ${numeric.map(nameOf).join(", ")}`;
-    return failAt(first, only ?? numeric[0] ?? 0, `which column has the latencies? ${choices}`);
+  const names = numeric.map(nameOf);
+  const choices = [
+    ...(unit === "km" ? [] : [bestNamed(names), bestNamed(columns.map(nameOf))]),
+    latencyColumns(names, unit),
+    // In a file that is named as latencies, the only plausible column needs no telling name.
+    unnamed.map(nameOf),
+  ];
+  const chosen = new Set(choices.find(({ length }) => length > 0));
+  const [only, other] = columns.filter((index) => chosen.has(nameOf(index)) && !isIndex(index));
+  if (numeric.length === 0 && only === undefined) failAt(first, width, "expected a column with latencies, found none");
+  if (only === undefined)
+    return failAt(first, numeric[0] ?? 0, `no column is named as a latency; ${columnAdvice(names)}`);
+  if (other !== undefined) {
+    const advice = `Say "column: ${nameOf(only)}"; columns with numbers: ${names.join(", ")}`;
+    failAt(first, only, `which column has the latencies? ${advice}`);
   }
   if (clean.length > 1 && header !== null) {
     cells.note(remark("chosenColumn")`the column ${show(nameOf(only))} is taken, of ${clean.length} with numbers`);
   }
   return only;
-}
-
-/** Undefined where no name says anything of latencies. */
-export function bestNamed(columns: readonly number[], nameOf: (index: number) => string): number[] | undefined {
-  const ranks = columns.map((index) => latencyRank(nameOf(index)));
-  const best = ranks.reduce((least, rank) => Math.min(least, rank), Number.POSITIVE_INFINITY);
-  return Number.isFinite(best) ? columns.filter((_, index) => ranks[index] === best) : undefined;
 }
