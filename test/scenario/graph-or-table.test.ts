@@ -47,9 +47,9 @@ describe.each([
   ["table", asTable],
 ])("a %s", (_, read) => {
   test.each([
-    ["source,target,latency_ms,connected\na,b,10,True\nb,c,10,True\na,c,1,False", /ignored: "connected"/],
-    ["from,to,rtt,bandwidth\na,b,10,100", /gives the unit.*ignored: "bandwidth"/],
-    ["from,to,rtt,packet_loss\na,b,10,2.5", /gives the unit.*ignored: "packet_loss"/],
+    ["source,target,latency_ms,connected\na,b,10,True\nb,c,10,True\na,c,1,False", /ignored columns: "connected"/],
+    ["from,to,rtt,bandwidth\na,b,10,100", /gives the unit.*ignored columns: "bandwidth"/],
+    ["from,to,rtt,packet_loss\na,b,10,2.5", /gives the unit.*ignored columns: "packet_loss"/],
     ["from,to,rtt,loss\na,b,10,0.5", /50 %.*implausible/],
   ])("remarks on %j", (g, remark) => {
     expect(read(g).network.remarks.join()).toMatch(remark);

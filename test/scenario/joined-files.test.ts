@@ -291,9 +291,9 @@ workload: [{ key: news, from: 2, at: 2 s, size: 10 B }]
 charts: { figures: [topology] }`,
   });
   await gossipsim(folder, ["run", "x.yaml", "--out", "out"]);
-  const textOf = (name: string) => readFileSync(join(folder, "out", name), "utf8");
+  const textOf = (name: string) => readFileSync(join(folder, "out/x", name), "utf8");
   expect(textOf("topology.csv")).toMatch(/\\u001b\[31mred.*left\\u202eright/s);
-  for (const name of readdirSync(join(folder, "out")).filter((each) => /\.(?:csv|html)$/.test(each)))
+  for (const name of readdirSync(join(folder, "out/x")).filter((each) => /\.(?:csv|html)$/.test(each)))
     expect(
       ["\u001b", "\u202e"].filter((raw) => textOf(name).includes(raw)),
       name,

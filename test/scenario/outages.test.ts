@@ -75,7 +75,7 @@ describe("replayed outages", () => {
 4,2026-03-04 10:00:45,2026-03-04 10:00:45,0,planned,8`;
     const { faults, remarks } = replayed(text, { at: "5 s" });
     expect(faults).toEqual(written({ at: "5 s", crash: 2, restart: "40 s" }));
-    expect(remarks.join()).toMatch(/"hardware".*rounding.*ignored: "ticket".*lasting 0 s/);
+    expect(remarks.join()).toMatch(/"hardware".*rounding.*ignored columns: "ticket".*lasting 0 s/);
   });
 
   test("have kinds and sites, and leave written faults their indices", () => {

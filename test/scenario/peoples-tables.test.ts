@@ -284,7 +284,7 @@ describe("the other tables", () => {
     const text = "key,time,node,size,by\n#1,1 s,1,1 B,\ntotal,1 s,1,1 B,\n";
     expect(parse(replay, given(text)).workload).toMatchObject([{ replay: [{ key: "#1" }, { key: "total" }] }]);
     expect(readingsOf(replay, text)).toEqual(['f: columns "key", "time", "node", "size" separated by commas']);
-    expect(parse(replay, given(text)).remarks).toContain('f: a recording: ignored: "by"');
+    expect(parse(replay, given(text)).remarks).toContain('f: a recording: ignored columns: "by"');
   });
 
   test.each([

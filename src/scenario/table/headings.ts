@@ -23,7 +23,7 @@ const maxHeading = 200;
 export function ignoredColumns(headings: readonly string[]): Remark[] {
   if (headings.length === 0) return [];
   const more = headings.length > maxNamed ? ` and ${headings.length - maxNamed} more` : "";
-  return [remark("ignoredColumns")`ignored: ${headings.slice(0, maxNamed).map(show).join(", ")}${more}`];
+  return [remark("ignoredColumns")`ignored columns: ${headings.slice(0, maxNamed).map(show).join(", ")}${more}`];
 }
 
 const maxNamed = 30;

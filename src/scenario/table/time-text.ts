@@ -3,7 +3,7 @@
 import { type Duration, hour, minute, second } from "../../kernel/time.ts";
 import { timeUnitOf } from "./headings.ts";
 
-export interface Span {
+export interface WrittenSpan {
   readonly length: Duration;
   /** The smallest unit in its text, to which it may have been rounded. */
   readonly unit: Duration;
@@ -22,11 +22,11 @@ const spanPart = /\+?((?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?)(\s*)(\p{L}*),?\s*/i
  * Reads `90 s`, `1m30s`, `1 hr, 5 mins`, `0:01:30`, `2 days 0:01:30`, `PT90S`, or a plain number of `plainUnit`.
  * Undefined for other text.
  */
-export function readSpan(written: string, plainUnit?: Duration): Span | undefined {
+export function readSpan(written: string, plainUnit?: Duration): WrittenSpan | undefined {
   const text = written
     .replace(/^P(\d+D)?(?:T|$)/, "$1")
     .replace(/(?<=^| )(\d{1,4}):([0-5]\d):([0-5]\d)(?:[.,](\d+))?$/, "$1h$2m$3.$4s");
-  let span: Span = { length: 0, unit: Number.POSITIVE_INFINITY };
+  let span: WrittenSpan = { length: 0, unit: Number.POSITIVE_INFINITY };
   spanPart.lastIndex = 0;
   do {
     const [, digits, space, word = ""] = spanPart.exec(text) ?? [];

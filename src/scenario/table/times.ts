@@ -5,7 +5,14 @@ import { show } from "../written.ts";
 import type { HeadedTable } from "./headed-table.ts";
 import { headingWords, unitIn, unitName } from "./headings.ts";
 import { cellText, failAt, type TableRow } from "./rows.ts";
-import { type DateOrder, isDateAlone, microsecondsOfDate, readSpan, type Span, spanUnitOf } from "./time-text.ts";
+import {
+  type DateOrder,
+  isDateAlone,
+  microsecondsOfDate,
+  readSpan,
+  spanUnitOf,
+  type WrittenSpan,
+} from "./time-text.ts";
 
 /** The columns that hold one moment. `date` is -1 unless the date has a column of its own. */
 interface MomentColumns {
@@ -63,7 +70,7 @@ export class TimeReader<Column extends string> {
     return moment + 24 * hour;
   }
 
-  span(row: TableRow, column: Column): Span {
+  span(row: TableRow, column: Column): WrittenSpan {
     const text = this.#number(row, column);
     const span = readSpan(text, this.#unit(column) ?? this.#usualUnit);
     if (span !== undefined) return span;

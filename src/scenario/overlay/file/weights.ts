@@ -8,7 +8,7 @@ import { graphSites } from "../../sites/graph-file-sites.ts";
 import { latencyAlong, maxSites } from "../../sites/graph-sites.ts";
 import { LatencyCells } from "../../sites/latencies/cells.ts";
 import { columnAdvice, latencyColumns } from "../../sites/latencies/latency-column.ts";
-import { endsOf, type Measurement, readMeasurements } from "../../sites/latencies/measurements.ts";
+import { type Measurement, readMeasurements, sitesOfPair } from "../../sites/latencies/measurements.ts";
 import { formatLatencies, implausibleLatencies, implausibleLoss, readLatency } from "../../sites/latency-value.ts";
 import type { Link, Sites } from "../../sites/settings.ts";
 import { siteNames } from "../../sites/site-names.ts";
@@ -185,5 +185,5 @@ function linksOf(
     if (known === undefined && readLatency(plainNumber(cellText(edge.row, 0)), 1) === null) reportMissing(edge);
     for (const pair of [there, back]) if (!all.has(pair)) all.set(pair, known ?? 0);
   }
-  return Array.from(all, ([pair, latency]) => ({ ...endsOf(pair), latency, rate: Number.POSITIVE_INFINITY }));
+  return Array.from(all, ([pair, latency]) => ({ ...sitesOfPair(pair), latency, rate: Number.POSITIVE_INFINITY }));
 }

@@ -78,12 +78,12 @@ function byPair(rows: readonly Measurement[], values: readonly (number | undefin
   return samples;
 }
 
-export function endsOf(pair: number): { readonly from: number; readonly to: number } {
+export function sitesOfPair(pair: number): { readonly from: number; readonly to: number } {
   return { from: Math.floor(pair / maxSites), to: pair % maxSites };
 }
 
 function opposite(pair: number): number {
-  const { from, to } = endsOf(pair);
+  const { from, to } = sitesOfPair(pair);
   return to * maxSites + from;
 }
 
@@ -107,7 +107,7 @@ function limitsOf(
       (each) => each?.samples.get(pair) ?? each?.samples.get(opposite(pair)),
     );
     const [rate, loss] = [rates ? combineSpeeds(rates) : null, (shares && mean(shares)) || null];
-    return rate === null && loss === null ? [] : { ...endsOf(pair), rate, loss };
+    return rate === null && loss === null ? [] : { ...sitesOfPair(pair), rate, loss };
   });
 }
 

@@ -11,7 +11,7 @@ import { isNumberCell, isValueCell, type LatencyCells, siteNameOf, type WrittenL
 import { namesEnds } from "./grid.ts";
 import { bestNamed, columnAdvice, latencyColumns } from "./latency-column.ts";
 import { type PairsLayout, widthOf } from "./layout.ts";
-import { endsOf, readMeasurements } from "./measurements.ts";
+import { readMeasurements, sitesOfPair } from "./measurements.ts";
 
 /**
  * Reads a list of pairs; a pair in several rows gets their mean. `first` is the table's first row, `units` the one
@@ -49,7 +49,7 @@ export function readPairs(
   throwMistakes(cells.mistakes);
   const latency = new Array<Duration | undefined>(names.length * names.length).fill(undefined);
   for (const [pair, value] of latencies) {
-    const { from, to } = endsOf(pair);
+    const { from, to } = sitesOfPair(pair);
     latency[from * names.length + to] = value;
   }
   const nameOf = (index: number) => (header === null ? `column ${index + 1}` : show(cellText(header, index)));
