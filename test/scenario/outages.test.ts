@@ -37,6 +37,8 @@ describe("replayed outages", () => {
     "ts,instance,up\n1772618300,2,1\n1772618400,2,0\n1772618405,2,0\n1772618412,2,1\n1772618415,4,0\n1772618420,4,1",
     "Event,Monitor,Time,Duration\nDown,2,0,12 secs\nUp,2,12 s,1 hr\nDown,4,15 s,5 secs",
     "node,start_s,duration_s,status\n2,0,12,resolved\n4,15,5,failed",
+    "node,start_s,duration_s,status\n2,0,12,1\n4,15,5,0",
+    "node,start_s,duration_s,note\n2,0,12,ok\n4,15,5,power failure\n3,900,5,disk",
     "host,date,start,end\n2,2026-03-04,23:59:50,00:00:02\n4,2026-03-05,00:00:05,00:00:10",
     "node,start,start_time,duration\n2,12/31/2025,11:59:50 PM,PT12S\n4,1/1/2026,12:00:05 AM,0 days 00:00:05",
     "# dates: day first\nnode,start,duration_s\n2,1/2/26 23:59:50,12\n4,2/2/26 0:00:05,5",

@@ -38,9 +38,13 @@ export function stateColumn(
     if (words.length > 1 && words.every((word) => yes.test(word) || no.test(word))) {
       if (up.test(heading) || heading === "down")
         return { index, isDown: (row) => yes.test(wordIn(row)) === (heading === "down") };
-      // The Failure Trace Archive writes 1 for up, and Google's cluster traces write 1 for down.
-      if (isNamed(index)) failAt(header, index, 'does 1 or true mean up or down? Call this column "up" or "down"');
+      // The Failure Trace Archive writes 1 for up, and Google's cluster traces write 1 for down. Beside an end,
+      // a status may be that of a ticket.
+      if (hasEnds ? heading === "event type" : isNamed(index))
+        failAt(header, index, 'does 1 or true mean up or down? Call this column "up" or "down"');
     }
+    // Beside an end, a column of notes may happen to have a few such words.
+    if (hasEnds && !isNamed(index) && !words.every((word) => isUp(word) || down.test(word))) continue;
     const hasDowns = words.some((word) => down.test(word));
     if (!hasDowns || !(words.some(isUp) || (!hasEnds && isNamed(index)))) continue;
     const isDown = (row: TableRow) => {

@@ -29,16 +29,16 @@ export function speedUnitIn(name: string): string | undefined {
 }
 
 /**
- * A link's loss: a fraction, unless the text or its `name` says percent, or the file `isMininet`'s. Undefined for other
+ * A link's loss: a fraction, unless the text or its `name` says percent, or the whole file `usesPercent`. Undefined for other
  * text.
  */
 export function readLoss(
   text: string,
   name: string,
-  isMininet: boolean,
+  usesPercent: boolean,
 ): { share: number; reading: string } | undefined {
   const hasSign = text.endsWith("%");
-  const isPercent = hasSign || isMininet || /%|pct|percent/i.test(name);
+  const isPercent = hasSign || usesPercent || /%|pct|percent/i.test(name);
   const share = Number(text.replace(/%$/, "") || Number.NaN) / (isPercent ? 100 : 1);
   const reading = hasSign ? "with its unit" : isPercent ? "in percent" : "as a share of one";
   return share >= 0 && share <= 1 ? { share, reading } : undefined;

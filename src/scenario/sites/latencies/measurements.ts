@@ -1,5 +1,6 @@
 // What rows of pairs mean, whether they come as a table of latencies or as the edges of a graph.
 
+import { mean, sum } from "../../../kernel/sum.ts";
 import type { Duration } from "../../../kernel/time.ts";
 import { remark } from "../../coded-remark.ts";
 import { readLoss, readSpeed, speedUnitIn } from "../../network/link-speed.ts";
@@ -62,9 +63,6 @@ export function readMeasurements(
   if (limits.length > 0) cells.note(remark("pairLimits")`the listed pairs, and no others, get ${readings}`);
   return { latencies, limits };
 }
-
-const sum = (values: readonly number[]) => values.reduce((a, b) => a + b);
-const mean = (values: readonly number[]) => sum(values) / values.length;
 
 /** Groups the rows' values, and drops the missing ones. */
 function byPair(rows: readonly Measurement[], values: readonly (number | undefined)[]): Map<number, number[]> {
@@ -144,9 +142,10 @@ const lossColumn: ColumnReader = (rows, headings, cells) => {
   );
   if (index < 0) return undefined;
   const texts = cells.numbers(rows, index);
-  const isMininet =
+  // Mininet, whose speeds are called "bw", writes losses in percent.
+  const isPercent =
     /^loss$/i.test(heading) && ([...headings.values()].includes("bw") || texts.some((text) => Number(text) >= 1));
-  const losses = texts.map((text) => readLoss(text, heading, isMininet));
+  const losses = texts.map((text) => readLoss(text, heading, isPercent));
   const odd = texts.find((text, at) => losses[at] === undefined && !isBlank(text));
   const reading = `the losses in ${show(heading)}, read ${losses.find(Boolean)?.reading}`;
   if (odd === undefined)
