@@ -76,6 +76,7 @@ export const defaults = {
   counted: true,
   /** On shorter paths, processing dominates. */
   congestionWindow: "distant",
+  slowStartAfterIdle: true,
   /** CockroachDB's RPC heartbeat timeout. */
   silence: "6 s",
   /** gRPC's write quota. */

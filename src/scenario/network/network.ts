@@ -37,6 +37,7 @@ export function resolveNetwork(
     latencyChanges,
     connectTimeout = usual.connectTimeout,
     writeQuota,
+    slowStartAfterIdle,
     ...rest
   } = declared;
   const described = resolveLinks(declared.links, {
@@ -51,12 +52,13 @@ export function resolveNetwork(
   if (buffer !== "unlimited" && declared.congestionWindow === "none")
     problems.add(
       ["network", "buffer"],
-      "does not go with `congestionWindow: none`: TCP could not slow down for a full buffer",
+      "does not go with `congestionWindow: none`, which imitates Shadow: TCP could not slow down for a full buffer",
     );
   const changed = latencyChanges === undefined ? null : resolveChanges(sites, readFileAt, context);
   return {
     ...rest,
     ...(buffer !== "unlimited" && { buffer }),
+    ...(!slowStartAfterIdle && { slowStartAfterIdle }),
     keepalive: { heartbeat, silence },
     connectTimeout,
     writeQuota,
