@@ -2,6 +2,7 @@ import type { ReportedRun } from "../report/run/report.ts";
 import { type MetricName, metricByName } from "../scenario/metrics/catalog.ts";
 import { metricSuggestion, whyOnlyRow } from "../scenario/metrics/named.ts";
 import { type MetricLabel, metricNameOf } from "../scenario/metrics/row-labels.ts";
+import { whyUntimed } from "../scenario/metrics/timed-shares.ts";
 
 /**
  * The value of a metric, given by its name or its row's label, in its unit: nanoseconds, bytes, a fraction of one.
@@ -22,6 +23,7 @@ export function metricOf(
     throw new RangeError(`metricOf: ${why}`);
   }
   const value = metrics[name];
-  if (typeof value !== "number") throw new RangeError(`metricOf: ${name} has no value in the run with seed ${seed}`);
-  return value;
+  if (typeof value === "number") return value;
+  const why = whyUntimed(name, metrics) ?? `${name} has no value in the run with seed ${seed}`;
+  throw new RangeError(`metricOf: ${why}`);
 }

@@ -32,7 +32,7 @@ export interface PartReading extends RunMetrics {
   readonly lastRunning: Time;
   /** The least that times can come to, counting what is still under way too. */
   readonly least?: MetricValues;
-  /** The times of single updates, by the thousandths of the nodes that they reached. */
+  /** The times of single updates, by the percentage of the nodes that they reached. */
   readonly times?: Readonly<Record<number, SampleCounts>>;
   readonly spread?: Measurements["dissemination"];
   readonly unsteady?: Unsteady | undefined;
@@ -119,7 +119,7 @@ function expectedValue(
 
 function shareInTime(metric: string, limit: Duration, times: NonNullable<PartReading["times"]>): ExpectedValue {
   const percent = assertDefined(traitsOf(metric).reach);
-  const { within, count } = countWithin(assertDefined(times[Math.round(10 * percent)]), limit);
+  const { within, count } = countWithin(assertDefined(times[percent]), limit);
   return count === 0 ? { value: null, why: "nothing" } : { value: within / count, count };
 }
 

@@ -1,4 +1,5 @@
 import type { Time } from "../kernel/time.ts";
+import { allShares } from "../scenario/metrics/timed-shares.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Opening } from "../scenario/timeline/periods.ts";
 import { kindOfTemplate } from "./measured-keys.ts";
@@ -25,11 +26,13 @@ export class WorkloadCourse {
   #first: Time = Number.POSITIVE_INFINITY;
   readonly #watched: readonly Watched[];
   readonly #listsKeys: boolean;
+  readonly #indexOfT90: number;
 
   constructor(scenario: Scenario, openings: readonly Opening[]) {
     const listed = scenario.workload.filter((item) => "infos" in item);
     const repeated = listed.flatMap(({ every, infos }) => (every === null ? [] : infos.map(({ key }) => key)));
     this.#listsKeys = listed.length > 0;
+    this.#indexOfT90 = allShares(scenario).indexOf(90);
     this.#watched = openings.map((opening) => {
       const kinds = opening.keys.map((key) => kindOfTemplate(key, scenario));
       return {
@@ -53,7 +56,7 @@ export class WorkloadCourse {
       const { transient } = watched.opening;
       if (transient === null || (publishedAt > transient.until && !watched.isExclusive)) continue;
       // Among repeated updates, a few stragglers do not change the rate.
-      const [, t90 = 0] = times;
+      const t90 = times[this.#indexOfT90] ?? 0;
       const delivered = transient.isOneOff ? lastReachedAt : publishedAt + t90;
       if (delivered > watched.lastDelivery && watched.fits(key)) watched.lastDelivery = delivered;
     }

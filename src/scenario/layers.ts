@@ -167,7 +167,7 @@ const maxSteps = 20;
 function override(tree: WrittenMapping, assignment: string): WrittenMapping {
   const place: SourcePosition = { file: `--set ${assignment}`, line: 0, column: 0 };
   const equals = assignment.indexOf("=");
-  const path = overridePath(assignment.slice(0, Math.max(0, equals)));
+  const path = overridePath(assignment.slice(0, Math.max(0, equals)), tree);
   if (path.includes("")) throw new ScenarioError(place, 'expected an assignment such as "protocol.maxHops=4"');
   if (path.length > maxSteps) throw new ScenarioError(place, `expected a path of at most ${maxSteps} steps`);
   if (path[0] === "extends") throw new ScenarioError(place, "a file can extend another, an assignment cannot");

@@ -6,6 +6,7 @@ import { defaults } from "./defaults.ts";
 import { writtenValue } from "./definition.ts";
 import { resolvePath } from "./file-path.ts";
 import { assign, readLayers, type ScenarioSource } from "./layers.ts";
+import { listedTwin } from "./metrics/timed-shares.ts";
 import { isPath, type Outline, outlinesAt, scenarioOutline } from "./outline.ts";
 import { overridePath } from "./override-path.ts";
 import { completeScenario } from "./parse.ts";
@@ -100,8 +101,8 @@ function fillMapping(
     }
   }
   for (const [key, { value }] of entries) {
-    if (kind.more !== null && !kind.fields.has(key))
-      filled.set(key, fillMore(key, value, kind.more, pathOf(key), origin, root));
+    const more = kind.more ?? kind.fields.get(listedTwin(key));
+    if (more && !kind.fields.has(key)) filled.set(key, fillMore(key, value, more, pathOf(key), origin, root));
   }
   return filled;
 }

@@ -24,6 +24,7 @@ import { checkWindow, withUsualWindow } from "./measure-window.ts";
 import { needs, traitsOf } from "./metrics/catalog.ts";
 import { resolveGauges } from "./metrics/gauges.ts";
 import { resolveScorecard } from "./metrics/named.ts";
+import { withSharesFor } from "./metrics/timed-shares.ts";
 import { namedFiles } from "./named-file.ts";
 import { resolveNetwork } from "./network/network.ts";
 import { numberedIndices } from "./overlay/file/node-ids.ts";
@@ -193,9 +194,10 @@ function resolveTimed(
     ...scorecard,
     ...oldDefaultsIn(tree, scenario),
   };
+  const asked = askedMetrics(declared, sweep);
+  const measuring = withSharesFor(whole, [...asked, ...namedMetrics(whole, tuning, declared.charts)]);
   return {
-    scenario:
-      declared.cluster.descriptors === "auto" ? withAutoDescriptors(whole, askedMetrics(declared, sweep)) : whole,
+    scenario: declared.cluster.descriptors === "auto" ? withAutoDescriptors(measuring, asked) : measuring,
     sweep,
     exploration,
     tuning,
@@ -217,6 +219,22 @@ function askedMetrics({ explore, charts = {} }: Declared, sweep: Sweep | null): 
     ...(sweep?.metrics ?? []),
     ...(explore?.metric ? [explore.metric] : []),
     ...drawn.map(() => "membership.share"),
+  ];
+}
+
+/** What the other sections name: metrics, patterns of them, and figures. */
+function namedMetrics(
+  { expect, scorecard = [], gate, tolerances }: Scenario,
+  { objectives }: Tuning,
+  charts: ChartSettings = {},
+): string[] {
+  return [
+    ...expect.map(({ metric }) => metric),
+    ...scorecard,
+    ...(gate?.metrics ?? []),
+    ...tolerances.map(({ metrics }) => metrics),
+    ...objectives.map(({ metric }) => metric.name),
+    ...chosenFigures(charts).keys(),
   ];
 }
 

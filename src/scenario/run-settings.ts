@@ -16,6 +16,7 @@ const inertFields = [
   "tolerances",
   "gate",
   "scorecard",
+  "timedShares",
   "faultTargets",
   "nodeNames",
   "remarks",
@@ -44,5 +45,5 @@ function asReleased(network: WithRemarks): WithRemarks {
   return { ...rest, remarks: releasedRemarks(network) };
 }
 
-/** A run's result holds the violated invariants, and names the targets of its faults. */
-export const shownInResults = ["invariants", "faultTargets"] as const;
+/** A run's result holds the violated invariants and the times to added shares, and names the targets of its faults. */
+export const shownInResults = ["invariants", "faultTargets", "timedShares"] as const;

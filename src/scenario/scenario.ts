@@ -75,6 +75,8 @@ export interface Scenario extends WithRemarks {
   readonly gate?: Gate;
   /** Metrics that are added to the scorecard as rows; absent without any. */
   readonly scorecard?: readonly string[];
+  /** The percentages of the nodes whose times it names beyond the usual five, ascending; absent without any. */
+  readonly timedShares?: readonly number[];
   /** What the overlay's file calls each node, by its id - 1. Absent where it only numbers them. */
   readonly nodeNames?: readonly string[];
   /** The settings that are left at a default which version 2 has replaced, where that may mislead; absent: none. */

@@ -18,10 +18,12 @@ import {
   seedNumber,
   share,
   text,
+  uncompiled,
   whole,
 } from "./fields.ts";
 import { hostSchema } from "./host/schema.ts";
 import { gaugesSchema } from "./metrics/gauges.ts";
+import { listedTwin } from "./metrics/timed-shares.ts";
 import { networkSchema } from "./network/schema.ts";
 import { protocolSchema } from "./protocol/schema.ts";
 import { sweepSchema } from "./sweep/schema.ts";
@@ -162,4 +164,15 @@ function likeWritten(seeds: unknown): string {
   return last - first < 10
     ? ` such as [${Array.from({ length: last - first + 1 }, (_, index) => first + index).join(", ")}]`
     : "";
+}
+
+/** Checks each field by itself. No schema can list all shares of the nodes, so it gains those that `expect` names. */
+export function parseFields(scenario: unknown): z.ZodSafeParseResult<Declared> {
+  const listed = scenarioSchema.shape.expect.unwrap();
+  const added = Object.keys(Object(scenario).expect ?? {})
+    .filter((name) => !(name in listed.shape) && listedTwin(name) in listed.shape)
+    .map((name) => [name, Reflect.get(listed.shape, listedTwin(name))]);
+  if (added.length === 0) return scenarioSchema.safeParse(scenario, uncompiled);
+  const expect = listed.extend<Record<never, never>>(Object.fromEntries(added));
+  return scenarioSchema.extend({ expect }).safeParse(scenario, uncompiled);
 }

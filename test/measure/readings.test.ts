@@ -97,7 +97,7 @@ test.for([
     { scope: { nodes: [1] }, part: { metrics: { "dissemination.complete": 1 }, lastRunning: 0 } },
     "none of these nodes",
   ],
-  ["dissemination.t99.9.max", "nothing", { max: 1, share: 1, part: { times: { 999: new Sample().counts() } } }],
+  ["dissemination.t99.9.max", "nothing", { max: 1, share: 1, part: { times: { 99.9: new Sample().counts() } } }],
   ["gauge.load.time", "never", { run: { gauges: [gauge] } }, "not within 5 % of 3: 1 at the end"],
   [
     "gauge.load.time",

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { SpreadSamples } from "../../src/measure/spread/samples.ts";
 import { warmUpProbes } from "../../src/measure/warm-up.ts";
+import { usualShares } from "../../src/scenario/metrics/entries.ts";
 import { clusterOf, ids, ms, s } from "./rig.ts";
 
 const base = clusterOf(2, { warmup: "5 s", workload: [{ key: "k", from: 1, size: "8 B" }] });
@@ -54,7 +55,7 @@ test.for([
   ["that is half of the timed ones, and one for each publisher", 10, 8, (4 + 2) / 8],
   ["nothing recurs without timed updates", 3, 0, 0],
 ])("with two publishers and a warm-up of half the window, %s", ([, early, timed, share]) => {
-  const samples = new SpreadSamples();
+  const samples = new SpreadSamples(usualShares);
   const byUser = new Map(ids(2).map((node) => [node, 1]));
   Object.assign(samples.kind("k:*"), { published: early + timed, early, byUser });
   expect(samples.recurringEarly(0.5)).toBe(share);

@@ -16,7 +16,6 @@ import type { Measurements } from "../measurements.ts";
 import { isCensored, runMetrics } from "../metric-values.ts";
 import { everything, measuredPart } from "../part.ts";
 import { DisseminationProbe } from "../spread/dissemination.ts";
-import { type Threshold, thresholds } from "../spread/version.ts";
 import { ViewsProbe } from "../views.ts";
 import type { Case } from "./case.ts";
 
@@ -34,7 +33,7 @@ function caseProbe(metric: MetricName, hasOverlay: boolean): CaseProbe {
   const { cases, reach } = traitsOf(metric);
   switch (cases) {
     case "arrivals":
-      return disseminationCases(assertDefined(thresholds.find((one) => one / 10 === reach)));
+      return disseminationCases(assertDefined(reach));
     case "membership":
       return membershipCases;
     case "settling":
@@ -89,7 +88,7 @@ function nearestCase(cases: readonly Case[], metric: MetricName, value: number, 
   return nearest !== null && nearest.took === null && distance(nearest) > 0 ? null : nearest;
 }
 
-function disseminationCases(threshold: Threshold): CaseProbe {
+function disseminationCases(percent: number): CaseProbe {
   return (driver, add) => {
     const { scenario } = driver;
     const conditions = conditionsOf(driver);
@@ -99,7 +98,7 @@ function disseminationCases(threshold: Threshold): CaseProbe {
       ...conditions,
       part: measuredPart(scenario),
       onReached(reached, found, stage) {
-        if (reached !== threshold) return;
+        if (reached !== percent) return;
         hasTimed ||= stage === "timed";
         if (stage === "timed") add(found);
         else early.push(found);

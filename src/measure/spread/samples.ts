@@ -1,6 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { sum, sumBy } from "../../kernel/sum.ts";
 import type { Time } from "../../kernel/time.ts";
+import { isUsualShare } from "../../scenario/metrics/timed-shares.ts";
 import { type DeliveryAccount, undecidedOf } from "../account.ts";
 import { Histogram } from "../histogram.ts";
 import { groupOf } from "../key-group.ts";
@@ -13,7 +14,7 @@ import {
   type GroupSamples,
   isComplete,
   type SpreadVersion,
-  thresholds,
+  type Thresholds,
   type UpdateStage,
 } from "./version.ts";
 
@@ -25,9 +26,13 @@ class StageSamples {
   /** For each version and node other than its origin: how long it took. */
   readonly arrivals = new Histogram();
   /** Over all versions, for each of `thresholds`. */
-  readonly times = thresholds.map(() => new Sample());
+  readonly times: readonly Sample[];
   readonly bounds = new Sample();
   readonly stretches = new Sample({ unit: stretchUnit });
+
+  constructor(thresholds: Thresholds) {
+    this.times = thresholds.map(() => new Sample());
+  }
 }
 
 function shownStage({ published, early }: Pick<GroupSamples, "published" | "early">): UpdateStage {
@@ -36,7 +41,7 @@ function shownStage({ published, early }: Pick<GroupSamples, "published" | "earl
 
 /** The statistics of versions that are followed no further. */
 export class SpreadSamples {
-  readonly stages = { early: new StageSamples(), timed: new StageSamples() };
+  readonly stages: Readonly<Record<UpdateStage, StageSamples>>;
   /** The bytes of the entries that arrived. */
   deliveredBytes = 0;
   /** When the first timed update of the user's was published. */
@@ -44,6 +49,12 @@ export class SpreadSamples {
   readonly #groups = new Map<string, GroupSamples>();
   readonly #slowest = new SlowestUpdates();
   readonly #counts = { complete: 0, incomplete: 0, overtaken: 0 };
+  readonly #thresholds: Thresholds;
+
+  constructor(thresholds: Thresholds) {
+    this.#thresholds = thresholds;
+    this.stages = { early: new StageSamples(thresholds), timed: new StageSamples(thresholds) };
+  }
 
   /** The samples of the keys that match a pattern. */
   kind(pattern: string): GroupSamples {
@@ -59,11 +70,12 @@ export class SpreadSamples {
   add(version: SpreadVersion): void {
     const { group, stage, publishedAt, times, wasAwaited, shortfall } = version;
     if (group === null) return;
-    const blockedFrom = firstBlocked(version);
+    const thresholds = this.#thresholds;
+    const blockedFrom = firstBlocked(version, thresholds);
     for (let threshold = 0; threshold < thresholds.length; threshold++) {
       const took = times[threshold];
       const samples = this.#samplesOf(threshold, group, stage);
-      const slowest = thresholds[threshold] === 990 ? this.#slowest : null;
+      const slowest = thresholds[threshold] === 99 ? this.#slowest : null;
       if (shortfall !== null && threshold >= blockedFrom) {
         // A limit on times must not pass because an update was lost in the warm-up.
         if (stage === "early") samples.push(...this.#samplesOf(threshold, group, "timed"));
@@ -72,13 +84,13 @@ export class SpreadSamples {
         slowest?.add({ publishedAt, took: age, censored: true });
       } else if (took === undefined) {
         if (shortfall !== null) for (const sample of samples) sample.addUnderWay(shortfall.age);
-      } else if (wasAwaited || !isComplete(version)) {
+      } else if (wasAwaited || !isComplete(version, thresholds)) {
         for (const sample of samples) sample.add(took);
         if (stage === "timed") slowest?.add({ publishedAt, took });
       }
     }
     if (version.missedFor !== null) this.#addIncomplete(version);
-    else if (isComplete(version) && (wasAwaited || version.reachedLateNode)) this.#addComplete(version);
+    else if (isComplete(version, thresholds) && (wasAwaited || version.reachedLateNode)) this.#addComplete(version);
   }
 
   measurement(account: DeliveryAccount): DisseminationMeasurement {
@@ -98,7 +110,7 @@ export class SpreadSamples {
       account,
       overtaken,
       ...this.#byThreshold((sample) => sample.summary()),
-      t99Iqm: this.#timesAt(2).interquartileMean(),
+      t99Iqm: this.#timesAt(99).interquartileMean(),
       arrival: arrivals.summary(),
       cdf: arrivals.cumulative().map(({ bound, share }) => ({ time: bound, share: share * delivered })),
       slowest: this.#slowest.list(),
@@ -127,13 +139,13 @@ export class SpreadSamples {
   leastTimes(): SpreadTimes {
     return {
       ...this.#byThreshold((sample) => sample.leastSummary()),
-      t99Iqm: this.#timesAt(2).leastInterquartileMean(),
+      t99Iqm: this.#timesAt(99).leastInterquartileMean(),
     };
   }
 
-  /** The times of single versions, by the thousandths of the nodes that they reached. */
+  /** The times of single versions, by the percentage of the nodes that they reached. */
   timeCounts(): Record<number, SampleCounts> {
-    return Object.fromEntries(this.#shown().times.map((sample, index) => [thresholds[index], sample.counts()]));
+    return Object.fromEntries(this.#thresholds.map((percent) => [percent, this.#timesAt(percent).counts()]));
   }
 
   /** `bytes`: the payload bytes that were sent. */
@@ -180,20 +192,23 @@ export class SpreadSamples {
     return group;
   }
 
-  /** `threshold` is an index into `thresholds`. */
-  #timesAt(threshold: number): Sample {
-    return assertDefined(this.#shown().times[threshold]);
+  #timesAt(percent: number): Sample {
+    return assertDefined(this.#shown().times[this.#thresholds.indexOf(percent)]);
   }
 
   #byThreshold(summaryOf: (sample: Sample) => SpreadTimes["t50"]): SpreadTimes {
-    const at = (threshold: number) => summaryOf(this.#timesAt(threshold));
-    return { t50: at(0), t90: at(1), t99: at(2), t999: at(3), t100: at(4) };
+    const at = (percent: number) => summaryOf(this.#timesAt(percent));
+    const shares = this.#thresholds.flatMap((percent) => (isUsualShare(percent) ? [] : { percent, time: at(percent) }));
+    const usual = { t50: at(50), t90: at(90), t99: at(99), t999: at(99.9), t100: at(100) };
+    return shares.length === 0 ? usual : { ...usual, shares };
   }
 
+  /** `threshold` is an index into the thresholds. */
   #samplesOf(threshold: number, group: GroupSamples, stage: UpdateStage): Sample[] {
     const all = assertDefined(this.stages[stage].times[threshold]);
-    if (threshold === 0) return [all, group.times[stage].t50];
-    return threshold === 2 ? [all, group.times[stage].t99] : [all];
+    const percent = this.#thresholds[threshold];
+    if (percent === 50) return [all, group.times[stage].t50];
+    return percent === 99 ? [all, group.times[stage].t99] : [all];
   }
 
   #addComplete({ stage, times, exact, reached, bound }: SpreadVersion): void {
@@ -212,4 +227,4 @@ export class SpreadSamples {
   }
 }
 
-export type SpreadTimes = Pick<DisseminationMeasurement, "t50" | "t90" | "t99" | "t999" | "t100" | "t99Iqm">;
+export type SpreadTimes = Pick<DisseminationMeasurement, "t50" | "t90" | "t99" | "t999" | "t100" | "shares" | "t99Iqm">;

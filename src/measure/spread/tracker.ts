@@ -20,16 +20,14 @@ import {
   isSettled,
   type Sequence,
   type SpreadVersion,
-  type Threshold,
   type TrackedKey,
-  thresholds,
   type UpdateStage,
 } from "./version.ts";
 
 export interface TrackerOptions
   extends Pick<
     Conditions,
-    "clusters" | "bound" | "deadlines" | "wallTime" | "untimedUntil" | "excludedEnd" | "evidence"
+    "clusters" | "bound" | "deadlines" | "wallTime" | "untimedUntil" | "excludedEnd" | "evidence" | "thresholds"
   > {
   readonly part: Part;
   readonly sampler?: UpdateSampler;
@@ -42,12 +40,12 @@ export interface TrackerOptions
   /**
    * Called when a version of the window has reached so many nodes by an arrival, and for each that is censored there.
    */
-  readonly onReached?: (threshold: Threshold, found: Case, stage: UpdateStage) => void;
+  readonly onReached?: (percent: number, found: Case, stage: UpdateStage) => void;
 }
 
 /** Follows each version from its publication until every node has it, or has stopped waiting for it. */
 export class SpreadTracker {
-  readonly samples = new SpreadSamples();
+  readonly samples: SpreadSamples;
   readonly deliveries: Deliveries;
   readonly catchUps: CatchUps;
   readonly keys = new Map<string, TrackedKey>();
@@ -68,6 +66,7 @@ export class SpreadTracker {
     this.#options = options;
     this.#audience = audience;
     this.#nodes = options.clusters.map((_, index) => index + 1);
+    this.samples = new SpreadSamples(options.thresholds);
     this.deliveries = new Deliveries(options, audience);
     this.catchUps = new CatchUps(audience, options.deadlines);
   }
@@ -380,13 +379,17 @@ export class SpreadTracker {
   /** Notes the thresholds that the version has crossed. */
   #cross(time: Time, version: SpreadVersion): void {
     const { times, publishedAt } = version;
-    if (isComplete(version)) return;
+    const { thresholds } = this.#options;
+    if (isComplete(version, thresholds)) return;
     const took = time - publishedAt;
-    while (times.length < thresholds.length && crosses(version.reached, version.audience, times.length)) {
-      if (thresholds[times.length] === 990 && version.group !== null && version.wasAwaited) this.#t99SoFar.add(took);
+    while (
+      times.length < thresholds.length &&
+      crosses(version.reached, version.audience, thresholds[times.length] ?? 100)
+    ) {
+      if (thresholds[times.length] === 99 && version.group !== null && version.wasAwaited) this.#t99SoFar.add(took);
       times.push(took);
     }
-    if (isComplete(version) && version.wasAwaited && version.shortfall === null && this.#endTime === null)
+    if (isComplete(version, thresholds) && version.wasAwaited && version.shortfall === null && this.#endTime === null)
       this.#options.onSpread?.(time, { publishedAt, took });
   }
 
@@ -407,7 +410,7 @@ export class SpreadTracker {
     const { key, publishedAt } = version;
     const newerFrom = version === event.arrived ? null : event.arrived.publishedAt;
     const what = { type: "arrival", key, publishedAt, newerFrom, node, subject: null } as const;
-    for (const threshold of thresholds.slice(event.crossed, version.times.length)) {
+    for (const threshold of this.#options.thresholds.slice(event.crossed, version.times.length)) {
       this.#options.onReached?.(threshold, { time, took: time - publishedAt, what }, version.stage);
     }
   }
@@ -438,7 +441,8 @@ export class SpreadTracker {
     const { key, publishedAt } = version;
     const { age, node } = version.shortfall;
     const what = { type: "arrival", key, publishedAt, newerFrom: null, node, isLacking: true, subject: null } as const;
-    for (const threshold of thresholds.slice(firstBlocked(version))) {
+    const { thresholds } = this.#options;
+    for (const threshold of thresholds.slice(firstBlocked(version, thresholds))) {
       this.#options.onReached?.(threshold, { time, took: age, what }, "timed");
     }
   }

@@ -3,9 +3,8 @@ import type { ClockTime } from "../../simulation/traced.ts";
 import type { MissReason } from "../account.ts";
 import type { Sample } from "../sample.ts";
 
-/** Nodes that a version has to reach, in thousandths. */
-export const thresholds = [500, 900, 990, 999, 1000] as const;
-export type Threshold = (typeof thresholds)[number];
+/** The percentages of the nodes to which versions are timed, ascending up to 100. */
+export type Thresholds = readonly number[];
 
 /** Versions of the warm-up are `early`. Their deliveries count, but their times only stand in for lack of others. */
 export type UpdateStage = "early" | "timed";
@@ -64,7 +63,7 @@ export interface SpreadVersion {
   passedOverAt: Set<number> | null;
   /** By node: those that went down when they should have had it. They may still get it after a restart. */
   postponed: Map<number, Postponement> | null;
-  /** How long it took to each of `thresholds` that it has crossed. */
+  /** How long it took to each of the thresholds that it has crossed. */
   readonly times: Duration[];
   /**
    * Whether a node other than its origin got it, or lacked it for a while. Otherwise it had nobody to reach, and is no
@@ -147,18 +146,19 @@ export interface Shortfall {
 }
 
 /** The index of the first of `thresholds` that a version cannot cross without the nodes that missed it. */
-export function firstBlocked({ audience, lateNodes, shortfall }: SpreadVersion): number {
+export function firstBlocked({ audience, lateNodes, shortfall }: SpreadVersion, thresholds: Thresholds): number {
   if (shortfall === null) return thresholds.length;
   const [reachable, all] = [audience - shortfall.awaited, audience + shortfall.departed];
   const blocked = thresholds.findIndex(
-    (_, at) => !crosses(reachable, all, at) || !crosses(reachable + lateNodes - shortfall.late, all + lateNodes, at),
+    (at) => !crosses(reachable, all, at) || !crosses(reachable + lateNodes - shortfall.late, all + lateNodes, at),
   );
   return blocked < 0 ? thresholds.length : blocked;
 }
 
-/** Whether `reached` of `audience` nodes cross the threshold with this index. */
-export function crosses(reached: number, audience: number, threshold: number): boolean {
-  return 1000 * reached >= (thresholds[threshold] ?? 0) * audience;
+/** Whether `reached` of `audience` nodes are at least this percentage. */
+export function crosses(reached: number, audience: number, percent: number): boolean {
+  // The quotient rounds as the decimal does. A product would not: 1.1 × 3,000 is above 3,300.
+  return reached >= audience || (100 * reached) / audience >= percent;
 }
 
 /** Whether no node of its audience waits for it any more. */
@@ -166,6 +166,6 @@ export function isSettled({ reached, passedOverAt, audience }: SpreadVersion): b
   return reached + (passedOverAt?.size ?? 0) >= audience;
 }
 
-export function isComplete({ times }: SpreadVersion): boolean {
+export function isComplete({ times }: SpreadVersion, thresholds: Thresholds): boolean {
   return times.length === thresholds.length;
 }

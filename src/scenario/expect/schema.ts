@@ -88,7 +88,7 @@ export function expectationFields() {
         .exactOptional()
         .describe("A protocol's own metrics: its counters by name, and these."),
     },
-    { get: (key) => (key.includes(" ") ? unknownMetric(key) : (whyOnlyRow(key) ?? undefined)) },
+    { get: (key) => (/ |^dissemination\.t-?\d/.test(key) ? unknownMetric(key) : (whyOnlyRow(key) ?? undefined)) },
   );
 }
 

@@ -1,9 +1,9 @@
 import { Document, isScalar, visit } from "yaml";
-import { isMapping, uncompiled } from "../fields.ts";
+import { isMapping } from "../fields.ts";
 import { nearestName } from "../nearest-name.ts";
 import { resolve } from "../resolve.ts";
 import { ScenarioError } from "../scenario-error.ts";
-import { type Declared, scenarioSchema } from "../schema.ts";
+import { type Declared, parseFields } from "../schema.ts";
 import { type FieldPath, placeOf, plainValue, type Written, type WrittenMapping, writtenAt } from "../written.ts";
 import { plainAt, replacedAt } from "./edit.ts";
 import { rewritesOfKey, rewritesOfValue } from "./rewrites.ts";
@@ -43,7 +43,7 @@ function repaired(written: unknown, isValid: (declared: Declared, value: unknown
     const text = JSON.stringify(value);
     if (depth > maxRewrites || tried.size === maxAttempts || tried.has(text)) return undefined;
     tried.add(text);
-    const { data, error } = scenarioSchema.safeParse(value, uncompiled);
+    const { data, error } = parseFields(value);
     if (error === undefined) return isValid(data, value) ? value : undefined;
     const [unknown] = error.issues.flatMap((issue) =>
       issue.code === "unrecognized_keys" ? [[...issue.path, issue.keys[0]] as FieldPath] : [],
@@ -67,8 +67,7 @@ function repaired(written: unknown, isValid: (declared: Declared, value: unknown
 /** Resolving a sweep does not check its levels. */
 function hasValidLevels(whole: unknown): boolean {
   const { together, metrics, ...axes } = Object(plainAt(whole, ["sweep"]));
-  const fits = (field: string, level: unknown) =>
-    scenarioSchema.safeParse(replacedAt(whole, field.split("."), level), uncompiled).success;
+  const fits = (field: string, level: unknown) => parseFields(replacedAt(whole, field.split("."), level)).success;
   return Object.entries(axes).every(
     ([field, levels]) => !Array.isArray(levels) || levels.every((level) => fits(field, level)),
   );

@@ -4,9 +4,10 @@ import { ofAllKinds, prefixEntry } from "./by-key.ts";
 import { furtherEntries, usualEntries } from "./entries.ts";
 import { type CatalogEntry, type Family, type Metric, metricIn, type Need, type Traits } from "./metric.ts";
 import { type OwnMetricName, ownEntry } from "./own-metrics.ts";
+import { type ShareMetricName, shareEntry } from "./timed-shares.ts";
 
 export type ListedMetricName = (typeof usualEntries | typeof furtherEntries)[number]["name"];
-export type MetricName = ListedMetricName | OwnMetricName;
+export type MetricName = ListedMetricName | OwnMetricName | ShareMetricName;
 
 const entries: readonly CatalogEntry<MetricName>[] = [...usualEntries, ...furtherEntries];
 
@@ -20,14 +21,18 @@ export const metrics: readonly Metric<MetricName>[] = listedMetrics.slice(0, usu
 
 const listedByName = new Map<string, Metric<MetricName>>(listedMetrics.map((metric) => [metric.name, metric]));
 
-function ownMetric(name: string): Metric<MetricName> | undefined {
-  const entry = ownEntry(name);
+function unlistedEntry(name: string): CatalogEntry<MetricName> | undefined {
+  return ownEntry(name) ?? shareEntry(name);
+}
+
+function unlistedMetric(name: string): Metric<MetricName> | undefined {
+  const entry = unlistedEntry(name);
   return entry && metricIn(entry);
 }
 
-/** By name. `keys` leaves out protocols' own metrics. */
+/** By name. `keys` leaves out those that users name. */
 export const metricByName = {
-  get: (name: string): Metric<MetricName> | undefined => listedByName.get(name) ?? ownMetric(name),
+  get: (name: string): Metric<MetricName> | undefined => listedByName.get(name) ?? unlistedMetric(name),
   has: (name: string): boolean => metricByName.get(name) !== undefined,
   keys: (): IterableIterator<string> => listedByName.keys(),
 };
@@ -35,12 +40,17 @@ export const metricByName = {
 /** The metrics of these names, in the order of reading; unknown names are left out. */
 export function metricsNamed(names: Iterable<string>): Metric<MetricName>[] {
   const wanted = new Set(names);
-  const own = [...wanted].flatMap((name) => ownMetric(name) ?? []);
+  const own = [...wanted].flatMap((name) => unlistedMetric(name) ?? []);
   return [...listedMetrics.filter(({ name }) => wanted.has(name)), ...own];
 }
 
 /** A metric with statistics instead of one value. In expectations, its name alone means `max`. */
 export const distributions: readonly string[] = [...new Set(entries.flatMap(({ distribution }) => distribution ?? []))];
+
+/** Whether it is one of `distributions`, or the times to any other share of the nodes. */
+export function isDistribution(name: string): boolean {
+  return traitsOf(name).distribution === name;
+}
 
 const entryByName = new Map<string, CatalogEntry>(entries.map((entry) => [entry.name, entry]));
 for (const entry of entries)
@@ -51,7 +61,8 @@ for (const entry of entries)
  * that is unknown, as in an old file, has none.
  */
 export function traitsOf(name: string): Traits {
-  return entryByName.get(name) ?? entryByName.get(ofAllKinds(name)) ?? ownEntry(name) ?? prefixEntry(name) ?? {};
+  const listed = entryByName.get(name) ?? entryByName.get(ofAllKinds(name));
+  return listed ?? unlistedEntry(name) ?? shareEntry(`${name}.max`) ?? prefixEntry(name) ?? {};
 }
 
 export function isOf(name: string, ...families: Family[]): boolean {

@@ -75,6 +75,23 @@ const membership = [
   }),
 ];
 
+/** The percentages of the nodes to which every run times its updates. */
+export const usualShares = [50, 90, 99, 99.9, 100] as const;
+
+/** The statistics of the time that updates take to reach a percentage of the nodes. */
+export function timesToReach<Percent extends number>(reach: Percent) {
+  return distribution(`dissemination.t${reach}`, "ns", `${reach} % of nodes reached`, {
+    ...asDissemination,
+    qualifiers: anyPart,
+    words: ofVersions,
+    reach,
+    never: `no update reached ${reach} % of the nodes`,
+    cases: "arrivals",
+    ...(reach === 99 && { byKind: ["p50", "p99", "mean"] }),
+    ...(reach === 100 && { bound: "bound.time" }),
+  });
+}
+
 const interquartileMean = metric("dissemination.t99.iqm", "ns", "99 % of nodes reached, interquartile mean", {
   distribution: "dissemination.t99",
   reach: 99,
@@ -107,17 +124,7 @@ const spread = group({ qualifiers: anyPart }, [
       showsShortfall: true,
       isOfLosses: true,
     }),
-    ...([50, 90, 99, 99.9, 100] as const).flatMap((reach) => [
-      ...distribution(`dissemination.t${reach}`, "ns", `${reach} % of nodes reached`, {
-        words: ofVersions,
-        reach,
-        never: `no update reached ${reach} % of the nodes`,
-        cases: "arrivals",
-        ...(reach === 99 && { byKind: ["p50", "p99", "mean"] }),
-        ...(reach === 100 && { bound: "bound.time" }),
-      }),
-      ...(reach === 99 ? [interquartileMean] : []),
-    ]),
+    ...usualShares.flatMap((reach) => [...timesToReach(reach), ...(reach === 99 ? [interquartileMean] : [])]),
     ...distribution("dissemination.arrival", "ns", "time of the deliveries made", {
       words: { max: "last" },
       never: undelivered,

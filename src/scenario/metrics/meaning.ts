@@ -1,6 +1,7 @@
 import { ownPreset } from "../cockroach/settings.ts";
 import { isCockroach, isProgram } from "../protocol/settings.ts";
 import { isOf, metrics, needs } from "./catalog.ts";
+import { addedShareIn } from "./timed-shares.ts";
 
 /** What decides which metrics the runs of a scenario have. */
 export interface MetricContext {
@@ -39,6 +40,6 @@ export function dueMetrics(values: object): readonly string[] {
   if (names.some((name) => isOf(name, "protocol"))) return names;
   return [
     ...metrics.map(({ name }) => name),
-    ...names.filter((name) => needs(name, "memberLists") || needs(name, "gauges")),
+    ...names.filter((name) => needs(name, "memberLists") || needs(name, "gauges") || addedShareIn(name)),
   ];
 }

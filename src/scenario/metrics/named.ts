@@ -2,8 +2,10 @@ import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
 import { show } from "../written.ts";
 import { kindIn } from "./by-key.ts";
-import { metricByName } from "./catalog.ts";
+import { isDistribution, metricByName } from "./catalog.ts";
+import { statistics } from "./metric.ts";
 import { metricNameOf, plainLabels } from "./row-labels.ts";
+import { addedShareIn } from "./timed-shares.ts";
 
 /** Null if this is the name of a metric that can be compared. */
 export function whyNoMetric(name: string): string | null {
@@ -18,6 +20,12 @@ export function unknownMetric(text: string, others: readonly string[] = []): str
 
 /** The nearest name or label, for the end of a message. */
 export function metricSuggestion(text: string, others: readonly string[] = []): string {
+  const [times] = /^dissemination\.t-?\d+(?:\.\d+)?/.exec(text) ?? [];
+  if (times !== undefined && !isDistribution(times))
+    return "; shares go from t0.001 to t100, written like t80 or t99.9";
+  // A listed name may be nearer, but is of another share.
+  const share = addedShareIn(text.replace(/^(?=t\d)/, "dissemination."));
+  if (share !== undefined) return `; dissemination.t${share} has the statistics ${statistics.join(", ")}`;
   const suffix = /,.*| at start-up$/.exec(text)?.[0] ?? "";
   const labels = plainLabels.map(([, label]) => label + suffix).filter((label) => metricNameOf(label) !== label);
   return suggestion(text, [...others, ...metricByName.keys(), ...labels]);

@@ -2,6 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { isAskedFor, omitsDescriptors, withDescriptors } from "../cockroach/auto-descriptors.ts";
 import { once } from "../fields.ts";
 import { assign, readLayers, type ScenarioSource, withOverrides } from "../layers.ts";
+import { withSharesOf } from "../metrics/timed-shares.ts";
 import { overridePath } from "../override-path.ts";
 import { completeScenario, completeStudy } from "../parse.ts";
 import type { Resolved } from "../resolve.ts";
@@ -73,7 +74,7 @@ function studyOf(
     try {
       let changed = base;
       for (const { path, node } of levelsAt(point)) changed = assign(changed, overridePath(path), node);
-      return completeScenario(changed, read);
+      return withSharesOf(completeScenario(changed, read), scenario);
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       const { file, line, column, problem } = error;

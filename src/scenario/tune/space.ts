@@ -5,6 +5,7 @@ import type { Tunable } from "../../protocols/tunable.ts";
 import { writtenValue } from "../definition.ts";
 import { isMapping } from "../fields.ts";
 import { assign, readLayers, type ScenarioSource } from "../layers.ts";
+import { withSharesOf } from "../metrics/timed-shares.ts";
 import { writeValue } from "../notation.ts";
 import { isWhole, outlinesAt } from "../outline.ts";
 import { shapeOf } from "../overlay/settings.ts";
@@ -100,7 +101,7 @@ export function tuningSpace(tuned: TunedScenario, options: TunableOptions): Tuni
       assign(tree, overridePath(path), written);
     const scenario = completeScenario(changes(point).reduce(change, tuned.tree), tuned.read);
     options.check(scenario);
-    return scenario;
+    return withSharesOf(scenario, tuned.scenario);
   };
   return {
     axes: axes.flatMap((axis, index) => {

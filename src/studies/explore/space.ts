@@ -8,6 +8,7 @@ import type { ExploredField } from "../../scenario/explore/exploration.ts";
 import { inventedKinds } from "../../scenario/explore/schema.ts";
 import { assign, withOverrides } from "../../scenario/layers.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
+import { withSharesFor } from "../../scenario/metrics/timed-shares.ts";
 import { overridePath } from "../../scenario/override-path.ts";
 import { completeScenario, completeStudy } from "../../scenario/parse.ts";
 import { isUsersProtocol } from "../../scenario/protocol/settings.ts";
@@ -64,6 +65,7 @@ export class Space {
   constructor(written: WrittenMapping, options: SpaceOptions) {
     this.#options = options;
     const { exploration, scenario: whole } = completeStudy(written, options.read);
+    this.metric = exploration.metric;
     // What `auto` has decided holds for all variants, or their bytes could not be compared with any limit.
     const pinned = withOverrides(written, pinnedSettings(whole, autoValuesOf(options.withGiven?.(whole) ?? whole)));
     const tree = ["sweep", "explore", "baseline", "seed", "seeds"].reduce((rest, key) => without(rest, [key]), pinned);
@@ -71,7 +73,6 @@ export class Space {
     const kinds = exploration.faults ?? (options.inventsFaults ? inventedKinds : null);
     this.asWritten = this.base = { tree, scenario, settings: [] };
     this.seed = assertDefined(whole.seeds[0]);
-    this.metric = exploration.metric;
     this.#isRecoveryGiven = exploration.recovery !== null;
     this.recovery =
       exploration.recovery ?? (kinds ? derivedRecovery(scenario, options.given) : Math.floor(horizonOf(scenario) / 3));
@@ -137,7 +138,7 @@ export class Space {
   }
 
   #complete(tree: WrittenMapping): Scenario {
-    const scenario = completeScenario(tree, this.#options.read);
+    const scenario = withSharesFor(completeScenario(tree, this.#options.read), this.metric ? [this.metric] : []);
     return this.#options.withGiven?.(scenario) ?? scenario;
   }
 

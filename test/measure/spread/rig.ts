@@ -2,6 +2,7 @@ import { expect } from "vitest";
 import { groupOf } from "../../../src/measure/key-group.ts";
 import { everything } from "../../../src/measure/part.ts";
 import { DisseminationProbe } from "../../../src/measure/spread/dissemination.ts";
+import { usualShares } from "../../../src/scenario/metrics/entries.ts";
 import { ids, relayed, start, version } from "../rig.ts";
 
 /**
@@ -16,6 +17,7 @@ export function tracking(
   const probe = new DisseminationProbe({
     clusters: Array(nodes).fill(1),
     part: { ...everything, ...part },
+    thresholds: usualShares,
     bound: (a, b) => Math.abs(a - b),
     deadlines: { delivery: 100, join: 0, isStrict: false, ...deadlines },
     wallTime: (_, time) => time,

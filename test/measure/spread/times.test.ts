@@ -17,7 +17,7 @@ test("each share of the nodes, the origin included, has its own time", () => {
     t50,
     t99,
     990,
-    times.map((time) => `${time} ${time}`),
+    times.map((time) => `${time / 10} ${time}`),
   ]);
 });
 
@@ -25,7 +25,7 @@ test("a newer version delivers the older ones, but adds neither hops nor bytes f
   const [spreads, cases] = [[], []];
   const { publish, end, probe } = tracking(3, {
     onSpread: (_, { took }) => spreads.push(took),
-    onReached: (share, { what }) => share === 1000 && cases.push(what.newerFrom),
+    onReached: (share, { what }) => share === 100 && cases.push(what.newerFrom),
   });
   const [first, second] = [publish(10), publish(20)];
   first(21, 2);
@@ -65,7 +65,7 @@ test.for(["stays", "goes down", "starts later"])(
       t99: { max: 180, censored: expect.arrayContaining(["p50"]) },
       cdf: [{ share: 8 / 9 }],
     });
-    expect([probe.samples().bound(0).stretch.max, lacking]).toEqual([180 / 9, ["990 10", "999 10", "1000 10"]]);
+    expect([probe.samples().bound(0).stretch.max, lacking]).toEqual([180 / 9, ["99 10", "99.9 10", "100 10"]]);
     expect(spreads).toEqual(kind === "starts later" ? [15] : []);
   },
 );

@@ -1,3 +1,4 @@
+import { sharePattern } from "../../../src/scenario/metrics/timed-shares.ts";
 import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
 import { explained } from "./explained.ts";
 
@@ -58,11 +59,28 @@ function kindOf({ kind }: Outline, path: string, isLayered: boolean): Json {
       return {
         type: "object",
         properties: Object.fromEntries(fields),
+        ...(path === "expect" && { patternProperties: anyShare([...kind.fields.keys()]) }),
         additionalProperties: kind.more === null ? false : schemaOf(kind.more, `${path}.*`, isLayered),
         ...(required.length === 0 ? {} : { required }),
       };
     }
   }
+}
+
+/** The time to any share of the nodes takes the limits of the time to half of them. */
+function anyShare(names: readonly string[]): Json {
+  const patternOf = (name: string) => `^${name.replaceAll(".", "\\.").replace("t50", `t(${sharePattern})`)}$`;
+  return Object.fromEntries(
+    names
+      .filter((name) => name.startsWith("dissemination.t50"))
+      .map((name) => [
+        patternOf(name),
+        {
+          $ref: `#/properties/expect/properties/${name}`,
+          description: "Limits on the time to this percentage of the nodes.",
+        },
+      ]),
+  );
 }
 
 /** A layer that changes the form takes away the keys of the one before: `{ latency: null, rtt: matrix.csv }`. */

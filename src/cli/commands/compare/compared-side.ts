@@ -9,6 +9,8 @@ import { type LoadedScenario, loadScenarios } from "../../../runner/files/load-s
 import type { Source } from "../../../runner/files/piped.ts";
 import { readReport } from "../../../runner/files/read-report.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
+import { whyUntimed, withSharesFor, withSharesOf } from "../../../scenario/metrics/timed-shares.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import { type AutoValues, commonValues, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
 import { levelsLabel } from "../../../studies/sweep/report/words.ts";
 
@@ -22,6 +24,8 @@ export interface SidesRequest {
   readonly both: readonly string[];
   /** A side for each value of this field of the only scenario; null for none. */
   readonly vary: { readonly path: string; readonly values: readonly string[] } | null;
+  /** The rows that `--metric` adds. */
+  readonly metrics: readonly string[];
   /** Null: those of the scenarios. */
   readonly seeds: readonly number[] | null;
   /** Run all sides but the first in real time. */
@@ -46,11 +50,30 @@ export function readSides(request: SidesRequest, source: Source): ComparedSide[]
   if (isReal && report !== undefined) throw new UserError(`${report.file}: --real applies to scenarios`);
   checkSeeds(sides);
   const sidesWith = (values: AutoValues) => sides.map((side) => withValues(side, values, source));
-  const scenarioOf = (side: ComparedSide) => (side.kind === "report" ? side.report : side.loaded).scenario;
   const varied = sides
     .flatMap((side) => (side.kind === "scenario" ? side.overrides.slice(request.both.length) : []))
     .map((setting) => setting.slice(0, setting.indexOf("=")));
-  return sidesWith(commonValues((values) => sidesWith(values).map(scenarioOf), varied));
+  const alike = sidesWith(commonValues((values) => sidesWith(values).map(scenarioOf), varied));
+  return alike.map((side) => withCommonShares(side, alike, request.metrics));
+}
+
+function scenarioOf(side: ComparedSide) {
+  return (side.kind === "report" ? side.report : side.loaded).scenario;
+}
+
+/** Each side times the shares of the nodes that any side or `--metric` names. A report cannot gain one. */
+function withCommonShares(
+  side: ComparedSide,
+  sides: readonly ComparedSide[],
+  metrics: readonly string[],
+): ComparedSide {
+  if (side.kind === "scenario") {
+    const scenario = sides.map(scenarioOf).reduce<Scenario>(withSharesOf, withSharesFor(side.loaded.scenario, metrics));
+    return { ...side, loaded: { ...side.loaded, scenario } };
+  }
+  const [problem] = metrics.flatMap((name) => whyUntimed(name, side.report.runs[0]?.metrics ?? {}) ?? []);
+  if (problem !== undefined) throw new UserError(`${side.file}: ${problem}`);
+  return side;
 }
 
 /** The values become overrides, so that a replay command repeats the side. */
@@ -64,7 +87,7 @@ function withValues(side: ComparedSide, values: AutoValues, source: Source): Com
 }
 
 export function scenarioNameOf(side: ComparedSide): string {
-  return side.kind === "report" ? side.report.scenario.name : side.loaded.scenario.name;
+  return scenarioOf(side).name;
 }
 
 /** They have the scenarios' names; when those are equal, the names of the files or the replaced values. */

@@ -1,7 +1,7 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/with-simulator.ts";
 import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
-import { distributions, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
+import { isDistribution, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { explainable, isAboutConnections, isExplainable } from "../../../scenario/metrics/explainable.ts";
 import { unknownMetric } from "../../../scenario/metrics/named.ts";
 import { metricNameOf } from "../../../scenario/metrics/row-labels.ts";
@@ -103,7 +103,7 @@ function readQuestion(given: Arguments): ExplainRequest["question"] {
 
 /** Reads a metric's name or label. The bare name of a distribution means its worst value. */
 function readMetric(text: string): MetricName {
-  const name = distributions.includes(text) ? `${text}.max` : metricNameOf(text);
+  const name = isDistribution(text) ? `${text}.max` : metricNameOf(text);
   const metric = metricByName.get(name)?.name;
   if (metric === undefined) throw new UserError(`--metric: ${unknownMetric(name)}`);
   if (isExplainable(metric)) return metric as MetricName;

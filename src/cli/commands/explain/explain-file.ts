@@ -22,6 +22,7 @@ import type { Simulator } from "../../../runner/simulator.ts";
 import { hasMemberLists } from "../../../scenario/cockroach/library-nodes.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
+import { withSharesFor } from "../../../scenario/metrics/timed-shares.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { hasOverlay, isProgram } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -55,7 +56,7 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
   const { loaded, problems } = loadScenarios([file], request.overrides, io);
   const [first] = loaded;
   if (first === undefined) throw new UserError(...problems);
-  const { scenario } = first;
+  const scenario = withSharesFor(first.scenario, question.about === "metric" ? [question.metric] : []);
   const seed = request.seed ?? scenario.seeds[0] ?? 1;
   const label = nodeLabels(scenario);
   refuseCockroachOnly(scenario, { "--connection": question.about === "connection" });

@@ -7,6 +7,7 @@ import { shellCommand } from "../../../runner/shell-command.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
+import { withSharesFor } from "../../../scenario/metrics/timed-shares.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { autoValuesOf, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
 import { readTuned, type TuningSpace, tuningSpace } from "../../../scenario/tune/space.ts";
@@ -52,6 +53,7 @@ export function planTuning(file: string, request: TuningRequest, source: Source)
   if (pinned.length > 0) return planTuning(file, { ...request, overrides: [...request.overrides, ...pinned] }, source);
   const objectives = objectivesFor(request, tuning, scenario);
   const named = [...objectives.map(({ metric }) => metric.name), ...scenario.expect.map(({ metric }) => metric)];
+  const measuring = withSharesFor(scenario, named);
   const search = request.seeds ?? [
     ...scenario.seeds,
     ...unusedSeeds(scenario.seeds, 1, leastSeeds - scenario.seeds.length),
@@ -70,8 +72,8 @@ export function planTuning(file: string, request: TuningRequest, source: Source)
     ...settings,
   ];
   return {
-    scenario,
-    space: tuningSpace(tuned, tunableOptionsOf(scenario, named)),
+    scenario: measuring,
+    space: tuningSpace({ ...tuned, scenario: measuring }, tunableOptionsOf(scenario, named)),
     objectives,
     seeds: { search, confirmation: unusedSeeds(search, firstConfirming, confirm) },
     budget,
