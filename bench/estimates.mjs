@@ -17,6 +17,7 @@ const usual = [
   "run scenarios/thirteen-regions.yaml --set stop= --set duration=2min",
   "run bench/protocols/dskit-300.yaml --seeds 3",
   "run scenarios/hundreds.yaml",
+  "run bench/waiting/large-message.yaml --allow-code",
   "run bench/waiting/overlays.yaml --set cluster.overlay=tree --set cluster.nodes=100000",
 ];
 

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { costNotice } from "../../src/runner/cost/notice.ts";
 import { RunForecast } from "../../src/runner/cost/run-forecast.ts";
 import { shortcutsFor } from "../../src/runner/cost/shortcuts.ts";
-import { steadied } from "../../src/runner/cost/time-left.ts";
-import { workOf } from "../../src/runner/cost/work.ts";
+import { expectedTimeLeft, steadied } from "../../src/runner/cost/time-left.ts";
+import { transferWorkOf, workOf } from "../../src/runner/cost/work.ts";
 import { readScenarioFile } from "../../src/runner/files/load-scenario.ts";
 import { simulateSeed } from "../../src/runner/simulate.ts";
 import { repository } from "../cli/support.ts";
@@ -33,6 +33,42 @@ test.each(timed)(
 test("a run that stops at complete membership does not cost by its duration", () => {
   const growth = (duration: string) => workOf(load("bench/waiting/growth.yaml", `duration=${duration}`));
   expect(growth("1h")).toBe(growth("20s"));
+});
+
+describe("large messages", { tags: "slow" }, () => {
+  const large = (...overrides: string[]) => load("bench/waiting/large-message.yaml", ...overrides);
+
+  test("are estimated within a factor of two of the 42 s that they took", () => {
+    expect(Math.abs(Math.log2(workOf(large()) / 42_000))).toBeLessThan(1);
+  });
+
+  test.each([
+    [["workload.0.size=10kB"]],
+    [["network.congestionWindow=none"]],
+    [["cluster.groups=[{ name: lan, nodes: 100 }]", "network=", "network.sites.latency=1ms"]],
+  ])("cost nothing more where they leave in one piece: %j", (overrides) => {
+    expect(transferWorkOf(large(...overrides))).toBe(0);
+  });
+
+  test("count in full just before the end of the run", () => {
+    expect(transferWorkOf(large("duration=7.1s"))).toBeCloseTo(transferWorkOf(large()));
+  });
+
+  test("are not scaled by a module's slow start, nor dropped after the first of a spaced burst", () => {
+    const scenario = large("duration=2min", "workload.0.burst={ count: 10, spacing: 10 s }");
+    const [forecast, work] = [new RunForecast(scenario), transferWorkOf(scenario)];
+    forecast.observe(3000, 5e9, 0);
+    expect(forecast.total() / work).toBeCloseTo(1, 0);
+    forecast.observe(3000 + work / 10, 16e9, 0);
+    expect(forecast.total() / work).toBeCloseTo(1, 0);
+  });
+
+  test("are not scaled by the pace of a run without any", () => {
+    const options = { width: 1, clock: () => 0, unscaled: (transfers: number) => transfers };
+    const left = expectedTimeLeft([0, 5000], (transfers) => 100 + transfers, options);
+    left.begin(0).end(2000);
+    expect(left.now()).toBe(2000 + 5000);
+  });
 });
 
 describe("the notice", () => {

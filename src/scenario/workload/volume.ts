@@ -10,6 +10,8 @@ export interface Volume {
   /** The mean interval; null for an item that is published once. */
   readonly every: Duration | null;
   readonly count: number;
+  /** From the first publication of a burst to its last. */
+  readonly burstLength: Duration;
   /** The mean size of one publication. */
   readonly size: number;
   /** The longest finite time to live; 0 for none. */
@@ -28,6 +30,7 @@ export function volumesOf(workload: readonly WorkloadItem[]): Volume[] {
       at,
       every: every === null ? null : meanOf(every),
       count: (drawn ?? from.length) * (of?.length ?? 1) * (burst?.count ?? 1),
+      burstLength: burst ? (burst.count - 1) * burst.spacing : 0,
       size: sumBy(infos, ({ size }) => meanOf(size)),
       ttl: Math.max(0, ...infos.map(({ ttl }) => ttl).filter(Number.isFinite)),
       isRandom: [every ?? 0, ...infos.map(({ size }) => size)].some((one) => typeof one !== "number"),
