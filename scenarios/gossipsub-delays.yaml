@@ -32,8 +32,8 @@ cluster:
 network:
   sites: { latency: 100 ms }
   host: { up: 38 Mbit/s, down: 83 Mbit/s }
-  # Fitted: no slow start, and copies leave one after another. With Linux's default they share the uplink, and large
-  # messages take several times as long.
+  # Fitted. This imitates Shadow, not a real host: no slow start, and copies leave one after another. Remove it to model
+  # Linux, where they share the uplink, and large messages take several times as long.
   congestionWindow: none
 
 workload:

@@ -5,8 +5,8 @@
 #
 # 100 nodes with about 20 peers each spread blocks of 128 KiB over links of 50 Mbit/s. Look at time-and-bytes.png.
 #
-# Result: Bytes grow in proportion to the degree. Time falls up to a degree of about 6 and no further, because the extra
-# copies queue at the uplinks. IDONTWANT saves about a third of the bytes, more in a larger mesh, and hardly any time.
+# Result: Bytes grow in proportion to the degree. Time is lowest at a degree of 6 to 8, and rises again as more copies
+# share each uplink. IDONTWANT saves about a third of the bytes, more in a larger mesh, and hardly any time.
 
 version: 2
 name: gossipsub-mesh
@@ -23,7 +23,6 @@ cluster: { nodes: 100 }
 network:
   sites: { latency: 25 ms }
   host: { up: 50 Mbit/s, down: 50 Mbit/s }
-  congestionWindow: none # no slow start, and copies leave one after another instead of sharing the uplink
 
 workload:
   - { key: "block:{seq}", size: 128 KiB, from: random, at: 6 s, every: 3 s }

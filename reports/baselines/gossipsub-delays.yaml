@@ -2,13 +2,13 @@
 # Recorded by: npx gossipsim check scenarios/gossipsub-delays.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: gossipsub-delays
-settings: "149865eb"
+settings: "479f48bd"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.7.0"
   settings: { duration: "2ee85e62", warmup: "ad84661e", stop: "0e7c22ea", network: "07f13acc", host: "44eab019", faults: "6dfb3b7d", measure: "55e0a352", cluster: "75061004", protocol: "16fd0de9", workload: "00d1e25a" }
   auto: { warmup: 5000000000, duration: 29000000000 }
   modules:
-    gossipsub.mjs: "a3007af0"
+    gossipsub.mjs: "4de78340"
 seeds: [1]
 metrics:
   dissemination.published: [3]
@@ -32,6 +32,7 @@ metrics:
   dissemination.t99.p90: [1057563159]
   dissemination.t99.p99: [1057563159]
   dissemination.t99.max: [1057563159]
+  dissemination.t99.iqm: [1053909441.1666666]
   dissemination.t99.9.mean: [1064732002.3333334]
   dissemination.t99.9.p50: [1063223369]
   dissemination.t99.9.p90: [1067749269]
@@ -109,6 +110,13 @@ metrics:
   wire.acknowledgements: [30085640]
   wire.handshake: [0]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [472691366]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [4776318]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [877423.5833333334]
+  steady.backgroundWirePerSecond: [null]
+  workload.recurs: [0]
   warmup.bytes: [2236021]
   warmup.wire: [12214317]
   warmup.updates: [0]
@@ -119,6 +127,7 @@ metrics:
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [0]
   steady.messagesPerSecond: [0]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [35000000000]
@@ -190,4 +199,4 @@ metrics:
   infos.sent.message: [13422]
 runs:
   - { seed: 1, fingerprint: "ad0f0305e67f9503", events: 1245431, marks: "81zqtIPPJ1mi_QljDBaOBxCIKXLAc0EPC-Aobh766TG64lAtw1xZrRaQUigSIZFTsDRrmuBfKXpO1DNjpegl0yZwpQTU0vxi1u1TcyK0bTNMv-yZ--mHJvXJaeRq_rgfv74Ay2ajPmHKWKdpRbUryxDVQapYMBuqWo2WuMO8FPw7BdtaH0y7vPrXO91S4Zq5YAHitI1ynTc_9SCz33z3FeSM3O10XF5ieAIZvr5fzq2CFgOg4xqJSgJ4fSwjYA2VG2FOEmES-TVntlh0eP2fLNQnGE5dlQ6KoxpE82j0spWeAkT5N0ADe89NB1B4P2eceRMVo0JSRynhjEB20tTcWMx5CtXHIBOxmzDXqj5klf3LruoXhYn32KUdcmAvGClDtfo2so-yRcSosv2Mof1O3tGUREMMVZY1jj2lPmaI6XzRwwCwyhVNnIP1FIekeOh3uTIvHUpKCeoltGz9vzNFUeSqxHeVLbzGBKgZWrqSQhFr7TvpjC_7NHP6WfBI2td_Evg7E181-y0W8WKGDFj3stktFkzXrQTHaK_AF91vr0KvurNN5xRVdQOh41SynN6bGvz8iyTsSCVHXHXLTxd0AHKJd9CA0zt2hVOBEwIHa-mvrKuDaK8cT4FMw" }
-digest: "98be60c9"
+digest: "27d2518c"

@@ -44,7 +44,7 @@ describe("waits for TCP's window", { tags: "slow" }, () => {
     ]);
     expect(closingRows(report)).toContainEqual([
       "remark",
-      expect.stringContaining('held up the updates of "block" (`network.congestionWindow`)'),
+      expect.stringContaining('held up the updates of "block" (docs/model.md#tcp)'),
     ]);
     expect(causesInRun(report.runs[0].measurements, report.scenario)).toEqual([]);
   });

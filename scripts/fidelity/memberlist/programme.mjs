@@ -144,7 +144,7 @@ function scenarioText({ nodes, compression, latencyMs, loss, preset = "memberlis
     network: {
       sites: { latency: latencyMs === 0 ? "1 us" : `${latencyMs} ms` },
       loss: `${100 * loss} %`,
-      congestionWindow: "none",
+      congestionWindow: "none", // imitates Shadow, not a real host
     },
     host: { processing: { message: "0 us", info: "0 us" } },
     ...rest,

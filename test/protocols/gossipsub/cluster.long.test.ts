@@ -105,3 +105,12 @@ test.runIf(isRelease).each([
   const metrics = builtIn("gossipsub-delays", [`workload.0.size=${size}kB`, ...network]);
   expect(Math.abs(metrics["dissemination.arrival.mean"]! / 1e6 / published - 1)).toBeLessThan(0.1);
 });
+
+test("publishing to every peer delays a block by the time that all copies need on the uplink", () => {
+  const set = ["cluster={ nodes: 50, overlay: full-mesh }", "duration=9s"];
+  const delay = (floods: boolean) =>
+    builtIn("gossipsub-mesh", [...set, `protocol.options.FloodPublish=${floods}`])["dissemination.arrival.mean"];
+  const allCopies = ((49 * 128 * 1024 * 8) / 50e6) * 1e9;
+  expect(delay(true)).toBeGreaterThan(allCopies);
+  expect(delay(false)).toBeLessThan(allCopies);
+});
