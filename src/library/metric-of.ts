@@ -2,7 +2,7 @@ import type { ReportedRun } from "../report/run/report.ts";
 import { type MetricName, metricByName } from "../scenario/metrics/catalog.ts";
 import { metricSuggestion, whyOnlyRow } from "../scenario/metrics/named.ts";
 import { type MetricLabel, metricNameOf } from "../scenario/metrics/row-labels.ts";
-import { whyUntimed } from "../scenario/metrics/timed-shares.ts";
+import { type ShareMetricName, whyShareIsMissing } from "../scenario/metrics/timed-shares.ts";
 
 /**
  * The value of a metric, given by its name or its row's label, in its unit: nanoseconds, bytes, a fraction of one.
@@ -15,7 +15,7 @@ import { whyUntimed } from "../scenario/metrics/timed-shares.ts";
  */
 export function metricOf(
   { seed, metrics }: Pick<ReportedRun, "seed" | "metrics">,
-  metric: MetricName | MetricLabel,
+  metric: MetricName | MetricLabel | (ShareMetricName & Record<never, never>),
 ): number {
   const name = metricNameOf(String(metric));
   if (!metricByName.has(name)) {
@@ -24,6 +24,6 @@ export function metricOf(
   }
   const value = metrics[name];
   if (typeof value === "number") return value;
-  const why = whyUntimed(name, metrics) ?? `${name} has no value in the run with seed ${seed}`;
+  const why = whyShareIsMissing(name, metrics) ?? `${name} has no value in the run with seed ${seed}`;
   throw new RangeError(`metricOf: ${why}`);
 }

@@ -76,6 +76,7 @@ export const defaults = {
   counted: true,
   /** On shorter paths, processing dominates. */
   congestionWindow: "distant",
+  /** Linux's default. */
   slowStartAfterIdle: true,
   /** CockroachDB's RPC heartbeat timeout. */
   silence: "6 s",

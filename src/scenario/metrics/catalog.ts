@@ -4,10 +4,10 @@ import { ofAllKinds, prefixEntry } from "./by-key.ts";
 import { furtherEntries, usualEntries } from "./entries.ts";
 import { type CatalogEntry, type Family, type Metric, metricIn, type Need, type Traits } from "./metric.ts";
 import { type OwnMetricName, ownEntry } from "./own-metrics.ts";
-import { type ShareMetricName, shareEntry } from "./timed-shares.ts";
+import { shareEntry } from "./timed-shares.ts";
 
 export type ListedMetricName = (typeof usualEntries | typeof furtherEntries)[number]["name"];
-export type MetricName = ListedMetricName | OwnMetricName | ShareMetricName;
+export type MetricName = ListedMetricName | OwnMetricName;
 
 const entries: readonly CatalogEntry<MetricName>[] = [...usualEntries, ...furtherEntries];
 
@@ -22,7 +22,7 @@ export const metrics: readonly Metric<MetricName>[] = listedMetrics.slice(0, usu
 const listedByName = new Map<string, Metric<MetricName>>(listedMetrics.map((metric) => [metric.name, metric]));
 
 function unlistedEntry(name: string): CatalogEntry<MetricName> | undefined {
-  return ownEntry(name) ?? shareEntry(name);
+  return ownEntry(name) ?? (shareEntry(name) as CatalogEntry<MetricName> | undefined);
 }
 
 function unlistedMetric(name: string): Metric<MetricName> | undefined {

@@ -4,6 +4,7 @@
 import { timesToReach, usualShares } from "./entries.ts";
 import type { CatalogEntry, Statistic } from "./metric.ts";
 
+/** No part of `MetricName`, where it would absorb the listed times, and editors would no longer offer them. */
 export type ShareMetricName = `dissemination.t${number}.${Statistic}`;
 
 /** A percentage above 0 and below 100. It has no needless zeros, so that each metric has one name. */
@@ -64,7 +65,7 @@ function union(some: readonly number[], others: readonly number[] = []): number[
 }
 
 /** Null unless the metric is of a share that a finished run, with these values, did not measure. */
-export function whyUntimed(name: string, values: object): string | null {
+export function whyShareIsMissing(name: string, values: object): string | null {
   if (addedShareIn(name) === undefined || name in values) return null;
   return `${name} was not measured; add it to the scenario's "scorecard", and run again`;
 }

@@ -232,3 +232,18 @@ test("an update that was lost in the warm-up still censors the times", () => {
   publish(10, { key: "b" })(13, 2);
   expect(end(200).t100).toMatchObject({ max: 191, censored: expect.arrayContaining(["max"]) });
 });
+
+test("an added share is reached by exactly that many nodes, and censored only if they are out of reach", {
+  tags: "slow",
+}, () => {
+  const { publish, end } = tracking(3000, { thresholds: [1.1, 50, 66.7, 80, 90, 99, 99.9, 100] });
+  const deliver = publish(10);
+  for (const node of ids(2399)) deliver(10 + node, node);
+  const { shares, t50, byKey } = end(5000);
+  expect(shares).toEqual([
+    { percent: 1.1, time: summarize([33]) },
+    { percent: 66.7, time: summarize([2001]) },
+    { percent: 80, time: expect.objectContaining({ censored: expect.arrayContaining(["mean"]) }) },
+  ]);
+  expect([t50, byKey[0].t50]).toEqual([summarize([1500]), summarize([1500])]);
+});

@@ -31,6 +31,7 @@ network:
     handshakes: true # default
     heartbeats: true # default
   congestionWindow: distant # default
+  slowStartAfterIdle: true # default
   keepalive:
     heartbeat: 3 s # cockroach-2.0
     silence: 6 s # default

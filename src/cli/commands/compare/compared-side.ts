@@ -9,7 +9,7 @@ import { type LoadedScenario, loadScenarios } from "../../../runner/files/load-s
 import type { Source } from "../../../runner/files/piped.ts";
 import { readReport } from "../../../runner/files/read-report.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
-import { whyUntimed, withSharesFor, withSharesOf } from "../../../scenario/metrics/timed-shares.ts";
+import { whyShareIsMissing, withSharesFor, withSharesOf } from "../../../scenario/metrics/timed-shares.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type AutoValues, commonValues, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
 import { levelsLabel } from "../../../studies/sweep/report/words.ts";
@@ -71,7 +71,7 @@ function withCommonShares(
     const scenario = sides.map(scenarioOf).reduce<Scenario>(withSharesOf, withSharesFor(side.loaded.scenario, metrics));
     return { ...side, loaded: { ...side.loaded, scenario } };
   }
-  const [problem] = metrics.flatMap((name) => whyUntimed(name, side.report.runs[0]?.metrics ?? {}) ?? []);
+  const [problem] = metrics.flatMap((name) => whyShareIsMissing(name, side.report.runs[0]?.metrics ?? {}) ?? []);
   if (problem !== undefined) throw new UserError(`${side.file}: ${problem}`);
   return side;
 }
