@@ -17,7 +17,7 @@ test("each share of the nodes, the origin included, has its own time", () => {
     t50,
     t99,
     990,
-    times.map((time) => `${time} ${time}`),
+    times.map((time) => `${time / 10} ${time}`),
   ]);
 });
 
@@ -25,7 +25,7 @@ test("a newer version delivers the older ones, but adds neither hops nor bytes f
   const [spreads, cases] = [[], []];
   const { publish, end, probe } = tracking(3, {
     onSpread: (_, { took }) => spreads.push(took),
-    onReached: (share, { what }) => share === 1000 && cases.push(what.newerFrom),
+    onReached: (share, { what }) => share === 100 && cases.push(what.newerFrom),
   });
   const [first, second] = [publish(10), publish(20)];
   first(21, 2);
@@ -65,7 +65,7 @@ test.for(["stays", "goes down", "starts later"])(
       t99: { max: 180, censored: expect.arrayContaining(["p50"]) },
       cdf: [{ share: 8 / 9 }],
     });
-    expect([probe.samples().bound(0).stretch.max, lacking]).toEqual([180 / 9, ["990 10", "999 10", "1000 10"]]);
+    expect([probe.samples().bound(0).stretch.max, lacking]).toEqual([180 / 9, ["99 10", "99.9 10", "100 10"]]);
     expect(spreads).toEqual(kind === "starts later" ? [15] : []);
   },
 );
@@ -231,4 +231,19 @@ test("an update that was lost in the warm-up still censors the times", () => {
   publish(9, { key: "a" });
   publish(10, { key: "b" })(13, 2);
   expect(end(200).t100).toMatchObject({ max: 191, censored: expect.arrayContaining(["max"]) });
+});
+
+test("an added share is reached by exactly that many nodes, and censored only if they are out of reach", {
+  tags: "slow",
+}, () => {
+  const { publish, end } = tracking(3000, { thresholds: [1.1, 50, 66.7, 80, 90, 99, 99.9, 100] });
+  const deliver = publish(10);
+  for (const node of ids(2399)) deliver(10 + node, node);
+  const { shares, t50, byKey } = end(5000);
+  expect(shares).toEqual([
+    { percent: 1.1, time: summarize([33]) },
+    { percent: 66.7, time: summarize([2001]) },
+    { percent: 80, time: expect.objectContaining({ censored: expect.arrayContaining(["mean"]) }) },
+  ]);
+  expect([t50, byKey[0].t50]).toEqual([summarize([1500]), summarize([1500])]);
 });
