@@ -31,8 +31,6 @@ export interface SweepPoint {
   readonly values: readonly (number | null)[];
   /** Indices of the values that are only lower bounds. */
   readonly censored: readonly number[];
-  /** Whether it meets `expect`; null without any. */
-  readonly meets: boolean | null;
   /** What it violates, and what it did not deliver. */
   readonly warnings: readonly string[];
   /** False where it has no alternative, or delivered less than one. */

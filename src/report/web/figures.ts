@@ -4,7 +4,7 @@ import { figureTables } from "../charts/csv.ts";
 import { legendOf } from "../charts/legend.ts";
 import { drawKey, keyWidth } from "../charts/markers.ts";
 import { layOut, panelConfig } from "../charts/panel.ts";
-import type { Curve, Panel, Picture } from "../charts/picture.ts";
+import type { Curve, Panel, Picture, Point } from "../charts/picture.ts";
 import { make } from "./dom.ts";
 import { downloadButtons } from "./downloads.ts";
 import { drawGraphs } from "./graph-figure.ts";
@@ -18,11 +18,24 @@ export function showFigures(root: HTMLElement, pictures: readonly Picture[], sig
   root.replaceChildren(...pictures.map((picture) => figureOf(picture, signal)));
 }
 
-function figureOf(picture: Picture, signal: AbortSignal | undefined): HTMLElement {
+/** Makes the points of a figure selectable. */
+interface Picker {
+  /** Drawn behind the curves, and left out of downloads. */
+  readonly highlights: readonly Curve[];
+  /** The lines of a point's tooltip. */
+  describe(point: Point): string[];
+  pick(point: Point): void;
+}
+
+export function figureOf(picture: Picture, signal: AbortSignal | undefined, picker?: Picker): HTMLElement {
   const { file, title, notes, legendTitle, graphs = [] } = picture;
   const hidden = new Set<string>();
-  const shown = () =>
-    picture.panels.map((panel) => ({ ...panel, curves: panel.curves.filter(({ label }) => !hidden.has(label)) }));
+  const highlighted = picture.panels.map((panel) => ({
+    ...panel,
+    curves: [...(picker?.highlights ?? []), ...panel.curves],
+  }));
+  const shown = (panels: readonly Panel[]) =>
+    panels.map((panel) => ({ ...panel, curves: panel.curves.filter(({ label }) => !hidden.has(label)) }));
   const plots = picture.panels.map(() => make("div", { class: "plot" }));
   const ofGraphs = graphs.length === 0 ? null : make("div", { class: "graphs" });
   // Drawing the graphs changes their height, so an empty element reports changes of the width.
@@ -33,10 +46,12 @@ function figureOf(picture: Picture, signal: AbortSignal | undefined): HTMLElemen
   };
   const draw = () => {
     clear();
-    charts = shown().flatMap((panel, index) => (plots[index]?.clientWidth ? drawPanel(plots[index], panel) : []));
+    charts = shown(highlighted).flatMap((panel, index) =>
+      plots[index]?.clientWidth ? drawPanel(plots[index], panel, picker) : [],
+    );
     if (ofGraphs?.clientWidth) charts.push(...drawGraphs(ofGraphs, graphs));
   };
-  const entries = legendOf(picture).map((curve) =>
+  const entries = legendOf({ panels: highlighted }).map((curve) =>
     legendEntry(curve, () => {
       if (!hidden.delete(curve.label)) hidden.add(curve.label);
       draw();
@@ -59,7 +74,7 @@ function figureOf(picture: Picture, signal: AbortSignal | undefined): HTMLElemen
       make("code", {}, file),
       downloadButtons(
         title,
-        () => ({ ...picture, panels: shown() }),
+        () => ({ ...picture, panels: shown(picture.panels) }),
         figureTables(picture).map(({ rows }) => rows),
       ),
     ),
@@ -91,7 +106,7 @@ function legendEntry(curve: Curve, toggle: () => void): HTMLElement {
   return make("li", {}, entry);
 }
 
-function drawPanel(plot: HTMLElement, panel: Panel): Chart {
+function drawPanel(plot: HTMLElement, panel: Panel, picker: Picker | undefined): Chart {
   const [width, height] = [Math.floor(plot.clientWidth / scale), Math.floor(plot.clientHeight / scale)];
   const label = `${panel.y.title} against ${panel.x.title}`;
   const canvas = make("canvas", { width, height, role: "img", "aria-label": label, style: `scale: ${scale}` });
@@ -104,20 +119,32 @@ function drawPanel(plot: HTMLElement, panel: Panel): Chart {
     return [tick?.label ?? [formatTick(value), laidOut[on].unit.name]].flat().join(" ");
   };
   const callbacks = {
-    title: ([item]: TooltipItem<"line">[]) => (item ? valueOn("x", item) : ""),
+    title: ([item]: TooltipItem<"line">[]) => (item && !picker ? valueOn("x", item) : ""),
     label: (item: TooltipItem<"line">) => {
       const curve = panel.curves[item.datasetIndex];
       const point = curve?.points[item.dataIndex];
+      if (picker && point) return picker.describe(point);
       return `${curve?.label || panel.y.title}: ${point?.isOffScale ? point.caveat : valueOn("y", item)}`;
     },
   };
-  return new Chart(canvas, {
+  // A highlight repeats the point above it.
+  const filter = ({ datasetIndex }: TooltipItem<"line">) =>
+    !picker?.highlights.some((one) => one === panel.curves[datasetIndex]);
+  const chart = new Chart(canvas, {
     ...config,
     options: {
       ...options,
       devicePixelRatio: 2 * scale * devicePixelRatio,
-      interaction: { mode: "nearest", intersect: false },
-      plugins: { ...options?.plugins, tooltip: { callbacks: callbacks as object } },
+      interaction: { mode: "nearest", intersect: picker !== undefined },
+      plugins: { ...options?.plugins, tooltip: { callbacks, filter } as object },
+      onHover: (_, { length }) => canvas.style.setProperty("cursor", picker && length > 0 ? "pointer" : ""),
     },
   });
+  // Picking may destroy the chart, which its own `onClick` would not survive.
+  canvas.addEventListener("click", (event) => {
+    const [hit] = chart.getElementsAtEventForMode(event, "nearest", { intersect: true }, false);
+    const point = hit && panel.curves[hit.datasetIndex]?.points[hit.index];
+    if (point) picker?.pick(point);
+  });
+  return chart;
 }

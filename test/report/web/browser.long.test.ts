@@ -66,15 +66,16 @@ async function clickWhere(page: Page, hint: RegExp): Promise<void> {
   await page.mouse.click(...place);
 }
 
-/** In the page: a pixel in the colour of the first level, below the legend. */
+/** In the page: a pixel in the colour of the first level. */
 const placeOfPoint = `(() => {
   const canvas = document.querySelector(".plane canvas");
   const { data, width, height } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+  const scale = canvas.getBoundingClientRect().width / width;
   const places = [];
-  for (let y = Math.round(height * 0.1); y < height; y++)
+  for (let y = 0; y < height; y++)
     for (let x = 0; x < width; x++) {
       const at = 4 * (y * width + x);
-      if (data[at] === 0x1f && data[at + 1] === 0x5f && data[at + 2] === 0x93) places.push({ x, y });
+      if (data[at] === 0x00 && data[at + 1] === 0x72 && data[at + 2] === 0xb2) places.push({ x: x * scale, y: y * scale });
     }
   return places[places.length >> 1];
 })()`;
