@@ -2,7 +2,7 @@
 
 import { type DeliveryGap, formatDeliveryGap, formatLoss, meanOfMetric } from "../compare/delivery-gap.ts";
 import { noDeliverCall } from "../delivery.ts";
-import { andList } from "../format.ts";
+import { andList, andMore, shortList } from "../format.ts";
 import { allowanceAdvice } from "../health/defect.ts";
 import { metricNamed } from "../run/record.ts";
 import type { Verdict } from "../run/verdicts.ts";
@@ -87,17 +87,25 @@ function formatNames(sides: readonly ScoredSide[]): string {
   return andList(sides.map(({ name }) => name));
 }
 
-/** A verdict's stored `subject` begins with the metric's name, but readers know the row's label. */
-export function labelled(subject: string): string {
-  return subject.replace(/^\S+/, (name) => rowLabel(name));
-}
-
 /** `payload: 2 MiB, at most 1 MiB expected (2 × the limit)`. */
 export function formatExpected({ subject, finding }: Pick<Verdict, "subject" | "finding">): string {
-  return `${labelled(subject)}: ${finding}`;
+  // The stored subject begins with the metric's name, but readers know the row's label.
+  return `${subject.replace(/^\S+/, (name) => rowLabel(name))}: ${finding}`;
 }
 
+type Verdicts = readonly Pick<Verdict, "subject" | "met" | "finding">[];
+
 /** Empty if all are met. */
-export function formatViolations(verdicts: readonly Pick<Verdict, "subject" | "met" | "finding">[]): string {
+export function formatViolations(verdicts: Verdicts): string {
   return verdicts.flatMap((verdict) => (verdict.met ? [] : formatExpected(verdict))).join("; ");
+}
+
+/** The first sides that miss `expect`, each with its first violation; null for none. */
+export function formatMisses(sides: readonly { readonly name: string; readonly verdicts: Verdicts }[]): string | null {
+  const clauses = sides.flatMap(({ name, verdicts }) => {
+    const violated = verdicts.filter(({ met }) => !met).map(formatExpected);
+    // Unquoted, "no faults violates" would say the opposite.
+    return violated.length === 0 ? [] : `${name.replace(/^no .*/, '"$&"')} violates ${shortList(violated, 1)}`;
+  });
+  return clauses.length === 0 ? null : `${[...clauses.slice(0, 3), ...andMore(clauses, 3, " sides")].join("; ")}.`;
 }

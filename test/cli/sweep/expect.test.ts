@@ -32,7 +32,9 @@ describe("a sweep with a budget", { tags: "slow" }, () => {
     const { code, out, json, read } = await swept(folder, "s.yaml", ...bare);
     expect(code).toBe(0);
     expect(out).toMatch(/ line +ring +full-mesh\n {2}expect +✓ +✓ +✗\n/);
-    expect(out).toContain("2 of 3 points meet expect; full-mesh fails on steady.bytesPerSecondPerNode.\n");
+    expect(out).toMatch(
+      /2 of 3 points meet expect; full-mesh violates steady\.bytesPerSecondPerNode: [^;]*at most 10 KiB\/s expected [^)]*\)\.\n/,
+    );
     expect(out).toMatch(/median update +[\d.]+ ms [\d.]+× +[\d.]+ ms/);
     expect(out).toContain("\n  lowest median update: --set cluster.overlay=ring\n");
     expect(read("summary.md")).toContain("--set cluster.overlay=ring\n");

@@ -4,6 +4,7 @@ import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { growthTables } from "../../../src/studies/sweep/report/growth-table.ts";
 import { narrowScorecard, sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
+import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
 import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20, 40]);
@@ -134,13 +135,27 @@ describe("the scorecard", () => {
     expect(shown).not.toContain("median update");
   });
 
+  it.each([true, false])("picks no point where only conditions vary, and expect is met: %s", (met) => {
+    const judge = (point: number) => [{ subject: "bytes.wire", met, finding: "", miss: met ? 0 : 1 + point }];
+    for (const axes of [[loss], [loss, nodes], [loss, names("stamps", ["full"])]]) {
+      const analysis = analyseSweep(makeSweep({ axes, expect: { limits: [], judge } }, () => ({})));
+      expect(analysis.best.groups).toEqual([]);
+      expect(analysis.best.meeting).toHaveLength(met ? analysis.points.length : 0);
+      expect(sweepTerminal(analysis, 100, () => "--set")).not.toMatch(/closest|best|--set/);
+    }
+  });
+
   it("says where environments fail and what they change, and calls none of them best", () => {
-    const judge = (point: number) => [{ subject: "bytes.wire", met: point === 0, finding: "", miss: point }];
+    const judge = (point: number) => [
+      { subject: "bytes.wire", met: point === 0, finding: `${point} B over`, miss: point },
+    ];
     const card = cardOf({ axes: [loss], expect: { limits: [], judge } }, ([at]) => ({
       "bytes.wirePerUpdate": 100 * (1 + at!),
     }));
     expect(card.best).toEqual([]);
-    expect(card.sentences).toEqual(["1 of 3 points meets expect; 1 % and 5 % packet loss fail on wire bytes."]);
+    expect(card.sentences).toEqual([
+      "1 of 3 points meets expect; 1 % packet loss violates wire bytes: 1 B over; 5 % packet loss violates wire bytes: 2 B over.",
+    ]);
     const { cells } = card.rows.find(({ label }) => label === "bytes per update");
     expect(cells.map(({ ratio }) => ratio)).toEqual([undefined, "2.0×", "3.0×"]);
   });

@@ -8,8 +8,8 @@ const delay = numbers("delay", [0, 5]);
 
 it("names a point by the axes that distinguish it", () => {
   expect(formatPoint({ axes: [nodes, stamps, delay] }, [0, 1, 0])).toBe("stamps delta · delay 0");
-  expect(formatPoint({ axes: [nodes, stamps, delay] }, [0, 1, 1], 2)).toBe("stamps delta");
-  expect(formatPoint({ axes: [nodes, stamps] }, [0, 1], 1)).toBe("");
+  expect(formatPoint({ axes: [nodes, stamps, delay] }, [0, 1, null])).toBe("stamps delta");
+  expect(formatPoint({ axes: [nodes, stamps] }, [0, null])).toBe("");
 });
 
 it("names a single point by all axes", () => {

@@ -38,7 +38,7 @@ export function analyseSweep(sweep: SweepResult): SweepAnalysis {
 }
 
 /** The number of runs by result. */
-export function runCounts({ sweep, points }: SweepStatistics): RunCounts {
+function runCounts({ sweep, points }: SweepStatistics): RunCounts {
   const total = sweep.points.length * sweep.seeds.length;
   const finished = sumBy(points, ({ seeds }) => seeds.length);
   const failed = sweep.failed.length;

@@ -1,13 +1,14 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { deliveredNothing, deliveryGapOf, doubtfulGap, updatesIn } from "../../../report/compare/delivery-gap.ts";
+import { deliveryGapOf, doubtfulGap, updatesIn } from "../../../report/compare/delivery-gap.ts";
 import { metricTitle } from "../../../report/scorecard/rows.ts";
 import { pairsAmong } from "../../../report/scorecard/rule.ts";
+import { isWorking } from "../../../report/scorecard/standing.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
 import type { Contest } from "./contests.ts";
 import { evidenceOn } from "./differences.ts";
-import { isEnvironment } from "./grid.ts";
-import { exactMean, meetsExpect, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
+import { isEnvironment, variedAxes } from "./grid.ts";
+import { exactMean, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 import { limitedMetrics, rankedMetrics, type SweepResult } from "./sweep.ts";
 
 /** What a sweep says about the scenario's `expect`. */
@@ -16,7 +17,7 @@ export interface Best {
   readonly meeting: readonly number[];
   /** What is to be as good as possible within it; null where the sweep draws only metrics without a direction. */
   readonly objective: MetricName | null;
-  /** One for each environment in which there is a choice, or one for the whole sweep where there is none. */
+  /** One for each environment with a choice, or else one for the whole sweep. None if only conditions vary. */
   readonly groups: readonly BestOfGroup[];
 }
 
@@ -38,14 +39,15 @@ export interface BestOfGroup {
 
 /** Null for a scenario without `expect`. */
 export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Contest[]): Best | null {
-  const judged = points.filter((point) => meetsExpect(point) !== null);
+  const judged = points.filter((point) => point.meets !== undefined);
   if (judged.length === 0) return null;
   const objectives = objectivesOf(sweep);
   const winners = new Set(contests.flatMap(({ standing }) => standing.best));
   const choices = choicesIn(sweep.axes, judged);
-  const groups = choices.length > 0 ? choices : [{ levels: sweep.axes.map(() => null), points: judged }];
+  const isChoice = variedAxes(sweep.axes).some((axis) => !isEnvironment(assertDefined(sweep.axes[axis])));
+  const groups = choices.length > 0 || !isChoice ? choices : [{ levels: sweep.axes.map(() => null), points: judged }];
   return {
-    meeting: judged.filter(meetsExpect).map(({ point }) => point),
+    meeting: judged.filter(({ meets }) => meets).map(({ point }) => point),
     objective: objectives[0] ?? null,
     groups: groups.map(({ levels, points }) => {
       const preferred = sweep.asked === undefined ? points.filter((point) => winners.has(point)) : [];
@@ -54,18 +56,12 @@ export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Co
         levels,
         point: best.point,
         ...tiesOf(best, points, objectives),
-        meets: meetsExpect(best) === true,
+        meets: best.meets === true,
         isBest: winners.has(best),
         settings: settingsOf(sweep, best),
       };
     }),
   };
-}
-
-/** A dead cluster meets any limit on bytes, so meeting `expect` is not enough. */
-export function isRecommended(best: Best | null, { point, runs, defects = [] }: PointStatistics): boolean {
-  if (defects.length > 0) return false;
-  return (best?.groups ?? []).some((group) => group.meets && group.point === point) && !deliveredNothing(runs);
 }
 
 /** A metric with a limit only has to stay within it, so the others come first. Later ones break ties. */
@@ -77,9 +73,9 @@ function objectivesOf(sweep: SweepResult): MetricName[] {
 
 function bestAmong(points: readonly PointStatistics[], objectives: readonly MetricName[]): PointStatistics {
   const whole = new Set(withoutLosers(points));
-  const [busiest] = [...whole].filter(meetsExpect).sort((a, b) => updatesIn(b.runs) - updatesIn(a.runs));
+  const [busiest] = [...whole].filter(({ meets }) => meets).sort((a, b) => updatesIn(b.runs) - updatesIn(a.runs));
   const costsOf = (point: PointStatistics) => [
-    Number(!meetsExpect(point)),
+    Number(!point.meets),
     Number(!whole.has(point)),
     Math.max(0, ...point.verdicts.map(({ miss }) => miss)),
     Number(busiest !== undefined && doubtfulGap(point.runs, busiest.runs) !== null),
@@ -97,7 +93,7 @@ function tiesOf(best: PointStatistics, points: readonly PointStatistics[], objec
   const tests = pairsAmong(points.length);
   const hasLost = (point: PointStatistics) => point.defects?.length || deliveryGapOf(point, best)?.isLoss;
   const ties = points
-    .filter((point) => point !== best && meetsExpect(point))
+    .filter((point) => point !== best && point.meets)
     .flatMap((point) => {
       if (hasLost(point)) return [];
       const deciding = objectives.find((name) => exactMean(metricAt(point, name)) !== exactMean(metricAt(best, name)));
@@ -121,19 +117,20 @@ export type SetLine = (settings: readonly string[]) => string;
 
 const maxGroups = 6;
 
-/** The `--set` options of each recommended point, and what it is recommended for. An environment is no choice. */
+/** The `--set` options of each recommended point, and what it is recommended for. */
 export function recommendations(
-  { sweep, points, best }: SweepStatistics & { readonly best: Best | null },
+  { points, best }: SweepStatistics & { readonly best: Best | null },
   setLine: SetLine,
 ): { label: string; line: string }[] {
-  if (best === null || sweep.axes.every(isEnvironment)) return [];
+  if (best === null) return [];
   const { objective, groups } = best;
   const lead =
     objective === null
       ? "meets expect"
       : `${metricByName.get(objective)?.worse === "lower" ? "highest" : "lowest"} ${metricTitle(objective)}`;
+  // A dead cluster meets any limit on bytes, so meeting `expect` is not enough.
   return groups
-    .filter(({ point }) => isRecommended(best, assertDefined(points[point])))
+    .filter(({ point, meets }) => meets && isWorking(assertDefined(points[point])))
     .slice(0, maxGroups)
     .map(({ isBest, settings }) => ({ label: isBest ? "best" : lead, line: setLine(settings) }));
 }

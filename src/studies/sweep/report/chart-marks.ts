@@ -2,14 +2,14 @@ import type { ChartAxis, Curve, Point } from "../../../report/charts/picture.ts"
 import { colours } from "../../../report/charts/style.ts";
 import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
-import { isCensoredAt, meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
+import { isCensoredAt, metricAt, type PointStatistics } from "./statistics.ts";
 import type { SweepResult } from "./sweep.ts";
 
 /** Why a point's place alone would flatter it, if it would. */
 export function caveatOf(point: PointStatistics, names: readonly MetricName[]): Pick<Point, "caveat"> {
   if (point.loss !== null) return { caveat: gapLabel(point.loss) };
   if (names.some((name) => isCensoredAt(metricAt(point, name)))) return { caveat: "at least this value" };
-  return meetsExpect(point) === false ? { caveat: "violates expect" } : {};
+  return point.meets === false ? { caveat: "violates expect" } : {};
 }
 
 /** The limits that `expect` sets on a metric. */

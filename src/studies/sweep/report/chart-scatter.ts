@@ -6,15 +6,15 @@ import { assumedNotes } from "../../../report/cross-site.ts";
 import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
+import type { SweepAnalysis } from "./analysis.ts";
 import { meanAt } from "./chart-bounds.ts";
 import { maxPanels } from "./chart-layout.ts";
 import { levelAxis, levelPosition } from "./chart-levels.ts";
 import { caveatOf } from "./chart-marks.ts";
 import { formatAbsent, metricAxis, sweepHeading, sweepNotes } from "./chart-words.ts";
-import type { SweepStatistics } from "./statistics.ts";
 
 /** A metric of random points against each of the axes, a panel each. Null where no run has a value. */
-export function scatterPicture(statistics: SweepStatistics, name: MetricName): Picture | null {
+export function scatterPicture(statistics: SweepAnalysis, name: MetricName): Picture | null {
   const { points, sweep } = statistics;
   const metric = metricByName.get(name);
   const means = points.flatMap((point) => meanAt(point, name) ?? []);

@@ -5,7 +5,7 @@ import { rowLabel } from "../../../report/scorecard/rows.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
-import { runCounts } from "./analysis.ts";
+import type { SweepAnalysis } from "./analysis.ts";
 import type { SweepStatistics } from "./statistics.ts";
 import { formatIncomplete, formatSeedsPerPoint } from "./words.ts";
 
@@ -16,12 +16,12 @@ export function sweepHeading({ sweep }: SweepStatistics, shows: string): string 
 }
 
 /** A line on the conditions, and one with the remarks and what did not finish. */
-export function sweepNotes(statistics: SweepStatistics, remarks: readonly (string | null)[]): string[] {
+export function sweepNotes(statistics: SweepAnalysis, remarks: readonly (string | null)[]): string[] {
   const { seeds, subject = null } = statistics.sweep;
   const perPoint = seeds.length === 1 ? `seed ${seeds[0]}` : `mean of ${formatSeedsPerPoint(statistics)}`;
   return [
     [perPoint, subject],
-    [...remarks, formatIncomplete({ runs: runCounts(statistics) })],
+    [...remarks, formatIncomplete(statistics)],
   ]
     .map((parts) => parts.flatMap((part) => (part === null ? [] : shortened(part, maxChars))).join(" · "))
     .filter(Boolean);

@@ -5,7 +5,7 @@ import { isJudged } from "../../../report/scorecard/rows.ts";
 import { pairsAmong, signOf } from "../../../report/scorecard/rule.ts";
 import { type Standing, standingOf } from "../../../report/scorecard/standing.ts";
 import { type Choices, choicesIn, withoutLosers } from "./choices.ts";
-import { meetsExpect, type PointStatistics, type SweepStatistics } from "./statistics.ts";
+import type { PointStatistics, SweepStatistics } from "./statistics.ts";
 
 /** The scorecard's rule among the alternatives of one environment that meet `expect`. */
 export interface Contest extends Choices {
@@ -17,7 +17,7 @@ export const maxPoints = 12;
 
 export function contestsIn({ sweep, points, rows }: SweepStatistics): Contest[] {
   return choicesIn(sweep.axes, points).map((choices) => {
-    const all = choices.points.filter((point) => point.runs.length > 0 && meetsExpect(point) !== false);
+    const all = choices.points.filter((point) => point.runs.length > 0 && point.meets !== false);
     const sides = all.length <= maxPoints ? all : leadersAmong(withoutLosers(all), rows);
     return {
       ...choices,

@@ -1,6 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/statistics.ts";
 import { gapLabel } from "../../../report/compare/delivery-gap.ts";
+import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
@@ -15,10 +16,10 @@ import type { Growth } from "./growth.ts";
 import { axisHeading } from "./point-names.ts";
 import { formatExponent } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
-import { meetsExpect, metricAt, type PointStatistics } from "./statistics.ts";
+import { metricAt, type PointStatistics } from "./statistics.ts";
 import { limitedMetrics, rankedMetrics } from "./sweep.ts";
 import { formatTrend } from "./trend.ts";
-import { describeMean, formatSeedsPerPoint } from "./words.ts";
+import { formatSeedsPerPoint } from "./words.ts";
 
 /** A metric with a row for each level of an axis, and a column for each combination of the other axes. */
 export interface GrowthTable {
@@ -50,11 +51,11 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
     others.map((axis) => valueTitle(levelAt(sweep.axes, assertDefined(sweep.points[first]), axis).label)).join(" · "),
   );
   const runs = points.flatMap((point) => point.runs);
-  const { levels, paths, name: axisName } = assertDefined(sweep.axes[along]);
+  const axis = assertDefined(sweep.axes[along]);
   return [...new Set([...rankedMetrics(sweep), ...limitedMetrics(sweep)])].map((metric) => {
     const own = growths.filter((growth) => growth.metric === metric && growth.axis === along);
     const fits = lines.map(([first]) => own.find(({ points }) => points[0] === first) ?? { law: null, trend: null });
-    const means = levels.map(({ label }, level) => [
+    const means = axis.levels.map(({ label }, level) => [
       label,
       ...lines.map((line) => cellOf(assertDefined(points[line[level] ?? 0]), metric)),
     ]);
@@ -62,15 +63,28 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
       metric,
       isOverSizes,
       title: `${rowLabel(metric) === metric ? wordingOf(metricNamed(metric)) : rowLabel(metric, runs)} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
-      head: [isOverSizes && paths.length === 1 ? "nodes" : axisName, ...names.map((name) => name || "value")],
+      head: [
+        isOverSizes && axis.paths.length === 1 ? "nodes" : axisHeading(axis),
+        ...names.map((name) => name || "value"),
+      ],
       rows: own.length === 0 ? means : [...means, ...fitRows(fits, metric)],
     };
   });
 }
 
 function cellOf(point: PointStatistics, metric: MetricName): string {
-  const meets = meetsExpect(point);
-  return `${point.loss === null ? "" : "† "}${describeMean(metricAt(point, metric))}${meets === null ? "" : meets ? " ✓" : " ✗"}`;
+  const { loss, meets } = point;
+  return `${loss === null ? "" : "† "}${describeMean(point, metric)}${meets === undefined ? "" : meets ? " ✓" : " ✗"}`;
+}
+
+/** `3.21 MiB ± 120 KiB`: the scorecard's words, with half the confidence interval. */
+function describeMean(point: PointStatistics, name: MetricName): string {
+  if (point.runs.length === 0) return "no run";
+  if (point.runs.every(({ metrics }) => metrics[name] === undefined)) return "not measured";
+  const { over, unit } = metricAt(point, name);
+  const { value, words } = meanValueOf(point.runs, { name, unit });
+  const half = value !== null && over?.interval ? over.interval[1] - over.mean : 0;
+  return half === 0 ? words : `${words} ± ${describeMetric({ name, unit }, half)}`;
 }
 
 /** Each column has only the figures of the laws that fit it. */
@@ -96,13 +110,14 @@ function fitRows(fits: readonly Pick<Growth, "law" | "trend">[], metric: MetricN
 /** How to read the tables. */
 export function growthKey({ sweep, points, best }: SweepAnalysis, tables: readonly GrowthTable[]): string {
   const seeds = sweep.seeds.length;
+  const losses = points.flatMap(({ loss }) => (loss === null ? [] : gapLabel(loss)));
   const hasCell = (text: string) => tables.some(({ rows }) => rows.some((cells) => cells.includes(text)));
   return [
     seeds === 1 ? "one seed" : `means of ${formatSeedsPerPoint({ points })}`,
     hasCell("last step") && "last step: the exponent between the two largest levels",
     (seeds >= minSeedsForInterval || hasCell("exponent")) && "±: 95 % confidence interval",
     hasCell("no fit") && "no fit: a value is missing or unfinished",
-    points.some(({ loss }) => loss !== null) && `† ${caveatsNote(points)}`,
+    losses.length > 0 && `† ${losses.length} of ${points.length} points ${[...new Set(losses)].join(" or ")}`,
     best !== null && "✓ meets expect, ✗ does not",
   ]
     .filter(Boolean)
@@ -114,11 +129,4 @@ export function growthLines({ head, rows }: GrowthTable, width: number): string[
   const cells = [head, ...rows];
   const [upright, byLines] = [foldedTable(cells, width, "r"), foldedTable(transposed(cells), width, "r")];
   return upright.length > Math.max(cells.length, byLines.length) ? byLines : upright;
-}
-
-function caveatsNote(points: SweepAnalysis["points"]): string | null {
-  const losses = points.flatMap(({ loss }) => (loss === null ? [] : gapLabel(loss)));
-  return losses.length === 0
-    ? null
-    : `${losses.length} of ${points.length} points ${[...new Set(losses)].join(" or ")}`;
 }

@@ -1,9 +1,10 @@
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
+import { pairsAmong } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { choicesIn, withoutLosers } from "./choices.ts";
 import { evidenceOn } from "./differences.ts";
-import { exactMean, type PointStatistics, type SweepStatistics } from "./statistics.ts";
+import { exactMean, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 import { rankedMetrics } from "./sweep.ts";
 
 /**
@@ -38,6 +39,7 @@ export function sweepFront({ sweep, points }: SweepStatistics): Front | null {
   const plane = planeOf(rankedMetrics(sweep));
   if (plane === null) return null;
   const { time, bytes } = plane;
+  const costOf = (point: PointStatistics, name: MetricName) => exactMean(metricAt(point, name));
   const groups = choicesIn(sweep.axes, points)
     .map(({ levels, points: all }): FrontGroup => {
       const points = withoutLosers(all);
@@ -45,7 +47,7 @@ export function sweepFront({ sweep, points }: SweepStatistics): Front | null {
       const rest = points.filter((point) => !front.includes(point) && costOf(point, time) !== null);
       const isEqual = (a: PointStatistics, b: PointStatistics) =>
         sweep.seeds.length > 1 &&
-        [time, bytes].every((name) => !evidenceOn(name, a, b, (points.length * (points.length - 1)) / 2).isShown);
+        [time, bytes].every((name) => !evidenceOn(name, a, b, pairsAmong(points.length)).isShown);
       const equals = rest.flatMap((point) => {
         const to = front.find((best) => isEqual(best, point));
         return to === undefined ? [] : [{ point: point.point, to: to.point }];
@@ -63,10 +65,4 @@ export function planeOf(
   const first = (unit: Metric["unit"]) => names.find((name) => metricByName.get(name)?.unit === unit);
   const [time, bytes] = [first("ns"), first("B") ?? first("B/s")];
   return time === undefined || bytes === undefined ? null : { time, bytes };
-}
-
-/** A point at which some run has no value, or a censored one, is not compared: see `exactMean`. */
-function costOf({ metrics }: PointStatistics, name: MetricName): number | null {
-  const statistics = metrics.get(name);
-  return statistics === undefined ? null : exactMean(statistics);
 }

@@ -118,9 +118,6 @@ export interface RunCounts {
   readonly missing: number;
 }
 
-/** The finding for an expectation that merged runs of an older version cannot show to be met. */
-export const notRecorded = "not recorded by the version that ran it";
-
 export function measuredIn({ measured = [] }: SweepResult): readonly Metric<MetricName>[] {
   return measured.length === 0 ? metrics : metricsNamed(measured);
 }
