@@ -16,7 +16,12 @@ export function timeBands(sides: readonly Pick<Report, "scenario" | "runs">[], e
   const runs = sides.flatMap(({ runs }) => runs.map(({ measurements }) => measurements));
   const until = end ?? runs.reduce((last, { endTime }) => Math.max(last, endTime), 0);
   const [scenarios, faults] = [sides.map(({ scenario }) => scenario), runs.map(({ faults }) => faults)];
-  return [...unmeasuredBands(scenarios, until), ...faultBands(faults, until)];
+  return bandsOf(scenarios, faults, until);
+}
+
+/** The same from the scenarios and the faults of each run. */
+export function bandsOf(scenarios: readonly Timed[], faults: readonly (readonly NamedFault[])[], end: Time): Band[] {
+  return [...unmeasuredBands(scenarios, end), ...faultBands(faults, end)];
 }
 
 /** The time that no scenario's scorecard covers. */

@@ -1,6 +1,6 @@
-import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
+import { formatBytes, formatPercent } from "../../kernel/units.ts";
 import type { Metric, MetricUnit } from "../../scenario/metrics/metric.ts";
-import { absentMetric, formatMean, formatMetric } from "../format.ts";
+import { absentMetric, countOf, formatMean, formatMetric } from "../format.ts";
 import { type Change, isUndecided } from "./comparison.ts";
 
 /** A value of a change, exact where a change of one would not show otherwise: `613,304,512 B`. */
@@ -72,8 +72,6 @@ function sign(value: number): string {
 
 function magnitude(value: number, unit: MetricUnit): string {
   switch (unit) {
-    case "ns":
-      return formatDuration(value);
     case "B":
       return value < 10_000 ? `${formatMean(value)} B` : formatBytes(value);
     case "share":
@@ -87,5 +85,5 @@ function magnitude(value: number, unit: MetricUnit): string {
 }
 
 function times(count: number, what: string): string[] {
-  return count === 0 ? [] : [`${what} for ${formatCount(count)} ${count === 1 ? "seed" : "seeds"}`];
+  return count === 0 ? [] : [`${what} for ${countOf(count, "seed")}`];
 }

@@ -1,5 +1,4 @@
 import { formatDuration } from "../../kernel/units.ts";
-import { seriesNames } from "../compare/charts.ts";
 import {
   type ComparedPair,
   type ComparedReports,
@@ -38,7 +37,7 @@ export function comparePage(
 ): Page {
   const { table, pairs } = compared;
   const pair = onlyPair(compared);
-  const names = table.sides.map((side) => seriesNames(side).label);
+  const names = table.sides.map(({ side }) => side.name);
   const runs = pair === null ? [] : runBlocks(pair, names, options.recordings);
   return {
     title: comparisonName(compared),
@@ -49,7 +48,7 @@ export function comparePage(
 <h1>${comparisonName(compared)} <small>${formatConditions(table)}</small></h1>
 ${scorecardBlock(table.scorecard)}
 ${causesOnSides(table).map((cause) => notice("cause", cause))}
-${remarksOnSides(table).map(warning)}
+${remarksOnSides(table).map((remark) => notice("remark", remark))}
 </header>
 ${pair === null ? null : settingsChanged(pair)}
 ${figuresBlock(options)}
@@ -109,8 +108,4 @@ function settingsChanged(pair: ComparedPair): Markup | null {
   )}</ul>`;
   if (settings.length <= 3) return list;
   return html`<details><summary>${countOf(settings.length, "setting")} differ</summary>${list}</details>`;
-}
-
-function warning(line: string): Markup {
-  return html`<p class="warning">${withUnitsTied(line)}</p>`;
 }

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { assertDefined } from "../../../kernel/assert.ts";
-import { comparisonPictures, seriesNames } from "../../../report/compare/charts.ts";
+import { comparisonPictures } from "../../../report/compare/charts.ts";
 import { type ComparedReports, comparisonJson, comparisonSummary } from "../../../report/compare/comparison-report.ts";
 import { renderPage } from "../../../report/html/page.ts";
 import { codeOption, fileArguments } from "../../../runner/command-lines.ts";
@@ -68,7 +68,7 @@ export async function writeComparison(
   const makePictures = async () => {
     const recorded = compared.table.sides.map((side, index) => ({
       ...side,
-      name: seriesNames(side).label,
+      name: side.side.name,
       recording: recordings[index] ?? null,
     }));
     const pictures = await withReplayPictures(comparisonPictures(compared), recorded, chartSettings);

@@ -1,4 +1,4 @@
-import { faultBands, unmeasuredBands } from "../../../../report/charts/bands.ts";
+import { bandsOf } from "../../../../report/charts/bands.ts";
 import { categoryLooks } from "../../../../report/charts/style.ts";
 import { curvePictures } from "../../../../report/compare/chart-convergence.ts";
 import { ratioNotes, ratiosOf } from "../../../../report/scorecard/ratios.ts";
@@ -72,17 +72,8 @@ export class PinBoard {
     const timelines = runs.map(({ result }) => result.timeline);
     const end = Math.max(...timelines.map(({ duration }) => duration));
     const series = runs.map(({ result }, index) => ({ ...result.series, label: labels[index] ?? "" }));
-    const pictures = curvePictures(series, {
-      heading: "",
-      notes: [],
-      bands: [
-        ...unmeasuredBands(timelines, end),
-        ...faultBands(
-          timelines.flatMap(({ faults }) => faults),
-          end,
-        ),
-      ],
-    });
+    const faults = timelines.flatMap(({ faults }) => faults);
+    const pictures = curvePictures(series, { heading: "", notes: [], bands: bandsOf(timelines, faults, end) });
     this.#drawing.abort();
     this.#drawing = new AbortController();
     showFigures(
