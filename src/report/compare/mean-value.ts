@@ -14,6 +14,8 @@ export interface MeanValue {
   readonly isNever?: true;
   /** `1.32 s`, `> 55 s`, `never`, `never (1 of 3 seeds)`, `131 ms, unfinished in 1 of 5 seeds`. */
   readonly words: string;
+  /** Where `words` goes on to count seeds: the value, and those clauses. */
+  readonly parts?: readonly string[];
 }
 
 export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Metric, "name" | "unit">): MeanValue {
@@ -25,22 +27,22 @@ export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Me
       runs.filter(({ metrics }) => Number.isFinite(metrics[name])),
       { name, unit },
     );
-    return { ...others, value: null, words: `${others.words} (${values.length} of ${runs.length} seeds)` };
+    return withClause(others, " ", `(${values.length} of ${runs.length} seeds)`);
   }
   if (missing > 0) {
-    const some = values.length === 0 ? "" : ` (${missing} of ${runs.length} seeds)`;
-    return {
+    const absent: MeanValue = {
       value: null,
       isCensored: false,
       ...(isMilestone(name) && { isNever: true }),
-      words: `${absentMetric(name)}${some}`,
+      words: absentMetric(name),
     };
+    return values.length === 0 ? absent : withClause(absent, " ", `(${missing} of ${runs.length} seeds)`);
   }
   const finished = runs.filter(({ censored }) => !censored?.includes(name));
   const isCensored = finished.length < runs.length;
   if (isCensored && finished.length > 0 && unit !== "share") {
-    const { words } = meanValueOf(finished, { name, unit });
-    return { value: null, isCensored, words: words + unfinishedClause(runs.length - finished.length, runs.length) };
+    const clause = `unfinished in ${runs.length - finished.length} of ${runs.length} seeds`;
+    return withClause({ ...meanValueOf(finished, { name, unit }), isCensored }, ", ", clause);
   }
   const value = mean(values);
   return {
@@ -50,6 +52,6 @@ export function meanValueOf(runs: readonly RunMetrics[], { name, unit }: Pick<Me
   };
 }
 
-export function unfinishedClause(count: number, seeds: number): string {
-  return `, unfinished in ${count} of ${seeds} seeds`;
+function withClause({ words, parts = [words], ...rest }: MeanValue, separator: string, clause: string): MeanValue {
+  return { ...rest, value: null, words: words + separator + clause, parts: [...parts, clause] };
 }

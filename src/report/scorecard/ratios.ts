@@ -31,6 +31,6 @@ function isNoise(sample: RowValues, lowest: RowValues): boolean {
 
 /** The footnotes of a table with ratios. `moreSeeds` says how its reader gets more than one seed. */
 export function ratioNotes(seeds: number, moreSeeds: string): string[] {
-  const key = "× ratio to the lowest in the row; ≈ within 5 %";
+  const key = "× ratio to the metric's lowest value; ≈ within 5 %";
   return seeds > 1 ? [`${key} or the seeds' noise`] : [key, `one seed cannot show noise; for more, ${moreSeeds}`];
 }

@@ -1,9 +1,15 @@
 import { expect, test } from "vitest";
+import { settingsDifferences } from "../../../src/report/compare/settings-difference.ts";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
+import { isConditionField, setByPresets } from "../../../src/report/compare/task.ts";
 import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
+import { reportedScenario } from "../../../src/report/run/reported-scenario.ts";
 import { scorecardLines, scorecardMarkdown } from "../../../src/report/scorecard/layout.ts";
+import { rowsFor } from "../../../src/report/scorecard/rows.ts";
+import { scorecardOf } from "../../../src/report/scorecard/scorecard.ts";
+import { shippedProtocols } from "../../../src/scenario/protocol/registry.ts";
 import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
-import { reportOf } from "../../measure/support.ts";
+import { reportOf, scenarioOf } from "../../measure/support.ts";
 import fc from "../../property.ts";
 import { busiest, cardOf, median, reportWith, tail, times, wire } from "./commands.ts";
 
@@ -143,6 +149,44 @@ test.each([
   const isNamed = card.sentences.some((sentence) => sentence.includes("better"));
   expect([card.best.length > 0, cellsIn(card, median)[0].isBest, isNamed]).toEqual(times(3, hasWinner));
   expect(ratiosIn(card, median)).toEqual([undefined, "2.0×"]);
+});
+
+test("`setByPresets` lists exactly the conditions in which shipped presets differ", { tags: "slow" }, () => {
+  const [first, ...others] = shippedProtocols
+    .flatMap(({ presets }) => Object.keys(presets))
+    .map((preset) => reportedScenario(scenarioOf({ ...base, protocol: { preset } })));
+  const fields = others
+    .flatMap((other) => settingsDifferences(first, other))
+    .map(({ path }) => path.split(".").slice(0, 2).join("."))
+    .filter((field) => isConditionField(field) && !field.startsWith("measure."));
+  expect(new Set(fields)).toEqual(new Set(setByPresets));
+});
+
+test.each([true, false])("with descriptors %s, start-up has a value or a reason", { tags: "slow" }, (descriptors) => {
+  const report = reportOf({ ...base, cluster: { nodes: 2, overlay: "line", descriptors } });
+  const card = sideBySide(
+    ["a", "b"].map((name) => ({ name, report })),
+    ["membership.time"],
+  ).scorecard;
+  expect(cellsIn(card, "membership.time")[0].text === "–").toBe(!descriptors);
+  expect(card.footnotes.some((note) => note.includes("`cluster.descriptors`"))).toBe(!descriptors);
+});
+
+test("a narrow table puts the node and the count of seeds below the value", () => {
+  const runs = [[], [median]].map((censored) => ({ "bytes.busiestNode": 7, [busiest]: 500, censored }));
+  const text = scorecardLines(cardOf({ a: runs, b: runs }), 60).join("\n");
+  expect(text).toMatch(/median update( +100 ms){2}\n( +unfinished in){2}\n( +1 of 2 seeds){2}\n/);
+  expect(text).toMatch(/busiest node( +(~ )?500 B\/s){2} ≈\n( +node 7){2}\n/);
+});
+
+test("the bill has the ratio of rate times price, and none without a price", () => {
+  const { runs } = reportWith(times(2, { "steady.crossSiteWirePerSecond": 1e6 }));
+  const sides = [0.01, 0.03, undefined].map((pricePerGB) => ({ name: "", runs, pricePerGB }));
+  const { cells } = scorecardOf(sides, rowsFor(runs), { standings: [] }).rows.find(
+    ({ label }) => label === "monthly bill",
+  );
+  expect(cells.map(({ ratio }) => ratio)).toEqual([undefined, "3.0×", undefined]);
+  expect(cells[2].text).toBe("–");
 });
 
 test("the monthly volume has the ratio of its rate", () => {
