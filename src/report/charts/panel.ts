@@ -151,6 +151,7 @@ function datasetOf(curves: readonly Curve[], index: number, [xUnit, yUnit]: read
     pointStyle: shape.style,
     pointRotation: shape.turn,
     ...(radius > 0 && {
+      pointHoverRadius: radius + 1,
       pointBackgroundColor: points.map((point) => ((point.caveat ?? caveat) ? "#ffffff" : (point.colour ?? colour))),
       pointBorderColor: points.map((point) => point.colour ?? colour),
     }),

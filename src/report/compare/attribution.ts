@@ -1,6 +1,6 @@
 import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import type { Traits } from "../../scenario/metrics/metric.ts";
-import { type Change, type Comparison, isUnclear } from "./comparison.ts";
+import { bySize, type Change, type Comparison, isUnclear } from "./comparison.ts";
 
 /** The causes of a change in one area, the largest first. */
 export interface Attribution {
@@ -76,14 +76,9 @@ function byAmount(a: Change, b: Change): number {
 
 /** Over several seeds, changes that may be chance come last. */
 function byShare(a: Change, b: Change): number {
-  return Number(isUnclear(a)) - Number(isUnclear(b)) || share(b) - share(a);
+  return Number(isUnclear(a)) - Number(isUnclear(b)) || bySize(a, b);
 }
 
 function amount({ difference }: Change): number {
   return Math.abs(difference ?? Number.POSITIVE_INFINITY);
-}
-
-/** A change from no value, or from zero, counts as infinite. */
-function share({ relative }: Change): number {
-  return Math.abs(relative ?? Number.MAX_VALUE);
 }

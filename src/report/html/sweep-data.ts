@@ -1,4 +1,5 @@
 import type { MetricUnit } from "../../scenario/metrics/metric.ts";
+import type { Point } from "../charts/picture.ts";
 
 /** What the script of a sweep's page reads. */
 export interface SweepData {
@@ -24,7 +25,7 @@ export interface SweepMetric {
   readonly isBetterLow: boolean;
 }
 
-export interface SweepPoint {
+export interface SweepPoint extends Pick<Point, "caveat"> {
   /** For each axis the index of its level. */
   readonly levels: readonly number[];
   /** Means over the seeds, in the order of `metrics`; null where a run has no value. */

@@ -67,28 +67,20 @@ function planePicture(data: SweepData, choice: PlaneChoice, shown: readonly Plan
     };
   };
   const levels = data.axes[choice.colour]?.levels ?? [""];
-  const caveat = caveatIn(data);
   const looks = categoryLooks(levels.length);
   const curves = levels.map((label, level): Curve => {
     const points = shown
       .filter(({ point }) => (point.levels[choice.colour] ?? 0) === level)
-      .map((one) => ({ ...one, name: nameOf(data, one.point), ...(one.point.warnings.length > 0 && { caveat }) }));
+      .map((one) => ({ ...one, name: nameOf(data, one.point), ...(one.point.caveat && { caveat: one.point.caveat }) }));
     return { label, points, kind: "dots", radius: 6, look: looks[level] as Look };
   });
   return {
     file: "trade-offs",
-    title: "all points",
+    title: "the points",
     heading: "",
     notes: [],
     panels: [{ x: axisOf("x"), y: axisOf("y"), curves }],
   };
-}
-
-function caveatIn({ points }: SweepData): string {
-  const flaws = points
-    .flatMap(({ warnings }) => warnings)
-    .map((warning) => (warning.startsWith("violates ") ? "violates expect" : warning.replace(/:.*/s, "")));
-  return [...new Set(flaws)].join(" or ");
 }
 
 function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): PlanePoint[] {
