@@ -7,6 +7,7 @@ import {
   LineElement,
   LogarithmicScale,
   PointElement,
+  ScatterController,
   Tooltip,
 } from "chart.js";
 import type { Time } from "../../kernel/time.ts";
@@ -20,7 +21,16 @@ import { binaryTicks } from "./ticks.ts";
 import { isEmpty, replayPicture, type Series, type TimePanel } from "./time-panel.ts";
 import type { View } from "./view.ts";
 
-Chart.register(Filler, LinearScale, LineController, LineElement, LogarithmicScale, PointElement, Tooltip);
+Chart.register(
+  Filler,
+  LinearScale,
+  LineController,
+  LineElement,
+  LogarithmicScale,
+  PointElement,
+  ScatterController,
+  Tooltip,
+);
 
 /** A chart whose cursor and range follow the timeline, once it is drawn. */
 export class PanelChart {

@@ -33,7 +33,7 @@ async function open(file: string, hash = ""): Promise<Page> {
     if (!/^(file|data|blob):/.test(request.url())) problems.push(`request to ${request.url()}`);
   });
   await page.goto(`file://${file}${hash}`);
-  await page.locator(".strip, .plane canvas").first().waitFor();
+  await page.locator(".strip, .plane .plot canvas").first().waitFor();
   return page;
 }
 
@@ -68,7 +68,7 @@ async function clickWhere(page: Page, hint: RegExp): Promise<void> {
 
 /** In the page: a pixel in the colour of the first level. */
 const placeOfPoint = `(() => {
-  const canvas = document.querySelector(".plane canvas");
+  const canvas = document.querySelector(".plane .plot canvas");
   const { data, width, height } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
   const scale = canvas.getBoundingClientRect().width / width;
   const places = [];
@@ -320,7 +320,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
     const page = await open(file);
     const { x, y } = (await page.evaluate(placeOfPoint)) as { x: number; y: number };
     const opened = page.context().waitForEvent("page");
-    await page.locator(".plane canvas").click({ position: { x, y } });
+    await page.locator(".plane .plot canvas").click({ position: { x, y } });
     const run = await opened;
     await run.locator(".strip").waitFor();
     expect(run.url()).toMatch(/small-sweep\/point-[12]\.html/);

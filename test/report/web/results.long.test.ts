@@ -124,7 +124,7 @@ charts: { labels: { 2: "<img src=x>" } }
     expect(await page.locator(".chart").first().getAttribute("data-figure")).toBe(first);
     expect(await page.locator("img:not(.pictures img)").count()).toBe(0);
     const offers = await page.locator(".downloads").all();
-    expect(offers).toHaveLength(await page.locator(".plot canvas, .plane canvas, .graphs").count());
+    expect(offers).toHaveLength(await page.locator(".plot canvas, .graphs").count());
     for (const offer of offers) {
       const saved = async (name: string) => {
         // Chromium drops downloads beyond ten a second.
