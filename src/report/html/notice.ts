@@ -7,7 +7,7 @@ export function notice(label: string, text: string): Markup {
 }
 
 /** Text in which backticks enclose code. */
-function codeInText(text: string): Markup {
+export function codeInText(text: string): Markup {
   return html`${codeSpans(text).map((part, index) => (index % 2 === 0 ? unbroken(part) : html`<code>${part}</code>`))}`;
 }
 

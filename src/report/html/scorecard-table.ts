@@ -1,18 +1,17 @@
-import { codeSpans } from "../safe-text.ts";
 import { type GroupedRow, groupedRows, maxColumns, shownRows } from "../scorecard/layout.ts";
 import type { Scorecard, ScorecardCell } from "../scorecard/scorecard.ts";
-import { withUnitsTied } from "../text-layout.ts";
 import { html, type Markup } from "./markup.ts";
+import { codeInText } from "./notice.ts";
 
 /** The table, its footnotes and the verdict, with the other rows behind a click. `name` tells a page's tables apart. */
 export function scorecardBlock(card: Scorecard, name = "scorecard"): Markup {
   const { footnotes, sentences } = card;
   const details = groupedRows(card).filter(({ isDetail }) => isDetail);
   return html`<div class="scorecard">${table(card, shownRows(card), name)}
-${footnotes.length === 0 ? null : html`<p class="note">${withCode(footnotes.join("; "))}</p>`}
+${footnotes.length === 0 ? null : html`<p class="note">${codeInText(footnotes.join("; "))}</p>`}
 ${details.length === 0 ? null : html`<details><summary>More rows</summary>${table(card, details, `${name}, more rows`)}</details>`}
 </div>
-${sentences.map((sentence) => html`<p>${withCode(sentence)}</p>`)}`;
+${sentences.map((sentence) => html`<p>${codeInText(sentence)}</p>`)}`;
 }
 
 function table(card: Scorecard, rows: readonly GroupedRow[], name: string): Markup {
@@ -27,7 +26,7 @@ function upright({ field, sides }: Scorecard, rows: readonly GroupedRow[]): Mark
     const group = row.section
       ? html`<th scope="rowgroup" rowspan="${length}">${row.section}</th>`
       : html`<td rowspan="${length}"></td>`;
-    const note = hasNotes ? html`<td class="text">${withCode(row.notes?.join(" ") ?? "")}</td>` : null;
+    const note = hasNotes ? html`<td class="text">${codeInText(row.notes?.join(" ") ?? "")}</td>` : null;
     return html`<tr>${index === 0 ? group : null}<th scope="row">${labelOf(row)}</th>${row.cells.map(cellOf)}${note}</tr>\n`;
   };
   const titles = sides.map((side) => html`<th scope="col" class="number">${side || "value"}</th>`);
@@ -60,8 +59,4 @@ function labelOf({ metric, label }: GroupedRow): Markup {
 
 function cellOf({ text, ratio, isBad }: ScorecardCell): Markup {
   return html`<td class="number">${isBad ? html`<strong class="worse">${text}</strong>` : text}${ratio ? html`<span class="ratio"> ${ratio}</span>` : null}</td>`;
-}
-
-function withCode(text: string): Markup {
-  return html`${codeSpans(text).map((part, index) => (index % 2 === 0 ? withUnitsTied(part) : html`<code>${part}</code>`))}`;
 }
