@@ -1,4 +1,5 @@
 import type { MetricUnit } from "../../scenario/metrics/metric.ts";
+import type { Point } from "../charts/picture.ts";
 
 /** What the script of a sweep's page reads. */
 export interface SweepData {
@@ -24,15 +25,13 @@ export interface SweepMetric {
   readonly isBetterLow: boolean;
 }
 
-export interface SweepPoint {
+export interface SweepPoint extends Pick<Point, "caveat"> {
   /** For each axis the index of its level. */
   readonly levels: readonly number[];
   /** Means over the seeds, in the order of `metrics`; null where a run has no value. */
   readonly values: readonly (number | null)[];
   /** Indices of the values that are only lower bounds. */
   readonly censored: readonly number[];
-  /** Whether it meets `expect`; null without any. */
-  readonly meets: boolean | null;
   /** What it violates, and what it did not deliver. */
   readonly warnings: readonly string[];
   /** False where it has no alternative, or delivered less than one. */
