@@ -17,7 +17,7 @@ export interface Best {
   readonly meeting: readonly number[];
   /** What is to be as good as possible within it; null where the sweep draws only metrics without a direction. */
   readonly objective: MetricName | null;
-  /** One for each environment with a choice, or else one for the whole sweep. None if only conditions vary. */
+  /** One for each environment with a choice, or else one for the whole sweep. */
   readonly groups: readonly BestOfGroup[];
 }
 
@@ -44,8 +44,7 @@ export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Co
   const objectives = objectivesOf(sweep);
   const winners = new Set(contests.flatMap(({ standing }) => standing.best));
   const choices = choicesIn(sweep.axes, judged);
-  const isChoice = variedAxes(sweep.axes).some((axis) => !isEnvironment(assertDefined(sweep.axes[axis])));
-  const groups = choices.length > 0 || !isChoice ? choices : [{ levels: sweep.axes.map(() => null), points: judged }];
+  const groups = choices.length > 0 ? choices : [{ levels: sweep.axes.map(() => null), points: judged }];
   return {
     meeting: judged.filter(({ meets }) => meets).map(({ point }) => point),
     objective: objectives[0] ?? null,
@@ -62,6 +61,11 @@ export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Co
       };
     }),
   };
+}
+
+/** False where only conditions vary. Programs still find a group then, but people are told of no winner. */
+export function hasChoice({ axes }: SweepResult): boolean {
+  return variedAxes(axes).some((axis) => !isEnvironment(assertDefined(axes[axis])));
 }
 
 /** A metric with a limit only has to stay within it, so the others come first. Later ones break ties. */
@@ -119,10 +123,10 @@ const maxGroups = 6;
 
 /** The `--set` options of each recommended point, and what it is recommended for. */
 export function recommendations(
-  { points, best }: SweepStatistics & { readonly best: Best | null },
+  { sweep, points, best }: SweepStatistics & { readonly best: Best | null },
   setLine: SetLine,
 ): { label: string; line: string }[] {
-  if (best === null) return [];
+  if (best === null || !hasChoice(sweep)) return [];
   const { objective, groups } = best;
   const lead =
     objective === null
