@@ -55,7 +55,14 @@ test("a baseline must last beyond three mean intervals of a churn", () => {
 
 test("compare gives both sides the longer duration, also if `auto` was set for both", () => {
   const later = "workload.0.at=200s";
-  const request = { files: ["s.yaml"], overrides: [later], both: ["duration=auto"], vary: null, seeds: null };
+  const request = {
+    files: ["s.yaml"],
+    overrides: [later],
+    both: ["duration=auto"],
+    vary: null,
+    metrics: [],
+    seeds: null,
+  };
   const sides = readSides(request, { cwd: folderWith({ "s.yaml": text }) });
   const { duration } = parseScenario(text, { set: [later] });
   expect(sides.map(({ loaded }) => loaded.scenario.duration)).toEqual([duration, duration]);

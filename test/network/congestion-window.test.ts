@@ -26,6 +26,7 @@ function flights(count: number, events: readonly Event[], first = 10_000): numbe
     scheduler,
     {
       senderId: 1,
+      slowStartAfterIdle: true,
       roundTrip: () => roundTrip,
       queueingDelay: () => 0,
       windowWaited: () => {},

@@ -340,6 +340,8 @@ const corrections: readonly Correction[] = [
     reason: "a split does not last if a rejoin heals it, or a node is due back",
     changes: /^(?:recovery\.split|connected)$/,
     affectsRun: ({ metrics }) => Boolean(metrics["recovery.split"]),
+    affects: ({ protocol, faults, duration }) =>
+      !isCockroach(protocol) || faults.some((fault) => !isPermanent(fault, faults, duration)),
   },
   {
     since: "0.7.0",
