@@ -39,7 +39,11 @@ test("names with spaces between commas are not names with commas between spaces"
 });
 
 test("decimal commas in every row are not taken for R's row names", () => {
-  expect(() => asTable("from,to,rtt\na,b,30,5")).toThrow("between quotation marks");
+  for (const read of [asTable, asGraph]) expect(() => read("from,to,rtt\na,b,30,5")).toThrow("between quotation marks");
+});
+
+test.each(["km,a,b\na,0,1000\nb,1000,0", "# distances in km\na,b,1000"])("%j is 5 ms either way", (text) => {
+  for (const read of [asTable, asGraph]) expect(read(text).network.latency[1]).toBe(5e6);
 });
 
 describe.each([

@@ -39,6 +39,10 @@ describe("replayed outages", () => {
     "node,start_s,duration_s,status\n2,0,12,resolved\n4,15,5,failed",
     "node,start_s,duration_s,status\n2,0,12,1\n4,15,5,0",
     "node,start_s,duration_s,note\n2,0,12,ok\n4,15,5,power failure\n3,900,5,disk",
+    "Event,Monitor,Time,Duration,Duration (in mins.)\nDown,2,0,0 mins,0\nUp,2,12 s,5 mins,5\nDown,4,15 s,1 min,1\nUp,4,20 s,1 hr,60",
+    "node_id,up,event_start_time,event_end_time\n2,1,872618300,872618400\n2,0,872618400,872618412\n4,0,872618415,872618420",
+    "node,state,start_s,end_s\n3,Operational,0,50\n2,Down,0,12\n4,Down,15,20",
+    "instance,status,start_s,end_s\n2,firing,0,\n2,resolved,0,12\n4,resolved,15,20",
     "host,date,start,end\n2,2026-03-04,23:59:50,00:00:02\n4,2026-03-05,00:00:05,00:00:10",
     "node,start,start_time,duration\n2,12/31/2025,11:59:50 PM,PT12S\n4,1/1/2026,12:00:05 AM,0 days 00:00:05",
     "# dates: day first\nnode,start,duration_s\n2,1/2/26 23:59:50,12\n4,2/2/26 0:00:05,5",
@@ -54,6 +58,10 @@ describe("replayed outages", () => {
     ["node,date,start,end_date,end\n2,2026-03-04,0:00:10,2026-03-06,", "expected a time such as"],
   ])("never lose the date of their end: %j", (text, message) => {
     expect(() => replayed(text, { at: "5 s" })).toThrow(message);
+  });
+
+  test("say that a time of day without a date is read as a span", () => {
+    expect(replayed("time,node,event\n00:00:20,2,down\n23:59:50,2,up").remarks.join()).toContain("needs its date");
   });
 
   test("include those whose present state is up", () => {
@@ -118,6 +126,7 @@ describe("replayed outages", () => {
     ["time,node,mended\n1 s,2,2 s", '"end" or "duration"'],
     ["time,node,event\n1 s,2,down\n2 s,2,degraded", 'o.csv:3:7: expected down or up, found "degraded"'],
     ["node,start_s,end_s,event_type\n2,1,2,0\n2,2,9,1", 'Call this column "up" or "down"'],
+    ["time,node,status,mended\n1 s,2,down,2 s", '"end" or "duration"'],
     ["node,start,end\n2,1 s,1 s", "an outage longer than 0 s"],
     ["node,start_s,end_s\n2,5,1772618400", "o.csv:2:5: expected a time without a date"],
     ["node,start\n2,2026-03-04 10:00 CST", "an offset such as"],

@@ -11,7 +11,8 @@ export interface StateColumn {
 
 const down =
   /\b(?:down|off(?:line)?|un(?:available|reachable|healthy)|not ?ready|dead|fail(?:ed|ure)?|crash(?:ed)?|stop(?:ped)?|paused?|poweroff|shutdown|kill(?:ed)?|leave|left|removed?|disconnect(?:ed)?|(?:outage|fault) start)$/;
-const up = /^(?:node |host )?(?:up|on(?:line)?|ok|available|reachable|healthy|ready|alive|running)$/;
+const up =
+  /^(?:node |host )?(?:up|on(?:line)?|ok|available|reachable|healthy|ready|alive|running|active|operational|normal|good|in service)$/;
 
 /** They end an outage in a log of events. Beside an end or a duration, they only describe it. */
 const comesBack =

@@ -107,19 +107,22 @@ const tableKind: TableKind<Column> = {
       timed("start"),
       timed("(?:start(?:ed)?|begin|failed|crash(?:ed)?)(?: ?time| at)?|down at|from"),
       timed("time|timestamp|at|t"),
+      ...momentNames("start(?:ed|s)?|beg[ia]n|fail(?:ed|ure)|opened|from|down(?! ?time|$)"),
+      // Like "up", it may hold states instead.
       timed("down"),
-      ...momentNames("start(?:ed|s)?|beg[ia]n|fail(?:ed|ure)|opened|from|down(?! ?time)"),
       timed(`(?:${subject})?(?:(?:date ?|unix ?)?time(?:stamp)?|ts|epoch|hour)`),
       timed(`(?:${subject})?date`),
     ),
     end: called(
       timed("end"),
-      timed("(?:end(?:ed)?|stop|recovered|resolved)(?: ?time| at)?|(?:up|back)(?: at)?|to|until"),
+      timed("(?:end(?:ed)?|stop|recovered|resolved)(?: ?time| at)?|up at|back(?: at| online)?|to|until"),
       ...momentNames(
-        "end(?:ed|s)?|stop|finish(?:ed)?|recover(?:ed|y)|resolved|restor(?:ed|ation)|fixed|closed|to|up(?! ?time)",
+        "end(?:ed|s)?|stop|finish(?:ed)?|recover(?:ed|y)|resolved|restor(?:ed|ation)|fixed|closed|to|up(?! ?time|$)",
       ),
+      timed("up"),
     ),
     duration: called(
+      /^duration$/,
       timed("duration"),
       timed("down ?time|(?:down )?for|length|restart"),
       timed(`${subject}(?:duration|length)|minutes|seconds`),
@@ -151,34 +154,31 @@ class OutageReader {
     // A column called "up" may hold ends or states.
     const candidates = [...table.ignored(), table.index("kind"), table.index("end")];
     const state = stateColumn(table.header, rows, candidates, ends.length > 0);
-    if (state === undefined) {
-      // Without ends, no node comes back. That is only believable if no other column could have held them.
-      const [other] = table.ignored();
-      if (ends.length === 0 && other !== undefined)
-        failAt(
-          table.header,
-          other,
-          'expected a column "end" or "duration", left empty where a node stays down, or one that says down or up',
-        );
-      return rows.map((row) => this.#interval(row));
-    }
-    const downs = rows.filter(state.isDown);
-    const hasEnd = (row: TableRow) => ends.some((end) => table.index(end) !== state.index && this.#times.has(row, end));
-    if (downs.some(hasEnd)) {
-      table.use(state.index);
-      table.note(
-        remark("upRows")`${rows.length - downs.length} of ${rows.length} rows say that a node is up: left out`,
+    const downs = rows.filter((row) => state?.isDown(row) ?? true);
+    // Without ends, no node comes back. That is only believable if no other column could have held them.
+    const other = table.ignored().find((index) => index !== state?.index);
+    if (ends.length === 0 && downs.length === rows.length && other !== undefined)
+      failAt(
+        table.header,
+        other,
+        'expected a column "end" or "duration", left empty where a node stays down, or rows that say down and up',
       );
-      return downs.map((row) => this.#interval(row));
-    }
-    // In a list of outages with their present state, "down" only marks those that have not ended.
+    if (state === undefined) return this.#intervals(rows);
+    const hasEnd = (row: TableRow) => ends.some((end) => table.index(end) !== state.index && this.#times.has(row, end));
     const isList = rows.some(hasEnd) && (ends.includes("end") || /start/i.test(table.heading("start")));
-    return isList ? rows.map((row) => this.#interval(row)) : this.#betweenEvents(rows, state);
+    if (!isList) return this.#betweenEvents(rows, state);
+    // In a list of outages with their present state, "down" only marks those that have not ended.
+    if (!downs.some(hasEnd)) return this.#intervals(rows);
+    table.use(state.index);
+    table.note(remark("upRows")`${rows.length - downs.length} of ${rows.length} rows say that a node is up: left out`);
+    return this.#intervals(downs);
   }
 
-  /** An outage lasts from a down to the node's next up. Monitors repeat a state at each poll. */
+  /** An outage lasts from a down to the node's next up. Monitors repeat a state at each poll, and round durations. */
   #betweenEvents(rows: readonly TableRow[], state: StateColumn): Outage[] {
     this.#table.use(state.index);
+    if (this.#table.index("duration") >= 0)
+      this.#table.note(remark("upRows")`an outage ends with the next up; its duration counts only without one`);
     const events = rows.map((row) => ({ row, at: this.#times.moment(row, "start") }));
     // Events of the same time keep their order, also in a log with the newest first.
     if (events.every(({ at }, index) => at <= (events[index - 1]?.at ?? at)) && events[0]?.at !== events.at(-1)?.at)
@@ -190,10 +190,10 @@ class OutageReader {
       const key = nodes.join();
       const outage = open.get(key);
       if (state.isDown(row)) {
-        open.set(
-          key,
-          outage ?? { nodes, at, lasts: never, kind: kindCalled(cellText(row, state.index)) ?? this.#kind(row) },
-        );
+        if (outage?.lasts === never) continue;
+        if (outage !== undefined) ended.push(outage);
+        const lasts = (this.#times.has(row, "duration") && this.#times.span(row, "duration").length) || never;
+        open.set(key, { nodes, at, lasts, kind: kindCalled(cellText(row, state.index)) ?? this.#kind(row) });
       } else if (outage === undefined) {
         this.#table.note(remark("idleUp")`an up that follows no down does nothing, as in line ${row.line}`);
       } else {
@@ -204,9 +204,15 @@ class OutageReader {
     return [...ended, ...open.values()];
   }
 
-  #interval(row: TableRow): Outage {
-    const at = this.#times.moment(row, "start");
-    return { nodes: this.#nodes(row), kind: this.#kind(row), at, lasts: this.#downtime(row, at) };
+  /** An alert has a row without an end when it fires, and another with the same start when it is resolved. */
+  #intervals(rows: readonly TableRow[]): Outage[] {
+    const all = rows.map((row) => {
+      const at = this.#times.moment(row, "start");
+      return { nodes: this.#nodes(row), kind: this.#kind(row), at, lasts: this.#downtime(row, at) };
+    });
+    const idOf = ({ nodes, kind, at }: Outage) => `${nodes} ${kind} ${at}`;
+    const resolved = new Set(all.filter(({ lasts }) => lasts !== never).map(idOf));
+    return all.filter((outage) => outage.lasts !== never || !resolved.has(idOf(outage)));
   }
 
   #downtime(row: TableRow, at: Time): Duration {

@@ -59,6 +59,12 @@ export class TimeReader<Column extends string> {
     const date = this.#date(row, column);
     if (this.isDated !== (date !== undefined))
       this.#fail(row, column, `${this.isDated ? "a date" : "a time without a date"}, as in the first row`);
+    if (date === undefined && /^(?:0[1-9]|1\d|2[0-3]):\d\d:/.test(this.#text(row, column)))
+      this.#table.note(
+        remark(
+          "clockTimes",
+        )`${show(this.#text(row, column))} is read as hours into the run; a time of day needs its date`,
+      );
     if (date === undefined) return this.span(row, column).length;
     const moment = (date - this.#origin) * microsecond;
     if (!this.#borrowsDate(row, column)) return moment;
@@ -75,8 +81,9 @@ export class TimeReader<Column extends string> {
     const span = readSpan(text, this.#unit(column) ?? this.#usualUnit);
     if (span !== undefined) return span;
     if (/\d[-/:]\d/.test(text)) this.#fail(row, column, 'a time such as "90 s" or "0:01:30"');
-    if (/^4\d{4}\.\d{5}/.test(text))
-      this.#fail(row, column, "a unit, or a date in place of a spreadsheet's day number");
+    if (/^(?:19|20)\d{12}$/.test(text))
+      this.#fail(row, column, 'a date with separators, such as "2026-03-14 10:00:00"');
+    if (/^4\d{4}\.\d/.test(text)) this.#fail(row, column, "a unit, or a date in place of a spreadsheet's day number");
     if (this.lacksUnit(row, column))
       this.#fail(row, column, `a unit in the cell, or in the heading as in "${column}_s"`);
     const problem = durationField.safeParse(text).error?.issues[0]?.message ?? "expected a time";

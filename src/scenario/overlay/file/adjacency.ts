@@ -1,4 +1,4 @@
-import { latencyRank } from "../../table/headings.ts";
+import { latencyRank, metresIn } from "../../table/headings.ts";
 import { cellText, failAt } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { dictionaryIn, type GraphRow, isWholeNumber, nodeInCell, nodesInColumns } from "./graph-rows.ts";
@@ -108,7 +108,7 @@ export function looksLikeMatrix({ rows, left }: SquareTable): boolean {
 
 /** Throws `ScenarioError` for a negative entry, which is an edge in a Laplacian and none in a table of distances. */
 export function readAdjacencyMatrix({ names, rows, left, corner = "" }: SquareTable): NamedGraph {
-  const heading = Number.isFinite(latencyRank(corner)) ? corner : "weight";
+  const heading = Number.isFinite(latencyRank(corner)) || metresIn(corner) ? corner : "weight";
   const graph = new NamedGraph("an adjacency matrix", true);
   for (const [a, row] of rows.entries()) {
     graph.node(names?.[a] ?? `${a + 1}`);

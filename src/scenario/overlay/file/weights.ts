@@ -3,7 +3,7 @@ import { parseDuration, parseSpeed } from "../../../kernel/units.ts";
 import { remark } from "../../coded-remark.ts";
 import { defaults } from "../../defaults.ts";
 import { suggestion } from "../../nearest-name.ts";
-import { throwMistakes } from "../../scenario-error.ts";
+import { ScenarioError, throwMistakes } from "../../scenario-error.ts";
 import { graphSites } from "../../sites/graph-file-sites.ts";
 import { latencyAlong, maxSites } from "../../sites/graph-sites.ts";
 import { LatencyCells } from "../../sites/latencies/cells.ts";
@@ -47,6 +47,7 @@ export function ownNetwork(overlay: OverlayFile): OwnNetwork {
   const refuse = (problem: string) => refuseGraph(source.file, `${problem}; ${addSites}`);
   if (count > maxSites) refuse(`a graph can supply the latencies of at most ${maxSites} nodes, and this has ${count}`);
   if (count < overlay.count) refuse(`the graph has latencies for ${count} of the cluster's ${overlay.count} nodes`);
+  checkWidths(overlay);
   const [first, cutOff] = walkOverlay(count, graph.edges).parts.map(([node = 0]) => show(shownNames(graph)[node]));
   if (cutOff !== undefined) refuse(`no path leads from ${first} to ${cutOff}, so their latency is unknown`);
   const weights = weightNames(graph);
@@ -140,6 +141,20 @@ function weightedSites(overlay: OverlayFile, column: string, homes: readonly num
     reading: `${source.file}: ${show(column)} as ${cells.describe()}; ${formatLatencies({ names, latency })}`,
     ...(assumed && { assumed }),
   };
+}
+
+/** A number beyond the last heading shows that a comma has split a value or a name. */
+function checkWidths({ source, graph, settings }: OverlayFile): void {
+  if (graph.table?.separator !== "," || settings.column?.startsWith("column ")) return;
+  const isUnnamed = (name = "") => /^column \d+$/.test(name);
+  for (const { line, values } of graph.attributes.values()) {
+    const [[first] = [], ...others] = values;
+    if (!isUnnamed(first) && others.some(([name, text]) => isUnnamed(name) && /^\d/.test(text)))
+      throw new ScenarioError(
+        { file: source.file, line, column: 1 },
+        "more fields than columns; put a number or name that has a comma in it between quotation marks",
+      );
+  }
 }
 
 function cellsOf({ source, graph, settings }: OverlayFile, column: string): LatencyCells {

@@ -7,6 +7,7 @@ import { tidyName } from "../../spelling.ts";
 import {
   directionIn,
   isDistance,
+  latencyRank,
   metresIn,
   timeUnitOf,
   unitIn,
@@ -112,7 +113,10 @@ export class LatencyCells {
   begin(heading: string, cells: () => Iterable<string>, usual: LatencyTableOptions["values"] = "round-trip"): void {
     this.#cells = cells;
     const { unit, values } = this.options;
-    if (unit === undefined || unit === "km") this.#metres = metresIn(heading) ?? (unit && 1000);
+    const isTime = unitIn(heading) !== undefined || Number.isFinite(latencyRank(heading));
+    const caption = isTime ? undefined : this.#titles.find((text) => /^\W*(?:distance|length)s?\b/i.test(text));
+    if (unit === undefined || unit === "km")
+      this.#metres = metresIn(heading) ?? metresIn(caption ?? "") ?? (unit && 1000);
     if (this.hasDistances) {
       this.#isOneWay = values !== "round-trip";
       this.note(remark("distances")`latencies are computed from distances at ${this.#speed / 1e6} km/ms`);
