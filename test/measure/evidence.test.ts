@@ -566,14 +566,16 @@ test.for([
 );
 
 test.for([
-  ["0 s", ["recovery.split"]],
-  ["3 min", []],
+  ["0 s", ["recovery.split"], "150 s"],
+  ["0 s", ["recovery.split"], "96 s"],
+  ["3 min", [], "150 s"],
+  ["3 min", [], "96 s"],
 ] as const)(
   "with a rejoin every %s, views that end split have the defects %j",
   { tags: "slow" },
-  ([every, defects]) => {
+  ([every, defects, duration]) => {
     const { runs, scenario, metrics } = floodReport({
-      duration: "150 s",
+      duration,
       protocol: { preset: "memberlist-lan", rejoinInterval: every },
       cluster: { nodes: 4 },
       faults: [{ at: "15 s", for: "80 s", partition: [["1-2"], ["3-4"]] }],
@@ -608,6 +610,18 @@ describe("a flood along a line", { tags: "slow" }, () => {
     expect(restarted).toBe(alone);
   });
 
+  test("does not blame the crash of a node that had sent its only copy", () => {
+    const faults = [
+      { at: "9 s", degrade: { between: [2, 3], loss: "99.9999 %" } },
+      { at: "10.5 s", crash: 2, restart: "1 s" },
+    ];
+    expect(whyUnconverged(floodReport({ cluster, faults }))).toContain("the network lost the copy from node 2");
+  });
+
+  test("does not end connected behind a dead node", () => {
+    expect(floodReport({ cluster, faults: [{ at: "9 s", crash: 5 }] }).metrics.connected).toBe(0);
+  });
+
   test("blames the cut that dropped a delayed update, and not one that had healed", () => {
     const faults = [
       { at: "9 s", for: "12 s", pause: 2 },
@@ -632,4 +646,32 @@ test("a star whose hub is due back from churn is not broken", { tags: "slow" }, 
     faults: [{ at: "15 s", churn: { every: "1 s", down: "80 s", nodes: [1], keep: 0 } }],
   });
   expect([metrics.connected, defectsOf(runs, scenario)]).toEqual([0, []]);
+});
+
+test("a leaf's partition keeps all its updates, and none of the nodes that the hub cuts off", { tags: "slow" }, () => {
+  const { faults, dissemination } = floodReport({
+    duration: "60 s",
+    protocol: { preset: "cockroach-25.4" },
+    cluster: { nodes: 8, overlay: "star" },
+    workload: [{ key: "k", from: 2, every: "1 s", size: "100 B" }],
+    faults: [
+      { at: "10 s", partition: [[8], ["1-7"]] },
+      { at: "35 s", for: "2 s", pause: 1 },
+    ],
+  }).measurements;
+  expect(faults.map(({ impact }) => impact.cutOff.nodes)).toEqual([1, 5]);
+  expect(faults[0].impact.spread.incomplete).toBe(dissemination.incomplete);
+});
+
+test("a loss has its own cause if membership was lost only later", { tags: "slow" }, () => {
+  const report = floodReport({
+    duration: "80 s",
+    protocol: { preset: "memberlist-lan" },
+    cluster: { nodes: 6 },
+    faults: [
+      { at: "9.5 s", for: "3 s", partition: [[3], ["rest"]] },
+      { at: "40 s", partition: [[6], ["rest"]] },
+    ],
+  });
+  expect(whyUnconverged(report)).toMatch(/blocked by the partition of node 3 .* Membership .* partition of node 6/);
 });

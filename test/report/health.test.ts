@@ -62,6 +62,7 @@ test.each([
   ],
   ["a star without its hub", hubless, "recovery.split"],
   ["halves that forgot each other", forgotten, "recovery.split"],
+  ["such halves just after their partition", { ...forgotten, duration: "81 s" }, "recovery.split"],
   ["a partition that never ends", { ...forgotten, faults: [{ at: "10 s", partition: halves }] }, "recovery.split"],
   ["a pause that never ends", { ...forgotten, faults: [{ at: "10 s", pause: 4 }] }, "recovery.split"],
   ["a star that has just lost its hub", { ...hubless, faults: [{ at: "59 s", powerOff: 1 }] }, "recovery.split"],
@@ -87,7 +88,7 @@ test("a node that is awaited in vain is broken, and the advice is more time", { 
 
 test.each([
   ["it heals", { protocol: { preset: "memberlist-lan", rejoinInterval: "10 s" } }],
-  ["the partition has only just ended", { duration: "81 s" }],
+  ["it heals after the end", { duration: "81 s", protocol: { preset: "memberlist-lan", rejoinInterval: "50 s" } }],
   ["a node has only just returned", { faults: [{ at: "10 s", crash: 4, restart: "109999 ms" }] }],
   ["the hub has only just returned", { ...hubless, faults: [{ at: "6 s", crash: 1, restart: "53999 ms" }] }],
 ])("a split is no defect if %s", { tags: "slow" }, (_, fields) =>

@@ -48,7 +48,7 @@ export class SpreadLog {
     const span = { from: struck.from - margin, to: struck.to - margin };
     // Nobody needs an expired version any more, so it counts only if it was lost in the calm.
     const lost = this.#lacking.filter(({ since, isExpired }) => !isExpired || since >= (after?.from ?? struck.to));
-    const own = lost.filter(({ since, faults }) => since < span.to && faults.some(struck.includes)).length;
+    const own = lost.filter(({ faults }) => faults.some(struck.includes)).length;
     const inSpan = lost.filter(({ since }) => isIn(span, since));
     const unexplained = inSpan.filter(({ faults }) => faults.length === 0);
     const hits = own + (unexplained.some(({ since }) => since < struck.nextFrom) ? unexplained.length : 0);

@@ -337,9 +337,9 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
-    reason: "a split does not last if a rejoin heals it, or a node is due back",
+    reason: "a run waits to see whether split views heal, and a node that is due back splits nothing",
     changes: /^(?:recovery\.split|connected)$/,
-    affectsRun: ({ metrics }) => Boolean(metrics["recovery.split"]),
+    affectsRun: ({ metrics }) => Boolean(metrics["recovery.split"]) || (metrics["membership.share"] ?? 1) < 1,
     affects: ({ protocol, faults, duration }) =>
       !isCockroach(protocol) || faults.some((fault) => !isPermanent(fault, faults, duration)),
   },

@@ -62,14 +62,14 @@ function formatCutOff(bySeed: readonly (readonly Struck[])[]): string {
   const cutsBySeed = bySeed.map((struck) => struck.flatMap(({ impact }) => impact.cutOff ?? []));
   const cuts = cutsBySeed.flat();
   if (cuts.length === 0) return "no live node cut off";
+  const { longest } = worstBy(cuts, (cut) => cut.longest);
   const lasting = cuts.filter(({ atEnd }) => atEnd.length > 0);
   if (lasting.length > 0) {
     const worst = worstBy(lasting, (cut) => cut.longest);
     const nodes = new Set(cutsBySeed.find((own) => own.includes(worst))?.flatMap(({ atEnd }) => atEnd));
-    return `${countOf(nodes.size, "live node")} cut off for ${formatMetric(worst.longest, "ns", true)}`;
+    return `${countOf(nodes.size, "live node")} cut off for ${formatMetric(longest, "ns", true)}`;
   }
   const { nodes } = worstBy(cuts, (cut) => cut.nodes);
-  const { longest } = worstBy(cuts, (cut) => cut.longest);
   return `${countOf(nodes, "live node")} cut off for ${nodes > 1 || cuts.length > 1 ? "up to " : ""}${formatDuration(longest)}`;
 }
 

@@ -73,7 +73,7 @@ describe("a lost update", () => {
   test.each([
     [984, "blocked", 1],
     [2984, "blocked", 1],
-    [2985, "blocked", undefined],
+    [2985, "blocked", 1],
     [1500, "elsewhere", undefined],
     [2500, "lost", undefined],
     [1999, "expired", undefined],
