@@ -5,10 +5,13 @@ import type { ProtocolCounts } from "./measurements.ts";
 /** Sums up a protocol's own counters, and the parts of its messages. */
 export function protocolCountsProbe({ parts, metrics }: Driver): Probe & { measurement(): ProtocolCounts } {
   const counts = new Map<string, number>();
-  const bytes = Object.fromEntries(parts.map((part) => [part, 0]));
+  const bytes = new Float64Array(parts.length);
   const ofParts: Probe = {
     messageSent(_, __, { parts: sent }) {
-      for (const part in sent) bytes[part] = (bytes[part] ?? 0) + (sent[part] ?? 0);
+      for (const part in sent) {
+        const at = parts.indexOf(part);
+        bytes[at] = (bytes[at] ?? 0) + (sent[part] ?? 0);
+      }
     },
   };
   return {
@@ -20,7 +23,7 @@ export function protocolCountsProbe({ parts, metrics }: Driver): Probe & { measu
     },
     measurement: () => ({
       counters: Object.entries(metrics).map(([name, { label }]) => ({ name, label, value: counts.get(name) ?? 0 })),
-      parts: { ...bytes },
+      parts: Object.fromEntries(parts.map((part) => [part, bytes[parts.indexOf(part)] ?? 0])),
     }),
   };
 }

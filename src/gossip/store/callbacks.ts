@@ -87,7 +87,7 @@ export class Callbacks {
   }
 
   #add(registration: Registration): () => void {
-    this.#registrations = this.#registrations.concat(registration);
+    this.#registrations = this.#registrations.concat([registration]);
     this.#byMatch = [];
     return () => this.#unregister(registration);
   }

@@ -35,7 +35,8 @@ export class LzwLength {
     if (phrase < 0 && length > 0) phrase = bytes[at++]!;
     for (; at < length; at++) {
       const byte = bytes[at]!;
-      const place = byte * rowLength + phrase;
+      // Integer arithmetic spares V8 its checks for overflow.
+      const place = (Math.imul(byte, rowLength) + phrase) | 0;
       const longer = phrases[place]!;
       if (longer !== 0) {
         phrase = longer;
@@ -67,7 +68,9 @@ export class LzwLength {
 
   /** Returns the highest code of the empty dictionary. */
   #clear(highest: number): number {
-    for (let code = highest; code > endCode; code--) this.#phrases[this.#places[code]!] = 0;
+    const phrases = this.#phrases;
+    const places = this.#places;
+    for (let code = highest; code > endCode; code--) phrases[places[code]!] = 0;
     return endCode;
   }
 }
