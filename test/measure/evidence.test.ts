@@ -675,3 +675,27 @@ test("a loss has its own cause if membership was lost only later", { tags: "slow
   });
   expect(whyUnconverged(report)).toMatch(/blocked by the partition of node 3 .* Membership .* partition of node 6/);
 });
+
+test("a harmless fault is not blamed for the updates that a later cut stops", { tags: "slow" }, () => {
+  const { faults } = floodReport({
+    duration: "80 s",
+    protocol: { preset: "cockroach-25.4" },
+    cluster: { nodes: 6, overlay: "line" },
+    workload: [{ key: "k", from: 1, every: "1 s", size: "100 B" }],
+    faults: [{ at: "18 s", clock: { node: 5, offset: "100 ms" } }, linkDown(4, 5, "20 s")],
+  }).measurements;
+  expect(faults[0].impact).toMatchObject({ detection: { time: null }, cutOff: null, spread: { recovered: null } });
+});
+
+test("under packet loss, heartbeats without the update do not end the wait for a repair", { tags: "slow" }, () => {
+  const { runs } = floodReport({
+    seeds: 20,
+    protocol: { module: "./heartbeats.mjs" },
+    cluster: { nodes: 2, overlay: "line" },
+    network: { sites: { latency: "5 ms" }, loss: "60 %" },
+  });
+  for (const { measurements } of runs) {
+    const { done, closedAt } = measurements.dissemination.account;
+    expect(done === 1 || closedAt >= 300e9).toBe(true);
+  }
+});

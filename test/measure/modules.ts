@@ -67,6 +67,25 @@ export const modules = {
       return { publish: () => void value++, receive: (_, other) => void (value = Math.max(value, other)) };
     },
   };`,
+  // Sends a heartbeat every second, and its item with every 40th.
+  "heartbeats.mjs": `export default {
+    name: "heartbeats",
+    start(host) {
+      let [held, ticks] = [null, 0];
+      const tick = () => {
+        const item = ++ticks % 40 === 0 && held;
+        for (const peer of host.neighbours) host.send(peer, { item }, item ? { bytes: item.bytes, items: [item] } : 8);
+        host.after(1e9, tick);
+      };
+      host.after(1e9, tick);
+      return {
+        publish: (item) => void (held = item),
+        receive(from, { item }) {
+          if (item && !held) host.deliver((held = item), from);
+        },
+      };
+    },
+  };`,
   "app.mjs": `export default function (node, host) {
     const { ttl = "10 s", every = "2 s", atStart = false } = host.options;
     if (atStart) node.addInfo("hello/" + node.id, 1);

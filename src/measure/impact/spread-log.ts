@@ -53,7 +53,8 @@ export class SpreadLog {
     const unexplained = inSpan.filter(({ faults }) => faults.length === 0);
     const hits = own + (unexplained.some(({ since }) => since < struck.nextFrom) ? unexplained.length : 0);
     // Updates that another fault kept from arriving say nothing about the latency after this one.
-    if (hits === 0) return inSpan.length > 0 && !times.recovered ? { ...times, after: null, recovered: null } : times;
+    const hasLosses = inSpan.length > 0 || lost.some(({ since }) => after !== null && isIn(after, since));
+    if (hits === 0) return hasLosses && !times.recovered ? { ...times, after: null, recovered: null } : times;
     const usual = this.#lacking.filter(({ since }) => since < span.from).length;
     const isClear =
       fisherTail(this.#shareIn({ from: 0, to: span.from }, usual), this.#shareIn(span, hits)) < falseAlarms;

@@ -165,8 +165,10 @@ export class SpreadForecast implements Probe {
     const stuckSince = Math.max(version.publishedAt, this.#lastFault, lastLateArrival);
     // A module may repair with any timer.
     const repairTimers = isUsersProtocol(this.#driver.scenario.protocol) ? timers?.() : [];
+    // Any number of repairs can be lost.
+    const turns = paths.isLossy() ? Infinity : repairRounds;
     // When the wait runs out, a timer that has had a turn in vain is no evidence any more.
-    const waking = nodesWithTurnsLeft(repairTimers ?? [], stuckSince, obstacle === null ? repairRounds : 1);
+    const waking = nodesWithTurnsLeft(repairTimers ?? [], stuckSince, obstacle === null ? turns : 1);
     if ([...holders, ...tied].some((node) => waking.has(node))) return new Set([...heldUp, ...tied]);
     const redials = (node: number): boolean =>
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
@@ -273,7 +275,7 @@ export class SpreadForecast implements Probe {
     // Each newer value starts afresh, and may get past the holders at which the last one stopped.
     if (!isLast && senders.some((node) => (copies?.senders.get(node)?.value ?? 0) > version.valueTime)) return holders;
     // Anti-entropy sends no copy before a digest has crossed the bottleneck.
-    const mayRepair = !isLast && this.#paths.keepsToOverlay() && inVain < maxMessagesInVain;
+    const mayRepair = !isLast && this.#paths.keepsToOverlay() && (inVain < maxMessagesInVain || this.#paths.isLossy());
     return mayRepair ? holders.filter((node) => (lastSent.get(node) ?? -Infinity) >= from) : senders;
   }
 
