@@ -10,6 +10,7 @@ import { parseAddress } from "../../../src/node/grpc/address.ts";
 import { paths } from "../../../src/node/grpc/paths.ts";
 import { defaultLimits } from "../../../src/node/grpc/rpc-server.ts";
 import type { Gossip, StartOptions } from "../../../src/node/index.ts";
+import type { RealNode } from "../../../src/node/process/real-node.ts";
 import { folderWith } from "../../cli/support.ts";
 import { freePort } from "../../free-port.ts";
 import { listeningNode, until } from "../grpc/support.ts";
@@ -203,6 +204,20 @@ describe("a node founds no cluster", () => {
     await Promise.all(nodes.map((node) => node.ready()));
     await expect(start({ mayFound: "no" as never })).rejects.toThrow("mayFound: expected true or false");
   });
+});
+
+test("a duplicate connection between waiting nodes is not the reason that they wait", async () => {
+  const log = vi.fn();
+  const other = await startListed(await freeAddress(), { ...patient, mayFound: false });
+  const node = await startListed(other.address, { ...patient, mayFound: false, log });
+  await expect
+    .poll(() => {
+      (node as RealNode).platform.gossip.connect(other.address);
+      return JSON.stringify(log.mock.calls);
+    })
+    .toContain("duplicate connection");
+  await expect(node.ready({ timeout: 1 })).rejects.not.toThrow("does not admit");
+  await expectWaiting(node, "mayFound is false");
 });
 
 test("a node founds a cluster if the other name does not exist", async () => {

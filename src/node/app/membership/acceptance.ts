@@ -24,6 +24,8 @@ export class Acceptance {
   closed({ dialled }: Neighbour, code: CloseCode): void {
     const { platform, extension, timers } = this.#parts;
     if (dialled === null) return;
+    // Nodes that look for a cluster dial each other more than once, and have nothing to admit each other to.
+    if (code === "duplicate" && extension.phase === "empty") return;
     if (isRejection(code)) this.refusal = `${dialled} does not admit this node`;
     if (!isForward(code)) return;
     this.refusal = `${dialled} is full, and forwards this node to peers that it cannot reach`;
