@@ -7,10 +7,10 @@ import type { RunMetrics } from "./metric-values.ts";
 export const maxKinds = 32;
 const maxPatternLength = 72;
 
-/** What the user's code did, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
-export const codeFacts = ["comparesStates", "neverDelivers"] as const;
+/** Facts that verdicts need, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
+export const verdictFacts = ["comparesStates", "neverDelivers", "splitOnlyByFaults"] as const;
 
-/** The run with the metrics of its kinds of key, and its `codeFacts`. */
+/** The run with the metrics of its kinds of key, and its `verdictFacts`. */
 export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {
   const { dissemination, bytes, readable = [] } = run.measurements;
   const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
@@ -39,7 +39,7 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
     if (dissemination.early) metrics[`warmup.updates.${kind.pattern}`] = early;
     if (published && metrics["workload.updates"]) metrics[`workload.updates.${kind.pattern}`] = published;
   }
-  for (const fact of codeFacts) if (run.measurements[fact]) metrics[fact] = 1;
+  for (const fact of verdictFacts) if (run.measurements[fact]) metrics[fact] = 1;
   return { ...run, metrics, ...(censored.size > 0 && { censored: [...censored] }) };
 }
 

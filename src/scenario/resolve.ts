@@ -148,7 +148,7 @@ function resolveTimed(
     workload,
     groupReleases: [],
     ...(groupHosts.length === 0 ? {} : { groupHosts }),
-    faults: resolveFaults(declared.faults, { count: nodes.length, names, network, context, readFileAt }),
+    ...resolveFaults(declared.faults, { count: nodes.length, names, network, context, readFileAt }),
     ...namedTargets(declared.faults, names, nodes),
     ...(graph && ownNames(graph.ids, nodes.length)),
     measure: resolveMeasure(declared, names, context),

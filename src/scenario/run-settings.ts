@@ -18,6 +18,7 @@ const inertFields = [
   "scorecard",
   "timedShares",
   "faultTargets",
+  "endlessFaults",
   "nodeNames",
   "remarks",
   "remarkCodes",
@@ -45,5 +46,8 @@ function asReleased(network: WithRemarks): WithRemarks {
   return { ...rest, remarks: releasedRemarks(network) };
 }
 
-/** A run's result holds the violated invariants and the times to added shares, and names the targets of its faults. */
-export const shownInResults = ["invariants", "faultTargets", "timedShares"] as const;
+/**
+ * A run's result holds the violated invariants, the times to added shares and the deliveries after its end, and names
+ * the targets of its faults.
+ */
+export const shownInResults = ["invariants", "faultTargets", "timedShares", "endlessFaults"] as const;

@@ -43,6 +43,8 @@ export interface Scenario extends WithRemarks {
   /** Groups whose hosts are larger or smaller than the others; undefined: none. */
   readonly groupHosts?: readonly GroupHost[];
   readonly faults: readonly Fault[];
+  /** The indices of the faults that are written to recur without end; undefined: none. */
+  readonly endlessFaults?: readonly number[];
   /** The sites and regions that faults name, for reports; undefined: none. */
   readonly faultTargets?: readonly NamedNodes[];
   readonly measure: {

@@ -122,12 +122,7 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
     world.hasEnded = true;
     trace.ended(endTime);
     if (drains)
-      yield* drain(
-        world,
-        faults.timeline,
-        () => onProgress?.(scheduler.now, membership.share, scheduler.executed),
-        isHalted,
-      );
+      yield* drain(world, faults, () => onProgress?.(scheduler.now, membership.share, scheduler.executed), isHalted);
     world.protocol.finish?.(endTime);
     return { endTime, events };
   }

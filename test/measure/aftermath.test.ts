@@ -118,8 +118,6 @@ test("new updates are fast again, but those of a partition stay incomplete", slo
     },
     modules,
   );
-  expect(sentenceOf(faultLines(report)[0])).toMatch(
-    / during, .*delivery did not recover \(15 updates stayed incomplete\)/,
-  );
+  expect(sentenceOf(faultLines(report)[0])).toMatch(/ during, .*15 updates stayed incomplete/);
   expect(report.metrics["recovery.dissemination"]).toBeNull();
 });

@@ -1,5 +1,6 @@
 // An update is lost, and has a cause, only on evidence from the run.
 import { describe, expect, test } from "vitest";
+import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { closingRows, whyUnconverged } from "../../src/report/run/causes.ts";
 import { undecidedIn } from "../../src/report/run/unfinished.ts";
@@ -698,4 +699,60 @@ test("under packet loss, heartbeats without the update do not end the wait for a
     const { done, closedAt } = measurements.dissemination.account;
     expect(done === 1 || closedAt >= 300e9).toBe(true);
   }
+});
+
+describe("faults that recur until the end", { tags: "slow" }, () => {
+  const line = { cluster: { nodes: 6, overlay: "line" }, protocol: { preset: "cockroach-25.4" }, duration: "40 s" };
+  const workload = [{ key: "k", from: 1, at: "15 s", size: "100 B" }];
+  const flapping = linkDown(3, 4, "10 s", { for: "9.999 s", every: "10 s" });
+  const defectsWith = (fields: object) => {
+    const { runs, scenario } = floodReport({ ...line, workload, ...fields });
+    return defectsOf(runs, scenario).map(({ metric }) => metric);
+  };
+
+  test("do not let an update through by ending with the run", () => {
+    expect(defectsWith({ faults: [flapping] })).toEqual(["dissemination.undecided"]);
+    const inTurn = [2, 3].map((crash) => ({ at: `${5 * crash} s`, crash, restart: "6 s", every: "10 s" }));
+    const protocol = { module: "./push-pull.mjs", options: { interval: "500 ms" } };
+    expect(defectsWith({ protocol, faults: inTurn })).toContain("dissemination.undecided");
+  });
+
+  test.for([{ times: 3 }, { until: "40 s" }])("end where the scenario says so: %j", (end) => {
+    expect(defectsWith({ faults: [{ ...flapping, ...end }] })).toEqual([]);
+  });
+
+  test("lose an update that nobody sends again", () => {
+    expect(defectsWith({ protocol: { module: "./flood.mjs" }, faults: [flapping] })).toEqual([
+      "dissemination.delivered",
+    ]);
+  });
+
+  test.for([
+    linkDown(1, 2, "90 s", { for: "1.9 s", every: "2 s" }),
+    { churn: { nodes: [2], every: "200 ms", down: "2 s", keep: 0 }, at: "90 s" },
+  ])("delay an update exactly as in a longer run: %j", (fault) => {
+    const fields = {
+      cluster: { nodes: 3, overlay: "line" },
+      protocol: { module: "./push.mjs", options: { interval: "410 ms" } },
+      workload: [{ key: "k", from: 1, at: "99.5 s", size: "100 B" }],
+      faults: [fault],
+      seeds: 8,
+    };
+    const [short, long] = ["100 s", "200 s"].map((duration) =>
+      floodReport({ ...fields, duration }).runs.map(({ metrics }) => metrics["dissemination.t100.max"]),
+    );
+    expect(Math.max(...long)).toBeGreaterThan(4e9);
+    // What they block for another whole run may be undecided instead.
+    for (const [seed, time] of long.entries()) expect(time > 100e9 ? [time, null] : [time]).toContain(short[seed]);
+  });
+});
+
+test("a permanent cut is timed as a split even if it loses updates, and one waiver allows both", () => {
+  const fields = { cluster: { nodes: 6, overlay: "line" }, faults: [linkDown(5, 6, "8 s")] };
+  const { metrics, runs, scenario } = floodReport({
+    ...fields,
+    expect: { "dissemination.delivered": { min: "50 %" } },
+  });
+  expect(metrics).toMatchObject({ "recovery.split": 22e9, connected: 0 });
+  expect(defectsOf(runs.map(withKindMetrics), scenario)).toEqual([]);
 });

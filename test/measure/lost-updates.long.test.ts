@@ -38,7 +38,7 @@ function overlays(nodes: number) {
 function faults(nodes: number) {
   const fields = { at: between(4, 18), lasts: between(1, 12), node: between(1, nodes), isFinal: between(0, 4) };
   const outages = ["crash", "crash", "kept", "rolling", "pause", "partition", "one-way", "linkDown"];
-  const kinds = fc.constantFrom(...outages, "thin", "thin", "lossy", "slow");
+  const kinds = fc.constantFrom(...outages, "thin", "thin", "lossy", "slow", "flapping");
   return fc.tuple(kinds, fc.record(fields)).map(([kind, { at, lasts, node, isFinal }]) => {
     const until = (name: string) => ({
       at: `${at} s`,
@@ -50,6 +50,13 @@ function faults(nodes: number) {
     if (kind === "rolling") return { stop: [1, 2, 3], at: `${Math.min(at, 10)} s`, each: "3 s", restart: "2 s" };
     if (kind === "pause") return { pause: node, ...until("for") };
     if (kind === "linkDown") return { linkDown: { between: [node, 1 + (node % nodes)] }, ...until("for") };
+    if (kind === "flapping")
+      return {
+        partition: [[some], [others]],
+        at: `${Math.min(at, 7)} s`,
+        for: `${1000 * lasts - 100 - 200 * isFinal} ms`,
+        every: `${lasts} s`,
+      };
     // Bottlenecks last, since the updates that they hold up must be overdue after the end.
     if (kind === "thin") return { degrade: { nodes: node, rate: `${8 * lasts} kbit/s` }, at: `${at} s` };
     if (kind === "lossy") return { degrade: { nodes: node, loss: `${4 * lasts} %` }, at: `${at} s` };

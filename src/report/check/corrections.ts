@@ -324,6 +324,12 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
+    reason: "endless faults recur after the end of a run while they hold up an update",
+    changes: ofDeliveries,
+    affects: ({ endlessFaults }) => endlessFaults !== undefined,
+  },
+  {
+    since: "0.7.0",
     reason: "a late group's join is timed from its own start",
     changes: /^membership\.time$/,
     affects: ({ cluster }) => cluster.nodes.some(({ startDelay }) => startDelay > 0),

@@ -115,7 +115,7 @@ function timeOutcome(last: readonly Struck[], isSplit: boolean): Outcome | null 
   if (lossy.length > 0) {
     const { incomplete = 0 } = worstBy(lossy, (spread) => spread.incomplete ?? 0);
     const lost = `${lossy.length > 1 ? "up to " : ""}${countOf(incomplete, "update")} stayed incomplete${inSeeds(lossy)}`;
-    return { words: slower.length > 0 ? `delivery did not recover (${lost})` : lost, isWorse: slower.length > 0 };
+    return { words: lost, isWorse: slower.length > 0 };
   }
   if (unclear.length > 0) return { words: `too few updates to judge latency${worstOf(unclear)}`, isWorse: false };
   return spreads.some(({ recovered }) => recovered) ? { words: "latency recovered", isWorse: false } : null;

@@ -28,7 +28,7 @@ export function resolveAddedFault(fields: object, scenario: Scenario, now: Time)
     [assertDefined(data)],
     { count: cluster.nodes.length, names, network, context },
     scenario.faults,
-  );
+  ).faults;
   if (resolved === undefined) problems.throwIfAny();
   const fault = assertDefined(resolved);
   if (fault.at < now) problems.add([...path, "at"], `it is already ${exactDuration(now)}; leave it out for now`);

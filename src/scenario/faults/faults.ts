@@ -40,7 +40,7 @@ export function resolveFaults(
   declared: readonly DeclaredFault[],
   world: World,
   earlier: readonly Fault[] = [],
-): Fault[] {
+): { readonly faults: Fault[]; readonly endlessFaults?: number[] } {
   const partitions = [
     ...earlier.flatMap((fault) => (fault.kind === "partition" || fault.kind === "one-way" ? [fault.name] : [])),
     ...declared.flatMap((fault) => ("partition" in fault ? [fault.name ?? null] : [])),
@@ -52,7 +52,11 @@ export function resolveFaults(
   checkNodesAreUp(faults, world.context);
   // Written faults keep their indices, which select their random streams and name them in messages.
   const lists = faults.map((fault) => [fault].flat());
-  return [...lists.flatMap((list) => list.slice(0, 1)), ...lists.flatMap((list) => list.slice(1))];
+  const all = [...lists.flatMap((list) => list.slice(0, 1)), ...lists.flatMap((list) => list.slice(1))];
+  const endlessFaults = declared
+    .filter((_, index) => lists[index]?.length !== 0)
+    .flatMap((fault, index) => (("churn" in fault ? fault.until === undefined : isEndless(fault)) ? index : []));
+  return { faults: all, ...(endlessFaults.length > 0 && { endlessFaults }) };
 }
 
 function replayed({ at, by }: DeclaredReplay, path: FieldPath, { names, context, readFileAt }: World): Fault[] {

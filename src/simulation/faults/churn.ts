@@ -6,23 +6,29 @@ import { draw } from "../draw.ts";
 
 /**
  * Outages that come as a Poisson process. Each calls `takeDown` with the downtime. The caller chooses the node, if one
- * is left. `at` arranges for an action at a time.
+ * is left. `at` arranges for an action at a time. Returns a function that extends the churn until a later time.
  */
 export function scheduleChurn(
   fault: Fault & { kind: "churn" },
   random: Random,
   at: (time: Time, action: () => void) => void,
   takeDown: (down: Duration) => void,
-): void {
+): (until: Time) => void {
   const gaps = random.fork("gaps");
   const downs = random.fork("down");
-  const next = (time: Time) => {
-    const moment = time + Math.max(1, Math.round(fault.every * exponential(gaps)));
+  const after = (time: Time): Time => time + Math.max(1, Math.round(fault.every * exponential(gaps)));
+  const strike = (): void => takeDown(Math.max(1, draw(downs, fault.down, Number.MAX_SAFE_INTEGER)));
+  let moment = fault.at;
+  const next = (): void => {
+    moment = after(moment);
     if (moment >= fault.until) return;
     at(moment, () => {
-      takeDown(Math.max(1, draw(downs, fault.down, Number.MAX_SAFE_INTEGER)));
-      next(moment);
+      strike();
+      next();
     });
   };
-  next(fault.at);
+  next();
+  return (until) => {
+    for (; moment <= until; moment = after(moment)) at(moment, strike);
+  };
 }

@@ -38,6 +38,24 @@ export class RunFaults {
     schedule.add(fault, world.random.fork(`fault ${index}`));
   }
 
+  /** The indices of the faults that only the end of the run, which is now, keeps from recurring. */
+  endless(): number[] {
+    const { scenario, scheduler } = this.#world;
+    // A test can run a scenario past its `duration`, when its faults have long stopped.
+    return (scenario.endlessFaults ?? []).filter((index) => {
+      const fault = scenario.faults[index];
+      if (fault?.every == null) return false;
+      return fault.kind === "churn"
+        ? fault.until === scheduler.now
+        : fault.at + fault.times * fault.every >= scheduler.now;
+    });
+  }
+
+  /** Lets these `endless` faults recur until a time after the end. */
+  extend(indices: readonly number[], until: Time): void {
+    for (const index of indices) assertDefined(this.#schedules[index]).extend(until);
+  }
+
   /** Undoes a fault now, and cancels its repetitions. Returns whether it was in effect. */
   end(index: number): boolean {
     return assertDefined(this.#schedules[index]).end();
@@ -49,15 +67,6 @@ export class RunFaults {
   }
 }
 
-/** The moments at which a fault strikes; random ones are drawn independently. */
-function momentsOf({ at, within, every, times }: Exclude<Fault, Kind<"churn">>, random: Random): Time[] {
-  const draws = random.fork("moments");
-  return Array.from({ length: times }, (_, index) => {
-    const drawn = within === 0 ? 0 : Math.floor(draws.uniform() * within);
-    return at + index * (every ?? 0) + drawn;
-  });
-}
-
 /** Healing one again does nothing. */
 interface Partition {
   readonly name: string | null;
@@ -66,6 +75,8 @@ interface Partition {
 
 /** Carries out one fault of the scenario. */
 class Schedule {
+  /** Adds the occurrences that a run until this time would have had. */
+  extend: (until: Time) => void = () => {};
   readonly #world: World;
   readonly #timeline: FaultTimeline;
   /** The partitions of all faults, in the order in which they began. */
@@ -84,8 +95,7 @@ class Schedule {
   }
 
   add(fault: Fault, random: Random): void {
-    if (fault.kind === "churn") this.#churn(fault, random);
-    else for (const time of momentsOf(fault, random)) this.#addOnce(fault, time, random);
+    this.extend = fault.kind === "churn" ? this.#churn(fault, random) : this.#series(fault, random);
   }
 
   end(): boolean {
@@ -110,6 +120,21 @@ class Schedule {
     const once = () => void (this.#ends.delete(once) && end());
     this.#ends.add(once);
     return once;
+  }
+
+  /** Random moments are drawn independently. */
+  #series(fault: Exclude<Fault, Kind<"churn">>, random: Random): Schedule["extend"] {
+    const { within, every, times } = fault;
+    const draws = random.fork("moments");
+    let next = fault.at;
+    const addNext = (): void => {
+      this.#addOnce(fault, next + (within === 0 ? 0 : Math.floor(draws.uniform() * within)), random);
+      next += every ?? never;
+    };
+    for (let count = 0; count < times; count++) addNext();
+    return (until) => {
+      while (next <= until) addNext();
+    };
   }
 
   #addOnce(fault: Exclude<Fault, Kind<"churn">>, time: Time, random: Random): void {
@@ -309,7 +334,7 @@ class Schedule {
     else if (Number.isFinite(lasts)) this.#timeline.after(lasts, end);
   }
 
-  #churn(fault: Kind<"churn">, random: Random): void {
+  #churn(fault: Kind<"churn">, random: Random): Schedule["extend"] {
     const { by, keep } = fault;
     const draws = random.fork("nodes");
     const takeDown = (down: Duration) => {
@@ -320,7 +345,7 @@ class Schedule {
       const effect: FaultEffect = by === "powerOff" ? { kind: by, nodes } : { kind: by, nodes, memory: "lost" };
       this.#hold(this.#machines(nodes), { state: "down", lasts: down, effect });
     };
-    scheduleChurn(fault, random, (time, action) => this.#timeline.at(time, action), takeDown);
+    return scheduleChurn(fault, random, (time, action) => this.#timeline.at(time, action), takeDown);
   }
 
   /** Random nodes come in order of id, and hubs in order of degree. */

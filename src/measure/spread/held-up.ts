@@ -1,0 +1,62 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { DrainMoment } from "../../simulation/trace.ts";
+import type { MissEvidence } from "./evidence.ts";
+import { entryOf } from "./overdue-traffic.ts";
+import type { SpreadTracker } from "./tracker.ts";
+import type { SpreadVersion } from "./version.ts";
+
+/**
+ * The deliveries that endless faults hold up at the end of a run. They would arrive merely because the run has ended,
+ * so the faults recur until none has been made for the length of the run. The calm after that tells a lost update from
+ * a blocked one.
+ */
+export class HeldUpDeliveries {
+  readonly #tracker: SpreadTracker;
+  readonly #runLength: Duration;
+  /** The nodes that still lack each version. */
+  readonly #lacking = new Map<SpreadVersion, number[]>();
+  #lastProgress: Time;
+  #haveFaultsStopped = false;
+
+  /** `endless`: indices into the scenario's faults. */
+  constructor(
+    end: Time,
+    endless: readonly number[],
+    tracker: SpreadTracker,
+    evidence: Pick<MissEvidence, "faultsAgainst">,
+  ) {
+    this.#tracker = tracker;
+    this.#runLength = end;
+    this.#lastProgress = end;
+    for (const { node, version } of tracker.unmade(end)) {
+      if (tracker.deliveries.isOpen(end, node, version)) entryOf(this.#lacking, version, () => []).push(node);
+    }
+    for (const [version, nodes] of this.#lacking) {
+      const faults = evidence.faultsAgainst(nodes.map((node) => ({ node, version, reason: "overdue", due: end })));
+      if (!faults.some(({ source }) => endless.includes(source))) this.#lacking.delete(version);
+    }
+  }
+
+  /** To be called at each moment at which the run goes on. */
+  wait({ time, endlessFaults }: DrainMoment): void {
+    if (this.#haveFaultsStopped) return;
+    for (const [version, nodes] of this.#lacking) {
+      const left = nodes.filter((node) => this.#tracker.deliveries.isOpen(time, node, version));
+      if (left.length < nodes.length) this.#lastProgress = time;
+      if (left.length > 0) this.#lacking.set(version, left);
+      else this.#lacking.delete(version);
+    }
+    this.#haveFaultsStopped = this.#lacking.size === 0 || time - this.#lastProgress >= this.#runLength;
+    if (!this.#haveFaultsStopped) endlessFaults?.extend();
+  }
+
+  /** Whether this arrival would make one of these deliveries only now that the faults have stopped. */
+  neededCalm(time: Time, node: number, arrived: SpreadVersion): boolean {
+    if (!this.#haveFaultsStopped) return false;
+    for (const [version, nodes] of this.#lacking) {
+      const isCovered = version.key === arrived.key && version.publishedAt <= arrived.publishedAt;
+      if (isCovered && nodes.includes(node) && this.#tracker.deliveries.isOpen(time, node, version)) return true;
+    }
+    return false;
+  }
+}
