@@ -4,6 +4,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
+# A command may answer Ctrl-C with exit code 0.
+trap 'exit 130' INT
 
 # Tests that a machine may lack the tools for are skipped elsewhere, but not here.
 export CI=true
@@ -12,7 +14,8 @@ export FAILED_TESTS=$scratch/failed-tests
 
 # The names of the steps to run; empty for all. A name also selects those that continue it with a hyphen.
 chosen=()
-# The folder with a file for each step that has passed; empty if nothing is remembered.
+# The folder with a record of each step that has passed; empty if nothing is remembered.
+# A record has four lines: the step's time, the tree, the environment and the machine.
 passed=""
 # Set while `resume` only collects the names of the steps.
 listing=""
@@ -22,7 +25,7 @@ listing=""
 step() {
   if [ -n "$listing" ]; then echo "$1"
   elif is_due "$1"; then timed "$@"
-  elif [ ${#chosen[@]} = 0 ]; then echo "$(cat "$passed/$1") (earlier)" >> "$scratch/times"
+  elif [ ${#chosen[@]} = 0 ]; then echo "$(head -n 1 "$passed/$1") (earlier)" >> "$scratch/times"
   fi
 }
 
@@ -38,46 +41,83 @@ beside() {
   if [ -n "$listing" ]; then echo "$1"; else step "$@" > "$scratch/beside.$1" 2>&1 & fi
 }
 
-is_due() {
+is_chosen() {
   local name
   for name in ${chosen[@]+"${chosen[@]}"}; do [[ $1 != "$name" && $1 != "$name"-* ]] || return 0; done
-  [ ${#chosen[@]} = 0 ] && [[ -z $passed || ! -f $passed/$1 ]]
+  [ ${#chosen[@]} = 0 ]
+}
+
+is_due() {
+  is_chosen "$1" && { [[ ${#chosen[@]} != 0 || -z $passed ]] || ! has_passed "$1" > /dev/null; }
 }
 
 # A command returns this if the machine cannot run it, as in Automake.
 readonly skipped=77
 
 timed() {
-  local name=$1 began=$SECONDS outcome=ok line
+  local name=$1 began=$SECONDS outcome=ok line seen
   shift
   printf '\n== %s: %s\n' "$name" "$*"
   [ -z "$passed" ] || rm -f "$passed/$name"
   "$@" || if [ $? = $skipped ]; then outcome=skipped; else outcome=FAILED; fi
   line=$(printf '%-7s %5d s  %s' "$outcome" $((SECONDS - began)) "$name")
   echo "$line" >> "$scratch/times"
-  [[ -n $passed && $outcome = ok ]] || return 0
-  if [ "$(passed_folder)" = "$passed" ]; then echo "$line" > "$passed/$name"
-  else echo "FAILED           the tree changed before $name ended" >> "$scratch/times"
-  fi
+  [ -n "$passed" ] || return 0
+  working_tree >> "$scratch/trees"
+  [ $outcome = ok ] || return 0
+  # Each tree seen since the start counts: an edit may have been built before it was undone.
+  for seen in $(sort -u "$scratch/trees"); do has_same_inputs "$name" "$seen" || return 0; done
+  printf '%s\n' "$line" "$tree" "$environment" "$(machine)" > "$passed/$name"
 }
 
-# Named after the working tree, with its uncommitted and untracked files, and after what else decides a result.
-passed_folder() {
+# The id of the working tree, with its uncommitted and untracked files.
+working_tree() {
   local index
   index=$(mktemp -d "$scratch/index.XXXXXX")/index
-  GIT_INDEX_FILE=$index git read-tree HEAD && GIT_INDEX_FILE=$index git add --all &&
-    echo "$(git rev-parse --git-path passed-steps)/$(GIT_INDEX_FILE=$index git write-tree)-$(node --version)-${PROPERTY_SEED:-}"
+  GIT_INDEX_FILE=$index git read-tree HEAD && GIT_INDEX_FILE=$index git add --all && GIT_INDEX_FILE=$index git write-tree
 }
 
-# resume FUNCTION [--list | --fresh | NAME...]: runs the function's steps that have not passed for this tree, or those named.
+# has_same_inputs STEP TREE: whether the step's files are the same there as in $tree. If not, it prints why.
+has_same_inputs() {
+  local files file
+  [ "$2" != "$tree" ] || return 0
+  files=$(git diff-tree -r --name-only "$2" "$tree" 2> /dev/null) || { echo "git has pruned its tree"; return 1; }
+  while IFS= read -r file; do
+    [ "$file" = "$times_file" ] || ignores "$1" "$file" || { echo "$file changed"; return 1; }
+  done <<< "$files"
+}
+
+# Whether a step's record holds for $tree. If not, it prints why.
+has_passed() {
+  local its_tree its_environment
+  { read -r _ && read -r its_tree && read -r its_environment; } 2> /dev/null < "$passed/$1" || { echo "has not passed"; return 1; }
+  [ "$its_environment" = "$environment" ] || { echo "Node.js, a package or a variable changed"; return 1; }
+  has_same_inputs "$1" "$its_tree"
+}
+
+machine() {
+  local processor
+  processor=$(sed -n '/^model name/ { s/.*: //p; q; }' /proc/cpuinfo 2> /dev/null) || true
+  echo "$(getconf _NPROCESSORS_ONLN) cores, ${processor:-unknown processor}, $(uname -sm), Node.js $(node --version)"
+}
+
+# resume FUNCTION [--list | --fresh | NAME...]: runs the function's steps whose files changed since they passed, or those named.
+# The caller defines `ignores STEP FILE` and `times_file`.
 resume() {
-  local steps=$1 names name
+  local steps=$1 names name why
   shift
   names=$(listing=yes "$steps")
-  passed=$(passed_folder)
+  passed=$(git rev-parse --git-path passed-steps)
+  tree=$(working_tree)
+  environment=$({
+    echo "$(node --version) $(uname -sm) ${PROPERTY_SEED:-},${WORLDS:-},${HISTORIES:-},${KILLS:-},${GOSSIPSIM_KILLS:-},${DEFECTS:-}"
+    cat node_modules/.package-lock.json 2> /dev/null || true
+  } | git hash-object --stdin)
   case "$*" in
     --list)
-      for name in $names; do cat "$passed/$name" 2> /dev/null || printf '%-16s %s\n' "to do" "$name"; done
+      for name in $names; do
+        if why=$(has_passed "$name"); then head -n 1 "$passed/$name"; else printf '%-16s %s (%s)\n' "to do" "$name" "$why"; fi
+      done
       return
       ;;
     --fresh) rm -rf "$passed" ;;
@@ -90,7 +130,35 @@ resume() {
   esac
   mkdir -p "$passed"
   "$steps"
+  collect
+  confirm $names
+  write_times $names
   finish
+}
+
+# Fails the steps that were killed in the background, or whose files were edited during this run.
+confirm() {
+  local name why
+  tree=$(working_tree)
+  for name; do
+    if ! is_chosen "$name" || grep -qE "^(FAILED|skipped) .* $name$" "$scratch/times"; then continue; fi
+    why=$(has_passed "$name") || printf '%-16s %s (%s)\n' FAILED "$name" "$why" >> "$scratch/times"
+  done
+}
+
+# A step without a record in this checkout keeps its line.
+write_times() {
+  local name seconds
+  {
+    echo "# How long each step took when it last passed, written by .ci/release. Steps that run side by side share the cores."
+    for name; do
+      if read -r _ seconds _ 2> /dev/null < "$passed/$name"; then
+        printf '%-16s %5d s  %s\n' "$name" "$seconds" "$(tail -n 1 "$passed/$name")"
+      else grep -s "^$name " "$times_file" || true
+      fi
+    done
+  } > "$scratch/table"
+  cp "$scratch/table" "$times_file"
 }
 
 # Reads an argument such as 1/2 into `shard` and `shards`.

@@ -4,22 +4,37 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { folderWith, repository } from "./cli/support.ts";
 
+const testFiles = {
+  "test/fast.test.ts": "// See docs/guide.md.",
+  "test/worlds.long.test.ts": "",
+  "test/endless-loop.long.test.ts": "",
+  "test/guide.test.ts": 'read("docs/guide.md");',
+  "test/pages/indirect.test.ts": "",
+};
+
 /** The real scripts in a small repository, where each program only logs its arguments, and fails if they match $FAIL. */
 function checkout() {
   const bin = folderWith({
     fake: `#!/bin/bash
       [ "$1" != --version ] || exit 0
       echo "\${0##*/} $*" >> "$LOG"
-      [[ -z $EDIT || $* != *$EDIT* ]] || echo edit >> source
+      [[ -z $EDIT || $* != *$EDIT* ]] || echo edit >> "\${EDITED:-source}"
+      [[ -z $UNDO || $* != *$UNDO* ]] || : > source
+      [[ -z $KILL || $* != *$KILL* ]] || kill -s "$SIGNAL" "$PPID"
       [[ -z $FAIL || $* != *$FAIL* ]] || { echo "a test of $FAIL" >> "$FAILED_TESTS"; exit 1; }`,
   });
   chmodSync(join(bin, "fake"), 0o755);
   for (const name of ["npm", "npx", "node", "valkey-server"]) symlinkSync("fake", join(bin, name));
   const cwd = folderWith({ source: "" });
   cpSync(join(repository, ".ci"), join(cwd, ".ci"), { recursive: true });
+  writeFileSync(join(cwd, ".ci/release-times.txt"), "tune 7 s  elsewhere\n");
   appendFileSync(join(cwd, ".ci/steps.sh"), "install_tools() { :; }\n");
   for (const name of ["node-versions", "other-runtimes"]) cpSync(join(bin, "fake"), join(cwd, `test/${name}.sh`));
-  mkdirSync(join(cwd, "scenarios"));
+  for (const folder of ["scenarios", "docs", "src/report", "test/pages", "scripts/mutants"])
+    mkdirSync(join(cwd, folder), { recursive: true });
+  for (const [file, text] of Object.entries(testFiles)) writeFileSync(join(cwd, file), text);
+  writeFileSync(join(cwd, "test/pages/support.ts"), 'read("README.md");');
+  writeFileSync(join(cwd, "scripts/mutants/unit.config.ts"), "endless-loop");
   for (const name of "abc") writeFileSync(join(cwd, `scenarios/${name}.yaml`), `name: ${name}\n`);
   const env = { PATH: `${bin}:${process.env.PATH}`, LOG: join(bin, "log") };
   execSync("git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a", { cwd, env });
@@ -31,16 +46,69 @@ function checkout() {
 }
 
 const build = "npm run build";
+const list = "bash .ci/release --list";
+const dueIn = ({ stdout }: { stdout: string }) => stdout.match(/(?<=^to do +)\S+/gm) ?? [];
 
 test("the release check repeats only what has not passed for this tree", () => {
   const run = checkout();
   const first = run("FAIL=gate-edits bash .ci/release");
   expect(first.status).toBe(1);
-  expect(run("bash .ci/release --list").stdout.match(/(?<=^to do +)\S+/gm)).toEqual(["gate-edits"]);
+  expect(dueIn(run(list))).toEqual(["gate-edits"]);
   expect(run("bash .ci/release")).toMatchObject({ status: 0, ran: [build, "node bench/gate-edits.mjs"] });
   expect(run("bash .ci/release")).toMatchObject({ status: 0, ran: [build] });
   expect(run("touch untracked; bash .ci/release --list").stdout).not.toMatch(/^ok/m);
   expect(run("rm untracked; bash .ci/release --fresh").ran).toHaveLength(first.ran.length);
+});
+
+test("an edit makes only the steps that depend on it due", () => {
+  const run = checkout();
+  const all = dueIn(run(list));
+  const parts = run("bash .ci/release").ran.filter((line) => /vitest run(?!.*queue)/.test(line));
+  const filesOf = (line: string) => line.split(" ").slice(3).sort();
+  expect(parts.flatMap(filesOf).sort()).toEqual(Object.keys(testFiles).sort());
+  expect(filesOf(parts[0])).toEqual(["test/guide.test.ts", "test/pages/indirect.test.ts"]);
+
+  const dueAfter = (edit: string) => dueIn(run(`${edit}; ${list}; git checkout -q .; git ls-files -o | xargs rm -f`));
+  const [manual, part, mutants] = [
+    "tests-manual",
+    expect.stringMatching(/^tests-\d/),
+    ["mutants-core", "mutants-other"],
+  ];
+  expect(dueAfter("touch CHANGELOG.md")).toEqual([manual]);
+  expect(dueAfter("touch docs/guide.md")).toEqual([manual, "docs"]);
+  expect(dueAfter("touch scripts/mutants/survivors.yaml")).toEqual([manual, ...mutants]);
+  expect(dueAfter("echo >> test/fast.test.ts")).toEqual([manual, part, ...mutants]);
+  expect(dueAfter("echo >> test/endless-loop.long.test.ts")).toEqual([manual, part, ...mutants]);
+  expect(dueAfter("chmod -x test/other-runtimes.sh")).toContain("other-runtimes");
+  for (const edit of ["touch src/report/rule.ts", "mv source docs", "echo >> .ci/release", "export WORLDS=1"])
+    expect(dueAfter(edit), edit).toEqual(all);
+  expect(run("echo >> test/worlds.long.test.ts; bash .ci/release").ran).toEqual([
+    build,
+    parts[0],
+    parts.find((line) => line.includes("worlds")),
+  ]);
+});
+
+test.each([
+  ["interrupted, although its command exits with 0", "KILL=allow-code SIGNAL=INT", "baselines"],
+  ["killed in the background", "KILL=gate-edits SIGNAL=KILL", "gate-edits"],
+  ["run on the build of an edit that was undone", "EDIT=build UNDO=allow-code", "baselines"],
+])("a step has not passed if it was %s", (_, variables, step) => {
+  const run = checkout();
+  expect(run(`bash .ci/release ${step}`).status).toBe(0);
+  expect(run(`${variables} bash .ci/release ${step}`).status).not.toBe(0);
+  expect(dueIn(run(list))).toContain(step);
+});
+
+test("an edit during the check fails the earlier steps that depend on it, and no others", () => {
+  const run = checkout();
+  expect(run("EDIT=allow-code EDITED=CHANGELOG.md bash .ci/release").status).toBe(1);
+  expect(dueIn(run(list))).toEqual(["tests-manual"]);
+});
+
+test("the times of passed steps are recorded with the machine", () => {
+  const { stdout } = checkout()("FAIL=docs bash .ci/release baselines docs >&2; cat .ci/release-times.txt");
+  expect(stdout).toMatch(/^#.*\ntune 7 s {2}elsewhere\nbaselines +\d+ s {2}\d+ cores, .*\n$/);
 });
 
 test("a named step always runs, and its last result counts", () => {
