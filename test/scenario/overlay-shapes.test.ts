@@ -159,6 +159,17 @@ describe("a two-level overlay", () => {
     }
   });
 
+  // Twelve nodes have billions of graphs of degree 4, so two draws do not coincide by chance.
+  test("draws a separate graph for each site, and for each layer of gateways", () => {
+    const graph = graphOf(
+      parse(144, "{ kind: two-level, within: random, between: random, gateways: 2 }", { sites: 12 }),
+    );
+    const sites = range(12).map((site) => range(12).map((index) => 12 * site + index));
+    const layers = [0, 6].map((index) => sites.map((nodes) => nodes[index]));
+    const adjacency = (nodes: number[]) => nodes.map((a) => nodes.map((b) => graph.hasEdge(a, b))).join();
+    expect(new Set([...sites, ...layers].map(adjacency)).size).toBe(14);
+  });
+
   test("has a seed only if a level is random", () => {
     expect(parse(9, "{ kind: two-level, seed: run }").cluster).toEqual(parse(9, "two-level").cluster);
     expect(parse(9, "{ kind: two-level, within: random }").cluster.overlay!.shape).toHaveProperty("seed", 1);

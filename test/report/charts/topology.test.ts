@@ -41,6 +41,17 @@ const statesOf = ({ nodes }: Graph) => nodes.map(({ state }) => state).join(" ")
 const svgOf = async (picture: Picture) => new TextDecoder().decode(await renderSvg(picture));
 const repeated = "[{ key: k, from: 2, at: 2 s, every: 1 s, size: 10 B }]";
 
+test("a site without nodes changes no node's site or position", () => {
+  const groups = "[{ name: west, nodes: 2, site: us }, { name: east, nodes: 2, site: ap }]";
+  const nodesWith = (names: string) => {
+    const network = `{ sites: { names: [${names}], latency: 40 ms, within: 0.5 ms } }`;
+    return graphOf(simulated(`overlay: line, groups: ${groups}`, { network, duration: "4 s" })).nodes;
+  };
+  const nodes = nodesWith("eu, us, ap");
+  expect(nodes.map(({ site }) => site)).toEqual(["us", "us", "ap", "ap"]);
+  expect(nodes).toEqual(nodesWith("us, ap"));
+});
+
 describe("the figure `topology`", { tags: "slow" }, () => {
   test("a node's arrival time is its distance from the publisher", () => {
     const picture = pictureOf({ ring: simulated("nodes: 5, overlay: ring") });

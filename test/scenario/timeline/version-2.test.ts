@@ -39,6 +39,11 @@ test.each([
   expect(runSettings(parseScenario(printed))).toEqual(runSettings(scenarioWith(...overrides)));
 });
 
+test("packet loss lengthens the warm-up by TCP's first two SYN timeouts, 1 s and 2 s", () => {
+  const warmUpAt = (loss: string) => scenarioWith("cluster.overlay=ring", `network.loss=${loss}`).warmup;
+  expect([warmUpAt("0 %"), warmUpAt("10 %")]).toEqual([1 * s, 4 * s]);
+});
+
 test("a scenario without keys is about start-up, and has no warm-up", () => {
   const scenario = defineScenario({ version: 2, cluster: { nodes: 3 }, network: { sites: { latency: "1 ms" } } });
   expect([scenario.name, scenario.warmup, scenario.measure.from]).toEqual(["scenario", undefined, undefined]);
