@@ -5,9 +5,9 @@ import { sumBy } from "../kernel/sum.ts";
 const maxSources = 32;
 /** A fixed number of searches keeps the work linear in the size of the graph. */
 const maxSearches = 64;
-/** Up to this many nodes, those searches can start from every node. */
+/** The largest graph whose diameter is exact, in nodes. */
 export const exactUpTo = maxSearches * maxSources;
-/** Beyond this many nodes they would take longer than the run, and a few narrow ones must do. */
+/** Beyond this many nodes, those searches would take longer than the run, and a few narrow ones must do. */
 const manyNodes = 10_000;
 /**
  * So many searches, each from the node that was farthest in the one before, find a bound from below that is nearly

@@ -137,8 +137,8 @@ describe("a cheaper side with a single point of failure", () => {
   };
 
   test.each([0, null])("is a trade-off against one with %s", (cutOff) => {
-    const { best, defeats } = against({ "overlay.cutOff": cutOff });
-    expect([best, defeats.map(({ loser, row }) => `${loser.name}: ${row.metric}`)]).toEqual([
+    const { best, regressions } = against({ "overlay.cutOff": cutOff });
+    expect([best, regressions.map(({ loser, row }) => `${loser.name}: ${row.metric}`)]).toEqual([
       [],
       ["star: overlay.cutOff", "other: bytes.wire"],
     ]);

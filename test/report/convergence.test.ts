@@ -75,7 +75,7 @@ test("a split that never heals is not better than one that does", { tags: "slow"
     { name: "healed", report: healed },
     { name: "split", report: split },
   ]);
-  expect(new Set(standing.defeats.map(({ winner }) => winner.name))).toEqual(new Set(["healed"]));
+  expect(new Set(standing.regressions.map(({ winner }) => winner.name))).toEqual(new Set(["healed"]));
   expect(scorecard.sentences).toContainEqual(expect.stringMatching(/^split is broken: /));
 
   const [whole, cut] = [healed, split].map(({ runs: [run] }) => convergenceCurves(run!.measurements));

@@ -38,9 +38,11 @@ export function formatDominance(card: Scorecard, sides: readonly ScoredSide[], s
   };
   const rowsWon = (side: ScoredSide, other: ScoredSide) => {
     const isWorse =
-      standing.defeats.some(({ loser, winner }) => loser === side && winner === other) ||
+      standing.regressions.some(({ loser, winner }) => loser === side && winner === other) ||
       rows.some((row) => looksWorse(side, other, row));
-    const won = standing.defeats.filter(({ winner, loser, isClear }) => winner === side && loser === other && isClear);
+    const won = standing.regressions.filter(
+      ({ winner, loser, isClear }) => winner === side && loser === other && isClear,
+    );
     return isWorse || side.meets === false
       ? []
       : rows.filter(({ metric }) => won.some(({ row }) => row?.metric === metric));

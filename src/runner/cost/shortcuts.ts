@@ -23,7 +23,7 @@ export function shortcutsFor(scenarios: readonly Scenario[], seeds: number): str
   return [
     descriptors,
     newerPreset(scenarios),
-    // Publishing later and ending sooner may not go together.
+    // Suggest only one of the two: a shorter run could end before the postponed updates.
     descriptors === null ? shorterDuration(scenarios) : null,
     seeds > 1 && !hasThreshold ? `one seed instead of ${seeds}, for a first look` : null,
     nodes >= 50 ? `fewer nodes: half as many take about ${isQuadratic ? "a quarter of" : "half"} the time` : null,

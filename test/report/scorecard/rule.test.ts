@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
-import { clearDirection, isUnsteady, setbackIn } from "../../../src/report/scorecard/rule.ts";
+import { isUnsteady, regressionIn, significantChange } from "../../../src/report/scorecard/rule.ts";
 import { runsOf, seeds, time } from "../gate/support.ts";
 
 const strictness = { threshold: 0.25, tests: 1 };
 const sideOf = (values) => runsOf({ [time]: values });
-const setback = (values, others, fields = {}) =>
-  setbackIn(time, sideOf(values), sideOf(others), { ...strictness, ...fields });
+const regression = (values, others, fields = {}) =>
+  regressionIn(time, sideOf(values), sideOf(others), { ...strictness, ...fields });
 
 test.each([
   [125, null],
   [126, { isClear: true }],
 ])("with a threshold of a quarter, %i against 100 in every seed gives %j", (value, expected) => {
-  expect(setback(seeds(10, value), seeds(10, 100))).toEqual(expected);
+  expect(regression(seeds(10, value), seeds(10, 100))).toEqual(expected);
 });
 
 test("runs are paired by their seeds, and a seed that only one side has is left out", () => {
   const runs = sideOf([200, 2000, 9e9]).toReversed();
-  expect(setbackIn(time, runs, sideOf([100, 1000]), strictness)).toEqual({ isClear: false });
+  expect(regressionIn(time, runs, sideOf([100, 1000]), strictness)).toEqual({ isClear: false });
 });
 
 test.each([
@@ -26,18 +26,18 @@ test.each([
   ["they raise it by a little less", [100, 150, 199], true, false],
   ["they do, but every seed must", [100, 150, 200], false, false],
   ["three of five seeds double it", [100, 100, 150, 150, 500], true, false],
-])("an unproven setback where %s", (_, values, heedsMostSeeds, isLikely) => {
-  const found = setback(values, seeds(values.length, 100), { heedsMostSeeds, tests: 1000 });
+])("an unproven regression where %s", (_, values, heedsMostSeeds, isLikely) => {
+  const found = regression(values, seeds(values.length, 100), { heedsMostSeeds, tests: 1000 });
   expect(found).toEqual(isLikely ? { isClear: false } : null);
 });
 
 test("a lower bound can lose, but not win", () => {
-  expect(setback(seeds(5, ">200"), seeds(5, 100))).toMatchObject({ isClear: true });
-  expect(setback(seeds(5, ">200"), seeds(5, ">100"))).toBeNull();
+  expect(regression(seeds(5, ">200"), seeds(5, 100))).toMatchObject({ isClear: true });
+  expect(regression(seeds(5, ">200"), seeds(5, ">100"))).toBeNull();
 });
 
 test("a faster side is not better if one more of its seeds never finished", () => {
-  const direction = (before, after) => clearDirection(time, sideOf(before), sideOf(after), strictness);
+  const direction = (before, after) => significantChange(time, sideOf(before), sideOf(after), strictness);
   expect(direction(seeds(20, 200), seeds(20, 100, null))).toBeNull();
   expect(direction(seeds(20, 200, null), seeds(20, 100, null))).toBe("better");
 });
