@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
 import { schemaFor } from "../../src/cli/commands/init.ts";
 import { folderWith, gossipsim, repository, tiny } from "./support.ts";
 
@@ -123,6 +124,8 @@ describe("list", () => {
       .map((line) => line.split("  ", 1)[0]!);
     expect(paths.length).toBe(here.out.trimEnd().split("\n").length);
     expect(paths.filter((path) => !existsSync(resolve(elsewhere, path)))).toEqual([]);
+    const versions = paths.map((path) => parse(readFileSync(resolve(elsewhere, path), "utf8")).version ?? 1);
+    expect(versions.join("")).toMatch(/^2+1+$/);
     // .ci/run validates all of them.
     expect((await gossipsim(elsewhere, ["validate", paths[0]!])).code).toBe(0);
   });

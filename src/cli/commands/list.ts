@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { exitCode } from "../../runner/exit-code.ts";
 import { builtInNames, builtInPath } from "../../runner/files/named-scenario.ts";
@@ -9,10 +11,13 @@ export const list: Command = {
   summary: "List the built-in scenarios",
   positional: null,
   options: { json: { type: "boolean", describe: "Print a JSON array with file, name and description of each" } },
-  examples: [["list", "paths with one-line summaries"]],
+  examples: [["list", "paths with one-line summaries, those of version 2 first"]],
   prepare: (given) => async (io) => {
     const { loadScenarios } = await import("../../runner/files/load-scenarios.ts");
-    const files = builtInNames().map((name) => builtInPath(`${name}.yaml`, io.cwd));
+    const all = builtInNames().map((name) => builtInPath(`${name}.yaml`, io.cwd));
+    // Version 2 comes first, since its defaults make a sound experiment. A resolved scenario no longer has a version.
+    const current = all.filter((file) => /^version: 2\b/m.test(readFileSync(resolve(io.cwd, file), "utf8")));
+    const files = [...new Set([...current, ...all])];
     const { loaded, problems } = loadScenarios(files, [], io);
     if (problems.length > 0) throw new UserError(...problems);
     if (given.flag("json")) {

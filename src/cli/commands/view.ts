@@ -16,9 +16,9 @@ export const view: Command = {
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors" },
   },
   examples: [
-    ["run quickstart", "write a report"],
-    ["view reports/quickstart --open", "regenerate its page and open it"],
-    ["view reports/quickstart --set charts.figures=tail --format pdf", "draw another figure"],
+    ["run small-cluster", "write a report"],
+    ["view reports/small-cluster --open", "regenerate its page and open it"],
+    ["view reports/small-cluster --set charts.figures=tail --format pdf", "draw another figure"],
   ],
   prepare: (given) => {
     const report = given.text("report");

@@ -44,10 +44,11 @@ export const compare: Command = {
     quiet: { type: "boolean", alias: "q", describe: "Print nothing but errors (and the JSON asked for)" },
   },
   examples: [
-    ["compare quickstart --vary cluster.overlay=ring,star,tree,random --open", "four topologies in one chart"],
-    ["compare --vary protocol.preset=cockroach-25.4,memberlist-lan", "two protocols, without a file"],
-    ["compare quickstart --set protocol.batchDelay=50ms --seeds 20", "what does this setting change?"],
-    ["compare quickstart replay", "two scenarios; files and the folders of reports work too"],
+    ["compare small-cluster --vary cluster.overlay=ring,star,tree,random --open", "four topologies in one chart"],
+    ["compare small-cluster --vary protocol.preset=cockroach-25.4,memberlist-lan", "two protocols"],
+    ["compare small-cluster --set protocol.batchDelay=50ms --seeds 20", "what does this setting change?"],
+    ["init my.yaml", "write the scenario that the next example uses"],
+    ["compare small-cluster my.yaml", "two scenarios; the folders of reports work too"],
     [
       "compare --real --set-both cluster.nodes=5 --set-both duration=3s",
       "how far is the simulation from real processes?",

@@ -33,11 +33,11 @@ export const explain: Command = {
     quiet: { type: "boolean", alias: "q", describe: "Show no progress and no remarks" },
   },
   examples: [
-    ["explain quickstart --key node:7", "how the descriptor of node 7 spread"],
-    ["explain quickstart --key node:7 --node 3", "hop by hop to node 3, with what delayed each hop"],
-    ["explain quickstart --metric membership.time", "which node was the last to learn of which other one"],
-    ["explain quickstart --metric dissemination.t99.max", "which update took longest to reach 99 % of the nodes"],
-    ["explain quickstart --connection 3,7", "dials, refusals, forwards and culls between two nodes"],
+    ["explain small-cluster --key load:7", "how an update of node 7 spread"],
+    ["explain small-cluster --key load:7 --node 3", "hop by hop to node 3, with what delayed each hop"],
+    ["explain small-cluster --metric membership.time", "which node was the last to learn of which other one"],
+    ["explain small-cluster --metric dissemination.t99.max", "which update took longest to reach 99 % of the nodes"],
+    ["explain small-cluster --connection 3,7", "dials, refusals, forwards and culls between two nodes"],
   ],
   prepare: (given) => {
     const request = readRequest(given);

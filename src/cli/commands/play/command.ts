@@ -13,7 +13,7 @@ export const play: Command = {
   },
   examples: [
     ["play --open", "try protocols, topologies and faults in the browser"],
-    ["play quickstart --set cluster.nodes=30 --out my.html", "a page to share, which starts with this scenario"],
+    ["play small-cluster --set cluster.nodes=30 --out my.html", "a page to share, which starts with this scenario"],
   ],
   prepare: (given) => {
     const request = {

@@ -43,10 +43,13 @@ export const tune: Command = {
   },
   valueOptional: ["queue"],
   examples: [
-    ["tune quickstart --minimize bytes.wire", "the fewest bytes that meet expect; the same command resumes"],
-    ["tune quickstart --minimize dissemination.t100.p50,bytes.wire", "the Pareto front of time and bytes"],
-    ["tune quickstart --minimize bytes.wire --set 'tune.protocol.minPeers=[2, 3, 4]'", "vary only this"],
-    ["tune quickstart --minimize bytes.wire --dry-run", "what varies, and about how long it takes"],
+    [
+      "tune small-cluster --minimize bytes.wirePerUpdate",
+      "the fewest bytes that meet expect; the same command resumes",
+    ],
+    ["tune small-cluster --minimize dissemination.t100.p50,bytes.wirePerUpdate", "the Pareto front of time and bytes"],
+    ["tune small-cluster --minimize bytes.wirePerUpdate --set 'tune.protocol.minPeers=[2, 3, 4]'", "vary only this"],
+    ["tune small-cluster --minimize bytes.wirePerUpdate --dry-run", "what varies, and about how long it takes"],
   ],
   prepare: (given) => {
     const file = given.text("file") ?? defaultScenarioFile;

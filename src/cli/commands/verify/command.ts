@@ -29,11 +29,11 @@ export const verify: Command = {
     quiet: { type: "boolean", alias: "q", describe: "Show no progress and no remarks" },
   },
   examples: [
-    ["verify quickstart", "in two threads, measured or not: are the events the same?"],
-    ["verify quickstart --wire encoded", "also with messages as bytes"],
-    ["verify quickstart --node /opt/node24/bin/node", "also compare with another version of Node.js"],
-    ["verify quickstart --record here.json", "on one machine, and then on another:"],
-    ["verify quickstart --against here.json", "the same on both?"],
+    ["verify small-cluster", "in two threads, measured or not: are the events the same?"],
+    ["verify small-cluster --wire encoded", "also with messages as bytes"],
+    ["verify small-cluster --node /opt/node24/bin/node", "also compare with another version of Node.js"],
+    ["verify small-cluster --record here.json", "on one machine, and then on another:"],
+    ["verify small-cluster --against here.json", "the same on both?"],
   ],
   prepare: (given) => {
     const request = readRequest(given);
