@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -5,6 +6,7 @@ import { withBlock } from "../scripts/docs/blocks.mjs";
 import { follow } from "../scripts/docs/transcripts.mjs";
 import { steps } from "../src/gossip/releases/versions.ts";
 import { folderWith, gossipsim, repository } from "./cli/support.ts";
+import { namedBlocks } from "./package/support.ts";
 import { isRelease } from "./tier.ts";
 
 const read = (page: string) => readFileSync(join(repository, page), "utf8");
@@ -36,9 +38,15 @@ test.runIf(isRelease)("its scenario passes with each of twenty seeds, with and w
     ).toBe(0);
 });
 
+test("its example of addInfo and getInfo prints what its comment says", () => {
+  const input = namedBlocks("README.md").get("spread.mjs")!;
+  const out = execFileSync(process.execPath, ["--input-type=module"], { cwd: repository, input, encoding: "utf8" });
+  expect(out).toBe(/getInfo.*\/\/ (.*\n)/.exec(input)![1]);
+});
+
 test("the figures on fidelity are those of docs/fidelity.md", () => {
   const figures = /^Against .*/m.exec(readme)![0].match(/\d+ (?:%|recorded clusters|to \d+ nodes)/g)!;
-  expect(figures.length).toBe(6);
+  expect(figures.length).toBe(4);
   for (const figure of figures) expect(read("docs/fidelity.md")).toContain(figure);
 });
 

@@ -41,7 +41,7 @@ export const scenarioSchema = mapping({
   version: z
     .literal([1, 2], { error: ({ input }) => `expected 2, or 1 for the original defaults, found ${show(input)}` })
     .exactOptional()
-    .describe("Selects the defaults; write 2 (guide.md#versions)."),
+    .describe("Selects the defaults; write 2 (compatibility.md#versions)."),
   name: pattern(
     'a name of lower-case letters, digits and hyphens such as "thirteen-regions"',
     /^[a-z0-9][a-z0-9-]{0,99}$/,
@@ -135,7 +135,9 @@ export const scenarioSchema = mapping({
       ),
     metrics: listOf(text("the name of a metric"), "a list of metrics", 1)
       .exactOptional()
-      .describe("The metrics that `threshold` applies to, in place of the default ones (ci.md#what-is-checked)."),
+      .describe(
+        "The metrics that `threshold` applies to, in place of the default ones (scorecard.md#what-is-checked).",
+      ),
     tolerance: toleranceSchema
       .exactOptional()
       .describe("Allowed deviation from the baseline, for all metrics or by pattern (ci.md#exact-baselines)."),
@@ -147,7 +149,7 @@ export const scenarioSchema = mapping({
     (value) => (Array.isArray(value) ? "several" : "one"),
   )
     .exactOptional()
-    .describe("Extra scorecard rows, such as `[hops.max]` (guide.md#the-scorecard)."),
+    .describe("Extra scorecard rows, such as `[hops.max]` (scorecard.md)."),
   charts: chartsSchema.exactOptional().describe("What `run`, `compare` and `sweep` draw, and how."),
   sweep: sweepSchema.exactOptional().describe("The grid that `gossipsim sweep` runs with every seed."),
   explore: exploreSchema.exactOptional().describe("What `gossipsim explore` searches for, and what it varies."),

@@ -122,7 +122,7 @@ test("every command mentioned in a sentence exists", async () => {
 });
 
 test("the table lists every field of the JSON report", () => {
-  const table = page.slice(page.indexOf("## The JSON report"));
+  const table = read(repository, "docs/commands.md").split("## The JSON report")[1]!;
   const all = Object.values(madeChecks).map((make) => make());
   const names = [...checkedJson(all, "none").matchAll(/"(\w+)":/g)].map(([, name]) => name!);
   const missing = [...new Set(names)].filter((name) => !new RegExp(`[\`.]${name}(?:\\[\\])?\``).test(table));

@@ -197,7 +197,7 @@ describe("run --export", () => {
   test.skipIf(lacksTool("tshark"))("which tshark dissects down to the fields of proto/", { tags: "slow" }, async () => {
     const { folder, metrics } = await exported("a.pcapng");
     const [, command = ""] =
-      /^```sh\n(tshark [\s\S]*?)^```$/m.exec(readFileSync(join(repository, "docs/guide.md"), "utf8")) ?? [];
+      /^```sh\n(tshark [\s\S]*?)^```$/m.exec(readFileSync(join(repository, "docs/commands.md"), "utf8")) ?? [];
     const shown = command
       .replace("run.pcapng", "a.pcapng")
       .replace("$PWD/node_modules/gossipsim", repository.replace(/\/$/, ""));

@@ -22,7 +22,7 @@ export const exploreSchema = mapping({
     ),
   metric: text("the name of a metric")
     .exactOptional()
-    .describe("The metric whose worst case to find (guide.md#finding-the-worst-case)."),
+    .describe("The metric whose worst case to find (commands.md#finding-the-worst-case)."),
   vary: anyKeys(levels, "a mapping such as { network.sites.latency: { from: 1 ms, to: 50 ms } }")
     .exactOptional()
     .describe(

@@ -4,8 +4,7 @@ import { expect, test } from "vitest";
 import { folderWith, gossipsim, repository } from "../../cli/support.ts";
 import { addressOf, runNode } from "./node-process.ts";
 
-const guide = readFileSync(join(repository, "docs/guide.md"), "utf8");
-const page = guide.split(/^## /m).find((section) => section.startsWith("From a real cluster"))!;
+const page = readFileSync(join(repository, "docs/cockroachdb.md"), "utf8");
 const [commands = "", imports = ""] = [...page.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, text]) => text);
 
 /** Runs the lines of a block that call gossipsim, and looks for the files that others read. */

@@ -21,7 +21,7 @@ const head = `# Scenario reference
 
 <!-- \`npm run schema\` writes this page from the schema. -->
 
-A scenario needs only three fields. The tables give the defaults of version 2; [a few differ](guide.md#versions) in files without it.
+A scenario needs only three fields. The tables give the defaults of version 2; [a few differ](compatibility.md#versions) in files without it.
 
 \`\`\`yaml
 version: 2

@@ -39,7 +39,7 @@ test.each([
   expect(runSettings(parseScenario(printed))).toEqual(runSettings(scenarioWith(...overrides)));
 });
 
-test("packet loss lengthens the warm-up by TCP's first two SYN timeouts, 1 s and 2 s", () => {
+test("packet loss lengthens the warm-up by 3 s, to allow for lost SYNs", () => {
   const warmUpAt = (loss: string) => scenarioWith("cluster.overlay=ring", `network.loss=${loss}`).warmup;
   expect([warmUpAt("0 %"), warmUpAt("10 %")]).toEqual([1 * s, 4 * s]);
 });
