@@ -46,7 +46,7 @@ test("its example of addInfo and getInfo prints what its comment says", () => {
 
 test("the figures on fidelity are those of docs/fidelity.md", () => {
   const figures = /^Against .*/m.exec(readme)![0].match(/\d+ (?:%|recorded clusters|to \d+ nodes)/g)!;
-  expect(figures.length).toBe(4);
+  expect(figures.length).toBe(6);
   for (const figure of figures) expect(read("docs/fidelity.md")).toContain(figure);
 });
 

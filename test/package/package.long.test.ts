@@ -56,13 +56,15 @@ describe("the tarball", () => {
       "action.yml",
       "package.json",
       "scripts/gossipsim.mjs",
+      // The README links to these.
+      ...["src/gossip/gossip.ts", "src/kernel/scheduler.ts", "src/network/network.ts"],
     ];
     expect(filesUnder(root)).toEqual([...built, ...folders, ...pages].sort());
   });
 
-  test.each(["README.md", "CONTRIBUTING.md"])("contains every file linked from %s, except sources", (name) => {
+  test.each(["README.md", "CONTRIBUTING.md"])("contains every file linked from %s", (name) => {
     const text = readFileSync(join(root, name), "utf8");
-    const links = [...text.matchAll(/\]\((?!https?:|src\/)([^)#\s]+)/g)].map(([, link]) => link!);
+    const links = [...text.matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, link]) => link!);
     expect(links.length).toBeGreaterThan(name === "README.md" ? 5 : 3);
     expect(links.filter((link) => !existsSync(join(root, link)))).toEqual([]);
   });
