@@ -717,6 +717,32 @@ describe("faults that recur until the end", { tags: "slow" }, () => {
     expect(defectsWith({ protocol, faults: inTurn })).toContain("dissemination.undecided");
   });
 
+  test("leave the time of a blocked update unfinished", () => {
+    const { metrics, censored } = floodReport({ ...line, workload, faults: [flapping] });
+    expect(metrics["dissemination.t99.p50"]).toBeGreaterThan(25e9);
+    expect(censored).toContain("dissemination.t99.p50");
+  });
+
+  const inTurns = (a: number, lasts: string) => [
+    linkDown(3, 4, "20 s", { for: "5 s", every: "10 s" }),
+    linkDown(a, a + 1, "25 s", { for: lasts, every: "10 s" }),
+  ];
+  test.for([
+    [inTurns(3, "5 s"), 20e9],
+    [inTurns(3, "4 s"), 0],
+    [inTurns(1, "5 s"), 0],
+    [[linkDown(5, 6, "20 s"), { crash: 6, at: "29 s", restart: "2 s", every: "10 s" }], 20e9],
+    [
+      [
+        { crash: 3, at: "16 s" },
+        { crash: 6, at: "25 s", restart: "1 s", every: "10 s" },
+      ],
+      24e9,
+    ],
+  ] as const)("count as a split only without a gap, and hide none: %j", ([faults, split]) => {
+    expect(floodReport({ ...line, workload, faults }).metrics["recovery.split"]).toBe(split);
+  });
+
   test.for([{ times: 3 }, { until: "40 s" }])("end where the scenario says so: %j", (end) => {
     expect(defectsWith({ faults: [{ ...flapping, ...end }] })).toEqual([]);
   });
@@ -742,8 +768,9 @@ describe("faults that recur until the end", { tags: "slow" }, () => {
       floodReport({ ...fields, duration }).runs.map(({ metrics }) => metrics["dissemination.t100.max"]),
     );
     expect(Math.max(...long)).toBeGreaterThan(4e9);
-    // What they block for another whole run may be undecided instead.
-    for (const [seed, time] of long.entries()) expect(time > 100e9 ? [time, null] : [time]).toContain(short[seed]);
+    // What they block for another whole run has only a lower bound.
+    const capped = (times: number[]) => times.map((time) => Math.min(time, 100e9));
+    expect(capped(short)).toEqual(capped(long));
   });
 });
 

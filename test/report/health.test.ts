@@ -118,9 +118,7 @@ test.each([
 test.each(["cockroach-25.4", "gossipsim"])("a late fault hides no split of %s", { tags: "slow" }, (preset) => {
   const faults = [...hubless.faults, { at: "88 s", crash: 2, restart: "1 s" }];
   const [{ metrics }] = reportOf({ ...hubless, duration: "90 s", protocol: { preset }, faults }).runs;
-  // The library's nodes take each other for members until their failure timeout.
-  expect(metrics["recovery.split"]).toBeGreaterThan(50e9);
-  expect(metrics["recovery.split"]).toBeLessThanOrEqual(83e9);
+  expect(metrics["recovery.split"]).toBe(84e9);
 });
 
 test.each([

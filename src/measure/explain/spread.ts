@@ -108,6 +108,7 @@ export interface FollowedVersion {
 export function spreadProbe(
   scenario: Scenario,
   { key, at, restarted }: FollowedVersion,
+  isDecided = (): boolean => false,
 ): Probe & { followed(): FollowedKey } {
   const keys = new Set<string>();
   const paths = boundProbe(scenario);
@@ -158,7 +159,7 @@ export function spreadProbe(
     },
     stored(time, node, info) {
       if (info.peerId === 0 && !hasEnded) keys.add(info.key);
-      if (info.key !== key) return;
+      if (info.key !== key || isDecided()) return;
       if (info.peerId === 0) {
         published(time, node, info);
       } else if (version !== null && info.record === version.record) {

@@ -139,7 +139,7 @@ export interface Sequence {
 export interface Shortfall {
   /** The longest that a node lacked the version. */
   age: Duration;
-  /** The nodes that missed it: those still in its audience, those that went down, and those that started later. */
+  /** The nodes at which it is overdue: those in its audience, those that went down, and those that started later. */
   awaited: number;
   departed: number;
   late: number;

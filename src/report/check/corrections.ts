@@ -338,8 +338,9 @@ const corrections: readonly Correction[] = [
     since: "0.7.0",
     reason: "a cluster is split if permanent faults leave no path",
     changes: /^(?:recovery\.split|connected)$/,
-    affectsRun: ({ metrics }) => metrics.connected !== undefined && !metrics["recovery.split"],
-    affects: ({ faults, duration }) => faults.some((fault) => isPermanent(fault, faults, duration)),
+    affectsRun: ({ metrics }) => metrics.connected !== undefined,
+    affects: ({ faults, endlessFaults, duration }) =>
+      endlessFaults !== undefined || faults.some((fault) => isPermanent(fault, faults, duration)),
   },
   {
     since: "0.7.0",

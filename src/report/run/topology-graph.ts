@@ -86,7 +86,7 @@ function formatCut(count: number, { cut }: TopologyMeasurement): string {
   const [first, ...later] = [...new Set(cut?.since)].sort((a, b) => a - b);
   return first === undefined
     ? ""
-    : `${formatCount(count)} cut ${later.length > 0 ? "from" : "at"} ${formatDuration(first)}`;
+    : `${formatCount(count)} cut${later.length > 0 ? ", the first" : ""} at ${formatDuration(first)}`;
 }
 
 function captionOf(links: number, cut: string, nodes: readonly DrawnNode[]): string {

@@ -335,7 +335,7 @@ class Resolver {
     if (began > duration) {
       problems.add([...path, "each"], `the last node's turn is past the end of the run at ${written(["duration"])}`);
     } else if (key !== null && began + lasts(fault) > duration) {
-      const since = fault.times > 1 ? 'the last "at"' : '"at"';
+      const since = steps(fault) > 0 ? `the last node's turn ("each")` : fault.times > 1 ? 'the last "at"' : '"at"';
       const found = `${written([...path, key])} after ${since} is past the end of the run at ${written(["duration"])}`;
       problems.add([...path, key], `${found}; leave it out for never`);
     }
