@@ -24,7 +24,7 @@ export type NodeSelection = number | string | readonly (number | string)[];
 
 /** What the nodes of memberlist and of a protocol's module offer. Only the size of the value matters. */
 export interface PublishingNode {
-  publish(key: string, value: InfoValue, options?: WriteOptions): void;
+  publish(key: string, value: InfoValue, options?: Pick<WriteOptions, "ttl">): void;
 }
 
 type Promised<Node> = {

@@ -15,8 +15,13 @@ export interface ValueCodec<Read, Written = Read> {
 }
 
 export interface WriteOptions {
-  /** How long the value lives unless it is added again. By default for ever, also after its node has gone. */
+  /** How long the value lives unless it is added again. By default there is no limit. */
   readonly ttl?: TimeSpan;
+  /**
+   * Whether nodes read the value only while this process is among their `members()`. It needs no renewal, and returns
+   * with a writer that was only cut off. By default a value outlives its writer.
+   */
+  readonly ephemeral?: boolean;
 }
 
 /** A process in the cluster. A restarted one is a new member, possibly with the same id. */
@@ -103,6 +108,7 @@ export interface GossipNode {
    *
    * @example
    * node.addInfo("config:limit", { max: 10 }, { ttl: "1 min" });
+   * node.addInfo(`service:${node.id}`, { port: 8080 }, { ephemeral: true });
    */
   addInfo<Written>(
     key: string,
@@ -126,7 +132,8 @@ export interface GossipNode {
    */
   getInfo<Read = InfoValue>(key: string, options?: { readonly codec?: ValueCodec<Read, never> }): Read | undefined;
   /**
-   * All values whose keys begin with `prefix`, in the order of their keys.
+   * All values whose keys begin with `prefix`, in the order of their keys. A value that cannot be decoded is left out,
+   * and reported once as an `error` event.
    *
    * @example
    * for (const [key, value] of node.getInfos("config:")) console.log(key, value);
@@ -134,8 +141,8 @@ export interface GossipNode {
   getInfos<Read = InfoValue>(prefix: string, options?: { readonly codec?: ValueCodec<Read, never> }): Map<string, Read>;
   /**
    * Calls back for each key that begins with `prefix`: with its present value, then whenever that changes, and with
-   * undefined when it is removed or expires. Never before this returns. Of changes in quick succession only the last
-   * may be seen, and different keys may come in any order.
+   * undefined when it is removed, expires or goes with its writer. Never before this returns. Of changes in quick
+   * succession only the last may be seen, and different keys may come in any order.
    *
    * @example
    * const cancel = node.subscribe("config:", (key, value) => console.log(key, value));

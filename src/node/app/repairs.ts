@@ -13,6 +13,8 @@ export const repairs = [
   "anti-entropy",
   "checkpoint",
   "retraction",
+  "collection",
+  "restoration",
 ] as const;
 
 export type Repair = (typeof repairs)[number];

@@ -12,7 +12,7 @@ export async function repairsDuring(run: () => unknown): Promise<Partial<Record<
   return counts;
 }
 
-type Histories = "outages" | "writes" | "interrupted";
+type Histories = "outages" | "writes" | "interrupted" | "ephemeral";
 
 /** A repair that is not listed has to be reached by the outages. */
 const reachedBy: Partial<Record<Repair, Histories>> = {
@@ -21,6 +21,8 @@ const reachedBy: Partial<Record<Repair, Histories>> = {
   checkpoint: "writes",
   retraction: "writes",
   "anti-entropy": "interrupted",
+  collection: "ephemeral",
+  restoration: "ephemeral",
 };
 
 /** The repairs that these histories are there to test, and never reached. */

@@ -60,6 +60,17 @@ export const longAbsences = histories.map(
   }),
 );
 
+/** Most writes are ephemeral, and each process registers itself as it starts. */
+export const ephemeralHistories = fc
+  .tuple(histories, fc.nat(3), fc.constantFrom(1, 2))
+  .map(([history, lasting, stretch]) => ({
+    ...history,
+    registers: true,
+    writes: history.writes.map((write, index) => ({ ...write, ephemeral: index % 4 !== lasting })),
+    // Long enough for the values of a node that is cut off to be collected.
+    faults: history.faults.map((fault) => ({ ...fault, span: stretch * fault.span })),
+  }));
+
 const settling = 400;
 
 /** Milliseconds for each unit of time. */
@@ -115,7 +126,7 @@ function scenarioOf(history: History, more: object = {}) {
 }
 
 /** Runs a history in the simulator, and returns how it breaks the contract. */
-export function problemsOf(history: History, withInvariants = false): string[] {
+export function problemsOf(history: History & { registers?: boolean }, withInvariants = false): string[] {
   const scenario = scenarioOf(history, withInvariants ? { expect: { invariants: "converge" } } : {});
   const unit = unitOf(history);
   const clockSteps = history.faults.some(({ kind }) => kind === "clock");
@@ -125,6 +136,7 @@ export function problemsOf(history: History, withInvariants = false): string[] {
     const own = { node, host, isReady: false };
     running.set(node.id, own);
     model.watch(node);
+    if (history.registers) model.register(node);
     node.ready().then(() => (own.isReady = true));
   };
   const { probes, broken } = invariantsProbe(scenario);
@@ -165,6 +177,6 @@ export function problemsOf(history: History, withInvariants = false): string[] {
     for (let left = 1000; left > 0 && !running.get(node.id)?.isReady; left--) scheduler.run(scheduler.now + unit * 1e6);
   }
   scheduler.run(scheduler.now + 200 * unit * 1e6);
-  const lost = keys.filter((key) => live().some(({ node }) => read(node, key) !== read(before, key)));
+  const lost = keys.filter((key) => live().some(({ node }) => read(node, key) !== model.lasting(read(before, key))));
   return [...check(), ...lost.map((key) => `the rolling restart changed ${key}`)];
 }

@@ -3,7 +3,7 @@ import fc from "../../property.ts";
 import { isRelease } from "../../tier.ts";
 import { withOlderRecords } from "../app/older-records.ts";
 import { unreachedBy } from "./coverage.ts";
-import { histories, longAbsences, problemsOf } from "./history.ts";
+import { ephemeralHistories, histories, longAbsences, problemsOf } from "./history.ts";
 
 // HISTORIES=20000 PROPERTY_SEED=7 tries more and others. A failure is shrunk, and printed as a history.
 const count = Number(process.env.HISTORIES ?? (isRelease ? 5000 : 150));
@@ -12,6 +12,11 @@ test("random histories keep the contract", { timeout: 3_600_000 }, async () => {
   const all = fc.oneof({ arbitrary: histories, weight: 9 }, { arbitrary: longAbsences, weight: 1 });
   const property = fc.property(all, (history) => void expect(problemsOf(history)).toEqual([]));
   expect(await unreachedBy("writes", () => fc.assert(property, { numRuns: count }))).toEqual([]);
+});
+
+test("random histories with ephemeral values keep the contract", { timeout: 3_600_000 }, async () => {
+  const property = fc.property(ephemeralHistories, (history) => void expect(problemsOf(history)).toEqual([]));
+  expect(await unreachedBy("ephemeral", () => fc.assert(property, { numRuns: Math.ceil(count / 2) }))).toEqual([]);
 });
 
 test("random histories meet expect.invariants, with every message encoded", { timeout: 3_600_000 }, () => {

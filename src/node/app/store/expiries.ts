@@ -4,6 +4,7 @@ import { later, never, type Stamp } from "../../../gossip/stamp.ts";
 import { type Duration, millisecond } from "../../../kernel/time.ts";
 import type { Platform } from "../platform.ts";
 import { timeBetween } from "../time.ts";
+import { firstOwnership } from "./ownership.ts";
 
 /** A version of a key. Without data it is a tombstone. */
 export type KeyVersion = Pick<Info, "value" | "ttlStamp">;
@@ -21,7 +22,8 @@ const sweepTicks = 5;
  */
 export function expiryOf(now: Stamp, time: Stamp, ttl: Duration): Stamp {
   const expiry = ttl === 0 ? never : later(now, ttl);
-  return expiry === never || isOdd(expiry) === timeBetween(now, time) > tolerance ? expiry : later(expiry, -1);
+  if (expiry >= firstOwnership) return never;
+  return isOdd(expiry) === timeBetween(now, time) > tolerance ? expiry : later(expiry, -1);
 }
 
 /**

@@ -87,7 +87,7 @@ export class Subscriptions {
     if (!this.#all.has(subscription)) return;
     const { told, onChange } = subscription;
     const version = this.#replica.live(key);
-    this.#expiries.set(key, version?.ttlStamp ?? never);
+    this.#expiries.set(key, version === undefined ? never : this.#replica.ephemeral.expiryOf(key, version));
     if (version === undefined) {
       if (told.delete(key)) onChange(key, undefined);
       return;
