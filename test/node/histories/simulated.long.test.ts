@@ -56,6 +56,16 @@ test("a node that wakes after hours does not remove a checkpoint that it has not
   ).toEqual([]);
 });
 
+test("subscribers lose an ephemeral value whose tombstone arrives together with a checkpoint", () => {
+  const writes = [
+    { at: 187, node: 0, key: "d", ttl: null, ephemeral: true },
+    { at: 264, node: 3, key: "d", ttl: 1, ephemeral: true },
+  ];
+  const faults = [{ kind: "pause", at: 181, span: 237, node: 1 }];
+  const history = { nodes: 7, seed: 414, variant: "hours", seeds: 3, lateStart: 294, registers: true, writes, faults };
+  expect(problemsOf(history as never)).toEqual([]);
+});
+
 test.each([
   { nodes: 3, at: 101, span: 139, side: 0 },
   { nodes: 4, at: 61, span: 147, side: 84 },

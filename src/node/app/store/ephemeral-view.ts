@@ -54,6 +54,10 @@ export class EphemeralView {
     return later(this.#platform.wallTime(), Math.ceil(entry.endsAt - this.#platform.elapsed()));
   }
 
+  has(key: string): boolean {
+    return this.#entries.has(key);
+  }
+
   keysOf(owner: number): string[] {
     return [...(this.#keysByOwner.get(owner) ?? [])];
   }
@@ -70,23 +74,13 @@ export class EphemeralView {
       this.#retracted.set(key, restoreTicks);
       return;
     }
-    this.forget(key);
+    this.#forget(key);
     const ownership = isEmpty ? null : parseOwnership(version.ttlStamp);
     if (ownership === null) return;
     const { owner, ttl } = ownership;
     const endsAt = known?.endsAt ?? (ttl === 0 ? never : this.#platform.elapsed() + ttl);
     this.#entries.set(key, { version, owner, endsAt });
     this.#keysByOwner.set(owner, (this.#keysByOwner.get(owner) ?? new Set<string>()).add(key));
-  }
-
-  forget(key: string): void {
-    const entry = this.#entries.get(key);
-    if (entry === undefined) return;
-    const keys = this.#keysByOwner.get(entry.owner);
-    keys?.delete(key);
-    if (keys?.size === 0) this.#keysByOwner.delete(entry.owner);
-    this.#entries.delete(key);
-    this.#retracted.delete(key);
   }
 
   /** Drops the retracted values that were not restored in time, and returns their keys. To be called every tick. */
@@ -97,8 +91,18 @@ export class EphemeralView {
       if (ticks > 0 && entry !== undefined && this.members.has(entry.owner)) this.#retracted.set(key, ticks - 1);
       else keys.push(key);
     }
-    for (const key of keys) this.forget(key);
+    for (const key of keys) this.#forget(key);
     return keys;
+  }
+
+  #forget(key: string): void {
+    const entry = this.#entries.get(key);
+    if (entry === undefined) return;
+    const keys = this.#keysByOwner.get(entry.owner);
+    keys?.delete(key);
+    if (keys?.size === 0) this.#keysByOwner.delete(entry.owner);
+    this.#entries.delete(key);
+    this.#retracted.delete(key);
   }
 
   #entryOf(key: string, version: KeyVersion): Entry | undefined {

@@ -65,14 +65,11 @@ export class Ephemerals {
     for (const key of ephemeral.keysOf(owner)) this.#changed(key);
   }
 
-  /** A version of the key has entered the store. `info` is undefined if a checkpoint has already discarded it. */
-  arrived(key: string, info: Info | undefined): void {
-    const own = this.#own.get(key);
+  arrived(info: Info): void {
+    const own = this.#own.get(info.key);
     if (own === undefined) {
       // A copy of a value that has ended would otherwise show for as long as this process lives.
-      if (info?.isEmpty === false && parseOwnership(info.ttlStamp)?.owner === this.#self) this.#end(key, info);
-    } else if (info === undefined) {
-      this.#restore(key, own, later(own.version.value.time, 2));
+      if (!info.isEmpty && parseOwnership(info.ttlStamp)?.owner === this.#self) this.#end(info.key, info);
     } else if (info.value.time >= own.version.value.time) {
       this.#replaced(own, info);
     }
