@@ -27,6 +27,35 @@ describe.each([
     return nodes;
   }
 
+  test.each(["stops", "restarts"])("loses the ephemeral values of a writer that %s, and no others", async (how) => {
+    const [a, b] = await pair(how === "stops" ? "10 min" : "2 s");
+    const told = new Map<string, unknown>();
+    a.subscribe("", (key, value) => told.set(key, value));
+    b.addInfo("gone", "lasting");
+    for (const key of ["gone", "kept", "taken"]) b.addInfo(key, "of b", { ephemeral: true });
+    b.addInfo("kept", "lasting");
+    await cluster.until(() => told.get("gone") === "of b" && told.get("kept") === "lasting" && told.has("taken"));
+    a.addInfo("taken", "of a", { ephemeral: true });
+    if (how === "stops") b.stop();
+    else await cluster.crash(2).then(() => cluster.start(2));
+    await cluster.until(() => told.get("gone") === undefined);
+    expect(Object.fromEntries(a.getInfos(""))).toEqual({ kept: "lasting", taken: "of a" });
+    expect(() => a.addInfo("k", 1, { ephemeral: "yes" as never })).toThrow('expected true or false, found "yes"');
+  });
+
+  test("getInfos reports an unreadable value once, and returns the others", async () => {
+    const [a] = await pair();
+    const codec = { encode: (byte: number) => Uint8Array.of(byte), decode: ([byte]: Uint8Array) => byte };
+    const read = () => Object.fromEntries(a.getInfos("", { codec }));
+    const errors: unknown[] = [];
+    a.on("error", ({ message }) => errors.push([message, read()]));
+    a.addInfo("bad", "text");
+    a.addInfo("good", 7, { codec });
+    expect([read(), read()]).toEqual([{ good: 7 }, { good: 7 }]);
+    expect(errors).toEqual([['cannot decode the value of "bad": it is a string, not bytes', { good: 7 }]]);
+    expect(() => a.getInfo("bad", { codec })).toThrow("cannot decode");
+  });
+
   test("shares values of every kind, which are read back as what they were", async () => {
     const [a, b] = await pair();
     const values = {
@@ -211,7 +240,7 @@ describe.each([
       [() => a.addInfo("k", [1n]), "is not JSON"],
       [() => a.addInfo("k", 1, { ttl: "soon" }), "ttl: expected a duration"],
       [() => a.addInfo("k", 1, { ttl: 0 }), "ttl: expected a finite time of at least 1 ms, found 0"],
-      [() => a.addInfo("k", 1, { tll: "1 s" } as never), 'the options ttl, codec, found "tll"'],
+      [() => a.addInfo("k", 1, { tll: "1 s" } as never), 'the options ttl, codec, ephemeral, found "tll"'],
       [() => a.addInfo("k", 1, "1 s" as never), "expected an object"],
       [() => a.on("left" as never, (() => {}) as never), 'expected "join", "leave" or "error"'],
     ];

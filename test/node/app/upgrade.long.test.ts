@@ -8,8 +8,8 @@ import { isRelease } from "../../tier.ts";
 import { until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 
-/** 0.5.0 and, before a release, 0.4.0. */
-const releases = isRelease ? ["e7d10cdc", "53107137"] : ["e7d10cdc"];
+/** 0.6.0 and, before a release, 0.5.0 and 0.4.0. */
+const releases = isRelease ? ["29c10463", "e7d10cdc", "53107137"] : ["29c10463"];
 const slots = [0, 1, 2, 3, 4, 5];
 /** Milliseconds in which any silence becomes a failure: twice the default timeout. */
 const detectionTime = 24_000;
@@ -37,12 +37,17 @@ class MixedCluster {
     await node.ready();
     expect(node.getInfos(""), `values of ${slot} at ready()`).toEqual(this.#values);
     this.#write(node);
+    if (version === Gossip) {
+      this.#values.set(`service:${slot}`, selfOf(node));
+      node.addInfo(`service:${slot}`, selfOf(node), { ephemeral: true });
+    }
     await this.agree();
   }
 
   async end(slot: number, how: "stop" | "crash"): Promise<void> {
     const node = this.nodes.get(slot)!;
     this.nodes.delete(slot);
+    this.#values.delete(`service:${slot}`);
     if (how === "crash") this.#crashed.add(selfOf(node));
     else this.#write(node);
     await (how === "crash" ? crash(node) : node.stop());
