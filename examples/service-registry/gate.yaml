@@ -1,7 +1,7 @@
 # The bandwidth gate of the registry. A threshold needs at least 20 runs, so the cluster is small.
 extends: scenario.yaml
 name: registry-gate
-duration: 65 s # so that each instance is announced twice
+duration: 65 s # so that idle traffic counts too
 cluster:
   nodes: 12
 network:

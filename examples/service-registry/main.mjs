@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
 import { Gossip } from "gossipsim/gossip";
-import app, { lookup, watch } from "./registry.mjs";
+import app, { lookup } from "./registry.mjs";
 
 /** @param {{ service: string, url: string, listen: string, join: string[], port: string }} settings */
 async function serve({ service, url, listen, join, port }) {
@@ -41,7 +41,7 @@ if (basename(process.argv[1] ?? "") === "main.mjs") {
   console.log(`listening on ${node.address}`);
 
   let shown = "";
-  watch(node, () => {
+  node.subscribe("service:", () => {
     const instances = lookup(node).map((instance) => `${instance.service} at ${instance.url}`);
     const line = `knows ${instances.join(", ")}`;
     if (line !== shown) console.log(line);

@@ -1,56 +1,27 @@
 // @ts-check
 // A service registry. The same file runs on real nodes (main.mjs) and on simulated ones (scenario.yaml).
 
-/** @typedef {import("gossipsim/gossip").GossipNode} GossipNode */
-/** @typedef {{ service: string, url: string, nodeId: number }} Instance */
+/** @typedef {{ service: string, url: string }} Instance */
 
 /**
- * Announces an instance of a service for as long as the node runs.
+ * The instances of one service, or of all.
  *
- * @param {GossipNode} node
- * @param {import("gossipsim/gossip").AppHost<unknown>} host
- * @param {{ service: string, url: string }} instance
- * @returns {() => void} withdraws it
- */
-export function register(node, host, { service, url }) {
-  const key = `service:${service}:${node.id}`;
-  // Membership tells quickly who is alive. The TTL only clears away what dead nodes leave behind, so it can be long.
-  const announce = () => node.addInfo(key, { service, url, nodeId: node.id }, { ttl: "3 min" });
-  announce();
-  const cancel = host.every("1 min", announce);
-  return () => {
-    cancel();
-    node.removeInfo(key);
-  };
-}
-
-/**
- * The instances of one service, or of all, whose nodes are alive.
- *
- * @param {GossipNode} node
+ * @param {import("gossipsim/gossip").GossipNode} node
  * @param {string} [service]
  * @returns {Instance[]}
  */
 export function lookup(node, service) {
-  const alive = new Set(node.members().map(({ id }) => id));
   /** @type {Map<string, Instance>} */
   const instances = node.getInfos(service === undefined ? "service:" : `service:${service}:`);
-  return [...instances.values()].filter(({ nodeId }) => alive.has(nodeId));
+  return [...instances.values()];
 }
 
 /**
- * Calls back whenever `lookup` may have a new answer.
+ * Announces an instance of a service for as long as the node is a member.
  *
- * @param {GossipNode} node
- * @param {() => void} changed
+ * @type {import("gossipsim/gossip").App<Instance>}
  */
-export function watch(node, changed) {
-  node.subscribe("service:", changed);
-  node.on("join", changed);
-  node.on("leave", changed);
-}
-
-/** @type {import("gossipsim/gossip").App<{ service: string, url: string }>} */
-const app = (node, host) => register(node, host, host.options);
+const app = (node, { options: { service, url } }) =>
+  node.addInfo(`service:${service}:${node.id}`, { service, url }, { ephemeral: true });
 
 export default app;
