@@ -6,7 +6,10 @@ import { NumberLog } from "./number-log.ts";
 
 const batchSize = 8192;
 
-type BatchedProbe = Pick<Probe, "stored" | "wrote" | keyof LifeEvents | "fault" | "ended" | "isWaiting">;
+type BatchedProbe = Pick<
+  Probe,
+  "stored" | "wrote" | "ephemeralChanged" | keyof LifeEvents | "fault" | "ended" | "isWaiting"
+>;
 
 /**
  * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only the events
@@ -36,6 +39,10 @@ export function batched(all: readonly BatchedProbe[]) {
     wrote(...event) {
       flush();
       for (const probe of probes) probe.wrote?.(...event);
+    },
+    ephemeralChanged(...event) {
+      flush();
+      for (const probe of probes) probe.ephemeralChanged?.(...event);
     },
     nodeUp(...event) {
       flush();

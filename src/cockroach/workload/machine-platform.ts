@@ -101,6 +101,11 @@ export class MachinePlatform implements Platform {
     trace.wrote(scheduler.now, this.id, { key, time, ttlStamp, isEmpty: !hasData(bytes) });
   }
 
+  ephemeralChanged(key: string, isReadable: boolean): void {
+    const { trace, scheduler } = this.#options.node;
+    trace.ephemeralChanged(scheduler.now, this.id, key, isReadable);
+  }
+
   publish(info: NewInfo): void {
     try {
       this.gossip.addInfos([info]);

@@ -136,6 +136,11 @@ export class ReadableProbe extends LivenessProbe {
     this.#hold(time, node, key, key.wasDeleted ? expiryOf(info) : Number(info.ttlStamp));
   }
 
+  ephemeralChanged(time: Time, node: number, text: string, isReadable: boolean): void {
+    const key = this.#follow(time, node, text);
+    if (key !== null) this.#hold(time, node, key, isReadable ? Number.POSITIVE_INFINITY : absent);
+  }
+
   ended(runEnd: Time): void {
     if (this.#endTime !== null) return;
     const time = Math.min(runEnd, this.#part.to);

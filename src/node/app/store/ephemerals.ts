@@ -36,7 +36,10 @@ export class Ephemerals {
 
   constructor(parts: NodeParts, changed: (key: string) => void) {
     this.#parts = parts;
-    this.#changed = changed;
+    this.#changed = (key) => {
+      this.#trace(key);
+      changed(key);
+    };
     this.#self = ownerOf(parts.roster.self);
     parts.replica.ephemeral.members.add(this.#self);
   }
@@ -73,6 +76,7 @@ export class Ephemerals {
     } else if (info.value.time >= own.version.value.time) {
       this.#replaced(own, info);
     }
+    if (this.#parts.replica.ephemeral.has(info.key)) this.#trace(info.key);
   }
 
   tick(): void {
@@ -93,6 +97,11 @@ export class Ephemerals {
     if (!this.#isMinority(absent)) this.#collect(absent);
     for (const key of this.#own.keys()) this.#end(key);
     this.#parts.replica.ephemeral.members.delete(this.#self);
+  }
+
+  #trace(key: string): void {
+    const { platform, replica } = this.#parts;
+    platform.ephemeralChanged?.(key, replica.live(key) !== undefined);
   }
 
   #replaced(own: OwnValue, info: Info): void {
