@@ -1,4 +1,4 @@
-import { unlimitedWord } from "../scenario/outline.ts";
+import { unlimitedWords } from "../scenario/notation.ts";
 
 /**
  * Writes a value as JSON that is small and diffs well: whatever fits on one line is on one, arrays of plain numbers
@@ -50,7 +50,7 @@ function fits(parts: readonly string[], indent: number): boolean {
 
 function writeNumber(value: number, place: string): string {
   if (Number.isFinite(value)) return JSON.stringify(value);
-  if (value === Number.POSITIVE_INFINITY) return JSON.stringify(unlimitedWord(lastName(place)) ?? "unlimited");
+  if (value === Number.POSITIVE_INFINITY) return JSON.stringify(unlimitedWords.get(lastName(place)) ?? "unlimited");
   throw new RangeError(`the report holds ${value} at ${place}: no measurement may be that`);
 }
 

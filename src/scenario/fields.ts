@@ -339,7 +339,7 @@ export function oneOf<const Alternatives extends Record<string, z.ZodType>>(
       context.addIssue({ code: "custom", message: message + misspeltKey(value, Object.values(forms)) });
       return z.NEVER;
     }
-    const result = assertDefined<z.ZodType>(forms[form]).safeParse(value);
+    const result = assertDefined<z.ZodType>(forms[form]).safeParse(value, uncompiled);
     if (result.success) return result.data as Output;
     for (const issue of result.error.issues) context.issues.push({ ...issue, input: value } as z.core.$ZodRawIssue);
     return z.NEVER;

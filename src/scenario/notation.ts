@@ -21,3 +21,18 @@ export function writeValue<Value>(value: Value, notation: Notation | undefined):
   if (value === Number.POSITIVE_INFINITY && notation.unlimited !== undefined) return notation.unlimited;
   return notation.write === undefined ? value : notation.write(value);
 }
+
+/** `Notation.unlimited` by the name of the field, so that a report can be written without building the whole schema. */
+export const unlimitedWords: ReadonlyMap<string, string> = new Map([
+  ["bin", "auto"],
+  ["clientsInterval", "off"],
+  ["down", "unlimited"],
+  ["duration", "auto"],
+  ["for", "never"],
+  ["rate", "unlimited"],
+  ["storeChangeInterval", "off"],
+  ["tableStatistics", "off"],
+  ["to", "end"],
+  ["ttl", "never"],
+  ["up", "unlimited"],
+]);

@@ -98,7 +98,15 @@ function outlineOf(schema: z.ZodType): Outline {
       byDefault = field.def.defaultValue;
     }
   }
-  return { description, required, default: byDefault, kind: kindOf(field) };
+  return {
+    description,
+    required,
+    default: byDefault,
+    // Most commands look at a few fields, and leave the lazy parts of the schema unbuilt.
+    get kind() {
+      return kindOf(field);
+    },
+  };
 }
 
 /** What a field is made from by making it optional, or by converting what was written. */
@@ -123,6 +131,7 @@ function kindOf(field: z.ZodType): OutlineKind {
 }
 
 function newKindOf(field: z.ZodType): OutlineKind {
+  if (field instanceof z.ZodLazy) return outlineOf(field.unwrap() as z.ZodType).kind;
   const several = formsOf.get(field);
   if (several !== undefined) return { type: "forms", forms: outlines(several.forms), pick: several.pick };
   if (field instanceof z.ZodObject) {
@@ -152,40 +161,4 @@ function newKindOf(field: z.ZodType): OutlineKind {
 
 function outlines(fields: Readonly<Record<string, unknown>>): ReadonlyMap<string, Outline> {
   return new Map(Object.entries(fields).map(([name, field]) => [name, outlineOf(field as z.ZodType)]));
-}
-
-/** The word that a scenario has for Infinity in fields of this name; undefined where none can be that. */
-export function unlimitedWord(field: string): string | undefined {
-  words ??= collectWords(scenarioOutline(), new Map());
-  return words.get(field);
-}
-
-let words: ReadonlyMap<string, string> | undefined;
-
-function collectWords({ kind }: Outline, found: Map<string, string>): Map<string, string> {
-  for (const [name, field] of kind.type === "mapping" ? kind.fields : []) {
-    const word = wordOf(field);
-    if (word !== undefined) found.set(name, word);
-  }
-  for (const part of partsOf(kind)) collectWords(part, found);
-  return found;
-}
-
-function wordOf({ kind }: Outline): string | undefined {
-  return kind.type === "value" ? kind.notation?.unlimited : undefined;
-}
-
-function partsOf(kind: OutlineKind): readonly Outline[] {
-  switch (kind.type) {
-    case "mapping":
-      return [...kind.fields.values(), ...(kind.more === null ? [] : [kind.more])];
-    case "list":
-      return [kind.item];
-    case "any keys":
-      return [kind.value];
-    case "forms":
-      return [...kind.forms.values()];
-    case "value":
-      return [];
-  }
 }

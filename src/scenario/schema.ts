@@ -23,7 +23,6 @@ import {
 } from "./fields.ts";
 import { hostSchema } from "./host/schema.ts";
 import { gaugesSchema } from "./metrics/gauges.ts";
-import { listedTwin } from "./metrics/timed-shares.ts";
 import { networkSchema } from "./network/schema.ts";
 import { protocolSchema } from "./protocol/schema.ts";
 import { sweepSchema } from "./sweep/schema.ts";
@@ -126,7 +125,7 @@ export const scenarioSchema = mapping({
   })
     .prefault({})
     .describe("How the run is measured."),
-  expect: expectationFields().prefault({}).describe("Limits on metrics, as `min` and `max`."),
+  expect: z.lazy(expectationFields).prefault({}).describe("Limits on metrics, as `min` and `max`."),
   baseline: mapping({
     threshold: share()
       .exactOptional()
@@ -166,13 +165,8 @@ function likeWritten(seeds: unknown): string {
     : "";
 }
 
-/** Checks each field by itself. No schema can list all shares of the nodes, so it gains those that `expect` names. */
+/** Checks each field by itself. */
 export function parseFields(scenario: unknown): z.ZodSafeParseResult<Declared> {
-  const listed = scenarioSchema.shape.expect.unwrap();
-  const added = Object.keys(Object(scenario).expect ?? {})
-    .filter((name) => !(name in listed.shape) && listedTwin(name) in listed.shape)
-    .map((name) => [name, Reflect.get(listed.shape, listedTwin(name))]);
-  if (added.length === 0) return scenarioSchema.safeParse(scenario, uncompiled);
-  const expect = listed.extend<Record<never, never>>(Object.fromEntries(added));
+  const expect = expectationFields(Object.keys(Object(scenario).expect ?? {})).prefault({});
   return scenarioSchema.extend({ expect }).safeParse(scenario, uncompiled);
 }

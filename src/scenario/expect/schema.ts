@@ -31,66 +31,96 @@ import {
 import type { Metric, MetricUnit, Qualifier } from "../metrics/metric.ts";
 import { unknownMetric, whyOnlyRow } from "../metrics/named.ts";
 import { plainLabels } from "../metrics/row-labels.ts";
+import { listedTwin } from "../metrics/timed-shares.ts";
 import { wordingOf } from "../metrics/wording.ts";
 import { show } from "../written.ts";
 
 /**
  * What may stand under `expect`: for each metric, and for each distribution (meaning its worst value), one expectation
- * or a list of them.
+ * or a list of them. Building hundreds of fields is slow, so if all `written` keys are known, the other metrics are left
+ * out. An unknown key needs them for its suggestion.
  */
-export function expectationFields() {
-  /** Metrics of one unit and the same qualifiers are alike. */
-  const kinds = new Map<string, ReturnType<typeof kindOf>>();
-  const kindOf = (metric: Metric) => {
-    const one = expectation(metric);
-    return oneOf({ one, several: listOf(one, "a list of expectations", 1) }, (value) =>
-      Array.isArray(value) ? "several" : "one",
-    ).exactOptional();
-  };
-  const fieldOf = (metric: Metric) => {
-    const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare(metric.name)} ${isSigned(metric)} ${rateFor(metric.name)}`;
-    const kind = kinds.get(key) ?? kindOf(metric);
-    kinds.set(key, kind);
-    return kind.describe(`Limits on the metric "${wordingOf(metric)}".`);
-  };
-  const names = listedMetrics.flatMap(({ name }) => distributions.filter((of) => name === `${of}.mean`).concat(name));
-  const fields = Object.fromEntries(names.map((name) => [name, fieldOf(assertDefined(expectedMetric(name)))]));
+export function expectationFields(written?: readonly string[]) {
+  const all = metricFields();
+  // No schema can list all shares of the nodes, so it gains those that are written.
+  const shares = (written ?? []).filter((name) => !all.has(name) && all.has(listedTwin(name)));
+  const isKnown = (name: string) => all.has(name) || all.has(listedTwin(name)) || Object.hasOwn(otherFields(), name);
+  const names = [...all.keys()];
+  const listed = written?.every(isKnown) ? names.filter((name) => written.includes(name)) : names;
+  const fields = Object.fromEntries(listed.map((name) => [name, assertDefined(all.get(name))()]));
+  const added: Record<never, never> = Object.fromEntries(shares.map((name) => [name, all.get(listedTwin(name))?.()]));
+  const { invariants, gauge, protocol } = otherFields();
+  const schema = mapping(
+    { invariants, ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>), gauge, protocol },
+    { get: (key) => (/ |^dissemination\.t-?\d/.test(key) ? unknownMetric(key) : (whyOnlyRow(key) ?? undefined)) },
+  );
+  return shares.length === 0 ? schema : (schema.extend(added) as typeof schema);
+}
+
+/** For each name, a function that returns its field. */
+const metricFields = once(() => {
+  const byMean = new Map(distributions.map((name) => [`${name}.mean`, name]));
+  const names = listedMetrics.flatMap(({ name }) => [byMean.get(name) ?? [], name].flat());
+  const fields = new Map(names.map((name) => [name, once(() => fieldOf(assertDefined(expectedMetric(name))))]));
   // Labels have become names before a scenario is checked. They are here for editors and suggestions.
-  for (const [name, label] of plainLabels) fields[label] = assertDefined(fields[name]).describe(`Same as \`${name}\`.`);
+  for (const [name, label] of plainLabels) {
+    const field = assertDefined(fields.get(name));
+    fields.set(
+      label,
+      once(() => field().describe(`Same as \`${name}\`.`)),
+    );
+  }
+  return fields;
+});
+
+/** Metrics of one unit and the same qualifiers are alike. */
+const kinds = new Map<string, ReturnType<typeof kindOf>>();
+
+function kindOf(metric: Metric) {
+  const one = expectation(metric);
+  return oneOf({ one, several: listOf(one, "a list of expectations", 1) }, (value) =>
+    Array.isArray(value) ? "several" : "one",
+  ).exactOptional();
+}
+
+function fieldOf(metric: Metric) {
+  const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare(metric.name)} ${isSigned(metric)} ${rateFor(metric.name)}`;
+  const kind = kinds.get(key) ?? kindOf(metric);
+  kinds.set(key, kind);
+  return kind.describe(`Limits on the metric "${wordingOf(metric)}".`);
+}
+
+const otherFields = once(() => {
   const own = (family: string) => fieldOf(assertDefined(metricByName.get(`protocol.${family}NAME`)));
   const ofGauge = (part: string) => fieldOf(assertDefined(metricByName.get(`gauge.NAME.${part}`)));
   const byName = (family: string, description: string) =>
     anyKeys(own(`${family}.`), "a mapping from names to expectations")
       .exactOptional()
       .describe(description);
-  return mapping(
-    {
-      invariants: enumOf("hold", "converge")
-        .exactOptional()
-        .describe(
-          "`hold` ends a run at the first violated invariant. `converge` also requires timely convergence after the start and after faults; with other protocols, by the end of the run. If your code calls `host.state`, all nodes must end in the same state.",
-        ),
-      ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>),
-      gauge: anyKeys(
-        mapping({ time: ofGauge("time"), min: ofGauge("min"), median: ofGauge("median"), max: ofGauge("max") }),
-        "a mapping from names of gauges to their metrics",
-      )
-        .exactOptional()
-        .describe("For each gauge name, limits on its convergence time and on the nodes' final values."),
-      protocol: mappingAndMore(
-        {
-          messages: byName("messages", "By kind of message: how many are sent."),
-          bytes: byName("bytes", "By kind of message: their bytes."),
-          parts: byName("parts", "By part of a message: its bytes."),
-        },
-        own(""),
-      )
-        .exactOptional()
-        .describe("A protocol's own metrics: its counters by name, and these."),
-    },
-    { get: (key) => (/ |^dissemination\.t-?\d/.test(key) ? unknownMetric(key) : (whyOnlyRow(key) ?? undefined)) },
-  );
-}
+  return {
+    invariants: enumOf("hold", "converge")
+      .exactOptional()
+      .describe(
+        "`hold` ends a run at the first violated invariant. `converge` also requires timely convergence after the start and after faults; with other protocols, by the end of the run. If your code calls `host.state`, all nodes must end in the same state.",
+      ),
+    gauge: anyKeys(
+      mapping({ time: ofGauge("time"), min: ofGauge("min"), median: ofGauge("median"), max: ofGauge("max") }),
+      "a mapping from names of gauges to their metrics",
+    )
+      .exactOptional()
+      .describe("For each gauge name, limits on its convergence time and on the nodes' final values."),
+    protocol: mappingAndMore(
+      {
+        messages: byName("messages", "By kind of message: how many are sent."),
+        bytes: byName("bytes", "By kind of message: their bytes."),
+        parts: byName("parts", "By part of a message: its bytes."),
+      },
+      own(""),
+    )
+      .exactOptional()
+      .describe("A protocol's own metrics: its counters by name, and these."),
+  };
+});
 
 /** A metric, or a distribution. */
 type ExpectedName = ListedMetricName | DistributionIn<ListedMetricName>;

@@ -1,4 +1,4 @@
-import type * as z from "zod";
+import * as z from "zod";
 import type { OptionSpec, OptionValue } from "../../protocols/options.ts";
 import { releaseSchema } from "../cockroach/schema.ts";
 import { boolean, enumOf, filePath, hasKey, mapping, oneOf, real, share, size, whole } from "../fields.ts";
@@ -82,9 +82,9 @@ const programSchema = mapping(
 /** By the protocol's name, which the type does not know. */
 const shippedSchemas = Object.fromEntries(
   shippedProtocols.flatMap((shipped) =>
-    shipped.rules === undefined ? [[shipped.protocol.name, shippedSchema(shipped)]] : [],
+    shipped.rules === undefined ? [[shipped.protocol.name, z.lazy(() => shippedSchema(shipped))]] : [],
   ),
-) as Record<"shipped", ReturnType<typeof shippedSchema>>;
+) as Record<"shipped", z.ZodLazy<ReturnType<typeof shippedSchema>>>;
 
 const allPresets = shippedProtocols.flatMap(({ presets }) => Object.keys(presets));
 

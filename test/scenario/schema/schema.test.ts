@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import { parse as parseYaml } from "yaml";
+import { unlimitedWords } from "../../../src/scenario/notation.ts";
 import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
 import { gossipsim, repository, tiny } from "../../cli/support.ts";
 import { base, parse, refusal } from "../support.ts";
@@ -114,6 +115,20 @@ test("every field is explained, and every default has a reason", () => {
   };
   look(scenarioOutline(), "", false);
   expect(missing).toEqual([]);
+});
+
+test("reports have the schema's words for infinity", () => {
+  const words = new Map<string, string>();
+  const look = ({ kind }: Outline, name?: string) => {
+    if (kind.type === "value" && name && kind.notation?.unlimited) words.set(name, kind.notation.unlimited);
+    if (kind.type === "mapping") for (const [key, field] of kind.fields) look(field, key);
+    if (kind.type === "mapping" && kind.more !== null) look(kind.more);
+    if (kind.type === "list") look(kind.item);
+    if (kind.type === "any keys") look(kind.value);
+    if (kind.type === "forms") for (const form of kind.forms.values()) look(form);
+  };
+  look(scenarioOutline());
+  expect(unlimitedWords).toEqual(words);
 });
 
 test("fields with file paths are marked as such", () => {
