@@ -29,5 +29,5 @@ export async function reportInterrupted(results: ScenarioResults, output: Output
       warn: (warning) => output.quiet || io.err(`gossipsim: ${warning}\n`),
     },
   );
-  if (!output.quiet) (output.json ? io.err : io.out)(summary);
+  if (!output.quiet) (output.json ? io.err : io.out)(summary());
 }

@@ -49,7 +49,16 @@ export function readSides(request: SidesRequest, source: Source): ComparedSide[]
   const report = sides.slice(1).find(({ kind }) => kind === "report");
   if (isReal && report !== undefined) throw new UserError(`${report.file}: --real applies to scenarios`);
   checkSeeds(sides);
-  const sidesWith = (values: AutoValues) => sides.map((side) => withValues(side, values, source));
+  const resolved = new Map<string, ComparedSide[]>();
+  const sidesWith = (values: AutoValues) => {
+    const key = String(Object.entries(values));
+    if (!resolved.has(key))
+      resolved.set(
+        key,
+        sides.map((side) => withValues(side, values, source)),
+      );
+    return assertDefined(resolved.get(key));
+  };
   const varied = sides
     .flatMap((side) => (side.kind === "scenario" ? side.overrides.slice(request.both.length) : []))
     .map((setting) => setting.slice(0, setting.indexOf("=")));

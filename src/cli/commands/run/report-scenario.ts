@@ -46,7 +46,7 @@ export interface ReportOptions extends DrawingOptions {
 export async function reportScenario(
   results: ScenarioRuns,
   options: ReportOptions,
-): Promise<{ readonly report: Report; readonly json: string; readonly summary: string; readonly met: boolean }> {
+): Promise<{ readonly report: Report; readonly json: string; readonly summary: () => string; readonly met: boolean }> {
   const { folder, cwd, interrupted } = options;
   const { scenario, runs, failed, recording, statuses } = results;
   const report = results.isInterrupted ? interruptedReport(scenario, results) : buildReport(scenario, runs, failed);
@@ -75,7 +75,7 @@ export async function reportScenario(
   return {
     report,
     json,
-    summary: visibleText(withReading(summaryOf(report, options), options)),
+    summary: () => visibleText(withReading(summaryOf(report, options), options)),
     met: report.verdicts.every(({ met }) => met),
   };
 }
