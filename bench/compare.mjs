@@ -17,12 +17,13 @@ const { values: options, positionals } = parseArgs({
   options: {
     rounds: { type: "string", default: "3" },
     core: { type: "string", default: "0" },
+    "exit-code": { type: "string", default: "0" },
     "in-turn": { type: "boolean", default: false },
   },
 });
 const [other, ...command] = positionals;
 if (command.length === 0)
-  fail("usage: npm run bench -- compare CHECKOUT [--rounds N] [--core N] [--in-turn] -- COMMAND …");
+  fail("usage: npm run bench -- compare CHECKOUT [--rounds N] [--core N] [--exit-code N] [--in-turn] -- COMMAND …");
 const programs = [other, fileURLToPath(new URL("..", import.meta.url))].map((root) =>
   resolve(root, "dist/bundle/gossipsim.js"),
 );
@@ -63,6 +64,7 @@ async function measure(program) {
   const { fingerprints, stderr } = await promisify(execFile)(file, parameters, {
     env: { ...process.env, GOSSIPSIM_CACHE: "off" },
   })
+    .catch((error) => (error.code === Number(options["exit-code"]) ? error : Promise.reject(error)))
     .then(({ stderr }) => ({ stderr, fingerprints: fingerprintsIn(folder) }))
     .finally(() => rmSync(folder, { recursive: true, force: true }))
     .catch((error) => fail(`${program} failed:\n${error.stderr?.replace(/\s*\{"cpu".*\s*$/, "") || error.message}`));

@@ -33,6 +33,7 @@ for (const [name, content] of Object.entries(web)) replaceFile(`${root}dist/web/
 for (const [name, content] of [...files].sort(([a], [b]) => rankOf(a) - rankOf(b)))
   replaceFile(folder + name, content, name === "gossipsim.js" ? 0o755 : 0o644);
 removeOldBuilds();
+removeCodeCache();
 
 /**
  * Builds again if a source changes meanwhile, since the result would not be what its digest says.
@@ -68,7 +69,7 @@ function rankOf(name) {
  * @returns {string | undefined}
  */
 function buildOf(name) {
-  return /\.([\da-f]{12})\.js$/.exec(name)?.[1];
+  return /\.([\da-f]{12})\.c?js$/.exec(name)?.[1];
 }
 
 /** @returns {void} */
@@ -79,4 +80,13 @@ function removeOldBuilds() {
   const newestFirst = others.map((name) => ({ name, time: timeOf(name) })).sort((a, b) => b.time - a.time);
   const builds = [...new Set(newestFirst.flatMap(({ name }) => buildOf(name) ?? []))].slice(0, keptBuilds - 1);
   for (const name of others) if (!builds.includes(buildOf(name) ?? "")) rmSync(folder + name, { force: true });
+}
+
+/** @returns {void} */
+function removeCodeCache() {
+  try {
+    rmSync(`${root}dist/code-cache`, { recursive: true, force: true });
+  } catch {
+    // A command is writing to it, or another user owns it. Entries of other builds are never read.
+  }
 }

@@ -1,9 +1,11 @@
 // @ts-check
 // What the program is built from, and whether that has changed.
-import { createHash, randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+
+// An `import` would also load Web Crypto, in every command.
+const { createHash, randomUUID } = process.getBuiltinModule("node:crypto");
 
 export const root = fileURLToPath(new URL("../", import.meta.url));
 

@@ -1,9 +1,11 @@
 #!/usr/bin/env node
 import { existsSync } from "node:fs";
-import * as nodeModule from "node:module";
-
-// Node.js 22.1 and newer cache compiled code: before anything else is loaded.
-(nodeModule as { readonly enableCompileCache?: () => void }).enableCompileCache?.();
+import { fileURLToPath } from "node:url";
+import v8 from "node:v8";
+import { setEnvironmentData } from "node:worker_threads";
+import { CodeCache, codeCacheKey } from "../runner/code-cache.ts";
+import type * as Program from "./run-process.ts";
+import { tuneV8 } from "./tune-v8.ts";
 
 // Node.js would exit with 1, which means that an expectation was violated.
 process.on("uncaughtException", (error: unknown) => {
@@ -36,10 +38,25 @@ async function runCommand(): Promise<void> {
     process.exitCode = 4;
     return;
   }
-  const { processIo } = await import("./process-io.ts");
-  const io = processIo(cwd);
-  const { main } = await import("./cli.ts");
-  process.exitCode = await main(process.argv.slice(2), io);
+  tuneV8();
+  if (typeof bundledSources === "undefined") await (await import("./run-process.ts")).runProcess(cwd);
+  else await runBundle(bundledSources, cwd);
+}
+
+async function runBundle(digest: string, cwd: string): Promise<void> {
+  const folder = codeCacheFolder(digest);
+  if (folder !== undefined) setEnvironmentData(codeCacheKey, folder);
+  const cache = new CodeCache(folder);
+  const program = cache.load(fileURLToPath(new URL(`./run-process.${digest}.cjs`, import.meta.url))) as typeof Program;
+  cache.save(await program.runProcess(cwd));
+}
+
+/** The cache is beside the bundle, so whoever can write it could also change the program. */
+function codeCacheFolder(digest: string): string | undefined {
+  const { env, versions, platform, arch } = process;
+  if (env.NODE_DISABLE_COMPILE_CACHE || env.NODE_V8_COVERAGE || versions.bun || versions.deno) return undefined;
+  const runtime = [versions.node, platform, arch, v8.cachedDataVersionTag()].join("-");
+  return fileURLToPath(new URL(`../code-cache/${digest}/${runtime}`, import.meta.url));
 }
 
 function workingDirectory(): string | null {

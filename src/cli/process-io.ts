@@ -8,7 +8,6 @@ import { peakMemory } from "../runner/peak-memory.ts";
 import { processorTime } from "../runner/processor-time.ts";
 import { coloured } from "./colours.ts";
 import { ClosedPipe, writeWhole } from "./standard-output.ts";
-import { tuneV8 } from "./tune-v8.ts";
 
 /** Connects the program to its process. */
 export function processIo(cwd: string): Io {
@@ -18,7 +17,6 @@ export function processIo(cwd: string): Io {
   const controller = new AbortController();
   onSignal("SIGINT", exitCode.interrupted, controller);
   onSignal("SIGTERM", exitCode.terminated, controller);
-  tuneV8();
   return {
     cwd,
     env,

@@ -38,7 +38,7 @@ describe("the tarball", () => {
   test("contains only the program, its data and the documentation", () => {
     const built = filesUnder(join(root, "dist")).map((file) => `dist/${file}`);
     expect(built).toEqual(expect.arrayContaining(["dist/bundle/gossipsim.js", "dist/bundle/LICENSES.txt"]));
-    expect(built.filter((file) => !/^dist\/(?:bundle\/.*\.js|types\/.*\.d\.ts)$/.test(file))).toEqual([
+    expect(built.filter((file) => !/^dist\/(?:bundle\/.*\.c?js|types\/.*\.d\.ts)$/.test(file))).toEqual([
       "dist/bundle/LICENSES.txt",
       "dist/web/engine.js",
       "dist/web/playground.html",

@@ -145,7 +145,7 @@ export async function load<Package>(importPackage: () => Promise<Package>): Prom
   try {
     return await importPackage();
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
+    if (!/^(?:ERR_)?MODULE_NOT_FOUND$/.test((error as NodeJS.ErrnoException).code ?? "")) throw error;
     throw new UserError("queues need the packages bullmq and ioredis: npm install bullmq ioredis");
   }
 }
