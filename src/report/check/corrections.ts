@@ -324,6 +324,12 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
+    reason: "library nodes no longer follow two roots in turn",
+    changes: "events",
+    affects: (scenario) => scenario.faults.length > 0 && libraryNodesOf(scenario) !== undefined,
+  },
+  {
+    since: "0.7.0",
     reason: "a late group's join is timed from its own start",
     changes: /^membership\.time$/,
     affects: ({ cluster }) => cluster.nodes.some(({ startDelay }) => startDelay > 0),

@@ -201,3 +201,17 @@ test("in a cluster that just fits into the upper levels, a node may be no deeper
   hear(true, Math.floor(options.maxHops / 2) + 1);
   expect(rig.dialled).toHaveLength(1);
 });
+
+test.each([
+  ["stays with a successor that is the hub", 3, 1, 3],
+  ["returns to a former holder that is the hub", 2, 1, 2],
+  ["returns to a former holder once the successor is silent", 3, 2.5, 2],
+])("a member %s", (_, hub, seconds, holder) => {
+  const { rig, sentinel, hear } = setUp({ 2: 0, 3: 0, 4: hub, 5: hub });
+  hear();
+  rig.receive("sentinel", new Uint8Array(16), { nodeId: 3 });
+  expect(sentinel.holder).toBe(3);
+  rig.wait(seconds);
+  hear();
+  expect(sentinel.holder).toBe(holder);
+});
