@@ -1,4 +1,5 @@
 import { isIP } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Redis } from "ioredis";
 import { UserError } from "../../kernel/user-error.ts";
 import type { QueueAddress } from "./queue-address.ts";
@@ -8,6 +9,8 @@ import { isReadOnly, Refusals } from "./refusals.ts";
 export interface QueueConnection {
   readonly redis: Redis;
   readonly isThere: () => boolean;
+  /** After an outage, waits until the other clients have had time to reconnect too. */
+  readonly settled: () => Promise<void>;
   readonly refusals: Refusals;
   /** Closes the connection and all its duplicates. */
   close(): void;
@@ -68,7 +71,9 @@ export async function connectQueue(address: QueueAddress, warn: (text: string) =
     warn(`the queue at ${shown} is lost; waiting for it to return`);
     state = "lost";
   });
+  let settled = Promise.resolve();
   redis.on("ready", () => {
+    settled = sleep(2 * nextAttempt, undefined, { ref: false });
     if (state === "lost") warn(`the queue at ${shown} is back`);
     state = "there";
   });
@@ -76,6 +81,7 @@ export async function connectQueue(address: QueueAddress, warn: (text: string) =
   return {
     redis,
     isThere: () => redis.status === "ready",
+    settled: () => settled,
     refusals: new Refusals(address, warn),
     close() {
       clearInterval(timer);

@@ -11,8 +11,10 @@ import { keepSeconds, prefix, queueName } from "./run-queue.ts";
 const queueKeys = ["wait", "active", "stalled", "completed", "failed", "meta", "id", "events", "marker"];
 
 /** Lets a run, and later its result, live for another `keepSeconds`. */
-export function keepRun(redis: Redis, jobId: string): Promise<void> {
-  return keep(redis, [jobId]);
+export async function keepRun(redis: Redis, jobId: string): Promise<void> {
+  // BullMQ takes a result's age from its score in this set.
+  const renewed = redis.zadd(`${prefix}:${queueName()}:completed`, "XX", Date.now(), jobId);
+  await Promise.all([renewed, keep(redis, [jobId])]);
 }
 
 /**

@@ -16,6 +16,7 @@ import { deregister, heartbeat, heartbeatInterval, listActive } from "./presence
 import type { QueueAddress } from "./queue-address.ts";
 import { jobIdOf, queueName, workerOptions } from "./run-queue.ts";
 import { openRequest } from "./run-state.ts";
+import { SavedResults } from "./saved-results.ts";
 import { ScenarioStore } from "./scenario-store.ts";
 import type { SignedMessage, Signer } from "./signature.ts";
 import { createWorkerProgress, type QueueProgress } from "./worker-progress.ts";
@@ -43,6 +44,7 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
   const connection = await connectQueue(address, tally.say);
   const { redis, refusals } = connection;
   const scenarios = new ScenarioStore(redis);
+  const results = new SavedResults(redis, signer);
   const rest = idleTimer(idle);
   const { interrupted } = io;
 
@@ -53,17 +55,27 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
   };
 
   const work = async (job: Job, token?: string): Promise<SignedMessage> => {
-    const signed = (outcome: RunOutcome) => signer.sign("result", job.id ?? "", outcome);
+    const { id = "" } = job;
+    const signed = (outcome: RunOutcome) => signer.sign("result", id, outcome);
     // It may have arrived after the interrupt.
     if (interrupted.aborted) return giveBack(job, token);
     rest.over();
     refusals.over();
-    keepRun(redis, job.id ?? "").catch(refusals.note);
+    keepRun(redis, id).catch(refusals.note);
     const run = tally.begin();
     try {
+      await connection.settled();
+      const saved = await results.find(id);
+      if (saved !== null) {
+        run.end(null);
+        return saved;
+      }
+      interrupted.throwIfAborted();
       const outcome = await answer(job, { scenarios, simulator, ...options });
       run.end(outcome.kind === "gone" ? "returned" : outcome.kind);
-      return signed(outcome);
+      const result = signed(outcome);
+      if (outcome.kind === "done") results.save(id, result).catch(refusals.note);
+      return result;
     } catch (error) {
       run.end(interrupted.aborted ? "returned" : "failed");
       return interrupted.aborted ? await giveBack(job, token) : signed(failure(error));
@@ -75,7 +87,10 @@ export async function processQueue(options: WorkerOptions, simulator: Simulator,
   const worker = new Worker(queueName(), work, { ...workerOptions(redis), concurrency: jobs });
   // Runs that are lost with the connection go to other workers.
   worker.on("error", refusals.note);
-  worker.on("completed", () => void keepQueue(redis).catch(refusals.note));
+  worker.on(
+    "completed",
+    ({ id = "" }) => void Promise.all([results.drop(id), keepRun(redis, id), keepQueue(redis)]).catch(refusals.note),
+  );
   await untilReady(worker, connection, address);
   io.err(`gossipsim ${engineVersion()} processes runs from ${address.shown} on ${countOf(jobs, "thread")}\n`);
   const signs = announce(connection, tally);

@@ -12,7 +12,8 @@ export interface QueueProgress {
 }
 
 export interface TrackedRun {
-  end(how: keyof Counts): void;
+  /** Null for a run that had been done already. */
+  end(how: keyof Counts | null): void;
 }
 
 interface Counts {
@@ -36,7 +37,7 @@ export function createWorkerProgress(io: Io): QueueProgress {
       return {
         end(how) {
           underWay--;
-          counts[how]++;
+          if (how !== null) counts[how]++;
           draw();
         },
       };

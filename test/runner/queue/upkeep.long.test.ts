@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { coordinator, isWanted, local, runAll, Server, scenario, Worker } from "./support.ts";
@@ -27,6 +28,35 @@ describe.skipIf(!isWanted)("the server of a queue", () => {
     await runner.close();
     await abandoned;
     expect((await lifetimes("*")).filter(({ seconds }) => seconds === -1 || seconds > week)).toEqual([]);
+  });
+
+  test("keeps an old result that has just been used, and drops one that has not", async () => {
+    const server = await Server.start();
+    const redis = clientOf(server);
+    const runner = await coordinator(server.url);
+    const worker = new Worker(["--queue", server.url, "--jobs", "1"]);
+    await runAll(runner, scenario(), [1, 2]);
+    await expect.poll(() => redis.keys("*:saved-*")).toEqual([]);
+    const [completed = ""] = await redis.keys("*:completed");
+    for (const id of await redis.zrange(completed, 0, -1)) await redis.zincrby(completed, -1000 * week, id);
+    for (const seed of [1, 3, 1, 2]) await runAll(runner, scenario(), [seed]);
+    await worker.kill("SIGTERM");
+    expect((await worker.ended).err).toContain("4 runs done");
+  });
+
+  test("that has lost a worker's lock, as in an outage, still gets its result", async () => {
+    const server = await Server.start();
+    const redis = clientOf(server);
+    const worker = new Worker(["--queue", server.url, "--jobs", "1"]);
+    let isDone = false;
+    const results = runAll(await coordinator(server.url), scenario(), [1]).finally(() => {
+      isDone = true;
+    });
+    const lock = async () => (await redis.keys("*:lock"))[0] ?? "none";
+    while (!isDone && (await redis.del(await lock())) === 0) await sleep(5);
+    expect(await results).toEqual([local(scenario(), 1)]);
+    await worker.kill("SIGTERM");
+    expect((await worker.ended).err).toContain("1 run done");
   });
 
   test("that is part of a Redis Cluster is refused at once", async () => {
