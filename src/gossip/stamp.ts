@@ -58,6 +58,15 @@ export function later(stamp: Stamp, duration: number): Stamp {
   return duration === Number.POSITIVE_INFINITY ? never : stampOf(nanosecondsSince1970(stamp) + BigInt(duration));
 }
 
+/**
+ * The latest stamp that a real node takes from a peer: 200 years ahead, and well before the end of int64, which nothing
+ * could follow. It advances, or peers would refuse every successor of a stamp that has just met it.
+ */
+export function stampHorizon(now: Stamp): Stamp {
+  const [horizon, year2255] = [later(now, 200 * 365 * 86_400e9), stampOf(9_000_000_000_000_000_000n)];
+  return horizon < year2255 ? horizon : year2255;
+}
+
 function inOneForm(stamp: bigint): Stamp {
   const number = Number(stamp);
   return Number.isSafeInteger(number) || stamp === -epoch ? number : stamp;

@@ -82,7 +82,7 @@ describe("A.2 raw bytes of a value", () => {
 
   test.each(["00", "0000", "000000", "00000000"])("%s is shorter than a header", (raw) => {
     expect(verifyValue("any", bytes(raw))).toBe(false);
-    expect(() => valueData(bytes(raw))).toThrow("invalid header size");
+    expect(valueData(bytes(raw))).toEqual(bytes(""));
   });
 
   test("a view into a larger buffer is read at its offset", () => {

@@ -26,14 +26,8 @@ export function verifyValue(key: string, rawBytes: Uint8Array): boolean {
   return checksum === checksumNotSet || checksum === computeChecksum(key, rawBytes);
 }
 
-/**
- * The data behind the header: a view, not a copy. Empty bytes have empty data. Checks neither checksum nor tag.
- *
- * @throws if there are bytes, but fewer than a header has
- */
+/** The data behind the header: a view, not a copy. It is empty if the header is cut short, which `verifyValue` tells. */
 export function valueData(rawBytes: Uint8Array): Uint8Array {
-  if (rawBytes.length === 0) return rawBytes;
-  if (rawBytes.length < headerSize) throw new Error(`invalid header size: ${rawBytes.length}`);
   return rawBytes.subarray(headerSize);
 }
 

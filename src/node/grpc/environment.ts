@@ -15,7 +15,7 @@ export interface ProcessEnvironmentOptions {
   readonly uniform: () => number;
   /** Opens a stream that is also an `Outlet`. */
   readonly dial: (address: string, handler: ClientStreamHandler) => ClientStream & GrpcSink;
-  /** Takes what a loop of the core throws. */
+  /** Takes what a loop of the core throws, unless the loop belongs to a stream. */
   readonly failed: (error: unknown) => void;
 }
 

@@ -2,13 +2,15 @@ import type { ClientStream, ClientStreamHandler } from "../../gossip/environment
 import { closeTexts } from "../../gossip/peers/close-reason.ts";
 import type { Request, ResponseKind } from "../../gossip/wire/messages.ts";
 import type { Codec } from "../../gossip/wire/wire.ts";
+import { maxOffsetMs } from "./clock-check.ts";
 import { type ClusterGuard, clusterQuestion, namesCluster } from "./cluster-guard.ts";
-import { type Handshake, introductionQuestion } from "./handshake.ts";
+import { type Contact, type Handshake, introductionQuestion } from "./handshake.ts";
 import { announcedVersion, anyMaxOffset, decodePong, encodePing, type Pong, unmeasured } from "./heartbeat.ts";
 import type { Intake } from "./intake.ts";
 import type { Log } from "./log.ts";
 import { paths } from "./paths.ts";
 import { type ClientOptions, type ClientStreamOfMessages, RpcClient, type RpcReplyHandler } from "./rpc-client.ts";
+import { statusOf } from "./rpc-error.ts";
 import type { GrpcSink } from "./timer-activity.ts";
 
 export interface GossipClientOptions {
@@ -18,6 +20,8 @@ export interface GossipClientOptions {
   readonly clusterId: Uint8Array;
   readonly guard?: ClusterGuard | undefined;
   readonly handshake?: Handshake | undefined;
+  /** Is told by how many milliseconds, at least, the server's clock is ahead. */
+  readonly clockMeasured?: (address: string, offsetMs: number) => void;
   readonly codec: Codec;
   readonly intake: Intake;
   readonly transport: ClientOptions;
@@ -41,6 +45,9 @@ export class GossipClient implements ClientStream, GrpcSink {
   #wasReached = false;
   #hasReceived = false;
   #isLibraryLink = false;
+  /** Of the server's clock, while it is beyond `maxOffsetMs`. */
+  #offset = unmeasured;
+  #doubtsClock = false;
   #closed = false;
 
   constructor(address: string, handler: ClientStreamHandler, options: GossipClientOptions) {
@@ -53,6 +60,9 @@ export class GossipClient implements ClientStream, GrpcSink {
         options.handshake?.reached(address);
       },
       connected: () => void this.#ping(),
+      pinged: () => {
+        this.#doubtsClock = true;
+      },
       disconnected: (reason) => this.#end(reason),
     });
   }
@@ -69,6 +79,12 @@ export class GossipClient implements ClientStream, GrpcSink {
     this.#stream?.send(this.#options.codec.encodeRequest(message));
   }
 
+  fail(error: unknown): void {
+    const reason = statusOf(error).message;
+    this.#options.log("warning", "stream ended", { peer: this.#address, reason });
+    this.#end(reason);
+  }
+
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -80,7 +96,7 @@ export class GossipClient implements ClientStream, GrpcSink {
   #pingLater(): void {
     const { pingInterval, handshake } = this.#options;
     this.#timer = setTimeout(() => {
-      if (!this.#isLibraryLink || handshake?.asks(false)) return void this.#ping();
+      if (!this.#isLibraryLink || this.#doubtsClock || handshake?.asks(false)) return void this.#ping();
       this.#connection.ping();
       this.#pingLater();
     }, pingInterval);
@@ -113,7 +129,9 @@ export class GossipClient implements ClientStream, GrpcSink {
     const { ownAddress: address, clusterId, transport } = this.#options;
     // Where silence is watched, an answer may take its time behind a large transfer.
     const timeout = this.#stream === null || transport.silenceMs === undefined ? pingTimeout : 100 * pingTimeout;
-    const ping = { offset: unmeasured, address, maxOffset: anyMaxOffset, clusterId, version: announcedVersion, text };
+    // CockroachDB would count an offset against its own clock, and might end its process.
+    const offset = this.#isLibraryLink ? this.#offset : unmeasured;
+    const ping = { offset, address, maxOffset: anyMaxOffset, clusterId, version: announcedVersion, text };
     return decodePong(await this.#connection.call(paths.ping, encodePing(ping), timeout));
   }
 
@@ -133,25 +151,32 @@ export class GossipClient implements ClientStream, GrpcSink {
     this.#handler.opened();
   }
 
-  /** A clock that is far off would make a node of CockroachDB end its process. */
+  /** The server has read its clock during the call, so a delay can hide an offset but never feign one. */
   #compareClocks(time: bigint, before: number): void {
     // The server's time is optional.
-    if (time === 0n || this.#stream !== null) return;
+    if (time <= 0n) return;
     const theirs = Number(time / 1_000_000n);
-    const offset = theirs < before ? theirs - before : Math.max(0, theirs - Date.now());
-    if (Math.abs(offset) > maxOffset)
-      this.#options.log("warning", "clocks differ", { peer: this.#address, offsetMs: offset });
+    const offsetMs = Math.round(theirs < before ? theirs - before : Math.max(0, theirs - Date.now()));
+    const differs = Math.abs(offsetMs) > maxOffsetMs;
+    if (differs && this.#offset === unmeasured)
+      this.#options.log("warning", "clocks differ", { peer: this.#address, offsetMs });
+    this.#doubtsClock = differs;
+    this.#offset = differs ? { ...unmeasured, offset: BigInt(offsetMs) * 1_000_000n } : unmeasured;
+    this.#options.clockMeasured?.(this.#address, offsetMs);
+  }
+
+  #contact(): Contact {
+    if (this.#wasReached) return this.#connection.hasReply ? "replied" : "silent";
+    return this.#connection.hasFailedLocally ? "local" : "none";
   }
 
   #end(reason: string | null): void {
     if (this.#closed) return;
     this.close();
-    const contact = !this.#wasReached ? "none" : this.#connection.hasReply ? "replied" : "silent";
-    if (!this.#hasReceived) this.#options.handshake?.failed(this.#address, reason ?? closeTexts.lost, contact);
+    if (!this.#hasReceived) this.#options.handshake?.failed(this.#address, reason ?? closeTexts.lost, this.#contact());
     this.#handler.closed(reason);
   }
 }
 
 /** Milliseconds. */
 const pingTimeout = 6000;
-const maxOffset = 500;

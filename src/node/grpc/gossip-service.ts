@@ -61,6 +61,10 @@ class GossipServerStream implements ServerStream, GrpcSink {
     this.#stream.send(this.#codec.encodeResponse(message));
   }
 
+  fail(error: unknown): void {
+    this.#stream.fail(error);
+  }
+
   close(reason: string | null): void {
     this.#stream.close(reason);
   }

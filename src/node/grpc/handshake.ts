@@ -1,8 +1,11 @@
 /** The text of a ping that a library node answers with its introduction. Other programs, and 0.3.0, echo it. */
 export const introductionQuestion = "introduction?";
 
-/** How far a failed dial got: to no connection, to one without a byte from the other end, or to a reply. */
-export type Contact = "none" | "silent" | "replied";
+/**
+ * How far a failed dial got: not out of this machine, to no connection, to one without a byte from the other end, or to
+ * a reply.
+ */
+export type Contact = "local" | "none" | "silent" | "replied";
 
 /** What a library node asks of a server before it opens a stream there, and what it learns from the attempt. */
 export interface Handshake {

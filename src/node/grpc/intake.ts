@@ -1,12 +1,14 @@
+import { flagBits, flagId, flags } from "../../gossip/extension/flags.ts";
 import type { Info } from "../../gossip/info.ts";
 import { systemConfigKey } from "../../gossip/keys.ts";
-import { later, nanosecondsSince1970, type Stamp, stampOf } from "../../gossip/stamp.ts";
+import { later, nanosecondsSince1970, type Stamp, stampHorizon, unset } from "../../gossip/stamp.ts";
 import type { KeyTable } from "../../gossip/store/key-table.ts";
 import { FieldReader } from "../../gossip/wire/field-reader.ts";
 import type { MessageContent } from "../../gossip/wire/messages.ts";
 import { malformed } from "../../gossip/wire/proto.ts";
 import { integerTag, lengthTag } from "../../gossip/wire/varint.ts";
 import { sumBy } from "../../kernel/sum.ts";
+import { maxOffsetMs } from "./clock-check.ts";
 import type { ClusterGuard } from "./cluster-guard.ts";
 import type { Log } from "./log.ts";
 import { RpcError, statusCode } from "./rpc-error.ts";
@@ -42,7 +44,7 @@ export interface IntakeOptions {
 
 /**
  * Stands between the network and the core. It refuses a message with which the node would hold more than its limits or
- * that would end its process (K6), before the message is decoded; only the peer that sent it is cut off. Infos from the
+ * that the core treats as fatal (C1, K6, S4, S5); only the peer that sent it is cut off. Infos from the
  * future are let through, as in CockroachDB, and reported once for each origin.
  */
 export class Intake {
@@ -73,7 +75,8 @@ export class Intake {
     this.#admitBytes(bytes.length);
     const message = decode(bytes);
     this.#admitNodes(message.delta.map(({ nodeId }) => nodeId));
-    checkTimes(message);
+    checkTimes(message, this.#options.wallTime());
+    checkOrigins(message);
     this.#checkClocks(message.delta);
     this.#options.guard?.checkInfos(message.delta);
     return message;
@@ -116,7 +119,7 @@ export class Intake {
   #checkClocks(delta: readonly Info[]): void {
     const { wallTime, log } = this.#options;
     const now = wallTime();
-    const limit = later(now, maxOffset);
+    const limit = later(now, maxOffsetMs * 1e6);
     for (const { nodeId, key, originStamp } of delta) {
       if (originStamp <= limit || this.#ahead.has(nodeId)) continue;
       this.#ahead.add(nodeId);
@@ -128,9 +131,6 @@ export class Intake {
 
 /** Characters. The longest keys of CockroachDB have about thirty. */
 const maxKeyLength = 1024;
-
-/** By how much the clocks of a cluster may differ, in nanoseconds: CockroachDB's default. */
-const maxOffset = 500_000_000;
 
 /** For each message, its name and the tags of the fields that can make it expensive. */
 const fieldsOf = {
@@ -169,13 +169,25 @@ function scan(message: Uint8Array, kind: "request" | "response"): { keys: string
 /** How the key of a map's entry begins. */
 const keyTag = { text: lengthTag(1), number: integerTag(1) };
 
-/** The year 2255. Nothing could follow a stamp at the end of int64, which would stop the node that it names. */
-const lastStamp = stampOf(9_000_000_000_000_000_000n);
+function checkTimes({ delta, stamps }: Pick<MessageContent, "delta" | "stamps">, now: Stamp): void {
+  const limit = stampHorizon(now);
+  const isTooLate = ({ originStamp, value }: Info) => originStamp > limit || value.time > limit;
+  if (delta.some(isTooLate) || stamps.changes.some(([, stamp]) => stamp > limit))
+    throw refusal("a timestamp centuries ahead");
+}
 
-function checkTimes({ delta, stamps }: Pick<MessageContent, "delta" | "stamps">): void {
-  const isTooLate = ({ originStamp, value }: Info) => originStamp > lastStamp || value.time > lastStamp;
-  if (delta.some(isTooLate) || stamps.changes.some(([, stamp]) => stamp > lastStamp))
-    throw refusal("a timestamp after the year 2255");
+/** proto3 lets a sender omit any field. Negative ids are reserved for flags. */
+function checkOrigins(message: Pick<MessageContent, "delta" | "stamps">): void {
+  const needsStamps = !bypassesStore(message);
+  for (const { key, nodeId, originStamp } of message.delta) {
+    const field = nodeId <= 0 ? "node_id" : originStamp <= unset && needsStamps ? "orig_stamp" : null;
+    if (field !== null) throw new RpcError(statusCode.invalidArgument, `the info ${key} needs a positive ${field}`);
+  }
+}
+
+/** Library nodes do not stamp what is meant for one neighbour. The flags of a forward are not read. */
+function bypassesStore({ stamps, alternate }: Pick<MessageContent, "stamps"> & { alternate?: object | null }): boolean {
+  return !alternate && stamps.changes.some(([id, stamp]) => id === flagId && (flagBits(stamp) & flags.inAdvance) !== 0);
 }
 
 function refusal(message: string): RpcError {

@@ -61,6 +61,8 @@ export class NetworkNode {
   readonly environment: ProcessEnvironment;
   /** A library node sets this before it starts the core. */
   handshake: Handshake | undefined;
+  /** Is told by how many milliseconds, at least, a neighbour's clock is ahead. */
+  clockMeasured: (address: string, offsetMs: number) => void = () => {};
   readonly #server: RpcServer;
   #credentials: Credentials | null;
 
@@ -88,6 +90,9 @@ export class NetworkNode {
       codec,
       intake,
       introduction,
+      clockMeasured: (address, offsetMs) => {
+        if (gossip().server.isConnected(address)) node.clockMeasured(address, offsetMs);
+      },
       log,
     });
     const server = new RpcServer({ methods, credentials, limits, silenceMs, log, onLimit });
@@ -116,6 +121,7 @@ export class NetworkNode {
           clusterId,
           guard,
           handshake: this.handshake,
+          clockMeasured: (peer, offsetMs) => this.clockMeasured(peer, offsetMs),
           codec,
           intake,
           transport: {

@@ -10,6 +10,8 @@ export interface PingServiceOptions {
   /** 0 while the node has none. */
   readonly nodeId: () => number;
   readonly introduction?: () => string | undefined;
+  /** Is told by how many milliseconds, at least, a caller has found its own clock to be ahead. */
+  readonly clockMeasured?: (address: string, offsetMs: number) => void;
   readonly log: Log;
 }
 
@@ -33,6 +35,8 @@ export class PingService {
       throw new RpcError(statusCode.unknown, `the ping is for node ${ping.targetId}, and this is node ${nodeId()}`);
     }
     this.#compareOffsets(ping.maxOffset, peer);
+    const [offset, uncertainty] = [Number(ping.offset.offset) / 1e6, Number(ping.offset.uncertainty) / 1e6];
+    this.#options.clockMeasured?.(ping.address, -Math.sign(offset) * Math.max(0, Math.abs(offset) - uncertainty));
     const time = BigInt(Date.now()) * 1_000_000n;
     return encodePong({
       time,

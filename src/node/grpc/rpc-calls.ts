@@ -18,6 +18,8 @@ export interface RpcStream {
   send(message: Uint8Array): void;
   /** Ends the stream; `reason` is null when nothing is wrong. */
   close(reason: string | null): void;
+  /** Ends the stream as if `RpcStreamHandler.received` had thrown this. */
+  fail(error: unknown): void;
 }
 
 export interface RpcStreamHandler {
@@ -148,6 +150,7 @@ class Call implements OpenCall {
     const stream = this.#stream;
     if (stream.destroyed || stream.closed) return;
     const { limits, timeoutMs } = this.#options;
+    const fail = (error: unknown): void => ended(statusOf(error).message, statusOf(error));
     const messages = new MessageStream(stream, {
       limits,
       compresses: this.compresses,
@@ -155,10 +158,7 @@ class Call implements OpenCall {
       timeoutMs,
       answers: true,
       onMessage: (message) => handler.received(message),
-      onError: (error) => {
-        if (!this.#end(messages, statusOf(error))) return;
-        handler.closed(statusOf(error).message);
-      },
+      onError: fail,
     });
     const ended = (reason: string | null, status: Status = { code: statusCode.ok, message: null }) => {
       if (this.#end(messages, status)) handler.closed(reason);
@@ -177,6 +177,7 @@ class Call implements OpenCall {
       },
       whenFree: (callback) => messages.whenFree(callback),
       send: (message) => messages.send(message),
+      fail,
       close: (reason) =>
         this.#end(messages, { code: reason === null ? statusCode.ok : statusCode.unknown, message: reason }),
     });

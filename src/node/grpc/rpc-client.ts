@@ -5,8 +5,10 @@ import { checkServerIdentity, connect as connectTls } from "node:tls";
 import { closeTexts } from "../../gossip/peers/close-reason.ts";
 import { formatAddress, type HostPort, parseAddress } from "./address.ts";
 import { afterReading } from "./after-reading.ts";
+import { clockPayload } from "./clock-check.ts";
 import type { TlsIdentity } from "./credentials.ts";
 import { keepAlive, sessionOptions } from "./keepalive.ts";
+import { isLocalFailure } from "./local-failure.ts";
 import type { OnLimit } from "./log.ts";
 import { MemoryBudget, MessageReader, type StreamLimits, withHead } from "./message-reader.ts";
 import { ifShorterHeader, MessageStream } from "./message-stream.ts";
@@ -46,6 +48,8 @@ export interface ClientHandler {
   reached?(): void;
   /** The connection is up: from now on it takes calls. */
   connected(): void;
+  /** The server has sent an HTTP/2 PING frame. */
+  pinged?(): void;
   /** The connection failed or was lost. Called once, and not after `close`. */
   disconnected(reason: string): void;
 }
@@ -58,6 +62,8 @@ export interface RpcReplyHandler {
 
 /** A connection to a gRPC server. The handler is never called before the constructor has returned. */
 export class RpcClient {
+  /** Whether the connection has failed for want of a local resource. */
+  hasFailedLocally = false;
   readonly #options: ClientOptions;
   readonly #handler: ClientHandler;
   readonly #address: string;
@@ -76,6 +82,7 @@ export class RpcClient {
     try {
       this.#connect();
     } catch (error) {
+      this.hasFailedLocally = isLocalFailure(error);
       setImmediate(() => this.#fail((error as Error).message));
     }
   }
@@ -96,7 +103,9 @@ export class RpcClient {
     const reached = () => this.#closed || this.#handler.reached?.();
     socket?.once("connect", reached);
     // A reset right after the TCP handshake can take the place of that event.
-    socket?.once("error", ({ code, syscall }: NodeJS.ErrnoException) => {
+    socket?.once("error", (error: NodeJS.ErrnoException) => {
+      const { code, syscall } = error;
+      this.hasFailedLocally = isLocalFailure(error);
       if (code === "ECONNRESET" && syscall === "connect") reached();
       // OpenSSL has read an alert, or something that it does not accept.
       if (syscall === undefined && code !== undefined && !/^(?:ECONNRESET|ERR_HTTP2)/.test(code))
@@ -116,6 +125,7 @@ export class RpcClient {
       if (silenceMs !== undefined) keepAlive(session, silenceMs, (reason) => this.#fail(reason));
       this.#handler.connected();
     });
+    session.on("ping", () => this.#handler.pinged?.());
     session.on("error", ({ message }) => this.#fail(message));
     session.on("close", () => {
       clearTimeout(timer);
@@ -137,11 +147,11 @@ export class RpcClient {
     }
   }
 
-  /** A server that lacks snappy lists what it accepts or, in Go, names the header that it refuses. */
+  /** A server that lacks snappy lists what it accepts, or only answers UNIMPLEMENTED. */
   #negotiate(headers: IncomingHttpHeaders): void {
     const accepted = headers["grpc-accept-encoding"];
     const isRefused =
-      accepted === undefined ? readStatus(headers)?.message?.includes("grpc-encoding") : !accepted.includes("snappy");
+      accepted === undefined ? readStatus(headers)?.code === statusCode.unimplemented : !accepted.includes("snappy");
     if (isRefused) this.#compresses = false;
   }
 
@@ -189,7 +199,7 @@ export class RpcClient {
 
   /** Sends an HTTP/2 PING frame. `keepAlive` notices if no answer comes. */
   ping(): void {
-    if (this.#session?.destroyed === false) this.#session.ping(() => {});
+    if (this.#session?.destroyed === false) this.#session.ping(clockPayload(), () => {});
   }
 
   /** Opens a stream of messages. `onlyIfShorter` is as in `MessageStreamOptions`, for both directions. */

@@ -5,6 +5,7 @@ export const statusCode = {
   ok: 0,
   /** The status with which CockroachDB refuses a call. */
   unknown: 2,
+  invalidArgument: 3,
   deadlineExceeded: 4,
   resourceExhausted: 8,
   unimplemented: 12,

@@ -1,4 +1,5 @@
 import { createRequire } from "node:module";
+import { descriptorShortage } from "./local-failure.ts";
 
 type Snappy = typeof import("snappy");
 
@@ -9,7 +10,8 @@ let library: Snappy | null | undefined;
  * aborts when a worker thread is terminated while it starts such a module.
  */
 export function snappy(): Snappy | null {
-  if (library === undefined) {
+  // Without a file descriptor it would seem to be missing for good.
+  if (library === undefined && descriptorShortage() === null) {
     try {
       // A CommonJS bundle has no `import.meta`.
       library = createRequire(import.meta.url ?? process.argv[1])("snappy") as Snappy;
@@ -17,5 +19,5 @@ export function snappy(): Snappy | null {
       library = null;
     }
   }
-  return library;
+  return library ?? null;
 }

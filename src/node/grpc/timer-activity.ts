@@ -6,6 +6,8 @@ export interface GrpcSink {
   readonly isBlocked: boolean;
   /** Calls back once, when it accepts messages again. */
   whenFree(callback: () => void): void;
+  /** Ends the stream because one of its loops has thrown. */
+  fail(error: unknown): void;
 }
 
 /** A loop that runs on the event loop of the process. */
@@ -14,7 +16,7 @@ export class TimerActivity extends Activity {
   readonly #failed: (error: unknown) => void;
   #timer: NodeJS.Timeout | null = null;
 
-  /** `outlet` is null for a loop that sends on no stream. `failed` gets what a pass throws. */
+  /** `outlet` is null for a loop that sends on no stream. `failed` gets what such a loop throws. */
   constructor(owner: Loops, outlet: GrpcSink | null, failed: (error: unknown) => void) {
     super(owner);
     this.#outlet = outlet;
@@ -45,7 +47,8 @@ export class TimerActivity extends Activity {
     try {
       this.run();
     } catch (error) {
-      this.#failed(error);
+      if (this.#outlet === null) this.#failed(error);
+      else this.#outlet.fail(error);
     }
   }
 }

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
-import { networkInterfaces } from "node:os";
 import { notNull } from "../../kernel/assert.ts";
 import { canonicalHost, formatAddress, type HostPort, isAnyHost, isLoopback, parseAddress } from "../grpc/address.ts";
+import { ownHosts } from "../grpc/local-failure.ts";
 import { NameLookup } from "./name-lookup.ts";
 
 /** A node's join list, with every address of each name in it. */
@@ -81,6 +81,6 @@ export class JoinList {
     if (entry.port !== boundTo.port || !isAnyHost(boundTo)) return false;
     // Debian resolves a machine's own name to 127.0.1.1, which no interface lists.
     if (isLoopback(host)) return true;
-    return Object.values(networkInterfaces()).some((all) => all?.some((local) => local.address === host));
+    return ownHosts().includes(host);
   }
 }

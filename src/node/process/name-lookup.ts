@@ -1,4 +1,5 @@
 import dns from "node:dns";
+import { descriptorShortage } from "../grpc/local-failure.ts";
 
 /** Milliseconds. */
 const lookupTimeout = 5000;
@@ -37,12 +38,14 @@ export class NameLookup {
     // A lookup cannot be cancelled and occupies a thread of libuv's pool, so retries back off. A late answer counts.
     const timeout = lookupTimeout * 2 ** this.#outstanding++;
     this.#schedule(timeout, () => this.#settle(`no answer from the resolver within ${timeout / 1000} s`, false));
+    // A resolver that cannot open its files or a socket may report that the name does not exist.
+    const shortage = descriptorShortage();
     try {
       const records = await dns.promises.lookup(this.#name, { all: true });
       this.hosts = records.map(({ address }) => address);
       this.#settle(null, records.length === 0);
     } catch (error) {
-      const { message, code } = error as NodeJS.ErrnoException;
+      const { message, code } = (shortage ?? descriptorShortage() ?? error) as NodeJS.ErrnoException;
       this.#settle(message, code === "ENOTFOUND" || code === "ENODATA");
     }
     this.#outstanding--;

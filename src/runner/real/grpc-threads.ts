@@ -125,6 +125,12 @@ class RemoteStream implements RpcStream {
     this.#remote.close(reason);
   }
 
+  fail(error: unknown): void {
+    const reason = (error as Error).message;
+    this.close(reason);
+    this.handler?.closed(reason);
+  }
+
   handle(event: Extract<GrpcEvent, { readonly type: "received" | "closed" | "blocked" }>): void {
     if (event.type === "received") {
       this.#received(event.message);
@@ -143,9 +149,7 @@ class RemoteStream implements RpcStream {
     try {
       this.handler?.received(message);
     } catch (error) {
-      const reason = (error as Error).message;
-      this.close(reason);
-      this.handler?.closed(reason);
+      this.fail(error);
     }
   }
 

@@ -114,7 +114,7 @@ test("a limit that a peer reaches is an error event, and the node goes on", asyn
   await relayGoodbyes(node, 100_000, 10_001);
   await relayGoodbyes(node, node.id, 1, never);
   node.addInfo("k", 1);
-  await expect.poll(() => errors).toEqual(["more than 10000 nodes", "a timestamp after the year 2255"]);
+  await expect.poll(() => errors).toEqual(["more than 10000 nodes", "a timestamp centuries ahead"]);
 });
 
 test("a node without a name joins one of two named clusters, and is refused by the other", async () => {

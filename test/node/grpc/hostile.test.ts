@@ -5,6 +5,7 @@ import { Info } from "../../../src/gossip/info.ts";
 import { later, never } from "../../../src/gossip/stamp.ts";
 import { StampList } from "../../../src/gossip/wire/message-stamps.ts";
 import { makeRequest, type Request } from "../../../src/gossip/wire/messages.ts";
+import { lookupMessage } from "../../../src/gossip/wire/proto.ts";
 import { Codec } from "../../../src/gossip/wire/wire.ts";
 import { announcedVersion, encodePing, unmeasured } from "../../../src/node/grpc/heartbeat.ts";
 import { withHead } from "../../../src/node/grpc/message-reader.ts";
@@ -12,7 +13,7 @@ import type { NetworkNode, NetworkNodeSettings } from "../../../src/node/grpc/ne
 import { paths } from "../../../src/node/grpc/paths.ts";
 import { defaultClientOptions, RpcClient } from "../../../src/node/grpc/rpc-client.ts";
 import { compressFrames } from "../../../src/node/grpc/snappy-frames.ts";
-import { type LogLine, listeningNode, until } from "./support.ts";
+import { descriptorOf, type LogLine, listeningNode, until } from "./support.ts";
 
 // What hostile peers try, and what it costs: a bounded amount of memory, and one line in the log for each.
 
@@ -207,6 +208,41 @@ describe("a hostile peer", () => {
     expect((await warningOf(lines)).reason).toBe(reason);
     expect(node.gossip.store.size).toBeLessThanOrEqual(4);
     await stillServes(node);
+  });
+
+  test.each([
+    ["node_id", { orig_stamp: 1 }],
+    ["orig_stamp", { node_id: 9 }],
+  ])("whose info lacks %s loses the stream", async (field, info) => {
+    const { node, lines } = await victim();
+    const request = lookupMessage("cockroach.gossip.Request").encode({ delta: { a: info } });
+    rawStream(node).write(withHead(request.finish(), false));
+    expect((await warningOf(lines)).reason).toBe(`the info a needs a positive ${field}`);
+    await stillServes(node);
+  });
+
+  test("whose first request makes the core throw loses the stream and its slot", async () => {
+    const { node, lines } = await victim();
+    node.gossip.store.combine = () => {
+      throw new Error("unforeseen");
+    };
+    rawStream(node).write(withHead(codec.encodeRequest(requestOf({ delta: [infoOf(node, {})] })), false));
+    expect((await warningOf(lines)).reason).toBe("internal error: unforeseen");
+    expect(node.gossip.server.incoming.size).toBe(0);
+  });
+
+  test("cannot use up the node's stamps by one inside a value, as in a checkpoint", async () => {
+    const { node } = await victim();
+    node.gossip.store.stampAfter(never);
+    expect(node.gossip.addInfo("a", new Uint8Array(), 0)).toBe(true);
+  });
+
+  test("whose list of clients is huge does not break the status", async () => {
+    const { node } = await victim();
+    node.gossip.setNodeDescriptor(descriptorOf(1, node.address));
+    await until(() => !node.gossip.hasCallbacksWaiting);
+    node.gossip.addInfo("gossip-clients:1", Buffer.from("7".padStart(mebibyte / 2)), 0);
+    expect(node.gossip.status().connectivity.clients).toEqual([[1, 7]]);
   });
 
   test("whose infos are from the future is logged once", async () => {
