@@ -98,7 +98,7 @@ export class Orphans {
       if (this.#isOrphan(nodeId, originStamp)) this.#adoptSoon();
     }
     const member = key.startsWith(memberPrefix) ? parseMemberRecord(value.bytes) : null;
-    if (member !== null) this.#recordArrived(nodeId, member, lifeOf(originStamp));
+    if (member !== null) this.#recordArrived(nodeId, member, originStamp);
     const resent = idAfter(resendPrefix, key);
     if (resent === null) return;
     if (resent === this.#parts.platform.id && value.time > this.#barrierOf(resent)) this.#overtake(value.time);
@@ -124,13 +124,14 @@ export class Orphans {
     this.flush();
   }
 
-  #recordArrived(origin: number, { startedAt, inherited }: MemberRecord, life: number): void {
+  #recordArrived(origin: number, { startedAt, inherited }: MemberRecord, stamp: Stamp): void {
     const previous = this.#processes.get(origin);
     if (previous?.startedAt === startedAt) return;
-    this.#processes.set(origin, { startedAt, life });
+    this.#processes.set(origin, { startedAt, life: lifeOf(stamp) });
     // A process in between, which this node has missed, may have inherited less.
     const isHeir = inherited !== undefined && (previous === undefined || previous.life === lifeOf(inherited));
-    this.#raise(origin, later(stampOfUnixTime(startedAt), -1), isHeir ? inherited : unset);
+    // Only a faulty record is older than its process. Its start would make orphans of all future writes.
+    this.#raise(origin, later(earliest(stampOfUnixTime(startedAt), stamp), -1), isHeir ? inherited : unset);
   }
 
   /** Another process has used this node's id up to that stamp. */

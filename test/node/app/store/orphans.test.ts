@@ -253,3 +253,12 @@ test("a narrower gap, however often it is repeated, does not displace a wider on
   for (let step = 0; step < 40; step++) rig.receive("gossip-resend:2", empty, { nodeId: 3, time: 2 * second + step });
   expect(adopted()).toEqual(["k10", "k20"]);
 });
+
+test("a record that dates this node's start to the year 2286 does not make it adopt its values for ever", () => {
+  const { rig, start, adopted } = setUp();
+  rig.receiveRecord(rig.platform.id, { startedAt: 9_999_999_999_999 });
+  start(30, 2);
+  expect(adopted()).toEqual(["k10", "k20"]);
+  const publish = vi.spyOn(rig.platform, "publish");
+  expect(rig.wait(5) ?? publish).not.toHaveBeenCalled();
+});
