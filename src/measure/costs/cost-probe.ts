@@ -94,7 +94,8 @@ export class CostProbe implements Probe {
     const sites = Int32Array.from(cluster.nodes, ({ site }) => site);
     this.#spread = spread;
     this.#settle = measure.settle;
-    this.#frame = { sites, bin: measure.bin, window: part, wire, stage: "running" };
+    const hasSites = sites.some((site) => site !== sites[0]);
+    this.#frame = { sites, hasSites, bin: measure.bin, window: part, wire, stage: "running" };
     this.#isMeasured = part.hasKey === everything.hasKey ? keys.isMeasured : part.hasKey;
     this.#updates = new KeyGroups((key) => (this.#isMeasured(key) ? [] : unmeasured));
     this.#timed = new ByteLedger(this.#frame);

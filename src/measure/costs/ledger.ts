@@ -6,6 +6,8 @@ import type { Span } from "../phases.ts";
 export interface LedgerFrame {
   /** The site of each node, by its id - 1. */
   readonly sites: Int32Array;
+  /** Whether they differ. In a large cluster, each look-up misses the cache. */
+  readonly hasSites: boolean;
   readonly bin: Duration;
   readonly window: Span;
   /** Counts all wire bytes of the run, and needs to know whose bytes wait for a full link. */
@@ -31,11 +33,11 @@ export class ByteLedger {
   }
 
   add(time: Time, from: number, to: number, bytes: number): void {
-    const { sites, bin, window, stage } = this.frame;
+    const { sites, hasSites, bin, window, stage } = this.frame;
     const { byBin } = this;
     this.total += bytes;
     this.bySender.add(from, bytes);
-    if (sites[from - 1] !== sites[to - 1]) this.crossSite += bytes;
+    if (hasSites && sites[from - 1] !== sites[to - 1]) this.crossSite += bytes;
     if (stage !== "running") return;
     this.frame.wire.charge(from, bytes);
     const index = Math.floor(time / bin);
