@@ -162,15 +162,13 @@ describe("many events", () => {
   test.each([
     [100, 0],
     [30_000, 1],
-  ])("among %i are asked to prefetch %i times shortly before they are due", (count, times) => {
+  ])("among %i are prefetched %i times shortly before they are due", (count, times) => {
     class Counting extends Nothing {
       prefetched = 0;
-      override prefetch(): boolean {
-        this.prefetched++;
-        return super.prefetch();
-      }
     }
-    const queue = new EventQueue();
+    const queue = new EventQueue((batch) => {
+      for (const event of batch) (event as Counting).prefetched++;
+    });
     const events = Array.from({ length: count }, () => new Counting());
     for (const [index, event] of events.entries()) queue.push(1000 * index, event);
     for (let popped = 0; popped < 50; popped++) queue.pop(5e9);

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { Links, type Route } from "../../src/network/fabric/links.ts";
 import { between } from "../../src/network/rules/link-selector.ts";
+import fc from "../property.ts";
 import { millisecond, NetworkWorld, second, type WorldOptions } from "./support.ts";
 
 function udpWorld(options: WorldOptions = {}) {
@@ -27,16 +28,26 @@ function udpWorld(options: WorldOptions = {}) {
 }
 
 describe("a datagram", () => {
-  test("among very many has its receiver prefetch, if there is one", () => {
-    const { world, heard, send } = udpWorld();
-    let prefetched = 0;
-    world.hosts[1]!.receiver!.prefetchNode = () => ++prefetched > 0;
-    for (let i = 0; i < 25_000; i++) world.scheduler.schedule(second + i, () => {});
-    world.hosts[0]!.receiver = null;
-    send(1, 2, "heard");
-    send(2, 1, "lost");
-    world.pass(20 * millisecond);
-    expect([prefetched, heard.length]).toEqual([1, 1]);
+  test("is under way from when it is sent until it is read, however many overtake it", () => {
+    const actions = fc.constantFrom("send", "send", "reply", "reply", "wait", "pause", "resume");
+    fc.assert(
+      fc.property(fc.array(actions, { maxLength: 120, size: "max" }), (script) => {
+        const { world, heard, send } = udpWorld();
+        const sent: object[] = [];
+        const sorted = (all: object[]) => all.map((one) => JSON.stringify(one)).sort();
+        for (const action of script) {
+          if (action === "wait") world.pass(4 * millisecond);
+          else if (action === "pause" || action === "resume") world.hosts[1]![action]();
+          else {
+            const [from, to] = action === "send" ? [1, 2] : [2, 1];
+            sent.push({ from, to, sentAt: world.scheduler.now });
+            send(from, to, sent.at(-1));
+          }
+          const unread = sent.filter((one) => !heard.some(({ message }) => message === one));
+          expect(sorted(world.network.udp.underWay())).toEqual(sorted(unread));
+        }
+      }),
+    );
   });
 
   test("takes the latency, without a handshake", () => {
