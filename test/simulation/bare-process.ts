@@ -10,5 +10,9 @@ export class BareProcess extends Process {
     this.randomStream = options.random;
   }
 
+  get label(): string {
+    return this.randomStream.label;
+  }
+
   listen(): void {}
 }
