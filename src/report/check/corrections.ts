@@ -342,7 +342,7 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
-    reason: "a cluster is split if permanent faults leave no path",
+    reason: "a cluster is split for as long as permanent faults leave no path",
     changes: /^(?:recovery\.split|connected)$/,
     affectsRun: ({ metrics }) => metrics.connected !== undefined,
     affects: ({ faults, endlessFaults, duration }) =>

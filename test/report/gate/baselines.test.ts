@@ -216,12 +216,9 @@ describe("corrections", () => {
     expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(count);
   });
 
-  test.for([
-    [0, 1],
-    [40e9, 0],
-  ])("of permanent splits need a baseline that recorded none: %d", ([split, count]) => {
+  test.for([0, 40e9])("of permanent splits apply where a baseline missed or shortened one: %d", (split) => {
     const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics: { connected: 0, "recovery.split": split } }] };
-    expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(count);
+    expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(1);
   });
 
   test("excuse no event of the default scenario", () =>
