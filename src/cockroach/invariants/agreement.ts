@@ -15,8 +15,28 @@ const never = Number.NEGATIVE_INFINITY;
  * the last `spread` may still be on their way. `mustConnect`: nodes in separate parts disagree about the members.
  */
 export function agreement(ledger: Ledger, mustConnect: boolean): CockroachProbe {
+  /** By key and node: whether it can read the ephemeral value that it stores, and since when. */
+  const ephemeral = new Map<string, Map<number, { readonly isReadable: boolean; readonly since: number }>>();
   return {
+    ephemeralChanged(since, node, key, isReadable) {
+      ephemeral.set(key, (ephemeral.get(key) ?? new Map()).set(node, { isReadable, since }));
+    },
+    stored: (_, node, { key }) => void ephemeral.get(key)?.delete(node),
+    nodeDown(_, node) {
+      for (const views of ephemeral.values()) views.delete(node);
+    },
     ended(time) {
+      for (const [key, views] of ephemeral) {
+        const [reader, other] = [true, false].map(
+          (state) =>
+            [...views].find(([, { isReadable, since }]) => isReadable === state && since <= time - spread)?.[0],
+        );
+        must(
+          reader === undefined || other === undefined,
+          "convergence",
+          () => `nodes ${reader} and ${other} disagree on ${quoted(key)}: node ${other} does not list its writer`,
+        );
+      }
       for (const [key, versions] of ledger.versions)
         if (!isProtocolKey(key) && versions.some(({ info }) => isShared(info.record)))
           checkKey(ledger, time, key, versions);

@@ -330,7 +330,7 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
-    reason: "library nodes no longer follow two roots in turn",
+    reason: "library nodes no longer follow two roots in turn, or overlook a seed whose clock went back",
     changes: "events",
     affects: (scenario) => scenario.faults.length > 0 && libraryNodesOf(scenario) !== undefined,
   },

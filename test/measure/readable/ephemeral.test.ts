@@ -17,3 +17,13 @@ test.for([
     expect(metrics["readable.keys"]).toBeCloseTo(keys, 6);
   },
 );
+
+test("all nodes read the value of a seed whose last goodbye came from a fast clock", { tags: "slow" }, () => {
+  const faults = [
+    { at: "25 s", for: "5 s", clock: { node: 1, offset: "1 h" } },
+    { at: "72 s", stop: 1, drain: "1 s", restart: "13 s" },
+  ];
+  const fields = { version: 2, duration: "140 s", seeds: 4, cluster: { nodes: 3 }, measure: { from: "120 s" } };
+  for (const { metrics } of reportOf({ ...fields, workload: [{ module: "./app.mjs" }], faults }, files).runs)
+    expect(metrics).toMatchObject({ "readable.keys": 3, "membership.share": 1 });
+});

@@ -2,7 +2,7 @@ import { lifeOf } from "../../../gossip/extension/life.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { later, type Stamp, unset } from "../../../gossip/stamp.ts";
 import { type Duration, millisecond, minute } from "../../../kernel/time.ts";
-import { idAfter, memberKey, memberPrefix, provenancePrefix, resendPrefix } from "../keys.ts";
+import { idAfter, memberKey, memberPrefix, provenancePrefix, resendPrefix, suspectKey } from "../keys.ts";
 import { type MemberRecord, parseMemberRecord } from "../member-record.ts";
 import type { NodeParts } from "../parts.ts";
 import { coverage } from "../repairs.ts";
@@ -171,6 +171,8 @@ export class Orphans {
       if (low <= this.#barrierOf(origin)) continue;
       coverage.mark?.("resend");
       replica.writeMarker(`${resendPrefix}${origin}`, high);
+      // A goodbye from a fast clock beats the next process's records, and may be hidden from it. A challenge is not.
+      if (record.isEmpty) replica.writeMarker(suspectKey(origin), later(record.value.time, 1));
       if (origin !== this.#parts.platform.id) this.#raise(origin, high);
     }
     this.#clashes.clear();
