@@ -723,6 +723,13 @@ describe("faults that recur until the end", { tags: "slow" }, () => {
     expect(censored).toContain("dissemination.t99.p50");
   });
 
+  test("lose an update for good if they leave no gap", () => {
+    expect(defectsWith({ faults: [{ ...flapping, for: "10 s" }] })).toEqual([
+      "dissemination.delivered",
+      "recovery.split",
+    ]);
+  });
+
   const inTurns = (a: number, lasts: string) => [
     linkDown(3, 4, "20 s", { for: "5 s", every: "10 s" }),
     linkDown(a, a + 1, "25 s", { for: lasts, every: "10 s" }),

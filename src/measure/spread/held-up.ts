@@ -1,6 +1,7 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { DrainMoment } from "../../simulation/trace.ts";
-import type { MissEvidence } from "./evidence.ts";
+import type { Conditions } from "../conditions.ts";
+import type { ActiveFault } from "../impact/active-fault.ts";
 import { entryOf } from "./overdue-traffic.ts";
 import type { SpreadTracker } from "./tracker.ts";
 import type { SpreadVersion } from "./version.ts";
@@ -23,7 +24,7 @@ export class HeldUpDeliveries {
     end: Time,
     endless: readonly number[],
     tracker: SpreadTracker,
-    evidence: Pick<MissEvidence, "faultsAgainst">,
+    { evidence, paths }: Pick<Conditions, "evidence" | "paths">,
   ) {
     this.#tracker = tracker;
     this.#runLength = end;
@@ -31,9 +32,12 @@ export class HeldUpDeliveries {
     for (const { node, version } of tracker.unmade(end)) {
       if (tracker.deliveries.isOpen(end, node, version)) entryOf(this.#lacking, version, () => []).push(node);
     }
+    // Outside a fixed topology an outage blocks no other node, and more churn would only hide split views.
+    const blocksAgain = ({ source, action }: ActiveFault): boolean =>
+      endless.includes(source) && (action !== "stops" || paths.keepsToOverlay());
     for (const [version, nodes] of this.#lacking) {
       const faults = evidence.faultsAgainst(nodes.map((node) => ({ node, version, reason: "overdue", due: end })));
-      if (!faults.some(({ source }) => endless.includes(source))) this.#lacking.delete(version);
+      if (!faults.some(blocksAgain)) this.#lacking.delete(version);
     }
   }
 
