@@ -8,6 +8,12 @@ import { setFlagsFromString } from "node:v8";
 const heapGrowingPercent = 100;
 
 /**
+ * The least threshold for a full collection in a worker, in mebibytes. Smaller heaps hold little garbage, since the
+ * cluster is still being built. V8 caps this at half of `--max-old-space-size`.
+ */
+const initialOldSpace = 128;
+
+/**
  * Bytes of bytecode that a function runs before Node.js 20 optimizes it. With the default, a quarter of this, a short run
  * spends a fifth of its time on optimizing functions that are hardly used any more. Later versions have another
  * compiler before that, and no such setting.
@@ -24,6 +30,7 @@ export function tuneV8(): void {
   // A long run would discard the bytecode of its start before that is cached.
   setFlagsFromString("--no-flush-bytecode");
   setFlagsFromString(`--heap-growing-percent=${heapGrowingPercent}`);
+  setFlagsFromString(`--initial-old-space-size=${initialOldSpace}`);
   // While nodes join, messages queue up and live long. V8 would conclude that they always do, and allocate them in the
   // old generation for the rest of the run, which costs dskit a fifth of its time.
   setFlagsFromString("--no-allocation-site-pretenuring");
