@@ -11,7 +11,7 @@ import { dataOf } from "../../../src/node/app/values.ts";
 const int64Max = 2n ** 63n - 1n;
 const year = 365n * 86_400n * 10n ** 9n;
 /** The library's own keys and prefixes, future ones included. */
-const libraryKeys = Object.values(keys).filter((key) => typeof key === "string");
+const reservedKeys = Object.values(keys).filter((key) => typeof key === "string");
 const coreKeys = ["sentinel", "cluster-id", "system-db", "node:", "store:", "gossip-clients:", "", "__proto__"];
 
 /** Well-formed protobuf for node 1, in which a share of the fields is missing or extreme. */
@@ -97,7 +97,7 @@ export class OddMessages {
     const [digits, stamp] = [() => this.#digits(this.#stamp()), () => stampOf(this.#stamp())];
     const stamps = () => new Map(this.#some(() => [this.#id(), stamp()] as const));
     const lifespans = this.#some(() => ({ origin: this.#id(), from: stamp(), to: stamp(), life: null }));
-    const anyKey = this.pick([...libraryKeys, ...coreKeys]).replace(/:$/, `:${name}`);
+    const anyKey = this.pick([...reservedKeys, ...coreKeys]).replace(/:$/, `:${name}`);
     const checkpoint = { from: stamp(), covered: stamps(), lifespans, keys: new Set<number>() };
     return this.pick<() => [string, Uint8Array]>([
       () => [this.pick(["a", "b"]), dataOf("", this.pick(["text", { json: 1 }, Uint8Array.of(1)]))],
