@@ -7,9 +7,9 @@ import type { SpreadTracker } from "./tracker.ts";
 import type { SpreadVersion } from "./version.ts";
 
 /**
- * The deliveries that endless faults hold up at the end of a run. They would arrive merely because the run has ended,
- * so the faults recur until none has been made for the length of the run. The calm after that tells a lost update from
- * a blocked one.
+ * The deliveries that endless faults hold up at the end of a run. If the faults stopped with the run, these would
+ * arrive for that reason alone. So the faults recur until a whole run's length passes without such a delivery. An update
+ * that arrives only after that was blocked, and one that still does not is lost.
  */
 export class HeldUpDeliveries {
   readonly #tracker: SpreadTracker;
@@ -54,8 +54,8 @@ export class HeldUpDeliveries {
     if (!this.#haveFaultsStopped) endlessFaults?.extend();
   }
 
-  /** Whether this arrival would make one of these deliveries only now that the faults have stopped. */
-  neededCalm(time: Time, node: number, arrived: SpreadVersion): boolean {
+  /** Whether this arrival completes a delivery that was held up until the faults stopped. */
+  arrivesOnlyWithoutFaults(time: Time, node: number, arrived: SpreadVersion): boolean {
     if (!this.#haveFaultsStopped) return false;
     for (const [version, nodes] of this.#lacking) {
       const isCovered = version.key === arrived.key && version.publishedAt <= arrived.publishedAt;

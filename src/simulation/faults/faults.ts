@@ -38,7 +38,7 @@ export class RunFaults {
     schedule.add(fault, world.random.fork(`fault ${index}`));
   }
 
-  /** The indices of the faults that only the end of the run, which is now, keeps from recurring. */
+  /** The indices of the faults that would recur if the run did not end now. */
   endless(): number[] {
     const { scenario, scheduler } = this.#world;
     // A test can run a scenario past its `duration`, when its faults have long stopped.
