@@ -110,7 +110,7 @@ resume() {
   passed=$(git rev-parse --git-path passed-steps)
   tree=$(working_tree)
   environment=$({
-    echo "$(node --version) $(uname -sm) ${PROPERTY_SEED:-},${WORLDS:-},${HISTORIES:-},${KILLS:-},${GOSSIPSIM_KILLS:-},${DEFECTS:-}"
+    echo "$(node --version) $(uname -sm) ${PROPERTY_SEED:-},${WORLDS:-},${HISTORIES:-},${KILLS:-},${GOSSIPSIM_KILLS:-},${DEFECTS:-},${FUZZ_NODES:-}"
     cat node_modules/.package-lock.json 2> /dev/null || true
   } | git hash-object --stdin)
   case "$*" in
