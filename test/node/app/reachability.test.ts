@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { closeTexts } from "../../../src/gossip/peers/close-reason.ts";
 import type { Contact } from "../../../src/node/grpc/handshake.ts";
+import { isLocalFailure } from "../../../src/node/grpc/local-failure.ts";
 import { Reachability } from "../../../src/node/process/reachability.ts";
 import { Rig } from "./rig.ts";
 
@@ -81,4 +82,14 @@ test("a lasting refusal is reported without a gap while the redials back off", (
     expect(reachability.problem).toBe("the node cannot connect to a:1: why");
     pass(1, "replied");
   }
+});
+
+test.for([
+  [{ code: "EMFILE" }, true],
+  [{ code: "EADDRNOTAVAIL", address: "127.0.0.1" }, true],
+  [{ code: "ECONNREFUSED", address: "::1" }, false],
+  [{}, false],
+])("a dial that fails with %j, alone or beside a refusal, is this machine's failure: %s", ([error, isLocal]) => {
+  const errors = [error, new AggregateError([{ code: "ECONNREFUSED" }, error])];
+  expect(errors.map(isLocalFailure)).toEqual([isLocal, isLocal]);
 });

@@ -2,9 +2,11 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { nanosecondsSince1970 } from "../../../../src/gossip/stamp.ts";
 import { Simulation } from "../../../../src/index.ts";
 import type { FullApp } from "../../../../src/node/app/interface.ts";
-import { encodeOwnership, parseOwnership } from "../../../../src/node/app/store/ownership.ts";
+import { Ephemerals } from "../../../../src/node/app/store/ephemerals.ts";
+import { encodeOwnership, ownerOf, parseOwnership } from "../../../../src/node/app/store/ownership.ts";
 import fc from "../../../property.ts";
 import { repairsDuring } from "../../histories/coverage.ts";
+import { empty, Rig, text } from "../rig.ts";
 import { cluster, watch } from "../watch.ts";
 
 const ephemeral = { ephemeral: true };
@@ -117,5 +119,170 @@ describe("an ephemeral value", { tags: "slow" }, () => {
   test("costs no more than a lasting one while nothing changes", () => {
     const bytes = (app: FullApp) => watch({ duration: "5 min" }, app).run.measurements.bytes.perSecond.wire;
     expect(bytes(register)).toEqual(bytes((node) => node.addInfo(`service:${node.id}`, { port: 8080 })));
+  });
+});
+
+describe("one node", () => {
+  /** Node `id` of three. `told` has the keys that may have appeared or gone without a new version. */
+  function node(id = 1, options = {}) {
+    const rig = new Rig(id, options).withMembers({ 1: 0, 2: 1, 3: 1 });
+    const told: string[] = [];
+    const ephemerals = new Ephemerals(rig, (key) => told.push(key));
+    rig.onArrival = (info) => ephemerals.arrived(info);
+    const stored = (key = "k") => rig.replica.stored(key)!;
+    return {
+      ...{ rig, told, ephemerals, stored },
+      reads: () => rig.replica.live("k") !== undefined,
+      list: (isMember: boolean) => ephemerals.memberChanged(member(9), isMember, () => {}),
+      write(ttl = 0) {
+        ephemerals.write("k", text("mine"), ttl);
+        rig.wait(0.001);
+        return stored();
+      },
+      /** How many ticks pass without that becoming true. */
+      ticksBefore(isDone: () => boolean) {
+        for (let ticks = 0; ticks < 1000; ticks++) {
+          ephemerals.tick();
+          if (isDone()) return ticks;
+        }
+        return Infinity;
+      },
+    };
+  }
+  const member = (id: number) => ({ id, address: "elsewhere:1", startedAt: 1 });
+  const ownedBy = (id: number, ttl = 0) => ({ ttlStamp: encodeOwnership({ owner: ownerOf(member(id)), ttl }) });
+  const following = ({ value, ttlStamp }, nanoseconds: number) => ({ time: value.time + nanoseconds, ttlStamp });
+
+  test("reads a value only while its owner is a member, and tells of each change", () => {
+    const { rig, reads, list, told } = node();
+    rig.receive("k", text("v"), ownedBy(9));
+    expect(reads()).toBe(false);
+    for (const isMember of [true, false, true]) {
+      list(isMember);
+      expect(reads()).toBe(isMember);
+    }
+    expect(told).toEqual(["k", "k", "k"]);
+  });
+
+  test("does not take the next process with that id for the owner", () => {
+    const { rig, reads, ephemerals } = node();
+    ephemerals.memberChanged({ ...member(9), startedAt: 2 }, true, () => {});
+    rig.receive("k", text("v"), ownedBy(9));
+    expect(reads()).toBe(false);
+  });
+
+  test.for([
+    ["a republished copy", 2, false],
+    ["a new write", 128, true],
+  ])("counts a ttl from the arrival, whatever its clock says: with %s", ([, later, isRenewed]) => {
+    const { rig, reads, list } = node();
+    list(true);
+    const first = rig.receive("k", text("v"), ownedBy(9, 2e9));
+    rig.clockOffset = 3600;
+    rig.wait(1.9);
+    expect(rig.replica.ephemeral.expiryOf("k", first)).toBeCloseTo(3702e9, -7);
+    rig.receive("k", text("v"), following(first, later));
+    expect(reads()).toBe(true);
+    rig.wait(0.2);
+    expect(reads()).toBe(isRenewed);
+  });
+
+  test.for([
+    [1, [9], 12],
+    [2, [9], 14],
+    [1, [8, 9], 12],
+    [1, [7, 8, 9], 600],
+  ])("with id %i retracts the values of the absent %j after %i ticks, dated 1 ns later", ([id, owners, ticks]) => {
+    const { rig, stored, ticksBefore } = node(id);
+    const [{ key, value, ttlStamp }] = owners.map((owner) => rig.receive(`k${owner}`, text("v"), ownedBy(owner)));
+    expect(ticksBefore(() => stored(key).isEmpty)).toBe(ticks);
+    expect([stored(key).value.time, stored(key).ttlStamp]).toEqual([value.time + 1, ttlStamp]);
+  });
+
+  test("waits anew for an owner that was back in between", () => {
+    const { rig, stored, ticksBefore, list, ephemerals } = node();
+    rig.receive("k", text("v"), ownedBy(9));
+    for (const isMember of [false, false, true]) {
+      list(isMember);
+      ephemerals.tick();
+    }
+    list(false);
+    expect(ticksBefore(() => stored().isEmpty)).toBe(12);
+  });
+
+  test.for([true, false])("adopts a value only if its owner is a member: %s", (isMember) => {
+    const { rig, stored, list } = node();
+    list(isMember);
+    rig.replica.republish(rig.receive("k", text("v"), ownedBy(9)));
+    expect([stored().nodeId, stored().isEmpty]).toEqual([1, !isMember]);
+  });
+
+  test.for([
+    ["a retraction", 1, {}, 24],
+    ["an older node's retraction", 1, { ttlStamp: 3600e9 }, 24],
+    ["a removal", 128, { ttlStamp: 3600e9 }, 0],
+  ])("reads a member's value after %s only while it may be restored", ([, later, fields, ticks]) => {
+    const { rig, reads, list, ticksBefore, told } = node();
+    list(true);
+    rig.receive("k", empty, { ...following(rig.receive("k", text("v"), ownedBy(9)), later), ...fields });
+    expect([ticksBefore(() => !reads()), told]).toEqual([ticks, ticks > 0 ? ["k"] : []]);
+  });
+
+  test("restores its own value 1 ns after a retraction, and then keeps it", () => {
+    const { rig, write, stored, reads, ticksBefore } = node();
+    const own = write();
+    rig.receive("k", empty, following(own, 1));
+    expect([stored().isEmpty, stored().value.time]).toEqual([false, own.value.time + 2]);
+    expect(ticksBefore(() => !reads())).toBe(Infinity);
+  });
+
+  test.for([
+    ["a lasting write", {}, 2],
+    ["another node's ephemeral write", ownedBy(9), 2],
+    ["a write of its earlier process", ownedBy(1), 1],
+  ])("yields its key only to other nodes: %s", ([, fields, writer]) => {
+    const { rig, write, stored } = node();
+    write();
+    rig.receive("k", text("other"), { ...fields, time: rig.now + 3600e9 });
+    expect(stored().nodeId).toBe(writer);
+  });
+
+  test("replaces whatever arrives before it is ready", () => {
+    const { rig, write, stored } = node(1, { isHolding: true });
+    write();
+    rig.receive("k", text("other"), { time: rig.now + 3600e9 });
+    rig.replica.release(() => {});
+    expect(stored().nodeId).toBe(1);
+  });
+
+  test("retracts its own value after the ttl, and any copy that comes back", () => {
+    const { rig, write, stored } = node();
+    const own = write(2e9);
+    rig.wait(1.9);
+    expect(stored().isEmpty).toBe(false);
+    rig.wait(0.2);
+    expect([stored().isEmpty, parseOwnership(stored().ttlStamp)?.ttl]).toEqual([true, 0]);
+    rig.receive("k", text("mine"), following(own, 2));
+    expect(stored().isEmpty).toBe(true);
+  });
+
+  test("does not end a value by the ttl of the one before", () => {
+    const { rig, write, stored, ephemerals } = node();
+    write(2e9);
+    ephemerals.disown("k");
+    write();
+    rig.wait(3);
+    expect(stored().isEmpty).toBe(false);
+  });
+
+  test.for([
+    [[9], true],
+    [[7, 8, 9], false],
+  ])("retracts its values as it leaves, and those of the absent %j: %s", ([owners, isRetracted]) => {
+    const { rig, write, stored, reads, ephemerals } = node();
+    write();
+    for (const owner of owners) rig.receive(`k${owner}`, text("v"), ownedBy(owner));
+    ephemerals.leave();
+    expect([reads(), stored().isEmpty, stored("k9").isEmpty]).toEqual([false, true, isRetracted]);
   });
 });
