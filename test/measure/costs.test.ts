@@ -323,3 +323,97 @@ test("a module that lists no items has no costs, rather than costs of zero", () 
   });
   expect(measurements.bytes.costs).toBeUndefined();
 });
+
+describe("after a warm-up of 5 s", () => {
+  // Both nodes send 100 B in the middle of each second.
+  const beating = flood({
+    more(host) {
+      const beat = () => host.send(3 - host.id, null, 100 - udp);
+      host.after(500 * ms, () => {
+        beat();
+        every(host, second, beat);
+      });
+    },
+  });
+  const cluster = { nodes: 2, overlay: "line", start: { within: "0 s" } };
+  const runWith = (workload, more = {}) =>
+    runOf({ warmup: "5 s", duration: "20 s", cluster, workload, ...more }, beating);
+  const at = (seconds, key, bytes) => ({ key, from: 1, at: `${seconds} s`, size: `${bytes - 20 - udp} B` });
+
+  test("an update before the window is start-up", () => {
+    const { measurements } = runWith([at(2, "a", 900), at(7, "a", 300)], { measure: { from: "5 s" } });
+    expect(measurements.bytes.costs).toMatchObject({
+      updates: 300,
+      startUp: 5 * 200 + 900,
+      background: 15 * 200,
+      backgroundRate: 200,
+      steadyBackgroundRate: 200,
+      byKind: [{ pattern: "a", bytes: 300, count: 1, size: 300 - 20 - udp }],
+    });
+    expect(measurements.bytes.perSecond.updates.slice(0, 9)).toEqual([0, 0, 0, 0, 0, 0, 0, 300, 0]);
+  });
+
+  test("what an application wrote in it has a cost only if its kind has no later update", () => {
+    const app = (node, host) => {
+      if (node.id !== 1) return;
+      for (const [time, key] of Object.entries({ "3 s": "a", "4 s": "b", "6 s": "a" }))
+        host.after(time, () => node.addInfo(key, time));
+    };
+    const fields = { version: 2, name: "app", warmup: "5 s", duration: "8 s", cluster: { nodes: 2 }, network: lan };
+    const {
+      updates,
+      perUpdate,
+      byKind: [a, b],
+    } = simulate(defineScenario(fields), { app }).measurements.bytes.costs;
+    expect([a.count, a.early, b.count, b.early]).toEqual([1, undefined, 1, 1]);
+    expect([perUpdate.bytes, updates]).toEqual([a.bytes, Math.round(a.bytes + b.bytes)]);
+  });
+
+  test("the pooled cost weighs each update alike, and single updates never recur", () => {
+    const { metrics } = runWith([at(6, "b", 900), ...[7, 12, 17].map((time) => at(time, "a", 100))]);
+    expect(metrics).toMatchObject({
+      "bytes.wirePerUpdate": 300,
+      "bytes.busiestNodeWirePerUpdate": 300,
+      "workload.recurs": 0,
+    });
+  });
+
+  test("updates do not recur if their publisher is gone", () => {
+    const { metrics } = runWith([{ ...once, every: "1 s" }], { faults: [{ at: "12 s", crash: 1 }] });
+    expect(metrics["workload.recurs"]).toBe(0);
+  });
+
+  test("an expectation has the costs of its own span", () => {
+    const span = { from: "10 s", to: "15 s" };
+    const { measurements } = runWith([at(7, "a", 900), at(10, "a", 300), at(15, "a", 700)], {
+      expect: {
+        "bytes.wirePerUpdate": { ...span, max: "1 kB" },
+        "bytes.backgroundWireRate": { ...span, max: "1 kB/s" },
+      },
+    });
+    expect(measurements.expected.map(({ value }) => value)).toEqual([300, 200]);
+  });
+
+  test("the busiest node's steady rate has its updates and its background", () => {
+    const { metrics } = runWith([{ ...at(5, "a", 300), every: "1 s", phase: "fixed" }]);
+    expect(metrics["steady.busiestNodeWirePerSecond"] / 400).toBeCloseTo(1, 1);
+  });
+});
+
+test.for([
+  ["outlasts the run", (host) => host.after(300 * second, () => {}), false],
+  ["was cancelled", (host) => host.after(300 * second, () => {}).cancel(), true],
+  [
+    "has stood for over half of the run",
+    (host) => host.after(8 * second, () => host.after(300 * second, () => {})),
+    false,
+  ],
+  ["was set late, like a timeout", (host) => host.after(11 * second, () => host.after(300 * second, () => {})), true],
+])("rates are steady unless a timer may hide traffic: one that %s", ([, setTimer, isSteady]) => {
+  const more = (host) => {
+    every(host, second, () => host.send(3 - host.id, null, 10));
+    setTimer(host);
+  };
+  const { metrics } = runOf({ duration: "20 s", cluster: { nodes: 2, overlay: "line" } }, flood({ more }));
+  expect(metrics["steady.needs"] === 0).toBe(isSteady);
+});

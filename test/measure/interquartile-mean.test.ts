@@ -1,6 +1,9 @@
 import { expect, test } from "vitest";
+import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
 import { maxExactValues, Sample } from "../../src/measure/sample.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
+import { modules } from "./modules.ts";
+import { reportOf } from "./support.ts";
 
 function sampleOf(known: readonly number[], censored: readonly number[] = []): Sample {
   const sample = new Sample();
@@ -68,4 +71,20 @@ expect:
   const { out } = await gossipsim(folderWith({ "two.yaml": scenario }), ["run", "two.yaml", "--verbose"]);
   expect(out).toMatch(/\(IQM\) +90.3 ms\n.*\(IQM\), far:\* +120 ms\n.*\(IQM\), hub:\* +60.3 ms/);
   expect(out).toMatch(/✓ typical update \(IQM\) of hub:.* 60.3 ms.*\n.*✗ typical update \(IQM\) of far:.* 120 ms/);
+});
+
+test("of a flood along a line, it is the middle half of the times to the farther end", () => {
+  const fields = {
+    version: 2,
+    duration: "10 s",
+    protocol: { module: "./flood.mjs" },
+    cluster: { nodes: 5, overlay: "line" },
+    host: { processing: { message: "0 s", info: "0 s" } },
+    // These take 4, 3, 2 and 4 hops of 1 ms.
+    workload: [1, 2, 3, 5].map((from) => ({ key: from < 3 ? "a:{node}" : "b:{node}", from, size: "1 B" })),
+  };
+  expect(withKindMetrics(reportOf(fields, modules)).metrics).toMatchObject({
+    "dissemination.t99.iqm": 3.5e6,
+    "dissemination.t99.iqm.b:*": 3e6,
+  });
 });

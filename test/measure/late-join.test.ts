@@ -18,7 +18,7 @@ cluster:
 network: { sites: { latency: 0.5 ms } }`;
 const scenarioOf = (text: string) => parse(`name: small\n${text}`);
 
-describe("a late node's join", { tags: "slow" }, () => {
+describe("a late node's join", () => {
   test("is timed from its own start, while figures keep the moment", () => {
     const report = reportOf(joining("40 s"));
     const { measurements } = report.runs[0]!;
@@ -28,7 +28,7 @@ describe("a late node's join", { tags: "slow" }, () => {
     expect(membershipPicture(report)?.panels[0]?.marks?.[0]).toMatchObject({ x: moment, label: /^complete at 4/ });
   });
 
-  test("is explained by the last node to know", () => {
+  test("is explained by the last node to know", { tags: "slow" }, () => {
     const text = joining("40 s", "2 s");
     const [scenario, { runs }] = [scenarioOf(text), reportOf(text)];
     const explaining = decidingCaseProbe(scenario, "membership.time");

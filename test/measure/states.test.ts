@@ -3,6 +3,7 @@ import { assertScenario, defineScenario, simulate } from "../../src/index.ts";
 import { snapshotOf } from "../../src/kernel/state.ts";
 import { formatDisagreement } from "../../src/measure/states/difference.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
+import { reportOf } from "./support.ts";
 
 test.each([
   [
@@ -190,4 +191,32 @@ describe("invariants: converge", { tags: "slow" }, () => {
       /^(?!.*did not reach).*delivery was reported with host.deliver/s,
     );
   });
+});
+
+test.for([
+  ["agree after the estimated deadline", 40, {}, undefined],
+  ["differ at a deadline that the user has set", 40, { measure: { deadline: "2 s" } }, "the nodes differ"],
+  ["differ across a cut", 40, { faults: [{ at: "1 s", linkDown: { between: [2, 3] } }] }, "the nodes differ"],
+  ["prove nothing if the wait runs out first", 1000, {}, "still spreading"],
+])("behind a link that is rarely used, states %s", ([, round, more, words]) => {
+  const code = `export default { name: "rare", start(host) {
+    let [value, round] = [0, 0];
+    const tick = () => {
+      host.send(++round === ${round} && host.id === 2 ? 3 : 3 - host.id, value, 8);
+      host.after(2e9, tick);
+    };
+    if (host.id < 3) host.after(2e9, tick);
+    host.state(() => value);
+    return { publish: () => void value++, receive: (_, other) => void (value = Math.max(value, other)) };
+  } };`;
+  const fields = {
+    version: 2,
+    duration: "10 s",
+    protocol: { module: "./rare.mjs" },
+    cluster: { nodes: 3, overlay: "line" },
+    workload: [{ key: "k", from: 1, at: "6 s", size: "8 B" }],
+    expect: { invariants: "converge" },
+  };
+  const { invariants } = reportOf({ ...fields, ...more }, { "rare.mjs": code }).measurements;
+  expect(invariants?.text).toEqual(words && expect.stringContaining(words));
 });

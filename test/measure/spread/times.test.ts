@@ -233,9 +233,7 @@ test("an update that was lost in the warm-up still censors the times", () => {
   expect(end(200).t100).toMatchObject({ max: 191, censored: expect.arrayContaining(["max"]) });
 });
 
-test("an added share is reached by exactly that many nodes, and censored only if they are out of reach", {
-  tags: "slow",
-}, () => {
+test("an added share is reached by exactly that many nodes, and censored only if they are out of reach", () => {
   const { publish, end } = tracking(3000, { thresholds: [1.1, 50, 66.7, 80, 90, 99, 99.9, 100] });
   const deliver = publish(10);
   for (const node of ids(2399)) deliver(10 + node, node);
