@@ -54,3 +54,24 @@ test.each([
     workload: [{ replay: times }],
   });
 });
+
+test.for([
+  ["4-Mar-68", "2068-03-04T00:00Z"],
+  ["4-Mar-69", "1969-03-04T00:00Z"],
+  ["20240229 12:30 pm", "2024-02-29T12:30Z"],
+  ["2000-02-29 12:30 am", "2000-02-29T00:30Z"],
+  ["2024-12-31 24:00", "2025-01-01T00:00Z"],
+  ["2024-03-04 10:00:01,25", "2024-03-04T10:00:01.250Z"],
+  ...["2100-02-29", "2024-04-31", "2024-13-01", "2024-03-00", "2024-03-04 13:00 am"].map((text) => [text, undefined]),
+])("%s is the moment %s", ([text, iso]) => {
+  expect(microsecondsOfDate(text)).toBe(iso && 1000 * Date.parse(iso));
+});
+
+test.for([
+  ["2 days 0:01:30", { length: 172_890e9, unit: 1e9 }],
+  ["P1DT2H", { length: 93_600e9, unit: 3600e9 }],
+  ["1 hr, 5 mins", { length: 3900e9, unit: 60e9 }],
+  ...["5 m", "5", "30s1m", "1s1s"].map((text) => [text, undefined]),
+])("%s is the span %j", ([text, span]) => {
+  expect(readSpan(text)).toEqual(span);
+});

@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { activeFaultOf } from "../../src/measure/impact/active-fault.ts";
+import { actionOf, isCut, nounOf } from "../../src/scenario/faults/kinds.ts";
 import { base, parse, refusal } from "./support.ts";
 
 const faults = (...list: string[]) => `${base}faults:\n${list.map((fault) => `  - ${fault}\n`).join("")}`;
@@ -305,4 +307,40 @@ describe("mistakes", () => {
     );
     expect(parse(faults(gone, "{ at: 2 s, crash: [2, 3] }")).faults).toHaveLength(2);
   });
+});
+
+test.for([
+  ["crash: 1", "crash", "stops"],
+  ["stop: 1", "stop", "stops"],
+  ["powerOff: 1", "power off", "stops"],
+  ["upgrade: { nodes: 1, to: 25.4 }", "upgrade", "stops"],
+  ["churn: { every: 5 s, down: 1 s }", "churn", "stops"],
+  ["pause: 1", "pause", "pauses"],
+  ["slow: { node: 1, factor: x2 }", "slowdown", "slows"],
+  ["clock: { node: 1, offset: 1 s }", "clock skew", "slows"],
+  ["partition: [[1], [2]]", "partition", "cuts"],
+  ["partition: { from: [1], to: [2] }", "partition", "cuts"],
+  ["linkDown: { between: [1, 2] }", "link down", "cuts"],
+  ["linkDown: { between: [1, 2], only: udp }", "link down", "drops"],
+  ["degrade: { between: [1, 2], loss: 100 % }", "degradation", "cuts"],
+  ["degrade: { between: [1, 2], loss: 99 % }", "degradation", "drops"],
+  ["degrade: { between: [1, 2], latency: x2 }", "degradation", "slows"],
+])("%s is called %j, and %s", ([written, noun, action]) => {
+  const fault = onlyFault(`{ at: 1 s, ${written} }`);
+  expect([nounOf(fault), actionOf(fault), isCut(fault)]).toEqual([noun, action, action === "cuts"]);
+});
+
+test.for([
+  ["partition: [[1], [2], [3]]", "12 13 21 23 31 32", true],
+  ["partition: [[1, 2], [3]]", "13 23 31 32", true],
+  ["partition: { from: [1], to: [2, 3] }", "12 13", true],
+  ["linkDown: { from: 3, to: 2 }", "32", true],
+  ["degrade: { between: [1, 2], loss: 5 % }", "12 21", false],
+  ["pause: 2", "12 21 23 32", true],
+  ["slow: { node: 3, factor: x2 }", "13 23 31 32", false],
+])("among three nodes, %s hits the directions %s, and severs them: %s", ([written, hit, severs]) => {
+  const scenario = parse(faults(`{ at: 1 s, ${written} }`));
+  const fault = activeFaultOf(0, scenario.faults[0], 0, scenario);
+  const directions = ["12", "13", "21", "23", "31", "32"].filter(([a, b]) => fault.hitsFrom(Number(a), Number(b)));
+  expect([directions.join(" "), fault.severs]).toEqual([hit, severs]);
 });

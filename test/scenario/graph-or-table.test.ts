@@ -172,3 +172,24 @@ test("a random file gives the same network as a graph and as a table", { tags: "
   });
   fc.assert(property, { numRuns: 150 });
 });
+
+test.for([asGraph, asTable])("repeated rows give their means, also to a direction without rows: %o", (read) => {
+  const rows = "from,to,rtt_ms,bandwidth_mbps,loss_percent\na,b,10,1,0\na,b,10,2,0\na,b,40,6,3";
+  const forth = { from: 0, to: 1, rate: 3e6, loss: 0.01 };
+  expect(read(rows).network).toMatchObject({
+    latency: [1e5, 10e6, 10e6, 1e5],
+    limits: [forth, { ...forth, from: 1, to: 0 }],
+  });
+  expect(read(`${rows}\nb,a,8,5,2`).network).toMatchObject({
+    latency: [1e5, 10e6, 4e6, 1e5],
+    limits: [forth, { from: 1, to: 0, rate: 5e6, loss: 0.02 }],
+  });
+});
+
+test.for([
+  ["loss", "0.02", 0.02],
+  ["loss", "2", 0.02],
+  ["bw,loss", "10,0.5", 0.005],
+])("under %s, %s is a loss of %d", ([headings, cells, loss]) => {
+  expect(asTable(`from,to,rtt,${headings}\na,b,10,${cells}`).network.limits[0].loss).toBe(loss);
+});

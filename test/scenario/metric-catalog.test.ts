@@ -3,6 +3,13 @@ import { describe, expect, test } from "vitest";
 import { kindIn, ofAllKinds, prefixEntry } from "../../src/scenario/metrics/by-key.ts";
 import { distributions, isOf, listedMetrics, metricByName, traitsOf } from "../../src/scenario/metrics/catalog.ts";
 import { group, metric } from "../../src/scenario/metrics/metric.ts";
+import {
+  addedShareIn,
+  allShares,
+  listedTwin,
+  whyShareIsMissing,
+  withSharesFor,
+} from "../../src/scenario/metrics/timed-shares.ts";
 
 const names = listedMetrics.map(({ name }) => name);
 
@@ -91,4 +98,25 @@ test("no code classifies a metric by the beginning of its name", () => {
   const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".ts"));
   const found = files.filter((file) => byPrefix.test(readFileSync(new URL(file, source), "utf8")));
   expect(found).toEqual([]);
+});
+
+describe("a share of the nodes", () => {
+  test.for([
+    ...["80", "5", "0.5", "99.999"].map((text) => [text, Number(text)]),
+    ...["50", "99.9", "100", "0", "101", "08", "80.0", "99.9999"].map((text) => [text, undefined]),
+  ])("written t%s adds %s", ([text, percent]) => {
+    expect(addedShareIn(`dissemination.t${text}.p50`)).toBe(percent);
+  });
+
+  test("is timed once, in its place among the others", () => {
+    const metrics = ["dissemination.t80.max", "dissemination.t80.mean", "hops.max"];
+    expect(allShares(withSharesFor({ timedShares: [7] }, metrics))).toEqual([7, 50, 80, 90, 99, 99.9, 100]);
+    expect(listedTwin("dissemination.t66.7.p99")).toBe("dissemination.t50.p99");
+  });
+
+  test("that was never reached is not said to be unmeasured", () => {
+    const name = "dissemination.t80.max";
+    expect(whyShareIsMissing(name, { [name]: null })).toBeNull();
+    expect(whyShareIsMissing(name, {})).toContain("was not measured");
+  });
 });

@@ -169,3 +169,15 @@ describe("many faults", { tags: "slow" }, () => {
     ]);
   });
 });
+
+test("in a log with a column called down, true begins an outage", () => {
+  expect(replayed("time_s,node,is_down\n1,2,false\n5,2,true\n8,2,false").faults).toEqual(
+    written({ at: "5 s", crash: 2, restart: "3 s" }),
+  );
+});
+
+test("in a log of transitions, the new state counts", () => {
+  expect(replayed("time_s,node,previous,current\n5,2,up,down\n8,2,down,up").faults).toEqual(
+    written({ at: "5 s", crash: 2, restart: "3 s" }),
+  );
+});
