@@ -51,15 +51,18 @@ describe.each(releases)("what %s stored", (release) => {
     expect(baseline.runs).toHaveLength(2);
   });
 
-  test("a report opens with every metric, gets a page, and is compared", { tags: "slow" }, async () => {
-    const folder = projectWith(release);
-    const { runs } = JSON.parse(textOf(folder, "stored/report.json"));
-    const read = readReport(join(folder, "stored/report.json"), "stored");
+  test("a report opens with every metric", () => {
+    const { runs } = JSON.parse(textOf(samples, release, "report.json"));
+    const read = readReport(join(samples, release, "report.json"), "stored");
     expect(read.runs.map(({ metrics }) => metrics)).toEqual(
       runs.map((run: Record<string, unknown>) => run.metrics ?? run.figures),
     );
     expect(read.verdicts).toMatchObject([{ metric: "bytes.total", met: true }]);
+  });
 
+  test("a report gets a page, and is compared", { tags: "slow" }, async () => {
+    const folder = projectWith(release);
+    const read = readReport(join(folder, "stored/report.json"), "stored");
     await output(folder, "view stored");
     const page = textOf(folder, "stored/report.html").replace(/<(script|style)[\s\S]*?<\/\1>/g, "");
     expect(page.includes('id="viewer"')).toBe(has("recording.bin"));

@@ -70,3 +70,17 @@ test("a file that failed to load fails again", () => {
   expect(load).toThrow("broken");
   expect(load).toThrow("broken");
 });
+
+test("the checksum covers the entry as well as the source", () => {
+  const { entry, run } = project();
+  run("first");
+  writeFileSync(entry, readFileSync(entry, "latin1").replace("first", "other"), "latin1");
+  run("second");
+  expect(readFileSync(entry, "latin1")).toContain('["second"]\n');
+});
+
+test("a file runs once, even in a cycle of imports", () => {
+  const folder = folderWith({ "a.cjs": 'exports.b = require("./b.cjs");', "b.cjs": 'exports.a = require("./a.cjs");' });
+  const a = new CodeCache(join(folder, "cache")).load(join(folder, "a.cjs"));
+  expect(a.b.a).toBe(a);
+});

@@ -35,7 +35,7 @@ test("a run that stops at complete membership does not cost by its duration", ()
   expect(growth("1h")).toBe(growth("20s"));
 });
 
-describe("large messages", { tags: "slow" }, () => {
+describe("large messages", () => {
   const large = (...overrides: string[]) => load("bench/waiting/large-message.yaml", ...overrides);
 
   test("are estimated within a factor of two of the 42 s that they took", () => {

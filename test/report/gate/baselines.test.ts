@@ -168,6 +168,7 @@ describe("corrections", () => {
   const application = { workload: [{ module: "app.mjs" }] };
   const preset = (preset) => ({ protocol: { preset } });
   const listedAt = (rtt) => ({ network: { sites: { table: `from,to,rtt\na,b,${rtt}\na,c,80\nb,c,80\n` } } });
+  const flapping = { at: "1 s", for: "100 ms", every: "1 s", pause: 1 };
   const degraded = (fields) => ({ faults: [...faults, { at: "2 s", degrade: { between: [1, 2], ...fields } }] });
 
   test.each([
@@ -185,6 +186,10 @@ describe("corrections", () => {
     ["library's repairs", { ...application, faults }, application],
     ["library's repairs", { ...application, faults }, { faults }],
     ["lists at 0", listedAt(0), listedAt(-1)],
+    ["endless faults", { faults: [flapping] }, { faults: [{ ...flapping, times: 2 }] }],
+    ["two roots", { ...application, faults }, application],
+    ["never fired", { ...application, version: 2, warmup: "1 s" }, application],
+    ["read alike", { network: { sites: { table: "from,to,rtt,loss\na,b,10,0.01\n" } } }, listedAt(10)],
     ["Consul", preset("consul-lan"), preset("memberlist-lan")],
   ])("about %s apply only to scenarios like %j", (words, affected, other) => {
     const applies = (fields) => since("0.3.0", scenarioOf(fields)).some(({ reason }) => reason.includes(words));

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { primaryMetrics, updateCosts } from "../../../src/report/check/threshold/primary.ts";
 import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
 import { sensitivityLines } from "../../../src/report/check/threshold/text.ts";
 import { headlineMetrics } from "../../../src/scenario/expect/threshold.ts";
@@ -153,4 +154,39 @@ test.for<[string, number, number, string[]]>([
   const before = { ...columns(3, 110, usual), ...counts({ a: 960, b: 1 }) };
   const after = { ...columns(3, 110, { ...usual, c: bytes }), ...counts({ a: 960, b: 4, c: count }) };
   expect(findings(before, after)).toEqual(worse.map((name) => `${name} worse`));
+});
+
+test.for<[string, Record<string, number>, string[]]>([
+  ["a sole kind", { a: 100 }, ["bytes.crossSiteWirePerUpdate worse"]],
+  ["several kinds, whose mix moves them", usual, []],
+])("the bytes of an update across sites are judged only alone: %s", ([, kinds, expected]) => {
+  const side = (bytes: number) => ({ ...columns(8, 100, kinds), "bytes.crossSiteWirePerUpdate": seeds(8, bytes) });
+  expect(findings(side(40), side(60))).toEqual(expected);
+});
+
+test("the pooled cost stands in for a kind that is gone, or has no cost of its own", () => {
+  const both = columns(1, 110, usual);
+  expect(updateCosts(runsOf(both), runsOf(columns(1, 100, { a: 100 })))).toEqual([cost, `${cost}.a`]);
+  expect(updateCosts(runsOf({ ...both, "workload.kinds": [3] }))).toEqual([cost, `${cost}.a`, `${cost}.b`]);
+});
+
+test.for([
+  [0, "a"],
+  [25, "b"],
+])("the time of the kind with most timed updates decides: with %i of a's in the warm-up, %s", ([early, kind]) => {
+  const times = ["p50.a", "p50.b", "iqm.a", "iqm.b"].map((name) => [`dissemination.t99.${name}`, [1e6]]);
+  const counts = { "workload.updates.a": [30], "warmup.updates.a": [early], "workload.updates.b": [10] };
+  const runs = runsOf({ ...columns(1, 110, usual), ...Object.fromEntries(times), ...counts });
+  expect(primaryMetrics(gate, runs).filter((name) => name.includes("t99"))).toEqual([`dissemination.t99.iqm.${kind}`]);
+});
+
+test("a baseline from before the costs passes, and the check names what it lacks", () => {
+  const today = columns(3, 100, { a: 100 });
+  const old = Object.fromEntries(
+    Object.entries(today).filter(([name]) => !/iqm|PerUpdate|background|costed/.test(name)),
+  );
+  expect(gated(old, today, gate).gate).toMatchObject({
+    result: "ok",
+    unrecorded: ["dissemination.t99.iqm", cost, background],
+  });
 });

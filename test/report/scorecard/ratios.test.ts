@@ -1,12 +1,14 @@
 import { expect, test } from "vitest";
 import { settingsDifferences } from "../../../src/report/compare/settings-difference.ts";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
-import { isConditionField, setByPresets } from "../../../src/report/compare/task.ts";
+import { hasSameConditions, isConditionField, setByPresets } from "../../../src/report/compare/task.ts";
 import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
 import { reportedScenario } from "../../../src/report/run/reported-scenario.ts";
 import { scorecardLines, scorecardMarkdown } from "../../../src/report/scorecard/layout.ts";
+import { ratiosOf } from "../../../src/report/scorecard/ratios.ts";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { scorecardOf } from "../../../src/report/scorecard/scorecard.ts";
+import { prefersSteadyBackground, trafficViews } from "../../../src/report/scorecard/traffic-view.ts";
 import { shippedProtocols } from "../../../src/scenario/protocol/registry.ts";
 import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
 import { reportOf, scenarioOf } from "../../measure/support.ts";
@@ -214,4 +216,55 @@ test.each([
 test("the line to paste allows every defect of the broken side", () => {
   const { sentences } = cardOf({ a: times(2, { ...split, "recovery.split": 9e9 }), b: times(2) });
   expect(sentences[0]).toMatch(/did not reach every node, and .* split .*dissemination\.delivered: .*, connected: /);
+});
+
+test.for([
+  // With five seeds, the two-sided 5 % point of t is 2.78. These differences have a t of 3.2 and of 2.4.
+  [[-1, 20, 20, 20, 35], "1.19×"],
+  [[-10, 20, 20, 20, 35], "≈"],
+  [[-10, 0, 0, 0, 255], "≈"],
+  [[-10, 0, 0, 0, 260], "1.5×"],
+])("seeds that differ by %j, in any order, have the ratio %s", ([rises, ratio]) => {
+  const lowest = [20, 60, 100, 140, 180].map((value, seed) => ({ seed, value }));
+  const other = lowest.map(({ seed, value }) => ({ seed, value: value + rises[seed] }));
+  expect(ratiosOf([other.reverse(), lowest])).toEqual([ratio, undefined]);
+});
+
+test.for([
+  ["a trade-off", { a: [1, 1, 2, 1], b: [1, 1, 1, 2] }, []],
+  ["a loss within 5 %", { a: [1, 1, 1, 1.04], b: [1, 1, 2, 1] }, ['a is better than b in "wire bytes"']],
+  ["a chain", { c: [1, 1, 3, 2], b: [1, 1, 2, 1], a: [1, 1, 1, 1] }, ['a is better than c and b in "wire bytes"']],
+])("only an unbeaten side is called better, in the rows that it wins against all: %s", ([, sides, claims]) => {
+  const runs = Object.entries(sides).map(([name, by]) => [name, times(5, scaled(by))]);
+  expect(cardOf(Object.fromEntries(runs)).sentences).toEqual(claims.map((claim) => `${claim}, and worse in no row.`));
+});
+
+test.for([
+  [{ cluster: { nodes: 3 } }, false],
+  [{ host: { processing: { message: "1 ms" } } }, false],
+  [{ network: { ...base.network, connectTimeout: "7 s" } }, false],
+  [{ workload: [{ ...base.workload[0], at: "1 ms" }] }, false],
+  [{ protocol: { preset: "gossipsim" } }, true],
+  [{ duration: "2 s" }, true],
+])("%j leaves the conditions the same: %s", ([changed, isSame]) => {
+  const [a, b] = [{}, changed].map((fields) => reportedScenario(scenarioOf({ ...base, ...fields })));
+  expect(hasSameConditions(a, b)).toBe(isSame);
+});
+
+const costed = (metrics) => ({ metrics: { "bytes.wirePerUpdate": 1, "bytes.backgroundWireRate": 100, ...metrics } });
+
+test.for([
+  [[104, 96], false],
+  [[100, 106], true],
+  [[94], true],
+  [[200, null], false],
+])("steady backgrounds of %j replace a mean of 100: %s", ([rates, isPreferred]) => {
+  const runs = rates.map((rate) => costed({ "steady.backgroundWirePerSecond": rate }));
+  expect(prefersSteadyBackground(runs)).toBe(isPreferred);
+});
+
+test("updates recur if they do in most of the runs that know their cost", () => {
+  const [once, recurring] = [0, 1].map((recurs) => costed({ "workload.recurs": recurs }));
+  expect(trafficViews([once, recurring])).toEqual(["once"]);
+  expect(trafficViews([once, recurring, recurring, { metrics: {} }])).toEqual(["recurring", "rates"]);
 });

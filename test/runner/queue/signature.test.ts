@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { SavedResults } from "../../../src/runner/queue/saved-results.ts";
 import { readSigner, Signer } from "../../../src/runner/queue/signature.ts";
 
 const signer = new Signer("k".repeat(32));
@@ -25,4 +26,14 @@ test("a weak key is refused", () => {
   expect(() => readSigner({ GOSSIPSIM_QUEUE_KEY: "secret" })).toThrow(
     "GOSSIPSIM_QUEUE_KEY: expected at least 32 characters, such as: openssl rand -hex 32",
   );
+});
+
+test("a saved result is found only for its own job, and until it is dropped", async () => {
+  const redis = new Map();
+  const saved = new SavedResults(Object.assign(redis, { del: redis.delete }), signer);
+  const jobs = ["run-1", "run-2"];
+  for (const job of jobs) await saved.save(job, signed);
+  expect(await Promise.all(jobs.map((job) => saved.find(job)))).toEqual([signed, null]);
+  await saved.drop("run-1");
+  expect([await saved.find("run-1"), redis.size]).toEqual([null, 1]);
 });
