@@ -92,3 +92,18 @@ test.for([{ degrade: { between: [1, 2], rate: "8 kbit/s" } }, { slow: { node: 2,
     expect(reportOf(fields, modules).measurements.dissemination.account).toMatchObject({ done: 2, late: 2, missed: 0 });
   },
 );
+
+test.for([
+  [1, 2, [0]],
+  [2, 1, undefined],
+])("a cut from node %i to %i is evidence only in the datagrams' direction", ([from, to, faults]) => {
+  const fields = {
+    version: 2,
+    duration: "10 s",
+    protocol: { module: "./flood.mjs", options: { fanout: 0 } },
+    cluster: { nodes: 2 },
+    workload: [{ key: "k", from: 1, at: "6 s", size: "1 B" }],
+    faults: [{ at: "5 s", for: "2 s", linkDown: { from, to } }],
+  };
+  expect(reportOf(fields, modules).measurements.dissemination.account.misses[0].faults).toEqual(faults);
+});
