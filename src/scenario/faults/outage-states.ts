@@ -10,13 +10,16 @@ export interface StateColumn {
 }
 
 const down =
-  /\b(?:down|off(?:line)?|un(?:available|reachable|healthy)|not ?ready|dead|fail(?:ed|ure)?|crash(?:ed)?|stop(?:ped)?|paused?|poweroff|shutdown|kill(?:ed)?|leave|left|removed?|disconnect(?:ed)?|(?:outage|fault) start)$/;
+  /\b(?<!\bnot? )(?:down|outage|off(?:line)?|un(?:available|reachable|healthy)|not ?ready|dead|fail(?:ed|ure)?|crash(?:ed)?|stop(?:ped)?|paused?|poweroff|shutdown|kill(?:ed)?|leave|left|removed?|disconnect(?:ed)?|(?:outage|fault) start)$/;
 const up =
   /^(?:node |host )?(?:up|on(?:line)?|ok|available|reachable|healthy|ready|alive|running|active|operational|normal|good|in service)$/;
 
 /** They end an outage in a log of events. Beside an end or a duration, they only describe it. */
 const comesBack =
   /^(?:node |host )?(?:recover(?:ed|y)?|res(?:tore|olve|ume)d?|(?:(?:re)?(?:start|join|connect)|repair|add)(?:ed)?|power ?on|(?:outage|fault) end)$/;
+
+/** Unlike "active" or "ok", these cannot describe an incident. */
+const surelyUp = /^(?:up|online|available|reachable|healthy|alive)$/;
 
 const [yes, no] = [/^(?:1|1 0|true|yes)$/, /^(?:0|0 0|false|no)$/];
 const stateHeading = /^(?:new )?(?:event(?: type)?|state|status)$/;
@@ -36,9 +39,11 @@ export function stateColumn(
     if (/^(?:old|prev|from)/.test(heading)) continue;
     const wordIn = (row: TableRow) => headingWords(cellText(row, index));
     const words = [...new Set(rows.map(wordIn))];
-    if (words.length > 1 && words.every((word) => yes.test(word) || no.test(word))) {
+    const filled = words.filter(Boolean);
+    if (filled.length > 1 && filled.every((word) => yes.test(word) || no.test(word))) {
+      const isYes = (row: TableRow) => yes.test(wordIn(row) || failAt(row, index, "expected 1 or 0, found nothing"));
       if (up.test(heading) || heading === "down")
-        return { index, isDown: (row) => yes.test(wordIn(row)) === (heading === "down") };
+        return { index, isDown: (row) => isYes(row) === (heading === "down") };
       // The Failure Trace Archive writes 1 for up, and Google's cluster traces write 1 for down. Beside an end,
       // a status may be that of a ticket.
       if (hasEnds ? heading === "event type" : isNamed(index))
@@ -47,7 +52,8 @@ export function stateColumn(
     // Beside an end, a column of notes may happen to have a few such words.
     if (hasEnds && !isNamed(index) && !words.every((word) => isUp(word) || down.test(word))) continue;
     const hasDowns = words.some((word) => down.test(word));
-    if (!hasDowns || !(words.some(isUp) || (!hasEnds && isNamed(index)))) continue;
+    const saysUp = isNamed(index) && filled.length > 1 && words.some((word) => surelyUp.test(word));
+    if (!saysUp && !(hasDowns && (words.some(isUp) || (!hasEnds && isNamed(index))))) continue;
     const isDown = (row: TableRow) => {
       if (isUp(wordIn(row))) return false;
       return down.test(wordIn(row)) || failAt(row, index, `expected down or up, found ${show(cellText(row, index))}`);

@@ -98,7 +98,7 @@ export function microsecondsOfDate(text: string, order?: DateOrder): number | un
 
 /** A zone's name counts only after its offset, as Go writes it: CST alone is one of three zones. */
 const timeAfterDate =
-  /^(?:T|,? +)([01]?\d|2[0-4]):([0-5]\d)(?::((?:[0-5]\d|60)(?:[.,]\d+)?))? ?([ap]m)? ?(?:Z|UTC|GMT)?(?:([+-])(\d\d)(?::?(\d\d))?(?: [a-z]{3,5})?)?$/i;
+  /^(?:T|,? +)([01]?\d|2[0-4]):([0-5]\d)(?::((?:[0-5]\d|60)(?:[.,]\d+)?))? ?([ap]m)? ?(?:Z|UTC|GMT)?(?:([+-])([01]\d)(?::?([0-5]\d))?(?: [a-z]{3,5})?)?$/i;
 
 function microsecondsOfDay(text: string): number | undefined {
   const match = timeAfterDate.exec(text);
@@ -106,6 +106,7 @@ function microsecondsOfDay(text: string): number | undefined {
   const part = (group: number) => Number(match[group]?.replace(",", ".") ?? 0);
   const half = match[4]?.toLowerCase();
   if (half === "am" && part(1) > 12) return undefined;
+  if (part(1) === 24 && (half !== undefined || part(2) + part(3) > 0)) return undefined;
   const hours = half === undefined ? part(1) : (part(1) % 12) + (half === "pm" ? 12 : 0);
   const offset = (match[5] === "-" ? -1 : 1) * (60 * part(6) + part(7));
   return (60 * hours + part(2) - offset) * 60e6 + Math.round(part(3) * 1e6);
