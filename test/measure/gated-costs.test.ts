@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { withGatedCosts } from "../../src/measure/costs/gated-costs.ts";
-import { KeyForms } from "../../src/measure/costs/key-forms.ts";
+import { entriesByKind, KeyForms } from "../../src/measure/costs/key-forms.ts";
 
 const cost = (pattern: string, bytes: number, more = {}) => ({ pattern, bytes, count: 2, size: bytes / 10, ...more });
 
@@ -47,6 +47,16 @@ test("a kind stays for the forms that only some runs have", () => {
 test("a form keeps the marks of a lower bound and of the start-up", () => {
   const [{ metrics, censored }] = withGatedCosts([runWith([cost("a:x", 1, { censored: true }), { ...y, early: 2 }])]);
   expect([censored, metrics["warmup.updates.a:y"]]).toEqual([["bytes.wirePerUpdate.a:x"], 2]);
+});
+
+test("entries that differ only in size are different forms, and keep their names when they grow", () => {
+  const formsOf = (...sizes: number[]) => {
+    const scenario = { workload: sizes.map((size) => ({ infos: [{ key: "k", size }], from: [1], every: 1e9 })) };
+    const forms = new KeyForms(scenario, "k", entriesByKind(scenario).get("k"));
+    return sizes.map((size) => forms.of({ key: "k", origin: 1, length: size + 30 }));
+  };
+  expect(new Set(formsOf(100, 10_000)).size).toBe(2);
+  expect(formsOf(200, 10_000)).toEqual(formsOf(100, 10_000));
 });
 
 test("the form of a key from code lacks its numbers, and any part that takes many names", () => {

@@ -16,12 +16,22 @@ interface Entry {
 
 export function entriesByKind({ workload }: Scenario): ReadonlyMap<string, readonly Entry[]> {
   const byKind = new Map<string, Entry[]>();
+  const counts = new Map<string, number>();
   for (const { infos, from, every } of workload.filter((item) => "infos" in item)) {
     const pace = every === null ? "once" : typeof every === "number" ? `every ${formatDuration(every)}` : "at random";
     for (const { key, size } of infos) {
       const entries = byKind.get(patternOfTemplate(key)) ?? [];
       byKind.set(patternOfTemplate(key), entries);
-      entries.push({ name: `${key} from ${from[0]} ${pace}`, key, from, size: typeof size === "number" ? size : 0 });
+      const stem = `${key} from ${from[0]} ${pace}`;
+      // Not by size, since a form must keep its name when its value grows.
+      const count = (counts.get(stem) ?? 0) + 1;
+      counts.set(stem, count);
+      entries.push({
+        name: count > 1 ? `${stem} (entry ${count})` : stem,
+        key,
+        from,
+        size: typeof size === "number" ? size : 0,
+      });
     }
   }
   return byKind;
