@@ -27,7 +27,7 @@ import { type Duration, microsecond } from "../kernel/time.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import type { CallbackSettings, HostSettings } from "../scenario/host/settings.ts";
 import { CallbackJob, type Job } from "../simulation/job.ts";
-import type { Processor } from "../simulation/processor.ts";
+import { type Processor, slowed } from "../simulation/processor.ts";
 import type { SystemAccess, SystemNode } from "../simulation/system.ts";
 import type { Trace } from "../simulation/trace.ts";
 import type { Publication } from "../simulation/workload/publishers.ts";
@@ -113,7 +113,7 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
     const durationOf = ({ originStamp }: Info) =>
       late !== null && this.wallTime() > later(originStamp, late.after) ? late.duration : duration;
     this.gossip.registerCallback(keyPattern(keys), () => {}, {
-      duration: (info) => Math.round(durationOf(info) * this.slowness),
+      duration: (info) => slowed(durationOf(info), this.slowness),
     });
   }
 
@@ -183,7 +183,7 @@ export class CockroachNode implements SystemNode, Environment, Scheduling, Obser
     const duration = Math.round(stream * factor);
     // A machine of its own has another core for it; the node's lock is free meanwhile.
     if (duration === 0 || this.host.settings.processor === "shared") this.#setUpStep(duration, task);
-    else this.scheduler.schedule(Math.round(duration * this.slowness), () => this.perform(task), this.id);
+    else this.scheduler.schedule(slowed(duration, this.slowness), () => this.perform(task), this.id);
   }
 
   #setUpStep(rest: Duration, task: () => void): void {

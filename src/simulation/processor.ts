@@ -118,7 +118,7 @@ export class SingleCore implements Processor, Alarmed {
         continue;
       }
       if (job.cost > 0) {
-        const cost = host.slowness === 1 ? job.cost : Math.round(job.cost * host.slowness);
+        const cost = host.slowness === 1 ? job.cost : slowed(job.cost, host.slowness);
         this.#current = job;
         this.busy += cost;
         this.#scheduler.post(this.#scheduler.now + cost, this.#done, host.id);
@@ -130,4 +130,9 @@ export class SingleCore implements Processor, Alarmed {
     this.#backlog = this.backlog;
     this.#isWorking = false;
   }
+}
+
+/** Slowdowns multiply, so the result is capped at half the range of virtual time: 52 days. */
+export function slowed(cost: Duration, slowness: number): Duration {
+  return Math.min(Math.round(cost * slowness), 2 ** 52);
 }

@@ -5,7 +5,7 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { Job } from "./job.ts";
 import { JobAges } from "./job-ages.ts";
 import { LinkedQueue } from "./linked-queue.ts";
-import type { Processor } from "./processor.ts";
+import { type Processor, slowed } from "./processor.ts";
 import type { RunQueue } from "./run-queue.ts";
 
 /** Works on as many jobs at a time as it has cores, in the order of its queue, but on one of each strand. */
@@ -99,7 +99,7 @@ export class SeveralCores implements Processor {
     for (let job = first; job !== null; job = this.#following(core)) {
       const { host } = job;
       if (job.cost > 0 && !host.isSuspended) {
-        const cost = Math.round(job.cost * host.slowness);
+        const cost = slowed(job.cost, host.slowness);
         this.#spent += cost;
         core.begin(job, this.#scheduler, cost);
         return;
