@@ -7,7 +7,7 @@ const maxSources = 32;
 const maxSearches = 64;
 /** The largest graph whose diameter is exact, in nodes. */
 export const exactUpTo = maxSearches * maxSources;
-/** Beyond this many nodes, those searches would take longer than the run, and a few narrow ones must do. */
+/** In larger graphs, `maxSearches` searches would take longer than the run, so a few from single nodes must do. */
 const manyNodes = 10_000;
 /**
  * So many searches, each from the node that was farthest in the one before, find a bound from below that is nearly

@@ -49,10 +49,7 @@ export const compare: Command = {
     ["compare small-cluster --set protocol.batchDelay=50ms --seeds 20", "what does this setting change?"],
     ["init my.yaml", "write the scenario that the next example uses"],
     ["compare small-cluster my.yaml", "two scenarios; the folders of reports work too"],
-    [
-      "compare --real --set-both cluster.nodes=5 --set-both duration=3s",
-      "how far is the simulation from real processes?",
-    ],
+    ["compare small-cluster --real --set-both duration=10s", "how far is the simulation from real processes?"],
   ],
   prepare: (given) => {
     const request = readRequest(given);
