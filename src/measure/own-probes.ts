@@ -21,7 +21,7 @@ export interface OwnProbes {
   times(form: keyof DetectionTimes): Record<keyof Waits | AlarmKind, Summary<number>>;
 }
 
-export function ownProbes(driver: Driver, window: Part, { deadlines, isOutOfReach, forecast }: Conditions): OwnProbes {
+export function ownProbes(driver: Driver, window: Part, { deadlines, isOutOfReach }: Conditions): OwnProbes {
   const { nodes, descriptors } = driver.scenario.cluster;
   const views = new ViewsProbe(nodes.length, includingWarmUp(window, driver.scenario), { isOutOfReach });
   const detector = driver.hasOverlay ? detectionProbe() : views;
@@ -62,7 +62,6 @@ export function ownProbes(driver: Driver, window: Part, { deadlines, isOutOfReac
       times,
       measurement: () => ({ detection: detection() }),
     };
-  if (descriptors) forecast.followViews((observer, peer) => views.takesForMember(observer, peer));
   const counts = protocolCountsProbe(driver);
   return {
     probes: [window === everything ? counts : within(window, counts), ...(descriptors ? [views] : [])],

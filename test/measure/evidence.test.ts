@@ -23,7 +23,7 @@ const floodReport = (fields: object) =>
 
 const linkDown = (a: number, b: number, at: string, more = {}) => ({ at, linkDown: { between: [a, b] }, ...more });
 
-describe("a split after the last update", { tags: "slow" }, () => {
+describe("a split after the last update", () => {
   const [line, ring] = ["line", "ring"].map((overlay) => ({ nodes: 6, overlay }));
   const halves = { partition: [["1-3"], ["4-6"]] };
   const protocols = { cockroach: { preset: "cockroach-25.4" }, flood: { module: "./flood.mjs" } };
@@ -92,7 +92,7 @@ describe("a split after the last update", { tags: "slow" }, () => {
   });
 });
 
-describe("the line of a fault", { tags: "slow" }, () => {
+describe("the line of a fault", () => {
   const blamed = (report) => report.measurements.faults.map(({ impact }) => impact.spread.incomplete ?? 0);
 
   test("counts only the updates on whose way it lay, and the cause names both cuts of a ring", () => {
@@ -137,7 +137,7 @@ describe("a node that restarts", () => {
   test.for([
     ["12 s", { missed: 0, done: 4 }],
     ["9.5 s", { missed: 1, done: 3 }],
-  ] as const)("from %s on misses an update of 10 s only if it never had it", { tags: "slow" }, ([at, account]) => {
+  ] as const)("from %s on misses an update of 10 s only if it never had it", ([at, account]) => {
     const { measurements } = floodReport({
       cluster: { nodes: 5, overlay: "line" },
       faults: [{ at, crash: 5, restart: "1 s", every: "3 s", times: 2 }],
@@ -359,7 +359,7 @@ describe("where a thin link breaks connections", { tags: "slow" }, () => {
   });
 });
 
-describe("a module's timer", { tags: "slow" }, () => {
+describe("a module's timer", () => {
   /** Floods an update into a partition. `timer` may call `resend`. */
   const accountOf = (timer: string, at = 12) => {
     const code = `export default { name: "retry", start(host) {
@@ -393,7 +393,7 @@ describe("a module's timer", { tags: "slow" }, () => {
   });
 });
 
-describe("a cause", { tags: "slow" }, () => {
+describe("a cause", () => {
   const config = [{ key: "config", from: 2, every: "1 s", size: "64 B" }];
   const once = [{ key: "k", from: 1, at: "6 s", size: "64 B" }];
   const causeOf = (fields: object) => whyUnconverged(reportOf({ version: 2, ...fields }, modules));
@@ -506,7 +506,7 @@ describe("a cause", { tags: "slow" }, () => {
     );
   });
 
-  test("is not given for a ring that converges around a cut link", () => {
+  test("is not given for a ring that converges around a cut link", { tags: "slow" }, () => {
     const report = reportOf({
       version: 2,
       cluster: { nodes: 30, overlay: "ring" },
@@ -518,7 +518,7 @@ describe("a cause", { tags: "slow" }, () => {
   });
 });
 
-describe("overlapping faults on a line", { tags: "slow" }, () => {
+describe("overlapping faults on a line", () => {
   /** For each fault: the most nodes that it cut off, for how many whole seconds, and those that it still does. */
   const cutOffBy = (...faults: object[]) =>
     floodReport({
@@ -552,41 +552,33 @@ describe("overlapping faults on a line", { tags: "slow" }, () => {
 test.for([
   [{ ttl: "3 s" }, [], "it expired at 15 s (`ttl`)"],
   [{}, [{ at: "16 s", crash: 1 }], "its only holder, node 1, went down at 16 s"],
-] as const)(
-  "the cause says why an update did not outlast a partition: %j, %j",
-  { tags: "slow" },
-  ([info, more, end]) => {
-    const report = floodReport({
-      protocol: { preset: "cockroach-25.4" },
-      cluster: { nodes: 5, overlay: "ring" },
-      workload: [{ key: "k", from: 1, at: "12 s", size: "100 B", ...info }],
-      faults: [{ at: "10 s", for: "10 s", partition: [[1], ["2-5"]] }, ...more],
-    });
-    expect(whyUnconverged(report)).toContain(`from nodes 2–5 held up the update of "k" at 12 s until ${end}.`);
-  },
-);
+] as const)("the cause says why an update did not outlast a partition: %j, %j", ([info, more, end]) => {
+  const report = floodReport({
+    protocol: { preset: "cockroach-25.4" },
+    cluster: { nodes: 5, overlay: "ring" },
+    workload: [{ key: "k", from: 1, at: "12 s", size: "100 B", ...info }],
+    faults: [{ at: "10 s", for: "10 s", partition: [[1], ["2-5"]] }, ...more],
+  });
+  expect(whyUnconverged(report)).toContain(`from nodes 2–5 held up the update of "k" at 12 s until ${end}.`);
+});
 
 test.for([
   ["0 s", ["recovery.split"], "150 s"],
   ["0 s", ["recovery.split"], "96 s"],
   ["3 min", [], "150 s"],
   ["3 min", [], "96 s"],
-] as const)(
-  "with a rejoin every %s, views that end split have the defects %j",
-  { tags: "slow" },
-  ([every, defects, duration]) => {
-    const { runs, scenario, metrics } = floodReport({
-      duration,
-      protocol: { preset: "memberlist-lan", rejoinInterval: every },
-      cluster: { nodes: 4 },
-      faults: [{ at: "15 s", for: "80 s", partition: [["1-2"], ["3-4"]] }],
-    });
-    expect(metrics["membership.share"]).toBe(0.5);
-    expect(defectsOf(runs, scenario).map(({ metric }) => metric)).toEqual(defects);
-  },
-);
+] as const)("with a rejoin every %s, views that end split have the defects %j", ([every, defects, duration]) => {
+  const { runs, scenario, metrics } = floodReport({
+    duration,
+    protocol: { preset: "memberlist-lan", rejoinInterval: every },
+    cluster: { nodes: 4 },
+    faults: [{ at: "15 s", for: "80 s", partition: [["1-2"], ["3-4"]] }],
+  });
+  expect(metrics["membership.share"]).toBe(0.5);
+  expect(defectsOf(runs, scenario).map(({ metric }) => metric)).toEqual(defects);
+});
 
-describe("a flood along a line", { tags: "slow" }, () => {
+describe("a flood along a line", () => {
   const cluster = { nodes: 6, overlay: "line" };
 
   test.for([
@@ -639,7 +631,7 @@ describe("a flood along a line", { tags: "slow" }, () => {
   });
 });
 
-test("a star whose hub is due back from churn is not broken", { tags: "slow" }, () => {
+test("a star whose hub is due back from churn is not broken", () => {
   const { runs, scenario, metrics } = floodReport({
     duration: "90 s",
     protocol: { preset: "cockroach-25.4" },
@@ -649,7 +641,7 @@ test("a star whose hub is due back from churn is not broken", { tags: "slow" }, 
   expect([metrics.connected, defectsOf(runs, scenario)]).toEqual([0, []]);
 });
 
-test("a leaf's partition keeps all its updates, and none of the nodes that the hub cuts off", { tags: "slow" }, () => {
+test("a leaf's partition keeps all its updates, and none of the nodes that the hub cuts off", () => {
   const { faults, dissemination } = floodReport({
     duration: "60 s",
     protocol: { preset: "cockroach-25.4" },
@@ -664,7 +656,7 @@ test("a leaf's partition keeps all its updates, and none of the nodes that the h
   expect(faults[0].impact.spread.incomplete).toBe(dissemination.incomplete);
 });
 
-test("a loss has its own cause if membership was lost only later", { tags: "slow" }, () => {
+test("a loss has its own cause if membership was lost only later", () => {
   const report = floodReport({
     duration: "80 s",
     protocol: { preset: "memberlist-lan" },
@@ -677,7 +669,7 @@ test("a loss has its own cause if membership was lost only later", { tags: "slow
   expect(whyUnconverged(report)).toMatch(/blocked by the partition of node 3 .* Membership .* partition of node 6/);
 });
 
-test("a harmless fault is not blamed for the updates that a later cut stops", { tags: "slow" }, () => {
+test("a harmless fault is not blamed for the updates that a later cut stops", () => {
   const { faults } = floodReport({
     duration: "80 s",
     protocol: { preset: "cockroach-25.4" },
@@ -701,7 +693,7 @@ test("under packet loss, heartbeats without the update do not end the wait for a
   }
 });
 
-describe("faults that recur until the end", { tags: "slow" }, () => {
+describe("faults that recur until the end", () => {
   const line = { cluster: { nodes: 6, overlay: "line" }, protocol: { preset: "cockroach-25.4" }, duration: "40 s" };
   const workload = [{ key: "k", from: 1, at: "15 s", size: "100 B" }];
   const flapping = linkDown(3, 4, "10 s", { for: "9.999 s", every: "10 s" });
@@ -763,7 +755,7 @@ describe("faults that recur until the end", { tags: "slow" }, () => {
   test.for([
     linkDown(1, 2, "90 s", { for: "1.9 s", every: "2 s" }),
     { churn: { nodes: [2], every: "200 ms", down: "2 s", keep: 0 }, at: "90 s" },
-  ])("delay an update exactly as in a longer run: %j", (fault) => {
+  ])("delay an update exactly as in a longer run: %j", { tags: "slow" }, (fault) => {
     const fields = {
       cluster: { nodes: 3, overlay: "line" },
       protocol: { module: "./push.mjs", options: { interval: "410 ms" } },
@@ -779,6 +771,70 @@ describe("faults that recur until the end", { tags: "slow" }, () => {
     const capped = (times: number[]) => times.map((time) => Math.min(time, 100e9));
     expect(capped(short)).toEqual(capped(long));
   });
+});
+
+test("an update that goes down with its publisher is replaced by the next one, even after the end", () => {
+  const fields = {
+    cluster: { nodes: 3, overlay: "line" },
+    faults: [linkDown(1, 2, "19 s", { for: "2 s" }), { at: "22 s", crash: 1, restart: "2 s" }],
+  };
+  const delivered = (more: object) =>
+    floodReport({ ...fields, workload: [{ key: "k", from: 1, at: "20 s", size: "100 B", ...more }] }).metrics[
+      "dissemination.delivered"
+    ];
+  expect([delivered({}), delivered({ every: "15 s" })]).toEqual([0, 1]);
+});
+
+test("slowdowns that multiply beyond all virtual time stall their node", () => {
+  const slow = { slow: { node: 2, factor: "x900000" }, at: "4 s" };
+  const { metrics } = floodReport({ cluster: { nodes: 2, overlay: "line" }, faults: [slow, slow] });
+  expect(metrics["dissemination.undecided"]).toBe(1);
+});
+
+test("a missed deadline names the fault that held the update up", () => {
+  const report = floodReport({
+    duration: "14 s",
+    protocol: { preset: "cockroach-25.4" },
+    cluster: { nodes: 3 },
+    measure: { deadline: "1 s" },
+    faults: [{ at: "9.9 s", for: "2 s", partition: [[3], [1, 2]] }],
+  });
+  expect(whyUnconverged(report)).toMatch(/node 3 after `measure.deadline`, held up by the partition of node 3/);
+  expect(defectsOf(report.runs, report.scenario)[0].words).toMatch(/every node in time$/);
+});
+
+test("a split that endless restarts might mend loses nothing, but is broken", () => {
+  const reportWith = (more: object) =>
+    floodReport({
+      duration: "100 s",
+      protocol: { preset: "memberlist-lan" },
+      cluster: { nodes: 3 },
+      workload: [{ key: "k", from: 2, at: "80 s", size: "100 B" }],
+      faults: [{ at: "5 s", crash: 1, restart: "60 s", ...more }],
+    });
+  const [once, endless] = [reportWith({}), reportWith({ every: "100 s" })];
+  const found = ({ runs, scenario }) => defectsOf(runs, scenario).map(({ metric }) => metric);
+  expect(found(once)).toEqual(["dissemination.delivered", "recovery.split"]);
+  expect(found(endless)).toEqual(["dissemination.undecided", "recovery.split"]);
+});
+
+test("what has not crossed a thin link when the run gives up has unfinished times, and counts as not delivered", {
+  tags: "slow",
+}, () => {
+  const reportWith = (min: string) =>
+    floodReport({
+      duration: "12 s",
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes: 2, overlay: "line" },
+      // 132 s carry 1.65 MB, or at most 8 of the 11 updates.
+      network: { sites: { names: ["a", "b"], latency: "5 ms" }, links: [{ between: ["a", "b"], rate: "100 kbit/s" }] },
+      workload: [{ key: "k:{seq}", from: 1, at: "2 s", every: "1 s", size: "200 KiB" }],
+      expect: { "dissemination.delivered": { min } },
+    });
+  const [lenient, strict] = ["1 %", "90 %"].map(reportWith);
+  expect(strict.runs[0].censored).toContain("dissemination.t100.max");
+  expect(defectsOf(strict.runs, strict.scenario).map(({ metric }) => metric)).toEqual(["dissemination.undecided"]);
+  expect(defectsOf(lenient.runs, lenient.scenario)).toEqual([]);
 });
 
 test("a permanent cut is timed as a split even if it loses updates, and one waiver allows both", () => {

@@ -38,7 +38,7 @@ function overlays(nodes: number) {
 function faults(nodes: number) {
   const fields = { at: between(4, 18), lasts: between(1, 12), node: between(1, nodes), isFinal: between(0, 4) };
   const outages = ["crash", "crash", "kept", "rolling", "pause", "partition", "one-way", "linkDown"];
-  const kinds = fc.constantFrom(...outages, "thin", "thin", "lossy", "slow", "flapping");
+  const kinds = fc.constantFrom(...outages, "thin", "thin", "lossy", "slow", "flapping", "churn", "crash loop");
   return fc.tuple(kinds, fc.record(fields)).map(([kind, { at, lasts, node, isFinal }]) => {
     const until = (name: string) => ({
       at: `${at} s`,
@@ -57,6 +57,9 @@ function faults(nodes: number) {
         for: `${1000 * lasts - 100 - 200 * isFinal} ms`,
         every: `${lasts} s`,
       };
+    if (kind === "churn") return { churn: { every: `${lasts} s`, down: `${1 + 2 * isFinal} s` }, at: "4 s" };
+    if (kind === "crash loop")
+      return { crash: node, at: `${Math.min(at, 7)} s`, restart: `${500 * lasts} ms`, every: `${lasts} s` };
     // Bottlenecks last, since the updates that they hold up must be overdue after the end.
     if (kind === "thin") return { degrade: { nodes: node, rate: `${8 * lasts} kbit/s` }, at: `${at} s` };
     if (kind === "lossy") return { degrade: { nodes: node, loss: `${4 * lasts} %` }, at: `${at} s` };
@@ -91,9 +94,11 @@ const worlds = between(6, 20).chain((nodes) =>
 function plainLog() {
   const stored: { time: number; node: number; key: string; value: number; isOwn: boolean }[] = [];
   const down: { time: number; node: number }[] = [];
+  const up: typeof down = [];
   const probe: Probe = {
     stored: (time, node, { key, record, peerId }) =>
       stored.push({ time, node, key, value: Number(record.time), isOwn: peerId === 0 }),
+    nodeUp: (time, node) => up.push({ time, node }),
     nodeDown: (time, node) => down.push({ time, node }),
     isWaiting: () => false,
   };
@@ -103,7 +108,12 @@ function plainLog() {
     const isIt = (one) => one.node === node && one.key === key && one.value >= value;
     return stored.some((one) => isIt(one) && one.time >= born && one.time <= time);
   };
-  return { probe, stored, holds };
+  /** Whether the node was down at that time, or went down later. */
+  const isAwayFrom = (time: number, node: number) => {
+    const last = (log: typeof down) => log.findLast((one) => one.node === node)?.time ?? -1;
+    return last(up) >= time || last(down) > last(up);
+  };
+  return { probe, stored, holds, isAwayFrom };
 }
 
 function scenarioFor(fields: object, length: number, seed: number) {
@@ -116,8 +126,17 @@ function scenarioFor(fields: object, length: number, seed: number) {
   }
 }
 
+/**
+ * A known miss. Endless restarts stop once a partition has blocked all progress for a run's length. From then on the
+ * two runs differ, and a rumour may die out in only one of them.
+ */
+function isLeftToLuck({ protocol, faults }): boolean {
+  const restarts = faults.some(({ churn, crash, every }) => churn || (crash && every));
+  return protocol.module === "./rumour.mjs" && restarts && faults.some(({ partition }) => partition);
+}
+
 test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {
-  const seen = { lost: 0, late: 0 };
+  const seen = { lost: 0, late: 0, unlucky: 0 };
   const property = fc.property(worlds, ({ seed, ...fields }) => {
     const [scenario, short, long] = [scenarioFor(fields, seconds, seed), plainLog(), plainLog()];
     const measuring = measure(scenario);
@@ -144,16 +163,53 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
         updates.some((update) => nodes.some((node) => neverGot(update, node))),
         `who never got ${key}`,
       ).toBe(true);
-      expect(inTheEnd, `who lacks ${key}`).not.toEqual([]);
-      if (account.underWay === 0)
-        expect(
-          then.filter((one) => !inTheEnd.includes(one)),
-          `who got ${key} later`,
-        ).toEqual([]);
+      // A node that churn has taken away at the end lacks every update, without having lost any.
+      const isPresent = (one: string) => !short.isAwayFrom(seconds * s, Number.parseInt(one, 10));
+      const later = account.underWay > 0 ? [] : then.filter((one) => !inTheEnd.includes(one) && isPresent(one));
+      if (isLeftToLuck(fields)) seen.unlucky += Number(later.length > 0 || inTheEnd.length === 0);
+      else {
+        expect(inTheEnd, `who lacks ${key}`).not.toEqual([]);
+        expect(later, `who got ${key} later`).toEqual([]);
+      }
     }
   });
   fc.assert(property, { numRuns: cases(1200) });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
+  expect(seen.unlucky).toBeLessThanOrEqual(Math.ceil(seen.lost / 100));
+});
+
+test("under endless churn, a key that is called lost never reaches some node in a run ten times as long", () => {
+  const seen = { split: 0, whole: 0 };
+  const churning = fc.record({
+    seed: between(1, 1000),
+    preset: fc.constantFrom("memberlist-lan", "memberlist-lan", "consul-lan", "cockroach-25.4"),
+    nodes: between(3, 6),
+    every: between(5, 20),
+    down: between(6, 45),
+  });
+  const property = fc.property(churning, ({ seed, preset, nodes, every, down }) => {
+    const fields = {
+      protocol: { preset },
+      cluster: { nodes },
+      workload: ids(nodes).map((from) => ({ key: "abcdef"[from - 1], from, every: "5 s", size: "50 B" })),
+      faults: [{ churn: { every: `${every} s`, down: `${down} s` } }],
+    };
+    const [scenario, long] = [scenarioFor(fields, 80, seed), plainLog()];
+    const { probes, measurements } = measure(scenario);
+    run(scenario, { seed, probes });
+    const { dissemination, lastingSplit } = measurements();
+    seen[lastingSplit ? "split" : "whole"]++;
+    if (dissemination.account.missed === 0) return;
+    run(scenarioFor(fields, 800, seed), { seed, probes: [long.probe] });
+    for (const { key } of dissemination.byKey.filter(({ deliveries }) => deliveries.missed > 0)) {
+      const ofKey = long.stored.filter((one) => one.key === key);
+      const last = ofKey.findLast(({ isOwn, time }) => isOwn && time <= 80 * s);
+      const reached = new Set(ofKey.filter(({ value }) => value >= last.value).map(({ node }) => node));
+      expect(reached.size, `nodes that got ${key}`).toBeLessThan(nodes);
+    }
+  });
+  fc.assert(property, { numRuns: cases(600) });
+  expect(Math.min(seen.split, seen.whole)).toBeGreaterThan(3);
 });
 
 test("views that a run calls split are still incomplete in a run ten times as long", () => {

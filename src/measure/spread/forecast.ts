@@ -2,7 +2,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { NetworkLimits } from "../../network/fabric/host-queue.ts";
 import type { TransportComponent } from "../../network/observer.ts";
-import { isCut } from "../../scenario/faults/kinds.ts";
+import { actionOf, isCut } from "../../scenario/faults/kinds.ts";
 import { isUsersProtocol } from "../../scenario/protocol/settings.ts";
 import { longestDrain } from "../../simulation/drain.ts";
 import type { Driver } from "../../simulation/driver.ts";
@@ -40,6 +40,9 @@ export function nodesWithTurnsLeft(timers: Iterable<PendingTimer>, since: Time, 
 /** `lastLateArrival`: when a delivery was last made after its deadline. */
 export type Forecast = (moment: DrainMoment, lastLateArrival: Time, version: SpreadVersion) => ReadonlySet<number>;
 
+/** Whether holders still send a version and, if so, whether their copies have a path to any of these nodes. */
+export type CopyWatch = (time: Time, version: SpreadVersion, nodes: number[]) => "none" | "blocked" | "travelling";
+
 /**
  * Tells from the run which nodes may still get an update that is overdue, since an estimated deadline knows nothing of
  * bottlenecks, backlogs or repairs. It looks at messages only from then on, so a run without losses pays nothing.
@@ -59,7 +62,7 @@ export class SpreadForecast implements Probe {
   /** By receiver and sender: when the oldest message was sent that the network holds at `time`. */
   #underWay: { readonly time: Time; readonly sentAt: Map<number, Map<number, Time>> } | undefined;
   #knows: ((observer: number, peer: number) => boolean) | undefined;
-  #byViews: Map<number, number> | undefined;
+  #byViews: { readonly time: Time; readonly components: Map<number, number> } | undefined;
   #nextWrite: ReturnType<typeof nextWrites> | undefined;
   #lastFault: Time = -Infinity;
   /** Exponential back-off can double an outage. */
@@ -124,6 +127,52 @@ export class SpreadForecast implements Probe {
       this.#pace.deadlines.isStrict ? new Set() : this.#mayReach(moment, lastLateArrival, version, watch);
   }
 
+  watchCopies(since: Time): CopyWatch {
+    const traffic = new OverdueTraffic(since);
+    this.#watches.push(traffic);
+    return (time, version, nodes) => {
+      const { holders, lacking } = this.#survey(version);
+      const from = time - this.#patience(holders.length);
+      const sent = traffic.byKey.get(version.key)?.senders;
+      // Only retries count, since a key that is rewritten is forwarded for ever.
+      const senders = holders.filter((node) => (sent?.get(node)?.repeatedAt ?? -Infinity) >= from || since >= from);
+      const inVain = sumBy(nodes, (node) => traffic.copiesFor(node, version).arrived);
+      if (senders.length === 0 || inVain >= maxCopiesInVain) return "none";
+      const reachable = new Set(this.#paths.downstream(senders, lacking));
+      return nodes.some((node) => reachable.has(node)) ? "travelling" : "blocked";
+    };
+  }
+
+  /**
+   * The nodes that endless restarts may yet bring a version to, at a time that no wait is sure to cover. A restarted node
+   * joins afresh, which can mend a split of views or connections, and its new connections bring all that it lacks.
+   */
+  awaitingRestart({ time, endlessFaults }: DrainMoment, version: SpreadVersion): number[] {
+    const { scenario, hasOverlay } = this.#driver;
+    const restarting = new Set(
+      scenario.faults.flatMap((fault, index) => {
+        if (!endlessFaults?.indices.includes(index) || actionOf(fault) !== "stops" || !("nodes" in fault)) return [];
+        return "random" in fault.nodes ? (fault.nodes.of ?? this.#nodes) : fault.nodes;
+      }),
+    );
+    if (restarting.size === 0 || this.#pace.deadlines.isStrict) return [];
+    const { holders, lacking } = this.#survey(version);
+    // Holders may have stopped passing the version on, while newer ones come from its publisher.
+    return [holders, holders.filter((node) => node === version.origin)].flatMap((sources) => {
+      const reachable = this.#paths.downstream(sources, lacking);
+      const tied = new Set(this.#tiedTo(time, sources, reachable));
+      return reachable.filter((node) => !tied.has(node) || (hasOverlay && restarting.has(node)));
+    });
+  }
+
+  #survey(version: SpreadVersion): Record<"holders" | "lacking", number[]> {
+    const holders = this.#nodes.filter((node) => hasVersion(node, version));
+    const { nodes } = this.#driver.scenario.cluster;
+    const cluster = nodes[version.origin - 1]?.cluster;
+    const lacking = this.#nodes.filter((node) => !hasVersion(node, version) && nodes[node - 1]?.cluster === cluster);
+    return { holders, lacking };
+  }
+
   #mayReach(
     { time, faultsOverSince, obstacle, timers }: DrainMoment,
     lastLateArrival: Time,
@@ -131,17 +180,18 @@ export class SpreadForecast implements Probe {
     watch: (time: Time) => OverdueTraffic,
   ): Set<number> {
     const paths = this.#paths;
-    const holders = this.#nodes.filter((node) => hasVersion(node, version));
-    const { nodes } = this.#driver.scenario.cluster;
-    const cluster = nodes[version.origin - 1]?.cluster;
-    const lacking = this.#nodes.filter((node) => !hasVersion(node, version) && nodes[node - 1]?.cluster === cluster);
+    const { holders, lacking } = this.#survey(version);
     const reachable = paths.downstream(holders, lacking);
+    const nextWrite = obstacle === null ? this.#nextWriteOf(version, faultsOverSince ?? time) : -Infinity;
+    // A publisher that has lost the version replaces it with its next write.
+    const isRewritten = !hasVersion(version.origin, version) && time <= nextWrite;
     // The fault that is in the way may be one that has yet to end.
-    const mayHeal = faultsOverSince === null && obstacle === null && holders.length > 0;
+    const mayHeal = faultsOverSince === null && obstacle === null && (holders.length > 0 || isRewritten);
     const isReachable = new Set(reachable);
     const outlived = this.#behindOldBacklog(time, version, lacking);
     const heldUp = [
       ...(mayHeal ? lacking.filter((node) => !isReachable.has(node)) : []),
+      ...(isRewritten ? paths.downstream([version.origin], lacking) : []),
       ...outlived,
       ...paths.downstream(outlived, lacking),
     ];
@@ -151,7 +201,7 @@ export class SpreadForecast implements Probe {
     const mayBreak = paths.strainsConnections();
     // An attempt to reconnect may pick a peer that is really down.
     const mayRejoin = time <= this.#lastFault + repairRounds * (this.#pace.timing.reconnect ?? 0);
-    const tied = mayBreak || mayRejoin ? reachable : this.#tiedTo(holders, reachable);
+    const tied = mayBreak || mayRejoin ? reachable : this.#tiedTo(time, holders, reachable);
     if (tied.length === 0) return new Set(heldUp);
     const traffic = watch(time);
     const awaiting = this.#behindBacklog(time, traffic, version, holders, tied);
@@ -161,7 +211,8 @@ export class SpreadForecast implements Probe {
     const repairsUntil = repairsFrom + repairRounds * (this.#pace.timing.antiEntropy ?? 0);
     if (traffic.since > from || backsOff || time < repairsUntil) return new Set([...heldUp, ...tied]);
     if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
-    if (obstacle === null && this.#awaitsWrite(from, version)) return new Set([...heldUp, ...tied]);
+    // Without lasting connections, each value has a new chance.
+    if (!this.#driver.hasOverlay && from <= nextWrite) return new Set([...heldUp, ...tied]);
     const stuckSince = Math.max(version.publishedAt, this.#lastFault, lastLateArrival);
     // A module may repair with any timer.
     const repairTimers = isUsersProtocol(this.#driver.scenario.protocol) ? timers?.() : [];
@@ -177,22 +228,25 @@ export class SpreadForecast implements Probe {
     return new Set([...heldUp, ...next, ...paths.downstream([...sources, ...next], tied)]);
   }
 
-  /** Whether the key is written again after `from`. Without lasting connections, each value has a new chance. */
-  #awaitsWrite(from: Time, { key, index, sequence, publishedAt }: SpreadVersion): boolean {
-    if (this.#driver.hasOverlay || (sequence.last?.index ?? index) - index > maxWritesInVain) return false;
+  /** Minus infinity if no write of the key is worth waiting for. */
+  #nextWriteOf({ key, index, sequence, publishedAt }: SpreadVersion, calmSince: Time): Time {
+    if ((sequence.last?.index ?? index) - index > maxWritesInVain) return -Infinity;
     this.#nextWrite ??= nextWrites(this.#driver.scenario);
     // A writer that was down has skipped its turns.
-    return from <= this.#nextWrite(key, Math.max(sequence.key.newest?.publishedAt ?? publishedAt, this.#lastFault));
+    return this.#nextWrite(key, Math.max(sequence.key.newest?.publishedAt ?? publishedAt, calmSince));
   }
 
   /** Those of `nodes` that the protocol's own connections or views join to any of `sources`; all if it has neither. */
-  #tiedTo(sources: readonly number[], nodes: number[]): number[] {
+  #tiedTo(time: Time, sources: readonly number[], nodes: number[]): number[] {
     if (nodes.length === 0) return nodes;
     const knows = this.#knows;
-    // Views are not followed beyond the end of the run.
-    if (knows) this.#byViews ??= connectedComponents(this.#table.live(), (a, b) => knows(a, b) || knows(b, a));
+    if (knows && this.#byViews?.time !== time)
+      this.#byViews = {
+        time,
+        components: connectedComponents(this.#table.live(), (a, b) => knows(a, b) || knows(b, a)),
+      };
     const components =
-      this.#driver.hasOverlay && !this.#paths.keepsToOverlay() ? this.#reach.connected() : this.#byViews;
+      this.#driver.hasOverlay && !this.#paths.keepsToOverlay() ? this.#reach.connected() : this.#byViews?.components;
     const ofSources = new Set(sources.map((node) => components?.get(node)));
     return nodes.filter((node) => !components?.has(node) || ofSources.has(components.get(node)));
   }

@@ -2,20 +2,25 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import type { DrainMoment } from "../../simulation/trace.ts";
 import type { Conditions } from "../conditions.ts";
 import type { ActiveFault } from "../impact/active-fault.ts";
+import type { CopyWatch } from "./forecast.ts";
 import { entryOf } from "./overdue-traffic.ts";
 import type { SpreadTracker } from "./tracker.ts";
 import type { SpreadVersion } from "./version.ts";
 
 /**
  * The deliveries that endless faults hold up at the end of a run. If the faults stopped with the run, these would
- * arrive for that reason alone. So the faults recur until a whole run's length passes without such a delivery. An update
- * that arrives only after that was blocked, and one that still does not is lost.
+ * arrive for that reason alone. So the faults recur until a whole run's length passes without progress. An update that
+ * arrives only after that was blocked, and one that still does not is lost.
  */
 export class HeldUpDeliveries {
   readonly #tracker: SpreadTracker;
   readonly #runLength: Duration;
   /** The nodes that still lack each version. */
   readonly #lacking = new Map<SpreadVersion, number[]>();
+  /** The versions on whose way the faults lay. */
+  readonly #blocked = new Set<SpreadVersion>();
+  /** While datagrams carry an update, any fault changes its luck, even one that is not on its way. */
+  readonly #copies: CopyWatch | undefined;
   #lastProgress: Time;
   #haveFaultsStopped = false;
 
@@ -24,11 +29,12 @@ export class HeldUpDeliveries {
     end: Time,
     endless: readonly number[],
     tracker: SpreadTracker,
-    { evidence, paths }: Pick<Conditions, "evidence" | "paths">,
+    { evidence, forecast, paths }: Pick<Conditions, "evidence" | "forecast" | "paths">,
   ) {
     this.#tracker = tracker;
     this.#runLength = end;
     this.#lastProgress = end;
+    this.#copies = paths.hasStreams ? undefined : forecast.watchCopies(end);
     for (const { node, version } of tracker.unmade(end)) {
       if (tracker.deliveries.isOpen(end, node, version)) entryOf(this.#lacking, version, () => []).push(node);
     }
@@ -37,20 +43,27 @@ export class HeldUpDeliveries {
       endless.includes(source) && (action !== "stops" || paths.keepsToOverlay());
     for (const [version, nodes] of this.#lacking) {
       const faults = evidence.faultsAgainst(nodes.map((node) => ({ node, version, reason: "overdue", due: end })));
-      if (!faults.some(blocksAgain)) this.#lacking.delete(version);
+      if (faults.some(blocksAgain)) this.#blocked.add(version);
     }
   }
 
   /** To be called at each moment at which the run goes on. */
   wait({ time, endlessFaults }: DrainMoment): void {
     if (this.#haveFaultsStopped) return;
+    let isAnyAffected = false;
     for (const [version, nodes] of this.#lacking) {
       const left = nodes.filter((node) => this.#tracker.deliveries.isOpen(time, node, version));
       if (left.length < nodes.length) this.#lastProgress = time;
-      if (left.length > 0) this.#lacking.set(version, left);
-      else this.#lacking.delete(version);
+      if (left.length === 0) {
+        this.#lacking.delete(version);
+        continue;
+      }
+      this.#lacking.set(version, left);
+      const copies = this.#copies?.(time, version, left) ?? "none";
+      if (copies === "travelling") this.#lastProgress = time;
+      isAnyAffected ||= copies !== "none" || this.#blocked.has(version);
     }
-    this.#haveFaultsStopped = this.#lacking.size === 0 || time - this.#lastProgress >= this.#runLength;
+    this.#haveFaultsStopped = !isAnyAffected || time - this.#lastProgress >= this.#runLength;
     if (!this.#haveFaultsStopped) endlessFaults?.extend();
   }
 
@@ -59,7 +72,8 @@ export class HeldUpDeliveries {
     if (!this.#haveFaultsStopped) return false;
     for (const [version, nodes] of this.#lacking) {
       const isCovered = version.key === arrived.key && version.publishedAt <= arrived.publishedAt;
-      if (isCovered && nodes.includes(node) && this.#tracker.deliveries.isOpen(time, node, version)) return true;
+      if (!isCovered || !this.#blocked.has(version)) continue;
+      if (nodes.includes(node) && this.#tracker.deliveries.isOpen(time, node, version)) return true;
     }
     return false;
   }

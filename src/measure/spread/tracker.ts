@@ -60,6 +60,8 @@ export class SpreadTracker {
   readonly #kept = new Map<number, Set<SpreadVersion>>();
   /** By node and key: the version that it lost with its memory. That was delivered, so it cannot be missed. */
   readonly #forgotten = new Map<number, Map<TrackedKey, SpreadVersion>>();
+  /** The latest versions that no live node held at the end. A write after the end does not make them owed again. */
+  readonly #extinct = new Set<SpreadVersion>();
   #endTime: Time | null = null;
 
   constructor(options: TrackerOptions, audience: Audience) {
@@ -92,6 +94,8 @@ export class SpreadTracker {
   ended(time: Time): void {
     this.#endTime = time;
     this.deliveries.endTime = time;
+    for (const { latest } of this.keys.values())
+      if (latest && !this.#audience.isHeld(latest)) this.#extinct.add(latest);
   }
 
   publish(time: Time, origin: number, key: TrackedKey, write: Omit<TracedWrite, "key">): SpreadVersion {
@@ -253,7 +257,7 @@ export class SpreadTracker {
   #owedToLateNodes({ latest }: TrackedKey, time: Time): SpreadVersion | null {
     if (latest === null || latest.starts === this.#audience.starts) return null;
     if (latest.isOutranked || latest.expiry <= (this.#endTime ?? time)) return null;
-    return this.#audience.isHeld(latest) ? latest : null;
+    return this.#audience.isHeld(latest) && !this.#extinct.has(latest) ? latest : null;
   }
 
   #closeLate(key: TrackedKey, nodes: readonly number[], closing: Closing): void {

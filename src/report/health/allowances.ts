@@ -25,6 +25,13 @@ export function allowsLoss(metrics: MetricValues, rules: HealthRules): boolean {
   return limits.length > 0 && lossyKinds(metrics).every((kind) => limits.some((limit) => covers(limit, kind)));
 }
 
+/** The delivered share leaves out what is undecided, so a limit that it meets holds even if all of that is lost. */
+export function allowsUndecided(metrics: MetricValues, rules: HealthRules): boolean {
+  const limitsShare = (limit: Expectation): boolean =>
+    limit.metric === "dissemination.delivered" && limit.scope.keys === null && admitsLoss(limit, metrics);
+  return allowsSome(rules, "dissemination.undecided") || generalLimits(rules).some(limitsShare);
+}
+
 interface LossyKind {
   readonly pattern: string;
   readonly delivered: number;

@@ -107,7 +107,9 @@ function timeOutcome(last: readonly Struck[], isSplit: boolean): Outcome | null 
   const worstOf = (some: typeof spreads) => {
     const { before, after } = worstBy(some, (spread) => spread.after ?? Number.POSITIVE_INFINITY);
     const how =
-      after === null ? "updates are not arriving" : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
+      after === null
+        ? "updates had not arrived by the end"
+        : `p75 ${formatDuration(before ?? 0)} → ${formatDuration(after)}`;
     return `${inSeeds(some)} (${how})`;
   };
   if (slower.some(({ incomplete }) => incomplete === undefined))
