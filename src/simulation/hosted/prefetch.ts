@@ -13,24 +13,30 @@ const sink = new Int32Array(1);
 
 /** Brings into the cache what the timers and datagrams among these events will need. */
 export function prefetch(events: readonly Event[], { receivers }: Readers): void {
-  const timers = events.filter((event) => event instanceof TimerJob);
-  const datagrams = events.filter((event) => event instanceof Datagram);
-  sink[0] = readTimers(timers) + readDatagrams(datagrams, receivers as (HostedProcess | null)[]);
-}
-
-function readTimers(timers: readonly TimerJob[]): number {
+  // The hosts of datagrams fill this from the front, and those of timers from the back.
+  const hosts = new Array<HostedProcess | null | undefined>(events.length);
+  const payloads = new Array<unknown>(events.length);
+  let datagrams = 0;
+  let timers = 0;
   let count = 0;
-  for (let at = 0; at < timers.length; at++) if (typeof timers[at]!.action === "function") count++;
-  return count + readHosts(timers.map(({ host }) => host as HostedProcess));
+  for (let at = 0; at < events.length; at++) {
+    const event = events[at];
+    if (event instanceof TimerJob) {
+      hosts[events.length - ++timers] = event.host as HostedProcess;
+      payloads[at] = event.action;
+    } else if (event instanceof Datagram) {
+      hosts[datagrams++] = receivers[event.to - 1] as HostedProcess | null;
+      payloads[at] = event.message;
+      // This field lies in another cache line.
+      if (event.isWaiting) count++;
+    }
+  }
+  sink[0] = count + readObjects(payloads) + readHosts(hosts) + readNodes(hosts, datagrams);
 }
 
-function readDatagrams(datagrams: readonly Datagram[], receivers: readonly (HostedProcess | null)[]): number {
-  const hosts = datagrams.map(({ to }) => receivers[to - 1]);
-  let count = readHosts(hosts);
-  for (let at = 0; at < datagrams.length; at++) if (typeof datagrams[at]!.message === "object") count++;
-  const nodes = hosts.map((host) => host?.node);
-  for (let at = 0; at < nodes.length; at++) if (typeof nodes[at] === "object") count++;
-  for (let at = 0; at < nodes.length; at++) if (typeof nodes[at]?.receive === "function") count++;
+function readObjects(objects: readonly unknown[]): number {
+  let count = 0;
+  for (let at = 0; at < objects.length; at++) if (typeof objects[at] === "string") count++;
   return count;
 }
 
@@ -42,5 +48,12 @@ function readHosts(hosts: readonly (HostedProcess | null | undefined)[]): number
     if (host && host.id > 0 && host.slowness > 0 && host.node !== null) count++;
   }
   for (let at = 0; at < hosts.length; at++) if (hosts[at]?.processor.isBusy) count++;
+  return count;
+}
+
+function readNodes(hosts: readonly (HostedProcess | null | undefined)[], length: number): number {
+  let count = 0;
+  for (let at = 0; at < length; at++) if (typeof hosts[at]?.node === "object") count++;
+  for (let at = 0; at < length; at++) if (typeof hosts[at]?.node?.receive === "function") count++;
   return count;
 }
