@@ -791,6 +791,20 @@ test("slowdowns that multiply beyond all virtual time stall their node", () => {
   expect(metrics["dissemination.undecided"]).toBe(1);
 });
 
+test("a crash loop off an update's way goes on while datagrams carry the update, as in a longer run", () => {
+  const fields = {
+    cluster: { nodes: 6 },
+    protocol: { module: "./push.mjs", options: { interval: "410 ms" } },
+    workload: [{ key: "k", from: 1, at: "11.9 s", size: "100 B" }],
+    faults: [{ at: "10.3 s", every: "1 s", crash: 2, restart: "500 ms" }],
+    seeds: 6,
+  };
+  const [short, long] = ["12 s", "30 s"].map((duration) =>
+    floodReport({ ...fields, duration }).runs.map(({ metrics }) => metrics["dissemination.t100.max"]),
+  );
+  expect(short).toEqual(long);
+});
+
 test("a missed deadline names the fault that held the update up", () => {
   const report = floodReport({
     duration: "14 s",

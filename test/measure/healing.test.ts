@@ -10,6 +10,7 @@ function split({ isStrict = false, isCutOff = false, isStrained = true } = {}) {
     reach: { isSplit: () => true, connected: () => components, cutOff: () => (a, b) => isCutOff && a !== b },
     paths: { strainsConnections: () => isStrained },
     table: { live: () => [1, 2] },
+    forecast: { followViews() {} },
   };
 }
 

@@ -65,7 +65,9 @@ test("endless faults recur until a run's length has passed without a delivery", 
     deliveries: { isOpen: (time, node) => node === 3 || time < 150 },
   };
   const evidence = { faultsAgainst: () => [{ source: 0, action: "cuts" }] };
-  const [held, unrelated] = [0, 1].map((endless) => new HeldUpDeliveries(100, [endless], tracker, { evidence }));
+  const [held, unrelated] = [0, 1].map(
+    (endless) => new HeldUpDeliveries(100, [endless], tracker, { evidence, paths: { hasStreams: true } }),
+  );
   const extended = [];
   for (const time of [100, 150, 249, 250]) {
     expect(held.arrivesOnlyWithoutFaults(time, 3, version)).toBe(false);

@@ -25,7 +25,7 @@ export function tracking(
     closing: (time, reason) => ({ time, reason, isCutOff: () => false, isSaturated: false, ...closing }),
     reach: { partitioned: () => () => false },
     evidence: { of: () => ({}), faultsAgainst: () => [] },
-    forecast: { create: () => () => new Set() },
+    forecast: { create: () => () => new Set(), awaitingRestart: () => [] },
     isColdStart: (time) => time === 0,
     ...more,
   });
