@@ -58,7 +58,7 @@ function marksOf(graphs: readonly Graph[]): Curve[] {
     kind: "line",
     look: { colour, dash },
   });
-  const cutLabel = graphs.some(({ oneWay }) => oneWay) ? "cut link (arrow: only that way)" : "cut link";
+  const cutLabel = graphs.some(({ oneWay }) => oneWay) ? "cut link (arrow: cut only that way)" : "cut link";
   const hasPath = graphs.some(({ path }) => path.length > 0);
   const hasLinks = graphs.some((graph) => workingLinks(graph).length > 0);
   return [
