@@ -134,5 +134,5 @@ export class SingleCore implements Processor, Alarmed {
 
 /** Slowdowns multiply, so the result is capped at half the range of virtual time: 52 days. */
 export function slowed(cost: Duration, slowness: number): Duration {
-  return Math.min(Math.round(cost * slowness), 2 ** 52);
+  return Math.min(Math.round(cost * slowness), Math.floor(Number.MAX_SAFE_INTEGER / 2));
 }

@@ -805,6 +805,59 @@ test("a crash loop off an update's way goes on while datagrams carry the update,
   expect(short).toEqual(long);
 });
 
+test("a split that a long-lived sentinel hides heals as in a longer run", { tags: "slow" }, () => {
+  const fields = {
+    protocol: { preset: "cockroach-2.0" },
+    cluster: { nodes: 10 },
+    faults: [{ at: "8 s", for: "30 s", partition: [["1-5"], ["6-10"]] }],
+    seeds: 3,
+  };
+  const [short, long] = ["60 s", "300 s"].map((duration) => floodReport({ ...fields, duration }));
+  const times = ({ runs }) => runs.map(({ metrics }) => metrics["dissemination.t100.max"]);
+  expect(times(short)).toEqual(times(long));
+  expect(defectsOf(short.runs, short.scenario)).toEqual([]);
+});
+
+describe("a line with lasting connections", () => {
+  const lineReport = (nodes: number, ...faults: object[]) =>
+    floodReport({
+      duration: "40 s",
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes, overlay: "line" },
+      faults,
+    });
+
+  test("is split if its relay is never up for a whole handshake, and not if it reconnects each time", () => {
+    const [split, whole] = ["4995 ms", "1 s"].map((restart) =>
+      lineReport(3, { at: "15 s", every: "5 s", crash: 2, restart }),
+    );
+    expect(defectsOf(split.runs, split.scenario).map(({ metric }) => metric)).toEqual(["recovery.split"]);
+    expect(whyUnconverged(split)).toMatch(/crash of node 2, with no reconnection between its repetitions/);
+    expect(defectsOf(whole.runs, whole.scenario)).toEqual([]);
+  });
+
+  test("has no cause if its relay has only just returned", () => {
+    const rows = closingRows(lineReport(3, { at: "35 s", crash: 2, restart: "4995 ms" }));
+    expect(rows).toEqual([["remark", expect.stringMatching(/^Membership was not complete/)]]);
+  });
+
+  test("blames a split on the first crash that leaves no path", () => {
+    expect(whyUnconverged(lineReport(10, { at: "15 s", crash: 5 }, { at: "25 s", crash: 9 }))).toMatch(
+      /crash of node 5,/,
+    );
+  });
+
+  test("blames a loss on the fault that lasts, and not on one that has healed", () => {
+    const report = lineReport(5, linkDown(3, 4, "9 s", { for: "15 s" }), { at: "20 s", crash: 3 });
+    expect(whyUnconverged(report)).toMatch(/after the crash of node 3/);
+  });
+
+  test("charges a cut-off node only to the simultaneous fault beside it", () => {
+    const { faults } = lineReport(5, linkDown(4, 5, "15 s"), { at: "15 s", crash: 1 }).measurements;
+    expect(faults.map(({ impact }) => impact.cutOff?.atEnd)).toEqual([[5], undefined]);
+  });
+});
+
 test("a missed deadline names the fault that held the update up", () => {
   const report = floodReport({
     duration: "14 s",

@@ -18,6 +18,7 @@ const protocols = fc.constantFrom<object>(
   })),
   { module: "./flood.mjs" },
   { preset: "cockroach-25.4" },
+  { preset: "cockroach-2.0" },
   { preset: "memberlist-lan" },
   { preset: "consul-lan" },
 );

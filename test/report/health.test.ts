@@ -99,7 +99,8 @@ test.each([
   [[], 40],
   [[{ at: "115 s", for: "1 s", pause: 2 }], 39],
   [[{ at: "119 s", pause: 2 }], 39],
-  [[{ at: "5 s", every: "10 s", for: "50 ms", pause: 2 }], 39.8],
+  [[{ at: "5 s", every: "10 s", for: "50 ms", pause: 2 }], 40],
+  [[{ at: "5 s", every: "10 s", times: 12, for: "50 ms", pause: 2 }], 39.8],
   [
     [
       { at: "117 s", for: "1 s", partition: halves },

@@ -350,7 +350,7 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
-    reason: "a run waits to see whether split views heal, and a node that is due back splits nothing",
+    reason: "a run waits to see whether a split heals, and a node that is due back splits nothing",
     changes: /^(?:recovery\.split|connected)$/,
     affectsRun: ({ metrics }) => Boolean(metrics["recovery.split"]) || (metrics["membership.share"] ?? 1) < 1,
     affects: ({ protocol, faults, duration }) =>

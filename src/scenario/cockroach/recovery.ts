@@ -23,24 +23,31 @@ export const spread: Duration = 6 * second;
  * address is tried in turn.
  */
 export function recoveryOf(scenario: Scenario): RecoveryDeadline {
-  const { cluster, network, workload, faults } = scenario;
+  const { cluster, network, faults } = scenario;
   const protocol = cockroachSettings(scenario);
   const { silence } = network.keepalive;
   const attempt = Math.max(protocol.bootstrapInterval, Math.round(1.25 * protocol.stallInterval));
-  const sentinels = workload.flatMap((item) => {
-    if ("sentinelTtl" in item) return item.sentinelTtl;
-    return "infos" in item ? item.infos.filter(({ key }) => key === "sentinel").map(({ ttl }) => ttl) : [];
-  });
-  const sentinel = Math.max(0, ...sentinels.filter(Number.isFinite));
-  const search = overlayRepair(scenario) ?? sentinel + (cluster.nodes.length + 2) * attempt;
+  const { declared, automatic } = sentinelLifetimes(scenario);
+  const search = overlayRepair(scenario) ?? declared + (cluster.nodes.length + 2) * attempt;
   const wayBack = 2 * silence + network.connectTimeout + search;
   const started = cluster.start.within + Math.max(...cluster.nodes.map(({ startDelay }) => startDelay));
   const from = Math.max(started, ...faults.map(lastEffectOf)) + wayBack + spread;
-  const automatic = Math.max(0, ...autoSentinelTimers(scenario).map(({ sentinelTtl }) => sentinelTtl));
   // A duration that suffices without the automatic sentinel stays valid; such a run is judged at its end.
   return {
     from: Math.min(from + automatic, from <= scenario.duration ? scenario.duration : Infinity),
     wayBack: wayBack + automatic,
+  };
+}
+
+/** How long the workload's sentinel and the automatic one can hide a split; 0 for none. */
+export function sentinelLifetimes(scenario: Scenario): Record<"declared" | "automatic", Duration> {
+  const declared = scenario.workload.flatMap((item) => {
+    if ("sentinelTtl" in item) return item.sentinelTtl;
+    return "infos" in item ? item.infos.filter(({ key }) => key === "sentinel").map(({ ttl }) => ttl) : [];
+  });
+  return {
+    declared: Math.max(0, ...declared.filter(Number.isFinite)),
+    automatic: Math.max(0, ...autoSentinelTimers(scenario).map(({ sentinelTtl }) => sentinelTtl)),
   };
 }
 
