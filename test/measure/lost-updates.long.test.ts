@@ -128,12 +128,12 @@ function scenarioFor(fields: object, length: number, seed: number) {
 }
 
 /**
- * A known miss. Endless restarts stop once a partition has blocked all progress for a run's length. From then on the
- * two runs differ, and a rumour may die out in only one of them.
+ * A known miss. Endless restarts stop once a permanent partition has blocked all progress for a run's length. From then
+ * on the two runs differ, and a rumour may die out in only one of them.
  */
 function isLeftToLuck({ protocol, faults }): boolean {
   const restarts = faults.some(({ churn, crash, every }) => churn || (crash && every));
-  return protocol.module === "./rumour.mjs" && restarts && faults.some(({ partition }) => partition);
+  return protocol.module === "./rumour.mjs" && restarts && faults.some((fault) => fault.partition && !fault.for);
 }
 
 test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {

@@ -138,6 +138,8 @@ export class SpreadForecast implements Probe {
       const senders = holders.filter((node) => (sent?.get(node)?.repeatedAt ?? -Infinity) >= from || since >= from);
       const inVain = sumBy(nodes, (node) => traffic.copiesFor(node, version).arrived);
       if (senders.length === 0 || inVain >= maxCopiesInVain) return "none";
+      // The gaps between endless faults may lie between two looks.
+      if (!this.#paths.isSplitForGood() && nodes.some(this.#reach.runs)) return "travelling";
       const reachable = new Set(this.#paths.downstream(senders, lacking));
       return nodes.some((node) => reachable.has(node)) ? "travelling" : "blocked";
     };
@@ -174,7 +176,7 @@ export class SpreadForecast implements Probe {
   }
 
   #mayReach(
-    { time, faultsOverSince, obstacle, timers }: DrainMoment,
+    { time, faultsOverSince, endlessFaults, obstacle, timers }: DrainMoment,
     lastLateArrival: Time,
     version: SpreadVersion,
     watch: (time: Time) => OverdueTraffic,
@@ -186,7 +188,8 @@ export class SpreadForecast implements Probe {
     // A publisher that has lost the version replaces it with its next write.
     const isRewritten = !hasVersion(version.origin, version) && time <= nextWrite;
     // The fault that is in the way may be one that has yet to end.
-    const mayHeal = faultsOverSince === null && obstacle === null && (holders.length > 0 || isRewritten);
+    const mayEnd = obstacle === null || (endlessFaults !== undefined && !paths.isSplitForGood());
+    const mayHeal = faultsOverSince === null && mayEnd && (holders.length > 0 || isRewritten);
     const isReachable = new Set(reachable);
     const outlived = this.#behindOldBacklog(time, version, lacking);
     const heldUp = [
