@@ -23,7 +23,7 @@ export function entriesByKind({ workload }: Scenario): ReadonlyMap<string, reado
       const entries = byKind.get(patternOfTemplate(key)) ?? [];
       byKind.set(patternOfTemplate(key), entries);
       const stem = `${key} from ${from[0]} ${pace}`;
-      // Not by size, since a form must keep its name when its value grows.
+      // Duplicates are numbered, since a name with the size in it would change when the value grows.
       const count = (counts.get(stem) ?? 0) + 1;
       counts.set(stem, count);
       entries.push({

@@ -138,7 +138,7 @@ export class SpreadForecast implements Probe {
       const senders = holders.filter((node) => (sent?.get(node)?.repeatedAt ?? -Infinity) >= from || since >= from);
       const inVain = sumBy(nodes, (node) => traffic.copiesFor(node, version).arrived);
       if (senders.length === 0 || inVain >= maxCopiesInVain) return "none";
-      // The gaps between endless faults may lie between two looks.
+      // This is only sampled, and could miss a short gap between endless faults.
       if (!this.#paths.isSplitForGood() && nodes.some(this.#reach.runs)) return "travelling";
       const reachable = new Set(this.#paths.downstream(senders, lacking));
       return nodes.some((node) => reachable.has(node)) ? "travelling" : "blocked";
