@@ -871,8 +871,9 @@ test("a missed deadline names the fault that held the update up", () => {
 });
 
 test("a split that endless restarts might mend loses nothing, but is broken", () => {
-  const reportWith = (more: object) =>
+  const reportWith = (more: object, fields = {}) =>
     floodReport({
+      ...fields,
       duration: "100 s",
       protocol: { preset: "memberlist-lan" },
       cluster: { nodes: 3 },
@@ -882,7 +883,53 @@ test("a split that endless restarts might mend loses nothing, but is broken", ()
   const [once, endless] = [reportWith({}), reportWith({ every: "100 s" })];
   const found = ({ runs, scenario }) => defectsOf(runs, scenario).map(({ metric }) => metric);
   expect(found(once)).toEqual(["dissemination.delivered", "recovery.split"]);
-  expect(found(endless)).toEqual(["dissemination.undecided", "recovery.split"]);
+  expect(found(endless)).toEqual(["recovery.split"]);
+  expect(endless.runs[0].metrics["dissemination.undecided"]).toBe(1);
+  expect(allowanceAdvice(defectsOf(endless.runs, endless.scenario))).toBe(
+    "if that is intended, add `expect: { connected: { min: 0 % } }`",
+  );
+  expect(found(reportWith({ every: "100 s" }, { expect: { connected: { min: "0 %" } } }))).toEqual([]);
+});
+
+test("a crash loop goes on until a key is rewritten, as in a longer run", () => {
+  const missedIn = (duration: string) =>
+    floodReport({
+      duration,
+      warmup: "3 s",
+      seeds: [9],
+      measure: { to: "20 s" },
+      protocol: { module: "./rumour.mjs", options: { interval: "500 ms" } },
+      cluster: { nodes: 9, overlay: "ring" },
+      workload: [{ key: "a", from: 1, at: "13.5 s", size: "50 B", every: "40 s" }],
+      faults: [
+        { crash: 5, at: "7 s", restart: "2500 ms", every: "5 s" },
+        { partition: [["1-8"], [9]], at: "5 s" },
+      ],
+    }).runs[0].measurements.dissemination.account.missed;
+  expect(missedIn("20 s")).toBe(missedIn("200 s"));
+});
+
+describe("a split at the end, under an endless fault,", () => {
+  const splitIn = (preset: string, duration: string, faults: object[], more = {}) =>
+    floodReport({ protocol: { preset, ...more }, duration, cluster: { nodes: 6 }, faults }).runs[0].metrics[
+      "recovery.split"
+    ];
+  const hiccups = { pause: 2, at: "5 s", every: "10 s", for: "50 ms" };
+  const halves = { partition: [["1-3"], ["4-6"]], at: "20 s" };
+
+  test("does not last if connections come back while it recurs", () => {
+    expect(splitIn("cockroach-2.0", "60 s", [{ crash: 1, at: "20 s", restart: "5 s" }, hiccups])).toBe(0);
+  });
+
+  test("does not last if views come together while it recurs", () => {
+    const faults = [{ ...halves, for: "70 s" }, hiccups];
+    expect(splitIn("memberlist-lan", "200 s", faults, { rejoinInterval: "300 s" })).toBe(0);
+    expect(splitIn("memberlist-lan", "200 s", faults)).toBeGreaterThan(0);
+  });
+
+  test.for(["cockroach-2.0", "consul-lan"])("lasts in %s if it leaves no time for a handshake", (preset) => {
+    expect(splitIn(preset, "300 s", [{ ...halves, every: "10 s", for: "9999 ms" }])).toBeGreaterThan(0);
+  });
 });
 
 test("what has not crossed a thin link when the run gives up has unfinished times, and counts as not delivered", {

@@ -127,17 +127,8 @@ function scenarioFor(fields: object, length: number, seed: number) {
   }
 }
 
-/**
- * A known miss. Endless restarts stop once a permanent partition has blocked all progress for a run's length. From then
- * on the two runs differ, and a rumour may die out in only one of them.
- */
-function isLeftToLuck({ protocol, faults }): boolean {
-  const restarts = faults.some(({ churn, crash, every }) => churn || (crash && every));
-  return protocol.module === "./rumour.mjs" && restarts && faults.some((fault) => fault.partition && !fault.for);
-}
-
 test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {
-  const seen = { lost: 0, late: 0, unlucky: 0 };
+  const seen = { lost: 0, late: 0 };
   const property = fc.property(worlds, ({ seed, ...fields }) => {
     const [scenario, short, long] = [scenarioFor(fields, seconds, seed), plainLog(), plainLog()];
     const measuring = measure(scenario);
@@ -167,16 +158,12 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
       // A node that churn has taken away at the end lacks every update, without having lost any.
       const isPresent = (one: string) => !short.isAwayFrom(seconds * s, Number.parseInt(one, 10));
       const later = account.underWay > 0 ? [] : then.filter((one) => !inTheEnd.includes(one) && isPresent(one));
-      if (isLeftToLuck(fields)) seen.unlucky += Number(later.length > 0 || inTheEnd.length === 0);
-      else {
-        expect(inTheEnd, `who lacks ${key}`).not.toEqual([]);
-        expect(later, `who got ${key} later`).toEqual([]);
-      }
+      expect(inTheEnd, `who lacks ${key}`).not.toEqual([]);
+      expect(later, `who got ${key} later`).toEqual([]);
     }
   });
   fc.assert(property, { numRuns: cases(1200) });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
-  expect(seen.unlucky).toBeLessThanOrEqual(Math.ceil(seen.lost / 100));
 });
 
 test("under endless churn, a key that is called lost never reaches some node in a run ten times as long", () => {

@@ -13,8 +13,10 @@ import type { Pace } from "../pace.ts";
 import { connectedComponents, type Paths } from "../paths.ts";
 import type { Reach } from "../reach.ts";
 import type { StateTable } from "../state-table.ts";
+import { Backlogs } from "./backlogs.ts";
+import { entryOf } from "./entry-of.ts";
 import { nextWrites } from "./next-write.ts";
-import { entryOf, OverdueTraffic } from "./overdue-traffic.ts";
+import { OverdueTraffic } from "./overdue-traffic.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -40,7 +42,7 @@ export function nodesWithTurnsLeft(timers: Iterable<PendingTimer>, since: Time, 
 /** `lastLateArrival`: when a delivery was last made after its deadline. */
 export type Forecast = (moment: DrainMoment, lastLateArrival: Time, version: SpreadVersion) => ReadonlySet<number>;
 
-/** Whether holders still send a version and, if so, whether their copies have a path to any of these nodes. */
+/** Whether a version is still sent or rewritten and, if so, whether its copies have a path to any of these nodes. */
 export type CopyWatch = (time: Time, version: SpreadVersion, nodes: number[]) => "none" | "blocked" | "travelling";
 
 /**
@@ -58,9 +60,7 @@ export class SpreadForecast implements Probe {
   readonly #nodes: readonly number[];
   readonly #watches: OverdueTraffic[] = [];
   readonly #cutSince = new Map<FaultEffect, Time>();
-  #network: Pick<NetworkLimits, "underWay"> | undefined;
-  /** By receiver and sender: when the oldest message was sent that the network holds at `time`. */
-  #underWay: { readonly time: Time; readonly sentAt: Map<number, Map<number, Time>> } | undefined;
+  readonly #backlogs: Backlogs;
   #knows: ((observer: number, peer: number) => boolean) | undefined;
   #byViews: { readonly time: Time; readonly components: Map<number, number> } | undefined;
   #nextWrite: ReturnType<typeof nextWrites> | undefined;
@@ -74,6 +74,7 @@ export class SpreadForecast implements Probe {
     this.#reach = reach;
     this.#paths = paths;
     this.#table = table;
+    this.#backlogs = new Backlogs(reach, paths, table);
     this.#nodes = driver.scenario.cluster.nodes.map((_, index) => index + 1);
   }
 
@@ -103,7 +104,7 @@ export class SpreadForecast implements Probe {
   }
 
   networkCreated(network: NetworkLimits): void {
-    this.#network = network;
+    this.#backlogs.networkCreated(network);
   }
 
   isWaiting(): boolean {
@@ -131,17 +132,18 @@ export class SpreadForecast implements Probe {
     const traffic = new OverdueTraffic(since);
     this.#watches.push(traffic);
     return (time, version, nodes) => {
-      const { holders, lacking } = this.#survey(version);
+      // The next write needs luck of its own, which it must try under the same faults.
+      if (time <= this.#nextWriteOf(version, time) && this.#paths.mayConnect([version.origin], nodes))
+        return "travelling";
+      const { holders } = this.#survey(version);
       const from = time - this.#patience(holders.length);
       const sent = traffic.byKey.get(version.key)?.senders;
       // Only retries count, since a key that is rewritten is forwarded for ever.
       const senders = holders.filter((node) => (sent?.get(node)?.repeatedAt ?? -Infinity) >= from || since >= from);
       const inVain = sumBy(nodes, (node) => traffic.copiesFor(node, version).arrived);
       if (senders.length === 0 || inVain >= maxCopiesInVain) return "none";
-      // This is only sampled, and could miss a short gap between endless faults.
-      if (!this.#paths.isSplitForGood() && nodes.some(this.#reach.runs)) return "travelling";
-      const reachable = new Set(this.#paths.downstream(senders, lacking));
-      return nodes.some((node) => reachable.has(node)) ? "travelling" : "blocked";
+      // Endless faults have gaps, and a holder that restarts passes the version on again.
+      return this.#paths.mayConnect(senders, nodes.filter(this.#reach.runs)) ? "travelling" : "blocked";
     };
   }
 
@@ -191,7 +193,7 @@ export class SpreadForecast implements Probe {
     const mayEnd = obstacle === null || (endlessFaults !== undefined && !paths.isSplitForGood());
     const mayHeal = faultsOverSince === null && mayEnd && (holders.length > 0 || isRewritten);
     const isReachable = new Set(reachable);
-    const outlived = this.#behindOldBacklog(time, version, lacking);
+    const outlived = this.#backlogs.outliving(this.#lastFault, time, version, lacking);
     const heldUp = [
       ...(mayHeal ? lacking.filter((node) => !isReachable.has(node)) : []),
       ...(isRewritten ? paths.downstream([version.origin], lacking) : []),
@@ -207,7 +209,7 @@ export class SpreadForecast implements Probe {
     const tied = mayBreak || mayRejoin ? reachable : this.#tiedTo(time, holders, reachable);
     if (tied.length === 0) return new Set(heldUp);
     const traffic = watch(time);
-    const awaiting = this.#behindBacklog(time, traffic, version, holders, tied);
+    const awaiting = this.#backlogs.holdingUp(time, traffic, version, holders, tied);
     const backsOff = paths.hasStreams && time <= this.#backsOffUntil + this.#pace.deadlines.delivery;
     // A repair needs no watching, so its periods count from the last start, publication or change that could delay it.
     const repairsFrom = Math.max(this.#driver.scenario.duration, this.#lastFault + this.#recovery(), lastLateArrival);
@@ -252,62 +254,6 @@ export class SpreadForecast implements Probe {
       this.#driver.hasOverlay && !this.#paths.keepsToOverlay() ? this.#reach.connected() : this.#byViews?.components;
     const ofSources = new Set(sources.map((node) => components?.get(node)));
     return nodes.filter((node) => !components?.has(node) || ofSources.has(components.get(node)));
-  }
-
-  /**
-   * The nodes for which a copy may still wait at a holder's processor, in the network, or at their own processor. What
-   * was sent before the watch began is unknown, so each such message counts as a copy.
-   */
-  #behindBacklog(
-    time: Time,
-    traffic: OverdueTraffic,
-    version: SpreadVersion,
-    holders: number[],
-    lacking: number[],
-  ): number[] {
-    const busy = holders.filter((node) => this.#oldestJobSince(node) < Infinity);
-    const underWay = this.#underWayAt(time);
-    return lacking.filter((node) => {
-      const sends = (peer: number): boolean => hasVersion(peer, version) && this.#paths.passes(peer, node);
-      let [atHolder, inNetwork] = [Infinity, Infinity];
-      for (const peer of this.#paths.neighboursOf(node) ?? busy)
-        if (sends(peer)) atHolder = Math.min(atHolder, this.#oldestJobSince(peer));
-      for (const [peer, sentAt] of underWay.get(node) ?? []) if (sends(peer)) inNetwork = Math.min(inNetwork, sentAt);
-      const sentBy = Math.max(traffic.since, traffic.copiesFor(node, version).at);
-      return traffic.isHeldUp(time, node, sentBy, [atHolder, inNetwork, this.#oldestJobSince(node)]);
-    });
-  }
-
-  /** The nodes that wait for something from before the last fault: a copy outlives its sender, and its way. */
-  #behindOldBacklog(time: Time, version: SpreadVersion, lacking: number[]): number[] {
-    if (version.publishedAt > this.#lastFault) return [];
-    const paths = this.#paths;
-    const underWay = this.#underWayAt(time);
-    // A node that is down may have had the version. What a stream holds does not cross a cut.
-    const mayBring = (peer: number, node: number): boolean =>
-      !this.#table.isLive(peer) || (hasVersion(peer, version) && (!paths.hasStreams || paths.passes(peer, node)));
-    return lacking.filter(
-      (node) =>
-        this.#reach.runs(node) &&
-        (this.#oldestJobSince(node) <= this.#lastFault ||
-          [...(underWay.get(node) ?? [])].some(([peer, sentAt]) => sentAt <= this.#lastFault && mayBring(peer, node))),
-    );
-  }
-
-  /** Infinity for a processor that is idle. */
-  #oldestJobSince(node: number): Time {
-    return this.#table.isLive(node) ? this.#table.loadOf(node).oldestJobSince() : Infinity;
-  }
-
-  #underWayAt(time: Time): Map<number, Map<number, Time>> {
-    if (this.#underWay?.time !== time) {
-      this.#underWay = { time, sentAt: new Map() };
-      for (const { from, to, sentAt } of this.#network?.underWay() ?? []) {
-        const senders = entryOf(this.#underWay.sentAt, to, () => new Map());
-        senders.set(from, Math.min(sentAt, senders.get(from) ?? Infinity));
-      }
-    }
-    return this.#underWay.sentAt;
   }
 
   /** The holders whose messages since `from` may yet bring the version to the nodes that lack it. */

@@ -1,9 +1,9 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { DrainMoment } from "../../simulation/trace.ts";
+import type { EndlessFaults } from "../../simulation/trace.ts";
 import type { Conditions } from "../conditions.ts";
 import type { ActiveFault } from "../impact/active-fault.ts";
+import { entryOf } from "./entry-of.ts";
 import type { CopyWatch } from "./forecast.ts";
-import { entryOf } from "./overdue-traffic.ts";
 import type { SpreadTracker } from "./tracker.ts";
 import type { SpreadVersion } from "./version.ts";
 
@@ -21,16 +21,16 @@ export class HeldUpDeliveries {
   readonly #blocked = new Set<SpreadVersion>();
   /** While datagrams carry an update, any fault changes its luck, even one that is not on its way. */
   readonly #copies: CopyWatch | undefined;
+  readonly #endless: EndlessFaults;
   #lastProgress: Time;
-  #haveFaultsStopped = false;
 
-  /** `endless`: indices into the scenario's faults. */
   constructor(
     end: Time,
-    endless: readonly number[],
+    endless: EndlessFaults,
     tracker: SpreadTracker,
     { evidence, forecast, paths }: Pick<Conditions, "evidence" | "forecast" | "paths">,
   ) {
+    this.#endless = endless;
     this.#tracker = tracker;
     this.#runLength = end;
     this.#lastProgress = end;
@@ -40,7 +40,7 @@ export class HeldUpDeliveries {
     }
     // Outside a fixed topology an outage blocks no other node, and more churn would only hide split views.
     const blocksAgain = ({ source, action }: ActiveFault): boolean =>
-      endless.includes(source) && (action !== "stops" || paths.keepsToOverlay());
+      endless.indices.includes(source) && (action !== "stops" || paths.keepsToOverlay());
     for (const [version, nodes] of this.#lacking) {
       const faults = evidence.faultsAgainst(nodes.map((node) => ({ node, version, reason: "overdue", due: end })));
       if (faults.some(blocksAgain)) this.#blocked.add(version);
@@ -48,8 +48,8 @@ export class HeldUpDeliveries {
   }
 
   /** To be called at each moment at which the run goes on. */
-  wait({ time, endlessFaults }: DrainMoment): void {
-    if (this.#haveFaultsStopped) return;
+  wait(time: Time): void {
+    if (this.#endless.haveStopped()) return;
     let isAnyAffected = false;
     for (const [version, nodes] of this.#lacking) {
       const left = nodes.filter((node) => this.#tracker.deliveries.isOpen(time, node, version));
@@ -63,13 +63,12 @@ export class HeldUpDeliveries {
       if (copies === "travelling") this.#lastProgress = time;
       isAnyAffected ||= copies !== "none" || this.#blocked.has(version);
     }
-    this.#haveFaultsStopped = !isAnyAffected || time - this.#lastProgress >= this.#runLength;
-    if (!this.#haveFaultsStopped) endlessFaults?.extend();
+    if (isAnyAffected && time - this.#lastProgress < this.#runLength) this.#endless.extend();
   }
 
   /** Whether this arrival completes a delivery that was held up until the faults stopped. */
   arrivesOnlyWithoutFaults(time: Time, node: number, arrived: SpreadVersion): boolean {
-    if (!this.#haveFaultsStopped) return false;
+    if (!this.#endless.haveStopped()) return false;
     for (const [version, nodes] of this.#lacking) {
       const isCovered = version.key === arrived.key && version.publishedAt <= arrived.publishedAt;
       if (!isCovered || !this.#blocked.has(version)) continue;

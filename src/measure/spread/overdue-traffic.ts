@@ -1,5 +1,6 @@
 import type { Time } from "../../kernel/time.ts";
 import type { ClockTime, TracedMessage, TracedVersion } from "../../simulation/traced.ts";
+import { entryOf } from "./entry-of.ts";
 import type { SpreadVersion } from "./version.ts";
 
 interface Copies {
@@ -87,10 +88,4 @@ export class OverdueTraffic {
     const peers = entryOf(this.exchanged, node, () => new Map());
     peers.set(peer, (peers.get(peer) ?? 0) + 1);
   }
-}
-
-export function entryOf<Key, Value>(map: Map<Key, Value>, key: Key, make: () => NoInfer<Value>): Value {
-  const value = map.get(key) ?? make();
-  map.set(key, value);
-  return value;
 }

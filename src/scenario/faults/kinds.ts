@@ -27,6 +27,8 @@ interface FaultKind<Of> {
   readonly action: FaultAction | ((fault: Of) => FaultAction);
   /** The links that it acts on; null if it acts on nodes. */
   readonly links: ((fault: Of) => LinkReach[]) | null;
+  /** Whether what it `drops` is every datagram, and nothing else. */
+  readonly cutsDatagrams?: (fault: Of) => boolean;
 }
 
 const faultKinds: { readonly [Kind in Fault["kind"]]: FaultKind<Extract<DescribedFault, { kind: Kind }>> } = {
@@ -50,7 +52,12 @@ const faultKinds: { readonly [Kind in Fault["kind"]]: FaultKind<Extract<Describe
     action: "cuts",
     links: ({ from, to }) => [{ kind: "between", from, to, oneWay: true }],
   },
-  linkDown: { noun: "link down", action: ({ only }) => (only ? "drops" : "cuts"), links: ({ reach }) => [reach] },
+  linkDown: {
+    noun: "link down",
+    action: ({ only }) => (only ? "drops" : "cuts"),
+    links: ({ reach }) => [reach],
+    cutsDatagrams: ({ only }) => only === "udp",
+  },
   degrade: {
     noun: "degradation",
     action: ({ loss }) => (loss >= 1 ? "cuts" : loss > 0 ? "drops" : "slows"),
@@ -74,6 +81,10 @@ export function actionOf(fault: DescribedFault): FaultAction {
 /** Null for a fault that acts on nodes. */
 export function linksHit(fault: DescribedFault): LinkReach[] | null {
   return kindOf(fault).links?.(fault) ?? null;
+}
+
+export function cutsDatagrams(fault: DescribedFault): boolean {
+  return kindOf(fault).cutsDatagrams?.(fault) ?? false;
 }
 
 /** Whether a fault keeps running nodes from reaching each other over TCP. */
