@@ -88,9 +88,13 @@ export function totalOutage(
 
 /**
  * Describes the deliveries that a run went on for in vain; null for none. They may all be lost, so the rest proves no
- * limit on delivery.
+ * limit on losses. The delivered share already counts them as not made, so it does prove a minimum.
  */
-export function leftUndecided({ metric }: Expectation, spread: DisseminationMeasurement | undefined): string | null {
+export function leftUndecided(
+  { metric, max }: Expectation,
+  spread: DisseminationMeasurement | undefined,
+): string | null {
+  if (metric === "dissemination.delivered" && max === null) return null;
   const { isOfLosses } = traitsOf(metric);
   return isOfLosses && spread?.account?.obstacle !== undefined ? formatUndecided([spread.account]) : null;
 }

@@ -1,7 +1,9 @@
 import type { Time } from "../kernel/time.ts";
+import { isPermanent } from "../scenario/faults/fault-end.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { ActiveFault } from "./impact/active-fault.ts";
+import type { Barrier } from "./paths.ts";
 import { siteLayout } from "./recording/site-layout.ts";
 import type { SampleUpdate } from "./spread/sample-update.ts";
 
@@ -27,15 +29,23 @@ export interface TopologyMeasurement {
 }
 
 export function topologyOf(
-  { cluster, network, protocol }: Scenario,
+  { cluster, network, protocol, faults, duration }: Scenario,
   update: SampleUpdate | null,
   openAt: (time: Time) => readonly (readonly [number, number])[],
   allCuts: readonly ActiveFault[] = [],
+  barriers: readonly Barrier[] = [],
 ): { topology?: TopologyMeasurement } {
   if (cluster.nodes.length > maxTopologyNodes) return {};
   const time = update === null ? Infinity : update.publishedAt + (update.arrivals.delay.at(-1) ?? 0);
   const links = cluster.overlay?.connections ?? openAt(time);
-  const cuts = allCuts.filter(({ from, to }) => to === null || (from <= time && to > (update?.publishedAt ?? 0)));
+  const isForGood = (cut: ActiveFault): boolean => {
+    const planned = faults[cut.source];
+    if (barriers.some((barrier) => barrier.faults.includes(cut))) return true;
+    return cut.to === null && (planned === undefined || isPermanent(planned, faults, duration));
+  };
+  const cuts = allCuts.filter(
+    (cut) => isForGood(cut) || (cut.from <= time && (cut.to ?? Infinity) > (update?.publishedAt ?? 0)),
+  );
   const cut = links.flatMap(([a, b]) => {
     const since = cuts.find(({ hits }) => hits(a, b))?.from;
     const [forth, back] = [cuts.some(({ hitsFrom }) => hitsFrom(a, b)), cuts.some(({ hitsFrom }) => hitsFrom(b, a))];

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { closingRows, whyUnconverged } from "../../src/report/run/causes.ts";
+import { allVerdicts } from "../../src/report/run/report.ts";
 import { undecidedIn } from "../../src/report/run/unfinished.ts";
 import { modules } from "./modules.ts";
 import { reportOf } from "./support.ts";
@@ -909,6 +910,75 @@ test("a crash loop goes on until a key is rewritten, as in a longer run", () => 
   expect(missedIn("20 s")).toBe(missedIn("200 s"));
 });
 
+describe("on a line of four", () => {
+  const halves = { partition: [["1-2"], ["3-4"]] };
+  const lineReport = (faults: object[], update = {}) =>
+    floodReport({
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes: 4, overlay: "line" },
+      workload: [{ key: "k", from: 1, at: "10 s", size: "100 B", ...update }],
+      faults,
+    });
+
+  test("a recurring heal ends the last partition, as `for` does", () => {
+    const partition = { ...halves, at: "10 s", every: "15 s" };
+    const [healed, timed] = [
+      [partition, { heal: "all", at: "18 s", every: "15 s" }],
+      [{ ...partition, for: "8 s" }],
+    ].map((faults) => lineReport(faults, { at: "27 s" }).runs[0].metrics);
+    expect(healed["dissemination.delivered"]).toBe(1);
+    expect(healed["dissemination.t100.max"]).toBe(timed["dissemination.t100.max"]);
+  });
+
+  test("a cut after the update is drawn only if it is permanent", () => {
+    const cutBy = (more: object) => lineReport([{ ...halves, at: "25 s", ...more }]).measurements.topology.cut?.since;
+    expect([cutBy({}), cutBy({ at: "15 s", every: "10 s", for: "6 s" })]).toEqual([[25e9], undefined]);
+  });
+
+  test("of two faults that an update meets at once, the longer one is to blame", () => {
+    const faults = [
+      { pause: 2, at: "8 s", for: "3 s" },
+      { partition: [[1], ["2-4"]], at: "9 s", for: "5 s" },
+      { crash: 1, at: "12 s", restart: "5 s" },
+    ];
+    expect(whyUnconverged(lineReport(faults))).toMatch(/: the partition .* held up/);
+  });
+
+  test("a pause is not blamed for what a wrong clock lets expire", () => {
+    const faults = [
+      { clock: { node: 3, offset: "1 h" }, at: "5 s" },
+      { pause: 3, at: "9 s", for: "2 s" },
+    ];
+    expect(whyUnconverged(lineReport(faults, { ttl: "10 s" }))).toMatch(/expired .* during the .*clock/);
+  });
+});
+
+describe("the cause of split views", () => {
+  const causeOf = (duration: string, fault: object, protocol: object, fields = {}) =>
+    whyUnconverged(
+      floodReport({ duration, protocol, cluster: { nodes: 6 }, faults: [{ at: "8 s", ...fault }], ...fields }),
+    );
+  const halves = { partition: [["1-3"], ["4-6"]] };
+
+  test("is a seed's restart, even one just before the end", () => {
+    expect(causeOf("40 s", { crash: 1, restart: "31 s" }, { preset: "memberlist-lan" }, { workload: [] })).toMatch(
+      /nobody to join/,
+    );
+  });
+
+  test("is a recurring partition from its first time on", () => {
+    expect(causeOf("40 s", { ...halves, for: "19.99 s", every: "20 s" }, { preset: "consul-lan" })).toMatch(
+      /at the end: the partition/,
+    );
+  });
+
+  test("advises no longer run if updates are lost", () => {
+    const cause = causeOf("109 s", { ...halves, for: "100 s" }, { preset: "memberlist-lan", rejoinInterval: "30 s" });
+    expect(cause).toMatch(/partition/);
+    expect(cause).not.toMatch(/longer/);
+  });
+});
+
 describe("a split at the end, under an endless fault,", () => {
   const splitIn = (preset: string, duration: string, faults: object[], more = {}) =>
     floodReport({ protocol: { preset, ...more }, duration, cluster: { nodes: 6 }, faults }).runs[0].metrics[
@@ -949,6 +1019,7 @@ test("what has not crossed a thin link when the run gives up has unfinished time
   expect(strict.runs[0].censored).toContain("dissemination.t100.max");
   expect(defectsOf(strict.runs, strict.scenario).map(({ metric }) => metric)).toEqual(["dissemination.undecided"]);
   expect(defectsOf(lenient.runs, lenient.scenario)).toEqual([]);
+  expect([lenient, strict].map(({ scenario, runs }) => allVerdicts(scenario, runs)[0].met)).toEqual([true, false]);
 });
 
 test("a permanent cut is timed as a split even if it loses updates, and one waiver allows both", () => {

@@ -7,24 +7,49 @@ function split({ isStrict = false, isCutOff = false, isStrained = true } = {}) {
   return {
     clusters: [0, 0],
     deadlines: { isStrict, join: 10, detection: 20 },
-    reach: { isSplit: () => true, connected: () => components, cutOff: () => (a, b) => isCutOff && a !== b },
-    paths: { strainsConnections: () => isStrained },
+    reach: { connected: () => components, cutOff: () => (a, b) => isCutOff && a !== b },
+    paths: { strainsConnections: () => isStrained, isSplitForGood: () => isCutOff },
+    pace: { timing: {} },
+    faults: { all: [] },
     table: { live: () => [1, 2] },
     forecast: { followViews() {} },
   };
 }
 
 describe("broken connections", () => {
+  function afterEnd(conditions) {
+    const probe = connectionHealingProbe(conditions, () => true);
+    probe.ended(100);
+    return probe;
+  }
+
+  test("do not heal by one side going down", () => {
+    const conditions = split();
+    const probe = afterEnd(conditions);
+    probe.isWaiting({});
+    conditions.table.live = () => [1];
+    expect([probe.isWaiting({}), probe.lasted(7)]).toEqual([true, 7]);
+  });
+
+  test("are awaited under endless faults for another run's length", () => {
+    const [probe, extended] = [afterEnd(split()), []];
+    const waitsAt = (time) => probe.isWaiting({ time, endlessFaults: { extend: () => extended.push(time) } });
+    expect([[100, 200, 201].map(waitsAt), extended]).toEqual([
+      [true, true, false],
+      [100, 200],
+    ]);
+  });
+
   test("are awaited, and are no split if they come back", () => {
     const conditions = split();
-    const probe = connectionHealingProbe(conditions);
+    const probe = afterEnd(conditions);
     expect([probe.isWaiting({}), probe.lasted(7)]).toEqual([true, 7]);
     conditions.reach.connected().set(2, 1);
     expect([probe.isWaiting({}), probe.lasted(7)]).toEqual([false, 0]);
   });
 
   test.for([{ isStrict: true }, { isCutOff: true }, { isStrained: false }])("are not awaited with %j", (options) => {
-    const probe = connectionHealingProbe(split(options));
+    const probe = afterEnd(split(options));
     expect([probe.isWaiting({}), probe.lasted(7)]).toEqual([false, 7]);
   });
 });

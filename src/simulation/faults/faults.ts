@@ -56,6 +56,14 @@ export class RunFaults {
     for (const index of indices) assertDefined(this.#schedules[index]).extend(until);
   }
 
+  /** Adds each of these `endless` heals once after this time, so that a partition until then runs its course. */
+  healAfter(indices: readonly number[], time: Time): void {
+    for (const index of indices) {
+      const fault = this.#world.scenario.faults[index];
+      if (fault?.kind === "heal") this.extend([index], time + (fault.every ?? 0));
+    }
+  }
+
   /** Undoes a fault now, and cancels its repetitions. Returns whether it was in effect. */
   end(index: number): boolean {
     return assertDefined(this.#schedules[index]).end();

@@ -65,13 +65,26 @@ test("endless faults recur until a run's length has passed without a delivery", 
     deliveries: { isOpen: (time, node) => node === 3 || time < 150 },
   };
   const evidence = { faultsAgainst: () => [{ source: 0, action: "cuts" }] };
-  const [held, unrelated] = [0, 1].map(
-    (endless) => new HeldUpDeliveries(100, [endless], tracker, { evidence, paths: { hasStreams: true } }),
-  );
   const extended = [];
-  for (const time of [100, 150, 249, 250]) {
-    expect(held.arrivesOnlyWithoutFaults(time, 3, version)).toBe(false);
-    for (const one of [held, unrelated]) one.wait({ time, endlessFaults: { extend: () => extended.push(time) } });
+  let now: number;
+  const [held, unrelated] = [0, 1].map((index) => {
+    let [isExtended, haveStopped] = [false, false];
+    const endless = {
+      indices: [index],
+      extend: () => (isExtended = extended.push(now) > 0),
+      haveStopped: () => haveStopped,
+    };
+    const one = new HeldUpDeliveries(100, endless, tracker, { evidence, paths: { hasStreams: true } });
+    return Object.assign(one, {
+      step() {
+        one.wait(now);
+        [isExtended, haveStopped] = [false, !isExtended];
+      },
+    });
+  });
+  for (now of [100, 150, 249, 250]) {
+    expect(held.arrivesOnlyWithoutFaults(now, 3, version)).toBe(false);
+    for (const one of [held, unrelated]) one.step();
   }
   expect(extended).toEqual([100, 150, 249]);
   const arrivals = [49, 50, 51].map((publishedAt) => held.arrivesOnlyWithoutFaults(260, 3, { key: "k", publishedAt }));
