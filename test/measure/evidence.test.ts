@@ -930,6 +930,11 @@ describe("on a line of four", () => {
     expect(healed["dissemination.t100.max"]).toBe(timed["dissemination.t100.max"]);
   });
 
+  test("a crash loop is why connections never settle, and no longer run is advised", () => {
+    const report = lineReport([{ crash: 4, at: "5 s", restart: "1 s", every: "10 s" }]);
+    expect(closingRows(report)).toEqual([["remark", expect.stringMatching(/the crash recurred until the end\.$/)]]);
+  });
+
   test("a cut after the update is drawn only if it is permanent", () => {
     const cutBy = (more: object) => lineReport([{ ...halves, at: "25 s", ...more }]).measurements.topology.cut?.since;
     expect([cutBy({}), cutBy({ at: "15 s", every: "10 s", for: "6 s" })]).toEqual([[25e9], undefined]);
@@ -970,6 +975,12 @@ describe("the cause of split views", () => {
     expect(causeOf("40 s", { ...halves, for: "19.99 s", every: "20 s" }, { preset: "consul-lan" })).toMatch(
       /at the end: the partition/,
     );
+  });
+
+  test("is only a remark if they come together in extra time", () => {
+    const faults = [{ ...halves, at: "0 s", for: "29 s" }];
+    const report = floodReport({ protocol: { preset: "consul-lan" }, cluster: { nodes: 6 }, workload: [], faults });
+    expect(closingRows(report)).toEqual([["remark", expect.stringContaining("never complete")]]);
   });
 
   test("advises no longer run if updates are lost", () => {
