@@ -89,9 +89,7 @@ export class ManageLoop implements Loops {
   #signal(signal: Signal): void {
     const ready = this.#ready;
     if (signal === "tighten" && (ready === none || ready === onlyTighten)) this.#ready = onlyTighten;
-    // `concat` is slow for anything but arrays.
-    else if (ready === none) this.#ready = [signal];
-    else if (!ready.includes(signal)) this.#ready = ready.concat(signal);
+    else if (!ready.includes(signal)) this.#ready = [...ready, signal];
     if (!this.#awaitsDisconnect) this.#loop.signal();
   }
 
