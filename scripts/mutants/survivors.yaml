@@ -154,10 +154,6 @@
   code: apart.length === 0
   to: "false"
   why: Sharing one empty list only saves memory.
-- file: src/gossip/store/infostore.ts
-  code: index < 0
-  to: "false"
-  why: Where nothing has expired, nothing is dropped; returning early saves time.
 - file: src/gossip/store/key-table.ts
   code: key.index >= 0 && this.#byIndex[key.index] === key && this.#references[key.index]! > 0
   to: "false"
@@ -182,3 +178,11 @@
   code: "this.#chosen.size === 0"
   to: "false"
   why: It only saves decoding the value; an empty map has no entry for it either.
+- file: src/runner/cost/run-forecast.ts
+  code: samples.at(-1)?.passed
+  to: samples.at(-1).passed
+  why: The last sample is never removed.
+- file: src/cli/commands/explain/explain-file.ts
+  code: question.about === "metric"
+  to: "true"
+  why: Other questions have no metric, and so add no share.

@@ -96,3 +96,13 @@ workload: [{ key: k, from: web, size: 9 B }]`,
   const { out, err } = await gossipsim(folder, ["explain", "g.yaml", ...question]);
   expect(out + err).toMatch(answer);
 });
+
+test("explain times a share of the nodes that the scenario does not name", async () => {
+  const [ofShare, ofAll] = [
+    await explain("--metric", "dissemination.t80.max"),
+    await explain("--metric", "dissemination.t100.max"),
+  ];
+  // Of four nodes, 80 % are all.
+  const timeIn = ({ out }) => /[\d.]+ ms/.exec(out)[0];
+  expect(timeIn(ofShare)).toBe(timeIn(ofAll));
+});

@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import type { Info } from "../../src/gossip/info.ts";
 import { Key, nodeIdOfKey, storeIdOfKey } from "../../src/gossip/keys.ts";
 import { NodeSet } from "../../src/gossip/peers/node-set.ts";
@@ -6,6 +6,7 @@ import { never, type Stamp, unset } from "../../src/gossip/stamp.ts";
 import type { Callbacks } from "../../src/gossip/store/callbacks.ts";
 import { MonotonicClock } from "../../src/gossip/store/clock.ts";
 import { KeyTable } from "../../src/gossip/store/key-table.ts";
+import { InfoTable } from "../../src/gossip/store/records/info-table.ts";
 import { IntList } from "../../src/gossip/store/records/int-list.ts";
 import type { StampMapId } from "../../src/gossip/store/records/stamp-maps.ts";
 import type { StampEntries } from "../../src/gossip/wire/message-stamps.ts";
@@ -732,4 +733,19 @@ describe("callbacks", () => {
     callbacks.wake();
     expect(log).toEqual(["1 a", "2 a", "3 a", "4 a", "4 b", "2 b", "3 b"]);
   });
+});
+
+test("looking for expired infos reads none while none has expired", () => {
+  const { store } = makeStore();
+  for (const key of "abc") store.add(store.newInfo(key, nothing, 0));
+  // The first scan indexes the expiry times.
+  store.infos();
+  const readsOf = (action: () => void) => {
+    const read = vi.spyOn(InfoTable.prototype, "infoAt");
+    action();
+    const { length } = read.mock.calls;
+    read.mockRestore();
+    return length;
+  };
+  expect(readsOf(() => store.infos())).toBe(readsOf(() => store.held()));
 });

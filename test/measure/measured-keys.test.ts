@@ -50,9 +50,11 @@ describe("the user's keys", () => {
     const ofWatcher = {
       "membership.share": { min: "100 %" },
       "dissemination.published": { max: 0 },
+      "dissemination.deliveries": { max: 0 },
       "dissemination.delivered": { min: "100 %", keys: "node:*" },
     };
     expect(reportOf({ ...silent, expect: ofWatcher }, modules).verdicts.map(({ met }) => met)).toEqual([
+      true,
       true,
       true,
       true,

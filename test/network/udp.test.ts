@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { Links, type Route } from "../../src/network/fabric/links.ts";
 import { between } from "../../src/network/rules/link-selector.ts";
+import { DatagramRing } from "../../src/network/udp/datagram.ts";
 import fc from "../property.ts";
 import { millisecond, NetworkWorld, second, type WorldOptions } from "./support.ts";
 
@@ -208,4 +209,16 @@ test("the fabric knows no transport", () => {
   const folder = new URL("../../src/network/fabric/", import.meta.url);
   const texts = readdirSync(folder).map((file) => readFileSync(new URL(file, folder), "utf8"));
   expect(texts.filter((text) => /from "\.\.\/(?:tcp|udp|endpoint|network)/.test(text))).toEqual([]);
+});
+
+test("the ring of datagrams reads ahead of the one that it hands out", () => {
+  const ring = new DatagramRing({ arrived() {} });
+  const all = [1, 2, 3, 4].map((from) => ring.take(from, 0));
+  const read = [];
+  for (const [index, datagram] of all.entries()) {
+    ring.release(datagram);
+    Object.defineProperty(datagram, "bytes", { get: () => read.push(index) });
+  }
+  expect(all.indexOf(ring.take(1, 0))).toBe(0);
+  expect(read).toEqual([0, 1, 2, 3]);
 });

@@ -145,3 +145,14 @@ test("a run tells its median and its traffic while it is under way", { tags: "sl
   expect(seen.at(-1).bytes).toBeGreaterThan(seen[0].bytes);
   expect(seen.at(-1).bytes).toBeLessThanOrEqual(run.measurements.bytes.total);
 });
+
+test("a forecast keeps only observations that are more than 2 % apart", () => {
+  const totalWith = (...between: number[][]) => {
+    const forecast = new RunForecast(ring("duration=60s"));
+    for (const [passed, seconds] of [[1000, 5], [2000, 10], ...between, [4100, 30]])
+      forecast.observe(passed, seconds * 1e9, 1);
+    return forecast.total();
+  };
+  expect(totalWith([2040, 20])).toBe(totalWith());
+  expect(totalWith([2045, 20])).toBeGreaterThan(totalWith());
+});

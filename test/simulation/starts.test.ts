@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { membershipShare } from "../../src/measure/metric-values.ts";
 import { measured } from "../measure/support.ts";
+import { run } from "../running.ts";
 import { parse } from "../scenario/support.ts";
 import { record, second } from "./support.ts";
 
@@ -89,4 +90,20 @@ test("the share known at the end covers live nodes", () => {
   const { measurements } = measured(cluster("{ nodes: 4 }", "faults: [{ at: 10 s, crash: 1 }]\n"));
   expect(membershipShare(measurements)).toBe(1);
   expect(measurements.membership.down).toBe(1);
+});
+
+test("a start or a restart is no resumption", () => {
+  const resumed = [];
+  const faults = "faults: [{ crash: 2, at: 5 s, restart: 1 s }, { pause: 2, at: 10 s, for: 1 s }]";
+  run(cluster("{ nodes: 2 }", faults), { seed: 1, probes: [{ resumed: (time, node) => resumed.push([time, node]) }] });
+  expect(resumed).toEqual([[11 * second, 2]]);
+});
+
+test("a new node waits for its id while the first range has no majority", () => {
+  const late = "{ groups: [{ name: old, nodes: 3 }, { name: new, nodes: 1, startDelay: 12 s }] }";
+  const more = "workload: [{ use: cockroach-25.4 }]\nfaults: [{ partition: [[1, 4], [2], [3]], at: 8 s, for: 12 s }]";
+  const { stored } = measured(cluster(late, more)).recorded;
+  const ofNew = stored.filter(({ node }) => node === 4);
+  expect(ofNew[0].time).toBeLessThan(15 * second);
+  expect(ofNew.find(({ info }) => info.hops === 0).time).toBeGreaterThanOrEqual(20 * second);
 });

@@ -180,3 +180,15 @@ it("findings and charts repeat an import's guesses wherever they show traffic be
   const charts = sweepPictures(analysis).filter(({ notes }) => notes.some(isMarked));
   expect(charts.map(({ file }) => file).sort()).toEqual([billed, "time-and-bytes"]);
 });
+
+it("says how many seeds might decide a tie, unless no number would", () => {
+  const bestWith = (differences: number[]) => {
+    const met = { limits: [], judge: () => [{ subject: "limit", met: true, finding: "", miss: 0 }] };
+    const sweep = makeSweep({ axes: [stamps], metrics, expect: met }, ([level], seed) => ({
+      "bytes.total": 1000 + level * differences[seed - 1],
+    }));
+    return analyseSweep(sweep).best.groups[0];
+  };
+  expect(bestWith([0, 0, 0, 0, 0])).toMatchObject({ ties: [1], seedsToDecide: null });
+  expect(bestWith([30, -10, 20, -5, 25]).seedsToDecide).toBeGreaterThan(5);
+});
