@@ -9,9 +9,10 @@ const heapGrowingPercent = 100;
 
 /**
  * The least threshold for a full collection in a worker, in mebibytes. Smaller heaps hold little garbage, since the
- * cluster is still being built. V8 caps this at half of `--max-old-space-size`.
+ * cluster is still being built, but a long run of a few nodes fills all of it. V8 caps this at half of
+ * `--max-old-space-size`.
  */
-const initialOldSpace = 128;
+const initialOldSpace = 96;
 
 /**
  * Bytes of bytecode that a function runs before Node.js 20 optimizes it. With the default, a quarter of this, a short run
