@@ -330,7 +330,8 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
-    reason: "library nodes no longer follow two roots in turn, or overlook a seed whose clock went back",
+    reason:
+      "library nodes no longer follow two roots in turn, wait twice for a dead member, or overlook a seed whose clock went back",
     changes: "events",
     affects: (scenario) => scenario.faults.length > 0 && libraryNodesOf(scenario) !== undefined,
   },

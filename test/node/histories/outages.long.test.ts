@@ -34,6 +34,19 @@ test("a root that pauses just before it would drop a lost zone delays nobody els
   expect(await problemsInOutages({ ...cluster, steps })).toEqual([]);
 });
 
+test.each([
+  [{ nodes: 8, seed: 1, latency: "60 ms" }, 4, { outage: "twoZones", choice: 0 }],
+  [{ nodes: 16, seed: 72, latency: "1 ms" }, 0, { outage: "oneBridge", choice: 895 }],
+])("members that have answered a roll call gain a dead one no time: %j", async (cluster, choice, cut) => {
+  const steps = [
+    { outage: "parentAndChildLost", choice, rest: 6 },
+    { ...cut, rest: 1 },
+  ];
+  expect(
+    await problemsInOutages({ ...cluster, policy: "shipped", hasLocality: false, incomingSlack: 16, steps }),
+  ).toEqual([]);
+});
+
 // Undisturbed, all drop the zone after 19 s. The manual's limit is 24 s.
 test.each([
   { pause: "2.5 s", max: 27 },

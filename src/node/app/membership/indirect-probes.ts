@@ -15,20 +15,23 @@ const maxDialsPerTick = 64;
  */
 export class IndirectProbes {
   readonly #parts: NodeParts;
-  readonly #deadlines: Pick<Deadlines, "dueWithin" | "extend">;
+  readonly #deadlines: Pick<Deadlines, "dueWithin" | "extend" | "hasAnySince">;
   readonly #dials: Dials;
   /** The late members and those behind them whose records would show a new path, as of the last tick. */
   #missing = new Set<number>();
   /** The members heard during this search. A split watch graph keeps them "missing". */
   readonly #heard = new Set<number>();
+  /** When each member was last heard, for as long as any deadline is pending. */
+  readonly #heardAt = new Map<number, number>();
 
-  constructor(parts: NodeParts, deadlines: Pick<Deadlines, "dueWithin" | "extend">) {
+  constructor(parts: NodeParts, deadlines: Pick<Deadlines, "dueWithin" | "extend" | "hasAnySince">) {
     this.#parts = parts;
     this.#deadlines = deadlines;
     this.#dials = new Dials(parts);
   }
 
   tick(): void {
+    if (this.#heardAt.size > 0 && !this.#deadlines.hasAnySince(-Infinity)) this.#heardAt.clear();
     const late = this.#dueWithin(4);
     if (late.length === 0 || this.#parts.platform.isGuest()) this.#stop();
     else this.#probe(new Set(late));
@@ -36,10 +39,13 @@ export class IndirectProbes {
 
   /**
    * A member has renewed its record. If it was missing, a new link has joined two parts of the overlay. Others may lie
-   * beyond that part, which only now learns of the suspicions and begins its own search. So their time starts again.
+   * beyond that part, which only now learns of the suspicions and begins its own search. So their time starts again,
+   * unless the member has been heard since the last of them.
    */
   heardFrom(id: number): void {
-    const isNews = !this.#heard.has(id);
+    const isNews =
+      this.#missing.has(id) && !this.#heard.has(id) && this.#deadlines.hasAnySince(this.#heardAt.get(id) ?? -Infinity);
+    this.#heardAt.set(id, this.#parts.platform.elapsed());
     if (this.#missing.size > 0) this.#heard.add(id);
     if (!this.#missing.delete(id)) return;
     if (this.#dueWithin(4).length === 0) this.#stop();

@@ -48,3 +48,12 @@ test("extensions shorten no deadline, and add a failure timeout at most", () => 
   rig.wait(20);
   expect(missed.map(([, at]) => at)).toEqual([14, 17, 30]);
 });
+
+test("a deadline counts as set since a time only while it is pending", () => {
+  const { rig, deadlines } = setUp();
+  const now = rig.platform.elapsed();
+  deadlines.set(2, 5 * second);
+  expect([now, now + 1].map((time) => deadlines.hasAnySince(time))).toEqual([true, false]);
+  deadlines.clear(2);
+  expect(deadlines.hasAnySince(now)).toBe(false);
+});

@@ -8,7 +8,11 @@ function setUp(parents: Record<number, number>, id = 1) {
   const rig = new Rig(id).withMembers(parents);
   const due = { at: rig.now + 5 * second };
   const extend = vi.fn();
-  const probes = new IndirectProbes(rig, { extend, dueWithin: (span) => (due.at <= rig.now + span ? [2] : []) });
+  const probes = new IndirectProbes(rig, {
+    extend,
+    hasAnySince: (time) => due.at - 5 * second >= time,
+    dueWithin: (span) => (due.at <= rig.now + span ? [2] : []),
+  });
   rig.timers.every(second, () => probes.tick(), second / 2);
   return { rig, due, probes, extend };
 }
@@ -53,6 +57,14 @@ test("only the first news of a missing member extends the deadlines", () => {
   const extensions = [3, 4, 4].map((id) => probes.heardFrom(id) ?? extend.mock.calls.length);
   expect(extensions).toEqual([0, 1, 1]);
   expect(extend).toHaveBeenCalledWith(5 * second);
+});
+
+test("a member that has been heard since the deadline was set extends nothing", () => {
+  const { rig, probes, extend } = setUp({ 2: 1, 3: 1, 4: 2, 5: 2 });
+  rig.wait(0.25);
+  probes.heardFrom(4);
+  rig.wait(2);
+  expect([4, 5].map((id) => probes.heardFrom(id) ?? extend.mock.calls.length)).toEqual([0, 1]);
 });
 
 test("the last answer cancels the open dials at once", () => {
