@@ -12,7 +12,7 @@ import { prefersSteadyBackground, trafficViews } from "../../../src/report/score
 import { shippedProtocols } from "../../../src/scenario/protocol/registry.ts";
 import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
 import { reportOf, scenarioOf } from "../../measure/support.ts";
-import fc from "../../property.ts";
+import fc, { cases } from "../../property.ts";
 import { busiest, cardOf, median, reportWith, tail, times, wire } from "./commands.ts";
 
 const cellsIn = ({ rows }, name) => rows.find(({ metric }) => metric === name).cells;
@@ -107,7 +107,10 @@ test("four sides fit into 100 columns, each row on the line of its label", { tag
       }));
     const card = cardOf(Object.fromEntries(all.map((one, index) => [`${one.name} ${index}`, runsOf(one)])));
     const lines = scorecardLines({ ...card, sentences: [] }, 100);
-    expect(lines.filter((line) => line.length > 100 || line === "")).toEqual([]);
+    expect(
+      lines.filter((line) => line.length > 100 || line === ""),
+      lines.join("\n"),
+    ).toEqual([]);
     const values = cellsIn(card, wire).map(({ text, ratio }) => (ratio ? `${text} ${ratio}` : text));
     expect(
       lines
@@ -116,7 +119,7 @@ test("four sides fit into 100 columns, each row on the line of its label", { tag
         .slice(-4),
     ).toEqual(values);
   });
-  fc.assert(property);
+  fc.assert(property, { numRuns: cases(1000) });
 });
 
 const base = {
