@@ -39,7 +39,12 @@ test("updates, background and start-up add up to all bytes sent, and follow the 
   });
   const property = fc.property(drawn, ({ number, faults, host, warmup }) => {
     const fields = fieldsOf({ ...question(number, protocols), nodes: 6 });
-    const timed = faults.map((one, index) => ({ ...one, at: `${5 + index} s` }));
+    // A node that is down cannot crash again.
+    const timed = faults.map((one, index) => ({
+      ...one,
+      ...(one.crash && { crash: 2 + index }),
+      at: `${5 + index} s`,
+    }));
     const scenario = defineScenario({
       ...fields,
       warmup,
