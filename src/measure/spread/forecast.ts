@@ -132,7 +132,7 @@ export class SpreadForecast implements Probe {
     const traffic = new OverdueTraffic(since);
     this.#watches.push(traffic);
     return (time, version, nodes) => {
-      // The next write needs luck of its own, which it must try under the same faults.
+      // The next write may still get through, so it must meet the same faults as in a longer run.
       if (time <= this.#nextWriteOf(version, time) && this.#paths.mayConnect([version.origin], nodes))
         return "travelling";
       const { holders } = this.#survey(version);

@@ -40,7 +40,7 @@ export class IndirectProbes {
   /**
    * A member has renewed its record. If it was missing, a new link has joined two parts of the overlay. Others may lie
    * beyond that part, which only now learns of the suspicions and begins its own search. So their time starts again,
-   * unless the member has been heard since the last of them.
+   * unless the member has been heard since the latest challenge.
    */
   heardFrom(id: number): void {
     const isNews =
