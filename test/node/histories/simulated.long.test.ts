@@ -56,6 +56,23 @@ test("a node that wakes after hours does not remove a checkpoint that it has not
   ).toEqual([]);
 });
 
+test("a value that was replaced before the author of a checkpoint saw it does not return", () => {
+  const writes = [
+    { at: 30, node: 0, key: "f", ttl: null },
+    { at: 60, node: 0, key: "f", ttl: 0 },
+    { at: 207, node: 0, key: "e", ttl: null },
+    { at: 213, node: 1, key: "e", ttl: 10 },
+  ];
+  const faults = [
+    { kind: "partition", at: 236, span: 73, node: 0, side: 4 },
+    { kind: "partition", at: 50, span: 250, node: 1, side: 0 },
+  ];
+  for (let seed = 1; seed <= 10; seed++) {
+    const history = { nodes: 4, seed, variant: "hours", seeds: 1, lateStart: 0, incomingSlack: 16, writes, faults };
+    expect(problemsOf(history as never), `seed ${seed}`).toEqual([]);
+  }
+});
+
 test("subscribers lose an ephemeral value whose tombstone arrives together with a checkpoint", () => {
   const writes = [
     { at: 187, node: 0, key: "d", ttl: null, ephemeral: true },
