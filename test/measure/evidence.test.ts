@@ -935,6 +935,19 @@ describe("on a line of four", () => {
     expect(closingRows(report)).toEqual([["remark", expect.stringMatching(/the crash recurred until the end\.$/)]]);
   });
 
+  test.each([{ slow: { node: 1, factor: "x2" } }, halves])(
+    "a recurring fault that breaks no connection is not blamed: %j",
+    (fault) => {
+      const harmless = { ...fault, at: "2 s", every: "5 s", for: "10 ms" };
+      const remarkOn = (more: object) =>
+        closingRows(lineReport([harmless, { crash: 4, at: "25 s", restart: "1 s", ...more }]));
+      expect(remarkOn({})).toEqual([
+        ["remark", expect.stringMatching(/the run ended before .*; end the recurring faults earlier/)],
+      ]);
+      expect(remarkOn({ at: "5 s", every: "10 s" })).toEqual([["remark", expect.stringMatching(/the crash recurred/)]]);
+    },
+  );
+
   test("a cut after the update is drawn only if it is permanent", () => {
     const cutBy = (more: object) => lineReport([{ ...halves, at: "25 s", ...more }]).measurements.topology.cut?.since;
     expect([cutBy({}), cutBy({ at: "15 s", every: "10 s", for: "6 s" })]).toEqual([[25e9], undefined]);
@@ -949,12 +962,51 @@ describe("on a line of four", () => {
     expect(whyUnconverged(lineReport(faults))).toMatch(/: the partition .* held up/);
   });
 
-  test("a pause is not blamed for what a wrong clock lets expire", () => {
-    const faults = [
-      { clock: { node: 3, offset: "1 h" }, at: "5 s" },
+  describe.each([
+    ["a receiver's", { node: 3, offset: "1 h" }, 1],
+    ["a relay's", { node: 3, offset: "1 h" }, 4],
+    ["the origin's", { node: 3, offset: "-1 h" }, 3],
+  ])("only %s clock is blamed for what it lets expire", (_, clock, from) => {
+    test.each([
       { pause: 3, at: "9 s", for: "2 s" },
+      { slow: { node: 3, factor: "x2" }, at: "2 s" },
+      { clock: { node: 3, offset: "2 s" }, at: "2 s" },
+      { clock: { node: 2, offset: "1 ms" }, at: "2 s" },
+    ])("beside %j", (harmless) => {
+      const { faults, dissemination } = lineReport([harmless, { clock, at: "5 s" }], {
+        ttl: "3 s",
+        from,
+      }).measurements;
+      expect(dissemination.account.misses[0].faults.map((index) => faults[index].from)).toEqual([5e9]);
+    });
+  });
+
+  test("a clock that is set right behind a lasting partition is not to blame", () => {
+    const faults = [
+      { clock: { node: 3, offset: "1 h" }, at: "5 s", for: "6 s" },
+      { ...halves, at: "9 s" },
     ];
-    expect(whyUnconverged(lineReport(faults, { ttl: "10 s" }))).toMatch(/expired .* during the .*clock/);
+    expect(whyUnconverged(lineReport(faults, { ttl: "10 s" }))).toMatch(/: the partition .* lasted until the end/);
+  });
+
+  test("a recurring pause is not blamed for a crash during one of its repetitions", () => {
+    const faults = [
+      { pause: 3, at: "7 s", every: "10 s", for: "2 s" },
+      { crash: 3, at: "27.5 s", restart: "1 s" },
+    ];
+    expect(closingRows(lineReport(faults))).toEqual([["remark", expect.stringMatching(/try a longer `duration`/)]]);
+  });
+
+  test("a clock shares the blame for an expiry in transit only if it takes most of the lifetime", () => {
+    const causeWith = (offset: string, latency: string) => {
+      const faults = [
+        { clock: { node: 4, offset }, at: "2 s" },
+        { degrade: { between: [3, 4], latency }, at: "5 s" },
+      ];
+      return whyUnconverged(lineReport(faults, { from: 3, ttl: "400 ms" }));
+    };
+    expect(causeWith("1 ms", "x100")).toMatch(/expired .* during the degradation/);
+    expect(causeWith("300 ms", "x30")).toMatch(/expired .* during the .*clock/);
   });
 });
 

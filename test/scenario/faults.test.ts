@@ -317,7 +317,7 @@ test.for([
   ["churn: { every: 5 s, down: 1 s }", "churn", "stops"],
   ["pause: 1", "pause", "pauses"],
   ["slow: { node: 1, factor: x2 }", "slowdown", "slows"],
-  ["clock: { node: 1, offset: 1 s }", "clock skew", "slows"],
+  ["clock: { node: 1, offset: 1 s }", "clock skew", "skews"],
   ["partition: [[1], [2]]", "partition", "cuts"],
   ["partition: { from: [1], to: [2] }", "partition", "cuts"],
   ["linkDown: { between: [1, 2] }", "link down", "cuts"],

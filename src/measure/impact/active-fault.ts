@@ -78,6 +78,7 @@ const severs: Readonly<Record<FaultAction, boolean>> = {
   cuts: true,
   drops: false,
   slows: false,
+  skews: false,
   heals: false,
 };
 

@@ -8,10 +8,11 @@ import type { Fault, LinkReach } from "./settings.ts";
  * - `pauses`: the nodes are live, but do not run.
  * - `cuts`: nothing passes.
  * - `drops`: some packets are lost, but connections still work.
- * - `slows`: nothing is lost; nodes, links or clocks only run at another pace.
+ * - `slows`: nothing is lost; nodes or links only take longer.
+ * - `skews`: the nodes' wall clocks are wrong.
  * - `heals`: it ends other faults.
  */
-export type FaultAction = "stops" | "pauses" | "cuts" | "drops" | "slows" | "heals";
+export type FaultAction = "stops" | "pauses" | "cuts" | "drops" | "slows" | "skews" | "heals";
 
 /** What the table needs of a fault. A planned fault has it, and so has each of its effects in a run. */
 type Described<Of extends Fault> = Of extends Fault
@@ -39,7 +40,7 @@ const faultKinds: { readonly [Kind in Fault["kind"]]: FaultKind<Extract<Describe
   churn: { noun: "churn", action: "stops", links: null },
   pause: { noun: "pause", action: "pauses", links: null },
   slow: { noun: "slowdown", action: "slows", links: null },
-  clock: { noun: "clock skew", action: "slows", links: null },
+  clock: { noun: "clock skew", action: "skews", links: null },
   heal: { noun: "heal", action: "heals", links: null },
   partition: {
     noun: "partition",

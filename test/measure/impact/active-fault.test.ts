@@ -14,7 +14,7 @@ test.for([
   [{ kind: "pause", nodes: [1] }, "pauses", "12 13"],
   [degrade(between([1], [2])), "slows", "12"],
   [{ kind: "slow", nodes: [2] }, "slows", "12 23"],
-  [{ kind: "clock", nodes: [3] }, "slows", "13 23"],
+  [{ kind: "clock", nodes: [3] }, "skews", "13 23"],
   [partition([1], [2], [3]), "cuts", "12 13 23"],
   [{ kind: "one-way", from: [3], to: [1] }, "cuts", "13"],
   [degrade(between([1], [2]), { loss: 0.99 }), "drops", "12"],
