@@ -29,15 +29,22 @@ export function referenceDeliveries(events, { delivery, join, isStrict }) {
     const copies = stores.filter(({ key, bytes }) => key === update.key && bytes > update.bytes - sizeStep / 2);
     const copyIn = (life) => copies.find(({ node, at }) => node === life.node && at > life.from && at < life.to);
     const origin = lives.findLast(({ node, from }) => node === update.node && from < update.at);
+    const overdueAt = new Set();
     for (const life of lives.filter(({ node, to }) => node !== update.node && to > update.at)) {
+      if (overdueAt.has(life.node)) continue;
       const isLate = life.from > update.at;
       const isReplaced = updates.some(({ key, at }) => key === update.key && at > update.at && at < life.to);
       const isHeld = lives.some((other) => other.to >= life.to && copyIn(other)?.at < life.to);
       if (isLate && (isReplaced || !isHeld)) continue;
-      const isForgotten = !copyIn(life) && copies.some(({ node, at }) => node === life.node && at < life.from);
+      const isForgotten = copies.some(({ node, at }) => node === life.node && at < life.from);
       if (isForgotten) continue;
       const due = Math.max(update.time, origin.start + join, life.start + join) + delivery;
-      enter(account, { doneAt: copyIn(life)?.time, closedAt: events[life.to].time, due, ...life }, isStrict && !isLate);
+      const closedAt = events[life.to].time;
+      // What is overdue when its node goes down stays one delivery, which any later life can complete.
+      const isOverdue = !copyIn(life) && closedAt > due;
+      if (isOverdue) overdueAt.add(life.node);
+      const copy = isOverdue ? copies.find(({ node, at }) => node === life.node && at > life.to) : copyIn(life);
+      enter(account, { doneAt: copy?.time, closedAt, due, ...life }, isStrict && !isLate);
     }
   }
   return account;

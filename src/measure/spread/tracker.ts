@@ -58,7 +58,7 @@ export class SpreadTracker {
   readonly #t99SoFar = new Histogram();
   /** By node: the latest versions that it held when it went down, until it loses its memory. None is owed twice. */
   readonly #kept = new Map<number, Set<SpreadVersion>>();
-  /** By node and key: the version that it lost with its memory. That was delivered, so it cannot be missed. */
+  /** By node and key: the version that it lost with its memory. That was delivered, so it is not owed again. */
   readonly #forgotten = new Map<number, Map<TrackedKey, SpreadVersion>>();
   /** The latest versions that no live node held at the end. A write after the end does not make them owed again. */
   readonly #extinct = new Set<SpreadVersion>();
@@ -272,7 +272,7 @@ export class SpreadTracker {
   }
 
   #hasForgotten(node: number, version: SpreadVersion): boolean {
-    return !hasVersion(node, version) && this.#forgotten.get(node)?.get(version.sequence.key) === version;
+    return this.#forgotten.get(node)?.get(version.sequence.key) === version;
   }
 
   #keepOpen(version: SpreadVersion): void {

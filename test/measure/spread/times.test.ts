@@ -106,7 +106,7 @@ test("a holder that goes down no longer counts as reached", () => {
   deliver(14, 2);
   probe.nodeDown(15, 2);
   deliver(19, 3);
-  expect(end(99)).toMatchObject({ t100: { max: 9 }, deliveries: 2, account: { done: 3 } });
+  expect(end(99)).toMatchObject({ t100: { max: 9 }, deliveries: 2, account: { done: 2 } });
 });
 
 test("a part has the versions of its keys and window, at its nodes, however long they take", () => {
