@@ -332,8 +332,8 @@ test("making a partition permanent never turns a violated limit on time into a m
         expect([isOpenLoop, permanent.metrics.connected]).toEqual([false, 0]);
         return;
       }
-      // A release publishes less while it is cut off, so its quantiles are of other versions.
-      for (const name of timeMetrics.filter((name) => isOpenLoop || !/\.p\d+$/.test(name))) {
+      // A release publishes less while it is cut off, so its quantiles, and the mean between two, are of other versions.
+      for (const name of timeMetrics.filter((name) => isOpenLoop || !/\.(?:p\d+|iqm)$/.test(name))) {
         const [was, is] = [healed.metrics[name]!, permanent.metrics[name]!];
         // Without a value, or with a lower bound, no limit is met.
         if (is === null || permanent.censored?.includes(name)) continue;
