@@ -14,7 +14,7 @@ export const maxTopologyNodes = 5000;
 export interface TopologyMeasurement {
   /** As columns: the fixed overlay, or else the connections that were open when `update` reached its last node. */
   readonly links: { readonly from: readonly number[]; readonly to: readonly number[] };
-  /** Those of `links` that a fault cut while `update` spread, or later and for good. Absent for none. */
+  /** The links, or without any the update's hops, that a fault cut while it spread, or later and for good. */
   readonly cut?: {
     readonly from: readonly number[];
     readonly to: readonly number[];
@@ -46,7 +46,7 @@ export function topologyOf(
   const cuts = allCuts.filter(
     (cut) => isForGood(cut) || (cut.from <= time && (cut.to ?? Infinity) > (update?.publishedAt ?? 0)),
   );
-  const cut = links.flatMap(([a, b]) => {
+  const cut = (links.length > 0 || isProgram(protocol) ? links : pathOf(update)).flatMap(([a, b]) => {
     const since = cuts.find(({ hits }) => hits(a, b))?.from;
     const [forth, back] = [cuts.some(({ hitsFrom }) => hitsFrom(a, b)), cuts.some(({ hitsFrom }) => hitsFrom(b, a))];
     return since === undefined ? [] : { from: forth ? a : b, to: forth ? b : a, since, oneWay: forth !== back };
@@ -62,6 +62,12 @@ export function topologyOf(
       ...(network.positions?.length && { map: siteLayout(network) }),
     },
   };
+}
+
+function pathOf(update: SampleUpdate | null): (readonly [number, number])[] {
+  return [update?.arrivals, update?.restarted]
+    .flatMap((columns) => (columns ? linkPairs({ links: { from: columns.sender, to: columns.node } }) : []))
+    .filter(([sender]) => sender !== 0);
 }
 
 /** A program reports what it has received, but not from whom. */

@@ -997,6 +997,38 @@ describe("on a line of four", () => {
     expect(closingRows(lineReport(faults))).toEqual([["remark", expect.stringMatching(/try a longer `duration`/)]]);
   });
 
+  test("two clocks that let an update expire only together are both to blame", () => {
+    const faults = [
+      [1, "-3 s"],
+      [2, "1 ms"],
+      [4, "3 s"],
+    ].map(([node, offset]) => ({ clock: { node, offset }, at: "0 s" }));
+    expect(whyUnconverged(lineReport(faults, { ttl: "5 s" }))).toMatch(
+      /during the clock of node 4 off by 3 s and the clock of node 1 off by -3 s\.$/,
+    );
+  });
+
+  test("a fault from the start cuts nodes off only if it does more than coincide with their joining", () => {
+    const cutOffBy = (fault: object) => lineReport([{ ...fault, at: "0 s" }]).measurements.faults[0].impact.cutOff;
+    expect(cutOffBy({ slow: { node: 2, factor: "x2" } })).toBeNull();
+    expect(cutOffBy({ ...halves, for: "5 s" }).longest).toBeGreaterThan(4e9);
+    expect(cutOffBy({ degrade: { between: [3, 4], latency: "x1000" } }).atEnd).toEqual([4]);
+  });
+
+  test("a node that fetches an update again after each restart counts as one delivery", () => {
+    const faults = [linkDown(3, 4, "5 s"), { crash: 3, at: "12 s", restart: "1 s", every: "4 s", times: 3 }];
+    expect(lineReport(faults).measurements.dissemination.account).toMatchObject({ owed: 3, done: 2, missed: 1 });
+  });
+
+  test("a lasting delay does not clear a passing one, and a receiver's clock delays nothing", () => {
+    const faults = [
+      { clock: { node: 4, drift: "50 ppm" }, at: "1 s" },
+      { degrade: { nodes: 4, latency: "x2" }, at: "2 s" },
+      { slow: { node: 4, factor: "x100000" }, at: "8 s", for: "15 s" },
+    ];
+    expect(lineReport(faults, { ttl: "2 s" }).measurements.dissemination.account.misses[0].faults).toEqual([1, 2]);
+  });
+
   test("a clock shares the blame for an expiry in transit only if it takes most of the lifetime", () => {
     const causeWith = (offset: string, latency: string) => {
       const faults = [
@@ -1008,6 +1040,55 @@ describe("on a line of four", () => {
     expect(causeWith("1 ms", "x100")).toMatch(/expired .* during the degradation/);
     expect(causeWith("300 ms", "x30")).toMatch(/expired .* during the .*clock/);
   });
+});
+
+test.each([
+  [{ crash: 1 }, /stayed cut off after the crash of node 1/],
+  [{ partition: [["a"], ["b"]] }, /complete: the partition of a from b lasted/],
+])("a fault that keeps a late group from joining is the cause: %j", (fault, cause) => {
+  const groups = [
+    { name: "a", nodes: 4 },
+    { name: "b", nodes: 2, startDelay: "20 s" },
+  ];
+  const fields = { duration: "40 s", protocol: { preset: "cockroach-25.4" }, cluster: { groups } };
+  expect(whyUnconverged(reportOf({ ...fields, faults: [{ ...fault, at: "15 s" }] }))).toMatch(cause);
+});
+
+test("without links, the hops of an update that a fault cuts are drawn as cut", () => {
+  const { cut } = reportOf({
+    duration: "20 s",
+    protocol: { preset: "memberlist-lan" },
+    cluster: { nodes: 2 },
+    workload: [{ key: "k", from: 1, at: "5 s", size: "64 B" }],
+    faults: [{ linkDown: { nodes: [1, 2] }, at: "10 s" }],
+  }).measurements.topology;
+  expect(cut).toEqual({ from: [1], to: [2], since: [10e9], oneWay: [false] });
+});
+
+test("a cut that ended before an update got to it is not blamed", () => {
+  const { misses } = floodReport({
+    cluster: { nodes: 4, overlay: "line" },
+    network: { sites: { latency: "2 s" } },
+    workload: [{ key: "k", from: 1, at: "10 s", size: "100 B", ttl: "5 s" }],
+    faults: [{ ...linkDown(3, 4, "9 s"), for: "2 s" }],
+  }).measurements.dissemination.account;
+  expect(misses.map(({ node, faults }) => [node, faults])).toEqual([[4, undefined]]);
+});
+
+test("a slowdown is not blamed for the members that packet loss drops", () => {
+  const slow = { slow: { nodes: "all", factor: "x2" }, at: "1 s" };
+  const causeOf = (loss: string, faults: object[]) =>
+    whyUnconverged(
+      reportOf({
+        duration: "40 s",
+        protocol: { preset: "memberlist-lan" },
+        cluster: { nodes: 8 },
+        network: { sites: { latency: "5 ms" }, loss },
+        faults,
+      }),
+    );
+  expect(causeOf("80 %", [slow])).toMatch(/: nodes knew .* declared dead/);
+  expect(causeOf("0 %", [slow, { degrade: { nodes: "all", loss: "80 %" }, at: "2 s" }])).toMatch(/: the degradation/);
 });
 
 describe("the cause of split views", () => {

@@ -6,26 +6,28 @@ import type { SpreadVersion } from "./version.ts";
 
 /**
  * The clock faults that take more than `share` of a version's lifetime, at the node or at a relay: for each such node,
- * the fault that puts its clock furthest ahead of the origin's.
+ * the fewest that together put its clock that far ahead of the origin's, its own first.
  */
 export function skewsAgainst(
   { node, version }: { readonly node: number; readonly version: SpreadVersion },
   faults: readonly ActiveFault[],
   share: number,
-): ActiveFault[] {
+): ActiveFault[][] {
   const { origin, publishedAt, expiry } = version;
   // One that begins later leaves the version some time.
   const skews = faults.filter(({ action, from }) => action === "skews" && (share < 1 || from <= publishedAt));
   const atOrigin = (fault: ActiveFault): Duration =>
     fault.from > publishedAt ? 0 : errorOf(fault, origin, publishedAt);
   const lifetime = expiry - publishedAt - sumBy(skews, atOrigin);
-  const found = new Set<ActiveFault>();
-  for (const other of new Set([node, ...skews.flatMap(({ effect }) => victimsOf(effect))])) {
+  return [...new Set([node, ...skews.flatMap(({ effect }) => victimsOf(effect))])].flatMap((other) => {
     const leadOf = (fault: ActiveFault): Duration => errorOf(fault, other, publishedAt) - atOrigin(fault);
-    const [largest] = skews.toSorted((a, b) => leadOf(b) - leadOf(a));
-    if (largest !== undefined && sumBy(skews, leadOf) > share * lifetime) found.add(largest);
-  }
-  return [...found];
+    const suffice = (some: readonly ActiveFault[]): boolean =>
+      some.length > 0 && sumBy(some, leadOf) > share * lifetime;
+    if (!suffice(skews)) return [];
+    const needed = skews.toSorted((a, b) => leadOf(b) - leadOf(a));
+    while (suffice(needed.slice(0, -1))) needed.pop();
+    return [needed.sort((a, b) => Number(b.hits(other, other)) - Number(a.hits(other, other)))];
+  });
 }
 
 /** How far a fault puts a node's clock ahead at a time, or when it begins if that is later. */

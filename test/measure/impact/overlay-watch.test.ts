@@ -91,12 +91,11 @@ test("a later fault is charged only with the nodes that it adds, or isolates by 
   connect(probe, 35, 5, 3);
   faults.push(begin(40, partition([1], [3])), begin(40, partition([1], [2, 3, 4, 5])));
   probe.ended(50);
-  const short = { nodes: 1, longest: 5, atEnd: [] };
   expect(faults.map(({ impact }) => impact().cutOff)).toEqual([
     { nodes: 1, longest: 40, atEnd: [1] },
     null,
-    short,
-    short,
+    { nodes: 1, longest: 5, atEnd: [] },
+    null,
     null,
     { nodes: 1, longest: 10, atEnd: [1] },
   ]);
