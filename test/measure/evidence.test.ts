@@ -1020,13 +1020,31 @@ describe("on a line of four", () => {
     expect(lineReport(faults).measurements.dissemination.account).toMatchObject({ owed: 3, done: 2, missed: 1 });
   });
 
-  test("a lasting delay does not clear a passing one, and a receiver's clock delays nothing", () => {
+  test("a lasting delay does not clear a passing one, and a clock delays nothing", () => {
     const faults = [
-      { clock: { node: 4, drift: "50 ppm" }, at: "1 s" },
+      { clock: { nodes: [1, 4], drift: "50 ppm" }, at: "1 s" },
       { degrade: { nodes: 4, latency: "x2" }, at: "2 s" },
       { slow: { node: 4, factor: "x100000" }, at: "8 s", for: "15 s" },
     ];
     expect(lineReport(faults, { ttl: "2 s" }).measurements.dissemination.account.misses[0].faults).toEqual([1, 2]);
+  });
+
+  test("a node that returns behind a cut is drawn as unreached, and one that stays away as down", () => {
+    const downWith = (more: object) =>
+      lineReport([{ crash: 4, at: "5 s", ...more }, linkDown(2, 3, "6 s")]).measurements.topology.update.down;
+    expect([downWith({ restart: "10 s" }), downWith({})]).toEqual([[], [4]]);
+  });
+
+  test("a slowdown is not blamed for what expires while packet loss breaks connections", () => {
+    const report = floodReport({
+      duration: "60 s",
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes: 4, overlay: "line" },
+      network: { sites: { latency: "5 ms" }, loss: "30 %" },
+      workload: [{ key: "k:{seq}", from: 1, every: "2 s", size: "64 B", ttl: "5 s" }],
+      faults: [{ slow: { nodes: "all", factor: "x2" }, at: "0 s" }],
+    });
+    expect(whyUnconverged(report)).toMatch(/retransmissions \(`network.loss`\)\.$/);
   });
 
   test("a clock shares the blame for an expiry in transit only if it takes most of the lifetime", () => {

@@ -14,7 +14,7 @@ export interface SampleUpdate {
   };
   /** The nodes that got it only after a restart. Their delay is that of their outage, so it is left out. */
   readonly restarted?: { readonly node: readonly number[]; readonly sender: readonly number[] };
-  /** The nodes that have been down since the publication, and never got the update. */
+  /** The nodes that never got the update because they were down. */
   readonly down: readonly number[];
 }
 
@@ -59,7 +59,7 @@ export class UpdateSampler {
     if (arrival?.time === time) arrival.sender ||= sender;
   }
 
-  /** `absent`: the nodes that have been down since the publication. */
+  /** `absent`: the nodes whose outage explains why they may lack it. */
   measurement(absent: readonly number[]): SampleUpdate | null {
     if (this.version === null) return null;
     const { key, origin, publishedAt } = this.version;

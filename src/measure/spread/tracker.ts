@@ -82,7 +82,11 @@ export class SpreadTracker {
   sampleUpdate(): SampleUpdate | null {
     const { sampler } = this.#options;
     const version = sampler?.version;
-    return version ? sampler.measurement(this.#nodes.filter((node) => this.#audience.wasAbsent(node, version))) : null;
+    if (!version) return null;
+    const absent = this.#nodes.filter((node) => this.#audience.wasAbsent(node, version));
+    // A node that is back, and still lacks what others hold, has missed it.
+    const isOwed = version.missedFor !== null && this.#audience.isHeld(version);
+    return sampler.measurement(absent.filter((node) => !(isOwed && Number.isFinite(this.#audience.upSince(node)))));
   }
 
   isInWindow(time: Time): boolean {
