@@ -203,13 +203,18 @@ export class SpreadForecast implements Probe {
     const from = time - this.#patience(holders.length);
     if (time <= this.#lastFault + this.#recovery() || lastLateArrival >= from)
       return new Set([...heldUp, ...reachable]);
+    if (reachable.length === 0) return new Set(heldUp);
     const mayBreak = paths.strainsConnections();
     // An attempt to reconnect may pick a peer that is really down.
     const mayRejoin = time <= this.#lastFault + repairRounds * (this.#pace.timing.reconnect ?? 0);
     const tied = mayBreak || mayRejoin ? reachable : this.#tiedTo(time, holders, reachable);
-    if (tied.length === 0) return new Set(heldUp);
     const traffic = watch(time);
-    const awaiting = this.#backlogs.holdingUp(time, traffic, version, holders, tied);
+    const awaiting = this.#backlogs.holdingUp(time, traffic, version, holders, reachable);
+    // A copy in a queue outlives the connection or the membership that it was sent under.
+    const isTied = new Set(tied);
+    const untied = awaiting.filter((node) => !isTied.has(node));
+    heldUp.push(...untied, ...paths.downstream(untied, lacking));
+    if (tied.length === 0) return new Set(heldUp);
     const backsOff = paths.hasStreams && time <= this.#backsOffUntil + this.#pace.deadlines.delivery;
     // A repair needs no watching, so its periods count from the last start, publication or change that could delay it.
     const repairsFrom = Math.max(this.#driver.scenario.duration, this.#lastFault + this.#recovery(), lastLateArrival);
