@@ -1,40 +1,54 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Probe } from "../../simulation/trace.ts";
+import { entryOf } from "../spread/entry-of.ts";
 import type { ViewsProbe } from "../views.ts";
 import type { ActiveFault } from "./active-fault.ts";
 import type { FaultImpact } from "./fault-impact.ts";
 
 /**
  * Takes the place of `OverlayWatch` for a protocol without lasting connections. A fault that severs is noticed when no
- * running node takes a peer that it has lost for a member; any other with the first suspicion across it. Its probe must
- * come after `views`.
+ * running node takes a peer that it has lost for a member; any other with the first suspicion across it that no
+ * severing fault explains. Its probe must come after `views`.
  */
 export class ViewWatch {
   readonly probe: Probe = {
     viewChanged: (time, node, peer, state) => {
       if (state === "suspect" || state === "dead") this.#suspected(time, node, peer);
+      else this.#lostBy.get(peer)?.delete(node);
       this.#review(time);
     },
     replaced: (_, node, life) => this.#replaced(node, life),
     formerViewChanged: (time) => this.#review(time),
-    nodeDown: (time) => this.#review(time),
+    nodeDown: (time, node) => {
+      for (const observers of this.#lostBy.values()) observers.delete(node);
+      this.#review(time);
+    },
   };
   readonly #views: ViewsProbe | null;
   readonly #nodes: readonly number[];
+  readonly #deadline: Duration;
   /** Detection times of the faults that show in views; null until detected. */
   readonly #times = new Map<ActiveFault, Duration | null>();
+  /** The faults that have yet to be noticed. */
   readonly #severing = new Map<ActiveFault, StaleViews>();
   readonly #slowing = new Set<ActiveFault>();
+  /** All severing faults so far. */
+  readonly #blocking: ActiveFault[] = [];
+  /** By peer: the nodes that suspect it because of a severing fault, and may tell others. */
+  readonly #lostBy = new Map<number, Set<number>>();
   /** The former members that a fault left behind. They can be noticed after its end. */
   readonly #former = new Map<ActiveFault, { node: number; life: number }[]>();
 
-  constructor(views: ViewsProbe | null, nodes: number) {
+  /** `deadline`: how long a detection should need. */
+  constructor(views: ViewsProbe | null, nodes: number, deadline: Duration) {
+    this.#deadline = deadline;
     this.#views = views;
     this.#nodes = Array.from({ length: nodes }, (_, index) => index + 1);
   }
 
   began(fault: ActiveFault): void {
     if (this.#views === null) return;
+    if (fault.severs) this.#blocking.push(fault);
     const stale = new StaleViews(fault, this.#views, this.#nodes);
     if (stale.remain()) {
       this.#times.set(fault, null);
@@ -60,8 +74,15 @@ export class ViewWatch {
   }
 
   #suspected(time: Time, node: number, peer: number): void {
-    if (!this.#views?.isLive(peer)) return;
-    for (const fault of this.#slowing) if (fault.hits(node, peer)) this.#noticed(time, fault);
+    if (this.#slowing.size === 0) return;
+    // A probe that a fault has swallowed times out after the fault's end.
+    const recent = this.#blocking.filter(({ to }) => to === null || time <= to + this.#deadline);
+    const mayHearFrom = (other: number): boolean =>
+      !recent.some(({ to, hitsFrom }) => to === null && hitsFrom(other, node));
+    const observers = entryOf(this.#lostBy, peer, () => new Set());
+    if (!this.#views?.isLive(peer) || recent.some(({ hits }) => hits(node, peer)) || [...observers].some(mayHearFrom))
+      observers.add(node);
+    else for (const fault of this.#slowing) if (fault.hits(node, peer)) this.#noticed(time, fault);
   }
 
   #replaced(node: number, life: number): void {

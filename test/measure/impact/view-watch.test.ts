@@ -9,7 +9,7 @@ const scenario = clusterOf(3);
 
 function watched() {
   const views = new ViewsProbe(3);
-  const watch = new ViewWatch(views, 3);
+  const watch = new ViewWatch(views, 3, 0);
   const trace = fanOut([views, watch.probe]);
   startAcquainted(trace, 3);
   const begin = (time: number, effect) => {
@@ -79,7 +79,7 @@ test("the crash of nodes that return under new names is noticed when their forme
 });
 
 test("without views nothing is noticed", () => {
-  const [watch, fault] = [new ViewWatch(null, 3), activeFaultOf(0, crash(1), 0, scenario)];
+  const [watch, fault] = [new ViewWatch(null, 3, 0), activeFaultOf(0, crash(1), 0, scenario)];
   watch.began(fault);
   watch.probe.viewChanged(1, 2, 1, "dead");
   expect(watch.of(fault)).toEqual({
