@@ -981,6 +981,13 @@ describe("on a line of four", () => {
     });
   });
 
+  test("a clock that is set right too late lets an update expire, and holds none up", () => {
+    const faults = [{ clock: { node: 3, offset: "1 h" }, at: "5 s", for: "20 s" }];
+    expect(whyUnconverged(lineReport(faults, { ttl: "10 s" }))).toMatch(
+      /expired before it reached node 3 \(`ttl`\), during the clock of node 3 off by 1 h\.$/,
+    );
+  });
+
   test("a clock that is set right behind a lasting partition is not to blame", () => {
     const faults = [
       { clock: { node: 3, offset: "1 h" }, at: "5 s", for: "6 s" },
@@ -1107,6 +1114,42 @@ test("a slowdown is not blamed for the members that packet loss drops", () => {
     );
   expect(causeOf("80 %", [slow])).toMatch(/: nodes knew .* declared dead/);
   expect(causeOf("0 %", [slow, { degrade: { nodes: "all", loss: "80 %" }, at: "2 s" }])).toMatch(/: the degradation/);
+});
+
+describe("with views, a slow node", { tags: "slow" }, () => {
+  const reportWith = (factor: string, other: object) =>
+    reportOf({
+      version: 2,
+      duration: "60 s",
+      seeds: [1, 2, 3],
+      protocol: { preset: "memberlist-lan" },
+      cluster: { nodes: 6 },
+      network: { sites: { latency: "5 ms" } },
+      workload: [{ key: "k", from: 1, at: "21 s", size: "50 B" }],
+      faults: [{ slow: { node: 3, factor }, at: "20 s" }, other],
+    });
+  const noticed = ({ runs }) =>
+    runs.map(({ measurements }) => measurements.faults.find(({ words }) => /slow/.test(words)).impact.detection.time);
+  const halves = { partition: [["1-3"], ["4-6"]] };
+
+  test.each([
+    { ...halves, at: "25 s" },
+    { ...halves, at: "25 s", for: "12 s" },
+    { crash: 3, at: "25 s", restart: "4 s" },
+    { pause: 5, at: "25 s" },
+  ])("is not noticed by the suspicions that another fault raises: %j", (other) => {
+    expect(noticed(reportWith("x2", other))).toEqual([null, null, null]);
+  });
+
+  test("is noticed by its own side of a partition", () => {
+    expect(noticed(reportWith("x1000000", { ...halves, at: "18 s" }))).not.toContain(null);
+  });
+
+  test("has not lost what waits for its processor, although its peers have dropped it", () => {
+    const { runs } = reportWith("x1000000", { crash: 3, at: "20 s", restart: "500 ms" });
+    for (const { measurements } of runs)
+      expect(measurements.dissemination.account).toMatchObject({ missed: 0, underWay: 1 });
+  });
 });
 
 describe("the cause of split views", () => {
