@@ -14,7 +14,10 @@ export const maxTopologyNodes = 5000;
 export interface TopologyMeasurement {
   /** As columns: the fixed overlay, or else the connections that were open when `update` reached its last node. */
   readonly links: { readonly from: readonly number[]; readonly to: readonly number[] };
-  /** The links, or without any the update's hops, that a fault cut while it spread, or later and for good. */
+  /**
+   * The links that a fault cut while the update spread, or cut permanently afterwards. For a protocol without links,
+   * the update's hops take their place.
+   */
   readonly cut?: {
     readonly from: readonly number[];
     readonly to: readonly number[];
@@ -64,7 +67,8 @@ export function topologyOf(
   };
 }
 
-function pathOf(update: SampleUpdate | null): (readonly [number, number])[] {
+/** The hops that an update took. */
+export function pathOf(update: SampleUpdate | null): [from: number, to: number][] {
   return [update?.arrivals, update?.restarted]
     .flatMap((columns) => (columns ? linkPairs({ links: { from: columns.sender, to: columns.node } }) : []))
     .filter(([sender]) => sender !== 0);

@@ -1,5 +1,6 @@
 import { sumBy } from "../../kernel/sum.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
+import { skewAt } from "../../simulation/faults/wall-clock.ts";
 import { victimsOf } from "../alarms.ts";
 import type { ActiveFault } from "../impact/active-fault.ts";
 import type { SpreadVersion } from "./version.ts";
@@ -32,5 +33,5 @@ export function skewsAgainst(
 
 /** How far a fault puts a node's clock ahead at a time, or when it begins if that is later. */
 function errorOf({ effect, from, hits }: ActiveFault, node: number, time: Time): Duration {
-  return "offset" in effect && hits(node, node) ? effect.offset + effect.drift * Math.max(0, time - from) : 0;
+  return "offset" in effect && hits(node, node) ? skewAt({ ...effect, since: from }, Math.max(time, from)) : 0;
 }

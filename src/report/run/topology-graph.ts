@@ -1,7 +1,7 @@
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import { siteLayout } from "../../measure/recording/site-layout.ts";
 import type { SampleUpdate } from "../../measure/spread/sample-update.ts";
-import { linkPairs, type TopologyMeasurement } from "../../measure/topology.ts";
+import { linkPairs, pathOf, type TopologyMeasurement } from "../../measure/topology.ts";
 import { graphLayout, type UnplacedGraph } from "../charts/graph-layout.ts";
 import type { DrawnNode, Graph, GraphLink } from "../charts/picture.ts";
 import { countOf } from "../format.ts";
@@ -11,7 +11,7 @@ import type { ReportedScenario } from "./reported-scenario.ts";
 /** A run's nodes and links, laid out for a frame of this aspect ratio. */
 export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeasurement, aspect: number): Graph {
   const { update } = topology;
-  const [links, path] = [distinct(linkPairs(topology)), pathOf(update)];
+  const [links, path] = [distinct(linkPairs(topology)), distinct(pathOf(update))];
   const { sites, nodeSite } = sitesOf(scenario, topology);
   const shape = scenario.cluster.overlay?.shape ?? null;
   const layout = graphLayout({ sites, nodeSite, shape, links, path }, 420 * aspect, 420);
@@ -35,10 +35,11 @@ export function topologyGraph(scenario: ReportedScenario, topology: TopologyMeas
   const cutPairs = new Set(cutLinks.map(pairOf));
   const oneWay = distinct(cutLinks.filter((_, index) => topology.cut?.oneWay[index]));
   const cut = [...path, ...others].filter((link) => cutPairs.has(pairOf(link)));
+  const cutCount = links.length > 0 ? formatCount(cut.length) : countOf(cut.length, "hop");
   return {
     title: "",
     name: scenario.name,
-    caption: captionOf(links.length > 0 ? path.length + others.length : 0, formatCut(cut.length, topology), nodes),
+    caption: captionOf(links.length > 0 ? path.length + others.length : 0, formatCut(cutCount, topology), nodes),
     ...size,
     nodeRadius,
     nodes,
@@ -62,12 +63,6 @@ function distinct(links: readonly GraphLink[]): GraphLink[] {
   return [...new Map(links.map((link) => [pairOf(link), link])).values()];
 }
 
-function pathOf(update: SampleUpdate | null): GraphLink[] {
-  const parts = [update?.arrivals, update?.restarted].filter((part) => part !== undefined);
-  const [node, sender] = [parts.flatMap(({ node }) => node), parts.flatMap(({ sender }) => sender)];
-  return distinct(node.flatMap((to, index): GraphLink[] => (sender[index] ? [[sender[index], to]] : [])));
-}
-
 function outcomes(update: SampleUpdate | null): (id: number) => Pick<DrawnNode, "state" | "arrival"> {
   if (update === null) return () => ({});
   const { arrivals, publisher } = update;
@@ -82,11 +77,9 @@ function outcomes(update: SampleUpdate | null): (id: number) => Pick<DrawnNode, 
 }
 
 /** The time tells whether the update met the cut. */
-function formatCut(count: number, { cut }: TopologyMeasurement): string {
+function formatCut(count: string, { cut }: TopologyMeasurement): string {
   const [first, ...later] = [...new Set(cut?.since)].sort((a, b) => a - b);
-  return first === undefined
-    ? ""
-    : `${formatCount(count)} cut${later.length > 0 ? ", the first" : ""} at ${formatDuration(first)}`;
+  return first === undefined ? "" : `${count} cut${later.length > 0 ? ", the first" : ""} at ${formatDuration(first)}`;
 }
 
 function captionOf(links: number, cut: string, nodes: readonly DrawnNode[]): string {

@@ -7,6 +7,11 @@ export interface Skew {
   readonly since: Time;
 }
 
+/** How far one cause puts a clock ahead at that true time. */
+export function skewAt({ offset, drift, since }: Skew, now: Time): Duration {
+  return offset + Math.round(drift * (now - since));
+}
+
 /** A wall clock with errors. The errors of several simultaneous causes are added. */
 export class WallClock {
   readonly #skews = new Set<Skew>();
@@ -23,7 +28,7 @@ export class WallClock {
   /** How far it is ahead at that true time. */
   errorAt(now: Time): Duration {
     let error = 0;
-    for (const { offset, drift, since } of this.#skews) error += offset + Math.round(drift * (now - since));
+    for (const skew of this.#skews) error += skewAt(skew, now);
     return error;
   }
 }
