@@ -15,7 +15,7 @@ export FAILED_TESTS=$scratch/failed-tests
 # The names of the steps to run; empty for all. A name also selects those that continue it with a hyphen.
 chosen=()
 # The folder with a record of each step that has passed; empty if nothing is remembered.
-# A record has four lines: the step's time, the tree, the environment and the machine.
+# A record has four lines: the step's time, the tree, the environment and the machine. An empty one cancels an earlier pass.
 passed=""
 # Set while `resume` only collects the names of the steps.
 listing=""
@@ -58,7 +58,7 @@ timed() {
   local name=$1 began=$SECONDS outcome=ok line seen
   shift
   printf '\n== %s: %s\n' "$name" "$*"
-  [ -z "$passed" ] || rm -f "$passed/$name"
+  [ -z "$passed" ] || true > "$passed/$name"
   "$@" || if [ $? = $skipped ]; then outcome=skipped; else outcome=FAILED; fi
   line=$(printf '%-7s %5d s  %s' "$outcome" $((SECONDS - began)) "$name")
   echo "$line" >> "$scratch/times"
@@ -70,18 +70,19 @@ timed() {
   printf '%s\n' "$line" "$tree" "$environment" "$(machine)" > "$passed/$name"
 }
 
-# The id of the working tree, with its uncommitted and untracked files.
+# The id of the working tree, with its uncommitted and untracked files. The recorded times do not count.
 working_tree() {
   local index
   index=$(mktemp -d "$scratch/index.XXXXXX")/index
-  GIT_INDEX_FILE=$index git read-tree HEAD && GIT_INDEX_FILE=$index git add --all && GIT_INDEX_FILE=$index git write-tree
+  local -x GIT_INDEX_FILE=$index
+  git read-tree HEAD && git add --all -- ":!$times_file" && git write-tree
 }
 
 # has_same_inputs STEP TREE: whether the step's files are the same there as in $tree. If not, it prints why.
 has_same_inputs() {
   local files file
   [ "$2" != "$tree" ] || return 0
-  files=$(git diff-tree -r --name-only "$2" "$tree" 2> /dev/null) || { echo "git has pruned its tree"; return 1; }
+  files=$(git diff-tree -r --name-only "$2" "$tree" 2> /dev/null) || { echo "this clone lacks the tree that it passed on"; return 1; }
   while IFS= read -r file; do
     [ "$file" = "$times_file" ] || ignores "$1" "$file" || { echo "$file changed"; return 1; }
   done <<< "$files"
@@ -112,7 +113,9 @@ resume() {
   environment=$({
     echo "$(node --version) $(uname -sm) ${PROPERTY_SEED:-},${WORLDS:-},${HISTORIES:-},${KILLS:-},${GOSSIPSIM_KILLS:-},${DEFECTS:-},${FUZZ_NODES:-}"
     cat node_modules/.package-lock.json 2> /dev/null || true
-  } | git hash-object --stdin)
+  } | git hash-object --stdin | cut -c1-8)
+  mkdir -p "$passed"
+  read_times
   case "$*" in
     --list)
       for name in $names; do
@@ -120,7 +123,7 @@ resume() {
       done
       return
       ;;
-    --fresh) rm -rf "$passed" ;;
+    --fresh) for name in $names; do true > "$passed/$name"; done ;;
     *)
       for name; do
         [[ $'\n'$names$'\n' = *$'\n'"$name"[-$'\n']* ]] || usage "[--list | --fresh | STEP...]; the steps are ${names//$'\n'/, }"
@@ -128,7 +131,6 @@ resume() {
       chosen=("$@")
       ;;
   esac
-  mkdir -p "$passed"
   "$steps"
   collect
   confirm $names
@@ -146,16 +148,29 @@ confirm() {
   done
 }
 
-# A step without a record in this checkout keeps its line.
+# Takes over the committed records of the steps that this clone has not run.
+read_times() {
+  local name seconds its_tree its_environment its_machine
+  while read -r name seconds _ its_tree its_environment its_machine; do
+    [[ -e $passed/$name || $name = "#" || $its_tree = - ]] ||
+      printf '%-7s %5d s  %s\n%s\n%s\n%s\n' ok "$seconds" "$name" "$its_tree" "$its_environment" "$its_machine" > "$passed/$name"
+  done < "$times_file"
+}
+
+# A step that has failed since keeps its time, but loses its tree.
 write_times() {
-  local name seconds
+  local name seconds its_tree its_environment its_machine
   {
-    echo "# How long each step took when it last passed, written by .ci/release. Steps that run side by side share the cores."
+    echo "# Written by .ci/release: each step's time when it last passed, with the git tree, the environment's digest and the machine."
+    echo "# Steps that run side by side share the cores."
     for name; do
-      if read -r _ seconds _ 2> /dev/null < "$passed/$name"; then
-        printf '%-16s %5d s  %s\n' "$name" "$seconds" "$(tail -n 1 "$passed/$name")"
-      else grep -s "^$name " "$times_file" || true
+      if [ -s "$passed/$name" ]; then
+        { read -r _ seconds _ && read -r its_tree && read -r its_environment && read -r its_machine; } < "$passed/$name"
+      else
+        read -r _ seconds _ _ _ its_machine < <(grep "^$name " "$times_file") || continue
+        its_tree=- its_environment=-
       fi
+      printf '%-16s %5d s  %-12.12s %-8s  %s\n' "$name" "$seconds" "$its_tree" "$its_environment" "$its_machine"
     done
   } > "$scratch/table"
   cp "$scratch/table" "$times_file"

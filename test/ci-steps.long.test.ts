@@ -27,7 +27,7 @@ function checkout() {
   for (const name of ["npm", "npx", "node", "valkey-server"]) symlinkSync("fake", join(bin, name));
   const cwd = folderWith({ source: "" });
   cpSync(join(repository, ".ci"), join(cwd, ".ci"), { recursive: true });
-  writeFileSync(join(cwd, ".ci/release-times.txt"), "tune 7 s  elsewhere\n");
+  writeFileSync(join(cwd, ".ci/release-times.txt"), "tune 7 s  - - elsewhere\n");
   appendFileSync(join(cwd, ".ci/steps.sh"), "install_tools() { :; }\n");
   for (const name of ["node-versions", "other-runtimes"]) cpSync(join(bin, "fake"), join(cwd, `test/${name}.sh`));
   for (const folder of ["scenarios", "docs", "src/report", "test/pages", "scripts/mutants"])
@@ -108,7 +108,21 @@ test("an edit during the check fails the earlier steps that depend on it, and no
 
 test("the times of passed steps are recorded with the machine", () => {
   const { stdout } = checkout()("FAIL=docs bash .ci/release baselines docs >&2; cat .ci/release-times.txt");
-  expect(stdout).toMatch(/^#.*\ntune 7 s {2}elsewhere\nbaselines +\d+ s {2}\d+ cores, .*\n$/);
+  expect(stdout).toMatch(/^(#.*\n)+tune +7 s +- +- +elsewhere\nbaselines +\d+ s {2}\w{12} \w{8} {2}\d+ cores, .*\n$/);
+});
+
+test("another clone repeats only what the committed record does not cover", () => {
+  const run = checkout();
+  const commit = "git -c user.name=a -c user.email=a@example.com commit -qam b";
+  const dueInClone = (edit = ":") =>
+    dueIn(run(`${commit}; git clone -q . .git/clone; cd .git/clone; ${edit}; ${list}; rm -rf "$PWD"`));
+  run("bash .ci/release baselines");
+  run("FAIL=gate-edits bash .ci/release");
+  expect(dueInClone()).toEqual(["gate-edits"]);
+  expect(dueInClone("touch CHANGELOG.md")).toEqual(["tests-manual", "gate-edits"]);
+  run("FAIL=allow-code bash .ci/release baselines gate-edits");
+  expect(dueInClone()).toEqual(["baselines"]);
+  expect(dueInClone("export WORLDS=1")).toContain("tune");
 });
 
 test("a named step always runs, and its last result counts", () => {
