@@ -1,10 +1,12 @@
 import type { Time } from "../../kernel/time.ts";
 import { actionOf, type FaultAction, linksHit } from "../../scenario/faults/kinds.ts";
+import type { LinkReach } from "../../scenario/faults/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import { victimsOf } from "../alarms.ts";
-import { endsOf } from "../recording/cuts.ts";
+import { type Cut, endsOf } from "../recording/cuts.ts";
+import { cutsWithoutDetour } from "./detours.ts";
 
 /** A fault as it happens. */
 export interface ActiveFault {
@@ -13,8 +15,10 @@ export interface ActiveFault {
   readonly from: Time;
   /** Null while it lasts. */
   to: Time | null;
-  /** As in the table of kinds, except that a link that is rerouted only `slows`. */
+  /** As in the table of kinds, except that a failed link with a detour only `slows`. */
   readonly action: FaultAction;
+  /** When packets begin to take that detour. */
+  readonly reroutedAt?: Time;
   /** Whether it makes connections useless, and not only worse. */
   readonly severs: boolean;
   /** Whether it hits a connection between two nodes. */
@@ -57,19 +61,24 @@ export class FaultLog implements Probe {
 }
 
 export function activeFaultOf(from: Time, effect: FaultEffect, source: number, scenario: Scenario): ActiveFault {
-  const action = isRerouted(effect, scenario) ? "slows" : actionOf(effect);
+  const unrouted = cutsWithoutDetour(from, effect, scenario);
+  // Connections survive if packets find another path in time; those that do not are seen to break.
+  const isRerouted = unrouted?.length === 0;
+  const action = isRerouted ? "slows" : actionOf(effect);
   const links = linksHit(effect);
   const nodes = new Set(links === null ? victimsOf(effect) : []);
-  const ends = (links ?? []).flatMap((reach) =>
-    endsOf(reach, scenario).flatMap(([a, b]) => {
-      const forth = [new Set(a), new Set(b)] as const;
-      return "oneWay" in reach && reach.oneWay ? [forth] : [forth, [forth[1], forth[0]] as const];
-    }),
+  const directed = (reach: LinkReach): Cut[] =>
+    endsOf(reach, scenario).flatMap((cut): Cut[] =>
+      "oneWay" in reach && reach.oneWay ? [cut] : [cut, [cut[1], cut[0]]],
+    );
+  const ends = (unrouted?.length ? unrouted : (links ?? []).flatMap(directed)).map(
+    ([a, b]) => [new Set(a), new Set(b)] as const,
   );
   const hitsFrom = (a: number, b: number): boolean =>
     nodes.has(a) || nodes.has(b) || ends.some(([senders, receivers]) => senders.has(a) && receivers.has(b));
   const hits = (a: number, b: number): boolean => hitsFrom(a, b) || hitsFrom(b, a);
-  return { effect, source, from, to: null, action, severs: severs[action], hits, hitsFrom, ends };
+  const detour = isRerouted && { reroutedAt: from + (scenario.network.reroute ?? 0) };
+  return { effect, source, from, to: null, action, ...detour, severs: severs[action], hits, hitsFrom, ends };
 }
 
 const severs: Readonly<Record<FaultAction, boolean>> = {
@@ -81,8 +90,3 @@ const severs: Readonly<Record<FaultAction, boolean>> = {
   skews: false,
   heals: false,
 };
-
-/** Connections survive a failed link if packets find another path in time; those that do not are seen to break. */
-export function isRerouted(effect: FaultEffect, { network }: Scenario): boolean {
-  return effect.kind === "linkDown" && !effect.only && effect.reach.kind === "link" && network.reroute !== undefined;
-}

@@ -18,28 +18,28 @@ export function cutsOf(effect: FaultEffect, scenario: Cluster): Cut[] {
 export function endsOf(reach: LinkReach, { cluster, network }: Cluster): Cut[] {
   if (reach.kind === "between") return [[reach.from, reach.to]];
   if (reach.kind === "nodes") return [[reach.nodes, cluster.nodes.map((_, index) => index + 1)]];
-  const members: number[][] = network.sites.map(() => []);
-  for (const [index, { site }] of cluster.nodes.entries()) members[site]?.push(index + 1);
-  const nodesOf = (sites: readonly number[]) => sites.flatMap((site) => members[site] ?? []);
-  return sitesBeyond(reach, network)
-    .map(({ from, to }): Cut => [nodesOf(from), nodesOf(to)])
-    .filter(([from, to]) => from.length > 0 && to.length > 0);
+  const { sites, latency, links } = network;
+  if (links === null)
+    return cutsBetweenSites((from, to) => from === reach.from && to === reach.to, { cluster, network });
+  const routes = new Routes({ siteCount: sites.length, latency, links });
+  const isOnLink = (index: number) => links[index]?.from === reach.from && links[index]?.to === reach.to;
+  return cutsBetweenSites((from, to) => routes.links(from, to).some(isOnLink), { cluster, network });
 }
 
-/** The pairs of sites that reach each other over a link, those with the same destinations together. */
-function sitesBeyond(
-  link: { readonly from: number; readonly to: number },
-  { sites, latency, links }: Scenario["network"],
-): { readonly from: number[]; readonly to: number[] }[] {
-  if (links === null) return [{ from: [link.from], to: [link.to] }];
-  const routes = new Routes({ siteCount: sites.length, latency, links });
-  const isOnLink = (index: number) => links[index]?.from === link.from && links[index]?.to === link.to;
+/** The nodes of the pairs of sites that `isHit`, with the senders that have the same destinations together. */
+export function cutsBetweenSites(isHit: (from: number, to: number) => boolean, { cluster, network }: Cluster): Cut[] {
+  const sites = [...network.sites.keys()];
+  const members: number[][] = sites.map(() => []);
+  for (const [index, { site }] of cluster.nodes.entries()) members[site]?.push(index + 1);
   const byDestinations = new Map<string, { from: number[]; to: number[] }>();
-  for (const from of sites.keys()) {
-    const to = [...sites.keys()].filter((site) => routes.links(from, site).some(isOnLink));
+  for (const from of sites) {
+    const to = sites.filter((site) => isHit(from, site));
     const group = byDestinations.get(to.join());
     if (group === undefined) byDestinations.set(to.join(), { from: [from], to });
     else group.from.push(from);
   }
-  return [...byDestinations.values()];
+  const nodesOf = (some: readonly number[]) => some.flatMap((site) => members[site] ?? []);
+  return [...byDestinations.values()]
+    .map(({ from, to }): Cut => [nodesOf(from), nodesOf(to)])
+    .filter(([from, to]) => from.length > 0 && to.length > 0);
 }

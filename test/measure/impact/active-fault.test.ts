@@ -6,6 +6,7 @@ import { between, clusterOf, crash, degrade, ids, partition } from "../rig.ts";
 const flat = clusterOf(3, { network: { sites: { names: ["a", "b", "c"], latency: "1 ms" } } });
 const line = clusterOf(4, { network: { sites: { generate: "line", count: 4, latency: "1 ms" } } });
 const rerouting = { ...line, network: { ...line.network, reroute: 0 } };
+const triangle = clusterOf(3, { network: { sites: { generate: "ring", count: 3, latency: "1 ms" }, reroute: "1 s" } });
 const down = (reach: object, more = {}) => ({ kind: "linkDown", reach, ...more });
 const link = { kind: "link", from: 1, to: 2 };
 
@@ -22,7 +23,9 @@ test.for([
   [down({ kind: "nodes", nodes: [2] }), "cuts", "12 23 24", rerouting],
   [down(link, { only: "udp" }), "drops", "23"],
   [down(link), "cuts", "13 14 23 24", line],
-  [down(link), "slows", "13 14 23 24", rerouting],
+  [down(link), "cuts", "13 14 23 24", rerouting],
+  [down({ ...link, oneWay: true }), "cuts", "13 14 23 24", rerouting],
+  [down(link), "slows", "23", triangle],
 ])("%j %s the pairs %s, in both directions", ([effect, action, pairs, scenario = flat]) => {
   const fault = activeFaultOf(0, effect, 0, scenario);
   const nodes = ids(scenario.cluster.nodes.length);
