@@ -83,8 +83,11 @@ export class CatchUps {
   /** Whether a node may still get, in time, a key from outside the window. Others are awaited as deliveries. */
   isUndecided(time: Time): boolean {
     this.#expireAll(time);
-    const isInTime = (node: number) => time <= this.#audience.upSince(node) + this.#deadline;
-    return [...this.#wanted].some(([key, nodes]) => key.latest?.group === null && [...nodes.keys()].some(isInTime));
+    return [...this.#wanted].some(([{ latest }, nodes]) => {
+      if (latest?.group !== null) return false;
+      const dueAt = (node: number): Time => Math.max(this.#audience.upSince(node), latest.publishedAt) + this.#deadline;
+      return [...nodes.keys()].some((node) => time <= dueAt(node));
+    });
   }
 
   close(time: Time): void {

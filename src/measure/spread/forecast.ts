@@ -39,6 +39,8 @@ export function nodesWithTurnsLeft(timers: Iterable<PendingTimer>, since: Time, 
   return nodes;
 }
 
+type Hop = readonly [from: number, to: number];
+
 /** `lastLateArrival`: when a delivery was last made after its deadline. */
 export type Forecast = (moment: DrainMoment, lastLateArrival: Time, version: SpreadVersion) => ReadonlySet<number>;
 
@@ -270,21 +272,33 @@ export class SpreadForecast implements Probe {
     // Nodes with lasting connections leave nothing to chance: they send an update to each peer that lacks it.
     if (this.#driver.hasOverlay)
       return !isLast && lacking.some((node) => traffic.copiesFor(node, version).at >= from) ? holders : [];
-    const { byKey, lastSent, exchanged } = traffic;
-    const copies = byKey.get(version.key);
-    let inVain = 0;
-    for (const node of lacking) {
-      for (const [peer, count] of exchanged.get(node) ?? []) if (hasVersion(peer, version)) inVain += count;
-    }
-    // When the wait runs out, only retries count: copies forwarded just once have taken the same paths all along.
-    const senders = holders.filter(
-      (node) => (copies?.senders.get(node)?.[isLast ? "repeatedAt" : "at"] ?? -Infinity) >= from,
-    );
+    const paths = this.#paths;
+    const copies = traffic.byKey.get(version.key);
+    // When the wait runs out, only retries count: copies forwarded just once have taken the same paths all along. Under
+    // loss, a retry may have to wait long for a request to get through.
+    const retriedFrom = paths.isLossy() ? traffic.since : from;
+    const senders = holders.filter((node) => {
+      const sent = copies?.senders.get(node);
+      return sent !== undefined && (isLast ? sent.repeatedAt >= retriedFrom : sent.at >= from);
+    });
     // Each newer value starts afresh, and may get past the holders at which the last one stopped.
     if (!isLast && senders.some((node) => (copies?.senders.get(node)?.value ?? 0) > version.valueTime)) return holders;
-    // Anti-entropy sends no copy before a digest has crossed the bottleneck.
-    const mayRepair = !isLast && this.#paths.keepsToOverlay() && (inVain < maxMessagesInVain || this.#paths.isLossy());
-    return mayRepair ? holders.filter((node) => (lastSent.get(node) ?? -Infinity) >= from) : senders;
+    if (!paths.keepsToOverlay()) return senders;
+    // Anti-entropy sends no copy before a digest has crossed the bottleneck, in the direction that the protocol needs.
+    const isActive = (node: number): boolean => (traffic.lastSent.get(node) ?? -Infinity) >= from;
+    const outward = lacking.flatMap((node) =>
+      (paths.neighboursOf(node) ?? []).filter((peer) => hasVersion(peer, version)).map((peer): Hop => [peer, node]),
+    );
+    const inward = outward.map(([holder, node]): Hop => [node, holder]);
+    const inVain = (hops: readonly Hop[]): number => sumBy(hops, ([a, b]) => traffic.arrivals.get(a)?.get(b) ?? 0);
+    // A node that asks several peers may yet pick this one.
+    const mayTake = ([a, b]: Hop): boolean => {
+      const peers = traffic.asked.get(a);
+      return isActive(a) && paths.passes(a, b) && peers !== undefined && (peers.size > 1 || peers.has(b));
+    };
+    if ([outward, inward].some((hops) => inVain(hops) < repairRounds && hops.some(mayTake))) return holders;
+    const mayRepair = !isLast && (inVain(outward) + inVain(inward) < maxMessagesInVain || paths.isLossy());
+    return mayRepair ? holders.filter(isActive) : senders;
   }
 
   /** How long nodes may need after a fault to find each other again, and to pass an update on. */

@@ -14,16 +14,20 @@ const longestDraw = 10;
 export function nextWrites(scenario: Scenario): (key: string, since: Time) => Time {
   const limit = scenario.duration + longestDrain(scenario.duration);
   const series = scenario.workload.flatMap((item) => {
-    if (!("infos" in item) || item.every === null) return [];
-    const { infos, every, jitter, drawn, from } = item;
+    if (!("infos" in item)) return [];
+    const { infos, every, burst, jitter, drawn, from } = item;
     return infos
       .filter(({ key }) => !key.includes("{seq}"))
-      .map(({ key }) => {
+      .flatMap(({ key }) => {
+        const { fits } = kindOfTemplate(key, scenario);
+        const inBurst =
+          burst?.spacing && burst.count > 1 ? [{ fits, mean: burst.spacing, longest: burst.spacing }] : [];
+        if (every === null) return inBurst;
         // A key that names its publisher has to wait for that node to be drawn.
         const turns = drawn !== undefined && key.includes("{") ? from.length / drawn : 1;
         const mean = turns * meanOf(every);
         const longest = mean * (typeof every === "number" && turns === 1 ? 1 + jitter : longestDraw);
-        return { fits: kindOfTemplate(key, scenario).fits, mean, longest };
+        return [...inBurst, { fits, mean, longest }];
       });
   });
   return (key, since) =>

@@ -13,9 +13,12 @@ interface Copies {
 /** The messages since a delivery was first found overdue. */
 export class OverdueTraffic {
   readonly since: Time;
-  /** By node: when it last sent anything, and how many messages it has exchanged with each peer. */
+  /** By node: when it last sent anything. */
   readonly lastSent = new Map<number, Time>();
-  readonly exchanged = new Map<number, Map<number, number>>();
+  /** By sender: to whom it has sent messages without updates, such as digests. */
+  readonly asked = new Map<number, Set<number>>();
+  /** By sender and receiver: how many messages have arrived. */
+  readonly arrivals = new Map<number, Map<number, number>>();
   readonly byKey = new Map<string, Copies>();
   /** By node and peer: when they last tried to connect. */
   readonly handshakes = new Map<number, Map<number, Time>>();
@@ -29,6 +32,7 @@ export class OverdueTraffic {
 
   sent(time: Time, from: number, to: number, message: TracedMessage, passes: boolean): void {
     this.lastSent.set(from, time);
+    if (message.infoCount === 0) entryOf(this.asked, from, () => new Set()).add(to);
     for (let place = 0; place < message.infoCount; place++) {
       const record = message.versionAt(place);
       const { senders } = this.#copiesOf(record);
@@ -41,8 +45,8 @@ export class OverdueTraffic {
 
   /** Only what arrives can be in vain: the next try may succeed where the network lost or still holds the last. */
   received(from: number, to: number, message: TracedMessage): void {
-    this.#count(from, to);
-    this.#count(to, from);
+    const peers = entryOf(this.arrivals, from, () => new Map());
+    peers.set(to, (peers.get(to) ?? 0) + 1);
     for (let place = 0; place < message.infoCount; place++) this.#copiesTo(to, message.versionAt(place)).arrived++;
   }
 
@@ -82,10 +86,5 @@ export class OverdueTraffic {
   #copiesTo(node: number, record: TracedVersion): { at: Time; arrived: number } {
     const values = entryOf(this.#copiesOf(record).receivers, node, () => new Map());
     return entryOf(values, record.time, () => ({ at: -Infinity, arrived: 0 }));
-  }
-
-  #count(node: number, peer: number): void {
-    const peers = entryOf(this.exchanged, node, () => new Map());
-    peers.set(peer, (peers.get(peer) ?? 0) + 1);
   }
 }

@@ -18,6 +18,8 @@ test.for([
   // Each of four nodes has its turn every 40 s on average, and hardly ever waits ten times as long.
   [{ every: "10 s", from: { random: 1 } }, 405],
   [{ every: "1 h" }, -Infinity],
+  [{ burst: { count: 2, spacing: "20 s" } }, 25],
+  [{ every: "1 h", burst: { count: 2, spacing: "20 s" } }, 25],
   [{ every: "10 s", key: "k:{seq}" }, -Infinity],
   [{ every: "10 s", key: "other" }, -Infinity],
   [{}, -Infinity],
@@ -37,7 +39,9 @@ describe("overdue traffic", () => {
     }
     traffic.sent(9, 1, 2, copyOf(5), false);
     expect(traffic.copiesFor(2, { key: "k", valueTime: 5 })).toEqual({ at: 1, arrived: 2 });
-    expect([traffic.exchanged.get(1).get(2), traffic.exchanged.get(2).get(1)]).toEqual([3, 3]);
+    traffic.sent(9, 2, 3, { infoCount: 0 }, true);
+    expect(traffic.arrivals).toEqual(new Map([[1, new Map([[2, 3]])]]));
+    expect(traffic.asked).toEqual(new Map([[2, new Set([3])]]));
   });
 
   test("has a retry only where the same value is sent again later", () => {
