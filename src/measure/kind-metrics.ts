@@ -8,7 +8,7 @@ export const maxKinds = 32;
 const maxPatternLength = 72;
 
 /** Facts that verdicts need, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
-export const verdictFacts = ["comparesStates", "neverDelivers", "splitOnlyByFaults"] as const;
+export const verdictFacts = ["comparesStates", "neverDelivers", "splitOnlyByFaults", "splitMayHeal"] as const;
 
 /** The run with the metrics of its kinds of key, and its `verdictFacts`. */
 export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {

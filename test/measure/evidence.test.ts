@@ -6,7 +6,7 @@ import { closingRows, whyUnconverged } from "../../src/report/run/causes.ts";
 import { allVerdicts } from "../../src/report/run/report.ts";
 import { undecidedIn } from "../../src/report/run/unfinished.ts";
 import { modules } from "./modules.ts";
-import { reportOf } from "./support.ts";
+import { reportOf, scenarioOf } from "./support.ts";
 
 /** One update from node 1 at 10 s, which each node passes on once. */
 const floodReport = (fields: object) =>
@@ -579,6 +579,110 @@ test.for([
   expect(defectsOf(runs, scenario).map(({ metric }) => metric)).toEqual(defects);
 });
 
+describe("a pull that rarely crosses the first hop", { tags: "slow" }, () => {
+  test.each([
+    [{ cluster: { nodes: 20, overlay: "star" } }, "5 s"],
+    [
+      {
+        cluster: { nodes: 20, overlay: "line" },
+        faults: [{ degrade: { between: [19, 20], loss: "95 %" }, at: "5 s" }],
+      },
+      "1 s",
+    ],
+  ])("loses nothing: %j", (fields, interval) => {
+    const { runs } = floodReport({
+      ...fields,
+      seeds: 20,
+      protocol: { module: "./pull.mjs", options: { interval } },
+      workload: [{ key: "k", from: 20, at: "12 s", size: "100 B" }],
+    });
+    const accounts = runs.map(({ measurements }) => measurements.dissemination.account);
+    expect(accounts.filter(({ missed }) => missed > 0)).toEqual([]);
+    expect(accounts.some(({ done, afterEnd }) => done > 0 && done === afterEnd)).toBe(true);
+    expect(runs.filter(({ measurements: run }) => run.neverDelivers)).toEqual([]);
+  });
+});
+
+test("an update that is still on its first hop calls for time, and for no waiver", { tags: "slow" }, () => {
+  const { runs, scenario } = floodReport({
+    cluster: { nodes: 2, overlay: "line" },
+    workload: [{ key: "k", from: 1, at: "10 s", size: "60 KiB" }],
+    faults: [{ degrade: { nodes: 1, rate: "1 kbit/s" }, at: "5 s" }],
+  });
+  expect(allowanceAdvice(defectsOf(runs.map(withKindMetrics), scenario))).toBe("try a longer `duration`");
+});
+
+test("a flood that only ever goes down a tree has lost what a cut dropped", () => {
+  const { account } = floodReport({
+    cluster: { nodes: 15, overlay: "tree" },
+    workload: [{ key: "k:{seq}", from: 1, at: "10 s", every: "1 s", phase: "fixed", size: "100 B" }],
+    faults: [linkDown(1, 2, "9 s", { for: "1.5 s" })],
+  }).measurements.dissemination;
+  expect(account).toMatchObject({ missed: 7, underWay: 0 });
+});
+
+describe("with rerouting, failed links", () => {
+  const reportOn = (generate: string, faults: object[]) =>
+    floodReport({
+      cluster: { nodes: 4, overlay: "line" },
+      network: { sites: { generate, count: 4, latency: "5 ms" }, reroute: "3 s" },
+      faults,
+    });
+  const down = (a: number, b: number, at: string, more = {}) => ({
+    at,
+    linkDown: { between: [`site-${a}`, `site-${b}`] },
+    ...more,
+  });
+
+  test.for([
+    ["line", [down(2, 3, "4 s")]],
+    ["ring", [down(2, 3, "4 s"), down(4, 1, "5 s")]],
+    ["ring", [down(4, 1, "4 s"), down(2, 3, "4 s")]],
+  ] as const)("that leave no detour split a %s: %j", ([generate, faults]) => {
+    const { metrics, measurements } = reportOn(generate, faults);
+    expect(metrics).toMatchObject({ connected: 0, "dissemination.delivered": 1 / 3 });
+    expect(measurements.topology.cut).toMatchObject({ from: [expect.any(Number)], oneWay: [false] });
+  });
+
+  test("are drawn as cut only until packets take the detour", () => {
+    const outcomes = ["5 s", "9 s"].map((at) => reportOn("ring", [down(4, 1, "3 s", { for: "1 s" }), down(2, 3, at)]));
+    expect(outcomes.map(({ metrics }) => metrics.connected)).toEqual([1, 1]);
+    expect(outcomes.map(({ measurements }) => measurements.topology.cut?.since)).toEqual([undefined, [9e9]]);
+  });
+});
+
+test.each(["19 s", "20 s", "21 s"])("a catch-up ends with the write at 20 s in a run of %s", (duration) => {
+  const { catchUp } = floodReport({
+    duration,
+    warmup: "5 s",
+    cluster: { nodes: 4, overlay: "ring" },
+    workload: [{ key: "k", from: 1, at: "5 s", every: "15 s", phase: "fixed", size: "100 B" }],
+    faults: [{ crash: 2, at: "7 s", restart: "1 s" }],
+  }).measurements.dissemination;
+  expect(catchUp.max).toBeGreaterThan(12.004e9);
+  expect(catchUp.max).toBeLessThan(12.01e9);
+});
+
+test("a cut that no datagram ran into is not blamed", () => {
+  const silent = modules["flood.mjs"].replace("host.send(", "host.id !== 2 && host.send(");
+  const causeWith = (flood: string) =>
+    whyUnconverged(
+      reportOf(
+        {
+          version: 2,
+          duration: "30 s",
+          protocol: { module: "./flood.mjs" },
+          cluster: { nodes: 3, overlay: "line" },
+          workload: [{ key: "k", from: 1, at: "10 s", size: "100 B" }],
+          faults: [linkDown(2, 3, "9 s", { for: "3 s" })],
+        },
+        { "flood.mjs": flood },
+      ),
+    );
+  expect(causeWith(modules["flood.mjs"])).toContain("the link down");
+  expect(causeWith(silent)).toMatch(/node 3 never got the update of "k" at 10 s\.$/);
+});
+
 describe("a flood along a line", () => {
   const cluster = { nodes: 6, overlay: "line" };
 
@@ -947,6 +1051,31 @@ describe("on a line of four", () => {
       expect(remarkOn({ at: "5 s", every: "10 s" })).toEqual([["remark", expect.stringMatching(/the crash recurred/)]]);
     },
   );
+
+  test("nodes that still redial across heavy loss are broken, and advised more time instead of a waiver", {
+    tags: "slow",
+  }, () => {
+    const { runs, scenario } = lineReport([{ degrade: { between: [2, 3], loss: "99 %" }, at: "5 s" }]);
+    const defectsUnder = (limits: object) =>
+      defectsOf(runs.map(withKindMetrics), {
+        ...scenario,
+        expect: scenarioOf({ duration: "30 s", cluster: { nodes: 4 }, expect: limits }).expect,
+      });
+    expect(runs[0].metrics["recovery.split"]).toBeGreaterThan(0);
+    expect(allowanceAdvice(defectsUnder({}))).toBe("try a longer `duration`");
+    expect(defectsUnder({ "dissemination.undecided": { max: 9 } })).toMatchObject([{ metric: "recovery.split" }]);
+    expect(defectsUnder({ connected: { min: "0 %" } })).toEqual([]);
+  });
+
+  test("a link that flaps is not said to have stayed down", { tags: "slow" }, () => {
+    const report = floodReport({
+      duration: "65 s",
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes: 4, overlay: "line" },
+      faults: [linkDown(2, 3, "9 s", { every: "10 s", for: "9.9 s" })],
+    });
+    expect(whyUnconverged(report)).toMatch(/the link down between node 2 and node 3 recurred until the end\.$/);
+  });
 
   test("a cut after the update is drawn only if it is permanent", () => {
     const cutBy = (more: object) => lineReport([{ ...halves, at: "25 s", ...more }]).measurements.topology.cut?.since;
