@@ -612,6 +612,91 @@ test("an update that is still on its first hop calls for time, and for no waiver
   expect(allowanceAdvice(defectsOf(runs.map(withKindMetrics), scenario))).toBe("try a longer `duration`");
 });
 
+test("a rumour whose rounds wait for a slow processor spreads as in a longer run", { tags: "slow" }, () => {
+  const deliveredIn = (duration: string) =>
+    floodReport({
+      duration,
+      warmup: "3 s",
+      seeds: [287],
+      protocol: { module: "./rumour.mjs", options: { interval: "500 ms" } },
+      cluster: { nodes: 9, overlay: "ring" },
+      workload: [{ key: "a", from: 6, at: "9.5 s", size: "50 B" }],
+      faults: [
+        { partition: [[1], ["2-9"]], at: "12 s", for: "1 s" },
+        { slow: { node: 1, factor: "x150000" }, at: "4 s" },
+      ],
+    }).metrics["dissemination.delivered"];
+  expect(deliveredIn("20 s")).toBe(deliveredIn("200 s"));
+});
+
+test.for([
+  [
+    "a node redials behind its backlog",
+    568,
+    {
+      protocol: { preset: "cockroach-25.4" },
+      cluster: { nodes: 7, overlay: "star" },
+      network: { sites: { latency: "5 ms" }, loss: "20 %" },
+      faults: [
+        { slow: { node: 3, factor: "x200000" }, at: "13 s" },
+        { slow: { node: 1, factor: "x200000" }, at: "9 s" },
+      ],
+      workload: [
+        { key: "c", from: 7, at: "13.5 s", size: "50 B" },
+        { key: "b", from: 7, at: "3.5 s", size: "50 B" },
+      ],
+    },
+  ],
+  [
+    "a relay works through one long job after another",
+    1000,
+    {
+      protocol: { preset: "cockroach-2.0" },
+      cluster: {
+        nodes: 7,
+        overlay: {
+          edges: [
+            ["1-3", "1-3"],
+            ["4-7", "4-7"],
+            [3, 4],
+          ],
+        },
+      },
+      network: { sites: { latency: "5 ms" }, loss: "20 %" },
+      faults: [
+        { slow: { node: 7, factor: "x500000" }, at: "15 s" },
+        { slow: { node: 3, factor: "x250000" }, at: "15 s" },
+      ],
+      workload: [
+        { key: "a", from: 1, at: "3.5 s", size: "50 B", every: "40 s" },
+        { key: "c", from: 7, at: "18.5 s", size: "50 B" },
+      ],
+    },
+  ],
+  [
+    "a copy on a thin link outlasts its receiver's memory",
+    994,
+    {
+      cluster: { nodes: 9 },
+      faults: [
+        { degrade: { nodes: 5, rate: "32 kbit/s" }, at: "10 s" },
+        { crash: 4, at: "7 s", restart: "3500 ms", every: "7 s" },
+      ],
+      workload: [
+        { key: "a", from: 1, at: "3.5 s", size: "50 B" },
+        { key: "b", from: 8, at: "15.5 s", size: "50 B", every: "1 s" },
+        { key: "c", from: 6, at: "16.5 s", size: "20 KiB" },
+      ],
+    },
+  ],
+] as const)("as many miss an update as in a longer run, where %s", { tags: "slow" }, ([, seed, fields]) => {
+  const missedIn = (duration: string) =>
+    floodReport({ ...fields, duration, warmup: "3 s", seeds: [seed] }).measurements.dissemination.byKey.find(
+      ({ key }) => key === "c",
+    ).deliveries.missed;
+  expect(missedIn("20 s")).toBe(missedIn("200 s"));
+});
+
 test("a flood that only ever goes down a tree has lost what a cut dropped", () => {
   const { account } = floodReport({
     cluster: { nodes: 15, overlay: "tree" },

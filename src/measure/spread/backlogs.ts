@@ -1,4 +1,4 @@
-import type { Time } from "../../kernel/time.ts";
+import { second, type Time } from "../../kernel/time.ts";
 import type { NetworkLimits } from "../../network/fabric/host-queue.ts";
 import type { Paths } from "../paths.ts";
 import type { Reach } from "../reach.ts";
@@ -7,6 +7,9 @@ import { entryOf } from "./entry-of.ts";
 import type { OverdueTraffic } from "./overdue-traffic.ts";
 import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
+
+/** No job of a healthy node is this old. */
+const clearLag = second;
 
 /** The queues of processors and of the network, in which copies of an update may still wait. */
 export class Backlogs {
@@ -65,6 +68,24 @@ export class Backlogs {
         (this.#oldestJobSince(node) <= lastFault ||
           [...(underWay.get(node) ?? [])].some(([peer, sentAt]) => sentAt <= lastFault && mayBring(peer, node))),
     );
+  }
+
+  /** Whether the network may still hold a copy of this very version, for whichever node. */
+  isInNetwork(time: Time, traffic: OverdueTraffic, version: SpreadVersion): boolean {
+    const copies = traffic.byKey.get(version.key)?.senders;
+    const mayBeCopy = ([peer, sentAt]: [number, Time]): boolean => {
+      const copy = copies?.get(peer);
+      const sentBy = copy?.value === version.valueTime ? copy.at : traffic.since;
+      return hasVersion(peer, version) && sentAt <= traffic.firstLookSince(sentBy, time);
+    };
+    return [...this.#underWayAt(time).values()].some((senders) => [...senders].some(mayBeCopy));
+  }
+
+  /** Those of `nodes` whose processors have been seen far behind since `from`. Their timers go off late. */
+  lagging(time: Time, traffic: OverdueTraffic, from: Time, nodes: readonly number[]): number[] {
+    const lag = Math.min(clearLag, (time - from) / 4);
+    for (const node of nodes) if (time - this.#oldestJobSince(node) >= lag) traffic.laggedAt.set(node, time);
+    return nodes.filter((node) => (traffic.laggedAt.get(node) ?? -Infinity) >= from);
   }
 
   /** Infinity for a processor that is idle. */

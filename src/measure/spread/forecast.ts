@@ -13,6 +13,7 @@ import type { Pace } from "../pace.ts";
 import { connectedComponents, type Paths } from "../paths.ts";
 import type { Reach } from "../reach.ts";
 import type { StateTable } from "../state-table.ts";
+import { activeHolders } from "./active-holders.ts";
 import { Backlogs } from "./backlogs.ts";
 import { entryOf } from "./entry-of.ts";
 import { nextWrites } from "./next-write.ts";
@@ -22,9 +23,6 @@ import type { SpreadVersion } from "./version.ts";
 
 /** After this many copies have arrived without effect, the receivers are taken to be rejecting the update. */
 const maxCopiesInVain = 200;
-
-/** After this many messages between nodes with and without an update, the protocol is taken not to repair it. */
-export const maxMessagesInVain = 20;
 
 /** After this many newer values have not reached a node either, the next one is not expected to. */
 const maxWritesInVain = 20;
@@ -38,8 +36,6 @@ export function nodesWithTurnsLeft(timers: Iterable<PendingTimer>, since: Time, 
   for (const { node, setAt, delay } of timers) if (setAt <= since + (turns - 1) * delay) nodes.add(node);
   return nodes;
 }
-
-type Hop = readonly [from: number, to: number];
 
 /** `lastLateArrival`: when a delivery was last made after its deadline. */
 export type Forecast = (moment: DrainMoment, lastLateArrival: Time, version: SpreadVersion) => ReadonlySet<number>;
@@ -143,7 +139,8 @@ export class SpreadForecast implements Probe {
       // Only retries count, since a key that is rewritten is forwarded for ever.
       const senders = holders.filter((node) => (sent?.get(node)?.repeatedAt ?? -Infinity) >= from || since >= from);
       const inVain = sumBy(nodes, (node) => traffic.copiesFor(node, version).arrived);
-      if (senders.length === 0 || inVain >= maxCopiesInVain) return "none";
+      if (inVain >= maxCopiesInVain) return "none";
+      if (senders.length === 0) return this.#backlogs.isInNetwork(time, traffic, version) ? "travelling" : "none";
       // Endless faults have gaps, and a holder that restarts passes the version on again.
       return this.#paths.mayConnect(senders, nodes.filter(this.#reach.runs)) ? "travelling" : "blocked";
     };
@@ -221,10 +218,18 @@ export class SpreadForecast implements Probe {
     // A repair needs no watching, so its periods count from the last start, publication or change that could delay it.
     const repairsFrom = Math.max(this.#driver.scenario.duration, this.#lastFault + this.#recovery(), lastLateArrival);
     const repairsUntil = repairsFrom + repairRounds * (this.#pace.timing.antiEntropy ?? 0);
-    if (traffic.since > from || backsOff || time < repairsUntil) return new Set([...heldUp, ...tied]);
+    // A node whose timers wait behind a backlog looks silent, but has not given up.
+    const mayRetry = this.#driver.hasOverlay || this.#pace.longestPause > 0;
+    const maySend = (node: number): boolean =>
+      (mayRetry && this.#borders(node, version, isTied)) || (node === version.origin && nextWrite > -Infinity);
+    const isSlow = this.#backlogs.lagging(time, traffic, from, this.#nodes).some(maySend);
+    if (traffic.since > from || backsOff || time < repairsUntil || isSlow) return new Set([...heldUp, ...tied]);
     if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
     // Without lasting connections, each value has a new chance.
     if (!this.#driver.hasOverlay && from <= nextWrite) return new Set([...heldUp, ...tied]);
+    // A copy on its way to any node may be passed on, since its receiver may have restarted by the time it arrives.
+    const mayRestart = endlessFaults !== undefined && obstacle === null && !paths.hasStreams;
+    if (mayRestart && this.#backlogs.isInNetwork(time, traffic, version)) return new Set([...heldUp, ...tied]);
     const stuckSince = Math.max(version.publishedAt, this.#lastFault, lastLateArrival);
     // A module may repair with any timer.
     const repairTimers = isUsersProtocol(this.#driver.scenario.protocol) ? timers?.() : [];
@@ -236,8 +241,21 @@ export class SpreadForecast implements Probe {
     const redials = (node: number): boolean =>
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
     const next = [...awaiting, ...(mayBreak ? tied.filter(redials) : [])];
-    const sources = this.#sources(traffic, version, { holders, lacking: tied, from, isLast: obstacle !== null });
+    const isLast = obstacle !== null;
+    // Nodes with lasting connections leave nothing to chance: they send an update to each peer that lacks it.
+    const senders = (): number[] =>
+      !isLast && tied.some((node) => traffic.copiesFor(node, version).at >= from) ? holders : [];
+    const sources = this.#driver.hasOverlay
+      ? senders()
+      : activeHolders(paths, traffic, version, { holders, lacking: tied, from, isLast });
     return new Set([...heldUp, ...next, ...paths.downstream([...sources, ...next], tied)]);
+  }
+
+  /** Whether the node is at either end of a working link between a holder and one of `lacking`. */
+  #borders(node: number, version: SpreadVersion, lacking: ReadonlySet<number>): boolean {
+    const leads = (from: number, to: number): boolean =>
+      hasVersion(from, version) && lacking.has(to) && this.#paths.passes(from, to);
+    return (this.#paths.neighboursOf(node) ?? this.#nodes).some((peer) => leads(node, peer) || leads(peer, node));
   }
 
   /** Minus infinity if no write of the key is worth waiting for. */
@@ -261,44 +279,6 @@ export class SpreadForecast implements Probe {
       this.#driver.hasOverlay && !this.#paths.keepsToOverlay() ? this.#reach.connected() : this.#byViews?.components;
     const ofSources = new Set(sources.map((node) => components?.get(node)));
     return nodes.filter((node) => !components?.has(node) || ofSources.has(components.get(node)));
-  }
-
-  /** The holders whose messages since `from` may yet bring the version to the nodes that lack it. */
-  #sources(
-    traffic: OverdueTraffic,
-    version: SpreadVersion,
-    { holders, lacking, from, isLast }: { holders: number[]; lacking: number[]; from: Time; isLast: boolean },
-  ): number[] {
-    // Nodes with lasting connections leave nothing to chance: they send an update to each peer that lacks it.
-    if (this.#driver.hasOverlay)
-      return !isLast && lacking.some((node) => traffic.copiesFor(node, version).at >= from) ? holders : [];
-    const paths = this.#paths;
-    const copies = traffic.byKey.get(version.key);
-    // When the wait runs out, only retries count: copies forwarded just once have taken the same paths all along. Under
-    // loss, a retry may have to wait long for a request to get through.
-    const retriedFrom = paths.isLossy() ? traffic.since : from;
-    const senders = holders.filter((node) => {
-      const sent = copies?.senders.get(node);
-      return sent !== undefined && (isLast ? sent.repeatedAt >= retriedFrom : sent.at >= from);
-    });
-    // Each newer value starts afresh, and may get past the holders at which the last one stopped.
-    if (!isLast && senders.some((node) => (copies?.senders.get(node)?.value ?? 0) > version.valueTime)) return holders;
-    if (!paths.keepsToOverlay()) return senders;
-    // Anti-entropy sends no copy before a digest has crossed the bottleneck, in the direction that the protocol needs.
-    const isActive = (node: number): boolean => (traffic.lastSent.get(node) ?? -Infinity) >= from;
-    const outward = lacking.flatMap((node) =>
-      (paths.neighboursOf(node) ?? []).filter((peer) => hasVersion(peer, version)).map((peer): Hop => [peer, node]),
-    );
-    const inward = outward.map(([holder, node]): Hop => [node, holder]);
-    const inVain = (hops: readonly Hop[]): number => sumBy(hops, ([a, b]) => traffic.arrivals.get(a)?.get(b) ?? 0);
-    // A node that asks several peers may yet pick this one.
-    const mayTake = ([a, b]: Hop): boolean => {
-      const peers = traffic.asked.get(a);
-      return isActive(a) && paths.passes(a, b) && peers !== undefined && (peers.size > 1 || peers.has(b));
-    };
-    if ([outward, inward].some((hops) => inVain(hops) < repairRounds && hops.some(mayTake))) return holders;
-    const mayRepair = !isLast && (inVain(outward) + inVain(inward) < maxMessagesInVain || paths.isLossy());
-    return mayRepair ? holders.filter(isActive) : senders;
   }
 
   /** How long nodes may need after a fault to find each other again, and to pass an update on. */

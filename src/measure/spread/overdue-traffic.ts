@@ -22,6 +22,8 @@ export class OverdueTraffic {
   readonly byKey = new Map<string, Copies>();
   /** By node and peer: when they last tried to connect. */
   readonly handshakes = new Map<number, Map<number, Time>>();
+  /** By node: when its processor was last seen to be far behind. */
+  readonly laggedAt = new Map<number, Time>();
   /** By receiver and stage of the way: when a backlog there was found gone; Infinity while it lasts. */
   readonly #cleared = new Map<number, Time[]>();
   readonly #lookedAt: Time[] = [];
@@ -56,9 +58,7 @@ export class OverdueTraffic {
    */
   isHeldUp(time: Time, node: number, sentBy: Time, backlogs: readonly Time[]): boolean {
     const cleared = entryOf(this.#cleared, node, () => []);
-    if (this.#lookedAt.at(-1) !== time) this.#lookedAt.push(time);
-    // Between two looks, a message may have passed any stage unseen.
-    let enteredBy = this.#lookedAt.find((at) => at >= sentBy) ?? time;
+    let enteredBy = this.firstLookSince(sentBy, time);
     for (const [stage, since] of backlogs.entries()) {
       if (since <= enteredBy) {
         cleared[stage] = Infinity;
@@ -68,6 +68,12 @@ export class OverdueTraffic {
       enteredBy = Math.max(enteredBy, cleared[stage] ?? -Infinity);
     }
     return false;
+  }
+
+  /** Between two looks, a message may have passed any stage unseen. `now` is the time of this look. */
+  firstLookSince(time: Time, now: Time): Time {
+    if (this.#lookedAt.at(-1) !== now) this.#lookedAt.push(now);
+    return this.#lookedAt.find((at) => at >= time) ?? now;
   }
 
   /** The copies of the version, or of a newer one, since the watch began. */

@@ -6,7 +6,7 @@ import { unproven } from "../../simulation/convergence.ts";
 import type { DrainMoment, Probe } from "../../simulation/trace.ts";
 import type { BrokenInvariant, TracedInfo } from "../../simulation/traced.ts";
 import type { Paths } from "../paths.ts";
-import { maxMessagesInVain } from "../spread/forecast.ts";
+import { maxMessagesInVain } from "../spread/active-holders.ts";
 import { formatDisagreement, type Held } from "./difference.ts";
 
 /**
