@@ -97,7 +97,8 @@ export class SteadyRates {
     const needed = shortestFit(sources, minSteadyLength, bin);
     const reason = this.#whySaturated(until);
     const subject = window.from > 0 || until < this.#run.phases.endTime ? "the measured time" : "the run";
-    const needs = roundUp(Math.max(regular + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
+    const expected = Math.max(regular, this.#unseenOpeningsOver(until));
+    const needs = roundUp(Math.max(expected + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
     const since = (time: Time) => this.#provisional(roundUp(Math.max(rest, time, isSettled ? 0 : to / 2), bin), to);
     return {
       traffic: since(workload.over) ?? since(Math.min(workload.begun, to - bin)),
@@ -164,6 +165,14 @@ export class SteadyRates {
       begun: latest(all.map(({ at }) => at)),
       over: latest([...all.map(({ over }) => over), oneOffs.length > 0 ? this.#afterCopies(latest(oneOffs), to) : 0]),
     };
+  }
+
+  /** If the run ended amid the first updates of an item, only the deadline tells how long the last of them take. */
+  #unseenOpeningsOver(until: Time): Time {
+    return this.#rhythm.openings.reduce((latest, { at, transient }) => {
+      if (transient === null || at >= until || transient.until < this.#run.phases.endTime) return latest;
+      return Math.max(latest, transient.until + this.#deadlines.delivery + transient.lingers);
+    }, 0);
   }
 
   /** Duplicates and retransmissions outlast the last delivery. They show as bins that are fuller than any later on. */

@@ -98,6 +98,19 @@ test.for([
   expect([state.traffic?.from, steadyRate(state)]).toEqual([from && from * s, undefined]);
 });
 
+test.for([
+  // The last update's time, 11 s to deliver it unless the run saw that, a window of 4 s and a bin, rounded up to fives.
+  [110, 130],
+  [100, 120],
+  [99, 105],
+])("a burst that ends at %i s, in a run of 100 s, asks for %i s", ([end, needs]) => {
+  const burst = { count: 2, spacing: `${end - 90} s` };
+  const workload = [{ key: "k:{seq}", from: 1, size: "1 kB", at: "90 s", burst }];
+  const scenario = clusterOf(2, { duration: "200 s", workload });
+  const disturbances = [{ at: 90 * s, over: end * s, isOneOff: true }];
+  expect(steady({ scenario, disturbances, timing: { round: 10 * s } }).unsteady.needs).toBe(needs * s);
+});
+
 const changing = (first: number, last: number) => ({ rateFrom: (from: number) => (from < 50 * s ? first : last) });
 const unknownIn = (cluster: object) => ({
   phases: { known: null },

@@ -10,7 +10,9 @@ import { isCut } from "../../scenario/faults/kinds.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol/settings.ts";
+import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { rhythmOf } from "../../scenario/timeline/periods.ts";
 import { hasOwnCode } from "../../scenario/timeline/warm-up.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { Baseline } from "./baseline.ts";
@@ -362,6 +364,16 @@ const corrections: readonly Correction[] = [
     reason: "rates are not steady while a timer of your own code has never fired",
     changes: /^steady\.needs$/,
     affects: (scenario) => scenario.warmup !== undefined && hasOwnCode(scenario),
+  },
+  {
+    since: "0.7.0",
+    reason: "the duration for a steady rate allows for first updates that the run was too short to publish",
+    changes: /^steady\.needs$/,
+    affectsRun: ({ metrics }) => Boolean(metrics["steady.needs"]),
+    affects: (scenario) =>
+      rhythmOf(scenario, protocolTiming(scenario)).openings.some(
+        ({ transient }) => transient !== null && transient.until >= scenario.duration,
+      ),
   },
   {
     since: "0.7.0",
