@@ -9,7 +9,7 @@ import { hasVersion } from "./sequence.ts";
 import type { SpreadVersion } from "./version.ts";
 
 /** No job of a healthy node is this old. */
-const clearLag = second;
+const unhealthyJobAge = second;
 
 /** The queues of processors and of the network, in which copies of an update may still wait. */
 export class Backlogs {
@@ -76,14 +76,14 @@ export class Backlogs {
     const mayBeCopy = ([peer, sentAt]: [number, Time]): boolean => {
       const copy = copies?.get(peer);
       const sentBy = copy?.value === version.valueTime ? copy.at : traffic.since;
-      return hasVersion(peer, version) && sentAt <= traffic.firstLookSince(sentBy, time);
+      return hasVersion(peer, version) && sentAt <= traffic.firstCheckSince(sentBy, time);
     };
     return [...this.#underWayAt(time).values()].some((senders) => [...senders].some(mayBeCopy));
   }
 
   /** Those of `nodes` whose processors have been seen far behind since `from`. Their timers go off late. */
   lagging(time: Time, traffic: OverdueTraffic, from: Time, nodes: readonly number[]): number[] {
-    const lag = Math.min(clearLag, (time - from) / 4);
+    const lag = Math.min(unhealthyJobAge, (time - from) / 4);
     for (const node of nodes) if (time - this.#oldestJobSince(node) >= lag) traffic.laggedAt.set(node, time);
     return nodes.filter((node) => (traffic.laggedAt.get(node) ?? -Infinity) >= from);
   }

@@ -43,6 +43,19 @@ export type Forecast = (moment: DrainMoment, lastLateArrival: Time, version: Spr
 /** Whether a version is still sent or rewritten and, if so, whether its copies have a path to any of these nodes. */
 export type CopyWatch = (time: Time, version: SpreadVersion, nodes: number[]) => "none" | "blocked" | "travelling";
 
+/** A version that some nodes still lack after its deadline. */
+interface Overdue {
+  readonly moment: DrainMoment;
+  readonly version: SpreadVersion;
+  readonly holders: number[];
+  readonly lacking: number[];
+  /** Minus infinity if no write of its key is worth waiting for. */
+  readonly nextWrite: Time;
+  /** Only traffic since then shows that copies still travel. */
+  readonly from: Time;
+  readonly lastLateArrival: Time;
+}
+
 /**
  * Tells from the run which nodes may still get an update that is overdue, since an estimated deadline knows nothing of
  * bottlenecks, backlogs or repairs. It looks at messages only from then on, so a run without losses pays nothing.
@@ -163,8 +176,8 @@ export class SpreadForecast implements Probe {
     // Holders may have stopped passing the version on, while newer ones come from its publisher.
     return [holders, holders.filter((node) => node === version.origin)].flatMap((sources) => {
       const reachable = this.#paths.downstream(sources, lacking);
-      const tied = new Set(this.#tiedTo(time, sources, reachable));
-      return reachable.filter((node) => !tied.has(node) || (hasOverlay && restarting.has(node)));
+      const connected = new Set(this.#connectedTo(time, sources, reachable));
+      return reachable.filter((node) => !connected.has(node) || (hasOverlay && restarting.has(node)));
     });
   }
 
@@ -177,15 +190,42 @@ export class SpreadForecast implements Probe {
   }
 
   #mayReach(
-    { time, faultsOverSince, endlessFaults, obstacle, timers }: DrainMoment,
+    moment: DrainMoment,
     lastLateArrival: Time,
     version: SpreadVersion,
     watch: (time: Time) => OverdueTraffic,
   ): Set<number> {
+    const { time, faultsOverSince, obstacle } = moment;
     const paths = this.#paths;
     const { holders, lacking } = this.#survey(version);
     const reachable = paths.downstream(holders, lacking);
     const nextWrite = obstacle === null ? this.#nextWriteOf(version, faultsOverSince ?? time) : -Infinity;
+    const from = time - this.#patience(holders.length);
+    const overdue = { moment, version, holders, lacking, nextWrite, from, lastLateArrival };
+    const heldUp = this.#heldUpByFaults(overdue, reachable);
+    if (time <= this.#lastFault + this.#recovery() || lastLateArrival >= from)
+      return new Set([...heldUp, ...reachable]);
+    if (reachable.length === 0) return new Set(heldUp);
+    // An attempt to reconnect may pick a peer that is really down.
+    const mayRejoin = time <= this.#lastFault + repairRounds * (this.#pace.timing.reconnect ?? 0);
+    const connected = paths.strainsConnections() || mayRejoin ? reachable : this.#connectedTo(time, holders, reachable);
+    const traffic = watch(time);
+    const queued = this.#backlogs.holdingUp(time, traffic, version, holders, reachable);
+    // A copy in a queue outlives the connection or the membership that it was sent under.
+    const isConnected = new Set(connected);
+    const disconnected = queued.filter((node) => !isConnected.has(node));
+    heldUp.push(...disconnected, ...paths.downstream(disconnected, lacking));
+    if (connected.length === 0) return new Set(heldUp);
+    if (this.#isTooEarlyToTell(overdue, traffic, isConnected)) return new Set([...heldUp, ...connected]);
+    if (sumBy(connected, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
+    if (this.#hasAnotherChance(overdue, traffic, connected)) return new Set([...heldUp, ...connected]);
+    return new Set([...heldUp, ...this.#stillServed(overdue, traffic, connected, queued)]);
+  }
+
+  /** The nodes that may get the version once a fault ends, its publisher rewrites it, or an old queue drains. */
+  #heldUpByFaults({ moment, version, holders, lacking, nextWrite }: Overdue, reachable: number[]): number[] {
+    const { time, faultsOverSince, endlessFaults, obstacle } = moment;
+    const paths = this.#paths;
     // A publisher that has lost the version replaces it with its next write.
     const isRewritten = !hasVersion(version.origin, version) && time <= nextWrite;
     // The fault that is in the way may be one that has yet to end.
@@ -193,62 +233,64 @@ export class SpreadForecast implements Probe {
     const mayHeal = faultsOverSince === null && mayEnd && (holders.length > 0 || isRewritten);
     const isReachable = new Set(reachable);
     const outlived = this.#backlogs.outliving(this.#lastFault, time, version, lacking);
-    const heldUp = [
+    return [
       ...(mayHeal ? lacking.filter((node) => !isReachable.has(node)) : []),
       ...(isRewritten ? paths.downstream([version.origin], lacking) : []),
       ...outlived,
       ...paths.downstream(outlived, lacking),
     ];
-    const from = time - this.#patience(holders.length);
-    if (time <= this.#lastFault + this.#recovery() || lastLateArrival >= from)
-      return new Set([...heldUp, ...reachable]);
-    if (reachable.length === 0) return new Set(heldUp);
-    const mayBreak = paths.strainsConnections();
-    // An attempt to reconnect may pick a peer that is really down.
-    const mayRejoin = time <= this.#lastFault + repairRounds * (this.#pace.timing.reconnect ?? 0);
-    const tied = mayBreak || mayRejoin ? reachable : this.#tiedTo(time, holders, reachable);
-    const traffic = watch(time);
-    const awaiting = this.#backlogs.holdingUp(time, traffic, version, holders, reachable);
-    // A copy in a queue outlives the connection or the membership that it was sent under.
-    const isTied = new Set(tied);
-    const untied = awaiting.filter((node) => !isTied.has(node));
-    heldUp.push(...untied, ...paths.downstream(untied, lacking));
-    if (tied.length === 0) return new Set(heldUp);
-    const backsOff = paths.hasStreams && time <= this.#backsOffUntil + this.#pace.deadlines.delivery;
+  }
+
+  /** Whether silence proves nothing yet: the watch is young, a back-off or a repair is pending, or a sender lags. */
+  #isTooEarlyToTell(overdue: Overdue, traffic: OverdueTraffic, connected: ReadonlySet<number>): boolean {
+    const { moment, version, nextWrite, from, lastLateArrival } = overdue;
+    const { time } = moment;
+    const backsOff = this.#paths.hasStreams && time <= this.#backsOffUntil + this.#pace.deadlines.delivery;
     // A repair needs no watching, so its periods count from the last start, publication or change that could delay it.
     const repairsFrom = Math.max(this.#driver.scenario.duration, this.#lastFault + this.#recovery(), lastLateArrival);
     const repairsUntil = repairsFrom + repairRounds * (this.#pace.timing.antiEntropy ?? 0);
     // A node whose timers wait behind a backlog looks silent, but has not given up.
     const mayRetry = this.#driver.hasOverlay || this.#pace.longestPause > 0;
     const maySend = (node: number): boolean =>
-      (mayRetry && this.#borders(node, version, isTied)) || (node === version.origin && nextWrite > -Infinity);
+      (mayRetry && this.#borders(node, version, connected)) || (node === version.origin && nextWrite > -Infinity);
     const isSlow = this.#backlogs.lagging(time, traffic, from, this.#nodes).some(maySend);
-    if (traffic.since > from || backsOff || time < repairsUntil || isSlow) return new Set([...heldUp, ...tied]);
-    if (sumBy(tied, (node) => traffic.copiesFor(node, version).arrived) >= maxCopiesInVain) return new Set(heldUp);
+    return traffic.since > from || backsOff || time < repairsUntil || isSlow;
+  }
+
+  /** Whether a next value, a copy in flight or a module's timer may yet reach any of `connected`. */
+  #hasAnotherChance(overdue: Overdue, traffic: OverdueTraffic, connected: number[]): boolean {
+    const { moment, version, holders, nextWrite, from, lastLateArrival } = overdue;
+    const { time, endlessFaults, obstacle, timers } = moment;
     // Without lasting connections, each value has a new chance.
-    if (!this.#driver.hasOverlay && from <= nextWrite) return new Set([...heldUp, ...tied]);
+    if (!this.#driver.hasOverlay && from <= nextWrite) return true;
     // A copy on its way to any node may be passed on, since its receiver may have restarted by the time it arrives.
-    const mayRestart = endlessFaults !== undefined && obstacle === null && !paths.hasStreams;
-    if (mayRestart && this.#backlogs.isInNetwork(time, traffic, version)) return new Set([...heldUp, ...tied]);
+    const mayRestart = endlessFaults !== undefined && obstacle === null && !this.#paths.hasStreams;
+    if (mayRestart && this.#backlogs.isInNetwork(time, traffic, version)) return true;
     const stuckSince = Math.max(version.publishedAt, this.#lastFault, lastLateArrival);
     // A module may repair with any timer.
     const repairTimers = isUsersProtocol(this.#driver.scenario.protocol) ? timers?.() : [];
     // Any number of repairs can be lost.
-    const turns = paths.isLossy() ? Infinity : repairRounds;
+    const turns = this.#paths.isLossy() ? Infinity : repairRounds;
     // When the wait runs out, a timer that has had a turn in vain is no evidence any more.
     const waking = nodesWithTurnsLeft(repairTimers ?? [], stuckSince, obstacle === null ? turns : 1);
-    if ([...holders, ...tied].some((node) => waking.has(node))) return new Set([...heldUp, ...tied]);
+    return [...holders, ...connected].some((node) => waking.has(node));
+  }
+
+  /** The nodes for which a copy is `queued`, that redial a holder, or that lie beyond a holder that still sends. */
+  #stillServed(overdue: Overdue, traffic: OverdueTraffic, connected: number[], queued: number[]): number[] {
+    const { moment, version, holders, from } = overdue;
+    const paths = this.#paths;
     const redials = (node: number): boolean =>
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
-    const next = [...awaiting, ...(mayBreak ? tied.filter(redials) : [])];
-    const isLast = obstacle !== null;
+    const next = [...queued, ...(paths.strainsConnections() ? connected.filter(redials) : [])];
+    const isLast = moment.obstacle !== null;
     // Nodes with lasting connections leave nothing to chance: they send an update to each peer that lacks it.
     const senders = (): number[] =>
-      !isLast && tied.some((node) => traffic.copiesFor(node, version).at >= from) ? holders : [];
+      !isLast && connected.some((node) => traffic.copiesFor(node, version).at >= from) ? holders : [];
     const sources = this.#driver.hasOverlay
       ? senders()
-      : activeHolders(paths, traffic, version, { holders, lacking: tied, from, isLast });
-    return new Set([...heldUp, ...next, ...paths.downstream([...sources, ...next], tied)]);
+      : activeHolders(paths, traffic, version, { holders, lacking: connected, from, isLast });
+    return [...next, ...paths.downstream([...sources, ...next], connected)];
   }
 
   /** Whether the node is at either end of a working link between a holder and one of `lacking`. */
@@ -267,7 +309,7 @@ export class SpreadForecast implements Probe {
   }
 
   /** Those of `nodes` that the protocol's own connections or views join to any of `sources`; all if it has neither. */
-  #tiedTo(time: Time, sources: readonly number[], nodes: number[]): number[] {
+  #connectedTo(time: Time, sources: readonly number[], nodes: number[]): number[] {
     if (nodes.length === 0) return nodes;
     const knows = this.#knows;
     if (knows && this.#byViews?.time !== time)

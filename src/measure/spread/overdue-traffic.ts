@@ -26,7 +26,7 @@ export class OverdueTraffic {
   readonly laggedAt = new Map<number, Time>();
   /** By receiver and stage of the way: when a backlog there was found gone; Infinity while it lasts. */
   readonly #cleared = new Map<number, Time[]>();
-  readonly #lookedAt: Time[] = [];
+  readonly #checkedAt: Time[] = [];
 
   constructor(since: Time) {
     this.since = since;
@@ -58,7 +58,7 @@ export class OverdueTraffic {
    */
   isHeldUp(time: Time, node: number, sentBy: Time, backlogs: readonly Time[]): boolean {
     const cleared = entryOf(this.#cleared, node, () => []);
-    let enteredBy = this.firstLookSince(sentBy, time);
+    let enteredBy = this.firstCheckSince(sentBy, time);
     for (const [stage, since] of backlogs.entries()) {
       if (since <= enteredBy) {
         cleared[stage] = Infinity;
@@ -70,10 +70,10 @@ export class OverdueTraffic {
     return false;
   }
 
-  /** Between two looks, a message may have passed any stage unseen. `now` is the time of this look. */
-  firstLookSince(time: Time, now: Time): Time {
-    if (this.#lookedAt.at(-1) !== now) this.#lookedAt.push(now);
-    return this.#lookedAt.find((at) => at >= time) ?? now;
+  /** Between two checks, a message may have passed any stage unseen. `now` is the time of this check. */
+  firstCheckSince(time: Time, now: Time): Time {
+    if (this.#checkedAt.at(-1) !== now) this.#checkedAt.push(now);
+    return this.#checkedAt.find((at) => at >= time) ?? now;
   }
 
   /** The copies of the version, or of a newer one, since the watch began. */
