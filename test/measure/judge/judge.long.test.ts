@@ -73,8 +73,10 @@ function judge(lines, { nodes, ttl, outage, hidesExpired }, deadline: number) {
       }
       const isCurrent = update.at + ttl > end && counted.findLast(({ key }) => key === update.key) === update;
       if (!isBeforeReturn || !outage.returns || !isCurrent) continue;
-      if (copies.some((copy) => copy.node === node && copy.at > downAt)) outcome.done++;
-      else if (!copies.some((copy) => copy.node === node)) outcome.missed++;
+      // A delivery counts once, even if the node has to get the update again after its restart.
+      const own = copies.filter((copy) => copy.node === node);
+      if (own.length === 0) outcome.missed++;
+      else if (own.every((copy) => copy.at > downAt)) outcome.done++;
     }
     return outcome;
   });
