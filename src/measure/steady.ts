@@ -1,7 +1,7 @@
 import { sumBy } from "../kernel/sum.ts";
 import { type Duration, roundUp, second, type Time } from "../kernel/time.ts";
 import { formatBytes, formatDuration } from "../kernel/units.ts";
-import type { Timing } from "../protocols/timing.ts";
+import type { PeriodicTraffic, Timing } from "../protocols/timing.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { type AccountDeadlines, derivedDeadlines } from "../scenario/timeline/deadlines.ts";
 import {
@@ -13,7 +13,6 @@ import {
   rhythmOf,
   shortestFit,
   slowestPeriod,
-  type TrafficSource,
 } from "../scenario/timeline/periods.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
@@ -37,6 +36,8 @@ export interface TrafficRecord {
   readonly isSaturated: boolean;
   /** Whether the overlay ends with more links than a tree. */
   readonly hasSpareLinks: boolean;
+  /** The links at the end, as a multiple of those before the first fault, or of a tree's if it had fewer. */
+  readonly linkGrowth: number;
   readonly disturbances: readonly Disturbance[];
   between(from: Time, to: Time): Traffic;
 }
@@ -99,13 +100,11 @@ export class SteadyRates {
     const subject = window.from > 0 || until < this.#run.phases.endTime ? "the measured time" : "the run";
     const expected = Math.max(regular, this.#unseenOpeningsOver(until));
     const needs = roundUp(Math.max(expected + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
+    const slowest = this.#culling(until) ?? misfit(sources, Math.max(minSteadyLength, to - from));
     const since = (time: Time) => this.#provisional(roundUp(Math.max(rest, time, isSettled ? 0 : to / 2), bin), to);
     return {
       traffic: since(workload.over) ?? since(Math.min(workload.begun, to - bin)),
-      unsteady:
-        reason === null
-          ? { reason: tooShort(subject, misfit(sources, Math.max(minSteadyLength, to - from))), needs }
-          : { reason, needs: null },
+      unsteady: reason === null ? { reason: tooShort(subject, slowest), needs } : { reason, needs: null },
     };
   }
 
@@ -151,6 +150,7 @@ export class SteadyRates {
       rest,
       started + this.#timing.warmUp,
       fault === null ? 0 : this.#repairedAt(settled ?? fault, until),
+      (settled ?? fault ?? 0) + (this.#culling(until)?.period ?? 0),
       settled !== null ? 0 : fault === null ? started + join + delivery : fault + detection,
     );
     return { rest, regular, isSettled: settled !== null };
@@ -199,6 +199,14 @@ export class SteadyRates {
       Math.min(until, rest + pruning + coolDown),
     );
     return Math.max(rest, hasSpareLinks ? rest + pruning : (changed ?? 0)) + coolDown;
+  }
+
+  /** Faults can leave an overlay denser than it stays. */
+  #culling(until: Time): PeriodicTraffic | undefined {
+    const { phases, linkGrowth } = this.#run;
+    const period = this.#timing.culling;
+    const isDue = period !== undefined && linkGrowth > maxDrift && until === phases.endTime;
+    return isDue ? { name: "the culling of surplus connections", period } : undefined;
   }
 
   /** The rate over whole periods of the traffic that is fast enough for the time there is. */
@@ -319,7 +327,7 @@ export function formatUnsteady(
   return `${reason}; ${advice.join(" and ") || `run until ${time}`}`;
 }
 
-function tooShort(subject: string, slowest: TrafficSource | undefined): string {
+function tooShort(subject: string, slowest: PeriodicTraffic | undefined): string {
   const period = slowest ? `, given ${slowest.name} (${formatDuration(slowest.period)})` : "";
   return `${subject} is too short for a long-term rate${period}`;
 }

@@ -24,6 +24,8 @@ export interface Timing {
   readonly coolDown?: Duration;
   /** How long the spare links that a repair leaves may last. Absent: they are not pruned. */
   readonly pruning?: Duration;
+  /** How long nodes take to drop the surplus links of an overlay that faults have made denser. */
+  readonly culling?: Duration;
   readonly periodic: readonly PeriodicTraffic[];
   /** Whether an update is never sent again once it has spread, so that traffic does not grow with what nodes hold. */
   readonly sendsOnce?: boolean;

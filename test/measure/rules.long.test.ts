@@ -5,7 +5,7 @@ import { deadlinesOf } from "../../src/scenario/timeline/deadlines.ts";
 import { steadyDuration } from "../../src/scenario/timeline/duration.ts";
 import fc, { cases } from "../property.ts";
 import { measure, run } from "../running.ts";
-import { isRelease } from "../tier.ts";
+import { isRelease, sampleSeeds } from "../tier.ts";
 import { referenceDeliveries, referenceDetections, sizeStep } from "./reference-account.ts";
 import { reportOf, scenarioOf } from "./support.ts";
 
@@ -268,4 +268,23 @@ test("a push/pull that is small beside the broadcasts is not waited for", () => 
   expect(unsteady).toBeUndefined();
   expect(steady.wireBytesPerSecond / bytesIn("120 s", "3 s").steady.wireBytesPerSecond).toBeCloseTo(1, 1);
   expect(bytesIn("25 s", "10 s").unsteady.reason).toContain("push/pull");
+});
+
+test("after a partition, the advised duration gives rates within 15 % of the long-term ones on average", () => {
+  const ratios = sampleSeeds(isRelease ? 12 : 4).map((seed) => {
+    const bytesIn = (seconds: number) =>
+      reportOf({
+        version: 2,
+        seed,
+        duration: `${seconds} s`,
+        cluster: { nodes: 20 },
+        network: { sites: { names: ["eu", "us"], latency: "40 ms" } },
+        workload: [{ key: "k:{node}", from: "all", every: "10 s", size: "64 B" }],
+        faults: [{ partition: [["eu"], ["us"]], at: "20 s", for: "10 s" }],
+      }).measurements.bytes;
+    const short = bytesIn(60);
+    const { steady } = short.unsteady?.needs ? bytesIn(short.unsteady.needs / 1e9) : short;
+    return steady.wireBytesPerSecond / bytesIn(600).steady.wireBytesPerSecond;
+  });
+  expect(Math.abs(ratios.reduce((a, b) => a + b) / ratios.length - 1)).toBeLessThan(0.15);
 });

@@ -58,6 +58,7 @@ test("a steady state has the rates of whole bins", () => {
   });
 });
 
+const culls = { culling: 60 * s };
 const repairs = { coolDown: 2 * s, pruning: 6 * s };
 const once = clusterOf(2, { workload: [{ key: "k", from: 1, size: "1 kB", at: "50 s" }] });
 
@@ -79,6 +80,10 @@ test.for([
   ["after they were pruned", 42, { phases: fault, timing: repairs }],
   ["regardless of a later change", 35, { phases: fault, timing: { ...repairs, pruning: 5 * s } }],
   ["regardless of pruning in an earlier window", 35, { phases: fault, timing: repairs, window: { to: 99 * s } }],
+  ["after a denser overlay was culled", 93, { phases: fault, timing: culls, linkGrowth: 1.16 }],
+  ["regardless of culling if it is hardly denser", 33, { phases: fault, timing: culls, linkGrowth: 1.15 }],
+  ["regardless of a denser one that stays", 33, { phases: fault, linkGrowth: 2 }],
+  ["regardless of culling after a window", 33, { phases: fault, timing: culls, linkGrowth: 2, window: { to: 99 * s } }],
 ])("it begins %s", ([, from, options]) => {
   const state = steady(options);
   expect([state.traffic.from, steadyRate(state)]).toEqual([from * s, 100]);
@@ -109,6 +114,13 @@ test.for([
   const scenario = clusterOf(2, { duration: "200 s", workload });
   const disturbances = [{ at: 90 * s, over: end * s, isOneOff: true }];
   expect(steady({ scenario, disturbances, timing: { round: 10 * s } }).unsteady.needs).toBe(needs * s);
+});
+
+test("a run that ends before surplus connections were culled says so", () => {
+  expect(steady({ phases: fault, timing: { culling: 70 * s }, linkGrowth: 2 }).unsteady).toEqual({
+    reason: "the run is too short for a long-term rate, given the culling of surplus connections (1 min 10 s)",
+    needs: 110 * s,
+  });
 });
 
 const changing = (first: number, last: number) => ({ rateFrom: (from: number) => (from < 50 * s ? first : last) });

@@ -367,6 +367,12 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
+    reason: "rates are not steady until nodes have had time to cull the connections that faults added",
+    changes: /^(?:steady\.|recovery\.bytes)/,
+    affects: (scenario) => scenario.faults.length > 0 && protocolTiming(scenario).culling !== undefined,
+  },
+  {
+    since: "0.7.0",
     reason: "the duration for a steady rate allows for first updates that the run was too short to publish",
     changes: /^steady\.needs$/,
     affectsRun: ({ metrics }) => Boolean(metrics["steady.needs"]),

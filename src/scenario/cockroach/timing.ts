@@ -42,6 +42,10 @@ export function cockroachTiming(scenario: Scenario): Timing {
       !cluster.overlay &&
       !policies.has("regional") &&
       !policies.has("custom") && { pruning: (pruneEvery * timingOf(failureTimeout).sentinelTtl) / 2 }),
+    // After one interval, the rate can still be 18 % above its long-term value.
+    ...(!isLibraryCluster(scenario) &&
+      !cluster.overlay &&
+      policies.has("shipped") && { culling: 2 * own.cullInterval }),
     periodic: [
       ...all.map(({ clientsInterval }) => ({
         name: "the clients keys",
