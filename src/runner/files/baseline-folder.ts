@@ -3,7 +3,13 @@ import { join, resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { readTextFile, sizeLimit } from "../../node/files/read-file.ts";
-import { type Baseline, BaselineError, parseBaseline, serializeBaseline } from "../../report/check/baseline.ts";
+import {
+  type Baseline,
+  BaselineError,
+  parseBaseline,
+  recordedByOf,
+  serializeBaseline,
+} from "../../report/check/baseline.ts";
 import {
   type BaselineTable,
   parseBaselineTable,
@@ -50,6 +56,11 @@ export class BaselineFolder {
     const recorded = parseBaseline(text);
     if (recorded.scenario === scenario) return recorded;
     throw new BaselineError(`it belongs to another scenario, ${recorded.scenario}`);
+  }
+
+  /** The command that recorded a scenario's baseline file; null without one. Throws `BaselineError`. */
+  recordedBy(scenario: string): string | null {
+    return this.isInTable(scenario) ? null : recordedByOf(this.#text(this.#nameOf(scenario)) ?? "");
   }
 
   isInTable(scenario: string): boolean {
