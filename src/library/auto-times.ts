@@ -28,10 +28,11 @@ export function timedForCode(scenario: Scenario, withCode: (scenario: Scenario) 
 /** The scenario with its baseline's `auto` values. Throws `BaselineError`. */
 export function timedAsRecorded(scenario: Scenario, baseline: Baseline | null): Scenario {
   const recorded = recordedSettings(scenario, baseline);
-  if (hasOutgrown(scenario, baseline)) throw new BaselineError(formatOutgrown(scenario, recorded));
   try {
-    return withSettings(scenario, recorded);
+    const pinned = withSettings(scenario, recorded);
+    if (!hasOutgrown(scenario, pinned)) return pinned;
   } catch (error) {
-    throw error instanceof ScenarioError ? new BaselineError(formatOutgrown(scenario, recorded)) : error;
+    if (!(error instanceof ScenarioError)) throw error;
   }
+  throw new BaselineError(formatOutgrown(scenario, recorded));
 }

@@ -19,11 +19,13 @@ workload: [{ key: k, from: 1, at: 20 s, size: 10 B }]
 const baselineWith = (auto) => ({ runs: [{ seed: 1 }], inputs: { auto } });
 
 describe("check", () => {
-  function planned(auto, update = false) {
+  function checkWith(auto, update = false) {
     const folder = { fileOf: String, isInTable: () => false, read: () => baselineWith(auto), shown: null };
     const request = { files: ["s.yaml"], overrides: [], baselines: null, update };
-    return planChecks(request, folder, { cwd: folderWith({ "s.yaml": text }) })[0].loaded.scenario;
+    return planChecks(request, folder, { cwd: folderWith({ "s.yaml": text }) })[0];
   }
+
+  const planned = (auto, update = false) => checkWith(auto, update).loaded.scenario;
 
   test("repeats the baseline's duration, even if the warm-up is still the same", () => {
     const { warmup } = parseScenario(text);
@@ -33,6 +35,12 @@ describe("check", () => {
   test("chooses its times afresh when it records", () => {
     const { warmup, duration } = parseScenario(text);
     expect(planned({ warmup: 17 * second, duration: 777 * second }, true)).toMatchObject({ warmup, duration });
+  });
+
+  test("knows when recording again would choose another duration", () => {
+    const { duration } = parseScenario(text);
+    const checks = [duration, duration + second].map((recorded) => checkWith({ duration: recorded }));
+    expect(checks.map(({ hasOldDuration }) => hasOldDuration)).toEqual([false, true]);
   });
 
   test("refuses a baseline that ends just as an update is due", () => {
@@ -51,6 +59,25 @@ test("a baseline must last beyond three mean intervals of a churn", () => {
   const churning = parseScenario(`${text}faults: [{ at: 10 s, churn: { nodes: all, every: 10 s, down: 1 s } }]`);
   expect(timedAsRecorded(churning, baselineWith({ duration: 41 * second })).duration).toBe(41 * second);
   expect(() => timedAsRecorded(churning, baselineWith({ duration: 40 * second }))).toThrow("no longer fits");
+});
+
+test("a baseline must cover the first period of a key with a random phase", () => {
+  const baseline = baselineWith({ warmup: second, duration: 31 * second });
+  const timed = (item: string) =>
+    timedAsRecorded(parseScenario(text.replace("from: 1, at: 20 s", `from: all, ${item}`)), baseline);
+  for (const item of ["every: 30 s", "every: 6 h, phase: fixed"]) expect(timed(item).duration).toBe(31 * second);
+  for (const item of ["every: 31 s", "every: 6 h", "every: 30 s, at: 2 s, phase: random"])
+    expect(() => timed(item)).toThrow("no longer fits");
+});
+
+test.for([
+  ["warmup: 5 s", 33],
+  ["warmup: 2 s", 30],
+  ["warmup: 1 s", 30],
+  ["", 30],
+])("with a baseline of 2 s and 30 s, %j runs for %i s", ([warmup, duration]) => {
+  const baseline = baselineWith({ warmup: 2 * second, duration: 30 * second });
+  expect(timedAsRecorded(parseScenario(text + warmup), baseline).duration).toBe(duration * second);
 });
 
 test("compare gives both sides the longer duration, also if `auto` was set for both", () => {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { assertScenario, loadScenario, simulateAll } from "../../src/index.ts";
@@ -147,10 +147,38 @@ test("a scenario that has outgrown its baseline's duration does not pass", async
   });
   for (const edit of [
     "workload.0.at=1min",
+    "workload=[{ key: 'rare:{node}', from: all, every: 6 h, size: 1 MiB }]",
     "faults=[{ at: 3 s, churn: { every: 5 min, down: 10 min } }]",
     "workload=[{ replay: late.csv }]",
   ])
     expect(await check("--set", edit)).toMatchObject({ code: 2, err: expect.stringContaining("no longer fits") });
+});
+
+const star = `version: 2
+seeds: 2
+cluster: { nodes: 4, overlay: star }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: x, from: 2, every: 1 s, size: 100 B }]
+`;
+
+test("the advice for a cluster that is meant to break leads to a check that passes", async () => {
+  const folder = folderWith({ "a.yaml": star });
+  const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", "--no-html", ...args]);
+  await check("--update");
+  appendFileSync(join(folder, "a.yaml"), "faults: [{ at: 3 s, crash: 1 }]\n");
+  expect(await check()).toMatchObject({ code: 1, out: expect.stringContaining("record the baseline again") });
+  const [line] = /expect: \{[^`]*/.exec((await check("--update")).out);
+  appendFileSync(join(folder, "a.yaml"), line);
+  expect([(await check("--update")).code, (await check("--strict")).code]).toEqual([0, 0]);
+});
+
+test("recording warns if it takes the baseline of another file that still exists", async () => {
+  const folder = folderWith({ "a b.yaml": `name: one\n${star}`, "copy.yaml": `name: one\n${star}` });
+  const record = async (file: string) => (await gossipsim(folder, ["check", file, "--update", "--no-html"])).err;
+  for (const file of ["a b.yaml", "./a b.yaml"]) expect(await record(file)).not.toContain("warning");
+  expect(await record("copy.yaml")).toMatch(/replaces reports\/baselines\/one.yaml, the baseline of (\.\/)?a b.yaml;/);
+  rmSync(join(folder, "copy.yaml"));
+  expect(await record("a b.yaml")).not.toContain("warning");
 });
 
 test("a postponed first write is no improvement, and a timer that never fired is named", async () => {

@@ -74,6 +74,14 @@ test.each([
   expect([defectsIn(allowed), allowed.verdicts.filter(({ met }) => !met)]).toEqual([[], []]);
 });
 
+test("a limit is advised only for the duration that will be recorded", () => {
+  const defects = [
+    { metric: "dissemination.delivered", severity: 1, allowance: "dissemination.delivered: { min: 9 % }" },
+  ];
+  expect(allowanceAdvice(defects)).toContain("add `expect: { dissemination.delivered: { min: 9 % } }`");
+  expect(allowanceAdvice(defects, { hasOldDuration: true })).toMatch(/^[^%]*record the baseline again[^%]*$/);
+});
+
 test("a node that is awaited in vain is broken, and the advice is more time", { tags: "slow" }, () => {
   const fields = {
     ...line,

@@ -49,7 +49,8 @@ export async function assertScenario(
   const { loaded, origin } = plain === written ? own : prepared(plain, options);
   const { scenario } = loaded;
   const commands = { replay: (seed: number) => replayCommand(scenario, origin, seed, cwd), record: updateCommand };
-  const check = { loaded, baseline, commands, inputs: inputsOf(scenario, cwd), original: null };
+  const hasOldDuration = plain.duration !== written.duration;
+  const check = { loaded, baseline, commands, inputs: inputsOf(scenario, cwd), original: null, hasOldDuration };
   const result = await runCheck(check, folder, { ...options, update });
   const message = failureMessage(scenario, result, { ...options, update });
   if (message !== null) throw failure(message, result.cause);

@@ -9,7 +9,10 @@ import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { autoValuesOf, hasAutoFields, isAuto, pinnedSettings } from "../../scenario/timeline/auto-settings.ts";
 import { lastScheduled } from "../../scenario/timeline/duration.ts";
+import { lateItems } from "../../scenario/timeline/late-publishers.ts";
+import { isUsersItem } from "../../scenario/timeline/warm-up.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
+import { volumesOf } from "../../scenario/workload/volume.ts";
 import { packagesOf } from "../code/packages.ts";
 import { codeOption } from "../command-lines.ts";
 import type { BaselineFolder } from "../files/baseline-folder.ts";
@@ -24,6 +27,8 @@ export interface PlannedCheck {
   readonly baseline: Baseline | null;
   /** With `--set`: the scenario without it, if the baseline was recorded from that; else null. */
   readonly original: Scenario | null;
+  /** Whether it runs for its baseline's duration, while recording it again would choose another. */
+  readonly hasOldDuration: boolean;
   readonly commands: NonNullable<CheckedScenario["commands"]>;
 }
 
@@ -86,14 +91,24 @@ function recordedAutoValues(scenario: Scenario): Pick<Inputs, "auto"> {
 /** The overrides that give a scenario its baseline's `auto` values; none if it has them anyway. */
 export function recordedSettings(scenario: Scenario, baseline: Baseline | null): string[] {
   const own = pinnedSettings(scenario, autoValuesOf(scenario));
-  const recorded = pinnedSettings(scenario, baseline?.inputs?.auto ?? {});
+  const auto = baseline?.inputs?.auto ?? {};
+  // A longer warm-up that the user has set must not shorten the measured time.
+  const delay = isAuto(scenario, "warmup") ? 0 : Math.max(0, (scenario.warmup ?? 0) - (auto.warmup ?? Infinity));
+  const recorded = pinnedSettings(scenario, { ...auto, ...(auto.duration && { duration: auto.duration + delay }) });
   return recorded.every((setting) => own.includes(setting)) ? [] : recorded;
 }
 
-/** Whether the baseline's duration would leave out something that the scenario now schedules. */
-export function hasOutgrown(scenario: Scenario, baseline: Baseline | null): boolean {
-  const recorded = baseline?.inputs?.auto?.duration ?? Number.POSITIVE_INFINITY;
-  return isAuto(scenario, "duration") && lastScheduled(scenario) >= recorded;
+/** Whether a scenario that is `pinned` to its baseline's duration would leave out something that it now schedules. */
+export function hasOutgrown(written: Scenario, pinned: Scenario): boolean {
+  if (pinned.duration >= written.duration) return false;
+  // With a random phase, a publisher's first update may come at any time of the first period.
+  const phased = [...pinned.workload, ...lateItems(pinned)].filter(
+    (item) => "infos" in item && item.phase === "random" && isUsersItem(item),
+  );
+  return (
+    lastScheduled(written) >= pinned.duration ||
+    volumesOf(phased).some(({ at, every }) => at + (every ?? 0) > pinned.duration)
+  );
 }
 
 /** Totals over different windows cannot be compared. */

@@ -63,6 +63,7 @@ export function planChecks(request: CheckRequest, folder: BaselineFolder | null,
       commands,
       inputs: inputsOf(loaded.scenario, io.cwd),
       original: isRecorded ? original : null,
+      hasOldDuration: loaded.scenario.duration !== written.scenario.duration,
     };
   });
 }
@@ -77,7 +78,7 @@ function asRecorded(
   const recorded = recordedSettings(loaded.scenario, baseline);
   const all = [...overrides, ...recorded];
   const [pinned] = recorded.length === 0 ? [loaded] : loadScenarios([loaded.file], all, io).loaded;
-  if (pinned === undefined || hasOutgrown(loaded.scenario, baseline))
+  if (pinned === undefined || hasOutgrown(loaded.scenario, pinned.scenario))
     throw new UserError(`${loaded.file}: ${formatOutgrown(loaded.scenario, recorded)} with --update`);
   return { loaded: pinned, overrides: all };
 }
