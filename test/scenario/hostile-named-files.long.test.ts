@@ -183,3 +183,11 @@ describe("any file that a scenario refers to is read, or refused in short lines"
     if (count === 2000) expect(seen.read, "the generator makes some that are right").toBeGreaterThan(0);
   });
 });
+
+test("a very long cell in a table with tabs takes linear time", () => {
+  const scenario = "name: x\nduration: 3 s\ncluster: { nodes: 3 }\nnetwork: { sites: { rtt: file } }\n";
+  const files = { "scenarios/file": `from\tto\trtt\n${"x".repeat(50_000)}\t1\t${"y".repeat(50_000)}` };
+  const expectInTime = releaseTimeLimit(2);
+  expect(() => parse(scenario, { files })).toThrow("expected a latency");
+  expectInTime();
+});

@@ -57,7 +57,7 @@ function sense(rows: readonly string[][], separator: Separator, hasTabs: boolean
   const rating = data.length * (others.length > 0 && others.every(isNumberCell) && !hasTabs ? 1.01 : 0.4);
   if (separator === " ") return rating;
   const isAligned = data.every((cells) => cells.length > 2 && cells.length === data[0]?.length);
-  return isAligned && data.flat().some((cell) => /\p{L}\S* \p{L}/u.test(cell)) ? 1.01 * rating : 0;
+  return isAligned && data.flat().some((cell) => /\p{L}[^\s\p{L}]* \p{L}/u.test(cell)) ? 1.01 * rating : 0;
 }
 
 /** Between spaces a title has cells too: more than any header of the rows below could have. */
