@@ -88,6 +88,8 @@ test("when two clusters with the same id meet, the later node stops", { tags: "s
   await until(() => ofLate.length > 0 && bridge.getInfo("kept") === 1 && addresses()[0] === early.address);
   expect(ofLate).toMatchObject([{ id: 7, address: early.address, stops: true }]);
   expect(ofEarly).not.toContainEqual(expect.objectContaining({ stops: true }));
+  const descriptor = () => Buffer.from(bridge.status().infos["node:7"].value.rawBytes, "base64").toString("latin1");
+  await expect.poll(descriptor).toContain(early.address);
 });
 
 test("a node of another cluster is refused, and ready says why", { tags: "slow" }, async () => {

@@ -54,6 +54,7 @@ export class Rig implements NodeParts {
       random: () => 0.5,
       isGuest: () => false,
       foreignOwner: () => null,
+      describe() {},
       remember() {},
       doubt: () => null,
       publish: (info) => void gossip.addInfos([info]),

@@ -55,13 +55,17 @@ export class IdGuard {
 
   /** Another process's record has replaced this node's. `renew` answers it, and a live rival will do the same. */
   contest(renew: () => void): void {
-    const { self } = this.#parts.roster;
+    const { platform, roster } = this.#parts;
+    const { self } = roster;
     const seen = this.#look();
     renew();
-    if (seen === null || !seen.hasRenewed || seen.rival.isReported) return;
+    if (seen === null) return;
     const { startedAt, address } = seen.rival;
-    seen.rival.isReported = true;
     const stops = (startedAt - self.startedAt || (address < self.address ? -1 : 1)) < 0;
+    // The rival's descriptor may have replaced this node's too, and would outlive the rival.
+    if (!stops) platform.describe();
+    if (!seen.hasRenewed || seen.rival.isReported) return;
+    seen.rival.isReported = true;
     this.#collided(new IdCollisionError(self.id, address, stops));
   }
 

@@ -34,6 +34,17 @@ test.each([
   expect(stops).toEqual([expected]);
 });
 
+test.each([
+  [50, 0],
+  [150, 2],
+])("only the node that stays replaces its rival's descriptor: rival started at %i s", (start, expected) => {
+  const { rig, guard, rivalRenews } = setUp({ startedAt: unixTimeAt(start) });
+  let described = 0;
+  rig.platform.describe = () => void described++;
+  for (let times = 0; times < 2; times++) guard.contest(rivalRenews);
+  expect(described).toBe(expected);
+});
+
 test("an owner that nobody misses for two failure timeouts is alive", () => {
   const { rig, guard, stops } = setUp();
   const states = [0, 24, 0.1].map((seconds) => rig.wait(seconds) ?? [guard.isFree(false), stops.length]);
