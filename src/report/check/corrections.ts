@@ -369,6 +369,7 @@ const corrections: readonly Correction[] = [
     since: "0.7.0",
     reason: "rates are not steady until nodes have had time to cull the connections that faults added",
     changes: /^(?:steady\.|recovery\.bytes)/,
+    affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => name.startsWith("steady.")),
     affects: (scenario) => scenario.faults.length > 0 && protocolTiming(scenario).culling !== undefined,
   },
   {

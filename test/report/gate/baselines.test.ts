@@ -226,6 +226,16 @@ describe("corrections", () => {
     expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(1);
   });
 
+  test.for([
+    [{ faults }, true],
+    [{ faults, cluster: { nodes: 3, overlay: "ring" } }, false],
+    [{ faults, ...preset("memberlist-lan") }, false],
+    [{}, false],
+  ])("of culling need faults, and nodes that choose their own peers: %j", ([fields, applies]) => {
+    const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics: { "steady.needs": 0 } }] };
+    expect(correctionsSince(baseline, scenarioOf(fields)).some(({ reason }) => reason.includes("cull"))).toBe(applies);
+  });
+
   test("excuse no event of the default scenario", () =>
     expect(since("0.3.0", scenarioOf({}))).toMatchObject([
       { reason: expect.stringContaining("open deliveries") },
