@@ -8,6 +8,7 @@ import { hasFirstRange } from "../../scenario/cockroach/range-layout.ts";
 import { isPermanent } from "../../scenario/faults/fault-end.ts";
 import { isCut } from "../../scenario/faults/kinds.ts";
 import { keepsMemory } from "../../scenario/faults/settings.ts";
+import { isOf } from "../../scenario/metrics/catalog.ts";
 import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol/settings.ts";
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
@@ -369,7 +370,7 @@ const corrections: readonly Correction[] = [
     since: "0.7.0",
     reason: "rates are not steady until nodes have had time to cull the connections that faults added",
     changes: /^(?:steady\.|recovery\.bytes)/,
-    affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => name.startsWith("steady.")),
+    affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => isOf(name, "steady")),
     affects: (scenario) => scenario.faults.length > 0 && protocolTiming(scenario).culling !== undefined,
   },
   {
