@@ -30,30 +30,30 @@ test("its commands for getting started, reading and accepting changes work", { t
       "gossipsim-1.tgz",
       "package-lock.json",
       "package.json",
-      "reports/baselines/cold-start.yaml",
-      "scenarios/cold-start.yaml",
+      "reports/baselines/gossip.yaml",
+      "scenarios/gossip.yaml",
       // For editors; not needed where gossipsim is installed inside the project.
       "scenarios/scenario.schema.json",
       "",
     ].join("\n"),
   );
-  expect(bash(folder, check!)).toMatchObject({ code: 0, out: expect.stringMatching(/^ok +cold-start/m) });
+  expect(bash(folder, check!)).toMatchObject({ code: 0, out: expect.stringMatching(/^ok +gossip/m) });
 
-  const exact = read(folder, "scenarios/cold-start.yaml").replace(/^baseline:.*/m, "");
-  writeFileSync(join(folder, "scenarios/cold-start.yaml"), exact);
+  const exact = read(folder, "scenarios/gossip.yaml").replace(/^baseline:.*/m, "");
+  writeFileSync(join(folder, "scenarios/gossip.yaml"), exact);
   expect(bash(folder, blocks("Accepting a change", "sh")[0]!).code).toBe(0);
   const [ask] = blocks("Exact baselines", "sh");
   const answer = bash(folder, ask!);
   expect(answer.code).toBe(Number(/# exit code (\d)/.exec(ask!)![1]));
-  expect(answer.out).toMatch(/^CHANGED +cold-start/m);
+  expect(answer.out).toMatch(/^CHANGED +gossip/m);
   expect(answer.out).toContain("most in identity");
 
-  writeFileSync(join(folder, "scenarios/cold-start.yaml"), tiny.replace("tiny", "cold-start"));
+  writeFileSync(join(folder, "scenarios/gossip.yaml"), tiny.replace("tiny", "gossip"));
   expect(bash(folder, check!).code).toBe(1);
   expect(bash(folder, blocks("Accepting a change", "sh")[0]!).code).toBe(0);
   expect(bash(folder, `${check!}git diff --cached --stat`)).toMatchObject({
     code: 0,
-    out: expect.stringContaining("reports/baselines/cold-start.yaml"),
+    out: expect.stringContaining("reports/baselines/gossip.yaml"),
   });
 });
 
