@@ -6,9 +6,11 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { type AccountDeadlines, derivedDeadlines } from "../scenario/timeline/deadlines.ts";
 import {
   bestFit,
+  expectedEnd,
   maxError,
   minSteadyLength,
   misfit,
+  openingsCutAt,
   type Rhythm,
   rhythmOf,
   shortestFit,
@@ -98,7 +100,10 @@ export class SteadyRates {
     const needed = shortestFit(sources, minSteadyLength, bin);
     const reason = this.#whySaturated(until);
     const subject = window.from > 0 || until < this.#run.phases.endTime ? "the measured time" : "the run";
-    const expected = Math.max(regular, this.#unseenOpeningsOver(until));
+    // If the run ended amid the first updates of an item, only the deadline tells how long the last of them take.
+    const expected = openingsCutAt(this.#rhythm, this.#run.phases.endTime)
+      .filter(({ at }) => at < until)
+      .reduce((latest, opening) => Math.max(latest, expectedEnd(opening, this.#deadlines.delivery)), regular);
     const needs = roundUp(Math.max(expected + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
     const slowest = this.#culling(until) ?? misfit(sources, Math.max(minSteadyLength, to - from));
     const since = (time: Time) => this.#provisional(roundUp(Math.max(rest, time, isSettled ? 0 : to / 2), bin), to);
@@ -165,14 +170,6 @@ export class SteadyRates {
       begun: latest(all.map(({ at }) => at)),
       over: latest([...all.map(({ over }) => over), oneOffs.length > 0 ? this.#afterCopies(latest(oneOffs), to) : 0]),
     };
-  }
-
-  /** If the run ended amid the first updates of an item, only the deadline tells how long the last of them take. */
-  #unseenOpeningsOver(until: Time): Time {
-    return this.#rhythm.openings.reduce((latest, { at, transient }) => {
-      if (transient === null || at >= until || transient.until < this.#run.phases.endTime) return latest;
-      return Math.max(latest, transient.until + this.#deadlines.delivery + transient.lingers);
-    }, 0);
   }
 
   /** Duplicates and retransmissions outlast the last delivery. They show as bins that are fuller than any later on. */

@@ -13,7 +13,7 @@ import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol/settings.ts";
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { rhythmOf } from "../../scenario/timeline/periods.ts";
+import { openingsCutAt, rhythmOf } from "../../scenario/timeline/periods.ts";
 import { hasOwnCode } from "../../scenario/timeline/warm-up.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { Baseline } from "./baseline.ts";
@@ -378,10 +378,7 @@ const corrections: readonly Correction[] = [
     reason: "the duration for a steady rate allows for first updates that the run was too short to publish",
     changes: /^steady\.needs$/,
     affectsRun: ({ metrics }) => Boolean(metrics["steady.needs"]),
-    affects: (scenario) =>
-      rhythmOf(scenario, protocolTiming(scenario)).openings.some(
-        ({ transient }) => transient !== null && transient.until >= scenario.duration,
-      ),
+    affects: (scenario) => openingsCutAt(rhythmOf(scenario, protocolTiming(scenario)), scenario.duration).length > 0,
   },
   {
     since: "0.7.0",

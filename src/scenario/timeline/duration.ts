@@ -11,7 +11,7 @@ import type { Scenario } from "../scenario.ts";
 import { meanOf, volumesOf } from "../workload/volume.ts";
 import { derivedDeadlines, firstFlightBytes } from "./deadlines.ts";
 import { lateItems } from "./late-publishers.ts";
-import { minSteadyLength, rhythmOf, shortestFit } from "./periods.ts";
+import { expectedEnd, minSteadyLength, rhythmOf, shortestFit } from "./periods.ts";
 import { hasOwnCode, isUsersItem, startUpEstimate } from "./warm-up.ts";
 
 /** The user's code declares no periods. This shows those of up to 10 s often enough to find them. */
@@ -90,7 +90,7 @@ function regularFrom(scenario: Scenario, timing: Timing, started: Time, delivery
   return latest([
     started + timing.warmUp,
     scenario.measure.from ?? 0,
-    ...openings.map(({ at, transient }) => (transient ? transient.until + delivery + transient.lingers : at)),
+    ...openings.map((opening) => expectedEnd(opening, delivery)),
   ]);
 }
 

@@ -33,6 +33,16 @@ export interface Opening {
   readonly transient: { readonly until: Time; readonly lingers: Duration; readonly isOneOff: boolean } | null;
 }
 
+/** When an opening should be over, in a cluster that spreads an update within `delivery`. */
+export function expectedEnd({ at, transient }: Opening, delivery: Duration): Time {
+  return transient ? transient.until + delivery + transient.lingers : at;
+}
+
+/** The openings whose first updates are not all published by `end`. */
+export function openingsCutAt({ openings }: Rhythm, end: Time): Opening[] {
+  return openings.filter(({ transient }) => transient !== null && transient.until >= end);
+}
+
 /** No shorter window counts as steady. */
 export const minSteadyLength = 4 * second;
 
