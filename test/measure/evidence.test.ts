@@ -1450,3 +1450,24 @@ test("a permanent cut is timed as a split even if it loses updates, and one waiv
   expect(metrics).toMatchObject({ "recovery.split": 22e9, connected: 0 });
   expect(defectsOf(runs.map(withKindMetrics), scenario)).toEqual([]);
 });
+
+describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packet, with %s", (preset) => {
+  const sites = { names: ["a", "b", "c"], latency: "5 ms" };
+  const towards = (...others: string[]) => others.map((other) => ({ between: ["a", other], loss: "100 %" }));
+  const reportOn = (network: object) => floodReport({ protocol: { preset }, cluster: { nodes: 3 }, network });
+
+  test.for([
+    [{ loss: "100 %" }, "every packet was lost (`network.loss`)"],
+    [{ links: towards("b", "c") }, "every packet was lost between a and b, and on 1 other link"],
+  ] as const)("are the cause, and no reason to wait: %j", ([network, cause]) => {
+    const report = reportOn({ sites, ...network });
+    expect(report.metrics["dissemination.undecided"] ?? 0).toBe(0);
+    expect(report.metrics["dissemination.delivered"]).toBe(0);
+    expect(whyUnconverged(report)).toContain(cause);
+  });
+
+  test("lose no update that can take another way", () => {
+    const report = reportOn({ sites, links: [{ between: ["b", "c"], loss: "100 %" }] });
+    expect([report.metrics["dissemination.delivered"], whyUnconverged(report)]).toEqual([1, null]);
+  });
+});

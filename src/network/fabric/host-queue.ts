@@ -171,6 +171,8 @@ export interface InFlight {
 export interface NetworkLimits {
   limitsBetween: LimitsBetween;
   hasOnlyHostLimits(): boolean;
+  /** Whether the route from host to host has a loss of 100 %, whatever the faults. */
+  losesAll(from: number, to: number): boolean;
   /** The messages that may yet arrive. It searches the whole network, so call it seldom. */
   underWay(): Iterable<InFlight>;
 }

@@ -9,6 +9,13 @@ export function lowestRate({ network, groupHosts = [] }: Scenario): number {
 }
 
 /** Whether any path loses packets, apart from faults. */
-export function isLossy(network: Pick<Scenario["network"], "loss" | "limits" | "links">): boolean {
-  return [network, ...network.limits, ...(network.links ?? [])].some((link) => "loss" in link && link.loss);
+export function isLossy(network: Losses): boolean {
+  return highestLoss(network) > 0;
+}
+
+type Losses = Pick<Scenario["network"], "loss" | "limits" | "links">;
+
+export function highestLoss(network: Losses): number {
+  const links = [network, ...network.limits, ...(network.links ?? [])];
+  return links.reduce((highest, link) => Math.max(highest, ("loss" in link && link.loss) || 0), 0);
 }
