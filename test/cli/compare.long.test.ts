@@ -240,7 +240,7 @@ describe("mistakes", () => {
     for (const vary of ["cluster.nodes", "cluster.nodes=3", "cluster.nodes=3,3", "cluster.nodes=3,,4"]) {
       expect(await wrong(folder, "tiny.yaml", "--vary", vary)).toContain("--vary: expected a field and two to eight");
     }
-    expect(await wrong(folder, "tiny.yaml", "--vary", "cluster.nodes=3,many")).toContain("cluster.nodes=many");
+    expect(await wrong(folder, "tiny.yaml", "--vary", "cluster.nodes=3,many")).toContain("--vary cluster.nodes=many");
     expect(await wrong(folder, "tiny.yaml", "tiny.yaml", "--vary", "cluster.nodes=3,4")).toContain("one scenario file");
     expect(await wrong(folder, "tiny.yaml", "missing.yaml")).toBe("gossipsim: missing.yaml: no such file or folder\n");
     expect(await wrong(folder, "tiny.yaml", "--set", "cluster.node=3")).toContain('did you mean "nodes"?');

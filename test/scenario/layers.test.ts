@@ -178,3 +178,8 @@ test.each([
   const { cluster } = parse(`extends: base.yaml\n${text}`, { files: { "scenarios/base.yaml": base }, overrides });
   expect(cluster.join).toEqual({ kind: "random", count: 2 });
 });
+
+test("a wrong assignment is one mistake, although its mapping is then empty", () => {
+  const assign = () => parse(base, { overrides: ["baseline.threshold=5"] });
+  expect(assign).toThrow(expect.objectContaining({ lines: [expect.stringContaining("expected a percentage")] }));
+});

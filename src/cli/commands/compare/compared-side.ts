@@ -131,7 +131,7 @@ function variantsOf(file: string, request: SidesRequest, source: Source): Compar
       isPlain: true,
     })) ?? sweepPoints(readSide(file, both, seeds, source));
   return variants.map(({ name, settings, isPlain }) => ({
-    ...readSide(file, [...both, ...settings], seeds, source),
+    ...readSide(file, [...both, ...settings], seeds, source, vary?.path),
     name,
     settings: isPlain ? settings : [],
   }));
@@ -166,12 +166,13 @@ function shortSetting(setting: string): string {
   return setting.replace(/^[^=]*\.(?=[A-Za-z][^=]*=)/, "");
 }
 
-/** Reads a report (its folder, or a `.json` file) or a scenario file. */
+/** Reads a report (its folder, or a `.json` file) or a scenario file. `varied` is the field of `--vary`. */
 function readSide(
   file: string,
   overrides: readonly string[],
   seeds: readonly number[] | null,
   source: Source,
+  varied?: string,
 ): ComparedSide {
   const path = reportFile(file, source.cwd);
   if (path !== null) {
@@ -181,7 +182,9 @@ function readSide(
     return { kind: "report", file, name: report.scenario.name, path, report };
   }
   const { loaded, problems } = loadScenarios([file], overrides, source);
-  if (problems.length > 0) throw new UserError(...problems);
+  const asTyped = (problem: string): string =>
+    varied !== undefined && problem.startsWith(`--set ${varied}=`) ? problem.replace("--set", "--vary") : problem;
+  if (problems.length > 0) throw new UserError(...problems.map(asTyped));
   const first = assertDefined(loaded[0]);
   const scenario = { ...first.scenario, seeds: seeds ?? first.scenario.seeds };
   return { kind: "scenario", file, name: scenario.name, loaded: { ...first, scenario }, overrides };
