@@ -166,7 +166,7 @@ function gateCases({ metrics }: GateResult, checked: CheckedScenario, recording:
     ]
       .join(" ")
       .trim();
-    const message = `${formatResult(judged)}: ${describeMetric(metric, before)} → ${describeMetric(metric, after)}${change && ` (${change})`}`;
+    const message = `${formatResult(judged, checked.seeds.length)}: ${describeMetric(metric, before)} → ${describeMetric(metric, after)}${change && ` (${change})`}`;
     if (failing.includes(judged))
       return { ...name, failure: { "@type": "baseline", "@message": message, "#text": text } };
     if (judged.result === "undecided" || judged.result === "unmeasured")

@@ -158,9 +158,10 @@ describe("the headline", () => {
 test.each([
   // The differences have a standard error of 1, and t is 127.3.
   [[200, 200], [219, 221], "undecided: 200 B → 220 B (+10 % ± 63.7 %)"],
-  [[0, 0], [5, 5], "worse: 2 outliers: 0 B → 5 B"],
+  [[0, 0, 0, 0], [0, 0, 5, 5], "worse: 2 outliers: 0 B → 2.5"],
+  [[0, 0], [5, 5], "worse: 0 B → 5 B"],
   [[7, null], [7, null], "ok (unfinished seeds: 1 → 1): 7 B → 7 B"],
-  [[7], [null], "worse: 1 outlier (unfinished seeds: 0 → 1): 7 B → –"],
+  [[7], [null], "worse (unfinished seeds: 0 → 1): 7 B → –"],
   [[null], [null], "no value: – → –"],
 ])("the JUnit case of %j against %j", (before, after, message) =>
   expect(checkedJunit([checkedWith(gated({ [bytes]: before }, { [bytes]: after }))], "none")).toContain(message),

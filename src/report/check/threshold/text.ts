@@ -15,11 +15,12 @@ export function formatNoise({ before, margin }: JudgedMetric): string {
   return margin && before ? `± ${formatPercent(margin / Math.abs(before))}` : "";
 }
 
-/** `worse: 2 outliers`. */
-export function formatResult({ result, outliers, unfinished: { before, after } }: JudgedMetric): string {
+/** `worse: 2 outliers`. Where most of the `seeds` are far off, they are no outliers. */
+export function formatResult({ result, outliers, unfinished: { before, after } }: JudgedMetric, seeds: number): string {
   if (result === "unmeasured") return "no value";
   const stuck = before + after === 0 ? "" : ` (unfinished seeds: ${before} → ${after})`;
-  return result + (outliers.length > 0 ? `: ${countOf(outliers.length, "outlier")}` : "") + stuck;
+  const areFew = outliers.length > 0 && outliers.length <= seeds / 2;
+  return result + (areFew ? `: ${countOf(outliers.length, "outlier")}` : "") + stuck;
 }
 
 /** A line that names the metric's outliers; none if it has none. */
