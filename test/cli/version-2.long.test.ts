@@ -173,12 +173,14 @@ test("the advice for a cluster that is meant to break leads to a check that pass
 });
 
 test("recording warns if it takes the baseline of another file that still exists", async () => {
-  const folder = folderWith({ "a b.yaml": `name: one\n${star}`, "copy.yaml": `name: one\n${star}` });
+  const folder = folderWith({ "a's b.yaml": `name: one\n${star}`, "copy.yaml": `name: one\n${star}` });
   const record = async (file: string) => (await gossipsim(folder, ["check", file, "--update", "--no-html"])).err;
-  for (const file of ["a b.yaml", "./a b.yaml"]) expect(await record(file)).not.toContain("warning");
-  expect(await record("copy.yaml")).toMatch(/replaces reports\/baselines\/one.yaml, the baseline of (\.\/)?a b.yaml;/);
+  for (const file of ["a's b.yaml", "./a's b.yaml"]) expect(await record(file)).not.toContain("warning");
+  expect(await record("copy.yaml")).toMatch(
+    /replaces reports\/baselines\/one.yaml, the baseline of (\.\/)?a's b.yaml;/,
+  );
   rmSync(join(folder, "copy.yaml"));
-  expect(await record("a b.yaml")).not.toContain("warning");
+  expect(await record("a's b.yaml")).not.toContain("warning");
 });
 
 test("a postponed first write is no improvement, and a timer that never fired is named", async () => {

@@ -64,6 +64,12 @@ export function recordCommand(file: string, io: Pick<Io, "code">, baselines: str
   return shellCommand(["npx", "gossipsim", "check", file, "--update", ...folder, ...codeOption(io)]);
 }
 
+/** The file in a `recordCommand`; undefined for any other text. */
+export function fileRecordedBy(command: string): string | undefined {
+  const word = /^npx gossipsim check (.+) --update\b/.exec(command)?.[1];
+  return word?.startsWith("'") ? word.slice(1, -1).replaceAll("'\\''", "'") : word;
+}
+
 export function inputsOf(scenario: Scenario, cwd: string): Inputs {
   const modules = [applicationOf(scenario)?.module, protocolModuleOf(scenario), scenario.customPolicy?.module].filter(
     (module) => module != null,
