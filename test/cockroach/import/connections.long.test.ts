@@ -90,6 +90,14 @@ function seedLike(original: Recorder, scenario): number {
   return seeds.find((seed) => inStep(record({ ...scenario, duration: 4 * second }, { seed })) === wanted) ?? 1;
 }
 
+/** The nodes that these edges connect to node 1. */
+function reachedBy(edges: readonly string[]): Set<string> {
+  const [reached, pairs] = [new Set(["1"]), edges.map((edge) => edge.split("->"))];
+  for (const node of reached)
+    for (const pair of pairs) if (pair.includes(node)) for (const end of pair) reached.add(end);
+  return reached;
+}
+
 test("a cluster that is dumped after faults and imported has the same connections, and traffic within 10 %", () => {
   fc.assert(
     fc.property(clusters, (cluster) => {
@@ -101,22 +109,31 @@ test("a cluster that is dumped after faults and imported has the same connection
         scenario: { network, protocol },
         ids,
       } = dumped(cluster);
-      const scenario = parse(scenarioText(observed, { name: "imported", source: "a test", rtt: null }));
+      const text = scenarioText(observed, { name: "imported", source: "a test", rtt: null });
+      const scenario = parse(text);
       // Statuses have no latencies, no cull interval, and no phases of timers.
       const completed = { ...scenario, network, protocol, duration: 65 * second };
       const imported = record(completed, { seed: seedLike(original, completed) });
       for (const id of ids) expect(imported.storedAt(id, "sentinel", 60 * second)).toBeLessThan(65 * second);
       // Where all nodes are full, one that returns is forwarded without end, and no traffic is steady. Another case is drawn.
       fc.pre(isAtRest);
+      // Nodes forget their join lists, so an early fault can split them for good. An import joins the parts, and says so.
+      const isWhole = reachedBy(edges).size === ids.length;
+      expect(/# assumed: (?:the last server|a fresh join) of/.test(text)).toBe(!isWhole);
+      if (!isWhole) {
+        expect(imported.edges()).toEqual(expect.arrayContaining(edges));
+        return;
+      }
       expect(imported.edges()).toEqual(edges);
       expect(leaseholder(imported)).toBe(leaseholder(original));
       expect(Math.abs(lastPayload(imported) / lastPayload(original) - 1)).toBeLessThan(0.1);
     }),
     {
-      numRuns: cases(100) + 2,
+      numRuns: cases(100) + 3,
       maxSkipsPerRun: 1,
       examples: [
         [{ preset: "2.1", nodes: 10, regions: 1, faults: [{ kind: "crash", victim: 0 }], seed: 998 }],
+        [{ preset: "2.1", nodes: 6, regions: 3, faults: [{ kind: "partition", victim: 0 }], seed: 81 }],
         [
           {
             preset: "25.4",
