@@ -334,7 +334,7 @@ const corrections: readonly Correction[] = [
   {
     since: "0.7.0",
     reason:
-      "library nodes no longer follow two roots in turn, wait twice for a dead member, or overlook a seed whose clock went back",
+      "library nodes no longer follow two roots in turn, drop both of two mutual dials, wait twice for a dead member, or overlook a seed whose clock went back",
     changes: "events",
     affects: (scenario) => scenario.faults.length > 0 && libraryNodesOf(scenario) !== undefined,
   },

@@ -57,6 +57,13 @@ test.each([
   }
 });
 
+test("a bridge keeps a link to a node that it dials just as that node dials it", () => {
+  const ids = Array.from({ length: 60 }, (_, index) => index + 1);
+  const [bridge, few] = [21, [17, 52, 29]];
+  const partition = [few, ids.filter((id) => id !== bridge && !few.includes(id))];
+  expect(historyOf(60, 52, 7127, [{ partition }]).leaves).toEqual([]);
+});
+
 // The search may miss a lone path, as the manual says.
 test.each(["a line", "a tree", "one pair between two halves"] as const)(
   "after only %s has connected 30 nodes for 24 s, all are members again within two failure timeouts",

@@ -38,16 +38,20 @@ export class Dials {
 
   /** One link is enough, even if others have answered in the same instant. */
   keepOnly(kept: Neighbour): void {
-    const others = [...this.#parts.extension.links].filter((link) => link !== kept && this.has(link.dialled));
-    this.#addresses.clear();
-    for (const link of others) link.hangUp(routineReasons.unneeded);
+    this.#giveUp([...this.#parts.extension.links].filter((link) => link !== kept && this.has(link.dialled)));
   }
 
   /** Gives up on those that have no answer. Otherwise they would all become links when the outage ends. */
   cancel(): void {
-    if (this.#addresses.size === 0) return;
-    const { pending } = this;
+    if (this.#addresses.size > 0) this.#giveUp(this.pending);
+  }
+
+  /** Where two nodes have dialled each other, the higher id hangs up. If this one did too, no link would be left. */
+  #giveUp(dials: readonly Neighbour[]): void {
+    const { extension, platform } = this.#parts;
+    const yielding = [...extension.links].filter(({ dialled, peerId }) => dialled === null && peerId > platform.id);
     this.#addresses.clear();
-    for (const link of pending) link.hangUp(routineReasons.unneeded);
+    for (const link of dials)
+      if (!yielding.some(({ address }) => address === link.dialled)) link.hangUp(routineReasons.unneeded);
   }
 }
