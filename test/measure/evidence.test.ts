@@ -1458,12 +1458,31 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
 
   test.for([
     [{ loss: "100 %" }, "every packet was lost (`network.loss`)"],
-    [{ links: towards("b", "c") }, "every packet was lost between a and b, and on 1 other link"],
+    [{ links: towards("b", "c") }, "every packet was lost between a and b, and on 1 other route (`loss` in"],
   ] as const)("are the cause, and no reason to wait: %j", ([network, cause]) => {
     const report = reportOn({ sites, ...network });
     expect(report.metrics["dissemination.undecided"] ?? 0).toBe(0);
     expect(report.metrics["dissemination.delivered"]).toBe(0);
     expect(whyUnconverged(report)).toContain(cause);
+  });
+
+  test("are named with their direction", () => {
+    const links = ["b", "c"].map((from) => ({ from, to: "a", loss: "100 %" }));
+    expect(whyUnconverged(reportOn({ sites, links }))).toContain("lost from b to a, and on 1 other route");
+  });
+
+  test("are not blamed for a node that is too far away to join", () => {
+    const far = ["a", "b", "c"].map((site) => ({ between: [site, "d"], latency: "30 s" }));
+    const report = floodReport({
+      protocol: { preset },
+      cluster: { nodes: 4, join: { nodes: [1, 2, 3] } },
+      network: {
+        sites: { ...sites, names: ["a", "b", "c", "d"] },
+        links: [{ between: ["b", "c"], loss: "100 %" }, ...far],
+      },
+    });
+    expect(report.metrics["membership.time"]).toBeNull();
+    expect(whyUnconverged(report)).not.toContain("every packet");
   });
 
   test("lose no update that can take another way", () => {
