@@ -1466,9 +1466,13 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
     expect(whyUnconverged(report)).toContain(cause);
   });
 
-  test("are named with their direction", () => {
-    const links = ["b", "c"].map((from) => ({ from, to: "a", loss: "100 %" }));
-    expect(whyUnconverged(reportOn({ sites, links }))).toContain("lost from b to a, and on 1 other route");
+  test.for([
+    ["c", "a"],
+    ["a", "c"],
+  ])("are no reason to wait if they lose only from %s to %s", ([from, to]) => {
+    const report = reportOn({ sites, links: [{ from, to, loss: "100 %" }] });
+    expect(report.metrics["dissemination.undecided"] ?? 0).toBe(0);
+    expect(whyUnconverged(report)).toContain(`every packet was lost from ${from} to ${to} (`);
   });
 
   test("are not blamed for a node that is too far away to join", () => {

@@ -107,7 +107,9 @@ export class SpreadForecast implements Probe {
   }
 
   wireControl(time: Time, node: number, component: TransportComponent, _: number, to: number): void {
-    if (this.#watches.length === 0 || component !== "handshake" || !this.#paths.passes(node, to)) return;
+    if (this.#watches.length === 0 || component !== "handshake") return;
+    // A dial whose answer cannot come back will never carry an update.
+    if (!this.#paths.passes(node, to) || !this.#paths.passes(to, node)) return;
     for (const { handshakes } of this.#watches) {
       entryOf(handshakes, node, () => new Map()).set(to, time);
       entryOf(handshakes, to, () => new Map()).set(node, time);
