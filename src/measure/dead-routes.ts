@@ -1,41 +1,59 @@
-import type { Time } from "../kernel/time.ts";
-import type { NetworkLimits } from "../network/fabric/host-queue.ts";
-import { highestLoss } from "../scenario/network/rates.ts";
-import type { Scenario } from "../scenario/scenario.ts";
 import type { Probe } from "../simulation/trace.ts";
-import type { Measurements } from "./measurements.ts";
-import { connectedComponents } from "./paths.ts";
+import { connectedComponents, type Paths } from "./paths.ts";
 
-/** Finds the routes with a loss of 100 % that kept nodes apart: those that nodes tried, and found no way around. */
-export function deadRoutesProbe({ cluster: { nodes }, network }: Scenario): Probe & {
-  measurement(): Pick<Measurements, "deadRoutes">;
-} {
-  if (highestLoss(network) < 1) return { measurement: () => ({}) };
-  const tried = new Map(nodes.map((_, index) => [index + 1, new Set<number>()]));
-  const sent = (_time: Time, from: number, to: number): void => {
+/** Routes with a loss of 100 % that nodes tried, and found no way around. */
+export interface DeadRoutes {
+  /** Indices into `network.sites`, in ascending order. */
+  readonly routes: readonly (readonly [from: number, to: number])[];
+  /** Whether there was a way around them until the faults that lasted to the end. */
+  readonly needsFaults: boolean;
+}
+
+type Link = (from: number, to: number) => boolean;
+
+/** `sites` has the site of each node. */
+export function deadRoutesProbe(
+  sites: readonly number[],
+  paths: Paths,
+): Probe & { measurement(): { deadRoutes?: DeadRoutes } } {
+  if (!paths.hasDeadLinks) return { measurement: () => ({}) };
+  const tried = new Map(sites.map((_, index) => [index + 1, new Set<number>()]));
+  const sent = (from: number, to: number): void => {
     tried.get(from)?.add(to);
     tried.get(to)?.add(from);
   };
-  let limits: NetworkLimits | undefined;
-  const isDead = (from: number, to: number): boolean => limits?.losesAll(from, to) ?? false;
-  return {
-    networkCreated: (created) => {
-      limits = created;
-    },
-    wireMessage: (time, from, _parts, to) => sent(time, from, to),
-    wireControl: (time, from, _component, _bytes, to) => sent(time, from, to),
-    measurement() {
-      const peersOf = (node: number): number[] => [...(tried.get(node) ?? [])];
-      const parts = connectedComponents([...tried.keys()], (a, b) => !isDead(a, b) && !isDead(b, a), peersOf);
-      const routes = new Map<string, readonly [number, number]>();
-      for (const [index, { site }] of nodes.entries()) {
-        for (const peer of peersOf(index + 1)) {
-          const other = nodes[peer - 1]?.site;
-          if (other === undefined || parts.get(index + 1) === parts.get(peer) || !isDead(index + 1, peer)) continue;
-          routes.set(`${site} ${other}`, [site, other]);
-        }
+  const peersOf = (node: number): number[] => [...(tried.get(node) ?? [])];
+  const joinedOver = (works: Link): Link => {
+    const parts = connectedComponents([...tried.keys()], (a, b) => works(a, b) && works(b, a), peersOf);
+    return (a, b) => parts.get(a) === parts.get(b);
+  };
+  /** The dead routes between nodes that the `open` links would join, if none of them were dead. */
+  const separating = (open: Link): DeadRoutes["routes"] => {
+    const [wouldJoin, joins] = [joinedOver(open), joinedOver((a, b) => open(a, b) && !paths.isDead(a, b))];
+    const routes = new Map<string, readonly [number, number]>();
+    for (const [index, from] of sites.entries()) {
+      const node = index + 1;
+      for (const peer of peersOf(node)) {
+        const to = sites[peer - 1];
+        if (
+          to !== undefined &&
+          open(node, peer) &&
+          paths.isDead(node, peer) &&
+          wouldJoin(node, peer) &&
+          !joins(node, peer)
+        )
+          routes.set(`${from} ${to}`, [from, to]);
       }
-      return routes.size === 0 ? {} : { deadRoutes: [...routes.values()].sort((a, b) => a[0] - b[0] || a[1] - b[1]) };
+    }
+    return [...routes.values()].sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+  };
+  return {
+    wireMessage: (_time, from, _parts, to) => sent(from, to),
+    wireControl: (_time, from, _component, _bytes, to) => sent(from, to),
+    measurement() {
+      const alone = separating(() => true);
+      const routes = alone.length > 0 ? alone : separating((a, b) => paths.isOpen(a, b));
+      return routes.length === 0 ? {} : { deadRoutes: { routes, needsFaults: alone.length === 0 } };
     },
   };
 }

@@ -1458,7 +1458,7 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
 
   test.for([
     [{ loss: "100 %" }, "every packet was lost (`network.loss`)"],
-    [{ links: towards("b", "c") }, "every packet was lost between a and b, and on 1 other route (`loss` in"],
+    [{ links: towards("b", "c") }, "every packet was lost between a and b and on 1 other route (`loss` in"],
   ] as const)("are the cause, and no reason to wait: %j", ([network, cause]) => {
     const report = reportOn({ sites, ...network });
     expect(report.metrics["dissemination.undecided"] ?? 0).toBe(0);
@@ -1473,6 +1473,33 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
     const report = reportOn({ sites, links: [{ from, to, loss: "100 %" }] });
     expect(report.metrics["dissemination.undecided"] ?? 0).toBe(0);
     expect(whyUnconverged(report)).toContain(`every packet was lost from ${from} to ${to} (`);
+  });
+
+  const deadAt = (between: string[], faults: object[], overlay?: string) =>
+    whyUnconverged(
+      floodReport({
+        protocol: { preset },
+        cluster: { nodes: 3, overlay },
+        network: { sites, links: [{ between, loss: "100 %" }] },
+        faults,
+      }),
+    );
+
+  test.for([
+    { at: "1 s", for: "5 s", partition: [["a"], ["b", "c"]] },
+    { at: "5 s", for: "1 s", pause: 3 },
+  ])("stay the cause beside a fault that passes: %j", (fault) => {
+    expect(deadAt(["a", "c"], [fault])).toMatch(/: every packet was lost between a and c \(`loss` in `network`\)\.$/);
+  });
+
+  test("share the blame with a crash that takes away the way around", () => {
+    expect(deadAt(["b", "c"], [{ at: "5 s", crash: 1 }], "ring")).toMatch(
+      /the crash of a \(node 1\) left no way around the loss of every packet between b and c/,
+    );
+  });
+
+  test("are not blamed for a partition that cuts them too", () => {
+    expect(deadAt(["b", "c"], [{ at: "5 s", partition: [["a", "b"], ["c"]] }], "ring")).not.toContain("every packet");
   });
 
   test("are not blamed for a node that is too far away to join", () => {
