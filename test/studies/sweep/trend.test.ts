@@ -50,3 +50,10 @@ test("one seed tells a line with an offset from a power, and a bounded curve fro
   expect(trendOver(sizes, (n) => [n + 1]).shape).toBe("linear");
   expect(trendOver(sizes, (n) => [1 - 1 / n])).toMatchObject({ shape: "irregular", direction: 1 });
 });
+
+test("growth with the n - 1 links of a line is linear under noise, although a power above 1 fits too", () => {
+  const spread = [0.85, 1, 1.15];
+  const shapeOf = (law: (n: number) => number) =>
+    trendOver([4, 8, 12, 16, 20], (n) => spread.map((factor) => law(n) * factor)).shape;
+  expect([shapeOf((n) => n - 1), shapeOf((n) => n ** 1.3)]).toEqual(["linear", "power"]);
+});
