@@ -47,7 +47,7 @@ export interface BoundVerdict extends MetricReading {
 
 export interface MeasuredRun {
   readonly seed: number;
-  readonly measurements: Pick<Measurements, "expected" | "endTime">;
+  readonly measurements: Pick<Measurements, "expected" | "endTime"> & Partial<Pick<Measurements, "workload">>;
 }
 
 /** A verdict on each expectation, in their order. */
@@ -55,9 +55,10 @@ export function verdictsOn(expect: readonly Expectation[], runs: readonly Measur
   return expect.map((expectation, index): Verdict => {
     const { metric, scope, over } = expectation;
     const { label, unit } = assertDefined(metricByName.get(metric));
-    const found = runs.map(({ seed, measurements: { expected, endTime } }) => ({
+    const found = runs.map(({ seed, measurements: { expected, endTime, workload } }) => ({
       seed,
       endTime,
+      kinds: workload?.kinds ?? 0,
       expected: assertDefined(expected[index]),
     }));
     const values = found.map(({ seed, expected }) => ({
@@ -150,6 +151,7 @@ function meanOf(observed: readonly Observation[]): Observation {
 interface Found {
   readonly seed: number;
   readonly endTime: number;
+  readonly kinds: number;
   readonly expected: ExpectedValue;
 }
 
@@ -174,10 +176,18 @@ function formatFinding(
     const whose = gaugeIn(metric) && without.length > 1 ? ` in seed ${without[0]?.seed}` : "";
     return `${why}${whose}${many ? ` (${whose && "no value in "}${formatSeeds(without, found.length)})` : ""}, ${expected}`;
   }
-  const said = `${many && over !== "worst" ? `${over} ` : ""}${describe(value, censored)}${monthly(value)}${traitsOf(metric).isMeanPerNode ? " (mean of the nodes)" : ""}${formatAssumed(expectation)}, ${expected}`;
+  const said = `${many && over !== "worst" ? `${over} ` : ""}${describe(value, censored)}${monthly(value)}${formatPooling(expectation, found, unit)}${formatAssumed(expectation)}, ${expected}`;
   const note = found.find((run) => run.expected.note !== undefined)?.expected.note;
   const miss = verdict.met ? "" : ` (${formatMiss(verdict, value, unit)}${many ? `; worst seed ${worstSeed}` : ""})`;
   return `${said}${miss}${note === undefined ? "" : `; ${note}`}`;
+}
+
+/** The scorecard has a row for each kind of key, and none of them need show the value over all kinds. */
+function formatPooling({ metric, scope }: Expectation, found: readonly Found[], unit: MetricUnit): string {
+  const { isMeanPerNode, isByKind } = traitsOf(metric);
+  if (isMeanPerNode) return " (mean of the nodes)";
+  const isPooled = isByKind && scope.keys === null && found.some(({ kinds }) => kinds > 1);
+  return isPooled && (unit === "ns" || unit === "B") ? " (all kinds of key together)" : "";
 }
 
 function formatSeeds(without: readonly Found[], count: number): string {
