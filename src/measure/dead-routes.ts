@@ -11,14 +11,20 @@ export interface DeadRoutes {
 
 type Link = (from: number, to: number) => boolean;
 
+export interface DeadRoutesProbe extends Probe {
+  /** Whether dead routes alone have kept two nodes apart so far. */
+  readonly separates: Link;
+  measurement(): { deadRoutes?: DeadRoutes };
+}
+
 /** `sites` has the site of each node. */
-export function deadRoutesProbe(
-  sites: readonly number[],
-  paths: Paths,
-): Probe & { measurement(): { deadRoutes?: DeadRoutes } } {
-  if (!paths.hasDeadLinks) return { measurement: () => ({}) };
+export function deadRoutesProbe(sites: readonly number[], paths: Paths): DeadRoutesProbe {
+  if (!paths.hasDeadLinks) return { separates: () => false, measurement: () => ({}) };
   const tried = new Map(sites.map((_, index) => [index + 1, new Set<number>()]));
+  let separates: Link | undefined;
   const sent = (from: number, to: number): void => {
+    if (tried.get(from)?.has(to)) return;
+    separates = undefined;
     tried.get(from)?.add(to);
     tried.get(to)?.add(from);
   };
@@ -27,21 +33,19 @@ export function deadRoutesProbe(
     const parts = connectedComponents([...tried.keys()], (a, b) => works(a, b) && works(b, a), peersOf);
     return (a, b) => parts.get(a) === parts.get(b);
   };
-  /** The dead routes between nodes that the `open` links would join, if none of them were dead. */
-  const separating = (open: Link): DeadRoutes["routes"] => {
+  /** The nodes that the `open` routes would join, if none of them were dead. */
+  const separatedOver = (open: Link): Link => {
     const [wouldJoin, joins] = [joinedOver(open), joinedOver((a, b) => open(a, b) && !paths.isDead(a, b))];
+    return (a, b) => wouldJoin(a, b) && !joins(a, b);
+  };
+  const separating = (open: Link): DeadRoutes["routes"] => {
+    const areSeparated = separatedOver(open);
     const routes = new Map<string, readonly [number, number]>();
     for (const [index, from] of sites.entries()) {
       const node = index + 1;
       for (const peer of peersOf(node)) {
         const to = sites[peer - 1];
-        if (
-          to !== undefined &&
-          open(node, peer) &&
-          paths.isDead(node, peer) &&
-          wouldJoin(node, peer) &&
-          !joins(node, peer)
-        )
+        if (to !== undefined && open(node, peer) && paths.isDead(node, peer) && areSeparated(node, peer))
           routes.set(`${from} ${to}`, [from, to]);
       }
     }
@@ -50,6 +54,10 @@ export function deadRoutesProbe(
   return {
     wireMessage: (_time, from, _parts, to) => sent(from, to),
     wireControl: (_time, from, _component, _bytes, to) => sent(from, to),
+    separates(a, b) {
+      separates ??= separatedOver(() => true);
+      return separates(a, b);
+    },
     measurement() {
       const alone = separating(() => true);
       const routes = alone.length > 0 ? alone : separating((a, b) => paths.isOpen(a, b));

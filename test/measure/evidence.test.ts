@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { closingRows, whyUnconverged } from "../../src/report/run/causes.ts";
+import { formatImpact } from "../../src/report/run/impact-words.ts";
 import { allVerdicts } from "../../src/report/run/report.ts";
 import { undecidedIn } from "../../src/report/run/unfinished.ts";
 import { modules } from "./modules.ts";
@@ -1520,4 +1521,54 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
     const report = reportOn({ sites, links: [{ between: ["b", "c"], loss: "100 %" }] });
     expect([report.metrics["dissemination.delivered"], whyUnconverged(report)]).toEqual([1, null]);
   });
+});
+
+const effectsIn = ({ runs }) => formatImpact([runs[0].measurements.faults]).effects.join("; ");
+const ringOfSix = { protocol: { preset: "cockroach-25.4" }, cluster: { nodes: 6, overlay: "ring" } };
+
+test.for([
+  { at: "5 s", degrade: { between: ["eu", "us"], latency: "x3" } },
+  { at: "5 s", for: "5 s", partition: [["eu"], ["us"]] },
+])("a fault is not charged with the nodes and updates behind a dead link: %j", (fault) => {
+  const report = floodReport({
+    ...ringOfSix,
+    network: { sites: { names: ["eu", "us"], latency: "20 ms" }, links: [{ between: ["eu", "us"], loss: "100 %" }] },
+    workload: [{ key: "load:{node}", from: "all", every: "1 s", size: "64 B" }],
+    faults: [fault],
+  });
+  expect(report.metrics["dissemination.delivered"]).toBeLessThan(0.5);
+  expect(effectsIn(report)).toContain("no live node cut off");
+  expect(effectsIn(report)).not.toMatch(/did not recover|incomplete/);
+});
+
+test.for([
+  ["20 s", "the workload grew in between"],
+  ["0 s", "traffic recovered"],
+])("a fault at 15 s is not charged with the traffic of a workload from %s", ([at, outcome]) => {
+  const report = floodReport({
+    ...ringOfSix,
+    duration: "50 s",
+    workload: [{ key: "load:{node}", from: "all", at, every: "1 s", size: "64 B" }],
+    faults: [{ at: "15 s", for: "1 s", slow: { node: 2, factor: "x2" } }],
+  });
+  expect(effectsIn(report)).toContain(outcome);
+});
+
+test("a verdict says if its value pools kinds of key that have their own rows", () => {
+  const report = floodReport({
+    ...ringOfSix,
+    duration: "5 s",
+    workload: [
+      { key: "load:{node}", from: "all", every: "1 s", size: "64 B" },
+      { key: "config", from: 1, size: "10 KiB" },
+    ],
+    expect: {
+      "bytes per update": { max: "1 MiB" },
+      "bytes per update, config": { max: "1 MiB" },
+      delivered: { min: "100 %" },
+    },
+  });
+  const verdicts = allVerdicts(report.scenario, report.runs);
+  const pooled = verdicts.filter(({ finding }) => finding.includes("all kinds of key"));
+  expect([verdicts.length, ...pooled.map(({ subject }) => subject)]).toEqual([3, "bytes.wirePerUpdate from 1 s"]);
 });

@@ -23,6 +23,8 @@ export interface FaultImpact {
     /** The same from the first time that its source struck, as for a whole rolling restart. */
     readonly sinceFirst: number | null;
   };
+  /** Set if a recurring item of the workload began between the two spans, whose rates then say nothing of the fault. */
+  readonly workloadGrew?: true;
   /** Whether the cluster settled only after later faults, which then have their share in the values `after`. */
   readonly includesLater: boolean;
   /** The 75th percentile of the time to all nodes, over the versions published in the same two spans. */

@@ -37,6 +37,8 @@ export interface TrackerOptions
   /** Called for each version, of the window or not, when it is followed no further. */
   readonly onFinished?: (version: SpreadVersion) => void;
   readonly onLacking?: (version: LackingVersion) => void;
+  /** Whether a node would lack a publisher's versions without any fault; `onLacking` leaves it out. */
+  readonly isKeptApart?: (origin: number, node: number) => boolean;
   /**
    * Called when a version of the window has reached so many nodes by an arrival, and for each that is censored there.
    */
@@ -437,6 +439,7 @@ export class SpreadTracker {
       (node) =>
         Number.isFinite(audience.upSince(node)) &&
         !hasVersion(node, version) &&
+        !this.#options.isKeptApart?.(version.origin, node) &&
         (audience.awaits(node, version) || isOwedLate(node)),
     );
     if (lacking.length === 0) return;

@@ -126,6 +126,7 @@ function timeOutcome(last: readonly Struck[], isSplit: boolean): Outcome | null 
 function bytesOutcome(impact: FaultImpact): Outcome | null {
   const ratio = ratioOf(impact);
   if (ratio === null) return null;
+  if (impact.workloadGrew) return { words: "the workload grew in between", isWorse: false };
   const factor = Number.isFinite(ratio) ? ` (${formatMetric(ratio, "ratio")})` : "";
   if (ratio > bytesTolerance) return { words: `traffic stayed higher${factor}`, isWorse: true };
   return { words: ratio < 1 / bytesTolerance ? `traffic stayed lower${factor}` : "traffic recovered", isWorse: false };

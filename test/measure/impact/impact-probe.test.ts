@@ -5,7 +5,11 @@ import { everything } from "../../../src/measure/part.ts";
 import { fanOut } from "../../../src/simulation/trace.ts";
 import { clusterOf, crash, partition, start } from "../rig.ts";
 
-const conditionsWith = (faults: FaultLog) => ({ faults, paths: { neighboursOf: () => undefined } });
+const conditionsWith = (faults: FaultLog) => ({
+  faults,
+  paths: { neighboursOf: () => undefined },
+  deadRoutes: { separates: () => false },
+});
 const scenario = clusterOf(2, { faults: [{ at: "1 s", crash: 2 }] });
 const phases = { endTime: 1000, quiet: [{ from: 250, to: 1000 }], settle: 50, unnoticed: 0, isSplit: false };
 /** The 100 ns before each end are steady, at a rate that tells which end it was. */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { activeFaultOf } from "../../../src/measure/impact/active-fault.ts";
+import { CutOffWatch } from "../../../src/measure/impact/cut-off.ts";
 import { OverlayWatch } from "../../../src/measure/impact/overlay-watch.ts";
 import { clusterOf, connect, crash, hungUp, ids, partition, start } from "../rig.ts";
 
@@ -7,7 +8,14 @@ const scenario = clusterOf(5);
 
 /** A line in which each node has dialled the next. */
 function line(of = scenario) {
-  const watch = new OverlayWatch(of, new Map(), () => undefined);
+  const watch = new OverlayWatch(
+    of,
+    new Map(),
+    new CutOffWatch(
+      () => undefined,
+      () => false,
+    ),
+  );
   const { probe } = watch;
   start(probe, ids(5));
   for (const node of ids(4)) connect(probe, 0, node, node + 1);
