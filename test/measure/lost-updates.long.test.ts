@@ -127,6 +127,19 @@ function scenarioFor(fields: object, length: number, seed: number) {
   }
 }
 
+/** Nodes 2 and 9 form an island that dials nobody, until node 6 dials it more than a minute after the end. */
+const dialledLate = {
+  seed: 1,
+  protocol: { preset: "cockroach-2.0" },
+  cluster: { nodes: 20, overlay: undefined },
+  network: { sites: { latency: "5 ms" }, loss: "20 %" },
+  faults: [],
+  workload: [
+    { key: "a", from: 1, at: "3.5 s", size: "20 KiB" },
+    { key: "b", from: 1, at: "3.5 s", size: "50 B", every: "1 s" },
+  ],
+};
+
 test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {
   const seen = { lost: 0, late: 0 };
   const property = fc.property(worlds, ({ seed, ...fields }) => {
@@ -162,7 +175,7 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
       expect(later, `who got ${key} later`).toEqual([]);
     }
   });
-  fc.assert(property, { numRuns: cases(1200) });
+  fc.assert(property, { numRuns: cases(1200) + 1, examples: [[dialledLate]] });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
 });
 

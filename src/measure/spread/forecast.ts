@@ -278,13 +278,20 @@ export class SpreadForecast implements Probe {
     return [...holders, ...connected].some((node) => waking.has(node));
   }
 
-  /** The nodes for which a copy is `queued`, that redial a holder, or that lie beyond a holder that still sends. */
+  /** The nodes for which a copy is `queued`, that may reconnect to a holder, or that lie beyond one that still sends. */
   #stillServed(overdue: Overdue, traffic: OverdueTraffic, connected: number[], queued: number[]): number[] {
     const { moment, version, holders, from } = overdue;
     const paths = this.#paths;
     const redials = (node: number): boolean =>
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
-    const next = [...queued, ...(paths.strainsConnections() ? connected.filter(redials) : [])];
+    const reconnecting = (): number[] => {
+      const joined = new Set(paths.keepsToOverlay() ? connected : this.#connectedTo(moment.time, holders, connected));
+      // An island that dials nobody can still be dialled at any time, but nobody knows one that dead links kept out.
+      const mayBeDialled = (node: number): boolean =>
+        !joined.has(node) && !holders.some((holder) => paths.isDead(holder, node) || paths.isDead(node, holder));
+      return connected.filter((node) => redials(node) || mayBeDialled(node));
+    };
+    const next = [...queued, ...(paths.strainsConnections() ? reconnecting() : [])];
     const isLast = moment.obstacle !== null;
     // Nodes with lasting connections leave nothing to chance: they send an update to each peer that lacks it.
     const senders = (): number[] =>
