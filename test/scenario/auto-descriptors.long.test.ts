@@ -120,7 +120,8 @@ test.each([
   ["star", 500, "5 ms"],
   ["star", 300, "100 ms"],
   ["scale-free", 300, "0.2 ms"],
-  ["{ kind: tree, children: 100 }", 300, "0.2 ms"],
+  ["{ kind: tree, children: 100 }", 300, "40 ms"],
+  ["{ kind: tree, children: 30 }", 300, "0.2 ms"],
   ["full-mesh", 50, "0.2 ms"],
 ])(
   "`auto` waits until the busiest node of a %s of %i nodes at %s has worked off its descriptors",
@@ -141,3 +142,17 @@ test.each([
     for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
   },
 );
+
+test.each([473774, sampleSeed])("descriptors may reorder the branches of a wide tree, with seed %i", (seed) => {
+  const world = {
+    cluster: ["{ kind: tree, children: 100 }", 300],
+    preset: "cockroach-25.4",
+    latency: "0.2 ms",
+    network: "",
+    workload: "key: a, from: 7, size: 1 KiB",
+    fault: "",
+    seed,
+  };
+  const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, 2000, descriptors)).metrics);
+  for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
+});

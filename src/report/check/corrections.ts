@@ -2,7 +2,7 @@ import { second } from "../../kernel/time.ts";
 import { namedPatterns } from "../../measure/measured-keys.ts";
 import { fastRate } from "../../network/fabric/host-queue.ts";
 import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
-import { outlivesDescriptors } from "../../scenario/cockroach/descriptor-traffic.ts";
+import { isWideTree, outlivesDescriptors } from "../../scenario/cockroach/descriptor-traffic.ts";
 import { isLibraryCluster, libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import { hasFirstRange } from "../../scenario/cockroach/range-layout.ts";
 import { isPermanent } from "../../scenario/faults/fault-end.ts";
@@ -13,6 +13,7 @@ import { lowestRate } from "../../scenario/network/rates.ts";
 import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol/settings.ts";
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { isAuto } from "../../scenario/timeline/auto-settings.ts";
 import { openingsCutAt, rhythmOf } from "../../scenario/timeline/periods.ts";
 import { hasOwnCode } from "../../scenario/timeline/warm-up.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
@@ -401,6 +402,16 @@ const corrections: readonly Correction[] = [
     changes: "events",
     affects: ({ network: { latencyChanges = [] } }) =>
       latencyChanges[0]?.at === 0 && latencyChanges.some(({ at }) => at % second !== 0),
+  },
+  {
+    since: "0.7.0",
+    reason: "a wide tree keeps its descriptors, which reorder its branches (`cluster.descriptors: false` omits them)",
+    changes: "events",
+    affects: (scenario) =>
+      isCockroach(scenario.protocol) &&
+      isAuto(scenario, "cluster.descriptors") &&
+      scenario.warmup === undefined &&
+      isWideTree(scenario),
   },
 ];
 

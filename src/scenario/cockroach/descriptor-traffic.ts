@@ -10,6 +10,9 @@ import { baseRelease, cockroachSettings, descriptorTtlOf } from "./settings.ts";
 /** In a ring or a line, an update among descriptors saves a few batch delays at most: under 2 % of so many hops. */
 const longChain = 256;
 
+/** The share of a hop up to which the processing of one message does not show. */
+const negligibleShare = 0.02;
+
 /** An upper bound on the time from the last start until all descriptors have crossed an unlimited, lossless overlay. */
 export function descriptorExchange(scenario: Scenario, overlay: FixedOverlay): Duration {
   const { connecting, spreading } = exchangeIn(scenario, overlay);
@@ -28,7 +31,7 @@ export function endOfDescriptors(scenario: Scenario): Time {
   const { message, latency, batches, isLongChain, connecting, spreading } = exchangeIn(scenario, overlay);
   const batch = largest(batches);
   // Start-up decides in which order a node serves its links, which shows where processing is much of a hop.
-  if (message > 0.02 * (latency + batch)) return Number.POSITIVE_INFINITY;
+  if (message > negligibleShare * (latency + batch) || isWideTree(scenario)) return Number.POSITIVE_INFINITY;
 
   const connected = start.within + largest(nodes.map(({ startDelay }) => startDelay)) + connecting;
   const isOnce = workload.every((item) => "infos" in item && item.every === null);
@@ -47,8 +50,18 @@ export function endOfDescriptors(scenario: Scenario): Time {
   return connected + spreading + reset;
 }
 
+/** Whether branches wait long for their turn at a hub, although each turn is short. A star's leaves are all alike. */
+export function isWideTree(scenario: Scenario): boolean {
+  const { overlay, nodes } = scenario.cluster;
+  if (overlay === undefined || overlay.connections.length >= nodes.length) return false;
+  const { message, latency, batches, degree } = exchangeIn(scenario, overlay);
+  const share = message / (latency + largest(batches));
+  return degree < nodes.length - 1 && share <= negligibleShare && degree * share > 0.5;
+}
+
 interface Exchange extends Readonly<Record<"message" | "latency" | "connecting" | "spreading", Duration>> {
   readonly batches: readonly Duration[];
+  readonly degree: number;
   readonly isLongChain: boolean;
 }
 
@@ -66,7 +79,7 @@ function exchangeIn(scenario: Scenario, overlay: FixedOverlay): Exchange {
   // A node may send and receive each descriptor on each of its links, which keeps a large star's hub busy for long.
   const handling = 2 * nodes * degree * largest(processing.map(({ info }) => info));
   return {
-    ...{ message, latency, batches },
+    ...{ message, latency, batches, degree },
     isLongChain: degree <= 2 && depth >= longChain,
     // Handshakes and slow start take a few round trips.
     connecting: 16 * latency + hop,

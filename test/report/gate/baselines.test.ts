@@ -169,6 +169,11 @@ describe("corrections", () => {
   const preset = (preset) => ({ protocol: { preset } });
   const listedAt = (rtt) => ({ network: { sites: { table: `from,to,rtt\na,b,${rtt}\na,c,80\nb,c,80\n` } } });
   const flapping = { at: "1 s", for: "100 ms", every: "1 s", pause: 1 };
+  const tree = (children, descriptors = "auto") => ({
+    ...preset("cockroach-25.4"),
+    cluster: { nodes: 300, overlay: { kind: "tree", children }, descriptors },
+    network: { sites: { latency: "0.2 ms" } },
+  });
   const degraded = (fields) => ({ faults: [...faults, { at: "2 s", degrade: { between: [1, 2], ...fields } }] });
 
   test.each([
@@ -180,6 +185,9 @@ describe("corrections", () => {
     ["held back", degraded({ rate: "1 Mbit/s" }), degraded({ loss: "1 %" })],
     ["dskit", { ...preset("dskit"), faults }, preset("dskit")],
     ["dskit", { ...preset("dskit"), faults }, { faults }],
+    ["wide tree", tree(100), tree(3)],
+    ["wide tree", tree(100), tree(100, false)],
+    ["wide tree", tree(100), { ...tree(100), ...preset("cockroach-23.1") }],
     ["send less", application, { workload }],
     ["forgets its peers", application, { ...application, host: { persistAddresses: true } }],
     ["members()", application, { workload }],
