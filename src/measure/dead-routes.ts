@@ -21,10 +21,10 @@ export interface DeadRoutesProbe extends Probe {
 export function deadRoutesProbe(sites: readonly number[], paths: Paths): DeadRoutesProbe {
   if (!paths.hasDeadLinks) return { separates: () => false, measurement: () => ({}) };
   const tried = new Map(sites.map((_, index) => [index + 1, new Set<number>()]));
-  let separates: Link | undefined;
+  let cached: Link | undefined;
   const sent = (from: number, to: number): void => {
     if (tried.get(from)?.has(to)) return;
-    separates = undefined;
+    cached = undefined;
     tried.get(from)?.add(to);
     tried.get(to)?.add(from);
   };
@@ -38,8 +38,11 @@ export function deadRoutesProbe(sites: readonly number[], paths: Paths): DeadRou
     const [wouldJoin, joins] = [joinedOver(open), joinedOver((a, b) => open(a, b) && !paths.isDead(a, b))];
     return (a, b) => wouldJoin(a, b) && !joins(a, b);
   };
-  const separating = (open: Link): DeadRoutes["routes"] => {
-    const areSeparated = separatedOver(open);
+  const separates: Link = (a, b) => {
+    cached ??= separatedOver(() => true);
+    return cached(a, b);
+  };
+  const routesBetween = (areSeparated: Link, open: Link = () => true): DeadRoutes["routes"] => {
     const routes = new Map<string, readonly [number, number]>();
     for (const [index, from] of sites.entries()) {
       const node = index + 1;
@@ -54,13 +57,11 @@ export function deadRoutesProbe(sites: readonly number[], paths: Paths): DeadRou
   return {
     wireMessage: (_time, from, _parts, to) => sent(from, to),
     wireControl: (_time, from, _component, _bytes, to) => sent(from, to),
-    separates(a, b) {
-      separates ??= separatedOver(() => true);
-      return separates(a, b);
-    },
+    separates,
     measurement() {
-      const alone = separating(() => true);
-      const routes = alone.length > 0 ? alone : separating((a, b) => paths.isOpen(a, b));
+      const isOpen: Link = (a, b) => paths.isOpen(a, b);
+      const alone = routesBetween(separates);
+      const routes = alone.length > 0 ? alone : routesBetween(separatedOver(isOpen), isOpen);
       return routes.length === 0 ? {} : { deadRoutes: { routes, needsFaults: alone.length === 0 } };
     },
   };

@@ -1495,7 +1495,7 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
 
   test("share the blame with a crash that takes away the way around", () => {
     expect(deadAt(["b", "c"], [{ at: "5 s", crash: 1 }], "ring")).toMatch(
-      /the crash of a \(node 1\) left no way around the loss of every packet between b and c/,
+      /every packet was lost between b and c .*, and after the crash of a \(node 1\) there was no way around/,
     );
   });
 

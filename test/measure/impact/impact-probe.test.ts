@@ -29,9 +29,8 @@ function impactsOf(
     for (const [index, time] of times.entries()) trace.fault(time, effect, index === 0, source);
   }
   act(impact, trace);
-  return impact.impacts({ ...phases, faultChanges: faults.flatMap(([, ...times]) => times) }, steadyIn, () => ({
-    wire: 0,
-  }));
+  const faultChanges = faults.flatMap(([, ...times]) => times);
+  return impact.impacts({ ...phases, faultChanges }, steadyIn, () => ({ wire: 0 }), []);
 }
 
 test("only a run that can have faults gets probes", () => {

@@ -80,8 +80,8 @@ export function trendOf(
       : Infinity;
   const [ofLog, ofPower] = [chiSquared("logarithmic"), chiSquared("power")];
   const fitted = { ...found, direction: (slope || found.direction) > 0 ? 1 : -1 } as const;
-  // A start-up cost makes linear growth look like a lower power, and n - 1 links like a higher one. Superlinear growth
-  // is the graver claim, so it has to fit better than a line.
+  // A start-up cost makes linear growth look like a lower power, and n - 1 links like a higher one. An exponent that is
+  // significantly above 1 is the graver claim, so that power has to fit better than a line.
   const margin = (power?.interval[0] ?? 0) > 1 ? 0 : clearlyBetter;
   if (chiSquared("linear") + margin < Math.min(ofLog, ofPower)) return { ...fitted, shape: "linear" };
   if (Math.min(ofLog, ofPower) === Infinity) return { ...found, shape: "irregular" };
