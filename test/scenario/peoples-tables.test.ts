@@ -247,7 +247,7 @@ describe("graphs", () => {
 
   test("a loss of all packets gets a remark", () => {
     expect(graph("delay 5 packet_loss 1").warnings).toEqual([
-      'a loss of 100 % from "a" to "b" is implausible; for percent, write "1 %"',
+      'a loss of 100 % from "a" to "b" is implausible; if a bare number in the file means percent, add the sign: "1 %"',
     ]);
   });
 });

@@ -93,6 +93,6 @@ export function implausibleLoss(limits: readonly SiteLimit[], names: readonly st
   return [
     remark(
       "implausibleLoss",
-    )`a loss of ${formatPercent(worst.loss)} from ${from} to ${to} is implausible; for percent, write "${worst.loss} %"`,
+    )`a loss of ${formatPercent(worst.loss)} from ${from} to ${to} is implausible; if a bare number in the file means percent, add the sign: "${worst.loss} %"`,
   ];
 }
