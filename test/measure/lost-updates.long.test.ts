@@ -213,6 +213,16 @@ test("under endless churn, a key that is called lost never reaches some node in 
   expect(Math.min(seen.split, seen.whole)).toBeGreaterThan(3);
 });
 
+/** One side still knows the other, but no push/pull picks a peer there for two and a half minutes. */
+const bridgedLate = {
+  seed: 4,
+  protocol: { preset: "memberlist-lan" },
+  sides: [4, 4],
+  kind: "one-way",
+  lasts: 14,
+  calm: 20,
+};
+
 test("views that a run calls split are still incomplete in a run ten times as long", () => {
   const seen = { split: 0, healed: 0 };
   const splits = fc.record({
@@ -243,6 +253,6 @@ test("views that a run calls split are still incomplete in a run ten times as lo
     seen[lastingSplit ? "split" : "healed"]++;
     if (lastingSplit) expect(measuredOver(10 * (10 + lasts + calm)).membership.complete).toBe(false);
   });
-  fc.assert(property, { numRuns: cases(400) });
+  fc.assert(property, { numRuns: cases(400) + 1, examples: [[bridgedLate]] });
   expect(Math.min(seen.split, seen.healed)).toBeGreaterThan(3);
 });
