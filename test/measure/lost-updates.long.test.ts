@@ -23,16 +23,20 @@ const protocols = fc.constantFrom<object>(
   { preset: "consul-lan" },
 );
 
-function overlays(nodes: number) {
+function barbellOf(nodes: number) {
   const half = nodes >> 1;
   const [left, right] = [`1-${half}`, `${half + 1}-${nodes}`];
-  const barbell = {
+  return {
     edges: [
       [left, left],
       [right, right],
       [half, half + 1],
     ],
   };
+}
+
+function overlays(nodes: number) {
+  const barbell = barbellOf(nodes);
   return fc.constantFrom<unknown>(barbell, barbell, "ring", "tree", "star", "random", undefined);
 }
 
@@ -140,6 +144,20 @@ const dialledLate = {
   ],
 };
 
+/** Every update falls into the partition, so node 8 gets one only after the faults have stopped. */
+const alwaysCutOff = {
+  seed: 3,
+  protocol: { module: "./flood.mjs" },
+  cluster: { nodes: 20, overlay: barbellOf(20) },
+  network: { sites: { latency: "5 ms" }, loss: "0 %" },
+  faults: [
+    { partition: [["1-8"], ["9-20"]], at: "4 s", for: "900 ms", every: "1 s" },
+    { crash: 1, at: "4 s", restart: "1 s" },
+    { churn: { every: "9 s", down: "3 s" }, at: "4 s" },
+  ],
+  workload: [{ key: "a", from: 13, at: "3.5 s", size: "50 B", every: "1 s" }],
+};
+
 test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {
   const seen = { lost: 0, late: 0 };
   const property = fc.property(worlds, ({ seed, ...fields }) => {
@@ -153,6 +171,8 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
     seen.lost++;
     run(scenarioFor(fields, 10 * seconds, seed), { seed, probes: [long.probe] });
     const nodes = ids(fields.cluster.nodes);
+    // Endless faults stop once the verdict is in, and what gets through then would not in a longer run.
+    const arrived = short.stored.filter(({ time }) => !scenario.endlessFaults || time <= account.closedAt);
     for (const key of lost) {
       const updates = short.stored.filter((one) => one.key === key && one.isOwn && one.time < seconds * s);
       const lacks = (log, time: number) =>
@@ -163,7 +183,7 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
         );
       const [then, inTheEnd] = [lacks(short, account.closedAt), lacks(long, 10 * seconds * s)];
       const neverGot = (update, node: number) =>
-        !short.stored.some((one) => one.node === node && one.key === key && one.value >= update.value);
+        !arrived.some((one) => one.node === node && one.key === key && one.value >= update.value);
       expect(
         updates.some((update) => nodes.some((node) => neverGot(update, node))),
         `who never got ${key}`,
@@ -175,7 +195,7 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
       expect(later, `who got ${key} later`).toEqual([]);
     }
   });
-  fc.assert(property, { numRuns: cases(1200) + 1, examples: [[dialledLate]] });
+  fc.assert(property, { numRuns: cases(1200) + 2, examples: [[dialledLate], [alwaysCutOff]] });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
 });
 
