@@ -158,6 +158,22 @@ const alwaysCutOff = {
   workload: [{ key: "a", from: 13, at: "3.5 s", size: "50 B", every: "1 s" }],
 };
 
+/** The only copy of `a` waits on a thin link for half a minute, while its sender restarts and forgets it. */
+const forgotten = {
+  seed: 1,
+  protocol: { module: "./push.mjs", options: { interval: "500 ms" } },
+  cluster: { nodes: 11, overlay: barbellOf(11) },
+  network: { sites: { latency: "5 ms" }, loss: "0 %" },
+  faults: [
+    { degrade: { nodes: 1, rate: "24 kbit/s" }, at: "4 s" },
+    { stop: [1, 2, 3], at: "10 s", each: "3 s", restart: "2 s" },
+  ],
+  workload: [
+    { key: "a", from: 3, at: "15.5 s", size: "20 KiB" },
+    { key: "b", from: 1, at: "6.5 s", size: "20 KiB" },
+  ],
+};
+
 test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {
   const seen = { lost: 0, late: 0 };
   const property = fc.property(worlds, ({ seed, ...fields }) => {
@@ -195,7 +211,7 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
       expect(later, `who got ${key} later`).toEqual([]);
     }
   });
-  fc.assert(property, { numRuns: cases(1200) + 2, examples: [[dialledLate], [alwaysCutOff]] });
+  fc.assert(property, { numRuns: cases(1200) + 3, examples: [[dialledLate], [alwaysCutOff], [forgotten]] });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
 });
 

@@ -16,6 +16,7 @@ export class Backlogs {
   readonly #reach: Reach;
   readonly #paths: Paths;
   readonly #table: StateTable;
+  readonly #lastDown = new Map<number, Time>();
   #network: Pick<NetworkLimits, "underWay"> | undefined;
   /** By receiver and sender: when the oldest message was sent that the network holds at `time`. */
   #underWay: { readonly time: Time; readonly sentAt: Map<number, Map<number, Time>> } | undefined;
@@ -28,6 +29,10 @@ export class Backlogs {
 
   networkCreated(network: NetworkLimits): void {
     this.#network = network;
+  }
+
+  nodeDown(time: Time, node: number): void {
+    this.#lastDown.set(node, time);
   }
 
   /**
@@ -59,14 +64,17 @@ export class Backlogs {
     if (version.publishedAt > lastFault) return [];
     const paths = this.#paths;
     const underWay = this.#underWayAt(time);
-    // A node that is down may have had the version. What a stream holds does not cross a cut.
-    const mayBring = (peer: number, node: number): boolean =>
-      !this.#table.isLive(peer) || (hasVersion(peer, version) && (!paths.hasStreams || paths.passes(peer, node)));
+    // A node may have had the version until it went down. What a stream holds does not cross a cut.
+    const mayBring = (peer: number, node: number, sentAt: Time): boolean =>
+      (this.#lastDown.get(peer) ?? -Infinity) >= Math.max(sentAt, version.publishedAt) ||
+      (hasVersion(peer, version) && (!paths.hasStreams || paths.passes(peer, node)));
     return lacking.filter(
       (node) =>
         this.#reach.runs(node) &&
         (this.#oldestJobSince(node) <= lastFault ||
-          [...(underWay.get(node) ?? [])].some(([peer, sentAt]) => sentAt <= lastFault && mayBring(peer, node))),
+          [...(underWay.get(node) ?? [])].some(
+            ([peer, sentAt]) => sentAt <= lastFault && mayBring(peer, node, sentAt),
+          )),
     );
   }
 

@@ -120,6 +120,10 @@ export class SpreadForecast implements Probe {
     this.#backlogs.networkCreated(network);
   }
 
+  nodeDown(time: Time, node: number): void {
+    this.#backlogs.nodeDown(time, node);
+  }
+
   isWaiting(): boolean {
     return false;
   }
