@@ -174,6 +174,19 @@ const forgotten = {
   ],
 };
 
+/** The wait ends during one of the partitions, but a longer run gets the update through a gap. */
+const rareGaps = {
+  seed: 223,
+  protocol: { preset: "consul-lan" },
+  cluster: { nodes: 17, overlay: "ring" },
+  network: { sites: { latency: "5 ms" }, loss: "20 %" },
+  faults: [
+    { partition: [["1-10"], ["11-17"]], at: "7 s", for: "2700 ms", every: "3 s" },
+    { degrade: { nodes: 1, rate: "64 kbit/s" }, at: "14 s" },
+  ],
+  workload: [{ key: "a", from: 13, at: "7.5 s", size: "50 B", every: "40 s" }],
+};
+
 test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {
   const seen = { lost: 0, late: 0 };
   const property = fc.property(worlds, ({ seed, ...fields }) => {
@@ -211,7 +224,8 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
       expect(later, `who got ${key} later`).toEqual([]);
     }
   });
-  fc.assert(property, { numRuns: cases(1200) + 3, examples: [[dialledLate], [alwaysCutOff], [forgotten]] });
+  const examples = [[dialledLate], [alwaysCutOff], [forgotten], [rareGaps]];
+  fc.assert(property, { numRuns: cases(1200) + examples.length, examples });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
 });
 

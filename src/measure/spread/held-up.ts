@@ -13,6 +13,7 @@ import type { SpreadVersion } from "./version.ts";
  * arrives only after that was blocked, and one that still does not is lost.
  */
 export class HeldUpDeliveries {
+  readonly endless: EndlessFaults;
   readonly #tracker: SpreadTracker;
   readonly #runLength: Duration;
   /** The nodes that still lack each version. */
@@ -21,7 +22,6 @@ export class HeldUpDeliveries {
   readonly #blocked = new Set<SpreadVersion>();
   /** While datagrams carry an update, any fault changes its luck, even one that is not on its way. */
   readonly #copies: CopyWatch | undefined;
-  readonly #endless: EndlessFaults;
   #lastProgress: Time;
 
   constructor(
@@ -30,7 +30,7 @@ export class HeldUpDeliveries {
     tracker: SpreadTracker,
     { evidence, forecast, paths }: Pick<Conditions, "evidence" | "forecast" | "paths">,
   ) {
-    this.#endless = endless;
+    this.endless = endless;
     this.#tracker = tracker;
     this.#runLength = end;
     this.#lastProgress = end;
@@ -49,7 +49,7 @@ export class HeldUpDeliveries {
 
   /** To be called at each moment at which the run goes on. */
   wait(time: Time): void {
-    if (this.#endless.haveStopped()) return;
+    if (this.endless.haveStopped()) return;
     let isAnyAffected = false;
     for (const [version, nodes] of this.#lacking) {
       const left = nodes.filter((node) => this.#tracker.deliveries.isOpen(time, node, version));
@@ -63,12 +63,12 @@ export class HeldUpDeliveries {
       if (copies === "travelling") this.#lastProgress = time;
       isAnyAffected ||= copies !== "none" || this.#blocked.has(version);
     }
-    if (isAnyAffected && time - this.#lastProgress < this.#runLength) this.#endless.extend();
+    if (isAnyAffected && time - this.#lastProgress < this.#runLength) this.endless.extend();
   }
 
   /** Whether this arrival completes a delivery that was held up until the faults stopped. */
   arrivesOnlyWithoutFaults(time: Time, node: number, arrived: SpreadVersion): boolean {
-    if (!this.#endless.haveStopped()) return false;
+    if (!this.endless.haveStopped()) return false;
     for (const [version, nodes] of this.#lacking) {
       const isCovered = version.key === arrived.key && version.publishedAt <= arrived.publishedAt;
       if (!isCovered || !this.#blocked.has(version)) continue;
