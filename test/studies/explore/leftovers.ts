@@ -1,3 +1,4 @@
+import { getHeapCodeStatistics } from "node:v8";
 import { expect } from "vitest";
 import { CockroachNode } from "../../../src/cockroach/node.ts";
 import type { RandomWorld } from "../../../src/cockroach/random-world.ts";
@@ -94,5 +95,8 @@ async function usedHeap(): Promise<number> {
   // What was just used is kept until the end of the task.
   await new Promise((resolve) => setTimeout(resolve));
   collectGarbage();
-  return process.memoryUsage().heapUsed;
+  const { heapUsed } = process.memoryUsage();
+  // V8 compiles and flushes code at times of its own choosing.
+  const { code_and_metadata_size, bytecode_and_metadata_size } = getHeapCodeStatistics();
+  return heapUsed - code_and_metadata_size - bytecode_and_metadata_size;
 }

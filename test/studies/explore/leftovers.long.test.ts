@@ -2,7 +2,7 @@ import { beforeAll, expect, test } from "vitest";
 import { randomWorld } from "../../../src/cockroach/random-world.ts";
 import { growthOf } from "./leftovers.ts";
 
-/** Bytes. Measurements differ by a tenth of it; an entry of a log for each message would take several times as much. */
+/** Bytes. A log entry for each message would take ten times as much. */
 const limit = 400_000;
 
 /** With several nodes and some ten thousand messages in the time that is measured. */
@@ -13,11 +13,11 @@ beforeAll(async () => {
   for (const seed of busy) await growthOf(randomWorld(seed));
 });
 
-test.each(busy)("random world %i holds no more the longer it lasts", { tags: "slow" }, async (seed) => {
+test.each(busy)("random world %i holds no more the longer it lasts", async (seed) => {
   expect(await growthOf(randomWorld(seed))).toBeLessThan(limit);
 });
 
-test("a list that is never emptied would be noticed", { tags: "slow" }, async () => {
+test("a list that is never emptied would be noticed", async () => {
   const held: unknown[] = [];
   const leak = { messageReceived: (time: number, node: number) => void held.push({ time, node }) };
   expect(await growthOf(randomWorld(busy[0]!), [leak])).toBeGreaterThan(limit);
