@@ -131,7 +131,7 @@ function scenarioFor(fields: object, length: number, seed: number) {
   }
 }
 
-/** Nodes 2 and 9 form an island that dials nobody, until node 6 dials it more than a minute after the end. */
+/** Nodes 2 and 9 are connected only to each other and dial nobody, until node 6 dials them more than a minute after the end. */
 const dialledLate = {
   seed: 1,
   protocol: { preset: "cockroach-2.0" },
@@ -144,7 +144,7 @@ const dialledLate = {
   ],
 };
 
-/** Every update falls into the partition, so node 8 gets one only after the faults have stopped. */
+/** Every update falls into the partition, and churn has node 8 down at the moment when the wait ends. */
 const alwaysCutOff = {
   seed: 3,
   protocol: { module: "./flood.mjs" },
@@ -200,8 +200,6 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
     seen.lost++;
     run(scenarioFor(fields, 10 * seconds, seed), { seed, probes: [long.probe] });
     const nodes = ids(fields.cluster.nodes);
-    // Endless faults stop once the verdict is in, and what gets through then would not in a longer run.
-    const arrived = short.stored.filter(({ time }) => !scenario.endlessFaults || time <= account.closedAt);
     for (const key of lost) {
       const updates = short.stored.filter((one) => one.key === key && one.isOwn && one.time < seconds * s);
       const lacks = (log, time: number) =>
@@ -212,7 +210,7 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
         );
       const [then, inTheEnd] = [lacks(short, account.closedAt), lacks(long, 10 * seconds * s)];
       const neverGot = (update, node: number) =>
-        !arrived.some((one) => one.node === node && one.key === key && one.value >= update.value);
+        !short.stored.some((one) => one.node === node && one.key === key && one.value >= update.value);
       expect(
         updates.some((update) => nodes.some((node) => neverGot(update, node))),
         `who never got ${key}`,
@@ -227,6 +225,22 @@ test("what a run calls lost has not arrived in a run ten times as long, and what
   const examples = [[dialledLate], [alwaysCutOff], [forgotten], [rareGaps]];
   fc.assert(property, { numRuns: cases(1200) + examples.length, examples });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
+});
+
+test("when the wait ends undecided, only a node that will not restart has lost its updates", () => {
+  const { seed, ...fields } = alwaysCutOff;
+  const accountWith = (crash: object) => {
+    const scenario = scenarioFor({ ...fields, faults: [fields.faults[0], crash] }, seconds, seed);
+    const { probes, measurements } = measure(scenario);
+    run(scenario, { seed, probes });
+    return measurements().dissemination.account;
+  };
+  const looping = accountWith({ crash: 8, at: "10 s", restart: "4990 ms", every: "5 s" });
+  expect(looping.underWay).toBeGreaterThan(0);
+  expect(looping.misses).toEqual([]);
+  const dead = accountWith({ crash: 8, at: "10 s" });
+  expect(dead.underWay).toBeGreaterThan(0);
+  expect(dead.misses).toMatchObject([{ reason: "cutOff", node: 8 }]);
 });
 
 test("under endless churn, a key that is called lost never reaches some node in a run ten times as long", () => {

@@ -26,6 +26,7 @@ export function tracking(
     reach: { partitioned: () => () => false },
     evidence: { of: () => ({}), faultsAgainst: () => [] },
     forecast: { create: () => () => new Set(), awaitingRestart: () => [] },
+    faults: { isDownForGood: () => false },
     isColdStart: (time) => time === 0,
     ...more,
   });
