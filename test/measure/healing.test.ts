@@ -8,7 +8,7 @@ function split({ isStrict = false, isCutOff = false, isStrained = true } = {}) {
     clusters: [0, 0],
     deadlines: { isStrict, join: 10, detection: 20 },
     reach: { connected: () => components, cutOff: () => (a, b) => isCutOff && a !== b },
-    paths: { strainsConnections: () => isStrained, isSplitForGood: () => isCutOff },
+    paths: { strainsConnections: () => isStrained, isSplitForGood: () => isCutOff, passes: () => !isCutOff },
     pace: { timing: {} },
     faults: { all: [] },
     table: { live: () => [1, 2] },
@@ -78,6 +78,16 @@ describe("split views", () => {
     const timer = (setAt) => ({ node: 1, setAt, delay: 50 });
     expect([waitsAt(130), waitsAt(200, timer(190)), waitsAt(250, timer(240))]).toEqual([true, true, false]);
     expect([probe.lasted(7), probe.lasted(0)]).toEqual([7, 150]);
+  });
+
+  test("are awaited while one side knows the other, and are still a split if they never heal", () => {
+    const { probe, waitsAt } = afterFault();
+    const timer = (setAt) => ({ node: 1, setAt, delay: 50 });
+    probe.viewChanged(110, 1, 2, "alive");
+    expect([waitsAt(250, timer(240)), waitsAt(9000, timer(8990))]).toEqual([true, true]);
+    expect([probe.lasted(7), probe.lasted(0)]).toEqual([7, 150]);
+    probe.viewChanged(9010, 1, 2, "dead");
+    expect(waitsAt(9050, timer(9040))).toBe(false);
   });
 
   test.for([{ isStrict: true }, { isCutOff: true }])("are not awaited with %j", (options) => {
