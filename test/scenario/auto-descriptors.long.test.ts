@@ -143,16 +143,19 @@ test.each([
   },
 );
 
-test.each([473774, sampleSeed])("descriptors may reorder the branches of a wide tree, with seed %i", (seed) => {
-  const world = {
-    cluster: ["{ kind: tree, children: 100 }", 300],
-    preset: "cockroach-25.4",
-    latency: "0.2 ms",
-    network: "",
-    workload: "key: a, from: 7, size: 1 KiB",
-    fault: "",
-    seed,
-  };
-  const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, 2000, descriptors)).metrics);
-  for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
-});
+test.each([473774, sampleSeed])(
+  "`auto` gives a wide tree the times that it has with descriptors, with seed %i",
+  (seed) => {
+    const world = {
+      cluster: ["{ kind: tree, children: 100 }", 300],
+      preset: "cockroach-25.4",
+      latency: "0.2 ms",
+      network: "",
+      workload: "key: a, from: 7, size: 1 KiB",
+      fault: "",
+      seed,
+    };
+    const [auto, full] = ["auto", true].map((descriptors) => simulate(scenarioOf(world, 2000, descriptors)).metrics);
+    for (const name of compared) expect(Math.abs(auto[name] - full[name]), name).toBeLessThanOrEqual(0.02 * full[name]);
+  },
+);

@@ -290,7 +290,7 @@ export class SpreadForecast implements Probe {
       [...(traffic.handshakes.get(node) ?? [])].some(([peer, at]) => at >= from && hasVersion(peer, version));
     const reconnecting = (): number[] => {
       const joined = new Set(paths.keepsToOverlay() ? connected : this.#connectedTo(moment.time, holders, connected));
-      // An island that dials nobody can still be dialled at any time, but nobody knows one that dead links kept out.
+      // Disconnected nodes that dial nobody may still be dialled, unless dead links kept their addresses from spreading.
       const mayBeDialled = (node: number): boolean =>
         !joined.has(node) && !holders.some((holder) => paths.isDead(holder, node) || paths.isDead(node, holder));
       return connected.filter((node) => redials(node) || mayBeDialled(node));
