@@ -53,6 +53,9 @@ interface Window {
 /** A rate is still changing if the two halves of its window differ by a larger factor. */
 const maxDrift = 1.15;
 
+/** The duration that a steady rate needs is advised in multiples of this. */
+export const needsStep: Duration = 5 * second;
+
 /** Finds steady rates: over whole periods of all traffic that matters, once start-up and faults have died down. */
 export class SteadyRates {
   readonly #scenario: Scenario;
@@ -104,7 +107,7 @@ export class SteadyRates {
     const expected = openingsCutAt(this.#rhythm, this.#run.phases.endTime)
       .filter(({ at }) => at < until)
       .reduce((latest, opening) => Math.max(latest, expectedEnd(opening, this.#deadlines.delivery)), regular);
-    const needs = roundUp(Math.max(expected + needed, isSettled ? 0 : rest + 2 * needed) + bin, 5 * second);
+    const needs = roundUp(Math.max(expected + needed, isSettled ? 0 : rest + 2 * needed) + bin, needsStep);
     const slowest = this.#culling(until) ?? misfit(sources, Math.max(minSteadyLength, to - from));
     const since = (time: Time) => this.#provisional(roundUp(Math.max(rest, time, isSettled ? 0 : to / 2), bin), to);
     return {

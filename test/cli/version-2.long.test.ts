@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { assertScenario, loadScenario, simulateAll } from "../../src/index.ts";
@@ -143,7 +143,7 @@ test("a scenario that has outgrown its baseline's duration does not pass", async
   await check("--update");
   expect(await check("--strict", "--set", "workload.0.every=1min")).toMatchObject({
     code: 1,
-    out: expect.stringContaining("no longer gives a steady rate"),
+    out: expect.stringContaining("duration is too short for a steady rate"),
   });
   for (const edit of [
     "workload.0.at=1min",
@@ -152,6 +152,43 @@ test("a scenario that has outgrown its baseline's duration does not pass", async
     "workload=[{ replay: late.csv }]",
   ])
     expect(await check("--set", edit)).toMatchObject({ code: 2, err: expect.stringContaining("no longer fits") });
+});
+
+test("a run that is too short for a rare update does not pass a shorter period", async () => {
+  const scenario = (workload: string) => `version: 2
+seeds: 3
+duration: 20 s
+cluster: { nodes: 3, overlay: ring }
+network: { sites: { latency: 5 ms } }
+workload: ${workload}
+baseline: { threshold: 5 % }`;
+  const folder = folderWith({
+    "declared.yaml": scenario(
+      "[{ key: a, from: 1, every: 1 min, size: 9 KiB }, { key: b, from: 2, every: 5 min, size: 90 KiB }]",
+    ),
+    "coded.yaml": scenario("[{ module: ./app.mjs }]"),
+  });
+  const app = (period: string, comment = "") =>
+    writeFileSync(
+      join(folder, "app.mjs"),
+      `${comment}
+      export default function (node, host) {
+        const publish = () => node.addInfo("config:" + node.id, "x".repeat(1000));
+        host.after("3 s", publish);
+        host.every("${period}", publish);
+      }`,
+    );
+  const check = (...args: string[]) => gossipsim(folder, ["check", "--allow-code", "--strict", ...args]);
+  const undecided = { code: 1, out: expect.stringMatching(/UNDECIDED.*too short for a steady rate/s) };
+  app("10 min");
+  await gossipsim(folder, ["check", "--allow-code", "--update", "declared.yaml", "coded.yaml"]);
+  for (const edit of ["workload.0.every=30s", "workload.1.every=2min"])
+    expect(await check("declared.yaml", "--set", edit)).toMatchObject(undecided);
+  expect((await check("declared.yaml", "--set", "workload.0.size=9.1KiB")).code).toBe(0);
+  app("10 min", "// A refactoring.");
+  expect((await check("coded.yaml")).code).toBe(0);
+  app("1 min");
+  expect(await check("coded.yaml")).toMatchObject(undecided);
 });
 
 const star = `version: 2

@@ -80,7 +80,7 @@ function noiseAdvice(noisy: readonly Sensitivity[]): string {
 export function undecidedAdvice({ metrics }: GateResult, runs: readonly RunMetrics[]): string {
   if (openMetrics(metrics).every(({ metric }) => isUnsteady(runs, metric.name)))
     return runs.every(({ metrics }) => metrics["steady.needs"])
-      ? "the baseline's duration no longer gives a steady rate; to decide, record the old code with a longer `duration`"
+      ? "the baseline's duration is too short for a steady rate; to decide, record the old code with a longer `duration`"
       : "to decide, run for longer: a rate that never settles may be a leak";
   if (openMetrics(metrics).every(({ unfinished }) => unfinished.after > 0))
     return "to decide, let every run reach a final value, or change baseline.metrics";
