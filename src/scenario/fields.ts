@@ -279,27 +279,27 @@ export const uncompiled = { jitless: true };
 
 /**
  * A mapping with these keys and no others. An issue about unknown keys has one line of message for each; `misplaced`
- * says it of keys that a reader may well look for here.
+ * says it of keys that a reader may well look for here. A bare value is taken to be meant for `mainKey`.
  */
 export function mapping<Shape extends z.ZodRawShape>(
   shape: Shape,
   misplaced: { get(key: string): string | undefined } = new Map(),
+  mainKey: string = Object.keys(shape)[0] ?? "",
 ) {
   const known = Object.keys(shape);
   return z.strictObject(shape, {
     error: (issue) =>
       issue.code === "unrecognized_keys"
         ? issue.keys.map((key) => misplaced.get(key) ?? unknownKey(key, known)).join("\n")
-        : found(`a mapping with keys such as ${show(known[0])}`, issue.input) + asMapping(issue.input, shape),
+        : found(`a mapping with keys such as ${show(mainKey)}`, issue.input) + asMapping(issue.input, mainKey, shape),
   });
 }
 
 /** `; did you mean { max: 3 s }?` for a value without the key that it belongs to. */
-function asMapping(value: unknown, shape: z.ZodRawShape): string {
-  const [first] = Object.entries(shape);
+function asMapping(value: unknown, key: string, shape: z.ZodRawShape): string {
+  const field = shape[key] as z.ZodType | undefined;
   const isPlain = typeof value === "number" || (typeof value === "string" && /^[\w .%/-]{1,40}$/.test(value));
-  if (first === undefined || !isPlain || !(first[1] as z.ZodType).safeParse(value).success) return "";
-  return `; did you mean { ${first[0]}: ${value} }?`;
+  return isPlain && field?.safeParse(value).success ? `; did you mean { ${key}: ${value} }?` : "";
 }
 
 /** A mapping with these keys, which need not be there, and any others, whose values are all of one kind. */

@@ -73,6 +73,14 @@ describe("expectations", () => {
       "bytes.total: 5 MiB",
       '12:16: expect.bytes.total: expected a mapping with keys such as "max", found "5 MiB"; did you mean { max: 5 MiB }?',
     ],
+    [
+      "connected: 100 %",
+      '12:14: expect.connected: expected a mapping with keys such as "min", found "100 %"; did you mean { min: 100 % }?',
+    ],
+    [
+      "redundancy: 5 %",
+      '12:15: expect.redundancy: expected a mapping with keys such as "max", found "5 %"; did you mean { max: 5 % }?',
+    ],
     ["bytes.total: []", "12:16: expect.bytes.total: expected a list of expectations with at least 1, found 0"],
     [
       "membership.time: { max: 5 MiB }",

@@ -59,6 +59,8 @@ test.each([
   ["faults: [{ kind: slow, node: 3, factor: x2, at: 2 s }]", "faults: [{ slow: { node: 3, factor: x2 }, at: 2 s }]"],
   ["workload: { key: k, from: 1, interval: 1 s, size: 9 B }", "workload: [{ key: k, from: 1, every: 1 s, size: 9 B }]"],
   ["expect: { membership: { time: '< 5 s' } }", "expect: { membership.time: { max: 5 s } }"],
+  ["expect: { delivered: 100 % }", "expect: { dissemination.delivered: { min: 100 % } }"],
+  ["expect: { redundancy: 5 % }", "expect: { redundancy: { max: 5 % } }"],
   ["expect: { convergence: 5 s }", "expect: { membership.time: { max: 5 s } }"],
 ])("%j gets lines that validate", (guess, meant) => {
   expect(suggested(withBase(guess))).toEqual(parseYaml(meant));

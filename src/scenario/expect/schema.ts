@@ -84,7 +84,7 @@ function kindOf(metric: Metric) {
 }
 
 function fieldOf(metric: Metric) {
-  const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare(metric.name)} ${isSigned(metric)} ${rateFor(metric.name)}`;
+  const key = `${metric.unit} ${metric.qualifiers} ${metric.name === hintsAtInfos} ${takesShare(metric.name)} ${isSigned(metric)} ${rateFor(metric.name)} ${usualLimit(metric)}`;
   const kind = kinds.get(key) ?? kindOf(metric);
   kinds.set(key, kind);
   return kind.describe(`Limits on the metric "${wordingOf(metric)}".`);
@@ -129,6 +129,11 @@ type DistributionIn<Name> = Name extends `${infer Distribution}.p50` ? Distribut
 /** The metric that an expectation under this name is about; undefined for an unknown name. */
 export function expectedMetric(name: string): Metric | undefined {
   return metricByName.get(name) ?? metricByName.get(`${name}.max`);
+}
+
+/** The limit that a bare value most likely stands for. The opposite one would pass however bad the result is. */
+export function usualLimit({ worse }: Metric): "min" | "max" {
+  return worse === "higher" ? "max" : "min";
 }
 
 /** The part of the run that a metric may be limited to. */
@@ -203,6 +208,7 @@ function expectation(metric: Metric) {
       ...misplaced,
       ["share", '"share" goes with a dissemination time without a statistic, such as dissemination.t100'],
     ]),
+    usualLimit(metric),
   );
 }
 

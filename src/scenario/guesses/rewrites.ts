@@ -1,5 +1,6 @@
 // The ways in which a guessed field may have been meant, the most likely first. Each yields a whole scenario.
 
+import { expectedMetric, usualLimit } from "../expect/schema.ts";
 import { isMapping, synonymsOf } from "../fields.ts";
 import { nearestName } from "../nearest-name.ts";
 import { type Outline, outlinesAt, sectionsWith } from "../outline.ts";
@@ -37,7 +38,7 @@ export function* rewritesOfValue(whole: unknown, path: FieldPath): Generator<unk
   // A level too few.
   const key = mainKeys.find((name) => fieldsAt(path).includes(name));
   if (!isMapping(value) && key !== undefined) yield replacedAt(whole, path, { [key]: value });
-  if (path[0] === "expect" && typeof value === "string") yield replacedAt(whole, path, limitOf(value));
+  if (path[0] === "expect" && typeof value === "string") yield replacedAt(whole, path, limitOf(value, path));
   if (path[0] === "sweep" && path.length === 2) yield* unnested(whole, path);
   if (!Array.isArray(value) && forms.some(({ type }) => type === "list")) yield replacedAt(whole, path, [value]);
   if (!Array.isArray(value)) return;
@@ -59,10 +60,11 @@ function unnested(whole: unknown, path: FieldPath): unknown[] {
   return forms.flatMap((form) => moved(replacedAt(whole, path, form), path, path.slice(0, -1)));
 }
 
-/** `< 5 s` or `>= 99 %`. Without a sign, only a share is likely to be a minimum. */
-function limitOf(text: string): unknown {
+/** `< 5 s` or `>= 99 %`. Without a sign, the metric at `path` decides. */
+function limitOf(text: string, path: FieldPath): unknown {
   const bound = text.replace(/^[<>]=? */, "");
-  const isMinimum = text.startsWith(">") || (text === bound && text.endsWith("%"));
+  const metric = expectedMetric(String(path[1]));
+  const isMinimum = text.startsWith(">") || (text === bound && metric !== undefined && usualLimit(metric) === "min");
   return { [isMinimum ? "min" : "max"]: /^[\d.]+$/.test(bound) ? Number(bound) : bound };
 }
 
