@@ -29,6 +29,18 @@ const scenarios = fc.record({
   ]),
 });
 
+/** With memberlist, one node can miss node 3's return until a push/pull after the run, although no update is lost. */
+const missedReturn = {
+  nodes: 6,
+  overlay: "star",
+  names: ["eu", "us"],
+  workload: [{ key: "config", from: 1, size: "200 B" }],
+  faults: [
+    { at: "8 s", crash: 3, restart: "12 s" },
+    { at: "10 s", pause: 4, for: "8 s" },
+  ],
+};
+
 test.for([
   { preset: "cockroach-25.4" },
   { preset: "gossipsim" },
@@ -43,7 +55,11 @@ test.for([
     fc.pre(metrics["dissemination.delivered"] === 1 && metrics.connected === 1);
     const card = runScorecard(report);
     const rows = shownRows(card);
-    expect(rows.length, scorecardLines(card, 100).join("\n")).toBeLessThanOrEqual(10);
+    // Incomplete membership is a failure, so it must be shown, and comes on top of the ten rows.
+    const failures = (metrics["membership.share"] ?? 1) < 1 ? ["membership.share"] : [];
+    const ordinaryRows = (some) => metricsIn(some).filter((metric) => !failures.includes(metric)).length;
+    expect(metricsIn(card)).toEqual(expect.arrayContaining(failures));
+    expect(ordinaryRows(card), scorecardLines(card, 100).join("\n")).toBeLessThanOrEqual(10);
     expect(rows.map(({ section }) => section).join(" ")).toMatch(/^(delivery )+(time )+(traffic ?)+$/);
     const [name, id] =
       metrics["workload.recurs"] === 0
@@ -60,9 +76,9 @@ test.for([
       Math.max(...some.map(({ metric, cells }) => (metric?.startsWith("dissemination.t99") ? cells[0].value : 0)));
     expect(slowest(rows)).toBe(slowest(card.rows));
     const twice = sideBySide(["a", "b"].map((name) => ({ name, report })));
-    expect(shownRows(twice.scorecard).length).toBeLessThanOrEqual(10);
+    expect(ordinaryRows(twice.scorecard)).toBeLessThanOrEqual(10);
   });
-  fc.assert(property, { numRuns: cases(100) });
+  fc.assert(property, { examples: [[missedReturn]], numRuns: cases(100) + 1 });
 });
 
 const crowded = {
