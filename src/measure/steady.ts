@@ -22,7 +22,7 @@ import type { SteadyTraffic, Unsteady } from "./measurements.ts";
 import { ObservedTraffic } from "./observed-period.ts";
 import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
 import type { Uptime } from "./uptime.ts";
-import type { Disturbance } from "./workload-course.ts";
+import type { Disturbance, WorkloadCourse } from "./workload-course.ts";
 
 /** The traffic with which a window ends. With `unsteady` it is only provisional. */
 export interface SteadyState {
@@ -41,6 +41,7 @@ export interface TrafficRecord {
   /** The links at the end, as a multiple of those before the first fault, or of a tree's if it had fewer. */
   readonly linkGrowth: number;
   readonly disturbances: readonly Disturbance[];
+  readonly backlogClearedAt: WorkloadCourse["backlogClearedAt"];
   between(from: Time, to: Time): Traffic;
 }
 
@@ -158,6 +159,8 @@ export class SteadyRates {
       rest,
       started + this.#timing.warmUp,
       fault === null ? 0 : this.#repairedAt(settled ?? fault, until),
+      // Connections that outlast a fault look settled at once, but still have to retransmit what it held up.
+      fault === null ? 0 : this.#run.backlogClearedAt(fault, until),
       (settled ?? fault ?? 0) + (this.#culling(until)?.period ?? 0),
       settled !== null ? 0 : fault === null ? started + join + delivery : fault + detection,
     );

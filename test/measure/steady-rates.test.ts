@@ -37,7 +37,7 @@ function ratesOf({ timing = {}, phases = {}, scenario = base, rateFrom = (_: num
   };
   return new SteadyRates(
     { scenario, timing: { ...usual, ...timing } },
-    { phases: course, uptime, between, disturbances: [], ...run },
+    { phases: course, uptime, between, disturbances: [], backlogClearedAt: () => 0, ...run },
   );
 }
 
@@ -231,4 +231,10 @@ test.for([
 ])("the advice for 20 s in a run of %i s whose window ends at %s", ([duration, end, advice]) => {
   const text = formatUnsteady({ reason: "why", needs: 20 * s }, { duration: duration * s, stop: null }, end);
   expect(text).toBe(`why; ${advice}`);
+});
+
+test("a steady rate begins after the backlog of the last fault", () => {
+  const backlogClearedAt = (time: number, until: number) => (time === 30 * s && until === 100 * s ? 44.5 * s : 0);
+  expect(steady({ phases: fault }).traffic.from).toBe(33 * s);
+  expect(steady({ phases: fault, backlogClearedAt }).traffic.from).toBe(45 * s);
 });

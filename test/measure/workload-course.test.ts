@@ -43,3 +43,17 @@ test("an application begins with its earliest update, and not with the protocol'
   const updates = [update(30), update(5, { isUsers: false }), update(20), update(40)];
   expect(disturbancesOf(clusterOf(2), [], updates)).toEqual([{ at: 20, over: 20, isOneOff: false }]);
 });
+
+test("a backlog is cleared when the delayed updates from before it have reached most nodes", () => {
+  const scenario = clusterOf(2);
+  const { bin } = scenario.measure;
+  const course = new WorkloadCourse(scenario, []);
+  const finish = (at: number, took: number) => course.finished({ ...update(at * bin), times: [0, took * bin] });
+  finish(1, 1);
+  finish(3, 6);
+  finish(3.5, 2);
+  finish(4, 3);
+  finish(5, 7);
+  const cleared = (time: number, until: number) => course.backlogClearedAt(time * bin, until * bin) / bin;
+  expect([cleared(3, 20), cleared(5, 20), cleared(6, 20), cleared(6, 12)]).toEqual([0, 9, 12, 9]);
+});

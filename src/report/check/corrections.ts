@@ -376,6 +376,13 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
+    reason: "steady rates begin after the delivery of the updates that a fault held up",
+    changes: /^(?:steady\.|recovery\.bytes)/,
+    affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => isOf(name, "steady")),
+    affects: ({ faults, workload }) => faults.length > 0 && workload.length > 0,
+  },
+  {
+    since: "0.7.0",
     reason: "the duration for a steady rate allows for first updates that the run was too short to publish",
     changes: /^steady\.needs$/,
     affectsRun: ({ metrics }) => Boolean(metrics["steady.needs"]),
