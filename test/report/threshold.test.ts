@@ -92,6 +92,11 @@ describe("a program", () => {
     expect(formatChange(compared(record(1010, 300)))).toContain("most in transport overhead");
   });
 
+  test("never blames the transport for a larger payload", () => {
+    const rules = { tolerances: [], gate: gateOn("bytes.total") };
+    expect(formatChange(compareToBaseline(record(1000, 400), record(1100, 100), rules))).toContain("most in tcp");
+  });
+
   test("gets no credit for sending and delivering nothing", () => {
     expect(compared(record(0, 10, null)).gate!.metrics.map(({ result }) => result)).toEqual([
       "ok",
