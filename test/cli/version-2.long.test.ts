@@ -154,6 +154,42 @@ test("a scenario that has outgrown its baseline's duration does not pass", async
     expect(await check("--set", edit)).toMatchObject({ code: 2, err: expect.stringContaining("no longer fits") });
 });
 
+const onePublisher = `version: 2
+seeds: 3
+cluster: { nodes: 8, overlay: ring }
+network: { sites: { latency: 5 ms } }
+workload: [{ key: x, from: 1, every: 1 s, size: 10 KiB }]
+baseline: { threshold: 5 % }`;
+
+test("a check fails on the rate of updates, and not on how many fit into the run", async () => {
+  const folder = folderWith({ "scenario.yaml": onePublisher });
+  await gossipsim(folder, ["check", "--update"]);
+  const check = async (every: string, ...args: string[]) =>
+    (await gossipsim(folder, ["check", "--set", `workload.0.every=${every}`, ...args])).out;
+  expect(await check("990ms")).toMatch(/^UNDECIDED.*partway/s);
+  expect(await check("990ms", "--set", "duration=60s")).toMatch(/^ok/);
+  expect(await check("920ms")).toMatch(/^FAILED/);
+  expect(await check("2s", "--set", "duration=21s")).toMatch(/^UNDECIDED.*fewer updates per second/s);
+});
+
+test("a short partition leaves the steady rate as it is without one", async () => {
+  const folder = folderWith({ "a.yaml": `${onePublisher.replace("key: x", 'key: "x{seq}"')}\nduration: 70 s` });
+  const rateWith = async (faults: string) => {
+    const { out } = await gossipsim(folder, ["run", "a.yaml", "--json", "--seed", "1", "--set", `faults=[${faults}]`]);
+    return JSON.parse(out).runs[0].metrics["steady.wirePerSecond"];
+  };
+  const usual = await rateWith("");
+  for (const length of [2, 3, 5])
+    expect((await rateWith(`{ at: 10 s, for: ${length} s, partition: [[1-4], [5-8]] }`)) / usual).toBeCloseTo(1, 2);
+});
+
+test("compare says when --vary overrides a setting", async () => {
+  const folder = folderWith({ "a.yaml": onePublisher });
+  const args = ["compare", "a.yaml", "--no-charts", "--no-html", "--vary", "cluster.nodes=3,4", "--set"];
+  expect((await gossipsim(folder, [...args, "cluster.nodes=5"])).err).toContain('precedence over "cluster.nodes=5"');
+  expect((await gossipsim(folder, [...args, "cluster.overlay=star"])).err).not.toContain("precedence");
+});
+
 test("a run that is too short for a rare update does not pass a shorter period", async () => {
   const scenario = (workload: string) => `version: 2
 seeds: 3

@@ -33,6 +33,9 @@ interface Duty extends Pick<Lapse, "metric" | "duty"> {
 /** Timers that are shifted a little gain or lose an update at the end of the run, and one seed shows no noise. */
 const usualSlack = 0.05;
 
+/** A larger drop in what is published or can be read does not pass, even without proof. */
+export const suspectDrop: number = 2 * usualSlack;
+
 /** A run that ends in the middle of a steady workload leaves a smaller share of its deliveries for afterwards. */
 const manyAfterEnd = 0.2;
 
@@ -217,7 +220,7 @@ export function suspectedLapses(runs: readonly RunMetrics[], others: readonly Ru
     if (duty !== "published" && metric !== "readable.keys") return false;
     // Among many rare kinds, some drop by chance.
     if (kindIn(metric)) return isClearlyLess(is, was, slack);
-    return mean(is) < (1 - Math.max(slack, 2 * usualSlack)) * mean(was);
+    return mean(is) < (1 - Math.max(slack, suspectDrop)) * mean(was);
   });
 }
 

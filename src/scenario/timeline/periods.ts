@@ -57,18 +57,25 @@ export const maxError = 0.08;
 /** The mean of so many random intervals or sizes is within about 7 % of the true mean. */
 const randomSample = 200;
 
+/** About what one round of an item's updates costs on one link. */
+export function bytesPerRound({ count, size }: Pick<Volume, "count" | "size">): number {
+  return count * (size + updateOverhead);
+}
+
 export function rhythmOf(scenario: Scenario, timing: Timing): Rhythm {
   const volumes = volumesOf(scenario.workload);
   const periodic = [...timing.periodic, ...volumes.flatMap(trafficOf)].filter(
     ({ period }) => period > 0 && Number.isFinite(period),
   );
-  const bytesOf = ({ count, size }: Pick<Volume, "count" | "size">) => count * (size + updateOverhead);
-  const total = sumBy(periodic, ({ updates, period }) => (updates ? bytesOf(updates) / period : 0));
-  const matters = (volume: Volume) => bytesOf(volume) / (volume.every ?? 10 * second) > (total * minShare) / 2;
+  const total = sumBy(periodic, ({ updates, period }) => (updates ? bytesPerRound(updates) / period : 0));
+  const matters = (volume: Volume) => bytesPerRound(volume) / (volume.every ?? 10 * second) > (total * minShare) / 2;
   const late = scenario.warmup === undefined ? [] : lateItems(scenario);
   const items = [...scenario.workload, ...late].filter((item) => "infos" in item);
   return {
-    sources: periodic.map((one) => ({ ...one, share: one.updates ? bytesOf(one.updates) / one.period / total : 1 })),
+    sources: periodic.map((one) => ({
+      ...one,
+      share: one.updates ? bytesPerRound(one.updates) / one.period / total : 1,
+    })),
     heartbeats: heartbeatsIn(scenario, total),
     hasUnknownTimers: hasOwnCode(scenario),
     openings: items.flatMap((item) =>

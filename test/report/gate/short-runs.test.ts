@@ -30,6 +30,8 @@ test.each([
   ["code is refactored", side(65), side(65, { code: "b" }), "ok"],
   ["code shortens a timer", side(600), side(65, { code: "b" }), "undecided"],
   ["code adds a slower timer", side(65), side(600, { code: "b" }), "undecided"],
+  ["only the edited workload is steady", side(65), side(0, { workload: "b", events: "b" }), "undecided"],
+  ["the same workload has become steady", side(65), side(0, { events: "b" }), "ok"],
   ["both sides are steady", side(0), side(0, { workload: "b" }), "ok"],
   ["an upgrade changes the duration", side(35, { gossipsim: "0.6.0" }), side(145, { workload: "b" }), "ok"],
 ])("if %s, the check is right about the steady rate", (_, before, after, result) => {

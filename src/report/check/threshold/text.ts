@@ -3,6 +3,7 @@ import type { RunMetrics } from "../../../measure/metric-values.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { countOf, formatMetric, shortList } from "../../format.ts";
 import { isUnsteady } from "../../scorecard/rule.ts";
+import type { WindowDoubt } from "./doubts.ts";
 import { type GateResult, openMetrics } from "./gate.ts";
 import { isInfoSize } from "./info-sizes.ts";
 import type { JudgedMetric } from "./judge.ts";
@@ -77,15 +78,24 @@ function noiseAdvice(noisy: readonly Sensitivity[]): string {
 }
 
 /** What to do about an undecided check. */
-export function undecidedAdvice({ metrics }: GateResult, runs: readonly RunMetrics[]): string {
+export function undecidedAdvice({ metrics, doubt }: GateResult, runs: readonly RunMetrics[]): string {
+  if (doubt !== undefined) return adviceOnDoubts[doubt];
   if (openMetrics(metrics).every(({ metric }) => isUnsteady(runs, metric.name)))
     return runs.every(({ metrics }) => metrics["steady.needs"])
-      ? "the baseline's duration is too short for a steady rate; to decide, record the old code with a longer `duration`"
+      ? adviceOnDoubts["short run"]
       : "to decide, run for longer: a rate that never settles may be a leak";
   if (openMetrics(metrics).every(({ unfinished }) => unfinished.after > 0))
     return "to decide, let every run reach a final value, or change baseline.metrics";
   return `to decide, ${runs.length < minSeeds ? removeSeeds : `record more seeds, ${lessNoise}`}`;
 }
+
+const adviceOnDoubts: Readonly<Record<WindowDoubt, string>> = {
+  "short run":
+    "the baseline's duration is too short for a steady rate; to decide, record the old code with a longer `duration`",
+  "partial period":
+    "the run ends partway through a period of the workload, which can explain the rise; to decide, use a longer `duration`",
+  "lower rate": "the run is longer, with fewer updates per second; to decide, check with the baseline's `duration`",
+};
 
 const removeSeeds = "remove `seeds` from the scenario, and --update records enough";
 const lessNoise = "raise the threshold, or change baseline.metrics";

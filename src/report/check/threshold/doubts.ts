@@ -1,0 +1,145 @@
+// Results that the length of the runs may explain. They are undecided, however well the seeds agree.
+
+import { sumBy } from "../../../kernel/sum.ts";
+import { second } from "../../../kernel/time.ts";
+import { patternOfTemplate } from "../../../measure/measured-keys.ts";
+import { needsStep } from "../../../measure/steady.ts";
+import { isOf } from "../../../scenario/metrics/catalog.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { bytesPerRound, maxError } from "../../../scenario/timeline/periods.ts";
+import { volumesOf } from "../../../scenario/workload/volume.ts";
+import { meanOfMetric } from "../../compare/delivery-gap.ts";
+import { suspectDrop } from "../../compare/duties.ts";
+import type { ReportedScenario } from "../../run/reported-scenario.ts";
+import { isUnsteady } from "../../scorecard/rule.ts";
+import type { Baseline } from "../baseline.ts";
+import { changedKeys } from "../inputs.ts";
+import { type JudgedMetric, judgeMetric } from "./judge.ts";
+import { haveOtherWindows, windowOf } from "./window.ts";
+
+export type WindowDoubt = "short run" | "partial period" | "lower rate";
+
+/** The settings that say when the current runs publish. */
+export type Schedule = Partial<Pick<Scenario | ReportedScenario, "workload" | "duration" | "measure">>;
+
+interface Edit {
+  readonly before: Baseline;
+  readonly after: Baseline;
+  readonly schedule: Schedule;
+  readonly hasSameEvents: boolean;
+}
+
+const updates = "workload.updates";
+
+/** `judged` with its doubtful results undecided, and the first reason for that. */
+export function withWindowDoubts(
+  judged: readonly JudgedMetric[],
+  threshold: number,
+  edit: Edit,
+): { judged: JudgedMetric[]; doubt: WindowDoubt | undefined } {
+  const sides = [edit.before.runs, edit.after.runs] as const;
+  const [isTooShort, isSlower] = [endsBeforeEdit(edit), publishesMoreSlowly(edit)];
+  const doubtOf = ({ metric, result, before, after }: JudgedMetric): WindowDoubt | undefined => {
+    const { name } = metric;
+    if (result === "worse") {
+      const surplus = growsWithUpdates(metric) ? surplusShare(edit, isOf(name, "steady")) : 0;
+      const isExplained = surplus > 0 && (after ?? Infinity) * (1 - surplus) <= (before ?? 0) * (1 + threshold);
+      return isExplained && (after ?? 0) > (before ?? 0) * (1 + threshold) ? "partial period" : undefined;
+    }
+    if (isSlower && name === updates) return "lower rate";
+    return isTooShort && result === "ok" && sides.some((runs) => isUnsteady(runs, name)) ? "short run" : undefined;
+  };
+  const lacksUpdates = isSlower && !judged.some(({ metric }) => metric.name === updates);
+  const all = lacksUpdates
+    ? [{ ...judgeMetric(updates, threshold, ...sides), result: "ok" as const }, ...judged]
+    : judged;
+  const doubts = all.map(doubtOf);
+  return {
+    judged: all.map((one, index) => (doubts[index] ? { ...one, result: "undecided", outliers: [] } : one)),
+    doubt: doubts.find(Boolean),
+  };
+}
+
+/** Totals and rates of bytes include the window's updates; the three costs do not depend on their number. */
+function growsWithUpdates({ name, unit }: JudgedMetric["metric"]): boolean {
+  return (unit === "B" || unit === "B/s") && /^(?:bytes|steady)\.(?!\w*PerUpdate|withNewKeys|background)/.test(name);
+}
+
+function changed({ before, after }: Edit, part: "settings" | "modules"): string[] {
+  return changedKeys(before.inputs?.[part], after.inputs?.[part]);
+}
+
+function changesWorkload(edit: Edit): boolean {
+  return changed(edit, "settings").includes("workload") || changed(edit, "modules").length > 0;
+}
+
+/**
+ * Whether an edit takes effect only after the end of runs that are too short for a steady rate, as when it changes a
+ * period that is longer than they are. It then moves the duration that they need, or changes no event at all.
+ */
+function endsBeforeEdit(edit: Edit): boolean {
+  const { before, after } = edit;
+  // Another release may need another duration for the same scenario.
+  if (before.inputs?.gossipsim !== after.inputs?.gossipsim) return false;
+  const needsOf = ({ runs }: Baseline): number[] => runs.map(({ metrics }) => metrics["steady.needs"] ?? 0);
+  const [was, is] = [needsOf(before), needsOf(after)];
+  if (was.includes(0)) return false;
+  // The new rate is known, but not the one that it replaces.
+  if (after.runs.every(({ metrics }) => metrics["steady.needs"] === 0)) return changesWorkload(edit);
+  if (is.includes(0)) return false;
+  const changesSettings = changed(edit, "settings").length > 0;
+  // Needs are rounded up to steps, so the slightest shift can move them by one.
+  const gap = Math.max(Math.min(...is) - Math.max(...was), Math.min(...was) - Math.max(...is));
+  if (gap > needsStep) return changesSettings || changesWorkload(edit);
+  // Edited code with the same events is usually a refactoring.
+  return changesSettings && edit.hasSameEvents;
+}
+
+/** A longer run can hide slower publishing from the count. One-off updates lower the rate too, so this is no proof. */
+function publishesMoreSlowly(edit: Edit): boolean {
+  const { before, after } = edit;
+  const rateOf = ({ runs }: Baseline): number =>
+    ((meanOfMetric(runs, updates) ?? Number.NaN) - (meanOfMetric(runs, "warmup.updates") ?? 0)) / windowOf(runs);
+  return (
+    changesWorkload(edit) &&
+    haveOtherWindows(before.runs, after.runs) &&
+    (meanOfMetric(before.runs, "workload.recurs") ?? 0) > 0.5 &&
+    rateOf(after) < (1 - suspectDrop) * rateOf(before)
+  );
+}
+
+/**
+ * The share of the workload's bytes that the window holds only because it ends within a period: ten seconds hold 11
+ * updates that come every 990 ms, but 10.1 in the long run. Seeds average that out unless the phase is fixed.
+ */
+function surplusShare(edit: Edit, isSteady: boolean): number {
+  const { before, after } = edit;
+  const { workload = [], duration = Infinity, measure } = edit.schedule;
+  const isOtherWindow = haveOtherWindows(before.runs, after.runs);
+  if (!isOtherWindow && !changed(edit, "settings").includes("workload")) return 0;
+  // A kind with as many updates in the same window has the same surplus on both sides.
+  const hasMore = (key: string): boolean => {
+    const countIn = ({ runs }: Baseline): number => meanOfMetric(runs, `${updates}.${patternOfTemplate(key)}`) ?? 0;
+    return isOtherWindow || countIn(after) > countIn(before);
+  };
+  const window = Math.round(windowOf(after.runs) * second);
+  const bin = measure?.bin ?? second;
+  const items = workload.filter((item) => "infos" in item);
+  const parts = items.flatMap((item) =>
+    volumesOf([item]).map((volume) => {
+      const { key, at, every, phases } = volume;
+      const bytes = bytesPerRound(volume);
+      if (every === null) return { whole: isSteady ? 0 : bytes, surplus: 0 };
+      const periods = Math.max(0, Math.min(window, duration - at)) / every;
+      const isFixed = item.phase === "fixed" && typeof item.every === "number" && phases === 1;
+      if (!isFixed) return { whole: periods * bytes, surplus: 0 };
+      // The window is derived from rounded metrics.
+      const begun = Math.ceil(periods * (1 - 1e-6));
+      // A steady rate has a window of its own, which can end only between bins.
+      const extra = isSteady ? Number(every % bin !== 0 && bin % every !== 0) : begun - periods;
+      return { whole: begun * bytes, surplus: hasMore(key) ? extra * bytes : 0 };
+    }),
+  );
+  const share = sumBy(parts, ({ surplus }) => surplus) / sumBy(parts, ({ whole }) => whole) || 0;
+  return isSteady ? Math.min(share, maxError) : share;
+}
