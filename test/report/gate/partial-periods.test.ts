@@ -75,6 +75,15 @@ test.each([
   expect(check(every(1), every(period, window, { [name]: rate }), name).result).toBe(result);
 });
 
+test.each([
+  [120, "undecided"],
+  [140, "worse"],
+])("a publisher that sends its own key twice, at %i B against 100, is %s", (bytes, result) => {
+  const name = "bytes.perNode.max";
+  const withPeriod = (period, value) => side([item("x", 15), item("y", period)], 60, { [name]: value });
+  expect(check(withPeriod(20, 100), withPeriod(19.8, bytes), name).result).toBe(result);
+});
+
 test("a longer run does not turn slower publishing into a saving", () => {
   const gate = check(every(1), every(2, 20));
   expect(gate.metrics.map(({ metric, result }) => [metric.name, result])).toEqual([

@@ -109,7 +109,7 @@ function publishesMoreSlowly(edit: Edit): boolean {
 }
 
 /**
- * The share of the workload's bytes that the window holds only because it ends within a period: ten seconds hold 11
+ * The share of the workload's bytes that the window may hold only because it ends within a period: ten seconds hold 11
  * updates that come every 990 ms, but 10.1 in the long run. Seeds average that out unless the phase is fixed.
  */
 function surplusShare(edit: Edit, isSteady: boolean): number {
@@ -140,6 +140,8 @@ function surplusShare(edit: Edit, isSteady: boolean): number {
       return { whole: begun * bytes, surplus: hasMore(key) ? extra * bytes : 0 };
     }),
   );
-  const share = sumBy(parts, ({ surplus }) => surplus) / sumBy(parts, ({ whole }) => whole) || 0;
+  const estimate = sumBy(parts, ({ surplus }) => surplus) / sumBy(parts, ({ whole }) => whole) || 0;
+  // An item can weigh more than its size suggests: in a ring, its publisher sends twice as many copies as other nodes.
+  const share = Math.min(2 * estimate, Math.max(0, ...parts.map(({ surplus, whole }) => surplus / whole || 0)));
   return isSteady ? Math.min(share, maxError) : share;
 }
