@@ -84,6 +84,15 @@ test.each([
   expect(check(withPeriod(20, 100), withPeriod(19.8, bytes), name).result).toBe(result);
 });
 
+test.each([
+  ["updates are all of the traffic", {}, "undecided"],
+  ["updates are most of the payload", { "bytes.backgroundWireRate": 1090, "workload.share": 0.8 }, "undecided"],
+  ["updates are little of either", { "bytes.backgroundWireRate": 1090, "workload.share": 0.01 }, "worse"],
+  ["the run stops by itself", { "workload.updates": null }, "worse"],
+])("a rise of 10 %% with one more update, where %s", (_, metrics, result) => {
+  expect(check(every(1, 10, metrics), every(0.99, 10, metrics)).result).toBe(result);
+});
+
 test("a longer run does not turn slower publishing into a saving", () => {
   const gate = check(every(1), every(2, 20));
   expect(gate.metrics.map(({ metric, result }) => [metric.name, result])).toEqual([

@@ -12,6 +12,7 @@ import { meanOfMetric } from "../../compare/delivery-gap.ts";
 import { suspectDrop } from "../../compare/duties.ts";
 import type { ReportedScenario } from "../../run/reported-scenario.ts";
 import { isUnsteady } from "../../scorecard/rule.ts";
+import { backgroundMetric, trafficViews } from "../../scorecard/traffic-view.ts";
 import type { Baseline } from "../baseline.ts";
 import { changedKeys } from "../inputs.ts";
 import { type JudgedMetric, judgeMetric } from "./judge.ts";
@@ -109,12 +110,14 @@ function publishesMoreSlowly(edit: Edit): boolean {
 }
 
 /**
- * The share of the workload's bytes that the window may hold only because it ends within a period: ten seconds hold 11
+ * The share of the bytes that the window may hold only because it ends within a period: ten seconds hold 11
  * updates that come every 990 ms, but 10.1 in the long run. Seeds average that out unless the phase is fixed.
  */
 function surplusShare(edit: Edit, isSteady: boolean): number {
   const { before, after } = edit;
   const { workload = [], duration = Infinity, measure } = edit.schedule;
+  // The length of a run that stops by itself is a result.
+  if (trafficViews(after.runs).includes("total")) return 0;
   const isOtherWindow = haveOtherWindows(before.runs, after.runs);
   if (!isOtherWindow && !changed(edit, "settings").includes("workload")) return 0;
   // A kind with as many updates in the same window has the same surplus on both sides.
@@ -140,8 +143,15 @@ function surplusShare(edit: Edit, isSteady: boolean): number {
       return { whole: begun * bytes, surplus: hasMore(key) ? extra * bytes : 0 };
     }),
   );
-  const estimate = sumBy(parts, ({ surplus }) => surplus) / sumBy(parts, ({ whole }) => whole) || 0;
+  const estimate =
+    (shareOfUpdates(after) * sumBy(parts, ({ surplus }) => surplus)) / sumBy(parts, ({ whole }) => whole) || 0;
   // An item can weigh more than its size suggests: in a ring, its publisher sends twice as many copies as other nodes.
   const share = Math.min(2 * estimate, Math.max(0, ...parts.map(({ surplus, whole }) => surplus / whole || 0)));
   return isSteady ? Math.min(share, maxError) : share;
+}
+
+/** Of the wire bytes or of the payload, whichever is larger. */
+function shareOfUpdates({ runs }: Baseline): number {
+  const background = (meanOfMetric(runs, backgroundMetric) ?? 0) / (meanOfMetric(runs, "bytes.wireRate") ?? 1);
+  return Math.max(1 - background, meanOfMetric(runs, "workload.share") ?? 0);
 }
