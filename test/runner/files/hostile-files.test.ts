@@ -76,17 +76,21 @@ describe("hostile files", () => {
     );
   });
 
-  test.for([{ workload: [null] }, { remarks: "x" }])(
-    "compare refuses a report whose scenario has %j",
-    { tags: "slow" },
-    async (damage) => {
-      const folder = await project(["run", "tiny.yaml", ...plain]);
-      const report = JSON.parse(readFileSync(join(folder, "reports/tiny/report.json"), "utf8"));
-      Object.assign(report.scenario, damage);
-      writeFileSync(join(folder, "bad.json"), JSON.stringify(report));
-      await survives(folder, ["compare", "reports/tiny", "bad.json", ...plain], [2]);
-    },
-  );
+  test.for([
+    { workload: [null] },
+    { remarks: "x" },
+    { measure: null },
+    { duration: "x" },
+    { warmup: [] },
+    { timedShares: 80 },
+  ])("compare refuses a report whose scenario has %j", { tags: "slow" }, async (damage) => {
+    const folder = await project(["run", "tiny.yaml", ...plain]);
+    const report = JSON.parse(readFileSync(join(folder, "reports/tiny/report.json"), "utf8"));
+    Object.assign(report.scenario, damage);
+    writeFileSync(join(folder, "bad.json"), JSON.stringify(report));
+    for (const other of ["reports/tiny", "tiny.yaml"])
+      await survives(folder, ["compare", other, "bad.json", ...plain], [2]);
+  });
 
   test.each([
     ["compare", "verdicts", " at verdicts;"],
