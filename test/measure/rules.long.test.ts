@@ -238,6 +238,18 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
   });
 });
 
+test("store descriptors that fall close together do not distort a steady rate over one and a half periods", () => {
+  const steadyIn = (duration: string) =>
+    reportOf({
+      seed: 8157,
+      duration,
+      protocol: protocols.regional,
+      cluster: { nodes: 6, start: { order: "ids" } },
+      workload: [{ use: "cockroach-25.4" }, { key: "k:{node}", from: "all", size: "64 B", every: "20 s" }],
+    }).measurements.bytes.steady.bytesPerSecond;
+  expect(Math.abs(steadyIn("20 s") / steadyIn("200 s") - 1)).toBeLessThan(0.15);
+});
+
 test("a dskit heartbeat that gossip missed is awaited until it is repaired", () => {
   const account = (seed: number, measure: object) =>
     reportOf({

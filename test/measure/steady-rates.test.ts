@@ -238,3 +238,15 @@ test("a steady rate begins after the backlog of the last fault", () => {
   expect(steady({ phases: fault }).traffic.from).toBe(33 * s);
   expect(steady({ phases: fault, backlogClearedAt }).traffic.from).toBe(45 * s);
 });
+
+test.for([
+  ["a cluster of phases", 30, 109, 10],
+  ["a gap between phases", 30, 91, 10],
+  ["phases that are spread out", 30, 107, 15],
+  ["many phases", 200, 109, 15],
+] as const)("a steady rate over one and a half periods with %s", ([, phases, overAll, length]) => {
+  const periodic = [{ ...every(10), phases }];
+  const rateFrom = (from: number) => (from === 85 * s ? overAll : 100);
+  const { traffic, unsteady } = steady({ timing: { periodic }, rateFrom, window: { from: 85 * s } });
+  expect([(traffic.to - traffic.from) / s, unsteady]).toEqual([length, undefined]);
+});

@@ -14,7 +14,7 @@ import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isAuto } from "../../scenario/timeline/auto-settings.ts";
-import { openingsCutAt, rhythmOf } from "../../scenario/timeline/periods.ts";
+import { mayCluster, openingsCutAt, rhythmOf } from "../../scenario/timeline/periods.ts";
 import { hasOwnCode } from "../../scenario/timeline/warm-up.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { Baseline } from "./baseline.ts";
@@ -380,6 +380,13 @@ const corrections: readonly Correction[] = [
     changes: /^(?:steady\.|recovery\.bytes)/,
     affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => isOf(name, "steady")),
     affects: ({ faults, workload }) => faults.length > 0 && workload.length > 0,
+  },
+  {
+    since: "0.7.0",
+    reason: "a steady rate leaves out a partial period in which random phases cluster",
+    changes: /^(?:steady\.(?!needs)|recovery\.bytes)/,
+    affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => isOf(name, "steady")),
+    affects: (scenario) => mayCluster(rhythmOf(scenario, protocolTiming(scenario)).sources),
   },
   {
     since: "0.7.0",
