@@ -65,14 +65,15 @@ function judge(lines, { nodes, ttl, outage, hidesExpired }, deadline: number) {
       const isVictim = node === outage?.node;
       const isBeforeReturn = isVictim && (!outage.returns || update.at < outage.at + 1000);
       const downAt = isBeforeReturn ? outage.at : Number.POSITIVE_INFINITY;
+      const isCurrent = update.at + ttl > end && counted.findLast(({ key }) => key === update.key) === update;
+      const isOwedAgain = isBeforeReturn && outage.returns && isCurrent;
       if (update.at < downAt) {
         const got = copies.find((copy) => copy.node === node && copy.at < downAt);
         if (got) outcome.done++;
-        else if (downAt - update.at > Math.min(deadline, ttl)) outcome.missed++;
+        else if (!isOwedAgain && downAt - update.at > Math.min(deadline, ttl)) outcome.missed++;
         outcome.time = Math.max(outcome.time, (got?.at ?? downAt) - update.at);
       }
-      const isCurrent = update.at + ttl > end && counted.findLast(({ key }) => key === update.key) === update;
-      if (!isBeforeReturn || !outage.returns || !isCurrent) continue;
+      if (!isOwedAgain) continue;
       // A delivery counts once, even if the node has to get the update again after its restart.
       const own = copies.filter((copy) => copy.node === node);
       if (own.length === 0) outcome.missed++;
@@ -85,7 +86,9 @@ function judge(lines, { nodes, ttl, outage, hidesExpired }, deadline: number) {
   return { published: counted.length, done: total("done"), missed: total("missed"), times };
 }
 
-const seeds = sampleSeeds(isRelease ? 30 : 2);
+/** The module loses an update that is overdue at a node before its crash, and owed again after its restart. */
+const lostAcrossRestart = 1432257;
+const seeds = [...sampleSeeds(isRelease ? 30 : 2), lostAcrossRestart];
 
 describe.each(["application", "module", "program"])("the logs of the %s agree with the headline", (kind) => {
   test.each(seeds)("seed %i", async (seed) => {
