@@ -110,7 +110,9 @@ export class SteadyRates {
     const expected = openingsCutAt(this.#rhythm, this.#run.phases.endTime)
       .filter(({ at }) => at < until)
       .reduce((latest, opening) => Math.max(latest, expectedEnd(opening, this.#deadlines.delivery)), regular);
-    const needs = roundUp(Math.max(expected + needed, isSettled ? 0 : rest + 2 * needed) + bin, needsStep);
+    // In a settled cluster, only the periodic traffic can still bring the members that gossip missed.
+    const joined = isSettled && this.#whyIncomplete(until) !== null ? ofCluster + needed : 0;
+    const needs = roundUp(Math.max(expected, joined, isSettled ? 0 : rest + needed) + needed + bin, needsStep);
     const slowest = this.#culling(until) ?? misfit(sources, Math.max(minSteadyLength, to - from));
     const since = (time: Time) => this.#provisional(roundUp(Math.max(rest, time, isSettled ? 0 : to / 2), bin), to);
     return {

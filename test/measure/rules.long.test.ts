@@ -231,6 +231,15 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
     expect(compared).toBeGreaterThan(0);
   });
 
+  // Only push/pull repairs what the start-up's gossip missed, and it has not run yet in these 27 s.
+  test.runIf(name === "dskit")("the advised duration allows for a membership that is still incomplete", () => {
+    const measured = (duration: string) =>
+      reportOf(world({ seed: 4229, nodes: 7 }, { every: "1 s", at: "0 s", phase: "random" }, { duration }))
+        .measurements;
+    const { bytes } = measured("27 s");
+    expect(measured(`${bytes.unsteady.needs / 1e9} s`).bytes.unsteady).toBeUndefined();
+  });
+
   test.skipIf(isModule)("the duration that is worked out beforehand gives a steady rate", () => {
     const fields = world({ seed: 1, nodes: 5 }, { every: "2 s" }, { duration: "10 s" });
     const duration = `${steadyDuration(scenarioOf(fields)) / 1e9} s`;

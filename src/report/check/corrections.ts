@@ -397,6 +397,13 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
+    reason: "the duration for a steady rate allows for a membership that is still incomplete",
+    changes: /^steady\.needs$/,
+    affectsRun: ({ metrics, censored = [] }) =>
+      Boolean(metrics["steady.needs"]) && (metrics["membership.time"] === null || censored.includes("membership.time")),
+  },
+  {
+    since: "0.7.0",
     reason:
       "weighted graphs and latency tables are read alike: repeated rows, self-loops, distances, speeds and losses",
     changes: "events",
