@@ -223,6 +223,17 @@ describe("a check", () => {
   );
 
   test.each([
+    ["one node misses the update", 1, lossy(14 / 15), [{ kind: "crash" }], "undecided"],
+    ["the same happens without a hazard", 1, lossy(14 / 15), [], "changed"],
+    ["half of the nodes miss it", 1, lossy(0.5), [{ kind: "crash" }], "changed"],
+    ["the seed is also three times as dear", 1, lossy(14 / 15, { [wire]: 3e6 }), [{ kind: "crash" }], "changed"],
+    ["all other seeds are dearer", 1.1, lossy(14 / 15), [{ kind: "crash" }], "changed"],
+  ])("judges one unfinished seed of 20, where %s", (_, factor, unlucky, faults, verdict) => {
+    const unfinished = { "dissemination.t99.p50": null, "dissemination.t99.iqm": null, ...unlucky };
+    expect(verdictOn(times(20), [unfinished, ...times(19, { [wire]: factor * 1e6 })], { faults })).toBe(verdict);
+  });
+
+  test.each([
     [2, "undecided"],
     [3, "changed"],
   ])("judges a loss in %i of only 3 seeds under faults", (count, verdict) => {
