@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
+import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
+import { formatChange } from "../../../src/report/check/headline.ts";
 import { primaryMetrics, updateCosts } from "../../../src/report/check/threshold/primary.ts";
 import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
 import { sensitivityLines } from "../../../src/report/check/threshold/text.ts";
 import { headlineMetrics } from "../../../src/scenario/expect/threshold.ts";
-import { gated, gateOn, runsOf, seeds } from "./support.ts";
+import { gated, gateOn, recordOf, runsOf, seeds } from "./support.ts";
 
 type Columns = Record<string, (number | string | null)[]>;
 
@@ -53,6 +55,41 @@ test("dearer background fails although the totals hold, unless baseline.metrics 
   const after = { ...before, [background]: seeds(3, 108) };
   expect(findings(before, after)).toEqual([`${background} worse`]);
   expect(findings(before, after, gateOn("bytes.wire"))).toEqual([]);
+});
+
+test.for<[string, string, number, number, string[]]>([
+  ["the same warm-up is dearer", "1 s", 120, 100, ["warmup.wire worse"]],
+  ["a longer warm-up only holds more idle time", "3 s", 120, 100, []],
+  ["a shorter one holds less", "0.5 s", 80, 100, []],
+  ["a shorter one hides a dearer start", "0.5 s", 100, 120, ["coldStart.wire worse"]],
+])("start-up bytes, where %s", ([, from, warmUp, coldStart, expected]) => {
+  const side = (measure: string, early: number, cold: number) =>
+    recordOf(
+      { ...columns(5, 110, usual), "warmup.wire": seeds(5, early), "coldStart.wire": seeds(5, cold) },
+      { inputs: { gossipsim: "0.7.0", settings: { measure } } },
+    );
+  const { metrics } = compareToBaseline(side("1 s", 100, 100), side(from, warmUp, coldStart), {
+    tolerances: [],
+    gate,
+  }).gate;
+  expect(metrics.flatMap(({ metric, result }) => (result === "ok" ? [] : `${metric.name} ${result}`))).toEqual(
+    expected,
+  );
+});
+
+test.for<[string, string, number, string]>([
+  ["its own bytes rose most", `${cost}.a:*`, 10_001, "; most in infos (a)"],
+  ["another key's rose more", `${cost}.a:*`, 10_200, ""],
+  ["another key's fell by more", `${cost}.a:*`, 9800, ""],
+  ["the largest change is a rise", "bytes.wire", 10_200, "; most in infos (b)"],
+  ["the largest change is a saving", "bytes.wire", 9800, ""],
+])("a failure names a source only if that can explain it: %s", ([, name, ofOther, source]) => {
+  const side = (value: number, a: number, b: number) => ({
+    ...{ [name]: seeds(3, value), "infos.bytes.a": seeds(3, a), "infos.bytes.b": seeds(3, b) },
+    ...{ "bytes.infos": seeds(3, a + b), "bytes.total": seeds(3, a + b) },
+  });
+  const comparison = gated(side(100, 100, 10_000), side(150, 150, ofOther), gateOn(name));
+  expect(formatChange(comparison).replace(/^.*\+50 %/, "")).toBe(source);
 });
 
 test("a noisy cost asks for more seeds, and the recording names the least sensitive kind's figure", () => {

@@ -13,11 +13,15 @@ import { boundToWindow } from "./window.ts";
 /** Parts of the pooled cost of an update, which move with the mix of kinds as it does. */
 export const pooledParts: readonly string[] = ["bytes.busiestNodeWirePerUpdate", "bytes.crossSiteWirePerUpdate"];
 
-/** The rows that a threshold judges: after a warm-up also those of start-up, which the others no longer cover. */
+/**
+ * The rows that a threshold judges: after a warm-up also those of start-up, which the others no longer cover. A warm-up's
+ * bytes grow with its length, so if that may differ, the bytes until membership is complete are judged instead.
+ */
 export function gatedRows(
   before: readonly RunMetrics[],
   after: readonly RunMetrics[],
   asked: readonly string[],
+  hasOtherTimes = false,
 ): RowDefinition[] {
   const runs = [...before, ...after];
   const hasWarmUp = runs.some(({ metrics }) => metrics["warmup.wire"] != null);
@@ -25,13 +29,16 @@ export function gatedRows(
   const unlike = boundToWindow(before, after);
   const isContext = ({ metric, isContext = false }: RowDefinition): boolean => {
     if (unlike.includes(metric)) return true;
-    if (metric === backgroundMetric || startUpCosts.has(metric)) return false;
+    if (startUpCosts.has(metric)) return hasOtherTimes;
+    if (metric === backgroundMetric) return false;
     if (metric === "membership.time" && hasWarmUp) return false;
     if (pooledParts.includes(metric)) return costs.join() !== updateCostMetric;
     if (ofAllKinds(metric) === updateCostMetric) return !costs.includes(metric);
     return isContext;
   };
-  const rows = recordedRows(rowsFor(runs, [...asked, ...costsWithNewKinds(before), ...largeInfoSizes(before)]), before);
+  const coldStart = hasWarmUp && hasOtherTimes ? ["coldStart.wire"] : [];
+  const added = [...asked, ...coldStart, ...costsWithNewKinds(before), ...largeInfoSizes(before)];
+  const rows = recordedRows(rowsFor(runs, added), before);
   return withIqmFirst(rows, runs).map((row) => (row.isAsked ? row : { ...row, isContext: isContext(row) }));
 }
 
