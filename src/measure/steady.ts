@@ -8,7 +8,7 @@ import {
   bestFit,
   expectedEnd,
   maxError,
-  mayCluster,
+  mayBunchUp,
   minSteadyLength,
   misfit,
   openingsCutAt,
@@ -16,7 +16,7 @@ import {
   rhythmOf,
   shortestFit,
   slowestPeriod,
-  wholeRounds,
+  wholePeriods,
 } from "../scenario/timeline/periods.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
@@ -101,7 +101,7 @@ export class SteadyRates {
     if (length !== null && to - from >= minSteadyLength) {
       const { span, change } = this.#windowAfterStartUp({ from, to }, length);
       const reason = this.#whySaturated(until) ?? this.#whyIncomplete(until) ?? change;
-      return { traffic: this.#overWholeRounds(span), ...(reason !== null && { unsteady: { reason, needs: null } }) };
+      return { traffic: this.#overWholePeriods(span), ...(reason !== null && { unsteady: { reason, needs: null } }) };
     }
     const needed = shortestFit(sources, minSteadyLength, bin);
     const reason = this.#whySaturated(until);
@@ -278,12 +278,12 @@ export class SteadyRates {
     return shorter >= Math.max(minSteadyLength, length / 2) ? shorter : length;
   }
 
-  /** The fit expects random phases to be spread out. If the traffic shows a cluster, the partial period is left out. */
-  #overWholeRounds(span: Span): SteadyTraffic {
+  /** The fit expects random phases to be spread out. If the traffic shows them bunched up, the partial period is left out. */
+  #overWholePeriods(span: Span): SteadyTraffic {
     const { sources, heartbeats, hasUnknownTimers } = this.#rhythm;
     const fitted = this.#trafficIn(span);
-    if (hasUnknownTimers || !mayCluster(sources)) return fitted;
-    const length = wholeRounds([...sources, ...heartbeats], span.to - span.from, this.#scenario.measure.bin);
+    if (hasUnknownTimers || !mayBunchUp(sources)) return fitted;
+    const length = wholePeriods([...sources, ...heartbeats], span.to - span.from, this.#scenario.measure.bin);
     if (length === null) return fitted;
     const whole = this.#trafficIn({ from: span.to - length, to: span.to });
     return Math.abs(fitted.bytesPerSecond - whole.bytesPerSecond) > maxError * whole.bytesPerSecond ? whole : fitted;

@@ -14,7 +14,7 @@ import { isCockroach, isProgram, isUsersProtocol } from "../../scenario/protocol
 import { protocolTiming } from "../../scenario/protocol/timing.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isAuto } from "../../scenario/timeline/auto-settings.ts";
-import { mayCluster, openingsCutAt, rhythmOf } from "../../scenario/timeline/periods.ts";
+import { mayBunchUp, openingsCutAt, rhythmOf } from "../../scenario/timeline/periods.ts";
 import { hasOwnCode } from "../../scenario/timeline/warm-up.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import type { Baseline } from "./baseline.ts";
@@ -371,22 +371,22 @@ const corrections: readonly Correction[] = [
     since: "0.7.0",
     reason: "rates are not steady until nodes have had time to cull the connections that faults added",
     changes: /^(?:steady\.|recovery\.bytes)/,
-    affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => isOf(name, "steady")),
+    affectsRun: hasSteadyRates,
     affects: (scenario) => scenario.faults.length > 0 && protocolTiming(scenario).culling !== undefined,
   },
   {
     since: "0.7.0",
     reason: "steady rates begin after the delivery of the updates that a fault held up",
     changes: /^(?:steady\.|recovery\.bytes)/,
-    affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => isOf(name, "steady")),
+    affectsRun: hasSteadyRates,
     affects: ({ faults, workload }) => faults.length > 0 && workload.length > 0,
   },
   {
     since: "0.7.0",
-    reason: "a steady rate leaves out a partial period in which random phases cluster",
+    reason: "a steady rate leaves out a partial period in which random phases bunch up",
     changes: /^(?:steady\.(?!needs)|recovery\.bytes)/,
-    affectsRun: ({ metrics }) => Object.keys(metrics).some((name) => isOf(name, "steady")),
-    affects: (scenario) => mayCluster(rhythmOf(scenario, protocolTiming(scenario)).sources),
+    affectsRun: hasSteadyRates,
+    affects: (scenario) => mayBunchUp(rhythmOf(scenario, protocolTiming(scenario)).sources),
   },
   {
     since: "0.7.0",
@@ -438,6 +438,10 @@ const corrections: readonly Correction[] = [
 
 function hasRemark(scenario: Scenario, codes: RegExp): boolean {
   return [scenario, scenario.network].some(({ remarkCodes = [] }) => remarkCodes.some(({ code }) => codes.test(code)));
+}
+
+function hasSteadyRates({ metrics }: Baseline["runs"][number]): boolean {
+  return Object.keys(metrics).some((name) => isOf(name, "steady"));
 }
 
 function hasMisses({ metrics, censored = [] }: Baseline["runs"][number]): boolean {

@@ -156,14 +156,14 @@ export function slowestPeriod(sources: readonly TrafficSource[]): Duration {
   return Math.max(0, ...sources.map(({ share, period }) => (share >= minShare ? period : 0)));
 }
 
-/** Whether the slowest source that matters has so few random phases that they may fall close together. */
-export function mayCluster(sources: readonly TrafficSource[]): boolean {
+/** Whether a source with the slowest period that matters has so few random phases that they may fall close together. */
+export function mayBunchUp(sources: readonly TrafficSource[]): boolean {
   const slowest = slowestPeriod(sources);
   return sources.some(({ period, phases = 1 }) => period === slowest && phases > 1 && phases < randomSample);
 }
 
 /** `length`, cut to whole periods of the slowest source that matters; null if that does not suit the faster ones. */
-export function wholeRounds(sources: readonly TrafficSource[], length: Duration, bin: Duration): Duration | null {
+export function wholePeriods(sources: readonly TrafficSource[], length: Duration, bin: Duration): Duration | null {
   const major = sources.filter(({ share }) => share >= minShare);
   const whole = length - (length % slowestPeriod(major));
   return whole >= minSteadyLength && whole % bin === 0 && misfit(major, whole) === undefined ? whole : null;
