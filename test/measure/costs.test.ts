@@ -225,7 +225,7 @@ describe("the forms of a kind of key", () => {
     [{ key: "k:{node}", from: 3, size: "50 B" }, { "k:{node} from 3 once": 50 }],
     [{ key: "k:{node}", from: 1, at: "9.5 s", size: "500 B" }, { "k:{node} from 1 once": 500 }],
   ])("are the entries of the workload that share its pattern: %j", ([rare, forms]) => {
-    expect(formsOf([often, rare])).toEqual({ "k:{node} from 1 every 1 s": 100, ...forms });
+    expect(formsOf([often, rare])).toEqual({ "k:{node} from 1–2 every 1 s": 100, ...forms });
   });
 });
 

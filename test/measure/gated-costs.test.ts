@@ -51,7 +51,10 @@ test("a form keeps the marks of a lower bound and of the start-up", () => {
 
 test("entries that differ only in size are different forms, and keep their names when they grow", () => {
   const formsOf = (...sizes: number[]) => {
-    const scenario = { workload: sizes.map((size) => ({ infos: [{ key: "k", size }], from: [1], every: 1e9 })) };
+    const scenario = {
+      cluster: { nodes: [{}, {}] },
+      workload: sizes.map((size) => ({ infos: [{ key: "k", size }], from: [1], every: 1e9 })),
+    };
     const forms = new KeyForms(scenario, "k", entriesByKind(scenario).get("k"));
     return sizes.map((size) => forms.of({ key: "k", origin: 1, length: size + 30 }));
   };

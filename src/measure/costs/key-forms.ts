@@ -1,4 +1,5 @@
 import { formatDuration } from "../../kernel/units.ts";
+import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { kindOfTemplate, patternOfTemplate } from "../measured-keys.ts";
 import type { SpreadVersion } from "../spread/version.ts";
@@ -14,15 +15,16 @@ interface Entry {
   readonly size: number;
 }
 
-export function entriesByKind({ workload }: Scenario): ReadonlyMap<string, readonly Entry[]> {
+export function entriesByKind({ workload, cluster }: Scenario): ReadonlyMap<string, readonly Entry[]> {
   const byKind = new Map<string, Entry[]>();
   const counts = new Map<string, number>();
   for (const { infos, from, every } of workload.filter((item) => "infos" in item)) {
     const pace = every === null ? "once" : typeof every === "number" ? `every ${formatDuration(every)}` : "at random";
+    const publishers = from.length === cluster.nodes.length ? "all" : formatIds(from);
     for (const { key, size } of infos) {
       const entries = byKind.get(patternOfTemplate(key)) ?? [];
       byKind.set(patternOfTemplate(key), entries);
-      const stem = `${key} from ${from[0]} ${pace}`;
+      const stem = `${key} from ${publishers} ${pace}`;
       // Duplicates are numbered, since a name with the size in it would change when the value grows.
       const count = (counts.get(stem) ?? 0) + 1;
       counts.set(stem, count);

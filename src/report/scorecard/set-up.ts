@@ -25,6 +25,7 @@ export function formatSetUp(
   return `Start-up lasted until ${formatDuration(overrun)}, past the first timed update; set \`warmup: ${enough}\`, and no earlier \`at\`.`;
 }
 
-function endOfTimedStartUp(runs: readonly SeededRun[]): number {
+/** The latest end of a start-up during which updates were timed; 0 if there was none. */
+export function endOfTimedStartUp(runs: readonly Pick<SeededRun, "metrics">[]): number {
   return runs.reduce((last, { metrics }) => Math.max(last, metrics["warmup.needs"] ?? 0), 0);
 }

@@ -159,3 +159,60 @@ test("a new key that goes with a rare one fails, although frequent ones dwarf bo
   writeFileSync(join(folder, "app.mjs"), app('node.addInfo("signature", random(200));'));
   expect(await check()).toMatchObject(outcome(1, /5 %: bytes per update with new keys, config \+/));
 });
+
+/** Records `before`, and checks a scenario against it. Each is a list of workload entries, with further fields. */
+async function recorded(before: string[], fields = "") {
+  const text = (workload: string[], more: string) => `{ version: 2, seeds: 8, duration: 23 s, ${more}
+    cluster: { nodes: 6, overlay: ring }, network: { sites: { latency: 5 ms } },
+    workload: [${workload}], baseline: { threshold: 5 % } }`;
+  const folder = folderWith({ "a.yaml": text(before, fields) });
+  await gossipsim(folder, ["check", "a.yaml", "--no-html", "--update"]);
+  return (after: string[], ...args: string[]) => {
+    writeFileSync(join(folder, "a.yaml"), text(after, fields));
+    return gossipsim(folder, ["check", "a.yaml", "--no-html", ...args]);
+  };
+}
+
+const entry = (key: string, from: string, size: number, every = 5): string =>
+  `{ key: "${key}:{node}", from: ${from}, every: ${every} s, size: ${size} B }`;
+const bulk = entry("bulk", "all", 4000, 1);
+
+test("merged or redivided entries are compared with the mean of the recorded ones", async () => {
+  const check = await recorded([bulk, entry("svc", "1", 400), entry("svc", "2-6", 100)]);
+  expect(await check([bulk, entry("svc", "all", 400)])).toMatchObject(outcome(1, /5 %: bytes per update, svc:\* \+/));
+  expect(await check([bulk, entry("svc", "1-3", 400), entry("svc", "4-6", 100)])).toMatchObject(
+    outcome(1, /5 %: bytes per update, svc:/),
+  );
+  // The same mean size: (400 + 5 × 100) / 6.
+  expect(await check([bulk, entry("svc", "all", 150)])).toMatchObject({ code: 0 });
+});
+
+test("a split entry passes, unless one of its parts has grown", async () => {
+  const check = await recorded([bulk, entry("svc", "all", 400)]);
+  for (const [first, second] of [
+    ["svc", "svc"],
+    ["east", "west"],
+  ]) {
+    const rest = entry(second, "2-6", 400);
+    expect(await check([bulk, entry(first, "1", 400), rest])).toMatchObject({ code: 0 });
+    expect(await check([bulk, entry(first, "1", 800), rest])).toMatchObject(
+      outcome(1, /5 %: bytes per update, svc:\* \+/),
+    );
+  }
+});
+
+test("entries that only move to other nodes pass, and one of several can be split", async () => {
+  const check = await recorded([entry("svc", "1-4", 1000, 1), entry("svc", "5-6", 100, 1)]);
+  expect((await check([entry("svc", "3-6", 1000, 1), entry("svc", "1-2", 100, 1)])).out).not.toMatch(/wirePerUpdate/);
+  const halves = [entry("svc", "1-2", 1000, 1), entry("svc", "3-4", 1000, 1)];
+  expect(await check([...halves, entry("svc", "5-6", 100, 1)])).toMatchObject({ code: 0 });
+});
+
+test("a start-up that outlasts the warm-up does not look cheaper than one that fits", async () => {
+  const workload = [entry("load", "all", 500, 1)];
+  const check = await recorded(workload, "warmup: 1 s,");
+  const slow = ["--set", "network.sites.latency=200ms"];
+  expect((await check(workload, ...slow)).out).not.toMatch(/better \(warmup/);
+  await check(workload, ...slow, "--update");
+  expect(await check(workload)).toMatchObject({ code: 0 });
+});

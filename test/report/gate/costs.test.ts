@@ -26,7 +26,10 @@ function columns(count: number, pooled: number, kinds: Record<string, number>): 
 
 /** The metrics that did not pass. */
 function findings(before: Columns, after: Columns, rules = gate): string[] {
-  const { metrics } = gated(before, after, rules).gate;
+  return notOk(gated(before, after, rules).gate);
+}
+
+function notOk({ metrics }): string[] {
   return metrics.flatMap(({ metric, result }) => (result === "ok" ? [] : `${metric.name} ${result}`));
 }
 
@@ -57,24 +60,35 @@ test("dearer background fails although the totals hold, unless baseline.metrics 
   expect(findings(before, after, gateOn("bytes.wire"))).toEqual([]);
 });
 
+/** Against a baseline with a warm-up of 1 s, and 100 B for both costs. */
+function startUpFindings(from: string, warmUp: number, coldStart: number, needs = 0): string[] {
+  const side = (measure: string, early: number, cold: number, overrun: number) =>
+    recordOf(
+      {
+        ...columns(5, 110, usual),
+        ...{ "warmup.wire": seeds(5, early), "coldStart.wire": seeds(5, cold), "warmup.needs": seeds(5, overrun) },
+      },
+      { inputs: { gossipsim: "0.7.0", settings: { measure } } },
+    );
+  const [before, after] = [side("1 s", 100, 100, 0), side(from, warmUp, coldStart, needs)];
+  return notOk(compareToBaseline(before, after, { tolerances: [], gate }).gate);
+}
+
 test.for<[string, string, number, number, string[]]>([
   ["the same warm-up is dearer", "1 s", 120, 100, ["warmup.wire worse"]],
   ["a longer warm-up only holds more idle time", "3 s", 120, 100, []],
   ["a shorter one holds less", "0.5 s", 80, 100, []],
   ["a shorter one hides a dearer start", "0.5 s", 100, 120, ["coldStart.wire worse"]],
 ])("start-up bytes, where %s", ([, from, warmUp, coldStart, expected]) => {
-  const side = (measure: string, early: number, cold: number) =>
-    recordOf(
-      { ...columns(5, 110, usual), "warmup.wire": seeds(5, early), "coldStart.wire": seeds(5, cold) },
-      { inputs: { gossipsim: "0.7.0", settings: { measure } } },
-    );
-  const { metrics } = compareToBaseline(side("1 s", 100, 100), side(from, warmUp, coldStart), {
-    tolerances: [],
-    gate,
-  }).gate;
-  expect(metrics.flatMap(({ metric, result }) => (result === "ok" ? [] : `${metric.name} ${result}`))).toEqual(
-    expected,
-  );
+  expect(startUpFindings(from, warmUp, coldStart)).toEqual(expected);
+});
+
+test.for<[string, string, number, string[]]>([
+  ["is judged by its cold start", "1 s", 120, ["coldStart.wire worse"]],
+  ["does not pass for a saving", "1 s", 100, []],
+  ["has no bytes to compare if the warm-up changed too", "0 s", 120, []],
+])("a start-up that outlasts the warm-up %s", ([, from, coldStart, expected]) => {
+  expect(startUpFindings(from, 60, coldStart, 2e9)).toEqual(expected);
 });
 
 test.for<[string, string, number, string]>([

@@ -5,6 +5,7 @@ import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import { hasIqm, iqmMetric, iqmOf } from "../../scorecard/median-jump.ts";
 import { type RowDefinition, rowsFor, startUpCosts } from "../../scorecard/rows.ts";
+import { endOfTimedStartUp } from "../../scorecard/set-up.ts";
 import { backgroundMetric, updateCostMetric } from "../../scorecard/traffic-view.ts";
 import { largeInfoSizes } from "./info-sizes.ts";
 import { costsWithNewKinds, updateCosts } from "./primary.ts";
@@ -15,28 +16,30 @@ export const pooledParts: readonly string[] = ["bytes.busiestNodeWirePerUpdate",
 
 /**
  * The rows that a threshold judges: after a warm-up also those of start-up, which the others no longer cover. A warm-up's
- * bytes grow with its length, so if that may differ, the bytes until membership is complete are judged instead.
+ * bytes grow with its length, and miss whatever part of start-up outlasts it. In either case, the bytes until membership
+ * is complete are judged instead. In both at once, neither compares: the sides publish other updates during start-up.
  */
 export function gatedRows(
   before: readonly RunMetrics[],
   after: readonly RunMetrics[],
   asked: readonly string[],
-  hasOtherTimes = false,
+  hasOtherWarmUp = false,
 ): RowDefinition[] {
   const runs = [...before, ...after];
   const hasWarmUp = runs.some(({ metrics }) => metrics["warmup.wire"] != null);
+  const isOutlasted = endOfTimedStartUp(runs) > 0;
   const costs = updateCosts(before, after);
   const unlike = boundToWindow(before, after);
   const isContext = ({ metric, isContext = false }: RowDefinition): boolean => {
     if (unlike.includes(metric)) return true;
-    if (startUpCosts.has(metric)) return hasOtherTimes;
+    if (startUpCosts.has(metric)) return hasOtherWarmUp || isOutlasted;
     if (metric === backgroundMetric) return false;
     if (metric === "membership.time" && hasWarmUp) return false;
     if (pooledParts.includes(metric)) return costs.join() !== updateCostMetric;
     if (ofAllKinds(metric) === updateCostMetric) return !costs.includes(metric);
     return isContext;
   };
-  const coldStart = hasWarmUp && hasOtherTimes ? ["coldStart.wire"] : [];
+  const coldStart = hasWarmUp && hasOtherWarmUp !== isOutlasted ? ["coldStart.wire"] : [];
   const added = [...asked, ...coldStart, ...costsWithNewKinds(before), ...largeInfoSizes(before)];
   const rows = recordedRows(rowsFor(runs, added), before);
   return withIqmFirst(rows, runs).map((row) => (row.isAsked ? row : { ...row, isContext: isContext(row) }));

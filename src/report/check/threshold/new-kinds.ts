@@ -28,7 +28,7 @@ export function withNewKinds(before: Runs, after: Runs): readonly [before: Runs,
   const groups = [{ name: withNewKeysMetric, old: kept, extra: added }];
   for (const kind of added) {
     const old = kept.filter((one) => goesWith(kind, one));
-    const name = `${withNewKeysMetric}.${old[0]}`;
+    const name = `${withNewKeysMetric}.${old.join(" + ")}`;
     if (old.length > 0 && old.length < kept.length && !groups.some((group) => group.name === name))
       groups.push({ name, old, extra: added.filter((one) => old.some((other) => goesWith(one, other))) });
   }

@@ -7,7 +7,13 @@ import { updateCostMetric } from "../../scorecard/traffic-view.ts";
 import { valuesOf } from "./outliers.ts";
 import { costedKinds } from "./primary.ts";
 
-const costOf = (kind: string) => `${updateCostMetric}.${kind}`;
+export const costOf = (kind: string): string => `${updateCostMetric}.${kind}`;
+
+/** The kinds and forms of key that have a cost in `runs`, but not in `others`. */
+export function unmatchedKinds(runs: readonly RunMetrics[], others: readonly RunMetrics[]): string[] {
+  const known = costedKinds(others);
+  return costedKinds(runs).filter((kind) => !known.includes(kind));
+}
 
 /**
  * The recorded runs, with the costs of renamed kinds of key under their present names. As for the duties, kinds that
@@ -33,12 +39,8 @@ export function withPresentNames(recorded: readonly RecordedRun[], present: read
 
 /** The closest costs are paired first, so that a kind that is merely added is not taken for a dearer old one. */
 function renamedKinds(recorded: readonly RecordedRun[], present: readonly RecordedRun[]) {
-  const only = (runs: readonly RecordedRun[], others: readonly RunMetrics[]) => {
-    const known = costedKinds(others);
-    return costedKinds(runs)
-      .filter((kind) => !known.includes(kind))
-      .map((kind) => ({ kind, cost: meanOrNull(valuesOf(runs, costOf(kind))) ?? 0 }));
-  };
+  const only = (runs: readonly RecordedRun[], others: readonly RunMetrics[]) =>
+    unmatchedKinds(runs, others).map((kind) => ({ kind, cost: meanOrNull(valuesOf(runs, costOf(kind))) ?? 0 }));
   const added = only(present, recorded);
   const candidates = only(recorded, present)
     .flatMap((was) =>

@@ -1,0 +1,73 @@
+// Splitting or merging entries of the workload changes how its costs are listed, but not what an update costs.
+
+import { meanBy, sumBy } from "../../../kernel/sum.ts";
+import { costedCountPrefix, infoSizePrefix } from "../../../measure/costs/gated-costs.ts";
+import { groupOf } from "../../../measure/key-group.ts";
+import { isCensored } from "../../../measure/metric-values.ts";
+import type { RecordedRun } from "../../run/record.ts";
+import { isOfStartUp } from "../../scorecard/rows.ts";
+import { costOf, unmatchedKinds } from "./renamed.ts";
+import { windowOf } from "./window.ts";
+
+type Runs = readonly RecordedRun[];
+type Sides = readonly [recorded: Runs, present: Runs];
+
+/** Both sides, each with one cost for the kinds and forms of key that were split, merged or given other publishers. */
+export function withRegroupedPooled(recorded: Runs, present: Runs): Sides {
+  const prefixOf = (form: string): string => groupOf(form.replace(/ from .*/, ""));
+  let sides: Sides = [recorded, present];
+  // Each prefix on its own first, so that an edit to another key does not interfere.
+  for (const prefix of new Set(unmatchedKinds(recorded, present).map(prefixOf)))
+    sides = poolIfRegrouped(sides, (form) => prefixOf(form) === prefix);
+  return poolIfRegrouped(sides, () => true);
+}
+
+function poolIfRegrouped([recorded, present]: Sides, isCandidate: (form: string) => boolean): Sides {
+  const gone = unmatchedKinds(recorded, present).filter(isCandidate);
+  const added = unmatchedKinds(present, recorded).filter(isCandidate);
+  const stretch = windowOf(present) / windowOf(recorded) || 1;
+  const was = gone.map((form) => stretch * meanBy(recorded, (run) => countOf(run, form)));
+  const is = added.map((form) => meanBy(present, (run) => countOf(run, form)));
+  if (!isSplitOrMerge(was, is) && !differInPublishers(gone, added)) return [recorded, present];
+  const name = (gone.length < added.length ? gone : added).join(" + ");
+  return [recorded.map((run) => pooled(run, gone, name)), present.map((run) => pooled(run, added, name))];
+}
+
+/** Whether the numbers of updates agree far better in total than one by one, which is how they agree after a rename. */
+function isSplitOrMerge(was: readonly number[], is: readonly number[]): boolean {
+  if (was.length === 0 || is.length === 0 || was.length === is.length) return false;
+  const total = (counts: readonly number[]): number => sumBy(counts, (count) => count);
+  const mismatch = sumBy(was, (old) => Math.min(...is.map((count) => Math.abs(count - old))));
+  // Equal counts match one by one even after a merge, so the surplus of recorded ones counts too.
+  const lost = total(was.toSorted((a, b) => b - a).slice(is.length));
+  return Math.abs(total(is) - total(was)) < (mismatch + lost) / 2;
+}
+
+/** A node that moves from a cheap entry to a dear one changes the cost of neither, but raises their mean. */
+function differInPublishers(gone: readonly string[], added: readonly string[]): boolean {
+  const withoutPublishers = (forms: readonly string[]): string =>
+    forms
+      .map((form) => form.replace(/ from .* (?=every |once|at random)/, " "))
+      .sort()
+      .join();
+  return gone.length > 1 && withoutPublishers(gone) === withoutPublishers(added);
+}
+
+function countOf({ metrics }: RecordedRun, form: string): number {
+  return metrics[costedCountPrefix + form] ?? 0;
+}
+
+function pooled(run: RecordedRun, forms: readonly string[], name: string): RecordedRun {
+  const count = sumBy(forms, (form) => countOf(run, form));
+  const metrics = { ...run.metrics };
+  for (const metricOf of [costOf, (form: string) => infoSizePrefix + form]) {
+    const total = sumBy(forms, (form) => countOf(run, form) * (run.metrics[metricOf(form)] ?? 0));
+    for (const form of forms) delete metrics[metricOf(form)];
+    if (total > 0) metrics[metricOf(name)] = total / count;
+  }
+  for (const form of forms) delete metrics[costedCountPrefix + form];
+  metrics[costedCountPrefix + name] = count;
+  if (forms.every((form) => isOfStartUp(run, costOf(form)))) metrics[`warmup.updates.${name}`] ??= count;
+  const isCutShort = forms.some((form) => isCensored(run, costOf(form)));
+  return { ...run, metrics, ...(isCutShort && { censored: [...(run.censored ?? []), costOf(name)] }) };
+}
