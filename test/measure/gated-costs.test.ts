@@ -59,6 +59,7 @@ test("entries that differ only in size are different forms, and keep their names
     return sizes.map((size) => forms.of({ key: "k", origin: 1, length: size + 30 }));
   };
   expect(new Set(formsOf(100, 10_000)).size).toBe(2);
+  expect(formsOf(10_000, 100)).toEqual(formsOf(100, 10_000).reverse());
   expect(formsOf(200, 10_000)).toEqual(formsOf(100, 10_000));
 });
 

@@ -15,26 +15,29 @@ interface Entry {
   readonly size: number;
 }
 
+/** The largest values come first. */
 export function entriesByKind({ workload, cluster }: Scenario): ReadonlyMap<string, readonly Entry[]> {
-  const byKind = new Map<string, Entry[]>();
-  const counts = new Map<string, number>();
-  for (const { infos, from, every } of workload.filter((item) => "infos" in item)) {
-    const pace = every === null ? "once" : typeof every === "number" ? `every ${formatDuration(every)}` : "at random";
-    const publishers = from.length === cluster.nodes.length ? "all" : formatIds(from);
-    for (const { key, size } of infos) {
-      const entries = byKind.get(patternOfTemplate(key)) ?? [];
-      byKind.set(patternOfTemplate(key), entries);
-      const stem = `${key} from ${publishers} ${pace}`;
-      // Duplicates are numbered, since a name with the size in it would change when the value grows.
-      const count = (counts.get(stem) ?? 0) + 1;
-      counts.set(stem, count);
-      entries.push({
-        name: count > 1 ? `${stem} (entry ${count})` : stem,
+  const all = workload
+    .filter((item) => "infos" in item)
+    .flatMap(({ infos, from, every }): Entry[] => {
+      const pace = every === null ? "once" : typeof every === "number" ? `every ${formatDuration(every)}` : "at random";
+      const publishers = from.length === cluster.nodes.length ? "all" : formatIds(from);
+      return infos.map(({ key, size }) => ({
+        name: `${key} from ${publishers} ${pace}`,
         key,
         from,
         size: typeof size === "number" ? size : 0,
-      });
-    }
+      }));
+    });
+  const byKind = new Map<string, Entry[]>();
+  const counts = new Map<string, number>();
+  for (const entry of all.sort((a, b) => b.size - a.size)) {
+    const entries = byKind.get(patternOfTemplate(entry.key)) ?? [];
+    byKind.set(patternOfTemplate(entry.key), entries);
+    // Duplicates are numbered by their rank in size, which holds when a value grows a little or the lines are reordered.
+    const count = (counts.get(entry.name) ?? 0) + 1;
+    counts.set(entry.name, count);
+    entries.push(count > 1 ? { ...entry, name: `${entry.name} (entry ${count})` } : entry);
   }
   return byKind;
 }
@@ -46,7 +49,6 @@ export function entriesByKind({ workload, cluster }: Scenario): ReadonlyMap<stri
 export class KeyForms {
   readonly #scenario: Scenario;
   readonly #pattern: string;
-  /** The largest values first. */
   readonly #entries: readonly Entry[];
   /** The names that have followed each beginning of a form. */
   readonly #names = new Map<string, Set<string>>();
@@ -55,7 +57,7 @@ export class KeyForms {
   constructor(scenario: Scenario, pattern: string, entries: readonly Entry[] = []) {
     this.#scenario = scenario;
     this.#pattern = pattern;
-    this.#entries = entries.toSorted((a, b) => b.size - a.size);
+    this.#entries = entries;
   }
 
   of({ key, origin, length }: SpreadVersion): string {

@@ -216,3 +216,19 @@ test("a start-up that outlasts the warm-up does not look cheaper than one that f
   await check(workload, ...slow, "--update");
   expect(await check(workload)).toMatchObject({ code: 0 });
 });
+
+test("a renamed key is judged by its recorded time", async () => {
+  const check = await recorded([bulk, entry("cfg", "1", 100)]);
+  const renamed = [bulk, entry("conf", "1", 100)];
+  expect(await check(renamed, "--strict")).toMatchObject({ code: 0 });
+  expect(await check(renamed, "--set", "network.sites.latency=20ms")).toMatchObject(
+    outcome(1, /worse \(dissemination\.t99\.iqm\.conf:\*\)/),
+  );
+});
+
+test("a renamed key that has grown fails, although a new one-off key has its old size", async () => {
+  const check = await recorded([bulk, entry("cfg", "1", 200)]);
+  expect(await check([bulk, entry("conf", "1", 1000), "{ key: flag, from: 3, size: 200 B }"])).toMatchObject(
+    outcome(1, /5 %: bytes per update, conf:\* \+/),
+  );
+});

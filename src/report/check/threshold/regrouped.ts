@@ -6,7 +6,7 @@ import { groupOf } from "../../../measure/key-group.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import type { RecordedRun } from "../../run/record.ts";
 import { isOfStartUp } from "../../scorecard/rows.ts";
-import { costOf, unmatchedKinds } from "./renamed.ts";
+import { costOf, countOf, unmatchedKinds } from "./renamed.ts";
 import { windowOf } from "./window.ts";
 
 type Runs = readonly RecordedRun[];
@@ -51,10 +51,6 @@ function differInPublishers(gone: readonly string[], added: readonly string[]): 
       .sort()
       .join();
   return gone.length > 1 && withoutPublishers(gone) === withoutPublishers(added);
-}
-
-function countOf({ metrics }: RecordedRun, form: string): number {
-  return metrics[costedCountPrefix + form] ?? 0;
 }
 
 function pooled(run: RecordedRun, forms: readonly string[], name: string): RecordedRun {
