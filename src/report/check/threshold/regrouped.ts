@@ -6,7 +6,7 @@ import { groupOf } from "../../../measure/key-group.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import type { RecordedRun } from "../../run/record.ts";
 import { isOfStartUp } from "../../scorecard/rows.ts";
-import { costOf, countOf, unmatchedKinds } from "./renamed.ts";
+import { costedCount, costOf, unmatchedKinds } from "./renamed.ts";
 import { windowOf } from "./window.ts";
 
 type Runs = readonly RecordedRun[];
@@ -26,8 +26,8 @@ function poolIfRegrouped([recorded, present]: Sides, isCandidate: (form: string)
   const gone = unmatchedKinds(recorded, present).filter(isCandidate);
   const added = unmatchedKinds(present, recorded).filter(isCandidate);
   const stretch = windowOf(present) / windowOf(recorded) || 1;
-  const was = gone.map((form) => stretch * meanBy(recorded, (run) => countOf(run, form)));
-  const is = added.map((form) => meanBy(present, (run) => countOf(run, form)));
+  const was = gone.map((form) => stretch * meanBy(recorded, (run) => costedCount(run, form)));
+  const is = added.map((form) => meanBy(present, (run) => costedCount(run, form)));
   if (!isSplitOrMerge(was, is) && !differInPublishers(gone, added)) return [recorded, present];
   const name = (gone.length < added.length ? gone : added).join(" + ");
   return [recorded.map((run) => pooled(run, gone, name)), present.map((run) => pooled(run, added, name))];
@@ -54,10 +54,10 @@ function differInPublishers(gone: readonly string[], added: readonly string[]): 
 }
 
 function pooled(run: RecordedRun, forms: readonly string[], name: string): RecordedRun {
-  const count = sumBy(forms, (form) => countOf(run, form));
+  const count = sumBy(forms, (form) => costedCount(run, form));
   const metrics = { ...run.metrics };
   for (const metricOf of [costOf, (form: string) => infoSizePrefix + form]) {
-    const total = sumBy(forms, (form) => countOf(run, form) * (run.metrics[metricOf(form)] ?? 0));
+    const total = sumBy(forms, (form) => costedCount(run, form) * (run.metrics[metricOf(form)] ?? 0));
     for (const form of forms) delete metrics[metricOf(form)];
     if (total > 0) metrics[metricOf(name)] = total / count;
   }

@@ -15,7 +15,7 @@ const samePace = 1.25;
 export const costOf = (kind: string): string => `${updateCostMetric}.${kind}`;
 
 /** The number of updates that the cost of a kind or form of key covers. */
-export function countOf({ metrics }: RunMetrics, kind: string): number {
+export function costedCount({ metrics }: RunMetrics, kind: string): number {
   return metrics[costedCountPrefix + kind] ?? 0;
 }
 
@@ -68,7 +68,7 @@ function renamedKinds(recorded: readonly RecordedRun[], present: readonly Record
     unmatchedKinds(runs, others).map((kind) => ({
       kind,
       cost: meanOrNull(valuesOf(runs, costOf(kind))) ?? 0,
-      count: meanBy(runs, (run) => countOf(run, kind)),
+      count: meanBy(runs, (run) => costedCount(run, kind)),
     }));
   const ratio = (a: number, b: number): number => Math.max(a / b, b / a);
   // Recurring updates grow with the window, and one-off ones do not.
