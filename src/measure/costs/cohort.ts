@@ -20,6 +20,8 @@ export class Cohort {
   readonly ledger: ByteLedger;
   /** When they were published, in any order. */
   readonly publications: Time[] = [];
+  /** A checksum of which nodes published them, and how often. It is a sum, so their order does not matter. */
+  writers = 0;
   first: Time = Number.POSITIVE_INFINITY;
   last: Time = 0;
   /** When the first one reached its last node. */
@@ -47,15 +49,17 @@ export class Cohort {
       for (const [ageBin, bytes] of one.bytesByAge.entries())
         all.bytesByAge[ageBin] = (all.bytesByAge[ageBin] ?? 0) + bytes;
       all.oldestCopy = Math.max(all.oldestCopy, one.oldestCopy);
+      all.writers += one.writers;
       all.infos.count += one.infos.count;
       all.infos.bytes += one.infos.bytes;
     }
     return all;
   }
 
-  published({ publishedAt, lastReachedAt, length }: SpreadVersion): void {
+  published({ publishedAt, lastReachedAt, length, origin }: SpreadVersion): void {
     if (publishedAt < this.first) this.#firstReached = lastReachedAt;
     this.#add(publishedAt);
+    this.writers += scrambled(origin);
     if (length > 0) this.infos.count++;
     this.infos.bytes += length;
   }
@@ -100,6 +104,12 @@ export class Cohort {
     const mayResume = end < Math.min(silentFrom + pause, this.#firstReached + settle);
     return mayResume || this.oldestCopy > (1 - lastStretch) * (end - this.first);
   }
+}
+
+/** 24 bits that are not linear in the id, or nodes 1 and 3 would add up to node 2 twice. */
+function scrambled(node: number): number {
+  const mixed = Math.imul(node, 0x9e3779b1);
+  return Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 8;
 }
 
 /** Bins widen with the age: 2 ms at 1 ms, and 0.2 s at 10 s. */

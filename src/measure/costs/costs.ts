@@ -129,7 +129,7 @@ function kindCosts(kinds: readonly KindCharges[], watch: Watch): KindCost[] {
       if (pattern === undefined || !cohort || !cost) return [];
       const size = cohort.infos.bytes / (cohort.infos.count || 1);
       const count = cohort.publications.length;
-      return { pattern, ...cost, count, size, ...(cohort === early && { early: count }) };
+      return { pattern, ...cost, count, size, writers: cohort.writers, ...(cohort === early && { early: count }) };
     })
     .sort((a, b) => (a.pattern < b.pattern ? -1 : 1));
 }

@@ -33,6 +33,8 @@ export interface KindCost extends UpdateCost {
   readonly count: number;
   /** The mean length of its infos, before compression. */
   readonly size: number;
+  /** A checksum that is equal for kinds that the same nodes wrote equally often. */
+  readonly writers: number;
   /** The number of its updates, if all were in the warm-up. */
   readonly early?: number;
 }

@@ -1,4 +1,5 @@
 import { runSettings } from "../../scenario/run-settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import type { AutoValues } from "../../scenario/timeline/auto-settings.ts";
 import { fnv1a } from "../fnv.ts";
 import { writeJson } from "../json.ts";
@@ -33,9 +34,23 @@ export function sectionDigests(scenario: ReportedScenario): Digests {
   return Object.fromEntries(Object.entries(asWritten).map(([section, value]) => [section, fnv1a(writeJson(value))]));
 }
 
+/** Reports lack the start delays, so they have a digest of their own, in the scenarios that have any. */
+export function startDelayDigest({ cluster }: Scenario): Digests {
+  const delays = cluster.nodes.map(({ startDelay }) => startDelay);
+  return delays.some((delay) => delay > 0) ? { startDelay: fnv1a(delays.join()) } : {};
+}
+
+/** The sections whose digests differ. The start delays are unknown to a report, and to the baselines of older releases. */
+export function changedSectionsOf(before: Inputs | undefined, after: Inputs | undefined): string[] {
+  const knowsDelays =
+    after?.modules !== undefined &&
+    (before?.settings.startDelay !== undefined || before?.gossipsim === after.gossipsim);
+  return changedKeys(before?.settings, after?.settings).filter((section) => knowsDelays || section !== "startDelay");
+}
+
 /** Names the inputs that changed: `settings (network)`, `module app.mjs`, `package ws (8.1.0 → 8.2.0)`. */
 export function changedInputs(before: Inputs, after: Inputs): string[] {
-  const sections = changedKeys(before.settings, after.settings);
+  const sections = changedSectionsOf(before, after);
   const versions = (name: string) => {
     const [was, is] = [before, after].map(({ packages }) => packages?.[name]?.split(" ")[0] ?? "none");
     return was === is ? "its files or dependencies" : `${was} → ${is}`;

@@ -11,6 +11,7 @@ import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { formatShare } from "../delivery.ts";
 import { formatMean, shortList } from "../format.ts";
 import type { SeededRun } from "../scorecard/rule.ts";
+import { withCoveredKindsMerged } from "./covered-kinds.ts";
 
 /** A duty in which one side clearly fell short of another. */
 export interface Lapse {
@@ -238,10 +239,11 @@ export function lesserOutput(runs: readonly SeededRun[], others: readonly Seeded
 }
 
 function findLapses(
-  runs: readonly RunMetrics[],
-  others: readonly RunMetrics[],
+  ownRuns: readonly RunMetrics[],
+  otherRuns: readonly RunMetrics[],
   isLess: (is: readonly number[], was: readonly number[], duty: Duty) => boolean,
 ): Lapse[] {
+  const [runs, others] = withCoveredKindsMerged(ownRuns, otherRuns);
   const kinds = [...kindsWith("readable.keys", [...runs.slice(0, 1), ...others.slice(0, 1)]), null];
   const all = [
     ...deliveryDuties,

@@ -38,3 +38,8 @@ export function prefersSteadyBackground(runs: readonly RunMetrics[]): boolean {
 function hasUpdateCost({ metrics }: RunMetrics): boolean {
   return metrics[updateCostMetric] != null;
 }
+
+/** Whether the metric is the cost of an update or a part of it, of all keys or of one kind. */
+export function isCostOfUpdate(name: string): boolean {
+  return /^bytes\.\w+PerUpdate/.test(name);
+}

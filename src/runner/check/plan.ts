@@ -1,7 +1,7 @@
 import { type Baseline, BaselineError } from "../../report/check/baseline.ts";
 import { misfitOf } from "../../report/check/baseline-comparison.ts";
 import type { CheckedScenario } from "../../report/check/checked.ts";
-import { type Inputs, sectionDigests } from "../../report/check/inputs.ts";
+import { type Inputs, sectionDigests, startDelayDigest } from "../../report/check/inputs.ts";
 import { fnv1a } from "../../report/fnv.ts";
 import { packageVersion } from "../../report/package-folder.ts";
 import { reportedScenario } from "../../report/run/reported-scenario.ts";
@@ -80,7 +80,7 @@ export function inputsOf(scenario: Scenario, cwd: string): Inputs {
     files.set(path, fnv1a((files.get(path) ?? "") + text));
   return {
     gossipsim: packageVersion(),
-    settings: sectionDigests(reportedScenario(scenario)),
+    settings: { ...sectionDigests(reportedScenario(scenario)), ...startDelayDigest(scenario) },
     ...recordedAutoValues(scenario),
     modules: Object.fromEntries(files),
     packages: Object.assign({}, ...modules.map((module) => packagesOf(module, cwd))),

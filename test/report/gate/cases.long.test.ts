@@ -232,3 +232,62 @@ test("a renamed key that has grown fails, although a new one-off key has its old
     outcome(1, /5 %: bytes per update, conf:\* \+/),
   );
 });
+
+test("a small new key passes although it has as many updates as a rare one, if other nodes write it", async () => {
+  const workload = [bulk, entry("tiny", "2", 200, 8)];
+  const check = await recorded(workload);
+  for (const added of ['{ key: "id:{node}", from: 1-3, size: 20 B }', entry("flag", "3", 20, 8)])
+    expect(await check([...workload, added])).toMatchObject({ code: 0 });
+  expect(await check([...workload, entry("signature", "2", 100, 8)])).toMatchObject(
+    outcome(1, /with new keys, tiny:\* \+/),
+  );
+});
+
+test("keys that are spelled out are compared with their template, and the other way round", async () => {
+  const rest = entry("load", "4-6", 1000, 1);
+  const literals = (size: number, ...nodes: number[]) =>
+    nodes.map((node) => `{ key: "load:${node}", from: ${node}, every: 1 s, size: ${size} B }`);
+  const template = [entry("load", "1-3", 100, 1), rest];
+  const check = await recorded(template);
+  expect(await check([...literals(100, 1, 2, 3), rest], "--strict")).toMatchObject({ code: 0 });
+  expect(await check([...literals(400, 1, 2, 3), rest])).toMatchObject(
+    outcome(1, /^(?![\s\S]*readable keys)[\s\S]*5 %: bytes per update \+/),
+  );
+  expect(await check([...literals(100, 1, 2), rest])).toMatchObject(outcome(1, /published less/));
+  await check([...literals(100, 1, 2, 3), rest], "--update");
+  expect(await check(template, "--strict")).toMatchObject({ code: 0 });
+});
+
+test("a named warm-up total does not pass after the warm-up has shrunk", async () => {
+  const workload = [entry("load", "all", 500, 1)];
+  const check = await recorded(workload, "warmup: 10 s,");
+  const named = ["--set", "baseline.metrics=[warmup.wire]"];
+  expect(await check(workload, ...named, "--strict")).toMatchObject({ code: 0 });
+  expect(await check(workload, ...named, "--strict", "--set", "warmup=3s")).toMatchObject(
+    outcome(1, /undecided[\s\S]*another part of the run/),
+  );
+});
+
+test("a smaller key that is sent twice as often is no improvement, and one at the same pace is", async () => {
+  const check = await recorded([entry("load", "all", 4000, 2)]);
+  expect((await check([entry("load", "all", 1800, 1)])).out).not.toMatch(/improved/);
+  expect(await check([entry("load", "all", 1800, 2)])).toMatchObject(outcome(0, /improved/));
+});
+
+test("an edited start delay is named as the cause", async () => {
+  const text = (delay: number) => `{ version: 2, duration: 30 s, seeds: 1, network: { sites: { latency: 1 ms } },
+    cluster: { groups: [{ name: a, nodes: 3 }, { name: b, nodes: 1, startDelay: ${delay} s }] } }`;
+  const folder = folderWith({ "a.yaml": text(2) });
+  const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", "--no-html", ...args]);
+  await check("--update");
+  expect(await check()).toMatchObject({ code: 0 });
+  writeFileSync(join(folder, "a.yaml"), text(3));
+  expect(await check()).toMatchObject(outcome(1, /settings \(.*startDelay\)/));
+});
+
+test("a removed key fails as published less, and no seed is called unfinished", async () => {
+  const check = await recorded([bulk, entry("cfg", "1", 100), entry("svc", "2", 100)]);
+  const { code, out } = await check([bulk, entry("cfg", "1", 100)], "--verbose");
+  expect([code, out]).toEqual([1, expect.stringContaining("published less")]);
+  expect(out).not.toMatch(/unfinished|updates\.(?:costed|writers)/);
+});

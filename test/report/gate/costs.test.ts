@@ -191,6 +191,18 @@ test("a total decides over the same window, in a run that stops by itself, if it
   expect(findings(old, long)).toContain(worse);
 });
 
+test("a named total does not pass over a shorter window, which could hide a rise", () => {
+  const named = gateOn("bytes.wire");
+  expect(findings(over(400, 1e5, 0), over(100, 3e5, 0), named)).toEqual(["bytes.wire undecided"]);
+  expect(findings(over(400, 1e5, 0), over(400, 0, 0), named)).toEqual(["bytes.wire better"]);
+});
+
+test("a cost that the end of the run cuts short is undecided, unless its lower bound is already too high", () => {
+  const before = columns(8, 110, usual);
+  expect(findings(before, { ...before, [`${cost}.b`]: seeds(8, ">400") })).toEqual([`${cost}.b undecided`]);
+  expect(findings(before, { ...before, [`${cost}.b`]: seeds(8, ">1400") })).toEqual([`${cost}.b worse`]);
+});
+
 // Of the updates' 100,000 B, a has 96,000 and b 4,000.
 test.for<[string, number, number, string[]]>([
   ["adds 8 % to the updates' bytes", 10, 800, [withNew]],

@@ -11,14 +11,16 @@ import { volumesOf } from "../../../scenario/workload/volume.ts";
 import { meanOfMetric } from "../../compare/delivery-gap.ts";
 import { suspectDrop } from "../../compare/duties.ts";
 import type { ReportedScenario } from "../../run/reported-scenario.ts";
+import { startUpCosts } from "../../scorecard/rows.ts";
 import { isUnsteady } from "../../scorecard/rule.ts";
+import { endOfTimedStartUp } from "../../scorecard/set-up.ts";
 import { backgroundMetric, trafficViews } from "../../scorecard/traffic-view.ts";
 import type { Baseline } from "../baseline.ts";
-import { changedKeys } from "../inputs.ts";
+import { changedKeys, changedSectionsOf } from "../inputs.ts";
 import { type JudgedMetric, judgeMetric } from "./judge.ts";
-import { haveOtherWindows, windowOf } from "./window.ts";
+import { boundToWindow, haveOtherWindows, windowOf } from "./window.ts";
 
-export type WindowDoubt = "short run" | "partial period" | "lower rate";
+export type WindowDoubt = "short run" | "partial period" | "lower rate" | "other span";
 
 /** The settings that say when the current runs publish. */
 export type Schedule = Partial<Pick<Scenario | ReportedScenario, "workload" | "duration" | "measure">>;
@@ -28,6 +30,8 @@ interface Edit {
   readonly after: Baseline;
   readonly schedule: Schedule;
   readonly hasSameEvents: boolean;
+  /** The scenario's `baseline.metrics`. */
+  readonly named: readonly string[];
 }
 
 const updates = "workload.updates";
@@ -47,6 +51,7 @@ export function withWindowDoubts(
       const isExplained = surplus > 0 && (after ?? Infinity) * (1 - surplus) <= (before ?? 0) * (1 + threshold);
       return isExplained && (after ?? 0) > (before ?? 0) * (1 + threshold) ? "partial period" : undefined;
     }
+    if (edit.named.includes(name) && before !== after && mayCoverLess(name, edit)) return "other span";
     if (isSlower && name === updates) return "lower rate";
     return isTooShort && result === "ok" && sides.some((runs) => isUnsteady(runs, name)) ? "short run" : undefined;
   };
@@ -61,17 +66,28 @@ export function withWindowDoubts(
   };
 }
 
+/** Whether a total may cover less than the recorded one did, which would hide a rise. */
+function mayCoverLess(name: string, edit: Edit): boolean {
+  const { before, after } = edit;
+  if (startUpCosts.has(name))
+    return editedSections(edit).includes("measure") || endOfTimedStartUp(after.runs) > endOfTimedStartUp(before.runs);
+  return windowOf(after.runs) < windowOf(before.runs) && boundToWindow(before.runs, after.runs).includes(name);
+}
+
 /** Totals and rates of bytes include the window's updates; the three costs do not depend on their number. */
 function growsWithUpdates({ name, unit }: JudgedMetric["metric"]): boolean {
   return (unit === "B" || unit === "B/s") && /^(?:bytes|steady)\.(?!\w*PerUpdate|withNewKeys|background)/.test(name);
 }
 
-function changed({ before, after }: Edit, part: "settings" | "modules"): string[] {
-  return changedKeys(before.inputs?.[part], after.inputs?.[part]);
+function editedSections({ before, after }: Edit): string[] {
+  return changedSectionsOf(before.inputs, after.inputs);
 }
 
 function changesWorkload(edit: Edit): boolean {
-  return changed(edit, "settings").includes("workload") || changed(edit, "modules").length > 0;
+  return (
+    editedSections(edit).includes("workload") ||
+    changedKeys(edit.before.inputs?.modules, edit.after.inputs?.modules).length > 0
+  );
 }
 
 /**
@@ -88,7 +104,7 @@ function endsBeforeEdit(edit: Edit): boolean {
   // The new rate is known, but not the one that it replaces.
   if (after.runs.every(({ metrics }) => metrics["steady.needs"] === 0)) return changesWorkload(edit);
   if (is.includes(0)) return false;
-  const changesSettings = changed(edit, "settings").length > 0;
+  const changesSettings = editedSections(edit).length > 0;
   // Needs are rounded up to steps, so the slightest shift can move them by one.
   const gap = Math.max(Math.min(...is) - Math.max(...was), Math.min(...was) - Math.max(...is));
   if (gap > needsStep) return changesSettings || changesWorkload(edit);
@@ -119,7 +135,7 @@ function surplusShare(edit: Edit, isSteady: boolean): number {
   // The length of a run that stops by itself is a result.
   if (trafficViews(after.runs).includes("total")) return 0;
   const isOtherWindow = haveOtherWindows(before.runs, after.runs);
-  if (!isOtherWindow && !changed(edit, "settings").includes("workload")) return 0;
+  if (!isOtherWindow && !editedSections(edit).includes("workload")) return 0;
   // A kind with as many updates in the same window has the same surplus on both sides.
   const hasMore = (key: string): boolean => {
     const countIn = ({ runs }: Baseline): number => meanOfMetric(runs, `${updates}.${patternOfTemplate(key)}`) ?? 0;

@@ -1,7 +1,7 @@
 // What the updates cost together with the kinds of key that a baseline lacks, which have no row to be compared with.
 
 import { sumBy } from "../../../kernel/sum.ts";
-import { costedCountPrefix, withNewKeysMetric } from "../../../measure/costs/gated-costs.ts";
+import { costedCountPrefix, withNewKeysMetric, writersPrefix } from "../../../measure/costs/gated-costs.ts";
 import type { RecordedRun } from "../../run/record.ts";
 import { updateCostMetric } from "../../scorecard/traffic-view.ts";
 import { costedKinds } from "./primary.ts";
@@ -11,8 +11,8 @@ type Runs = readonly RecordedRun[];
 /**
  * Both sides, with the bytes of the new kinds shared among the updates of the old ones; `before` has the present names.
  * Both are weighted by the present numbers of updates, so that a change of the mix is no change of cost. A new kind that
- * is written exactly as often as a recurring old one is also taken as part of that change, or frequent heartbeats would
- * hide it.
+ * the same nodes write exactly as often as a recurring old one is also taken as part of that change, or frequent
+ * heartbeats would hide it.
  */
 export function withNewKinds(before: Runs, after: Runs): readonly [before: Runs, after: Runs] {
   const [was, is] = [costedKinds(before), costedKinds(after)];
@@ -24,7 +24,11 @@ export function withNewKinds(before: Runs, after: Runs): readonly [before: Runs,
   const bytesOf = (kinds: readonly string[], run: RecordedRun) =>
     sumBy(kinds, (kind) => countOf(kind, run) * costOf(kind, run));
   const goesWith = (kind: string, old: string) =>
-    after.every((run) => countOf(old, run) > 1 && countOf(kind, run) === countOf(old, run));
+    after.every(
+      (run) =>
+        countOf(old, run) > 1 &&
+        [costedCountPrefix, writersPrefix].every((prefix) => run.metrics[prefix + kind] === run.metrics[prefix + old]),
+    );
   const groups = [{ name: withNewKeysMetric, old: kept, extra: added }];
   for (const kind of added) {
     const old = kept.filter((one) => goesWith(kind, one));

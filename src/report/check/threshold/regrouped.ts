@@ -1,7 +1,7 @@
 // Splitting or merging entries of the workload changes how its costs are listed, but not what an update costs.
 
 import { meanBy, sumBy } from "../../../kernel/sum.ts";
-import { costedCountPrefix, infoSizePrefix } from "../../../measure/costs/gated-costs.ts";
+import { costedCountPrefix, infoSizePrefix, writersPrefix } from "../../../measure/costs/gated-costs.ts";
 import { groupOf } from "../../../measure/key-group.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
 import type { RecordedRun } from "../../run/record.ts";
@@ -37,10 +37,12 @@ function poolIfRegrouped([recorded, present]: Sides, isCandidate: (form: string)
 function isSplitOrMerge(was: readonly number[], is: readonly number[]): boolean {
   if (was.length === 0 || is.length === 0 || was.length === is.length) return false;
   const total = (counts: readonly number[]): number => sumBy(counts, (count) => count);
-  const mismatch = sumBy(was, (old) => Math.min(...is.map((count) => Math.abs(count - old))));
-  // Equal counts match one by one even after a merge, so the surplus of recorded ones counts too.
-  const lost = total(was.toSorted((a, b) => b - a).slice(is.length));
-  return Math.abs(total(is) - total(was)) < (mismatch + lost) / 2;
+  const unpaired = [...is];
+  const mismatch = sumBy(
+    was.toSorted((a, b) => b - a),
+    (old) => Math.abs((unpaired.sort((a, b) => Math.abs(a - old) - Math.abs(b - old)).shift() ?? 0) - old),
+  );
+  return Math.abs(total(is) - total(was)) < mismatch / 2;
 }
 
 /** A node that moves from a cheap entry to a dear one changes the cost of neither, but raises their mean. */
@@ -61,8 +63,10 @@ function pooled(run: RecordedRun, forms: readonly string[], name: string): Recor
     for (const form of forms) delete metrics[metricOf(form)];
     if (total > 0) metrics[metricOf(name)] = total / count;
   }
-  for (const form of forms) delete metrics[costedCountPrefix + form];
-  metrics[costedCountPrefix + name] = count;
+  for (const prefix of [costedCountPrefix, writersPrefix]) {
+    for (const form of forms) delete metrics[prefix + form];
+    metrics[prefix + name] = sumBy(forms, (form) => run.metrics[prefix + form] ?? 0);
+  }
   if (forms.every((form) => isOfStartUp(run, costOf(form)))) metrics[`warmup.updates.${name}`] ??= count;
   const isCutShort = forms.some((form) => isCensored(run, costOf(form)));
   return { ...run, metrics, ...(isCutShort && { censored: [...(run.censored ?? []), costOf(name)] }) };

@@ -17,9 +17,16 @@ export function formatNoise({ before, margin }: JudgedMetric): string {
 }
 
 /** `worse: 2 outliers`. Where most of the `seeds` are far off, they are no outliers. */
-export function formatResult({ result, outliers, unfinished: { before, after } }: JudgedMetric, seeds: number): string {
+export function formatResult(
+  { metric, result, outliers, unfinished: { before, after } }: JudgedMetric,
+  seeds: number,
+): string {
   if (result === "unmeasured") return "no value";
-  const stuck = before + after === 0 ? "" : ` (unfinished seeds: ${before} → ${after})`;
+  // A count or share without a value is gone, and not unfinished.
+  const stuck =
+    before + after === 0 || metric.unit === "count" || metric.unit === "share"
+      ? ""
+      : ` (unfinished seeds: ${before} → ${after})`;
   const areFew = outliers.length > 0 && outliers.length <= seeds / 2;
   return result + (areFew ? `: ${countOf(outliers.length, "outlier")}` : "") + stuck;
 }
@@ -94,6 +101,8 @@ const adviceOnDoubts: Readonly<Record<WindowDoubt, string>> = {
     "the baseline's duration is too short for a steady rate; to decide, record the old code with a longer `duration`",
   "partial period":
     "the run ends partway through a period of the workload, which can explain the rise; to decide, use a longer `duration`",
+  "other span":
+    "a total in baseline.metrics covers another part of the run than the recorded one; to decide, record the old code with this `duration` and a `warmup` that start-up fits into",
   "lower rate": "the run is longer, with fewer updates per second; to decide, check with the baseline's `duration`",
 };
 
