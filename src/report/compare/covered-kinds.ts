@@ -1,45 +1,60 @@
+import { meanBy, sumBy } from "../../kernel/sum.ts";
 import { metricNamesIn, type RunMetrics } from "../../measure/metric-values.ts";
 import { kindIn } from "../../scenario/metrics/by-key.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 
-const counts = ["workload.updates", "readable.keys", "readable.pending", "readable.growth"];
+const counts = ["workload.updates", "warmup.updates", "readable.keys", "readable.pending", "readable.growth"];
 
 /**
- * Both sides, with each kind of key that only one has counted under a pattern of the other that covers it. The same key
+ * Both sides, with the kinds of key that only one has counted under a pattern that the other has them in. The same key
  * is a kind of its own where the workload spells it out, as `load:1`, and part of `load:*` where it does not.
  */
 export function withCoveredKindsMerged<Run extends RunMetrics>(
   runs: readonly Run[],
   others: readonly Run[],
 ): readonly [runs: readonly Run[], others: readonly Run[]] {
-  return [merged(runs, others), merged(others, runs)];
+  const mergedWith = (side: readonly Run[], other: readonly Run[]): readonly Run[] =>
+    coveredKinds(side, other).reduce((all, { kinds, pattern }) => all.map((run) => merged(run, kinds, pattern)), side);
+  return [mergedWith(runs, others), mergedWith(others, runs)];
 }
 
-function merged<Run extends RunMetrics>(runs: readonly Run[], others: readonly Run[]): readonly Run[] {
-  const known = kindsOf(others);
-  const covers = kindsOf(runs).flatMap((kind) => {
-    const fitting = known.includes(kind) ? [] : known.filter((pattern) => wildcard(pattern)(kind));
-    const [narrowest] = fitting.sort((a, b) => b.length - a.length);
-    return narrowest === undefined ? [] : { kind, pattern: narrowest };
+/** The kinds that only `runs` have, by the pattern under which `others` have their keys. */
+export function coveredKinds(
+  runs: readonly RunMetrics[],
+  others: readonly RunMetrics[],
+): { pattern: string; kinds: string[] }[] {
+  const known = publishedKinds(others).sort((a, b) => b.length - a.length);
+  const own = publishedKinds(runs).filter((kind) => !known.includes(kind));
+  const narrowest = new Map(own.map((kind) => [kind, known.find((pattern) => wildcard(pattern)(kind))]));
+  const keysOf = (side: readonly RunMetrics[], kind: string): number =>
+    meanBy(side, ({ metrics }) => metrics[`readable.keys.${kind}`] ?? 0);
+  return known.flatMap((pattern) => {
+    const kinds = own.filter((kind) => narrowest.get(kind) === pattern);
+    const missing = keysOf(others, pattern) - keysOf(runs, pattern);
+    // A key that merely fits the pattern, as `load:total` does, has taken none away from it.
+    return kinds.length > 0 && missing > sumBy(kinds, (kind) => keysOf(runs, kind)) / 2 ? { pattern, kinds } : [];
   });
-  if (covers.length === 0) return runs;
-  return runs.map((run) => {
-    const metrics = { ...run.metrics };
-    for (const { kind, pattern } of covers) {
-      const kinds = metrics["workload.kinds"];
-      if (kinds && metrics[`workload.updates.${kind}`] && metrics[`workload.updates.${pattern}`])
-        metrics["workload.kinds"] = kinds - 1;
-      for (const count of counts) {
-        const value = metrics[`${count}.${kind}`];
-        if (value != null) metrics[`${count}.${pattern}`] = (metrics[`${count}.${pattern}`] ?? 0) + value;
-        delete metrics[`${count}.${kind}`];
-      }
+}
+
+function merged<Run extends RunMetrics>(run: Run, kinds: readonly string[], pattern: string): Run {
+  const metrics = { ...run.metrics };
+  const published = [pattern, ...kinds].filter((kind) => metrics[`workload.updates.${kind}`]).length;
+  if (metrics["workload.kinds"] && published > 1) metrics["workload.kinds"] -= published - 1;
+  for (const kind of kinds) {
+    // Its cost stays, and must still be known as one of start-up.
+    const early = metrics[`warmup.updates.${kind}`];
+    const isEarly = early != null && early === metrics[`workload.updates.${kind}`];
+    for (const count of counts) {
+      const value = metrics[`${count}.${kind}`];
+      if (value != null) metrics[`${count}.${pattern}`] = (metrics[`${count}.${pattern}`] ?? 0) + value;
+      delete metrics[`${count}.${kind}`];
     }
-    return { ...run, metrics };
-  });
+    if (isEarly) metrics[`warmup.updates.${kind}`] = early;
+  }
+  return { ...run, metrics };
 }
 
-function kindsOf(runs: readonly RunMetrics[]): string[] {
+function publishedKinds(runs: readonly RunMetrics[]): string[] {
   return metricNamesIn(runs).flatMap((name) => {
     const kind = kindIn(name);
     return kind?.metric === "workload.updates" ? kind.pattern : [];

@@ -291,3 +291,20 @@ test("a removed key fails as published less, and no seed is called unfinished", 
   expect([code, out]).toEqual([1, expect.stringContaining("published less")]);
   expect(out).not.toMatch(/unfinished|updates\.(?:costed|writers)/);
 });
+
+test("a key that merely fits another's pattern is judged on its own", async () => {
+  const loads = entry("load", "all", 100, 1);
+  const total = (key: string, every: number) => `{ key: "${key}", from: 1, every: ${every} s, size: 100 B }`;
+  const check = await recorded([loads, total("load:total", 7)]);
+  expect(await check([loads, total("sum", 7)])).toMatchObject({ code: 0 });
+  expect(await check([loads, total("load:sum", 21)])).toMatchObject(outcome(1, /published less/));
+});
+
+test("a key of the warm-up fails if it is spelled out and has grown", async () => {
+  const once = (key: string, from: string, size: number) =>
+    `{ key: "${key}", from: ${from}, at: 1 s, size: ${size} B }`;
+  const check = await recorded([bulk, once("cfg:{node}", "1-3", 1000)], "warmup: 5 s,");
+  const rest = [bulk, once("cfg:{node}", "1-2", 1000)];
+  expect(await check([...rest, once("cfg:3", "3", 1000)])).toMatchObject({ code: 0 });
+  expect(await check([...rest, once("cfg:3", "3", 2000)])).toMatchObject(outcome(1, /bytes per update, cfg:\* \+/));
+});

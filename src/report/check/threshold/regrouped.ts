@@ -4,8 +4,10 @@ import { meanBy, sumBy } from "../../../kernel/sum.ts";
 import { costedCountPrefix, infoSizePrefix, writersPrefix } from "../../../measure/costs/gated-costs.ts";
 import { groupOf } from "../../../measure/key-group.ts";
 import { isCensored } from "../../../measure/metric-values.ts";
+import { coveredKinds } from "../../compare/covered-kinds.ts";
 import type { RecordedRun } from "../../run/record.ts";
 import { isOfStartUp } from "../../scorecard/rows.ts";
+import { costedKinds } from "./primary.ts";
 import { costedCount, costOf, unmatchedKinds } from "./renamed.ts";
 import { windowOf } from "./window.ts";
 
@@ -15,11 +17,18 @@ type Sides = readonly [recorded: Runs, present: Runs];
 /** Both sides, each with one cost for the kinds and forms of key that were split, merged or given other publishers. */
 export function withRegroupedPooled(recorded: Runs, present: Runs): Sides {
   const prefixOf = (form: string): string => groupOf(form.replace(/ from .*/, ""));
-  let sides: Sides = [recorded, present];
+  let sides: Sides = [withCoveredPooled(recorded, present), withCoveredPooled(present, recorded)];
   // Each prefix on its own first, so that an edit to another key does not interfere.
   for (const prefix of new Set(unmatchedKinds(recorded, present).map(prefixOf)))
     sides = poolIfRegrouped(sides, (form) => prefixOf(form) === prefix);
   return poolIfRegrouped(sides, () => true);
+}
+
+/** A kind that both sides have includes the keys that `runs` spell out. */
+function withCoveredPooled(runs: Runs, others: Runs): Runs {
+  return coveredKinds(runs, others)
+    .filter(({ pattern }) => [runs, others].every((side) => costedKinds(side).includes(pattern)))
+    .reduce((all, { kinds, pattern }) => all.map((run) => pooled(run, [pattern, ...kinds], pattern)), runs);
 }
 
 function poolIfRegrouped([recorded, present]: Sides, isCandidate: (form: string) => boolean): Sides {
