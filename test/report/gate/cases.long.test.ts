@@ -308,3 +308,54 @@ test("a key of the warm-up fails if it is spelled out and has grown", async () =
   expect(await check([...rest, once("cfg:3", "3", 1000)])).toMatchObject({ code: 0 });
   expect(await check([...rest, once("cfg:3", "3", 2000)])).toMatchObject(outcome(1, /bytes per update, cfg:\* \+/));
 });
+
+test("bytes per update in baseline.metrics is judged for each kind of key", async () => {
+  const check = await recorded([bulk, entry("cfg", "1", 1000)]);
+  const named = ["--set", "baseline.metrics=[bytes.wirePerUpdate]"];
+  expect(await check([bulk, entry("cfg", "1", 1600)], ...named)).toMatchObject(
+    outcome(1, /: bytes per update, cfg:\* \+5\d/),
+  );
+  // Only the mix changes, and with it the mean over both kinds.
+  expect(await check([entry("bulk", "all", 4000, 0.5), entry("cfg", "1", 1000)], ...named, "--strict")).toMatchObject({
+    code: 0,
+  });
+});
+
+/** A baseline of `text`, and a check of that text with further fields. */
+async function recordedText(text: string) {
+  const folder = folderWith({ "a.yaml": `version: 2\nseeds: 8\nbaseline: { threshold: 5 % }\n${text}` });
+  const check = (...sets: string[]) =>
+    gossipsim(folder, ["check", "a.yaml", "--no-html", ...sets.flatMap((set) => ["--set", set])]);
+  await gossipsim(folder, ["check", "a.yaml", "--no-html", "--update"]);
+  return check;
+}
+
+test("a new key that is slower than the recorded one passes, unless that has slowed too", async () => {
+  const config = "{ key: config, from: 1, every: 200 ms, size: 500 B }";
+  const check = await recordedText(`cluster: { nodes: 8, overlay: star }
+network: { sites: { latency: 5 ms } }
+workload: [${config}]`);
+  const withPing = `workload=[${config}, { key: ping, from: 2, every: 10 s, size: 8 B }]`;
+  expect(await check(withPing)).toMatchObject({ code: 0 });
+  expect(await check(withPing, "network.sites.latency=6ms")).toMatchObject(outcome(1, /5 %: .*update.*, config \+/));
+});
+
+test("a longer duration alone fails no cost, although late nodes make its updates dearer", async () => {
+  const check = await recordedText(`
+cluster: { groups: [{ name: a, nodes: 6 }, { name: b, nodes: 2, startDelay: 5 s }], overlay: ring }
+network: { sites: { latency: 5 ms } }
+workload: [${entry("load", "all", 100, 1)}]`);
+  expect(await check("duration=40s")).toMatchObject(outcome(0, /UNDECIDED[\s\S]*only the measured part/));
+  expect(await check("duration=40s", "workload.0.size=200B")).toMatchObject(outcome(1, /5 %: bytes per update \+/));
+});
+
+test("a later window is judged by the steady background, if the recorded one was still settling", async () => {
+  const check = await recordedText(`protocol: { preset: memberlist-lan }
+cluster: { nodes: 8 }
+network: { sites: { latency: 2 ms } }
+workload: [${entry("load", "all", 100)}]`);
+  expect(await check("warmup=49s")).toMatchObject({ code: 0 });
+  expect(await check("warmup=49s", "protocol.probeInterval=500ms")).toMatchObject(
+    outcome(1, /worse \(steady\.background/),
+  );
+});

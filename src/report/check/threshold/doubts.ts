@@ -16,11 +16,11 @@ import { isUnsteady } from "../../scorecard/rule.ts";
 import { endOfTimedStartUp } from "../../scorecard/set-up.ts";
 import { backgroundMetric, trafficViews } from "../../scorecard/traffic-view.ts";
 import type { Baseline } from "../baseline.ts";
-import { changedKeys, changedSectionsOf } from "../inputs.ts";
+import { changedInputs, changedKeys, changedSectionsOf } from "../inputs.ts";
 import { type JudgedMetric, judgeMetric } from "./judge.ts";
 import { boundToWindow, haveOtherWindows, windowOf } from "./window.ts";
 
-export type WindowDoubt = "short run" | "partial period" | "lower rate" | "other span";
+export type WindowDoubt = "short run" | "partial period" | "lower rate" | "other span" | "only window";
 
 /** The settings that say when the current runs publish. */
 export type Schedule = Partial<Pick<Scenario | ReportedScenario, "workload" | "duration" | "measure">>;
@@ -47,6 +47,8 @@ export function withWindowDoubts(
   const doubtOf = ({ metric, result, before, after }: JudgedMetric): WindowDoubt | undefined => {
     const { name } = metric;
     if (result === "worse") {
+      // A longer run may reveal a loss, which is no matter of the window.
+      if (["B", "B/s", "ns"].includes(metric.unit) && changesOnlyWindow(edit)) return "only window";
       const surplus = growsWithUpdates(metric) ? surplusShare(edit, isOf(name, "steady")) : 0;
       const isExplained = surplus > 0 && (after ?? Infinity) * (1 - surplus) <= (before ?? 0) * (1 + threshold);
       return isExplained && (after ?? 0) > (before ?? 0) * (1 + threshold) ? "partial period" : undefined;
@@ -64,6 +66,18 @@ export function withWindowDoubts(
     judged: all.map((one, index) => (doubts[index] ? { ...one, result: "undecided", outliers: [] } : one)),
     doubt: doubts.find(Boolean),
   };
+}
+
+/** Whether the same cluster is known to have run, and only what is measured of it differs. */
+export function changesOnlyWindow(edit: Edit): boolean {
+  const [was, is] = [edit.before.inputs, edit.after.inputs];
+  if (was === undefined || is?.modules === undefined) return false;
+  const sections = editedSections(edit);
+  return (
+    sections.length > 0 &&
+    sections.every((section) => section === "duration" || section === "measure") &&
+    changedInputs(was, { ...is, settings: was.settings }).length === 0
+  );
 }
 
 /** Whether a total may cover less than the recorded one did, which would hide a rise. */

@@ -8,7 +8,7 @@ import { type RowDefinition, rowsFor, startUpCosts } from "../../scorecard/rows.
 import { endOfTimedStartUp } from "../../scorecard/set-up.ts";
 import { backgroundMetric, updateCostMetric } from "../../scorecard/traffic-view.ts";
 import { largeInfoSizes } from "./info-sizes.ts";
-import { costsWithNewKinds, updateCosts } from "./primary.ts";
+import { costsWithNewKinds, separatelyTimed, updateCosts } from "./primary.ts";
 import { boundToWindow } from "./window.ts";
 
 /** Parts of the pooled cost of an update, which move with the mix of kinds as it does. */
@@ -29,9 +29,12 @@ export function gatedRows(
   const hasWarmUp = runs.some(({ metrics }) => metrics["warmup.wire"] != null);
   const isOutlasted = endOfTimedStartUp(runs) > 0;
   const costs = updateCosts(before, after);
-  const unlike = boundToWindow(before, after);
-  const isContext = ({ metric, isContext = false }: RowDefinition): boolean => {
+  const unlike = boundToWindow(before, after, hasOtherWarmUp);
+  const hasTimesByKind = separatelyTimed(before, after).length > 0;
+  const isContext = ({ metric, timesUpdates, isContext = false }: RowDefinition): boolean => {
     if (unlike.includes(metric)) return true;
+    // A new kind of key moves the combined times, although no recorded one is slower.
+    if (hasTimesByKind && timesUpdates && metric === ofAllKinds(metric)) return true;
     if (startUpCosts.has(metric)) return hasOtherWarmUp || isOutlasted;
     if (metric === backgroundMetric) return false;
     if (metric === "membership.time" && hasWarmUp) return false;

@@ -3,17 +3,23 @@ import type { RunMetrics } from "../../../measure/metric-values.ts";
 import { hasIqm } from "../../scorecard/median-jump.ts";
 import { rowsFor } from "../../scorecard/rows.ts";
 import { isUnsteady } from "../../scorecard/rule.ts";
-import { backgroundMetric, trafficViews } from "../../scorecard/traffic-view.ts";
+import { backgroundMetric, prefersSteadyBackground, trafficViews } from "../../scorecard/traffic-view.ts";
 
 /**
  * The metrics that measure something else on each side, because the windows differ: totals, and the means over a window
  * that cuts a period or dilutes a single update. The three costs and the steady rates are left to decide. Over the same
- * window a total does compare, and it alone shows a greater number of one-off updates.
+ * window a total does compare, and it alone shows a greater number of one-off updates. A window that `isShifted` keeps its
+ * length, but may hold another part of a background that is still settling.
  */
-export function boundToWindow(before: readonly RunMetrics[], after: readonly RunMetrics[]): string[] {
+export function boundToWindow(
+  before: readonly RunMetrics[],
+  after: readonly RunMetrics[],
+  isShifted = false,
+): string[] {
   const runs = [...before, ...after];
+  if (!haveOtherWindows(before, after)) return isShifted && prefersSteadyBackground(runs) ? [backgroundMetric] : [];
   // The length of a run that stops by itself is a result.
-  if (!haveOtherWindows(before, after) || !hasIqm(before) || trafficViews(runs).includes("total")) return [];
+  if (!hasIqm(before) || trafficViews(runs).includes("total")) return [];
   return rowsFor(runs)
     .filter(
       ({ metric, suits, dependsOnWindow, lasts }) =>
