@@ -1,5 +1,14 @@
 import { execSync, spawnSync } from "node:child_process";
-import { appendFileSync, chmodSync, cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { folderWith, repository } from "./cli/support.ts";
@@ -34,7 +43,8 @@ function checkout() {
     mkdirSync(join(cwd, folder), { recursive: true });
   for (const [file, text] of Object.entries(testFiles)) writeFileSync(join(cwd, file), text);
   writeFileSync(join(cwd, "test/pages/support.ts"), 'read("README.md");');
-  writeFileSync(join(cwd, "scripts/mutants/unit.config.ts"), "endless-loop");
+  for (const name of readdirSync("scripts/mutants").filter((file) => file.endsWith(".config.ts")))
+    cpSync(`scripts/mutants/${name}`, join(cwd, "scripts/mutants", name));
   for (const name of "abc") writeFileSync(join(cwd, `scenarios/${name}.yaml`), `name: ${name}\n`);
   const env = { PATH: `${bin}:${process.env.PATH}`, LOG: join(bin, "log") };
   execSync("git init -q && git add . && git -c user.name=a -c user.email=a@example.com commit -qm a", { cwd, env });
@@ -79,6 +89,11 @@ test("an edit makes only the steps that depend on it due", () => {
   expect(dueAfter("touch scripts/mutants/survivors.yaml")).toEqual([manual, ...mutants]);
   expect(dueAfter("echo >> test/fast.test.ts")).toEqual([manual, part, ...mutants]);
   expect(dueAfter("echo >> test/endless-loop.long.test.ts")).toEqual([manual, part, ...mutants]);
+  for (const name of ["distributions.long", "slow-links.long"])
+    expect(dueAfter(`touch test/${name}.test.ts`), name).toEqual([manual, part, ...mutants]);
+  // The mutants' configurations contain these words, but run none of these tests.
+  for (const name of ["package/package.long", "compat/fast", "node.long", "loop.long"])
+    expect(dueAfter(`mkdir -p test/package test/compat; touch test/${name}.test.ts`), name).toEqual([manual, part]);
   expect(dueAfter("chmod -x test/other-runtimes.sh")).toContain("other-runtimes");
   for (const edit of ["touch src/report/rule.ts", "mv source docs", "echo >> .ci/release", "export WORLDS=1"])
     expect(dueAfter(edit), edit).toEqual(all);
