@@ -51,22 +51,27 @@ function firstKinds<Kind extends { readonly pattern?: string }>(kinds: readonly 
     .slice(0, maxKinds);
 }
 
-/** The patterns of the kinds that have this metric. None unless some run has several: an only kind is all keys. */
-export function kindsWith(metric: string, runs: readonly RunMetrics[]): string[] {
+/** The patterns of all kinds for which some run has this metric. */
+export function patternsOf(metric: string, runs: readonly RunMetrics[]): string[] {
   const prefix = `${metric}.`;
-  const byRun = runs.map(({ metrics }) => Object.keys(metrics).filter((name) => name.startsWith(prefix)));
-  if (!byRun.some(({ length }) => length > 1)) return [];
-  return [...new Set(byRun.flat())]
-    .map((name) => name.slice(prefix.length))
-    .sort()
-    .slice(0, maxKinds);
+  const names = runs.flatMap(({ metrics }) => Object.keys(metrics).filter((name) => name.startsWith(prefix)));
+  return [...new Set(names)].map((name) => name.slice(prefix.length)).sort();
 }
 
-/** The kinds that have their own times, if there are several, all runs have the same, and they cover every update. */
-export function sharedKinds(runs: readonly RunMetrics[]): string[] {
-  const kinds = kindsWith("dissemination.t99.p50", runs);
-  const hasAll = ({ metrics }: RunMetrics) =>
-    (metrics["workload.kinds"] ?? 0) <= kinds.length &&
-    kinds.every((pattern) => metrics[`dissemination.t99.p50.${pattern}`] !== undefined);
-  return runs.every(hasAll) ? kinds : [];
+/** The kinds to show apart for this metric. None unless some run has several: an only kind is all keys. */
+export function kindsWith(metric: string, runs: readonly RunMetrics[]): string[] {
+  const hasSeveral = runs.some((run) => patternsOf(metric, [run]).length > 1);
+  return hasSeveral ? patternsOf(metric, runs).slice(0, maxKinds) : [];
+}
+
+/**
+ * The kinds that have their own times in every run, if they account for all updates of `runs` and some run has several.
+ * `others` may publish further kinds.
+ */
+export function sharedKinds(runs: readonly RunMetrics[], others: readonly RunMetrics[] = []): string[] {
+  const all = [...runs, ...others];
+  const kinds = kindsWith("dissemination.t99.p50", all).filter((pattern) =>
+    all.every(({ metrics }) => metrics[`dissemination.t99.p50.${pattern}`] !== undefined),
+  );
+  return runs.every(({ metrics }) => (metrics["workload.kinds"] ?? 0) <= kinds.length) ? kinds : [];
 }

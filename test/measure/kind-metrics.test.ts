@@ -17,6 +17,13 @@ test.for([
   expect(sharedKinds(runs)).toEqual(kinds);
 });
 
+test.for([
+  ["a further kind", "a", "ab", ["a"]],
+  ["lost a kind", "ab", "a", []],
+])("the shared kinds where the other runs have %s", ([, own, others, kinds]) => {
+  expect(sharedKinds([runWith(own)], [runWith(others)])).toEqual(kinds);
+});
+
 const kind = (pattern: string, missed = 0) => ({ pattern, t99: { p50: 1 }, deliveries: { done: 3, missed } });
 
 function valuesOf(prefix: string, byKey: object[]) {

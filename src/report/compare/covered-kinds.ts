@@ -1,6 +1,6 @@
 import { meanBy, sumBy } from "../../kernel/sum.ts";
-import { metricNamesIn, type RunMetrics } from "../../measure/metric-values.ts";
-import { kindIn } from "../../scenario/metrics/by-key.ts";
+import { patternsOf } from "../../measure/kind-metrics.ts";
+import type { RunMetrics } from "../../measure/metric-values.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 
 const counts = ["workload.updates", "warmup.updates", "readable.keys", "readable.pending", "readable.growth"];
@@ -23,8 +23,8 @@ export function coveredKinds(
   runs: readonly RunMetrics[],
   others: readonly RunMetrics[],
 ): { pattern: string; kinds: string[] }[] {
-  const known = publishedKinds(others).sort((a, b) => b.length - a.length);
-  const own = publishedKinds(runs).filter((kind) => !known.includes(kind));
+  const known = patternsOf("workload.updates", others).sort((a, b) => b.length - a.length);
+  const own = patternsOf("workload.updates", runs).filter((kind) => !known.includes(kind));
   const narrowest = new Map(own.map((kind) => [kind, known.find((pattern) => wildcard(pattern)(kind))]));
   const keysOf = (side: readonly RunMetrics[], kind: string): number =>
     meanBy(side, ({ metrics }) => metrics[`readable.keys.${kind}`] ?? 0);
@@ -52,11 +52,4 @@ function merged<Run extends RunMetrics>(run: Run, kinds: readonly string[], patt
     if (isEarly) metrics[`warmup.updates.${kind}`] = early;
   }
   return { ...run, metrics };
-}
-
-function publishedKinds(runs: readonly RunMetrics[]): string[] {
-  return metricNamesIn(runs).flatMap((name) => {
-    const kind = kindIn(name);
-    return kind?.metric === "workload.updates" ? kind.pattern : [];
-  });
 }

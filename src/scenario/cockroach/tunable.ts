@@ -5,7 +5,7 @@ import { isOf } from "../metrics/catalog.ts";
 
 /**
  * The constants that shape the overlay and the batches. Options that change the wire format or what nodes publish are
- * no matter of tuning.
+ * not tuning.
  */
 const shipped: Tunable = {
   batchDelay: ["0 s", "1 ms", "2 ms", "5 ms", "10 ms", "20 ms", "50 ms", "100 ms", "200 ms"],

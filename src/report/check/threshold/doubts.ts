@@ -20,7 +20,7 @@ import { changedInputs, changedKeys, changedSectionsOf } from "../inputs.ts";
 import { type JudgedMetric, judgeMetric } from "./judge.ts";
 import { boundToWindow, haveOtherWindows, windowOf } from "./window.ts";
 
-export type WindowDoubt = "short run" | "partial period" | "lower rate" | "other span" | "only window";
+export type WindowDoubt = "short run" | "partial period" | "lower rate" | "partial total" | "only window";
 
 /** The settings that say when the current runs publish. */
 export type Schedule = Partial<Pick<Scenario | ReportedScenario, "workload" | "duration" | "measure">>;
@@ -47,13 +47,13 @@ export function withWindowDoubts(
   const doubtOf = ({ metric, result, before, after }: JudgedMetric): WindowDoubt | undefined => {
     const { name } = metric;
     if (result === "worse") {
-      // A longer run may reveal a loss, which is no matter of the window.
+      // Only times and costs: a loss that a longer run reveals is real.
       if (["B", "B/s", "ns"].includes(metric.unit) && changesOnlyWindow(edit)) return "only window";
       const surplus = growsWithUpdates(metric) ? surplusShare(edit, isOf(name, "steady")) : 0;
       const isExplained = surplus > 0 && (after ?? Infinity) * (1 - surplus) <= (before ?? 0) * (1 + threshold);
       return isExplained && (after ?? 0) > (before ?? 0) * (1 + threshold) ? "partial period" : undefined;
     }
-    if (edit.named.includes(name) && before !== after && mayCoverLess(name, edit)) return "other span";
+    if (edit.named.includes(name) && before !== after && mayCoverLess(name, edit)) return "partial total";
     if (isSlower && name === updates) return "lower rate";
     return isTooShort && result === "ok" && sides.some((runs) => isUnsteady(runs, name)) ? "short run" : undefined;
   };

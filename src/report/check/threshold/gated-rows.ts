@@ -1,5 +1,6 @@
 // The scorecard's rows as a threshold sees them.
 
+import { sharedKinds } from "../../../measure/kind-metrics.ts";
 import type { RunMetrics } from "../../../measure/metric-values.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
@@ -8,7 +9,7 @@ import { type RowDefinition, rowsFor, startUpCosts } from "../../scorecard/rows.
 import { endOfTimedStartUp } from "../../scorecard/set-up.ts";
 import { backgroundMetric, updateCostMetric } from "../../scorecard/traffic-view.ts";
 import { largeInfoSizes } from "./info-sizes.ts";
-import { costsWithNewKinds, separatelyTimed, updateCosts } from "./primary.ts";
+import { costsWithNewKinds, updateCosts } from "./primary.ts";
 import { boundToWindow } from "./window.ts";
 
 /** Parts of the pooled cost of an update, which move with the mix of kinds as it does. */
@@ -30,7 +31,7 @@ export function gatedRows(
   const isOutlasted = endOfTimedStartUp(runs) > 0;
   const costs = updateCosts(before, after);
   const unlike = boundToWindow(before, after, hasOtherWarmUp);
-  const hasTimesByKind = separatelyTimed(before, after).length > 0;
+  const hasTimesByKind = sharedKinds(before, after).length > 0;
   const isContext = ({ metric, timesUpdates, isContext = false }: RowDefinition): boolean => {
     if (unlike.includes(metric)) return true;
     // A new kind of key moves the combined times, although no recorded one is slower.

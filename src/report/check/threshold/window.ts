@@ -7,17 +7,18 @@ import { backgroundMetric, prefersSteadyBackground, trafficViews } from "../../s
 
 /**
  * The metrics that measure something else on each side, because the windows differ: totals, and the means over a window
- * that cuts a period or dilutes a single update. The three costs and the steady rates are left to decide. Over the same
- * window a total does compare, and it alone shows a greater number of one-off updates. A window that `isShifted` keeps its
- * length, but may hold another part of a background that is still settling.
+ * that cuts a period or dilutes a single update. Over the same window a total does compare, and it alone shows a greater
+ * number of one-off updates. After another warm-up, even a window of the same length may hold another part of a background
+ * that is still settling.
  */
 export function boundToWindow(
   before: readonly RunMetrics[],
   after: readonly RunMetrics[],
-  isShifted = false,
+  hasOtherWarmUp = false,
 ): string[] {
   const runs = [...before, ...after];
-  if (!haveOtherWindows(before, after)) return isShifted && prefersSteadyBackground(runs) ? [backgroundMetric] : [];
+  if (!haveOtherWindows(before, after))
+    return hasOtherWarmUp && prefersSteadyBackground(runs) ? [backgroundMetric] : [];
   // The length of a run that stops by itself is a result.
   if (!hasIqm(before) || trafficViews(runs).includes("total")) return [];
   return rowsFor(runs)
