@@ -359,3 +359,31 @@ workload: [${entry("load", "all", 100)}]`);
     outcome(1, /worse \(steady\.background/),
   );
 });
+
+const tree = (from: string) => `cluster: { nodes: 6, overlay: tree }
+network: { sites: { latency: 5 ms } }
+workload: [${entry("load", from, 100, 1)}]`;
+const [longer, crash] = ["duration=40s", "faults=[{ at: 3 s, crash: 6 }]"];
+
+test("a longer run does not turn a crashed publisher into a saving", async () => {
+  const check = await recordedText(tree("all"));
+  expect(await check(longer, crash)).toMatchObject(outcome(0, /^UNDECIDED[\s\S]*fewer updates per second/));
+  expect(await check(longer, "workload.0.size=20B")).toMatchObject(outcome(0, /^improved/));
+});
+
+test("a longer run does not turn fewer receivers into a saving", async () => {
+  const check = await recordedText(tree("1"));
+  for (const edit of [crash, "cluster.nodes=5"]) {
+    const { code, out } = await check(longer, edit);
+    expect([code, out], edit).toEqual([0, expect.not.stringMatching(/^improved|better/)]);
+  }
+});
+
+test("a longer run does not blame a new key's bytes on the key that is sent most", async () => {
+  const check = await recordedText(tree("all"));
+  const withConfig = `workload=[${entry("load", "all", 100, 1)}, { key: cfg, from: 1, size: 10 KiB }]`;
+  expect(await check(withConfig)).toMatchObject(outcome(1, /most in infos \(cfg\)/));
+  const { code, out } = await check(longer, withConfig);
+  expect([code, out]).toEqual([1, expect.stringContaining("bytes per update with new keys +")]);
+  expect(out).not.toMatch(/\(load/);
+});

@@ -109,3 +109,27 @@ test("a longer run may dilute one-off updates", () => {
   expect(check(side(mixed), side(mixed, 60)).doubt).toBeUndefined();
   expect(check(side([item("y", null)]), side([item("y", null, { from: [2] })], 60)).doubt).toBeUndefined();
 });
+
+test.each([
+  ["faults", "lower rate"],
+  ["startDelay", "lower rate"],
+  ["network", undefined],
+])("fewer updates per second in a longer run, after an edit to %s", (section, doubt) => {
+  const [before, after] = [every(1), every(1, 20, { "workload.updates": 15 })];
+  Object.assign(after.record.inputs, { modules: {} }).settings[section] = "edited";
+  before.record.inputs.settings[section] = "recorded";
+  expect(check(before, after).doubt).toBe(doubt);
+});
+
+test.each([
+  [100, "better"],
+  [98, "better"],
+  [97, "ok"],
+])("a saving in a longer run, where an update has %i receivers instead of 100", (receivers, result) => {
+  const run = (window: number, cost: number, reached: number) =>
+    every(1, window, {
+      ...{ "bytes.wirePerUpdate": cost, "dissemination.published": window },
+      "dissemination.deliveries": window * reached,
+    });
+  expect(check(run(10, 1000, 100), run(20, 900, receivers), "bytes.wirePerUpdate").result).toBe(result);
+});

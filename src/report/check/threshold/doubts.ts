@@ -131,8 +131,9 @@ function publishesMoreSlowly(edit: Edit): boolean {
   const { before, after } = edit;
   const rateOf = ({ runs }: Baseline): number =>
     ((meanOfMetric(runs, updates) ?? Number.NaN) - (meanOfMetric(runs, "warmup.updates") ?? 0)) / windowOf(runs);
+  const mayStopPublishers = editedSections(edit).some((section) => section === "faults" || section === "startDelay");
   return (
-    changesWorkload(edit) &&
+    (changesWorkload(edit) || mayStopPublishers) &&
     haveOtherWindows(before.runs, after.runs) &&
     (meanOfMetric(before.runs, "workload.recurs") ?? 0) > 0.5 &&
     rateOf(after) < (1 - suspectDrop) * rateOf(before)
