@@ -133,3 +133,14 @@ test.each([
     });
   expect(check(run(10, 1000, 100), run(20, 900, receivers), "bytes.wirePerUpdate").result).toBe(result);
 });
+
+test.each([
+  ["at the same rate", every(1, 40), "undecided"],
+  ["at a rate that is 4 % higher", every(1, 40, { "bytes.wire": 41_600, "bytes.wireRate": 1040 }), "undecided"],
+  ["at a rate that is 6 % higher", every(1, 40, { "bytes.wire": 42_400, "bytes.wireRate": 1060 }), "worse"],
+])("a named total over four times the window, %s", (_, after, result) => {
+  const [was, is] = [every(1), after].map((one) => structuredClone(one));
+  // Only baselines with the interquartile mean are judged without their totals.
+  for (const { record } of [was, is]) for (const { metrics } of record.runs) metrics["dissemination.t99.iqm"] = 1;
+  expect(check(was, is, "bytes.wire").result).toBe(result);
+});

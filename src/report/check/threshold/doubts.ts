@@ -20,7 +20,7 @@ import { changedInputs, changedKeys, changedSectionsOf } from "../inputs.ts";
 import { type JudgedMetric, judgeMetric } from "./judge.ts";
 import { boundToWindow, haveOtherWindows, windowOf } from "./window.ts";
 
-export type WindowDoubt = "short run" | "partial period" | "lower rate" | "partial total" | "only window";
+export type WindowDoubt = "short run" | "partial period" | "lower rate" | "other total" | "only window";
 
 /** The settings that say when the current runs publish. */
 export type Schedule = Partial<Pick<Scenario | ReportedScenario, "workload" | "duration" | "measure">>;
@@ -49,11 +49,14 @@ export function withWindowDoubts(
     if (result === "worse") {
       // Only times and costs: a loss that a longer run reveals is real.
       if (["B", "B/s", "ns"].includes(metric.unit) && changesOnlyWindow(edit)) return "only window";
+      const limit = (before ?? 0) * (1 + threshold);
+      const stretch = stretchOf(metric, edit);
+      if (stretch > 1 && (after ?? Infinity) <= limit * stretch) return "other total";
       const surplus = growsWithUpdates(metric) ? surplusShare(edit, isOf(name, "steady")) : 0;
-      const isExplained = surplus > 0 && (after ?? Infinity) * (1 - surplus) <= (before ?? 0) * (1 + threshold);
-      return isExplained && (after ?? 0) > (before ?? 0) * (1 + threshold) ? "partial period" : undefined;
+      const isExplained = surplus > 0 && (after ?? Infinity) * (1 - surplus) <= limit;
+      return isExplained && (after ?? 0) > limit ? "partial period" : undefined;
     }
-    if (edit.named.includes(name) && before !== after && mayCoverLess(name, edit)) return "partial total";
+    if (edit.named.includes(name) && before !== after && mayCoverLess(name, edit)) return "other total";
     if (isSlower && name === updates) return "lower rate";
     return isTooShort && result === "ok" && sides.some((runs) => isUnsteady(runs, name)) ? "short run" : undefined;
   };
@@ -75,9 +78,22 @@ export function changesOnlyWindow(edit: Edit): boolean {
   const sections = editedSections(edit);
   return (
     sections.length > 0 &&
-    sections.every((section) => section === "duration" || section === "measure") &&
+    sections.every(isWindowSection) &&
     changedInputs(was, { ...is, settings: was.settings }).length === 0
   );
+}
+
+/** How many times as long an edit has made the window of a named total; 1 for other metrics. */
+function stretchOf(metric: JudgedMetric["metric"], edit: Edit): number {
+  const { name, unit } = metric;
+  const { before, after, named } = edit;
+  const isTotal = unit === "B" && growsWithUpdates(metric) && boundToWindow(before.runs, after.runs).includes(name);
+  const isStretched = named.includes(name) && isTotal && editedSections(edit).some(isWindowSection);
+  return isStretched ? windowOf(after.runs) / windowOf(before.runs) : 1;
+}
+
+function isWindowSection(section: string): boolean {
+  return section === "duration" || section === "measure";
 }
 
 /** Whether a total may cover less than the recorded one did, which would hide a rise. */

@@ -101,7 +101,7 @@ const adviceOnDoubts: Readonly<Record<WindowDoubt, string>> = {
     "the baseline's duration is too short for a steady rate; to decide, record the old code with a longer `duration`",
   "partial period":
     "the run ends partway through a period of the workload, which can explain the rise; to decide, use a longer `duration`",
-  "partial total":
+  "other total":
     "a total in baseline.metrics covers another part of the run than the recorded one; to decide, record the old code with this `duration` and a `warmup` that start-up fits into",
   "only window":
     "only the measured part of the run has changed, which can explain the rise; record again with --update",
