@@ -144,3 +144,15 @@ test.each([
   for (const { record } of [was, is]) for (const { metrics } of record.runs) metrics["dissemination.t99.iqm"] = 1;
   expect(check(was, is, "bytes.wire").result).toBe(result);
 });
+
+test.each([
+  ["is halved", 2, 4, "lower rate"],
+  ["stays", 2, 2, undefined],
+  ["stays, and is slower than both runs are long", 600, 600, undefined],
+  ["stays, and does not divide the recorded window", 9, 9, undefined],
+])("a longer run beside a frequent key, where the pace of a rare one %s", (_, was, is, doubt) => {
+  const counts = { "readable.keys.rare": 1, "workload.sources": 2 };
+  const before = side([item("frequent", 0.05), item("rare", was)], 10, counts);
+  const after = side([item("frequent", 0.05, { from: [2] }), item("rare", is)], 100, counts);
+  expect(check(before, after).doubt).toBe(doubt);
+});

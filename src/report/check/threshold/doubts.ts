@@ -2,7 +2,9 @@
 
 import { sumBy } from "../../../kernel/sum.ts";
 import { second } from "../../../kernel/time.ts";
+import { kindsWith } from "../../../measure/kind-metrics.ts";
 import { patternOfTemplate } from "../../../measure/measured-keys.ts";
+import type { RunMetrics } from "../../../measure/metric-values.ts";
 import { needsStep } from "../../../measure/steady.ts";
 import { isOf } from "../../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -144,16 +146,19 @@ function endsBeforeEdit(edit: Edit): boolean {
 
 /** A longer run can hide slower publishing from the count. One-off updates lower the rate too, so this is no proof. */
 function publishesMoreSlowly(edit: Edit): boolean {
-  const { before, after } = edit;
-  const rateOf = ({ runs }: Baseline): number =>
-    ((meanOfMetric(runs, updates) ?? Number.NaN) - (meanOfMetric(runs, "warmup.updates") ?? 0)) / windowOf(runs);
+  const [before, after] = [edit.before.runs, edit.after.runs];
   const mayStopPublishers = editedSections(edit).some((section) => section === "faults" || section === "startDelay");
-  return (
-    (changesWorkload(edit) || mayStopPublishers) &&
-    haveOtherWindows(before.runs, after.runs) &&
-    (meanOfMetric(before.runs, "workload.recurs") ?? 0) > 0.5 &&
-    rateOf(after) < (1 - suspectDrop) * rateOf(before)
-  );
+  const recurs = (meanOfMetric(before, "workload.recurs") ?? 0) > 0.5;
+  if (!(changesWorkload(edit) || mayStopPublishers) || !haveOtherWindows(before, after) || !recurs) return false;
+  const isSlower = (suffix: string, surplus: number): boolean => {
+    const countIn = (runs: readonly RunMetrics[]): number =>
+      (meanOfMetric(runs, `${updates}${suffix}`) ?? Number.NaN) - (meanOfMetric(runs, `warmup.updates${suffix}`) ?? 0);
+    return countIn(after) / windowOf(after) < ((1 - suspectDrop) * (countIn(before) - surplus)) / windowOf(before);
+  };
+  // Each publisher of a rare key may have had one update more in the recorded window than its pace gives.
+  const publishersOf = (kind: string): number =>
+    Math.min(...[`readable.keys.${kind}`, "workload.sources"].map((name) => meanOfMetric(before, name) || Infinity));
+  return isSlower("", 0) || kindsWith(updates, before).some((kind) => isSlower(`.${kind}`, publishersOf(kind)));
 }
 
 /**

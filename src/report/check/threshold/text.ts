@@ -105,7 +105,8 @@ const adviceOnDoubts: Readonly<Record<WindowDoubt, string>> = {
     "a total in baseline.metrics covers another part of the run than the recorded one; to decide, record the old code with this `duration` and a `warmup` that start-up fits into",
   "only window":
     "only the measured part of the run has changed, which can explain the rise; record again with --update",
-  "lower rate": "the run is longer, with fewer updates per second; to decide, check with the baseline's `duration`",
+  "lower rate":
+    "the run is longer, and some keys have fewer updates per second; to decide, check with the baseline's `duration`",
 };
 
 const removeSeeds = "remove `seeds` from the scenario, and --update records enough";
