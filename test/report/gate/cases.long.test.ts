@@ -387,3 +387,15 @@ test("a longer run does not blame a new key's bytes on the key that is sent most
   expect([code, out]).toEqual([1, expect.stringContaining("bytes per update with new keys +")]);
   expect(out).not.toMatch(/\(load/);
 });
+
+test("a longer run that dilutes a fault does not turn a slower network into a gain", async () => {
+  const check = await recordedText(`duration: 20 s
+cluster: { nodes: 6, overlay: ring }
+network: { sites: { names: [eu, us], latency: 20 ms, within: 1 ms } }
+workload: [${entry("load", "all", 64, 1)}]
+faults: [{ degrade: { between: [[eu], [us]], latency: x5 }, at: 5 s, for: 10 s }]`);
+  expect(await check("duration=80s")).toMatchObject(outcome(0, /^ok/));
+  expect(await check("duration=80s", "network.sites.within=4ms")).toMatchObject(
+    outcome(0, /^UNDECIDED[\s\S]*the faults make up another share/),
+  );
+});

@@ -156,3 +156,16 @@ test.each([
   const after = side([item("frequent", 0.05, { from: [2] }), item("rare", is)], 100, counts);
   expect(check(before, after).doubt).toBe(doubt);
 });
+
+test.each([
+  ["with the recorded faults", [{}], "same", 20, "undecided"],
+  ["with the recorded faults and duration", [{}], "same", 10, "better"],
+  ["with other faults", [{}], "other", 20, "better"],
+  ["without faults", [], "same", 20, "better"],
+])("a saving after an edit, in a run %s", (_, faults, digest, window, result) => {
+  const cost = "bytes.wirePerUpdate";
+  const [before, after] = [every(1, 10, { [cost]: 1000 }), every(1, window, { [cost]: 900 })];
+  Object.assign(before.record.inputs.settings, { faults: "same", network: "recorded" });
+  Object.assign(after.record.inputs.settings, { faults: digest, network: "edited" });
+  expect(check(before, { ...after, schedule: { ...after.schedule, faults } }, cost).result).toBe(result);
+});

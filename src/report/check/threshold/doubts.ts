@@ -22,10 +22,16 @@ import { changedInputs, changedKeys, changedSectionsOf } from "../inputs.ts";
 import { type JudgedMetric, judgeMetric } from "./judge.ts";
 import { boundToWindow, haveOtherWindows, windowOf } from "./window.ts";
 
-export type WindowDoubt = "short run" | "partial period" | "lower rate" | "other total" | "only window";
+export type WindowDoubt =
+  | "short run"
+  | "partial period"
+  | "lower rate"
+  | "other total"
+  | "only window"
+  | "diluted faults";
 
-/** The settings that say when the current runs publish. */
-export type Schedule = Partial<Pick<Scenario | ReportedScenario, "workload" | "duration" | "measure">>;
+/** The settings that say when the current runs publish, and when they are disturbed. */
+export type Schedule = Partial<Pick<Scenario | ReportedScenario, "workload" | "duration" | "measure" | "faults">>;
 
 interface Edit {
   readonly before: Baseline;
@@ -48,9 +54,10 @@ export function withWindowDoubts(
   const [isTooShort, isSlower] = [endsBeforeEdit(edit), publishesMoreSlowly(edit)];
   const doubtOf = ({ metric, result, before, after }: JudgedMetric): WindowDoubt | undefined => {
     const { name } = metric;
+    // A loss that a longer run reveals is real.
+    const isTimeOrCost = ["B", "B/s", "ns"].includes(metric.unit);
     if (result === "worse") {
-      // Only times and costs: a loss that a longer run reveals is real.
-      if (["B", "B/s", "ns"].includes(metric.unit) && changesOnlyWindow(edit)) return "only window";
+      if (isTimeOrCost && changesOnlyWindow(edit)) return "only window";
       const limit = (before ?? 0) * (1 + threshold);
       const stretch = stretchOf(metric, edit);
       if (stretch > 1 && (after ?? Infinity) <= limit * stretch) return "other total";
@@ -60,6 +67,7 @@ export function withWindowDoubts(
     }
     if (edit.named.includes(name) && before !== after && mayCoverLess(name, edit)) return "other total";
     if (isSlower && name === updates) return "lower rate";
+    if (result === "better" && isTimeOrCost && dilutesFaults(edit)) return "diluted faults";
     return isTooShort && result === "ok" && sides.some((runs) => isUnsteady(runs, name)) ? "short run" : undefined;
   };
   const lacksUpdates = isSlower && !judged.some(({ metric }) => metric.name === updates);
@@ -83,6 +91,13 @@ export function changesOnlyWindow(edit: Edit): boolean {
     sections.every(isWindowSection) &&
     changedInputs(was, { ...is, settings: was.settings }).length === 0
   );
+}
+
+/** Whether the recorded faults make up another share of the window, which can hide what a further edit costs. */
+function dilutesFaults(edit: Edit): boolean {
+  const sections = editedSections(edit);
+  const hasSameFaults = Boolean(edit.schedule.faults?.length) && !sections.includes("faults");
+  return hasSameFaults && sections.some(isWindowSection) && !changesOnlyWindow(edit);
 }
 
 /** How many times as long an edit has made the window of a named total; 1 for other metrics. */

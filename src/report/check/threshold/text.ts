@@ -103,6 +103,8 @@ const adviceOnDoubts: Readonly<Record<WindowDoubt, string>> = {
     "the run ends partway through a period of the workload, which can explain the rise; to decide, use a longer `duration`",
   "other total":
     "a total in baseline.metrics covers another part of the run than the recorded one; to decide, record the old code with this `duration` and a `warmup` that start-up fits into",
+  "diluted faults":
+    "the faults make up another share of the measured time, which can hide a rise; to decide, check with the baseline's `duration` and `warmup`",
   "only window":
     "only the measured part of the run has changed, which can explain the rise; record again with --update",
   "lower rate":
