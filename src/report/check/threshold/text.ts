@@ -98,7 +98,7 @@ export function undecidedAdvice({ metrics, doubt }: GateResult, runs: readonly R
 
 const adviceOnDoubts: Readonly<Record<WindowDoubt, string>> = {
   "short run":
-    "the baseline's duration is too short for a steady rate; to decide, record the old code with a longer `duration`",
+    "the duration is too short for a steady rate; to decide, use a longer `duration` for both the old code's baseline and the check",
   "partial period":
     "the run ends partway through a period of the workload, which can explain the rise; to decide, use a longer `duration`",
   "other total":
