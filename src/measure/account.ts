@@ -24,6 +24,11 @@ export interface DeliveryAccount extends Account {
   readonly closedAt?: Time;
   /** The part of `done` that was made after the end of the run, whose bytes are not counted. */
   readonly afterEnd?: number;
+  /**
+   * How long after the end of the run the missed ones were awaited, and whether the extra time ran out then. Absent if
+   * none could still count, as after its expiry, and before 0.8.0.
+   */
+  readonly inVain?: { readonly waited: Duration; readonly hasGivenUp: boolean };
   /** Why some are still under way, although the run went on for them. */
   readonly obstacle?: string;
   /** The missed ones by what the run shows of their cause, the most frequent first. */

@@ -8,9 +8,12 @@ export const maxKinds = 32;
 const maxPatternLength = 72;
 
 /** Facts that verdicts need, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
-export const verdictFacts = ["comparesStates", "neverDelivers", "splitOnlyByFaults", "splitMayHeal"] as const;
+export const verdictFacts = ["comparesStates", "neverDelivers", "splitOnlyByFaults"] as const;
 
-/** The run with the metrics of its kinds of key, and its `verdictFacts`. */
+/** How long missed deliveries were awaited, and 1 if the extra time ran out. They are for messages, and no baseline keeps them. */
+export const waitFacts = ["waitedInVain", "gaveUpWaiting"] as const;
+
+/** The run with the metrics of its kinds of key, its `verdictFacts` and its `waitFacts`. */
 export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {
   const { dissemination, bytes, readable = [] } = run.measurements;
   const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
@@ -40,6 +43,9 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
     if (published && metrics["workload.updates"]) metrics[`workload.updates.${kind.pattern}`] = published;
   }
   for (const fact of verdictFacts) if (run.measurements[fact]) metrics[fact] = 1;
+  const { inVain } = dissemination.account ?? {};
+  if (inVain) metrics.waitedInVain = inVain.waited;
+  if (inVain?.hasGivenUp) metrics.gaveUpWaiting = 1;
   return { ...run, metrics, ...(censored.size > 0 && { censored: [...censored] }) };
 }
 

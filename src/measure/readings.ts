@@ -127,14 +127,14 @@ function shareInTime(metric: string, limit: Duration, times: NonNullable<PartRea
 function reasonFor(
   metric: string,
   values: MetricValues,
-  { faults, isSplit }: Pick<Measurements, "faults" | "isSplit">,
+  { faults, isSplit, lastingSplit }: Pick<Measurements, "faults" | "isSplit" | "lastingSplit">,
 ): "nothing" | "never" {
   const { awaits } = traitsOf(metric);
   const wasDue = {
     milestone: true,
     delivery: values["dissemination.published"] !== 0,
     detection: values["detection.undetected"] !== 0,
-    recovery: faults.some(({ recovery }) => isSplit || recovery !== null),
+    recovery: faults.some(({ recovery }) => isSplit || lastingSplit || recovery !== null),
   };
   return awaits !== undefined && wasDue[awaits] ? "never" : "nothing";
 }

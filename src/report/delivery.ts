@@ -1,6 +1,6 @@
 import { sumBy } from "../kernel/sum.ts";
 import type { Duration } from "../kernel/time.ts";
-import { formatCount, formatPercent } from "../kernel/units.ts";
+import { formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metric-values.ts";
 import { countOf } from "./format.ts";
@@ -19,8 +19,14 @@ export function formatShortfall(runs: Runs, deadline?: Duration): string | null 
   const incomplete = sum("dissemination.incomplete");
   if (incomplete === 0) return null;
   if (runs.every(({ measurements }) => measurements?.neverDelivers)) return noDeliverCall;
-  const inTime = deadline === undefined ? "" : " in time";
+  const inTime = deadline === undefined ? formatWait(runs) : " in time";
   return `${formatCount(Math.ceil(incomplete - 1e-6))} of ${countOf(sum("dissemination.published"), "update")} did not reach every node${inTime}`;
+}
+
+/** As in " within 2 min after the end", for the shortest time that a run waited in vain; empty if none did. */
+function formatWait(runs: Runs): string {
+  const waits = runs.flatMap(({ metrics }) => metrics.waitedInVain ?? []);
+  return waits.length === 0 ? "" : ` within ${formatDuration(Math.min(...waits))} after the end`;
 }
 
 /** Rounded down: one missing delivery of a large cluster must not read as 100 %. */

@@ -43,6 +43,8 @@ export interface RunOptions {
    */
   readonly onGrowth?: (bytes: number) => void;
   readonly inspection?: Inspection;
+  /** Gives the run extra time only if its nodes' states are compared. */
+  readonly waitsOnlyForStates?: boolean;
 }
 
 export interface RunResult {
@@ -55,7 +57,7 @@ export interface RunResult {
 export function* resumableRun(driver: Driver, options: RunOptions): Resumable<RunResult> {
   const { world, isOver, resumableFinish } = begin(driver, options);
   yield* runEvents(world, driver.scenario.duration, isOver);
-  return yield* resumableFinish({ drains: true });
+  return yield* resumableFinish({ drains: !options.waitsOnlyForStates || world.comparesStates });
 }
 
 export const run = blocking(resumableRun);

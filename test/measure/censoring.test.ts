@@ -108,10 +108,11 @@ describe("a version that a live node lacks at the end", () => {
     expect(censored).toContain("dissemination.t100.max");
   });
 
-  test("counts behind a link that loses everything, for as long as the run waited for it", () => {
+  test("counts behind a link that loses everything until the end, however long the run waited for it", () => {
     const faults = [{ degrade: { nodes: [3], loss: "99.9 %" }, at: "5 s" }];
     const { metrics, censored, measurements } = star([x("10 s")], { faults });
-    expect(metrics["dissemination.t100.max"]).toBe(measurements.dissemination.account.closedAt - 10 * second);
+    expect(measurements.dissemination.account.closedAt).toBeGreaterThan(2 * measurements.endTime);
+    expect(metrics["dissemination.t100.max"]).toBe(measurements.endTime - 10 * second);
     expect(censored).toContain("dissemination.t100.max");
   });
 

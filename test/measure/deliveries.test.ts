@@ -40,12 +40,18 @@ describe("a run goes on", () => {
 
   test.each([
     ["nothing is open", [item()], []],
-    ["a partition never ends", [item({ at: "2 s", every: "1.4 s" })], [{ partition: [[1], [2, 3]], at: "1 s" }]],
     ["all that is open has expired", [item({ every: "1.3 s", ttl: "1 ms" })], []],
     ["no event is left", [item()], [{ linkDown: { nodes: 3 }, at: "0.5 s", for: "1 s" }]],
   ])("not at all if %s", (_, workload, faults) => {
     const account = accountOf(line(workload, { faults, measure: { deadline: "1 h" } }));
     expect(account).toMatchObject({ closedAt: 5e9, underWay: 0 });
+  });
+
+  test("only until the deadline if a partition never ends", () => {
+    const faults = [{ partition: [[1], [2, 3]], at: "1 s" }];
+    const { closedAt, deadline, underWay, inVain } = accountOf(line([item({ at: "2 s", every: "1.4 s" })], { faults }));
+    expect([underWay, inVain.hasGivenUp]).toEqual([0, false]);
+    expect([closedAt > 5e9 + deadline, closedAt < 5e9 + 120e9]).toEqual([true, true]);
   });
 
   test("so that a partition that heals just before the end loses nothing", () => {

@@ -379,6 +379,11 @@ const worlds: [string, object, Known][] = [
     { duration: "60 s", cluster: cluster({ nodes: 3, join: { nodes: [1] } }), faults: [{ at: "0.1 s", crash: 1 }] },
     { running: 2, "recovery.split": 60_000 * ms },
   ],
+  [
+    "twice the load that an uplink carries",
+    { network: { sites, host: { up: "40 kbit/s" } }, workload: [{ key: "z", from: 1, every: "1 s", size: "10 kB" }] },
+    { overloaded: 1 },
+  ],
   ["an update before the join", { workload: [sentinel, publish("z", 1, "0.1 s")] }, { "warmup.needs": admitted }],
   // A whole period after the first publication ends at 62 s; the advice adds a bin, and rounds up to 5 s.
   [

@@ -1,12 +1,11 @@
 import { expect, test } from "vitest";
-import { lastingSplitProbe } from "../../src/measure/lasting-split.ts";
+import { lastingSplitProbe, splitVerdict } from "../../src/measure/lasting-split.ts";
 import { ids, partition, start } from "./rig.ts";
 
-/** Three nodes in a run that ends at 200. They get 30 to find each other, or 50 after a fault. */
+/** Three nodes in a run that ends at 200. */
 function endedAfter(faults: number[][] = []) {
-  const deadlines = { join: 10, delivery: 20, detection: 40 };
   const probe = lastingSplitProbe(
-    { clusters: [1, 1, 1], deadlines, reach: { isSplit: () => true }, faults: { active: new Map() } },
+    { clusters: [1, 1, 1], reach: { isSplit: () => true }, faults: { active: new Map() } },
     [],
   );
   start(probe, ids(3));
@@ -30,12 +29,19 @@ const connectedUntil = (until: number) => ({
 });
 
 test.for([
-  [169, [], 31],
-  [170, [], 0],
-  [149, [[10, 20]], 51],
-  [150, [[10, 20]], 0],
-])("a split since %i, after the faults %j, has lasted %i", ([since, faults, lasted]) => {
-  expect(endedAfter(faults).measurement(connectedUntil(since))).toBe(lasted);
+  ["healed", 80, { lastingSplit: 0, splitHealed: true }],
+  ["lasted", 80, { lastingSplit: 80 }],
+  ["lasted", 0, { lastingSplit: 50 }],
+  ["unknown", 51, { lastingSplit: 51 }],
+  ["unknown", 50, { lastingSplit: 0 }],
+])("with a deadline of 50, the outcome %j of a split of %i gives %j", ([outcome, faultFree, verdict]) => {
+  const deadlines = { join: 10, detection: 40 };
+  const conditions = { deadlines, paths: { barriers: [] }, reach: { isSplit: () => true } };
+  expect(splitVerdict(conditions, 200, faultFree, outcome)).toEqual(verdict);
+});
+
+test("a split is timed from the last connection", () => {
+  expect(endedAfter([[10, 20]]).measurement(connectedUntil(170))).toBe(30);
 });
 
 test("faults stop the clock of a split, and overlapping ones count once", () => {

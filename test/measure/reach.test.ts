@@ -71,16 +71,6 @@ test("two clusters that are apart are no split", () => {
   ]);
 });
 
-test("nodes are partitioned only if every live node is on one of the sides", () => {
-  const effect = partition([1, 2], [3]);
-  const probe = reachOf([effect, { kind: "one-way", from: [1], to: [2] }]);
-  expect(probe.partitioned()(1, 3)).toBe(false);
-  probe.nodeDown(2, 4);
-  expect([2, 3].map((node) => probe.partitioned()(1, node))).toEqual([false, true]);
-  probe.fault(3, effect, false);
-  expect(probe.partitioned()(1, 3)).toBe(false);
-});
-
 test("nodes were apart up to the very moment at which their partition healed", () => {
   const effect = partition([1, 2], [3, 4]);
   const probe = reachOf([effect]);

@@ -197,7 +197,7 @@ test.for([
   ["agree after the estimated deadline", 40, {}, undefined],
   ["differ at a deadline that the user has set", 40, { measure: { deadline: "2 s" } }, "the nodes differ"],
   ["differ across a cut", 40, { faults: [{ at: "1 s", linkDown: { between: [2, 3] } }] }, "the nodes differ"],
-  ["prove nothing if the wait runs out first", 1000, {}, "still spreading"],
+  ["differ if the wait runs out first", 1000, {}, "the nodes differ"],
 ])("behind a link that is rarely used, states %s", ([, round, more, words]) => {
   const code = `export default { name: "rare", start(host) {
     let [value, round] = [0, 0];

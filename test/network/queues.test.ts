@@ -111,7 +111,7 @@ test("what waits at a rule's limit goes on, in order, when the rule ends", () =>
   world.pass(second);
   expect(far.heard).toEqual(["long", "short", "later"].map((what) => ({ what, time: 3010 * millisecond })));
   expect([datagrams, near.stream.writable]).toEqual([[3010 * millisecond], true]);
-  expect(rule.usedQueues()[0]!.queue.loadAt(4 * second)).toMatchObject({ longestWait: second, queuedBytes: 0 });
+  expect(rule.throttle.queues[0]!.queue.loadAt(4 * second)).toMatchObject({ longestWait: second, queuedBytes: 0 });
 });
 
 test.each([

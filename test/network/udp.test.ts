@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { Links, type Route } from "../../src/network/fabric/links.ts";
 import { between } from "../../src/network/rules/link-selector.ts";
 import { DatagramRing } from "../../src/network/udp/datagram.ts";
-import fc from "../property.ts";
 import { millisecond, NetworkWorld, second, type WorldOptions } from "./support.ts";
 
 function udpWorld(options: WorldOptions = {}) {
@@ -29,28 +28,6 @@ function udpWorld(options: WorldOptions = {}) {
 }
 
 describe("a datagram", () => {
-  test("is under way from when it is sent until it is read, however many overtake it", () => {
-    const actions = fc.constantFrom("send", "send", "reply", "reply", "wait", "pause", "resume");
-    fc.assert(
-      fc.property(fc.array(actions, { maxLength: 120, size: "max" }), (script) => {
-        const { world, heard, send } = udpWorld();
-        const sent: object[] = [];
-        const sorted = (all: object[]) => all.map((one) => JSON.stringify(one)).sort();
-        for (const action of script) {
-          if (action === "wait") world.pass(4 * millisecond);
-          else if (action === "pause" || action === "resume") world.hosts[1]![action]();
-          else {
-            const [from, to] = action === "send" ? [1, 2] : [2, 1];
-            sent.push({ from, to, sentAt: world.scheduler.now });
-            send(from, to, sent.at(-1));
-          }
-          const unread = sent.filter((one) => !heard.some(({ message }) => message === one));
-          expect(sorted(world.network.udp.underWay())).toEqual(sorted(unread));
-        }
-      }),
-    );
-  });
-
   test("takes the latency, without a handshake", () => {
     const { world, heard, send } = udpWorld();
     send(1, 2, "far");

@@ -113,18 +113,6 @@ test.each([
     { workload: [{ ...update, from: 3, every: "5 s" }] },
   ],
   [
-    'the pause of node 4 held up the update of "k" at 6 s until node 4 went down at 15 s',
-    {
-      duration: "30 s",
-      workload: [update],
-      faults: [
-        { at: "5 s", pause: 4, for: "10 s" },
-        { at: "15 s", crash: 4 },
-      ],
-    },
-    { faults: [{ at: "5 s", pause: 4, for: "10 s" }] },
-  ],
-  [
     "`cluster.autoSentinel: true`",
     { workload: [update], cluster: { nodes: 4, autoSentinel: false } },
     { cluster: { nodes: 4, autoSentinel: true } },
@@ -184,11 +172,12 @@ test.each([
 test.each([
   ["`network.host.down`", { sites, host: { down: "200 kbit/s" } }, { sites }],
   ["the link from a to b", twoSites("200 kbit/s"), twoSites("1 Gbit/s")],
-])("a backlog makes updates late and not lost, and the warning names %s", (name, network, remedy) => {
+])("a lasting backlog is an overload, and the warning and the cause name %s", (name, network, remedy) => {
   const fields = { duration: "12 s", cluster: { nodes: 4 }, workload: flood };
   const report = reportOf({ ...fields, network });
   expect(rateWarnings(report).join()).toContain(name);
-  expect(report.metrics["dissemination.delivered"]).toBe(1);
+  expect(whyUnconverged(report)).toContain(name);
+  expect(report.metrics.overloaded).toBe(1);
   expect(report.metrics["dissemination.late"]).toBeGreaterThan(0);
   expect(rateWarnings(reportOf({ ...fields, network: remedy })).join()).not.toContain(name);
 });

@@ -5,6 +5,7 @@ import { terminalSummary } from "../../src/report/run/terminal.ts";
 import { wrap } from "../../src/report/text-layout.ts";
 import { reportOf } from "./simulated-report.ts";
 
+const isNoAdvice = (line: string) => !line.startsWith("  advice");
 const network = "network: { sites: { latency: 5 ms } }";
 const quiet = `duration: 12 s\n${network}`;
 
@@ -95,13 +96,6 @@ describe("when membership never completes, the last line and explain name cause 
       "cluster: { nodes: 4 }\nfaults: [{ at: 0 s, partition: [[1, 2], [3, 4]] }]",
       "lasted until the end; `faults.0.for`",
     ],
-    [
-      // Node 1 is not up when node 4 dials it, and with its own sentinel node 4 sees no reason to dial again.
-      `cluster: { start: { ids: at-start }, groups: [{ name: a, nodes: 3, startDelay: 500 ms }, { name: b, nodes: 1 }] }
-workload: [{ key: sentinel, from: 4, every: 1 s, ttl: 3 s, size: 8 B }]
-faults: [{ at: 8 s, crash: [2] }]`,
-      "(node 4) had not joined before the first fault",
-    ],
     ["cluster: { nodes: 4 }\nfaults: [{ at: 0 s, crash: [1] }]", "name more nodes in `cluster.join`"],
     [
       "cluster: { nodes: 9 }\nnetwork: { loss: 70 %, sites: { latency: 5 ms } }",
@@ -118,8 +112,8 @@ faults: [{ at: 8 s, crash: [2] }]`,
     const last = briefSummary(report, 1000, [["report", "a.html"]])
       .trimEnd()
       .split("\n")
-      .at(-1);
-    expect(last).toMatch(/^ {2}cause +Membership was never complete: /);
+      .findLast(isNoAdvice);
+    expect(last).toMatch(/^ {2}cause +(?:Membership was never complete|The cluster is overloaded): /);
     expect(last).toContain(cause);
     expect(undecidedText(report, "membership.time", 1000)).toContain(cause);
     expect(terminalSummary(report, 1000)).toContain(cause);
@@ -127,13 +121,16 @@ faults: [{ at: 8 s, crash: [2] }]`,
 });
 
 test.each([
-  ["{ at: 6 s, partition: [[1, 2], [3, 4]] }", /updates did not reach every node: the partition .*`faults.0.for`/],
-  ["{ at: 6 s, pause: [4] }", /updates did not reach every node: the pause of node 4 lasted/],
+  [
+    "{ at: 6 s, partition: [[1, 2], [3, 4]] }",
+    /updates did not reach every node within .*: the partition .*`faults.0.for`/,
+  ],
+  ["{ at: 6 s, pause: [4] }", /updates did not reach every node within .*: the pause of node 4 lasted/],
   ["{ at: 6 s, crash: [1, 2, 3] }", /never settled after the last fault: the sentinel expired at .*`rangeReplicas`/],
   ["{ at: 29 s, crash: [4], restart: 500 ms }", /never settled after the last fault: .*`duration`/],
 ])("what %s leaves unfinished has a cause", { tags: "slow" }, (fault, cause) => {
   const report = reportOf(`duration: 30 s\n${network}\ncluster: { nodes: 4 }\nfaults: [${fault}]`);
-  expect(briefSummary(report, 1000, []).trimEnd().split("\n").at(-1)).toMatch(cause);
+  expect(briefSummary(report, 1000, []).trimEnd().split("\n").findLast(isNoAdvice)).toMatch(cause);
 });
 
 test("nodes without a sentinel never settle", { tags: "slow" }, () => {

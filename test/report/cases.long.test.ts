@@ -20,18 +20,8 @@ async function said(command: string, ...more: string[]) {
 
 describe("a run says what is wrong, and following its advice helps", () => {
   test.each([
-    [
-      "overload",
-      0,
-      /delivered +100 %[\s\S]*saturated +the uplink of node 1 \(`network.host.up`\)/,
-      "network.host.up=10Mbit/s",
-    ],
-    [
-      "wrong-cause",
-      0,
-      /delivered +100 %[\s\S]*saturated .*`network.host.up`\) is overloaded/,
-      "network.host.up=1Gbit/s",
-    ],
+    ["overload", 1, /cause +The cluster is overloaded: the uplink of node 1 /, "network.host.up=10Mbit/s"],
+    ["wrong-cause", 1, /cause +The cluster is overloaded: .*`network.host.up`/, "network.host.up=1Gbit/s"],
     [
       "udp-over-capacity",
       0,
@@ -154,7 +144,7 @@ test("a module without timers gets no rounds to make up for what it lost", async
 
 test("a side that is mostly under way says so, and does not win with the bytes that it has not sent yet", async () => {
   const { text } = await said("compare slow-rounds.yaml --vary protocol.options.interval=2s,100ms --seeds 5");
-  expect(text).toMatch(/An interval of 2 s delivered less: .* came after the end/);
+  expect(text).toMatch(/arrivals before the end +\d\d % +100 %/);
   expect(text).not.toMatch(/2 s is better/);
 });
 

@@ -61,15 +61,6 @@ test("fewer updates are a loss only against a side with the same task", () => {
   ]);
 });
 
-test("a side whose fault puts off its deliveries until after the end is kept out of a ranking", () => {
-  const side = (share: number, task: string) => ({ runs: [{ metrics: { "dissemination.beforeEnd": share }, task }] });
-  expect(lossesAmong([side(0.6, "paused"), side(1, "healthy"), side(0.9, "larger")])).toEqual([
-    expect.objectContaining({ words: expect.stringContaining("40 % of its deliveries came after the end") }),
-    null,
-    null,
-  ]);
-});
-
 test("skipped values are named, but keep no side out of a ranking", () => {
   const side = (share: number) => ({ runs: [{ metrics: { "workload.overtaken": share }, task: "" }] });
   expect(deliveryGapOf(side(0.5), side(0))).toMatchObject({

@@ -70,7 +70,7 @@ test.each([
 ])("%s is broken, until the advised line is pasted", { tags: "slow" }, (_, fields, metric) => {
   const defects = defectsIn(reportOf(fields));
   expect(defects.map(({ metric }) => metric)).toContain(metric);
-  const allowed = reportOf({ ...fields, ...parse(allowanceAdvice(defects).split("`")[1]) });
+  const allowed = reportOf({ ...fields, ...parse(allowanceAdvice(defects).split("`").at(-2)) });
   expect([defectsIn(allowed), allowed.verdicts.filter(({ met }) => !met)]).toEqual([[], []]);
 });
 
@@ -107,7 +107,7 @@ test.each([
   [[], 40],
   [[{ at: "115 s", for: "1 s", pause: 2 }], 39],
   [[{ at: "119 s", pause: 2 }], 39],
-  [[{ at: "5 s", every: "10 s", for: "50 ms", pause: 2 }], 40],
+  [[{ at: "5 s", every: "10 s", for: "50 ms", pause: 2 }], 39.8],
   [[{ at: "5 s", every: "10 s", times: 12, for: "50 ms", pause: 2 }], 39.8],
   [
     [
@@ -341,10 +341,7 @@ test.each([
   expect(judgeKeys(usual.scenario, late.runs, usual.runs).length === 0).toBe(isAllowed);
 });
 
-test.for([
-  ["slow period does not keep its losses from counting", 1e9, 0],
-  ["timer that has yet to fire leaves them undecided", 3600e9, 1],
-] as const)("a protocol's %s", { tags: "slow" }, async ([, delay, undecided]) => {
+test.for([1e9, 3600e9])("a slow protocol with a timer of %d ns has its losses", { tags: "slow" }, async (delay) => {
   const start = (host) => {
     const tick = () => host.after(delay, tick);
     tick();
@@ -356,5 +353,5 @@ test.for([
   const fields = { name: "x", duration: "10 s", cluster: { nodes: 3 }, network: { sites: { latency: "1 ms" } } };
   const protocol = { name: "hourly", period: () => 3600e9, start };
   const { metrics } = await simulate(defineScenario({ ...fields, workload: [once("k", "5 s")] }), { protocol });
-  expect(metrics).toMatchObject({ "dissemination.delivered": 0.5, "dissemination.undecided": undecided });
+  expect(metrics).toMatchObject({ "dissemination.delivered": 0.5, "dissemination.undecided": 0 });
 });

@@ -17,12 +17,12 @@ function outcomeOf(network: string, rest?: string) {
 
 const flood = 'workload: [{ key: "k:{node}", from: all, every: 500 ms, size: 1 kB }]';
 
-test("drops are counted, and named as the cause", () => {
+test("drops are counted, and the link that cannot keep up is named as the cause", () => {
   const { warning, cause } = outcomeOf("host: { up: 20 kbit/s }, buffer: 4 kB", flood);
   expect(warning).toMatch(
     /^4 full buffers \(`network.buffer`\) dropped [\d,]+ packets, above all at the uplink of node/,
   );
-  expect(cause).toBe(warning);
+  expect(cause).toMatch(/^the uplink of node 1 .* cannot keep up with the workload$/);
 });
 
 test("a run that queues for seconds without a buffer says so, and an idle one does not", () => {

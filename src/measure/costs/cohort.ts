@@ -13,6 +13,8 @@ export interface Watch {
   readonly settle: Duration;
   /** The longest silence after which the protocol could still send a copy. */
   readonly pause: Duration;
+  /** Whether copies were still queued in an overloaded cluster. */
+  readonly isOverloaded: boolean;
 }
 
 /** The updates of one kind or form of key and one stage of the run, and their wire bytes by the age at which they were sent. */
@@ -99,10 +101,10 @@ export class Cohort {
   }
 
   /** Whether no update was watched for long enough to see all its copies, so that `meanCost` is a lower bound. */
-  isCutShort({ end, settle, pause }: Watch): boolean {
+  isCutShort({ end, settle, pause, isOverloaded }: Watch): boolean {
     const silentFrom = Math.max(this.#firstReached, this.first + this.oldestCopy);
     const mayResume = end < Math.min(silentFrom + pause, this.#firstReached + settle);
-    return mayResume || this.oldestCopy > (1 - lastStretch) * (end - this.first);
+    return isOverloaded || mayResume || this.oldestCopy > (1 - lastStretch) * (end - this.first);
   }
 }
 

@@ -3,6 +3,7 @@ import type { AccountDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { ClockTime } from "../../simulation/traced.ts";
 import { Sample } from "../sample.ts";
 import type { Audience } from "./audience.ts";
+import type { Closing } from "./deliveries.ts";
 import { hasVersion, heldIndex } from "./sequence.ts";
 import type { SpreadVersion, TrackedKey } from "./version.ts";
 
@@ -22,6 +23,7 @@ interface CatchUp {
  */
 export class CatchUps {
   readonly times = new Sample();
+  endTime: Time = Number.POSITIVE_INFINITY;
   readonly #audience: Audience;
   /** How long a node of a healthy cluster needs at most. */
   readonly #deadline: Duration;
@@ -70,7 +72,10 @@ export class CatchUps {
     this.#expireAll(time);
     const since = this.#byNode.get(node)?.since ?? time;
     if (time - since > this.#deadline)
-      this.#interrupted.set(node, [...(this.#interrupted.get(node) ?? []), { since, waited: time - since }]);
+      this.#interrupted.set(node, [
+        ...(this.#interrupted.get(node) ?? []),
+        { since, waited: this.#waited(since, time) },
+      ]);
     this.#byNode.delete(node);
     for (const [key, versions] of this.#wanted) {
       this.#release(time, node, key);
@@ -90,10 +95,16 @@ export class CatchUps {
     });
   }
 
-  close(time: Time): void {
+  close({ time, reason }: Pick<Closing, "time" | "reason">): void {
     this.#expireAll(time);
-    for (const { since } of this.#byNode.values()) this.times.addCensored(time - since);
+    const until = reason === "idle" ? Number.POSITIVE_INFINITY : time;
+    for (const { since } of this.#byNode.values()) this.times.addCensored(this.#waited(since, until));
     for (const { waited } of [...this.#interrupted.values()].flat()) this.times.addCensored(waited);
+  }
+
+  /** The length of a catch-up that is unfinished at this time. Extra time counts only until the deadline. */
+  #waited(since: Time, time: Time): Duration {
+    return Math.min(time - since, Math.max(this.endTime - since, this.#deadline));
   }
 
   #waitingFor(key: TrackedKey): Iterable<number> {
@@ -122,7 +133,7 @@ export class CatchUps {
     const took = catchUp.until - catchUp.since;
     // A node that merely outlasted all the data has not caught up.
     if (!catchUp.hasReceived) {
-      if (took > this.#deadline) this.times.addCensored(took);
+      if (took > this.#deadline) this.times.addCensored(this.#waited(catchUp.since, catchUp.until));
       return;
     }
     for (const { since } of [catchUp, ...(this.#interrupted.get(node) ?? [])]) this.times.add(catchUp.until - since);

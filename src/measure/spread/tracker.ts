@@ -100,6 +100,7 @@ export class SpreadTracker {
   ended(time: Time): void {
     this.#endTime = time;
     this.deliveries.endTime = time;
+    this.catchUps.endTime = time;
     for (const { latest } of this.keys.values())
       if (latest && !this.#audience.isHeld(latest)) this.#extinct.add(latest);
   }
@@ -237,7 +238,7 @@ export class SpreadTracker {
 
   /** Settles all that is left. */
   close(closing: Closing): void {
-    this.catchUps.close(closing.time);
+    this.catchUps.close(closing);
     for (const key of this.keys.values()) {
       this.#closeLate(key, this.#nodes, closing);
       for (const version of key.sequences.flatMap(({ open }) => open)) {

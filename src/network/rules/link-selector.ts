@@ -42,6 +42,11 @@ export function incidentTo(hosts: Iterable<number>): LinkSelector {
   };
 }
 
+/** The host that has a queue of `incidentTo` to itself; for any other queue, this pair of those that share it. */
+export function endsOfQueue(key: string, from: number, to: number): number[] {
+  return key === `out ${from}` ? [from] : key === `in ${to}` ? [to] : [from, to];
+}
+
 /**
  * All pairs whose route leads over the link between two sites, in its direction, and in the other one unless it is
  * `oneWay`.

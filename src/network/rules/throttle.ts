@@ -1,12 +1,12 @@
 import type { Scheduler, Timer } from "../../kernel/scheduler.ts";
 import type { Time } from "../../kernel/time.ts";
-import { HostQueue } from "../fabric/host-queue.ts";
+import { HostQueue, type LimitedQueue } from "../fabric/host-queue.ts";
 
 /** The queues of a rule that limits the rate. It keeps their packets, which go on at once when the limit is lifted. */
 export class Throttle {
   readonly #scheduler: Scheduler;
   readonly #rate: number;
-  readonly #queues = new Map<string, HostQueue>();
+  readonly #queues = new Map<string, LimitedQueue & { readonly queue: HostQueue }>();
   /** In the order in which they came. */
   readonly #departures = new Map<() => void, Timer>();
 
@@ -19,14 +19,14 @@ export class Throttle {
     return this.#departures.size === 0;
   }
 
-  get queues(): HostQueue[] {
+  get queues(): LimitedQueue[] {
     return [...this.#queues.values()];
   }
 
-  queue(key: string): HostQueue {
-    const queue = this.#queues.get(key) ?? new HostQueue(this.#rate);
-    this.#queues.set(key, queue);
-    return queue;
+  queue(key: string, ends: () => readonly number[]): HostQueue {
+    const used = this.#queues.get(key) ?? { kind: "degraded", ends: ends(), queue: new HostQueue(this.#rate) };
+    this.#queues.set(key, used);
+    return used.queue;
   }
 
   /** Calls `leave` at `time`, or when the limit is lifted. */
@@ -39,7 +39,7 @@ export class Throttle {
   }
 
   lift(): void {
-    for (const queue of this.#queues.values()) {
+    for (const { queue } of this.#queues.values()) {
       queue.clear(this.#scheduler.now);
       queue.liftedAt = this.#scheduler.now;
     }

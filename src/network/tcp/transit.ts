@@ -155,7 +155,9 @@ export class Transit {
     const { buffer, scheduler } = this.#network;
     const bytes = this.#bytesOf(packet);
     const admitted = buffer === null ? bytes : queue.admit(buffer, scheduler.now, bytes, spread);
-    if (admitted < bytes) notNull(this.recovery).overflowed(packet, bytes - admitted);
+    if (admitted === bytes) return bytes;
+    notNull(this.recovery).overflowed(packet, bytes - admitted);
+    if (this.#link.sendQueue !== null) queue.heldBack(scheduler.now, this.#link.sendQueue);
     return admitted;
   }
 

@@ -36,6 +36,8 @@ const ofSpread = /^(?:dissemination\.|hops\.|bound\.|recovery\.dissemination)/;
 
 const ofDeliveries = /^(?:dissemination\.|catchUp\.|hops\.|bound\.|workload\.overtaken|recovery\.dissemination)/;
 
+const ofExtraTime = new RegExp(`${ofDeliveries.source}|^bytes\\.\\w+Updates?\\b|^steady\\.|^recovery\\.`);
+
 const corrections: readonly Correction[] = [
   {
     since: "0.3.0",
@@ -321,7 +323,7 @@ const corrections: readonly Correction[] = [
   },
   {
     since: "0.7.0",
-    reason: "a run waits for an overdue update as long as it is still spreading",
+    reason: "a run waits for an overdue update",
     changes: ofDeliveries,
     affectsRun: hasMisses,
     affects: ({ measure }) => measure.deadline === undefined,
@@ -433,6 +435,31 @@ const corrections: readonly Correction[] = [
       isAuto(scenario, "cluster.descriptors") &&
       scenario.warmup === undefined &&
       isWideTree(scenario),
+  },
+  {
+    since: "0.8.0",
+    reason: "an update is missed if it does not arrive in the extra time, and is timed until the end or its deadline",
+    changes: ofExtraTime,
+    affectsRun: hasMisses,
+  },
+  {
+    since: "0.8.0",
+    reason: "faults that recur until the end go on in the extra time",
+    changes: ofExtraTime,
+    affects: ({ endlessFaults }) => endlessFaults !== undefined,
+  },
+  {
+    since: "0.8.0",
+    reason: "an overloaded cluster is broken, and its updates are not awaited past their deadline",
+    changes: ofExtraTime,
+    // No rate is steady with a backlog at the end.
+    affectsRun: ({ metrics }) => metrics["steady.needs"] !== 0 && Boolean(metrics["dissemination.late"]),
+  },
+  {
+    since: "0.8.0",
+    reason: "a split that heals in the extra time is connected, and one that lasts has no settling or recovery time",
+    changes: /^(?:connected$|settled\.time|recovery\.(?!bytes))/,
+    affectsRun: ({ metrics }) => metrics.connected === 0,
   },
 ];
 

@@ -37,9 +37,6 @@ const usualSlack = 0.05;
 /** A larger drop in what is published or can be read does not pass, even without proof. */
 export const suspectDrop: number = 2 * usualSlack;
 
-/** A run that ends in the middle of a steady workload leaves a smaller share of its deliveries for afterwards. */
-const manyAfterEnd = 0.2;
-
 /** From this share on, the delivery ratio says little about single updates. */
 const manyOvertaken = 0.1;
 
@@ -118,13 +115,6 @@ const duties: readonly Duty[] = [
   },
   // A cluster that splits after its last update misses nothing, and sends less.
   { metric: "connected", duty: "converged", slack: 0.5, format: () => "live nodes cannot reach each other" },
-  {
-    metric: "dissemination.beforeEnd",
-    duty: "delivered",
-    slack: manyAfterEnd,
-    format: (is) =>
-      `${formatPercent(1 - is)} of its deliveries came after the end, and their bytes are not counted; try a longer duration`,
-  },
 ];
 
 /** The updates of one kind of key or, without a pattern, of all. */
@@ -200,10 +190,6 @@ function gaugeDuties(runs: readonly RunMetrics[], others: readonly RunMetrics[])
     slack: 0,
     format: () => `no node sets the gauge ${gaugeIn(metric)} any more`,
   }));
-}
-
-export function dutySlack(name: string): number {
-  return [...deliveryDuties, ...duties].find(({ metric }) => metric === name)?.slack ?? 0;
 }
 
 /** The duties in which `runs` fell short of `others`, by more than chance explains. */

@@ -1,14 +1,14 @@
 import { scorecardLines } from "../scorecard/layout.ts";
 import { aligned } from "../text-layout.ts";
 import { closingRows } from "./causes.ts";
-import { incidentsOf } from "./incidents.ts";
+import { adviceRows, incidentsOf } from "./incidents.ts";
 import type { Report } from "./report.ts";
 import { type Row, remarkRows, runHeading, verdictLines, warningRows } from "./rows.ts";
 import { runScorecard } from "./run-scorecard.ts";
 
 /**
  * What `run` prints by default: the scorecard, a line for each fault and each expectation, and `where` to read
- * on. If something never happened, its cause comes last. Wrapped at `width` below the heading; ends with a newline.
+ * on. If something never happened, its cause and the remedies come last. Wrapped at `width` below the heading; ends with a newline.
  */
 export function briefSummary(
   report: Report,
@@ -25,7 +25,7 @@ export function briefSummary(
     ...aligned([...remarkRows(report, shownRemarks), ...incidentsOf(report)], width),
     ...verdictLines(report, width),
     ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),
-    ...aligned(closingRows(report), width),
+    ...aligned([...closingRows(report), ...adviceRows(report)], width),
   ];
   return `${lines.join("\n").trimEnd()}\n`;
 }

@@ -1,11 +1,13 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { whyUntimed } from "../../measure/expectation-notes.ts";
+import { allowanceAdvice } from "../health/defect.ts";
 import { closingRows } from "./causes.ts";
 import { formatUnpublished } from "./key-kinds.ts";
 import { formatMembership } from "./membership-words.ts";
 import { formatLag } from "./real-time.ts";
 import type { Report } from "./report.ts";
 import { faultRows, presentRows, type Row, refusalRows, remarkRows, suspicionRows, warningRows } from "./rows.ts";
+import { sideOf } from "./run-scorecard.ts";
 import { formatConflicts, formatDeliveries, rateWarnings, undecidedIn } from "./unfinished.ts";
 
 /** The faults, and whatever else went wrong that the scorecard has no row for. None for a healthy run. */
@@ -45,5 +47,14 @@ export function noticeRows(report: Report): Row[] {
     ...remarkRows(report),
     ...incidentsOf(report).filter(([label]) => label !== "fault" && label !== "real time"),
     ...closingRows(report).map(([label, text]): Row => [label, text.replace(/\.$/, "")]),
+    ...adviceRows(report),
   ];
+}
+
+/** The remedies for an overload, or for missed updates in a cluster that is not split, unless `expect` allows them. */
+export function adviceRows(report: Report): Row[] {
+  const { defects = [] } = report.interrupted?.isCutShort ? {} : sideOf(report);
+  const has = (name: string) => defects.some(({ metric, isIdle }) => metric === name && !isIdle);
+  const hasRemedy = has("overloaded") || (has("dissemination.delivered") && !has("recovery.split"));
+  return hasRemedy ? [["advice", allowanceAdvice(defects)]] : [];
 }

@@ -86,8 +86,8 @@ export function formatSaturation(saturation: Saturation, scenario: ReportedScena
   const others = count > 1 ? ` (the worst of ${formatCount(count)})` : "";
   const queued = atEnd && queuedBytes > 0 ? `; ${formatBytes(queuedBytes)} still queued` : "";
   const passing =
-    busyShare < maxBusyShare ? `was overloaded for ${formatDuration(busyFor)}` : `is ${formatPercent(busyShare)} busy`;
-  return `${nameOfSaturated(saturation, scenario)} ${atEnd ? "is overloaded" : passing}${others}${queued}`;
+    busyShare < maxBusyShare ? `had a backlog for ${formatDuration(busyFor)}` : `is ${formatPercent(busyShare)} busy`;
+  return `${nameOfSaturated(saturation, scenario)} ${atEnd ? "ends with a backlog" : passing}${others}${queued}`;
 }
 
 export function formatQueueing(queueing: Queueing, scenario: ReportedScenario): string {
@@ -106,7 +106,12 @@ export function nameOfSaturated(
   { kind, ends }: Pick<Saturation, "kind" | "ends">,
   { network, groupHosts, faults }: ReportedScenario,
 ): string {
-  if (kind === "degraded") return "a degraded link (`rate` in `faults`)";
+  if (kind === "degraded") {
+    const [from, to] = ends;
+    const which = to === undefined ? `of node ${from}` : `from node ${from} to node ${to}`;
+    // Reports before 0.8.0 do not say which.
+    return `${from === undefined ? "a degraded link" : `the degraded link ${which}`} (\`rate\` in \`faults\`)`;
+  }
   if (kind === "link")
     return `the link from ${ends.map((site) => network.sites[site]).join(" to ")} (\`network.links\` or \`network.sites\`)`;
   const settings = [

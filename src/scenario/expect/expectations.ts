@@ -142,7 +142,8 @@ function checkBounds(
   if (share !== undefined && min !== undefined) wrong("min", 'expected only "max" beside "share"');
   if (min === 0 && always && name !== mayBeNegative && !waivable.includes(name))
     wrong("min", "expected more than 0, which no run can be below");
-  if (max !== undefined && max >= 1 && unit === "share" && always)
+  // For `overloaded`, that limit is how a scenario allows it.
+  if (max !== undefined && max >= 1 && unit === "share" && always && name !== "overloaded")
     wrong("max", "expected less than 100 %, which no run can be above");
   if (max !== undefined && max < 1 && isOf(name, "hops"))
     wrong("max", "expected at least 1: no info arrives over fewer hops");

@@ -183,10 +183,8 @@ describe("after the end", () => {
     [111, {}, false, { missed: 1 }],
     [30, { isIdle: true }, false, { missed: 1 }],
     [30, { obstacle: "too long" }, false, { underWay: 1, obstacle: "too long" }],
-    [30, { faultsOverSince: 10 }, false],
-    [30, { faultsOverSince: 11 }, true],
   ])("a delivery across a partition at %i with %j is awaited: %s", ([time, moment, waits, account]) => {
-    const { publish, probe, isWaiting } = tracking(2, { reach: { partitioned: () => () => true } });
+    const { publish, probe, isWaiting } = tracking(2);
     const deliver = publish(10);
     probe.ended(20);
     expect([isWaiting(time, moment), isWaiting(time)]).toEqual([waits, waits]);
@@ -194,6 +192,17 @@ describe("after the end", () => {
     deliver(time, 2);
     probe.nodeDown(time, 2);
     expect(probe.measurement().account).toMatchObject({ closedAt: time, done: 0, excused: 0, ...account });
+  });
+
+  test.for([
+    [{}, true],
+    [{ deadlines: { isStrict: true } }, false],
+    [{ saturation: { isOverloaded: () => true } }, false],
+  ])("a delivery that has a path is awaited beyond its deadline with %o: %s", ([options, waits]) => {
+    const { publish, probe, isWaiting } = tracking(2, { paths: { isBarred: () => false }, ...options });
+    publish(10);
+    probe.ended(20);
+    expect([isWaiting(110), isWaiting(111)]).toEqual([true, waits]);
   });
 
   test("new versions, keys and nodes are owed nothing, but may deliver what is", () => {
@@ -205,7 +214,7 @@ describe("after the end", () => {
     probe.nodeUp(21, 5);
     publish(22, { key: "new" });
     publish(23)(24, 4);
-    expect(isWaiting(25, { faultsOverSince: 0 })).toBe(true);
+    expect(isWaiting(25)).toBe(true);
     probe.nodeDown(26, 2);
     expect([isWaiting(27), probe.samples().deliveredBytes, spreads, probe.hops()]).toEqual([false, 0, [], [0]]);
     expect(probe.measurement()).toMatchObject({

@@ -23,16 +23,14 @@ export function tracking(
     wallTime: (_, time) => time,
     keys: { isUsers, isMeasured: isUsers, selection, kindOf: String, prefixOf: groupOf },
     closing: (time, reason) => ({ time, reason, isCutOff: () => false, isSaturated: false, ...closing }),
-    reach: { partitioned: () => () => false },
+    paths: { isBarred: () => true },
+    saturation: { isOverloaded: () => false },
     evidence: { of: () => ({}), faultsAgainst: () => [] },
-    forecast: { create: () => () => new Set(), awaitingRestart: () => [] },
-    faults: { isDownForGood: () => false },
     isColdStart: (time) => time === 0,
     ...more,
   });
   start(probe, up);
-  const isWaiting = (time: number, moment = {}) =>
-    probe.isWaiting({ time, isIdle: false, obstacle: null, faultsOverSince: null, ...moment });
+  const isWaiting = (time: number, moment = {}) => probe.isWaiting({ time, isIdle: false, obstacle: null, ...moment });
   const end = (time: number) => {
     probe.ended(time);
     return probe.measurement();

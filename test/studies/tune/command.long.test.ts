@@ -122,7 +122,7 @@ describe("tune", () => {
     );
   });
 
-  test("does not save bytes by leaving versions under way when the run ends", async () => {
+  test("does not save bytes by losing a late update, and warns of bytes that fall after the end", async () => {
     const late = "workload=[{ key: k, size: 8 B, from: 1, at: 2.5 s }]";
     const kept = await tuned(starFolder("tune: { protocol.options.reach: [1, 2] }"), ...least, "--set", late);
     expect(kept).toMatchObject({
@@ -130,13 +130,10 @@ describe("tune", () => {
       candidates: [{}, { safeguards: ["dissemination.delivered"] }],
     });
     const block = "tune: { protocol.options.delay: [700 ms] }";
-    const none = await tuned(starFolder(block), ...least, "--set", late, "--set", "protocol.options.delay=600 ms");
-    expect(none).toMatchObject({ code: 1, outcome: "infeasible" });
-    // A limit on time allows some, with a warning.
     const steady = "workload=[{ key: k, size: 8 B, from: 1, at: 200 ms, every: 200 ms }]";
     const limited = starFolder(`${block}\nexpect: { dissemination.t100: { max: 1 s } }`);
     expect((await tuned(limited, ...least, "--set", steady)).recommended[0].warnings[0]).toMatch(
-      / 2\d\S* % of its deliveries came after the end/,
+      /^2\d\S* % of its deliveries came after the end/,
     );
   });
 

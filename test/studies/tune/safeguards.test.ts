@@ -3,11 +3,11 @@ import { judgeSafeguards } from "../../../src/studies/tune/plan/safeguards.ts";
 import { scenarioOf } from "../../measure/support.ts";
 import { runsOf } from "../../report/gate/support.ts";
 
-const [falseDeaths, beforeEnd] = ["membership.falseDeaths", "dissemination.beforeEnd"];
+const falseDeaths = "membership.falseDeaths";
 const workload = [{ key: "k", from: 1, at: "1 s", size: "1 B" }];
 
-function judged(metric: string, values: number[], usual: number[], limits = {}) {
-  const scenario = scenarioOf({ duration: "5 s", cluster: { nodes: 2 }, workload, expect: limits });
+function judged(metric: string, values: number[], usual: number[]) {
+  const scenario = scenarioOf({ duration: "5 s", cluster: { nodes: 2 }, workload });
   return judgeSafeguards(scenario, runsOf({ [metric]: values }), runsOf({ [metric]: usual }));
 }
 
@@ -17,8 +17,6 @@ test.each([
   ["membership.share", 1, 0.9991, 0.9989],
   ["membership.share", 0.9, 0.891, 0.889],
   ["gauges.converged", 1, 1, 0.9999],
-  [beforeEnd, 1, 0.951, 0.949],
-  [beforeEnd, 0, 0.001, 0],
 ])("where %s is now %d, a candidate may have %d but not %d", (metric, usual, allowed, refused) => {
   expect([allowed, refused].map((value) => judged(metric, [value], [usual])[0].met)).toEqual([true, false]);
 });
@@ -30,12 +28,4 @@ test.each([
   [45, { met: false, isRefuted: true }],
 ])("%i false deaths are held against the first seed's 10, and refute only beyond all seeds' 40", (count, verdict) => {
   expect(judged(falseDeaths, [count], [10, 30])).toMatchObject([verdict]);
-});
-
-test.each([
-  [{}, []],
-  [{ keys: "k" }, [beforeEnd]],
-])("a limit on the time of %j leaves the safeguards %j", (scope, subjects) => {
-  const limits = { "dissemination.t99.p50": { max: "1 s", ...scope } };
-  expect(judged(beforeEnd, [0.5], [1], limits).map(({ subject }) => subject)).toEqual(subjects);
 });

@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { writeJson } from "../../../report/json.ts";
+import type { TrialQuestion } from "../../../runner/explain.ts";
 import { engineVersion } from "../../../runner/jobs/engine-version.ts";
 import type { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
 import type { Simulator } from "../../../runner/simulator.ts";
@@ -9,10 +10,9 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import type { FinishedTrial } from "./trial-journal.ts";
 
 /** One run to try. */
-export interface TrialJob {
+export interface TrialJob extends Omit<TrialQuestion, "about"> {
   readonly scenario: Scenario;
   readonly seed: number;
-  readonly wire: "counted" | "encoded";
 }
 
 /** Runs scenarios, and remembers in a journal what came of them. */
@@ -31,11 +31,11 @@ export function createTrials(options: {
   readonly onDone: () => void;
 }): Trials {
   const { simulator, width, finished, journal, onDone } = options;
-  const tryOne = async ({ scenario, seed, wire }: TrialJob): Promise<Trial> => {
-    const key = keyOf({ scenario, seed, wire });
+  const tryOne = async ({ scenario, seed, ...question }: TrialJob): Promise<Trial> => {
+    const key = keyOf({ scenario, seed, ...question });
     const known = finished?.read(key);
     if (known != null) return known.trial;
-    const trial = await simulator.explain({ scenario, seed, question: { about: "trial", wire } }, () => {});
+    const trial = await simulator.explain({ scenario, seed, question: { about: "trial", ...question } }, () => {});
     await journal.append({ key, trial });
     return trial;
   };
@@ -56,8 +56,8 @@ export function createTrials(options: {
 }
 
 /** Equal for equal runs. Unlike the runs of sweeps, these depend on what the scenario expects. */
-function keyOf({ scenario, seed, wire }: TrialJob): string {
+function keyOf({ scenario, seed, wire, seeksFailure = false }: TrialJob): string {
   const settings = runSettings(scenario, ...shownInResults, "expect", "tolerances", "gate");
-  const text = `${engineVersion()}\n${writeJson(settings)}\n${seed} ${wire}\n`;
+  const text = `${engineVersion()}\n${writeJson(settings)}\n${seed} ${wire} ${seeksFailure}\n`;
   return createHash("sha256").update(text).digest("hex").slice(0, 32);
 }

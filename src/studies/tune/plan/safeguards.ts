@@ -4,7 +4,7 @@ import { allowanceAdvice, defectsOf } from "../../../report/health/defect.ts";
 import { percentDown } from "../../../report/run/tally.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
-import { isOf, traitsOf } from "../../../scenario/metrics/catalog.ts";
+import { isOf } from "../../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { far, type Judged, logRatio, meanIn } from "./requirements.ts";
@@ -35,29 +35,26 @@ function isGeneral({ scope }: Expectation): boolean {
 
 function safeguardsOf({ expect }: Scenario): Safeguard[] {
   const general = expect.filter(isGeneral);
-  const limitsTimes = general.some(({ metric }) => traitsOf(metric).reach !== undefined);
   const replaceable = [
-    share("membership.share", 0.001, 1),
-    share("gauges.converged", 0, 1),
+    share("membership.share", 0.001),
+    share("gauges.converged", 0),
     count("membership.falseDeaths"),
     count("detection.undetected"),
-    // Bytes after the end of the run are not counted, so mere slowness would look like a saving.
-    ...(limitsTimes ? [] : [share("dissemination.beforeEnd", 0.05, 0.9999)]),
   ];
   return replaceable.filter(({ subject }) => !general.some(({ metric }) => metric === subject));
 }
 
 const unlessExpected = "required unless expect has a limit for it";
 
-/** A safeguard for a metric that should be 100 %. A loss of `least` is always allowed, and one above `most` never. */
-function share(metric: string, least: number, most: number): Safeguard {
+/** A safeguard for a metric that should be 100 %. A loss of `least` is always allowed. */
+function share(metric: string, least: number): Safeguard {
   return {
     subject: metric,
     lossIn(runs) {
       const mean = meanIn(runs, metric);
       return mean === null ? null : 1 - mean;
     },
-    allowed: (usual) => Math.min(Math.max(least, noise * usual), most),
+    allowed: (usual) => Math.min(Math.max(least, noise * usual), 1),
     unit: 0.001,
     finding: (loss, allowed) => `${percentDown(1 - loss)}, at least ${percentDown(1 - allowed)} ${unlessExpected}`,
   };
@@ -76,10 +73,11 @@ function count(metric: string): Safeguard {
 export function judgeHealth(scenario: Scenario, runs: readonly SweepRun[]): Judged[] {
   const defects = defectsOf(runs, scenario);
   const severity = Math.max(...defects.map((defect) => defect.severity));
-  return defects.slice(0, 1).map(({ metric, words }) => ({
+  const causeIn = (worst: number | undefined) => runs.find(({ seed }) => seed === worst)?.causes?.slice(0, 1) ?? [];
+  return defects.slice(0, 1).map(({ metric, words, seeds }) => ({
     subject: metric,
     met: false,
-    finding: `${words}; ${allowanceAdvice(defects)}`,
+    finding: `${[words, ...causeIn(seeds[0])].join(": ")}; ${allowanceAdvice(defects)}`,
     // Settings that lose little lead the search towards those that lose nothing.
     excess: severity < 1 ? logRatio(1000 * severity, 0) / 3 : far,
     isRefuted: true,

@@ -1,3 +1,5 @@
+import { formatPercent } from "../../../kernel/units.ts";
+import { usualThreshold } from "../../../measure/significance.ts";
 import { formatDeliveryGap, gapOf } from "../../../report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { countOf } from "../../../report/format.ts";
@@ -47,12 +49,21 @@ export function warningsOn(
     ...lapsesOf(runs, usual).map(
       (lapse) => `compared with the present settings, the cluster ${formatDeliveryGap(gapOf(lapse))}`,
     ),
+    ...uncountedBytes(runs, usual),
     ...untested,
     ...(objectives.some(({ metric }) => isUnsteady(runs, metric.name) || isUnsteady(usual, metric.name))
       ? [notSteady]
       : []),
     ...(scenario.cluster.descriptors ? lostMembers(runs, usual) : []),
   ];
+}
+
+/** Totals and rates end with the run, so mere slowness looks like a saving. */
+function uncountedBytes(runs: readonly SweepRun[], usual: readonly SweepRun[]): string[] {
+  const [late = 0, before = 0] = [runs, usual].map((side) => 1 - (meanIn(side, "dissemination.beforeEnd") ?? 1));
+  return late > before + usualThreshold
+    ? [`${formatPercent(late)} of its deliveries came after the end, and totals and rates leave out their bytes`]
+    : [];
 }
 
 function lostMembers(runs: readonly SweepRun[], usual: readonly SweepRun[]): string[] {

@@ -1,5 +1,6 @@
-// Holds the account of deliveries against a plain log of what the nodes stored, in a run that is ten times as long.
+// Holds the extra time, and the verdicts that it leads to, against plain logs of a longer run.
 import { expect, test } from "vitest";
+import { runMetrics } from "../../src/measure/metric-values.ts";
 import { scenarioOfSeed } from "../../src/scenario/overlay/of-seed.ts";
 import type { Probe } from "../../src/simulation/trace.ts";
 import fc, { cases } from "../property.ts";
@@ -95,30 +96,31 @@ const worlds = between(6, 20).chain((nodes) =>
   }),
 );
 
-/** When each node stored which value, and when it started and lost its memory. It goes on beyond the end. */
+/** Everything that happens, one line for each event. It never keeps a run going. */
 function plainLog() {
+  const lines: { time: number; text: string }[] = [];
   const stored: { time: number; node: number; key: string; value: number; isOwn: boolean }[] = [];
-  const down: { time: number; node: number }[] = [];
-  const up: typeof down = [];
+  const note = (time: number, ...words: unknown[]) => void lines.push({ time, text: `${time} ${words.join(" ")}` });
+  const log = { lines, stored, lastLook: 0 };
   const probe: Probe = {
-    stored: (time, node, { key, record, peerId }) =>
-      stored.push({ time, node, key, value: Number(record.time), isOwn: peerId === 0 }),
-    nodeUp: (time, node) => up.push({ time, node }),
-    nodeDown: (time, node) => down.push({ time, node }),
-    isWaiting: () => false,
+    borrowsMessages: true,
+    stored(time, node, { key, record, peerId }) {
+      stored.push({ time, node, key, value: Number(record.time), isOwn: peerId === 0 });
+      note(time, node, "stores", key, record.time, "from", peerId);
+    },
+    messageSent: (time, node, { length }, to) => note(time, node, "sends", length, "to", to),
+    messageReceived: (time, node, { length }, from) => note(time, node, "receives", length, "from", from),
+    connection: (time, node, { type }) => note(time, node, type),
+    viewChanged: (time, node, peer, state) => note(time, node, "sees", peer, state),
+    nodeUp: (time, node) => note(time, node, "up"),
+    nodeDown: (time, node) => note(time, node, "down"),
+    fault: (time, effect, isActive) => note(time, JSON.stringify(effect), isActive),
+    isWaiting({ time }) {
+      log.lastLook = time;
+      return false;
+    },
   };
-  /** Whether the node holds this value or a newer one at that time. */
-  const holds = (node: number, { key, value }: (typeof stored)[number], time: number) => {
-    const born = down.findLast((one) => one.node === node && one.time <= time)?.time ?? 0;
-    const isIt = (one) => one.node === node && one.key === key && one.value >= value;
-    return stored.some((one) => isIt(one) && one.time >= born && one.time <= time);
-  };
-  /** Whether the node was down at that time, or went down later. */
-  const isAwayFrom = (time: number, node: number) => {
-    const last = (log: typeof down) => log.findLast((one) => one.node === node)?.time ?? -1;
-    return last(up) >= time || last(down) > last(up);
-  };
-  return { probe, stored, holds, isAwayFrom };
+  return Object.assign(log, { probe });
 }
 
 function scenarioFor(fields: object, length: number, seed: number) {
@@ -187,94 +189,81 @@ const rareGaps = {
   workload: [{ key: "a", from: 13, at: "7.5 s", size: "50 B", every: "40 s" }],
 };
 
-test("what a run calls lost has not arrived in a run ten times as long, and what has arrived is not lost", () => {
-  const seen = { lost: 0, late: 0 };
+const examples = [[dialledLate], [alwaysCutOff], [forgotten], [rareGaps]];
+
+test("extra time equals a longer run, event for event, while it lasts", () => {
+  let waited = 0;
   const property = fc.property(worlds, ({ seed, ...fields }) => {
     const [scenario, short, long] = [scenarioFor(fields, seconds, seed), plainLog(), plainLog()];
+    run(scenario, { seed, probes: [...measure(scenario).probes, short.probe] });
+    run(scenarioFor(fields, Math.ceil(short.lastLook / s) + seconds, seed), { seed, probes: [long.probe] });
+    // A limit on events can end the extra time in the middle of an instant.
+    const [seen, expected] = [short, long].map(({ lines }) => lines.filter(({ time }) => time < short.lastLook));
+    const first = expected.findIndex(({ text }, index) => text !== seen[index]?.text);
+    expect(first < 0 ? [] : seen.slice(first, first + 4)).toEqual(first < 0 ? [] : expected.slice(first, first + 4));
+    expect(seen.length).toBe(expected.length);
+    waited += Number(short.lastLook > 2 * seconds * s);
+  });
+  fc.assert(property, { numRuns: cases(1200) + examples.length, examples });
+  expect(waited).toBeGreaterThan(10);
+});
+
+test("a key is missed only if a node never got one of its updates, and is delivered only if all that stayed up did", () => {
+  const seen = { lost: 0, late: 0 };
+  const property = fc.property(worlds, ({ seed, ...fields }) => {
+    const [scenario, log] = [scenarioFor(fields, seconds, seed), plainLog()];
     const measuring = measure(scenario);
-    run(scenario, { seed, probes: [...measuring.probes, short.probe] });
+    run(scenario, { seed, probes: [...measuring.probes, log.probe] });
     const { account, byKey } = measuring.measurements().dissemination;
-    const lost = byKey.filter(({ deliveries }) => deliveries.missed > 0).map(({ key }) => key);
     seen.late += Number(account.late > 0);
-    if (lost.length === 0) return;
-    seen.lost++;
-    run(scenarioFor(fields, 10 * seconds, seed), { seed, probes: [long.probe] });
-    const nodes = ids(fields.cluster.nodes);
-    for (const key of lost) {
-      const updates = short.stored.filter((one) => one.key === key && one.isOwn && one.time < seconds * s);
-      const lacks = (log, time: number) =>
-        updates.flatMap((update) =>
-          nodes.flatMap((node) =>
-            node === update.node || log.holds(node, update, time) ? [] : `${node} ${update.value}`,
-          ),
-        );
-      const [then, inTheEnd] = [lacks(short, account.closedAt), lacks(long, 10 * seconds * s)];
-      const neverGot = (update, node: number) =>
-        !short.stored.some((one) => one.node === node && one.key === key && one.value >= update.value);
-      expect(
-        updates.some((update) => nodes.some((node) => neverGot(update, node))),
-        `who never got ${key}`,
-      ).toBe(true);
-      // A node that churn has taken away at the end lacks every update, without having lost any.
-      const isPresent = (one: string) => !short.isAwayFrom(seconds * s, Number.parseInt(one, 10));
-      const later = account.underWay > 0 ? [] : then.filter((one) => !inTheEnd.includes(one) && isPresent(one));
-      expect(inTheEnd, `who lacks ${key}`).not.toEqual([]);
-      expect(later, `who got ${key} later`).toEqual([]);
+    seen.lost += Number(account.missed > 0);
+    const stayedUp = (node: number) => !log.lines.some(({ text }) => text.endsWith(` ${node} down`));
+    for (const { key, deliveries } of byKey) {
+      const stored = log.stored.filter((one) => one.key === key && one.time <= account.closedAt);
+      const last = stored.findLast(({ isOwn, time }) => isOwn && time < seconds * s);
+      const lacking = ids(fields.cluster.nodes).filter(
+        (node) => last && !stored.some((one) => one.node === node && one.value >= last.value),
+      );
+      if (deliveries.missed > 0) expect(lacking, `who never got ${key}`).not.toEqual([]);
+      else if (account.underWay === 0) expect(lacking.filter(stayedUp), `who never got ${key}`).toEqual([]);
     }
   });
-  const examples = [[dialledLate], [alwaysCutOff], [forgotten], [rareGaps]];
   fc.assert(property, { numRuns: cases(1200) + examples.length, examples });
   expect(Math.min(seen.lost, seen.late)).toBeGreaterThan(10);
 });
 
-test("when the wait ends undecided, only a node that will not restart has lost its updates", () => {
-  const { seed, ...fields } = alwaysCutOff;
-  const accountWith = (crash: object) => {
-    const scenario = scenarioFor({ ...fields, faults: [fields.faults[0], crash] }, seconds, seed);
-    const { probes, measurements } = measure(scenario);
-    run(scenario, { seed, probes });
-    return measurements().dissemination.account;
-  };
-  const looping = accountWith({ crash: 8, at: "10 s", restart: "4990 ms", every: "5 s" });
-  expect(looping.underWay).toBeGreaterThan(0);
-  expect(looping.misses).toEqual([]);
-  const dead = accountWith({ crash: 8, at: "10 s" });
-  expect(dead.underWay).toBeGreaterThan(0);
-  expect(dead.misses).toMatchObject([{ reason: "cutOff", node: 8 }]);
-});
-
-test("under endless churn, a key that is called lost never reaches some node in a run ten times as long", () => {
-  const seen = { split: 0, whole: 0 };
-  const churning = fc.record({
-    seed: between(1, 1000),
-    preset: fc.constantFrom("memberlist-lan", "memberlist-lan", "consul-lan", "cockroach-25.4"),
-    nodes: between(3, 6),
-    every: between(5, 20),
-    down: between(6, 45),
-  });
-  const property = fc.property(churning, ({ seed, preset, nodes, every, down }) => {
-    const fields = {
-      protocol: { preset },
-      cluster: { nodes },
-      workload: ids(nodes).map((from) => ({ key: "abcdef"[from - 1], from, every: "5 s", size: "50 B" })),
-      faults: [{ churn: { every: `${every} s`, down: `${down} s` } }],
+test("a longer wait in vain changes no metric but the cost of an update, whose copies go on counting", () => {
+  let compared = 0;
+  const property = fc.property(worlds, ({ seed, ...fields }) => {
+    const scenario = scenarioFor(fields, seconds, seed);
+    /** Ends the wait for everybody at this time, as the limit on work would. */
+    const givingUpAt = (last: number) => {
+      const { probes, measurements } = measure(scenario);
+      const impatient = (probe: Probe): Probe => {
+        const isWaiting = probe.isWaiting?.bind(probe);
+        const giveUp = { obstacle: "", hasGivenUp: true } as const;
+        const ask: Probe["isWaiting"] = (moment) => isWaiting(moment.time < last ? moment : { ...moment, ...giveUp });
+        return isWaiting ? Object.assign(probe, { isWaiting: ask }) : probe;
+      };
+      run(scenario, { seed, probes: probes.map(impatient) });
+      return measurements();
     };
-    const [scenario, long] = [scenarioFor(fields, 80, seed), plainLog()];
-    const { probes, measurements } = measure(scenario);
-    run(scenario, { seed, probes });
-    const { dissemination, lastingSplit } = measurements();
-    seen[lastingSplit ? "split" : "whole"]++;
-    if (dissemination.account.missed === 0) return;
-    run(scenarioFor(fields, 800, seed), { seed, probes: [long.probe] });
-    for (const { key } of dissemination.byKey.filter(({ deliveries }) => deliveries.missed > 0)) {
-      const ofKey = long.stored.filter((one) => one.key === key);
-      const last = ofKey.findLast(({ isOwn, time }) => isOwn && time <= 80 * s);
-      const reached = new Set(ofKey.filter(({ value }) => value >= last.value).map(({ node }) => node));
-      expect(reached.size, `nodes that got ${key}`).toBeLessThan(nodes);
-    }
+    const [short, long] = [givingUpAt(120 * s), givingUpAt(Number.POSITIVE_INFINITY)];
+    const unmade = ({ dissemination: { account } }) => account.missed + account.underWay;
+    expect(unmade(long)).toBeLessThanOrEqual(unmade(short));
+    const outcome = ({ dissemination: { account }, lastingSplit }) =>
+      [account.owed, account.done, account.missed, account.underWay, lastingSplit > 0].join();
+    if (outcome(short) !== outcome(long) || !(long.dissemination.account.closedAt > 130 * s)) return;
+    compared++;
+    const [before, after] = [short, long].map((measurements) => {
+      const { metrics, censored = [] } = runMetrics(measurements);
+      const names = Object.keys(metrics).filter((name) => !/^bytes\..*Updates?$/.test(name));
+      return Object.fromEntries(names.map((name) => [name, `${censored.includes(name) ? ">" : ""}${metrics[name]}`]));
+    });
+    expect(before).toEqual(after);
   });
-  fc.assert(property, { numRuns: cases(600) });
-  expect(Math.min(seen.split, seen.whole)).toBeGreaterThan(3);
+  fc.assert(property, { numRuns: cases(1200) });
+  expect(compared).toBeGreaterThan(5);
 });
 
 /** One side still knows the other, but no push/pull picks a peer there for two and a half minutes. */
