@@ -40,9 +40,9 @@ export function distinctCauses(causes: readonly string[]): string[] {
   return causes.filter((cause) => !seen.has(kindOf(cause)) && seen.add(kindOf(cause)));
 }
 
-/** Causes are of one kind if they end in the same setting, or else differ only in their numbers and keys. */
+/** Causes are of one kind if they say the same of their last setting, or else differ only in their numbers and keys. */
 function kindOf(cause: string): string {
-  return (cause.match(/`[^`]+`/g)?.at(-1) ?? cause).replace(/"[^"]*"|s? \d[\d.,– ]*(?:[mµn]?s\b|min\b)?/g, "");
+  return (/`[^`]+`[^`]*$/.exec(cause)?.[0] ?? cause).replace(/"[^"]*"|s? \d[\d.,– ]*(?:[mµn]?s\b|min\b)?/g, "");
 }
 
 function formatNames(names: readonly string[]): string {

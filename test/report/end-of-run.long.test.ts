@@ -56,6 +56,18 @@ describe("an overloaded hub", () => {
     expect(found.text).not.toMatch(/longer/);
   });
 
+  test("is not likened to a point of a sweep whose link is only busy", async () => {
+    const { text } = await said(
+      { ...hub, sweep: { "network.host.up": ["3.8 Mbit/s", "2 Mbit/s"] } },
+      `sweep ${plainly}`,
+    );
+    expect([/was saturated/.test(text), /cannot keep up/.test(text), /Similarly/.test(text)]).toEqual([
+      true,
+      true,
+      false,
+    ]);
+  });
+
   test("fails assertScenario", async () => {
     const error = await assertScenario({ name: "hub", ...hub }).catch((thrown) => thrown);
     expect(error.message.replace(/\s+/g, " ")).toContain(uplink);
@@ -168,7 +180,9 @@ describe("a broadcast that a restarting node misses", () => {
     async (command) => {
       const { text } = await said({ ...restart, sweep: { "cluster.nodes": [16, 17] } }, command);
       expect(text).toMatch(/did not reach every node within \d+ min( \d+ s)? after the end/);
-      expect(text).toMatch(/try a longer `duration` or, if that is intended, add `expect: \{ dissemination.delivered/);
+      expect(text).toMatch(
+        /add `expect: \{ dissemination.delivered.*`; if the cluster is only slow, try a longer `duration`/,
+      );
     },
   );
 

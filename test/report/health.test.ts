@@ -70,7 +70,7 @@ test.each([
 ])("%s is broken, until the advised line is pasted", { tags: "slow" }, (_, fields, metric) => {
   const defects = defectsIn(reportOf(fields));
   expect(defects.map(({ metric }) => metric)).toContain(metric);
-  const allowed = reportOf({ ...fields, ...parse(allowanceAdvice(defects).split("`").at(-2)) });
+  const allowed = reportOf({ ...fields, ...parse(allowanceAdvice(defects).split("`")[1]) });
   expect([defectsIn(allowed), allowed.verdicts.filter(({ met }) => !met)]).toEqual([[], []]);
 });
 

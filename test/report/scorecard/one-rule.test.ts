@@ -74,7 +74,7 @@ test.each([
     "delivered less",
     { savings: false, tune: false },
   ],
-  [{ overloaded: 1 }, "was overloaded", { savings: false, tune: false }],
+  [{ overloaded: 1 }, "fell behind", { savings: false, tune: false }],
   [{ "membership.share": 0.5 }, "knew fewer members", { savings: false, tune: false }],
   [{ connected: 0 }, "ended split", { savings: false, tune: false }],
   [{ "membership.falseDeaths": 9 }, "had false deaths", { savings: false, tune: false }],
