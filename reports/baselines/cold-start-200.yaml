@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update --allow-code
+# Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update
 format: gossipsim-baseline/5
 scenario: cold-start-200
 settings: "37777ed4"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "ff478725", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [1075075987]
   dissemination.t99.p99: [1193375914]
   dissemination.t99.max: [1204800399]
+  dissemination.t99.iqm: [767188983.827201]
   dissemination.t99.9.mean: [681692984.3442838]
   dissemination.t99.9.p50: [802828668]
   dissemination.t99.9.p90: [1086694264]
@@ -127,6 +128,13 @@ metrics:
   wire.handshake: [1747857]
   wire.heartbeat: [0]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [1138239762.8735602]
+  steady.backgroundWirePerSecond: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +148,7 @@ metrics:
   steady.bytesPerSecondPerNode: [null]
   steady.crossSiteBytesPerSecond: [null]
   steady.crossSiteWirePerSecond: [null]
+  steady.busiestNodeWirePerSecond: [null]
   steady.messagesPerSecond: [null]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
@@ -201,6 +210,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.4359937582128778]
   infos.perNodeAndUpdate: [2.927106603153745]
   workload.updates: [null]
@@ -215,7 +225,10 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
-  connected: [0]
+  recovery.split: [0]
+  connected: [1]
+  overloaded: [0]
+  running: [200]
   overlay.edges: [929]
   overlay.diameter: [null]
   overlay.degree.max: [12]
@@ -250,4 +263,4 @@ metrics:
   infos.sent.system-db: [199]
 runs:
   - { seed: 1, fingerprint: "f92c2cd0435ec559", events: 2675524, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99yNPCrooSU8T1GZb8j-nNVhi9GFYSYMBhsqNWk9ue6XuYLKX3DzXLQxwq6gk1SfpLFAx8giNNkIZlIMg5k-uiEtBiLw4WSrBfFN7cTC-3ORtoS_9oxAtY9L1-8Kcq3-g2aF0u191zr15onhh45SXWFUxIsUKKMAFKCKHRvn0PLlY2agO_YksW3m66L2hiUIR-D-At9EShBuUSNg-BPcUvJqB1uBn1UIS8rIHSL87s0DRjpyyjAbuJZx5mTrzyj_E44PD6hK4S4OjbfaeFziZkFKje5JguSW_4f1pHf_7ilAX4PsaNtsiyq49jPGJvViXOmhRAWg_fKosPekxb020bfIJi75bBHY5AVTRpsAxLcweHS79q7P8EZM1KA5d8WhmjoI6ZVVHOHuboTK5XpVk-uL2-L6cBOFpEZvGUIPwAxAL-1kyMPHPuJ15cwKChjzecDPbTyk2UmrYrz8RCvBODJLqDYnhb0P-sWeh08A7gIRPTFUqkexBVfQ4SDwNtzz7df348kh_seN_-HVEJjCEpY4yckf9CMjngdd1G5v9Dll6rv72ds9uSsI53hK7Z-KfCeUa0-IIUq9h8jixG1lKye-2tZ6AfaOIqyYkom9WNN_Cb9VrGWuoS8GWuvQzC" }
-digest: "6cb0c522"
+digest: "6c3831df"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update --allow-code
+# Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update
 format: gossipsim-baseline/5
 scenario: cold-start-400
 settings: "f6fd5db8"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "674780a1", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [2128589930]
   dissemination.t99.p99: [2331147188]
   dissemination.t99.max: [2358481542]
+  dissemination.t99.iqm: [1371105456.0854304]
   dissemination.t99.9.mean: [1349163441.290861]
   dissemination.t99.9.p50: [1408418189]
   dissemination.t99.9.p90: [2153085184]
@@ -127,6 +128,13 @@ metrics:
   wire.handshake: [4473204]
   wire.heartbeat: [0]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [4809965860.307928]
+  steady.backgroundWirePerSecond: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +148,7 @@ metrics:
   steady.bytesPerSecondPerNode: [17653190.155]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [30289305.68006574]
   steady.messagesPerSecond: [1488778]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [null]
@@ -201,6 +210,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.464133940397351]
   infos.perNodeAndUpdate: [4.011321688741722]
   workload.updates: [null]
@@ -215,7 +225,10 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
-  connected: [0]
+  recovery.split: [0]
+  connected: [1]
+  overloaded: [0]
+  running: [400]
   overlay.edges: [2599]
   overlay.diameter: [null]
   overlay.degree.max: [16]
@@ -250,4 +263,4 @@ metrics:
   infos.sent.system-db: [399]
 runs:
   - { seed: 1, fingerprint: "73e1d1853af68a2c", events: 15639376, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99jmNv2KmRLOg_f3bTykPbqlvJy5SKBxpl7sZ2Ixr8sKlZeGslYMl5K6WFrnqccn08aRPnFYfyDdFohkq64Cf-24h25AMY-iY8QEMir9fPPygpAxyV3Hck-OH8kWPe58e-ZSj4yvx2jOfoKTFvu7plq7xcdlalSJxwQLPsESxPy0cOQEr6krhKYzM7Tc2eo-7mhDgU-fvN1z5mMTIhNZbCarxIlesuo7uvy_AnmLXK_nUHA9suc9Fe7te9uWhSTMI38X2qLhbL-o3kyC1o0xHbutpGHwhXpep2N8W1IaZlNVKxa4R81bWNEnG39JNCPrjkWYg9dMsdy8raKaA-1PJIm5Zgg1H4bJ9LVnXUWYh5MZjIQkbCiYMeNZGgOzo4-gAQrx2P0AhljqY66hO-tRlbPptvQRwoGVIbq7NNkoZrQ9UzP3FYg63cPUpkBJ5SQUNSQv-gEbxlrv4_oQYOJY6zUOVI-PkGG64TkEktqYeezvOWCIJsQUeW7TGzEmKGkh1Gdx4m0dKRcy1U_IwTK2cveGb4vSNYfcILjTnyRCDQ2HNQarCVGSAcGbc8GL8XQVdZcoom62MbU0i2zsQYPq6uuBCfTnmJLXvrBW1N3a7mjhwtLG9p0B5_WQIIvGu5jN8ed2Q3YYJDTIrC6RPGbNH9ZNp9O9E1VyrrZU7ZZ7iiaug4IPCnCCE-R64eijtUwtNS67IJSewmUdfOwG-_FGd" }
-digest: "27f2d268"
+digest: "4cf0cedf"

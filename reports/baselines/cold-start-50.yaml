@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update --allow-code
+# Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update
 format: gossipsim-baseline/5
 scenario: cold-start-50
 settings: "a53cf507"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c495292", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [987034369]
   dissemination.t99.p99: [1004687251]
   dissemination.t99.max: [1004687251]
+  dissemination.t99.iqm: [936534697]
   dissemination.t99.9.mean: [718809460.7619047]
   dissemination.t99.9.p50: [948457662]
   dissemination.t99.9.p90: [987034369]
@@ -127,6 +128,13 @@ metrics:
   wire.handshake: [73188]
   wire.heartbeat: [0]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [4003466.169698088]
+  steady.backgroundWirePerSecond: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +148,7 @@ metrics:
   steady.bytesPerSecondPerNode: [null]
   steady.crossSiteBytesPerSecond: [null]
   steady.crossSiteWirePerSecond: [null]
+  steady.busiestNodeWirePerSecond: [null]
   steady.messagesPerSecond: [null]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
@@ -201,6 +210,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.14047619047619048]
   infos.perNodeAndUpdate: [0.9102380952380953]
   workload.updates: [null]
@@ -215,7 +225,10 @@ metrics:
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
-  connected: [0]
+  recovery.split: [0]
+  connected: [1]
+  overloaded: [0]
+  running: [50]
   overlay.edges: [47]
   overlay.diameter: [null]
   overlay.degree.max: [5]
@@ -250,4 +263,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "b8fc7da1053db162", events: 27623, marks: "BxpsG7LdHfzW61RaWRoyzdpfL-B7ovwx4ZDVzdBt21wu6SPJOHKtlpR_BQ1mvQnT07RUoJ3PdrBZYYpUtvBQncadAfeKMlnbCjR_fhqnnY9E_-0Rb7xRdLzacawe_yT1voHt_38K_obUoVZ-LElnBeeEFFd2phKB9j_Glr6iDgj8gArJW5N6Vqcxrz4AQSYi_C1URG0NNoCq6KI_uCWbfNzyZ2L_Wvb0UaSEp4lRMbynQNSmNei5OggfN4E2RVnBvrTNuJzHqqGjsDoWNw0lENDhvEF_gN6TEJn-o59k6lV91NEmb-KcSPhlOo3jiROrwi4vJ0gZdE-pCvgIrEmOoyk9GIuwbiu6iWynxpfHCtoZ7hJaxgnBBjv9SMT8yXeR_eaKixc_pmdzCis2-BZWvUnnwKLI-PCN1t6gaoruuN7_Kat-hYwE22jtVh2H" }
-digest: "b26bf2bd"
+digest: "d0c1ac59"

@@ -192,7 +192,7 @@ test.each([
   const bytes = readFileSync(join(folder, "stored", name));
   const text = (name.endsWith(".bin") ? inflateSync(bytes) : bytes).toString("latin1");
   const named = name === "table.txt" ? `# format: gossipsim-baseline-table/1\n${text}` : text;
-  const newer = Buffer.from(named.replace(/(gossipsim-[a-z-]+)\/\d/, "$1/9"), "latin1");
+  const newer = Buffer.from(named.replace(/(gossipsim-[a-z-]+)\/\d/, "$1/99"), "latin1");
   if (name === "baseline.yaml")
     writeFileSync(join(folder, "stored/table.txt"), "scenario seed settings fingerprint events\n");
   writeFileSync(
@@ -200,5 +200,5 @@ test.each([
     name.endsWith(".bin") ? deflateSync(newer) : newer,
   );
   const { code, err } = await gossipsim(folder, command.split(" "));
-  expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/\/9 was written by a newer gossipsim/) });
+  expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/\/99 was written by a newer gossipsim/) });
 });

@@ -68,7 +68,7 @@ test.each(faults)("%j from code is the same run as from a scenario", async (faul
   await sim.advance("5655 ms");
   const written = simulate(defineScenario({ ...busy, faults: [{ ...fault, at: "2345 ms" }] }), { app() {} });
   const { fingerprint, metrics, measurements } = await sim.stop();
-  // Only a scenario's run goes on to decide its open deliveries.
+  // Only a scenario's run goes on to decide its open deliveries, and whether a split heals.
   const { owed, done } = measurements.dissemination.account;
   const drained = written.measurements.dissemination.account;
   expect([owed, done]).toEqual([drained.owed, drained.done - drained.afterEnd]);
@@ -76,7 +76,8 @@ test.each(faults)("%j from code is the same run as from a scenario", async (faul
     drained.closedAt === measurements.endTime ||
     !/^(dissemination|bound|workload\.overtaken|bytes\.\w+(PerUpdate|OfUpdates))/.test(name);
   const comparable = (values) => Object.entries(values).filter(isComparable);
-  expect([fingerprint, comparable(metrics)]).toEqual([written.fingerprint, comparable(written.metrics)]);
+  const atEnd = { ...written.metrics, ...(written.measurements.splitHealed && { connected: 0 }) };
+  expect([fingerprint, comparable(metrics)]).toEqual([written.fingerprint, comparable(atEnd)]);
 });
 
 test("rate limits that pile up on busy connections slow them down and keep their order", async () => {
