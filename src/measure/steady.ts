@@ -57,7 +57,7 @@ interface Window {
 const maxDrift = 1.15;
 
 /** The duration that a steady rate needs is advised in multiples of this. */
-export const needsStep: Duration = 5 * second;
+const needsStep: Duration = 5 * second;
 
 /** Finds steady rates: over whole periods of all traffic that matters, once start-up and faults have died down. */
 export class SteadyRates {

@@ -43,31 +43,34 @@ describe("check", () => {
     expect(checks.map(({ hasOldDuration }) => hasOldDuration)).toEqual([false, true]);
   });
 
-  test("refuses a baseline that ends just as an update is due", () => {
+  test("has outgrown a baseline that ends just as an update is due", () => {
     expect(planned({ duration: 21 * second }).duration).toBe(21 * second);
-    expect(() => planned({ duration: 20 * second })).toThrow("no longer fits into the times of its baseline");
+    expect(checkWith({ duration: 20 * second })).toMatchObject({
+      outgrown: expect.stringContaining("no longer fits into the times of its baseline"),
+      loaded: { scenario: { duration: parseScenario(text).duration } },
+    });
   });
 });
 
 test("a scenario keeps a program's edits when it takes its baseline's times", () => {
   const edited = { ...parseScenario(text), seeds: [4, 5] };
-  const timed = timedAsRecorded(edited, baselineWith({ duration: 777 * second }));
+  const timed = timedAsRecorded(edited, baselineWith({ duration: 777 * second })).timed;
   expect(timed).toMatchObject({ seeds: [4, 5], duration: 777 * second });
 });
 
 test("a baseline must last beyond three mean intervals of a churn", () => {
   const churning = parseScenario(`${text}faults: [{ at: 10 s, churn: { nodes: all, every: 10 s, down: 1 s } }]`);
-  expect(timedAsRecorded(churning, baselineWith({ duration: 41 * second })).duration).toBe(41 * second);
-  expect(() => timedAsRecorded(churning, baselineWith({ duration: 40 * second }))).toThrow("no longer fits");
+  expect(timedAsRecorded(churning, baselineWith({ duration: 41 * second })).timed.duration).toBe(41 * second);
+  expect(timedAsRecorded(churning, baselineWith({ duration: 40 * second })).outgrown).toContain("no longer fits");
 });
 
 test("a baseline must cover the first period of a key with a random phase", () => {
   const baseline = baselineWith({ warmup: second, duration: 31 * second });
   const timed = (item: string) =>
     timedAsRecorded(parseScenario(text.replace("from: 1, at: 20 s", `from: all, ${item}`)), baseline);
-  for (const item of ["every: 30 s", "every: 6 h, phase: fixed"]) expect(timed(item).duration).toBe(31 * second);
+  for (const item of ["every: 30 s", "every: 6 h, phase: fixed"]) expect(timed(item).timed.duration).toBe(31 * second);
   for (const item of ["every: 31 s", "every: 6 h", "every: 30 s, at: 2 s, phase: random"])
-    expect(() => timed(item)).toThrow("no longer fits");
+    expect(timed(item).outgrown).toContain("no longer fits");
 });
 
 test.for([
@@ -77,7 +80,7 @@ test.for([
   ["", 30],
 ])("with a baseline of 2 s and 30 s, %j runs for %i s", ([warmup, duration]) => {
   const baseline = baselineWith({ warmup: 2 * second, duration: 30 * second });
-  expect(timedAsRecorded(parseScenario(text + warmup), baseline).duration).toBe(duration * second);
+  expect(timedAsRecorded(parseScenario(text + warmup), baseline).timed.duration).toBe(duration * second);
 });
 
 test("compare gives both sides the longer duration, also if `auto` was set for both", () => {

@@ -40,9 +40,9 @@ test("a failed gate is red, unfolded and first, with its metric", async () => {
   expectFailure(result);
   expect(JSON.parse(result.json).scenarios[0].outcome).toBe("changed");
   const afterTable = result.out.trimEnd().split("\n\n").at(-1).split("\n");
-  expect(afterTable.filter((line) => !/gossipsim |^report/.test(line))).toEqual(
-    [/worse by more than 5 %/, /changed since/, /payload bytes: infos/].map((words) => expect.stringMatching(words)),
-  );
+  expect(afterTable.filter((line) => !/gossipsim |^report/.test(line))).toEqual([
+    expect.stringMatching(/worse by more than 5 %: bytes per update .*; most in infos \(load\)$/),
+  ]);
 });
 
 test("--strict fails an undecided gate in every report, and renames nothing", async () => {

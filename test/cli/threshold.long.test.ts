@@ -84,7 +84,7 @@ test("a cluster that is down fails, and so do runs that end early", async () => 
   await cli("check --update");
   expect(await cli('check --set faults=[{"at":"3s","crash":"1-3"}]')).toMatchObject({
     code: 1,
-    out: expect.stringContaining("membership.share"),
+    out: expect.stringMatching(/^FAILED.*every node is down/s),
   });
   write("app.mjs", appWith("host.after(0, () => null.field);"));
   expect((await cli("check")).out).toMatch(/\d+ of \d+ runs failed\n.*\n {2}seed 2: app\.mjs:3: /);

@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { assertScenario, loadScenario, simulateAll } from "../../src/index.ts";
@@ -69,7 +69,9 @@ test("a longer batch delay fails the gate, at the baseline's warm-up and duratio
   const slow = loadScenario(file, { set: ["protocol.batchDelay=400ms"] });
   expect(slow.warmup).toBeGreaterThan(loadScenario(file).warmup);
   expect((await simulateAll(slow, { baseline, jobs: 1 })).scenario.warmup).toBe(loadScenario(file).warmup);
-  await expect(assertScenario(slow, { baseline, jobs: 1 })).rejects.toThrow("settings (protocol)\n");
+  await expect(assertScenario(slow, { baseline, jobs: 1 })).rejects.toThrow(
+    /worse by more than 5 %: update time \+\d+ %\n/,
+  );
   expect(readFileSync(baseline, "utf8")).toMatch(/^ {2}auto: \{ warmup: \d+, duration: \d+/m);
 });
 
@@ -96,7 +98,7 @@ test.each([
   );
 });
 
-test("the gate fails an application that loses or doubles its first writes, but not a shifted timer", async () => {
+test("the gate fails an application that loses or doubles its first writes", async () => {
   const folder = folderWith({
     "app.mjs": `export default function (node, host) {
       const { edit } = host.options;
@@ -106,8 +108,7 @@ test("the gate fails an application that loses or doubles its first writes, but 
       if (edit === "doubled") profile("profile:copy");
       if (edit === "repeated") host.after("2 s", () => profile("profile:"));
       const report = () => node.addInfo("usage:" + node.id, text(120));
-      if (edit === "jitter") host.after(host.random() * 2000, () => (report(), host.every("2 s", report)));
-      else host.after(host.random() * 2000, () => host.every("2 s", report));
+      host.after(host.random() * 2000, () => host.every("2 s", report));
     }`,
     "app.yaml": `version: 2
 seeds: 8
@@ -118,10 +119,10 @@ baseline: { threshold: 5 % }`,
   });
   const check = (...args: string[]) => gossipsim(folder, ["check", "app.yaml", "--allow-code", ...args]);
   await check("--update");
-  for (const edit of ["larger", "doubled", "repeated", "lost", "jitter"]) {
-    const { code, out } = await check("--set", `workload.0.options.edit=${edit}`);
-    expect(code, out).toBe(edit === "jitter" ? 0 : 1);
-    if (edit !== "jitter") expect(out).toMatch(edit === "lost" ? /published less/ : /start-up bytes.*worse/);
+  for (const edit of ["larger", "doubled", "repeated", "lost"]) {
+    const { code, out } = await check("--verbose", "--set", `workload.0.options.edit=${edit}`);
+    expect(code, out).toBe(1);
+    expect(out).toMatch(edit === "lost" ? /published less/ : /start-up bytes.*worse/);
   }
 });
 
@@ -141,10 +142,6 @@ test("a scenario that has outgrown its baseline's duration does not pass", async
   });
   const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", ...args]);
   await check("--update");
-  expect(await check("--strict", "--set", "workload.0.every=1min")).toMatchObject({
-    code: 1,
-    out: expect.stringContaining("duration is too short for a steady rate"),
-  });
   for (const edit of [
     "workload.0.at=1min",
     "workload=[{ key: 'rare:{node}', from: all, every: 6 h, size: 1 MiB }]",
@@ -161,15 +158,13 @@ network: { sites: { latency: 5 ms } }
 workload: [{ key: x, from: 1, every: 1 s, size: 10 KiB }]
 baseline: { threshold: 5 % }`;
 
-test("a check fails on the rate of updates, and not on how many fit into the run", async () => {
+test("a shorter period fails, and a longer run hides no slower one", async () => {
   const folder = folderWith({ "scenario.yaml": onePublisher });
   await gossipsim(folder, ["check", "--update"]);
   const check = async (every: string, ...args: string[]) =>
     (await gossipsim(folder, ["check", "--set", `workload.0.every=${every}`, ...args])).out;
-  expect(await check("990ms")).toMatch(/^UNDECIDED.*partway/s);
-  expect(await check("990ms", "--set", "duration=60s")).toMatch(/^ok/);
   expect(await check("920ms")).toMatch(/^FAILED/);
-  expect(await check("2s", "--set", "duration=21s")).toMatch(/^UNDECIDED.*fewer updates per second/s);
+  expect(await check("2s", "--set", "duration=21s")).toMatch(/^RECORD AGAIN.*all updates .* -50 %/s);
 });
 
 test("a short partition leaves the steady rate as it is without one", async () => {
@@ -188,43 +183,6 @@ test("compare says when --vary overrides a setting", async () => {
   const args = ["compare", "a.yaml", "--no-charts", "--no-html", "--vary", "cluster.nodes=3,4", "--set"];
   expect((await gossipsim(folder, [...args, "cluster.nodes=5"])).err).toContain('precedence over "cluster.nodes=5"');
   expect((await gossipsim(folder, [...args, "cluster.overlay=star"])).err).not.toContain("precedence");
-});
-
-test("a run that is too short for a rare update does not pass a shorter period", async () => {
-  const scenario = (workload: string) => `version: 2
-seeds: 3
-duration: 20 s
-cluster: { nodes: 3, overlay: ring }
-network: { sites: { latency: 5 ms } }
-workload: ${workload}
-baseline: { threshold: 5 % }`;
-  const folder = folderWith({
-    "declared.yaml": scenario(
-      "[{ key: a, from: 1, every: 1 min, size: 9 KiB }, { key: b, from: 2, every: 5 min, size: 90 KiB }]",
-    ),
-    "coded.yaml": scenario("[{ module: ./app.mjs }]"),
-  });
-  const app = (period: string, comment = "") =>
-    writeFileSync(
-      join(folder, "app.mjs"),
-      `${comment}
-      export default function (node, host) {
-        const publish = () => node.addInfo("config:" + node.id, "x".repeat(1000));
-        host.after("3 s", publish);
-        host.every("${period}", publish);
-      }`,
-    );
-  const check = (...args: string[]) => gossipsim(folder, ["check", "--allow-code", "--strict", ...args]);
-  const undecided = { code: 1, out: expect.stringMatching(/UNDECIDED.*too short for a steady rate/s) };
-  app("10 min");
-  await gossipsim(folder, ["check", "--allow-code", "--update", "declared.yaml", "coded.yaml"]);
-  for (const edit of ["workload.0.every=30s", "workload.1.every=2min"])
-    expect(await check("declared.yaml", "--set", edit)).toMatchObject(undecided);
-  expect((await check("declared.yaml", "--set", "workload.0.size=9.1KiB")).code).toBe(0);
-  app("10 min", "// A refactoring.");
-  expect((await check("coded.yaml")).code).toBe(0);
-  app("1 min");
-  expect(await check("coded.yaml")).toMatchObject(undecided);
 });
 
 const star = `version: 2

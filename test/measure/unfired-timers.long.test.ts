@@ -41,8 +41,10 @@ test.for(Object.entries(kinds))("the rates of %s are not steady while a timer ha
   };
   await command("check", "", "--update");
   expect((await command("run", "slow();")).out).toMatch(/background +~[\s\S]*a timer that never fired\s+\(5 min\)/);
-  const undecided = await command("check", "slow();", "--strict");
-  expect([undecided.code === 0, undecided.out]).toEqual([false, expect.stringMatching(/^UNDECIDED/)]);
+  expect((await command("check", "slow();")).out).toMatch(/~ not steady: it needs a run of 3\d\d s/);
   for (const timeout of ["beat = slow();", "let cancel = slow(); beat = () => { cancel(); cancel = slow(); };"])
-    expect(await command("check", timeout, "--strict")).toMatchObject({ code: 0 });
+    expect(await command("check", timeout, "--strict")).toMatchObject({
+      code: 0,
+      out: expect.not.stringContaining("it needs a run of"),
+    });
 });

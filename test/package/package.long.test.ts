@@ -58,8 +58,6 @@ describe("the tarball", () => {
       "scripts/gossipsim.mjs",
       // The README links to these.
       ...["src/gossip/gossip.ts", "src/kernel/scheduler.ts", "src/network/network.ts"],
-      // The manual leaves the gate's exact rules to this page.
-      "src/report/compare/README.md",
     ];
     expect(filesUnder(root)).toEqual([...built, ...folders, ...pages].sort());
   });

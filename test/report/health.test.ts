@@ -9,7 +9,7 @@ import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { judgeHealth, judgeKeys } from "../../src/studies/tune/plan/safeguards.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
-import { cardOf, reportWith, tail, times, verdictsOn, wire } from "./scorecard/commands.ts";
+import { cardOf, reportWith, times, verdictsOn, wire } from "./scorecard/commands.ts";
 
 const defectsIn = ({ runs, scenario }) => defectsOf(runs.map(withKindMetrics), scenario);
 const metricsOf = (fields) => defectsIn(reportOf(fields)).map(({ metric }) => metric);
@@ -195,15 +195,6 @@ describe("a check", () => {
     });
     const before = [...times(count, lossy(0.9)), ...times(5 - count)];
     expect(verdictOn(before, times(5, after), { expect: scenario.expect })).toBe(verdict);
-  });
-
-  test.each([
-    [[], 1, "undecided"],
-    [[{ kind: "crash" }], 0, "undecided"],
-    [[{ kind: "crash" }], 1, "tolerated"],
-  ])("judges one very slow seed with the faults %j, if the others move by %i B", (faults, shift, verdict) => {
-    const others = times(19, shift ? { [wire]: 1e6 + shift } : {});
-    expect(verdictOn(times(20), [{ [tail]: 9e9 }, ...others], { faults })).toBe(verdict);
   });
 
   test.each([

@@ -155,7 +155,7 @@ describe("error rates", { tags: "slow" }, () => {
 test("a noisy scenario stops at 200 seeds, and is called too noisy", () => {
   const runs = runsOf(
     bytes,
-    Array.from({ length: 200 }, (_, index) => 1 + (index % 2)),
+    Array.from({ length: 200 }, (_, index) => 5 + 2 * (index % 2)),
   );
   expect(nextSeeds(runs.slice(0, 20), gateOn(bytes), 1)).toEqual(runs.slice(20).map(({ seed }) => seed));
   expect(nextSeeds(runs, gateOn(bytes), 1)).toEqual([]);

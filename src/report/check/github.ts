@@ -53,7 +53,9 @@ function annotation(checked: CheckedScenario, recording: Recording, fileOf: (fil
 
 function titleWord(checked: CheckedScenario, recording: Recording): string {
   if (isBroken(checked)) return outcomeOf(checked) === "failed" ? "failed" : "violates an expectation";
-  return recording === "done" ? "recorded" : stateOf(checked, recording);
+  if (recording === "done") return "recorded";
+  const state = stateOf(checked, recording);
+  return state === "record again" ? "needs a new baseline" : state;
 }
 
 function levelOf(checked: CheckedScenario, recording: Recording): Level {

@@ -113,6 +113,8 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
     if (recording !== "none" || outcomeOf(checked) !== "changed") return skipped;
     return [{ "@name": "health", failure: { "@type": "health", "@message": headline(checked) } }, ...skipped];
   }
+  if (comparison.gate !== undefined && comparison.experiment !== undefined)
+    return [experimentCase(checked, recording), ...gateCases(comparison.gate, checked, recording)];
   const doubt = formatDoubt(comparison);
   if (doubt !== null) {
     const names = comparison.gate?.metrics.map(({ metric }) => `threshold: ${metric.name}`) ?? baselineNames;
@@ -137,6 +139,13 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
     courseCase(checked, detailsOf(checked, recording), isHeld),
     ...(unpaired.length === 0 ? [] : [{ "@name": "baseline: metrics not compared", skipped: strangers }]),
   ];
+}
+
+function experimentCase(checked: CheckedScenario, recording: Recording): CaseOfSuite {
+  const [name, message] = [{ "@name": "baseline: experiment" }, { "@message": headline(checked, recording) }];
+  if (recording !== "none" || !failsCheck(checked, recording)) return { ...name, skipped: message };
+  const text = `${detailLines(checked, recording, true).join("\n")}\n`;
+  return { ...name, failure: { "@type": "baseline", ...message, "#text": text } };
 }
 
 /** Where the runs diverge, and a summary: many readers open only the first case. */

@@ -19,7 +19,7 @@ export function withCoveredKindsMerged<Run extends RunMetrics>(
 }
 
 /** The kinds that only `runs` have, by the pattern under which `others` have their keys. */
-export function coveredKinds(
+function coveredKinds(
   runs: readonly RunMetrics[],
   others: readonly RunMetrics[],
 ): { pattern: string; kinds: string[] }[] {
@@ -41,15 +41,11 @@ function merged<Run extends RunMetrics>(run: Run, kinds: readonly string[], patt
   const published = [pattern, ...kinds].filter((kind) => metrics[`workload.updates.${kind}`]).length;
   if (metrics["workload.kinds"] && published > 1) metrics["workload.kinds"] -= published - 1;
   for (const kind of kinds) {
-    // Its cost stays, and must still be known as one of start-up.
-    const early = metrics[`warmup.updates.${kind}`];
-    const isEarly = early != null && early === metrics[`workload.updates.${kind}`];
     for (const count of counts) {
       const value = metrics[`${count}.${kind}`];
       if (value != null) metrics[`${count}.${pattern}`] = (metrics[`${count}.${pattern}`] ?? 0) + value;
       delete metrics[`${count}.${kind}`];
     }
-    if (isEarly) metrics[`warmup.updates.${kind}`] = early;
   }
   return { ...run, metrics };
 }

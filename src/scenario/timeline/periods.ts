@@ -58,7 +58,7 @@ export const maxError = 0.08;
 const randomSample = 200;
 
 /** About what one round of an item's updates costs on one link. */
-export function bytesPerRound({ count, size }: Pick<Volume, "count" | "size">): number {
+function bytesPerRound({ count, size }: Pick<Volume, "count" | "size">): number {
   return count * (size + updateOverhead);
 }
 

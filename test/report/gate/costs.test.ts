@@ -1,17 +1,15 @@
 import { expect, test } from "vitest";
-import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
 import { formatChange } from "../../../src/report/check/headline.ts";
 import { primaryMetrics, updateCosts } from "../../../src/report/check/threshold/primary.ts";
 import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
 import { sensitivityLines } from "../../../src/report/check/threshold/text.ts";
 import { headlineMetrics } from "../../../src/scenario/expect/threshold.ts";
-import { gated, gateOn, recordOf, runsOf, seeds } from "./support.ts";
+import { gated, gateOn, runsOf, seeds } from "./support.ts";
 
 type Columns = Record<string, (number | string | null)[]>;
 
 const gate = { ...gateOn(...headlineMetrics), isDefault: true };
 const [cost, background] = ["bytes.wirePerUpdate", "bytes.backgroundWireRate"];
-const withNew = "bytes.withNewKeys";
 
 /** Every seed has the same values: those of a healthy run, the pooled cost, and the cost of each kind. */
 function columns(count: number, pooled: number, kinds: Record<string, number>): Columns {
@@ -26,10 +24,7 @@ function columns(count: number, pooled: number, kinds: Record<string, number>): 
 
 /** The metrics that did not pass. */
 function findings(before: Columns, after: Columns, rules = gate): string[] {
-  return notOk(gated(before, after, rules).gate);
-}
-
-function notOk({ metrics }): string[] {
+  const { metrics } = gated(before, after, rules).gate;
   return metrics.flatMap(({ metric, result }) => (result === "ok" ? [] : `${metric.name} ${result}`));
 }
 
@@ -42,13 +37,6 @@ test.for<[string, number, Record<string, number>, string[]]>([
   ["a rare kind is 8 % dearer", 111, { a: 100, b: 1080 }, [`${cost}.b worse`]],
   ["a rare kind is 4 % dearer", 111, { a: 100, b: 1040 }, []],
   ["the mix changes", 200, usual, []],
-  ["a dear kind is added", 200, { ...usual, c: 9000 }, [`${withNew} worse`]],
-  ["a kind is renamed", 110, { a: 100, c: 1000 }, []],
-  ["a renamed kind is dearer", 120, { a: 100, c: 2000 }, [`${cost}.c worse`]],
-  ["a rare kind is renamed and 8 % dearer", 111, { a: 100, c: 1080 }, [`${cost}.c worse`]],
-  ["a kind is renamed, and a dear one is added", 200, { a: 100, c: 9000, d: 1000 }, [`${withNew} worse`]],
-  ["both kinds are renamed", 110, { z: 100, y: 1000 }, []],
-  ["both are renamed, and one is dearer", 111, { z: 100, y: 1080 }, [`${cost}.y worse`]],
 ])("with three seeds, %s", ([, pooled, kinds, expected]) => {
   expect(findings(columns(3, 110, usual), columns(3, pooled, kinds))).toEqual(expected);
 });
@@ -60,35 +48,16 @@ test("dearer background fails although the totals hold, unless baseline.metrics 
   expect(findings(before, after, gateOn("bytes.wire"))).toEqual([]);
 });
 
-/** Against a baseline with a warm-up of 1 s, and 100 B for both costs. */
-function startUpFindings(from: string, warmUp: number, coldStart: number, needs = 0): string[] {
-  const side = (measure: string, early: number, cold: number, overrun: number) =>
-    recordOf(
-      {
-        ...columns(5, 110, usual),
-        ...{ "warmup.wire": seeds(5, early), "coldStart.wire": seeds(5, cold), "warmup.needs": seeds(5, overrun) },
-      },
-      { inputs: { gossipsim: "0.7.0", settings: { measure } } },
-    );
-  const [before, after] = [side("1 s", 100, 100, 0), side(from, warmUp, coldStart, needs)];
-  return notOk(compareToBaseline(before, after, { tolerances: [], gate }).gate);
-}
-
-test.for<[string, string, number, number, string[]]>([
-  ["the same warm-up is dearer", "1 s", 120, 100, ["warmup.wire worse"]],
-  ["a longer warm-up only holds more idle time", "3 s", 120, 100, []],
-  ["a shorter one holds less", "0.5 s", 80, 100, []],
-  ["a shorter one hides a dearer start", "0.5 s", 100, 120, ["coldStart.wire worse"]],
-])("start-up bytes, where %s", ([, from, warmUp, coldStart, expected]) => {
-  expect(startUpFindings(from, warmUp, coldStart)).toEqual(expected);
-});
-
-test.for<[string, string, number, string[]]>([
-  ["is judged by its cold start", "1 s", 120, ["coldStart.wire worse"]],
-  ["does not pass for a saving", "1 s", 100, []],
-  ["has no bytes to compare if the warm-up changed too", "0 s", 120, []],
-])("a start-up that outlasts the warm-up %s", ([, from, coldStart, expected]) => {
-  expect(startUpFindings(from, 60, coldStart, 2e9)).toEqual(expected);
+test.for<[string, number, number, number, string[]]>([
+  ["a dearer warm-up fails", 120, 100, 0, ["warmup.wire worse"]],
+  ["one that outlasts the warm-up is judged by its cold start", 60, 120, 2e9, ["coldStart.wire worse"]],
+  ["one that outlasts the warm-up does not pass for a saving", 60, 100, 2e9, []],
+])("start-up bytes: %s", ([, warmUp, coldStart, needs, expected]) => {
+  const side = (early: number, cold: number, overrun: number) => ({
+    ...columns(5, 110, usual),
+    ...{ "warmup.wire": seeds(5, early), "coldStart.wire": seeds(5, cold), "warmup.needs": seeds(5, overrun) },
+  });
+  expect(findings(side(100, 100, 0), side(warmUp, coldStart, needs))).toEqual(expected);
 });
 
 test.for<[string, string, number, string]>([
@@ -107,10 +76,10 @@ test.for<[string, string, number, string]>([
 });
 
 test("a noisy cost asks for more seeds, and the recording names the least sensitive kind's figure", () => {
-  const runs = runsOf({ ...columns(20, 110, usual), [`${cost}.b`]: noisy(1000) });
+  const runs = runsOf({ ...columns(20, 110, usual), [`${cost}.b`]: noisy(1000).map((bytes) => (bytes + 1000) / 2) });
   expect(nextSeeds(runs, gate, 1)).toHaveLength(180);
   expect(nextSeeds(runsOf(columns(20, 110, usual)), gate, 1)).toEqual([]);
-  expect(sensitivityLines(sensitivityOf(runs, gate), 20)[0]).toMatch(/ 6\d\.\d % in each kind's bytes.wirePerUpdate/);
+  expect(sensitivityLines(sensitivityOf(runs, gate), 20)[0]).toMatch(/ 3\d\.\d % in each kind's bytes.wirePerUpdate/);
 });
 
 test("a cost that the seeds cannot resolve leaves no check undecided, but fails if every seed rises", () => {
@@ -131,22 +100,6 @@ test("a cost that is a lower bound in every seed leaves the check undecided if i
   expect(findings(side(1000), side(1080))).toEqual([`${cost}.b undecided`]);
 });
 
-test("the size of infos follows a renamed kind", () => {
-  const before = { ...columns(3, 110, usual), "infos.size.b": seeds(3, 500) };
-  const after = { ...columns(3, 110, { a: 100, c: 1000 }), "infos.size.c": seeds(3, 550) };
-  expect(findings(before, after)).toEqual(["infos.size.c worse"]);
-});
-
-test("a renamed kind's cost at start-up is compared only with one at start-up", () => {
-  const side = (kind: string, bytes: number, early: number) => ({
-    ...columns(3, 110, { a: 100, [kind]: bytes }),
-    ...{ "workload.updates": seeds(3, 50), "warmup.updates": seeds(3, 5) },
-    ...{ [`workload.updates.${kind}`]: seeds(3, 1), [`warmup.updates.${kind}`]: seeds(3, early) },
-  });
-  expect(findings(side("b", 1000, 1), side("c", 1080, 1))).toEqual([`${cost}.c worse`]);
-  expect(findings(side("b", 1000, 1), side("c", 1080, 0))).toEqual([]);
-});
-
 test.for<[number, string[]]>([
   [127, []],
   [128, ["infos.size.a worse"]],
@@ -158,65 +111,42 @@ test.for<[number, string[]]>([
   expect(findings(before, after)).toEqual(expected);
 });
 
-/** Sends 1000 B/s in the background, and `extra` bytes for updates. */
-function over(seconds: number, extra: number, recurs: number, more: Record<string, number> = {}): Columns {
-  const wire = 1000 * seconds + extra;
+/** Writes each kind so often, as one publisher each, and five for `a`. An update of `a` costs 100 B, and one of `b` 1,000. */
+function writing(a: number, b: number, more: Record<string, number | null> = {}): Columns {
   const values = {
-    ...{ "bytes.wire": wire, "bytes.total": wire / 2, "bytes.perNode.max": wire / 4, "bytes.crossSite": wire / 8 },
-    ...{ "bytes.wireRate": wire / seconds, "bytes.wirePerSecondPerNode.max": wire / seconds / 2 },
-    ...{ "steady.needs": 0, "steady.busiestNodeWirePerSecond": 1000, "workload.recurs": recurs, ...more },
+    ...{ "bytes.wireRate": 100 + a / 10 + b, "workload.updates": a + b, "workload.sources": 6 },
+    ...{ "updates.costed.a": a, "updates.costed.b": b, "readable.keys.a": 5, "readable.keys.b": 0.8, ...more },
   };
   const rest = Object.entries(values).map(([name, value]) => [name, seeds(8, value)]);
   return { ...columns(8, 110, usual), ...Object.fromEntries(rest) };
 }
 
-test.for<[string, Columns, Columns, string[]]>([
-  ["a longer window", over(100, 1e5, 1), over(400, 4e5, 1), []],
-  ["a shorter window", over(400, 4e5, 1), over(100, 1e5, 1), []],
-  ["a window that cuts a period", over(100, 1e5, 1), over(110, 1.5e5, 1), []],
-  ["a shorter window around a single update", over(400, 1e5, 0), over(100, 1e5, 0), []],
-  ["a longer window with dearer background", over(100, 0, 0), over(400, 0, 0, { [background]: 108 }), [background]],
-  ["a longer window with a dearer kind", over(100, 0, 0), over(400, 0, 0, { [`${cost}.b`]: 1080 }), [`${cost}.b`]],
-])("%s is judged by what does not depend on it", ([, before, after, worse]) => {
-  expect(findings(before, after)).toEqual(worse.map((name) => `${name} worse`));
-});
+const early = { "warmup.updates": 6, "warmup.updates.a": 5, "warmup.updates.b": 1, "bytes.wireRate": 100 };
+const stops = { "workload.updates": null };
 
-test("a total decides over the same window, in a run that stops by itself, if it is named, and in an old baseline", () => {
-  const [short, long, worse] = [over(100, 1e5, 0), over(400, 1e5, 0), "bytes.wire worse"];
-  const stops = { "workload.updates": seeds(8, null) };
-  const { "dissemination.t99.iqm": _, ...old } = short;
-  expect(findings(short, over(100, 2e5, 0))).toContain(worse);
-  expect(findings({ ...short, ...stops }, { ...long, ...stops })).toContain(worse);
-  expect(findings(short, long, gateOn("bytes.wire"))).toContain(worse);
-  expect(findings(old, long)).toContain(worse);
-});
-
-test("a named total does not pass over a shorter window, which could hide a rise", () => {
-  const named = gateOn("bytes.wire");
-  expect(findings(over(400, 1e5, 0), over(100, 3e5, 0), named)).toEqual(["bytes.wire undecided"]);
-  expect(findings(over(400, 1e5, 0), over(400, 0, 0), named)).toEqual(["bytes.wire better"]);
+test.for<[string, Columns, Columns, boolean]>([
+  ["a rare, dear kind is written twice as often", writing(30, 3), writing(30, 6), true],
+  ["it is written once more", writing(30, 3), writing(30, 4), false],
+  ["one more update fits into the same bytes", writing(30, 3), writing(30, 4, { "bytes.wireRate": 106 }), false],
+  ["it is written twice more", writing(30, 3), writing(30, 5), true],
+  ["every publisher writes once more", writing(30, 3), writing(35, 4), false],
+  ["a frequent kind is written a third more often", writing(30, 3), writing(40, 3), true],
+  ["an update moves out of the warm-up", writing(5, 1, early), writing(5, 1, { "bytes.wireRate": 101.5 }), false],
+  ["keys of the warm-up begin to recur", writing(5, 1, early), writing(30, 3), true],
+  [
+    "a run that stops by itself ends sooner",
+    writing(5, 1, stops),
+    writing(5, 1, { ...stops, "bytes.wireRate": 103 }),
+    false,
+  ],
+])("all updates, where %s", ([, before, after, fails]) => {
+  expect(findings(before, after)).toEqual(fails ? ["bytes.updateWireRate worse"] : []);
 });
 
 test("a cost that the end of the run cuts short is undecided, unless its lower bound is already too high", () => {
   const before = columns(8, 110, usual);
   expect(findings(before, { ...before, [`${cost}.b`]: seeds(8, ">400") })).toEqual([`${cost}.b undecided`]);
   expect(findings(before, { ...before, [`${cost}.b`]: seeds(8, ">1400") })).toEqual([`${cost}.b worse`]);
-});
-
-// Of the updates' 100,000 B, a has 96,000 and b 4,000.
-test.for<[string, number, number, string[]]>([
-  ["adds 8 % to the updates' bytes", 10, 800, [withNew]],
-  ["adds 4 % to them", 10, 400, []],
-  ["is written once, and small", 1, 100, []],
-  ["adds 20 % to each change of a rare kind", 4, 200, [`${withNew}.b`]],
-  ["adds 4 % to each of them", 4, 40, []],
-])("a new kind that %s", ([, count, bytes, worse]) => {
-  const counts = (all: Record<string, number>) =>
-    Object.fromEntries(Object.entries(all).map(([kind, n]) => [`updates.costed.${kind}`, seeds(3, n)]));
-  // The recorded mix is another, which must not matter.
-  const before = { ...columns(3, 110, usual), ...counts({ a: 960, b: 1 }) };
-  const after = { ...columns(3, 110, { ...usual, c: bytes }), ...counts({ a: 960, b: 4, c: count }) };
-  expect(findings(before, after)).toEqual(worse.map((name) => `${name} worse`));
 });
 
 test.for<[string, Record<string, number>, string[]]>([

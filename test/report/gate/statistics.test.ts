@@ -5,7 +5,7 @@ import { mayBeNoise } from "../../../src/report/check/threshold/gate.ts";
 import { judgeFurther, judgeMetric } from "../../../src/report/check/threshold/judge.ts";
 import { marginOfMean } from "../../../src/report/check/threshold/noise.ts";
 import { primaryMetrics } from "../../../src/report/check/threshold/primary.ts";
-import { nextSeeds, sensitivityOf } from "../../../src/report/check/threshold/sensitivity.ts";
+import { nextSeeds, sensitivityOf, unresolvedMetrics } from "../../../src/report/check/threshold/sensitivity.ts";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { bytes, delivered, exact, gated, gateOn, runsOf, seeds, time } from "./support.ts";
 
@@ -112,6 +112,26 @@ describe("the sensitivity of a baseline", () => {
     expect(sensitivityOf(runsOf({ [metric]: values }), gateOn(metric))).toMatchObject([{ detectable }]);
   });
 
+  // From twenty seeds, a spread of 23 seems to need 550, which may be overstated, and one of 30 needs 930.
+  test.each([
+    [20, 23, 180],
+    [20, 30, 90],
+    [200, 23, 0],
+  ])("gives up on a metric only once it is clearly beyond 200 seeds: %i seeds, spread %i", (count, spread, more) => {
+    const runs = runsOf({ [bytes]: around100(count, 10), [time]: around100(count, spread) });
+    expect(nextSeeds(runs, gateOn(bytes, time), 1)).toHaveLength(more);
+    expect(unresolvedMetrics(runs, gateOn(bytes, time))).toEqual(more === 180 ? [] : [time]);
+  });
+
+  test("makes an unresolvable metric secondary, unless it is the only one", () => {
+    const before = { [bytes]: seeds(20, 100), [time]: around100(20, 30) };
+    const shuffled = { ...before, [time]: before[time].toReversed() };
+    const slower = { ...before, [time]: before[time].map((value) => 1.1 * value) };
+    expect(gated(before, shuffled).gate).toMatchObject({ result: "ok", primary: [bytes] });
+    expect(gated(before, slower).gate.result).toBe("worse");
+    expect(gated(before, shuffled, gateOn(time)).gate).toMatchObject({ result: "undecided", primary: [time] });
+  });
+
   test("asks for the seeds of the noisiest metric, which wrap around", () => {
     const runs = runsOf({ [bytes]: around100(20, 1), [time]: around100(20, 10) });
     const next = nextSeeds(runs, gateOn(bytes, time), 2 ** 32 - 21);
@@ -159,12 +179,7 @@ describe("a further metric", () => {
     ["an unproven rise of twice the threshold", [100, 100], [110, 900], "undecided"],
     ["an unproven rise of less", [100, 100], [109, 900], "ok"],
     ["a doubled mean from four seeds of twenty", seeds(20, 100), seeds(20, 100, 900, 900, 900, 900), "undecided"],
-    ["the same from three", seeds(20, 100), seeds(20, 100, 1300, 1300, 1300), "undecided"],
-    ["the same where every run has changed", seeds(20, 100), seeds(20, 101, 1300, 1300, 1300), "ok"],
-    ["the same where half the runs have changed", seeds(20, 100), seeds(20, 100, 3000, ...seeds(9, 101)), "ok"],
-    ["the same where nine have", seeds(20, 100), seeds(20, 100, 3000, ...seeds(8, 101)), "undecided"],
-    ["a mean that one seed has exactly doubled", seeds(20, 100), seeds(20, 100, 2100), "ok"],
-    ["a mean that one seed has more than doubled", seeds(20, 100), seeds(20, 100, 2120), "undecided"],
+    ["the same from three", seeds(20, 100), seeds(20, 100, 1300, 1300, 1300), "ok"],
     ["four of seven seeds stuck", seeds(7, 100), seeds(7, null, 100, 100, 100), "worse"],
     ["three of five seeds stuck", seeds(5, 100), seeds(5, null, 100, 100), "undecided"],
     ["half the seeds stuck", seeds(4, 100), seeds(4, null, 100, 100), "ok"],
@@ -175,30 +190,6 @@ describe("a further metric", () => {
   ])("judges %s", (_, before, after, result) =>
     expect(judged({ [name]: before }, { [name]: after })).toMatchObject([{ result }]),
   );
-
-  // One update that moves into the warm-up is a tenth of the ten in the window, and so costs 100 of their 1000 bytes.
-  test.each([
-    [300, "ok"],
-    [320, "worse"],
-    [200, "ok"],
-    [150, "better"],
-  ])("does not charge start-up for an update that moved into it: from 200 to %i bytes is %s", (cost, result) => {
-    const runsWith = (warmUp, recurring) =>
-      runsOf({ "warmup.wire": seeds(10, warmUp), "warmup.recurring": seeds(10, recurring), [bytes]: seeds(10, 1000) });
-    const [before, after] = [runsWith(200, 0.1), runsWith(cost, 0.2)];
-    const rows = rowsFor(before, ["warmup.wire"]).filter(({ isAsked }) => isAsked);
-    expect(judgeFurther(rows, 0.05, before, after)).toMatchObject([{ result }]);
-  });
-
-  test.each([
-    [10, "undecided"],
-    [9, "ok"],
-  ])("judges an equal steady rate for which %i of 10 seeds now need more time", (count, result) => {
-    const rate = "steady.wirePerSecond";
-    const columns = (needs) => ({ [rate]: seeds(10, 100), "warmup.wire": seeds(10, 200), "steady.needs": needs });
-    const all = judged(columns(seeds(10, 0)), columns(seeds(10, 0, ...seeds(count, 6e10))));
-    expect(all.find(({ metric }) => metric.name === rate).result).toBe(result);
-  });
 
   test("is left out if it is always 0, has gone, or is the time of the only kind of key", () => {
     const only = { "steady.crossSiteWirePerSecond": [0], [`${time}.a`]: [1] };

@@ -117,6 +117,7 @@ describe("the headline", () => {
     ["cannot tell at a threshold of 5 %: wire bytes +10 %", "different", noisy],
     ["far worse in seed 1: wire bytes +40 %", "worse", fromHundred(100, 900)],
     ["far worse in seeds 1, 2, 3, 4: wire bytes +160 %", "worse", fromHundred(100, ...seeds(4, 900))],
+    ["worse by more than 5 %: wire bytes +800 %", "worse", fromHundred(900)],
     ["far worse in seeds 1, 2, 3, 4 and 1 more: wire bytes +200 %", "worse", fromHundred(100, ...seeds(5, 900))],
     [
       "worse by more than 5 %: payload +20 %; most in infos (load)",
@@ -146,10 +147,10 @@ describe("the headline", () => {
     expect([headline(checkedWith(comparison)), overallOf(comparison)]).toEqual([text, overall]),
   );
 
-  test("has the sources of bytes below it only if they moved beyond the threshold", () => {
+  test("has the sources of bytes among its details only if they moved beyond the threshold", () => {
     const sources = (size) =>
       detailsOf(checkedWith(gated(infos(100), infos(size))), "none")
-        .verdict.filter((line) => line.startsWith("payload bytes"))
+        .more.filter((line) => line.startsWith("payload bytes"))
         .join();
     expect([sources(101), sources(120)]).toEqual(["", expect.stringContaining("load")]);
   });
@@ -182,12 +183,18 @@ describe("a recording", () => {
     [20, [{ ...quiet, detectable: null, unfinished: 3 }], ["20 seeds$", "no final value in 3 of 20"]],
     [20, [quiet, loud("a", 30), loud("b", 1000)], ["recorded", "threshold: a, b; set seeds: 1000"]],
     [20, [loud("a", 30), loud(time, 1010)], ["recorded", "too noisy.*hardly help.*raise the threshold"]],
+    [
+      20,
+      [quiet, { ...loud(time, 1010), isUnresolvable: true }],
+      ["6 % in bytes.wire$", `only if clearly worse: ${time}$`],
+    ],
+    [20, [{ ...loud(time, 1010), isUnresolvable: true }], ["20 seeds$", "too noisy.*hardly help"]],
   ])("of %i seeds says what it can detect (%#)", (count, all, patterns) =>
     expect(sensitivityLines(all, count)).toEqual(patterns.map((pattern) => expect.stringMatching(pattern))),
   );
 
   test("names the noisiest metric", () => {
-    const sensitivity = [quiet, loud("b", 90), loud("c", 30)];
+    const sensitivity = [quiet, loud("b", 90), loud("c", 30), { ...loud("d", 900), isUnresolvable: true }];
     const checked = { ...checks.same, sensitivity };
     expect(formatMoreSeeds(sensitivity, 90)).toContain("noise in b;");
     expect(overviewOf([checked], "done")[0].note).toBe("too noisy for its threshold");
@@ -246,9 +253,9 @@ describe("a cluster that publishes less", () => {
     expect(checked.map((one) => headline(one).includes(" less"))).toEqual([true, false, false]);
   });
 
-  test("improves only against a baseline that tells housekeeping from the user's updates", () => {
+  test("has not improved", () => {
     const against = (before) => gated(before, run(50, 50), gateOn("bytes.total")).gate.result;
-    expect([run(100, 100), run(100, 100, {})].map(against)).toEqual(["better", "ok"]);
+    expect([run(100, 100), run(100, 100, {})].map(against)).toEqual(["ok", "ok"]);
   });
 });
 
@@ -355,7 +362,7 @@ test("outliers do not hide which key grew", () => {
     Object.fromEntries(
       ["bytes.total", "bytes.infos", "infos.bytes.load"].map((name) => [name, seeds(20, 100, ...first)]),
     );
-  const text = checkedText([checkedWith(gated(columns(), columns(900), gateOn("bytes.total")))], "none");
+  const text = checkedText([checkedWith(gated(columns(), columns(900), gateOn("bytes.total")))], "none", true);
   expect(text).toMatch(/most in infos \(load\)\n.*\n.*900 B in seed 1/);
 });
 

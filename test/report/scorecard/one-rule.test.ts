@@ -137,13 +137,6 @@ describe("the rule", () => {
     ["writing each value twice", {}, twice, [0], "worse"],
     ["no longer writing each value twice", twice, { "workload.updates": 100, "workload.overtaken": 0 }, [1], "ok"],
     ["dropping more than the second writes", twice, { "workload.updates": 80, "workload.overtaken": 0 }, [0], "worse"],
-    [
-      "a higher rate that no longer settles",
-      {},
-      { "steady.wirePerSecond": 1.3e5, "steady.needs": null },
-      [],
-      "undecided",
-    ],
     ["a similar rate that no longer settles", {}, { "steady.wirePerSecond": 1.09e5, "steady.needs": null }, [], "ok"],
     ["a higher rate that never settled", { "steady.needs": null }, { "steady.wirePerSecond": 9e5 }, [], "ok"],
     ["a rise of the threshold", {}, { [busiest]: 10_500 }, [], "ok"],

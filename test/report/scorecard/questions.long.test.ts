@@ -160,21 +160,16 @@ describe("check", () => {
   test("sees a rate behind a large first write, and a rare key behind a frequent one", async () => {
     const check = await recorded("service.yaml");
     const withBug = async (bug) => (await check(`--set workload.0.options.bug=${bug}`)).words;
-    expect(await withBug("big")).toMatch(
-      /^FAILED.*worse by more than 20 %: bytes per update, load:\* \S+ %, steady rate/,
-    );
+    expect(await withBug("big")).toMatch(/^FAILED.*worse by more than 20 %: bytes per update, load:\* \+/);
     expect(await withBug("freeze")).toMatch(/^FAILED.*the updates of config fell from 4 to 1/);
-    expect(await withBug("grow")).toMatch(/steady rate \S+ \S+ ~ [^(]* undecided/);
+    expect(await withBug("grow")).toMatch(/^FAILED.*bytes per update, load:\* \+/);
   });
 
   test("does not call the loss of half the nodes an improvement", async () => {
     const check = await recorded("tail.yaml", { "tail.yaml": `${files["tail.yaml"]}seeds: 5\n` });
-    expect((await check('--set faults=[{"at":3s,"crash":6-10}]')).words).toMatch(/^ok .*had less to deliver/);
-  });
-
-  test("passes a renamed key", async () => {
-    const check = await recorded("registry.yaml", { "renamed.mjs": files["registry.mjs"].replaceAll("svc:", "api:") });
-    expect((await check("--strict --set workload.0.module=renamed.mjs")).code).toBe(0);
+    expect((await check('--set faults=[{"at":3s,"crash":6-10}]')).words).toMatch(
+      /^RECORD AGAIN .*changed in its faults/,
+    );
   });
 
   test("passes later writes, which move only a rate that is not steady", async () => {
