@@ -24,6 +24,8 @@ export class Cohort {
   readonly publications: Time[] = [];
   /** A checksum of which nodes published them, and how often. It is a sum, so their order does not matter. */
   writers = 0;
+  /** The nodes that published one of them in the last fifth of the window. */
+  readonly lateWriters = new Set<number>();
   first: Time = Number.POSITIVE_INFINITY;
   last: Time = 0;
   /** When the first one reached its last node. */
@@ -52,13 +54,15 @@ export class Cohort {
         all.bytesByAge[ageBin] = (all.bytesByAge[ageBin] ?? 0) + bytes;
       all.oldestCopy = Math.max(all.oldestCopy, one.oldestCopy);
       all.writers += one.writers;
+      for (const node of one.lateWriters) all.lateWriters.add(node);
       all.infos.count += one.infos.count;
       all.infos.bytes += one.infos.bytes;
     }
     return all;
   }
 
-  published({ publishedAt, lastReachedAt, length, origin }: SpreadVersion): void {
+  published({ publishedAt, lastReachedAt, length, origin }: SpreadVersion, isLate: boolean): void {
+    if (isLate) this.lateWriters.add(origin);
     if (publishedAt < this.first) this.#firstReached = lastReachedAt;
     this.#add(publishedAt);
     this.writers += scrambled(origin);

@@ -175,7 +175,8 @@ function gateCases({ metrics }: GateResult, checked: CheckedScenario, recording:
     ]
       .join(" ")
       .trim();
-    const message = `${formatResult(judged, checked.seeds.length)}: ${describeMetric(metric, before)} → ${describeMetric(metric, after)}${change && ` (${change})`}`;
+    const isCompared = checked.comparison?.experiment === undefined || judged.result === "worse";
+    const message = `${isCompared ? formatResult(judged, checked.seeds.length) : "not compared"}: ${describeMetric(metric, before)} → ${describeMetric(metric, after)}${change && ` (${change})`}`;
     if (failing.includes(judged))
       return { ...name, failure: { "@type": "baseline", "@message": message, "#text": text } };
     if (judged.result === "undecided" || judged.result === "unmeasured")

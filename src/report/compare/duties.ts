@@ -35,7 +35,7 @@ interface Duty extends Pick<Lapse, "metric" | "duty"> {
 const usualSlack = 0.05;
 
 /** A larger drop in what is published or can be read does not pass, even without proof. */
-export const suspectDrop: number = 2 * usualSlack;
+const suspectDrop = 2 * usualSlack;
 
 /** From this share on, the delivery ratio says little about single updates. */
 const manyOvertaken = 0.1;

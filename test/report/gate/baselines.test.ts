@@ -152,12 +152,13 @@ describe("corrections", () => {
   const since = (gossipsim, scenario = undefined) => correctionsSince({ inputs: { gossipsim }, runs: [] }, scenario);
 
   test.each([
-    ["0.2.9", ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]],
-    ["0.3.0", ["0.4.0", "0.5.0", "0.6.0", "0.7.0"]],
-    ["0.3.12", ["0.4.0", "0.5.0", "0.6.0", "0.7.0"]],
-    ["0.4.0", ["0.5.0", "0.6.0", "0.7.0"]],
-    ["0.5.0", ["0.6.0", "0.7.0"]],
-    ["0.6.0", ["0.7.0"]],
+    ["0.2.9", ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]],
+    ["0.3.0", ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]],
+    ["0.3.12", ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]],
+    ["0.4.0", ["0.5.0", "0.6.0", "0.7.0", "0.8.0"]],
+    ["0.5.0", ["0.6.0", "0.7.0", "0.8.0"]],
+    ["0.6.0", ["0.7.0", "0.8.0"]],
+    ["0.7.0", ["0.8.0"]],
     ["0.10.0", []],
   ])("after %s are those of %j", (version, releases) =>
     expect([...new Set(since(version).map(({ since }) => since))]).toEqual(releases),
@@ -222,8 +223,8 @@ describe("corrections", () => {
 
   test.for([
     [{ "dissemination.delivered": 1 }, 0],
-    [{ "dissemination.delivered": 0.9 }, 2],
-    [{ "dissemination.delivered": 1, "dissemination.undecided": 3 }, 2],
+    [{ "dissemination.delivered": 0.9 }, 3],
+    [{ "dissemination.delivered": 1, "dissemination.undecided": 3 }, 3],
   ])("of missed deliveries need a baseline with one: %j", ([metrics, count]) => {
     const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics }] };
     expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(count);
@@ -231,7 +232,7 @@ describe("corrections", () => {
 
   test.for([0, 40e9])("of permanent splits apply where a baseline missed or shortened one: %d", (split) => {
     const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics: { connected: 0, "recovery.split": split } }] };
-    expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(1);
+    expect(correctionsSince(baseline, scenarioOf({ faults })).map(({ since }) => since)).toEqual(["0.7.0", "0.8.0"]);
   });
 
   test.for([

@@ -115,7 +115,13 @@ test.for<[number, string[]]>([
 function writing(a: number, b: number, more: Record<string, number | null> = {}): Columns {
   const values = {
     ...{ "bytes.wireRate": 100 + a / 10 + b, "workload.updates": a + b, "workload.sources": 6 },
-    ...{ "updates.costed.a": a, "updates.costed.b": b, "readable.keys.a": 5, "readable.keys.b": 0.8, ...more },
+    ...{
+      "updates.costed.a": a,
+      "updates.costed.b": b,
+      "updates.lateWriters.a": 5,
+      "updates.lateWriters.b": 1,
+      ...more,
+    },
   };
   const rest = Object.entries(values).map(([name, value]) => [name, seeds(8, value)]);
   return { ...columns(8, 110, usual), ...Object.fromEntries(rest) };
@@ -127,6 +133,12 @@ const stops = { "workload.updates": null };
 test.for<[string, Columns, Columns, boolean]>([
   ["a rare, dear kind is written twice as often", writing(30, 3), writing(30, 6), true],
   ["it is written once more", writing(30, 3), writing(30, 4), false],
+  [
+    "it is written once more, and not near the end",
+    writing(30, 1),
+    writing(30, 2, { "updates.lateWriters.b": 0 }),
+    true,
+  ],
   ["one more update fits into the same bytes", writing(30, 3), writing(30, 4, { "bytes.wireRate": 106 }), false],
   ["it is written twice more", writing(30, 3), writing(30, 5), true],
   ["every publisher writes once more", writing(30, 3), writing(35, 4), false],

@@ -51,8 +51,9 @@ const longer = ["35 s", "70 s"] as const;
 test("a run of another length must be recorded again, and its table shows the pace of the updates", async () => {
   const { check, cli } = await presence();
   const again = (row: string) =>
-    outcome(1, new RegExp(`^RECORD AGAIN.*${row}.*times \\(duration\\); record again`, "s"));
+    outcome(1, new RegExp(`^RECORD AGAIN.*${row}.*times \\(duration\\)[^\\n]*; record again`, "s"));
   expect(await check([longer, ["after(2500", "after(2000"]])).toMatchObject(again("all updates[^\\n]* \\+[23]\\d"));
+  expect((await check([longer, ["after(2500", "after(2000"]])).out).toMatch(/\(duration\); all updates \+[23]\d/);
   expect(await check([longer, ["after(2500", "after(5000"]])).toMatchObject(again("all updates[^\\n]* -[45]\\d"));
   const shorter = await check([["35 s", "25 s"]]);
   expect(shorter).toMatchObject(again("bytes per update"));
@@ -119,6 +120,17 @@ test("a quiet service fails if it writes twice as often, but not for one more up
     outcome(1, /5 %: all updates \+(?:9\d|10\d)[^\n]*most in infos \(flag\)/),
   );
   expect(await check([["60 s", "59 s"]], "--strict")).toMatchObject(outcome(0, /updates published +3 +4 /));
+});
+
+test("a key with one update in the window fails if it comes twice as often, but not a second sooner", async () => {
+  const { check } = await recorded(
+    `seeds: 8
+cluster: { nodes: 4 }
+network: { sites: { latency: 2 ms } }
+workload: [{ key: flag, from: 1, every: 60 s, size: 100 B }]`,
+  );
+  expect(await check([["60 s", "30 s"]])).toMatchObject(outcome(1, /updates published +1 +2 .*all updates \+\d\d/s));
+  expect(await check([["60 s", "59 s"]], "--strict")).toMatchObject(outcome(0, /updates published +1 +2 /));
 });
 
 test("a time that no seeds resolve costs no seeds and passes other random numbers, but fails when it is slower", async () => {
