@@ -43,8 +43,11 @@ export interface RunOptions {
    */
   readonly onGrowth?: (bytes: number) => void;
   readonly inspection?: Inspection;
-  /** Gives the run extra time only if its nodes' states are compared. */
-  readonly waitsOnlyForStates?: boolean;
+  /**
+   * For a search that repeats each failed run with more time: the run gets extra time only if its nodes' states are
+   * compared, and waits in vain for no more events than it had itself.
+   */
+  readonly isImpatient?: boolean;
 }
 
 export interface RunResult {
@@ -57,7 +60,7 @@ export interface RunResult {
 export function* resumableRun(driver: Driver, options: RunOptions): Resumable<RunResult> {
   const { world, isOver, resumableFinish } = begin(driver, options);
   yield* runEvents(world, driver.scenario.duration, isOver);
-  return yield* resumableFinish({ drains: !options.waitsOnlyForStates || world.comparesStates });
+  return yield* resumableFinish({ drains: !options.isImpatient || world.comparesStates });
 }
 
 export const run = blocking(resumableRun);
@@ -123,8 +126,8 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
     trace.queues(endTime, network.limitedQueues());
     world.hasEnded = true;
     trace.ended(endTime);
-    if (drains)
-      yield* drain(world, faults, () => onProgress?.(scheduler.now, membership.share, scheduler.executed), isHalted);
+    const onStep = () => onProgress?.(scheduler.now, membership.share, scheduler.executed);
+    if (drains) yield* drain(world, faults, { onStep, isHalted, isImpatient: options.isImpatient ?? false });
     world.protocol.finish?.(endTime);
     return { endTime, events };
   }
