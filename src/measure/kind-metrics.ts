@@ -10,10 +10,10 @@ const maxPatternLength = 72;
 /** Facts that verdicts need, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
 export const verdictFacts = ["comparesStates", "neverDelivers", "splitOnlyByFaults"] as const;
 
-/** How long missed deliveries were awaited, and 1 if the extra time ran out. They are for messages, and no baseline keeps them. */
-export const waitFacts = ["waitedInVain", "gaveUpWaiting"] as const;
-
-/** The run with the metrics of its kinds of key, its `verdictFacts` and its `waitFacts`. */
+/**
+ * The run with the metrics of its kinds of key, and its `verdictFacts`. For messages, it also gets how long missed
+ * deliveries were awaited, and whether the extra time ran out; no baseline keeps those.
+ */
 export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {
   const { dissemination, bytes, readable = [] } = run.measurements;
   const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];

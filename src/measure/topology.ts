@@ -3,7 +3,6 @@ import { isPermanent } from "../scenario/faults/fault-end.ts";
 import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { ActiveFault } from "./impact/active-fault.ts";
-import type { Barrier } from "./paths.ts";
 import { siteLayout } from "./recording/site-layout.ts";
 import type { SampleUpdate } from "./spread/sample-update.ts";
 
@@ -36,14 +35,14 @@ export function topologyOf(
   update: SampleUpdate | null,
   openAt: (time: Time) => readonly (readonly [number, number])[],
   allCuts: readonly ActiveFault[] = [],
-  barriers: readonly Barrier[] = [],
+  barriers: readonly ActiveFault[] = [],
 ): { topology?: TopologyMeasurement } {
   if (cluster.nodes.length > maxTopologyNodes) return {};
   const time = update === null ? Infinity : update.publishedAt + (update.arrivals.delay.at(-1) ?? 0);
   const links = cluster.overlay?.connections ?? openAt(time);
   const isForGood = (cut: ActiveFault): boolean => {
     const planned = faults[cut.source];
-    if (barriers.some((barrier) => barrier.faults.includes(cut))) return true;
+    if (barriers.includes(cut)) return true;
     return cut.to === null && (planned === undefined || isPermanent(planned, faults, duration));
   };
   const cuts = allCuts.filter(

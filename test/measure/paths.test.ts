@@ -17,6 +17,6 @@ function lineUnder(fault: object) {
 test("only a permanent barrier keeps nodes from ever connecting", () => {
   const paths = lineUnder({ linkDown: { between: [1, 2] }, for: "1 s" });
   expect(paths.isBarred(1, 4)).toBe(false);
-  paths.barriers = [{ blocks: (from, to) => from === 3 && to === 4 }];
+  paths.barriers = [{ hitsFrom: (from, to) => from === 3 && to === 4 }];
   expect([paths.isBarred(1, 3), paths.isBarred(1, 4), paths.isBarred(4, 1)]).toEqual([false, true, false]);
 });

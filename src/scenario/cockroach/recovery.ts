@@ -40,7 +40,7 @@ export function recoveryOf(scenario: Scenario): RecoveryDeadline {
 }
 
 /** How long the workload's sentinel and the automatic one can hide a split; 0 for none. */
-export function sentinelLifetimes(scenario: Scenario): Record<"declared" | "automatic", Duration> {
+function sentinelLifetimes(scenario: Scenario): Record<"declared" | "automatic", Duration> {
   const declared = scenario.workload.flatMap((item) => {
     if ("sentinelTtl" in item) return item.sentinelTtl;
     return "infos" in item ? item.infos.filter(({ key }) => key === "sentinel").map(({ ttl }) => ttl) : [];
