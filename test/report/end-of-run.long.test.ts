@@ -199,6 +199,12 @@ describe("a broadcast that a restarting node misses", () => {
     expect(readFileSync(join(folder, "reports/baselines/a.yaml"), "utf8")).not.toMatch(/wait(?:ed|ing)/i);
   });
 
+  test("is not awaited if the node then goes down for good", () => {
+    const faults = [...restart.faults, { at: "60 s", powerOff: 3 }];
+    const { account } = reportOf({ ...restart, faults }).measurements.dissemination;
+    expect([account.missed, account.closedAt, account.inVain]).toEqual([1, 100e9, undefined]);
+  });
+
   test("is advised no longer run behind a permanent partition", async () => {
     const { text } = await said({ ...restart, faults: [{ at: "10 s", partition: [[3], ["rest"]] }] }, check);
     expect([/did not reach every node/.test(text), /longer/.test(text)]).toEqual([true, false]);

@@ -26,6 +26,7 @@ export function tracking(
     paths: { isBarred: () => true },
     saturation: { isOverloaded: () => false },
     evidence: { of: () => ({}), faultsAgainst: () => [] },
+    faults: { isDownForGood: () => false },
     isColdStart: (time) => time === 0,
     ...more,
   });
