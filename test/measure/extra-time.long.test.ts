@@ -101,7 +101,8 @@ function plainLog() {
   const lines: { time: number; text: string }[] = [];
   const stored: { time: number; node: number; key: string; value: number; isOwn: boolean }[] = [];
   const note = (time: number, ...words: unknown[]) => void lines.push({ time, text: `${time} ${words.join(" ")}` });
-  const log = { lines, stored, lastLook: 0 };
+  const starts: { time: number; node: number }[] = [];
+  const log = { lines, stored, starts, lastLook: 0 };
   const probe: Probe = {
     borrowsMessages: true,
     stored(time, node, { key, record, peerId }) {
@@ -112,7 +113,10 @@ function plainLog() {
     messageReceived: (time, node, { length }, from) => note(time, node, "receives", length, "from", from),
     connection: (time, node, { type }) => note(time, node, type),
     viewChanged: (time, node, peer, state) => note(time, node, "sees", peer, state),
-    nodeUp: (time, node) => note(time, node, "up"),
+    nodeUp(time, node) {
+      starts.push({ time, node });
+      note(time, node, "up");
+    },
     nodeDown: (time, node) => note(time, node, "down"),
     fault: (time, effect, isActive) => note(time, JSON.stringify(effect), isActive),
     isWaiting({ time }) {
@@ -121,6 +125,17 @@ function plainLog() {
     },
   };
   return Object.assign(log, { probe });
+}
+
+/** When a node last got, for the first time since its last start in the run, a key's final value or a newer one. */
+function lastArrivalIn({ stored, starts }: ReturnType<typeof plainLog>): number {
+  const inRun = ({ time }) => time <= seconds * s;
+  const finals = new Map(stored.filter((one) => one.isOwn && inRun(one)).map(({ key, value }) => [key, value]));
+  const startOf = new Map(starts.filter(inRun).map(({ node, time }) => [node, time]));
+  const firsts = new Map<string, number>();
+  for (const { time, node, key, value } of stored.toReversed())
+    if (time >= startOf.get(node) && value >= finals.get(key)) firsts.set(`${node} ${key}`, time);
+  return Math.max(0, ...firsts.values());
 }
 
 function scenarioFor(fields: object, length: number, seed: number) {
@@ -193,7 +208,10 @@ const examples = [[dialledLate], [alwaysCutOff], [forgotten], [rareGaps]];
 
 test("extra time equals a longer run, event for event, while it lasts", () => {
   let waited = 0;
-  const property = fc.property(worlds, ({ seed, ...fields }) => {
+  const property = fc.property(worlds, ({ seed, ...world }) => {
+    // Repetitions are scheduled only when the run ends, so two faults of one instant may strike in another order.
+    const apart = (fault, index: number) => ({ ...fault, at: `${1000 * Number.parseFloat(fault.at) + index + 1} ms` });
+    const fields = { ...world, faults: world.faults.map(apart) };
     const [scenario, short, long] = [scenarioFor(fields, seconds, seed), plainLog(), plainLog()];
     run(scenario, { seed, probes: [...measure(scenario).probes, short.probe] });
     run(scenarioFor(fields, Math.ceil(short.lastLook / s) + seconds, seed), { seed, probes: [long.probe] });
@@ -236,24 +254,33 @@ test("a longer wait in vain changes no metric but the cost of an update, whose c
   let compared = 0;
   const property = fc.property(worlds, ({ seed, ...fields }) => {
     const scenario = scenarioFor(fields, seconds, seed);
-    /** Ends the wait for everybody at this time, as the limit on work would. */
-    const givingUpAt = (last: number) => {
+    /** Ends a wait in vain at this time, as the limit on work would. */
+    const givingUpAt = (last: number, ...others: Probe[]) => {
       const { probes, measurements } = measure(scenario);
       const impatient = (probe: Probe): Probe => {
         const isWaiting = probe.isWaiting?.bind(probe);
         const giveUp = { obstacle: "", hasGivenUp: true } as const;
-        const ask: Probe["isWaiting"] = (moment) => isWaiting(moment.time < last ? moment : { ...moment, ...giveUp });
+        const ask: Probe["isWaiting"] = (moment) => {
+          let isInVain = moment.time >= last;
+          const keepWaiting = () => {
+            isInVain = false;
+            moment.keepWaiting?.();
+          };
+          return isWaiting({ ...moment, keepWaiting }) && (!isInVain || isWaiting({ ...moment, ...giveUp }));
+        };
         return isWaiting ? Object.assign(probe, { isWaiting: ask }) : probe;
       };
-      run(scenario, { seed, probes: probes.map(impatient) });
+      run(scenario, { seed, probes: [...probes.map(impatient), ...others] });
       return measurements();
     };
-    const [short, long] = [givingUpAt(120 * s), givingUpAt(Number.POSITIVE_INFINITY)];
+    const log = plainLog();
+    const [short, long] = [givingUpAt(120 * s), givingUpAt(Number.POSITIVE_INFINITY, log.probe)];
     const unmade = ({ dissemination: { account } }) => account.missed + account.underWay;
     expect(unmade(long)).toBeLessThanOrEqual(unmade(short));
     const outcome = ({ dissemination: { account }, lastingSplit }) =>
       [account.owed, account.done, account.missed, account.underWay, lastingSplit > 0].join();
-    if (outcome(short) !== outcome(long) || !(long.dissemination.account.closedAt > 130 * s)) return;
+    const isInVain = outcome(short) === outcome(long) && lastArrivalIn(log) < 120 * s;
+    if (!isInVain || !(long.dissemination.account.closedAt > 130 * s)) return;
     compared++;
     const [before, after] = [short, long].map((measurements) => {
       const { metrics, censored = [] } = runMetrics(measurements);

@@ -79,6 +79,8 @@ export class CatchUps {
     this.#byNode.delete(node);
     for (const [key, versions] of this.#wanted) {
       this.#release(time, node, key);
+      // An outage in the extra time must not finish a catch-up that was unfinished at the end.
+      if (time > this.endTime) continue;
       for (const [other, version] of versions) {
         if (hasVersion(node, version) && !this.#audience.isHeld(version)) this.#release(time, other, key);
       }

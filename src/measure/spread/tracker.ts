@@ -194,11 +194,14 @@ export class SpreadTracker {
         if (version.origin === node) version.originDownAt = Math.min(version.originDownAt, time);
         if (!this.#audience.awaits(node, version) || version.passedOverAt?.has(node)) continue;
         if (!hasVersion(node, version) && this.deliveries.postpone(node, version, closing)) continue;
-        version.audience--;
         if (hasVersion(node, version)) {
-          version.reached--;
           version.formerHolders = (version.formerHolders ?? new Set()).add(node);
+          // In a long wait, churn would leave only the nodes that lack it, and censor the shares that it did reach.
+          if (time > Math.max(this.deliveries.endTime, version.publishedAt + this.#options.deadlines.delivery))
+            continue;
+          version.reached--;
         } else this.#giveUp(node, version, closing);
+        version.audience--;
         this.#cross(time, version);
       }
       this.#retire(time, sequence);
