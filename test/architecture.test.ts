@@ -75,8 +75,8 @@ describe("rooms", () => {
     expect(new Set(foldersIn(join(src, "../test")))).toEqual(new Set([...rooms, "compat", "package"]));
   });
 
-  test("stand in the manual in the same order", () => {
-    const page = readFileSync(join(src, "../docs/architecture.md"), "utf8");
+  test("stand in src/README.md in the same order", () => {
+    const page = readFileSync(join(src, "README.md"), "utf8");
     expect([...page.matchAll(/^\| \[?`src\/(\w+)`/gm)].map(([, room]) => room)).toEqual(rooms);
   });
 

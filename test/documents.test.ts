@@ -29,6 +29,19 @@ describe("links", () => {
     expect(broken).toEqual([]);
   });
 
+  test("in the package point only to files that it has", () => {
+    const isShipped = (file: string) =>
+      ["README.md", "LICENSE", ...shipped].some((entry) => `${file}/`.startsWith(`${entry}/`));
+    const examples = markdownIn("examples").filter((page) => !page.includes("/node_modules/"));
+    const missing = [...pages, ...examples, ...markdownIn("templates")].filter(isShipped).flatMap((page) =>
+      linksOf(read(page))
+        .filter((link) => !/^(?:[a-z]+:|#)/.test(link))
+        .filter((link) => !isShipped(join(dirname(page), link.split("#")[0]!)))
+        .map((link) => `${page}: ${link}`),
+    );
+    expect(missing).toEqual([]);
+  });
+
   test("every page under docs/ is in the index", () => {
     const listed = new Set(linksOf(read("docs/README.md")).map((link) => normalize(join("docs", link))));
     const missing = pages.filter(

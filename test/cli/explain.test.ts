@@ -48,7 +48,7 @@ describe("explain", () => {
     const { out } = await explain("--connection", "1,2");
     expect(out).toMatch(/node 2 +dials node 1: an address it was given or has learnt \(T1\)/);
     expect(out).toMatch(/\nConnected since \d\.\d{6} s: node 2 is the client, node 1 the server\.\n/);
-    expect(out).toContain("rules in docs/protocol.md");
+    expect(out).toContain("rules in src/gossip/PROTOCOL.md");
     const { out: apart } = await explain("--connection", "2,3");
     expect(apart).toContain("\nNot connected at the end. Neither dialled the other");
   });

@@ -56,6 +56,8 @@ describe("the tarball", () => {
       "action.yml",
       "package.json",
       "scripts/gossipsim.mjs",
+      // `explain` cites its rules.
+      "src/gossip/PROTOCOL.md",
       // The README links to these.
       ...["src/gossip/gossip.ts", "src/kernel/scheduler.ts", "src/network/network.ts"],
     ];

@@ -3,7 +3,7 @@ import { columns } from "../text-layout.ts";
 import type { NodeLabel } from "./node-label.ts";
 import { exactTime } from "./spread-text.ts";
 
-/** Why two nodes are connected, or are not. Names the rules of docs/protocol.md. */
+/** Why two nodes are connected, or are not. Names the rules of src/gossip/PROTOCOL.md. */
 export function connectionText(
   [a, b]: readonly [number, number],
   { events, places }: ConnectionHistory,
@@ -29,7 +29,7 @@ export function connectionText(
 
 const legend = [
   "  in, out: the node's connections and their limits. A node that looks for the cluster may dial more.",
-  "  T1, V4.1 and the like are rules in docs/protocol.md.",
+  "  T1, V4.1 and the like are rules in src/gossip/PROTOCOL.md.",
 ];
 
 interface Connected {

@@ -130,7 +130,7 @@ const options = {
   )
     .exactOptional()
     .describe(
-      "Circuit breaker after a failed dial: back off (`true`), fail until a `probe` connects, or none (protocol.md#l1).",
+      "Circuit breaker after a failed dial: back off (`true`), fail until a `probe` connects, or none (rule L1 in src/gossip/PROTOCOL.md).",
     ),
 } satisfies { readonly [Name in keyof ProtocolOptions]-?: z.ZodType<ProtocolOptions[Name]> };
 

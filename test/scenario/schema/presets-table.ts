@@ -22,7 +22,7 @@ const rules: Readonly<Record<string, string>> = {
   connectTimeout: "`network`",
 };
 
-/** Switches whose two behaviours a rule of docs/protocol.md describes. Those with equal evidence share a row. */
+/** Switches whose two behaviours a rule of src/gossip/PROTOCOL.md describes. Those with equal evidence share a row. */
 const switches: Readonly<Record<string, string>> = {
   deletesOnGet: "S3",
   ownMayBeDistant: "S9",
@@ -73,7 +73,7 @@ function changesOf(name: Release, index: number): string[][] {
   const switched = changes.filter(({ option }) => option in switches);
   const ruleRows = [...new Set(switched.map(({ evidence }) => evidence))].map((evidence) => {
     const numbers = switched.filter((one) => one.evidence === evidence).map(({ option }) => switches[option]);
-    return [`rules ${numbers.sort().join(", ")}`, "see [protocol](protocol.md)", evidence];
+    return [`rules ${numbers.sort().join(", ")}`, "see [protocol](../src/gossip/PROTOCOL.md)", evidence];
   });
   return [...options, ...ruleRows].map((cells, row) => [row === 0 ? release : "", ...cells]);
 }
