@@ -39,6 +39,8 @@ export interface MeanAge {
  * one. A node without the key counts from the first publication or its own start, whichever is later, but is never
  * fresher than a node with the latest version.
  *
+ * `measurement` covers the samples within the times of `part`, and `series` those of the whole run.
+ *
  * Sampling iterates over versions, not nodes, since only a few versions of a key are held at any time.
  */
 export function ageProbe(options: {
@@ -54,15 +56,17 @@ export function ageProbe(options: {
   const keys = new ByKey<Held>();
   const ages = new Histogram();
   const slabs = new Slabs<Int32Array>(Int32Array);
-  let next: Time = Math.max(bin, Math.ceil(part.from / bin) * bin);
+  const selectsKeys = part.hasKey !== everything.hasKey;
+  let next: Time = bin;
 
   const series: MeanAge[] = [];
 
   const sample = () => {
     let sum = 0;
     let count = 0;
+    const isInPart = next >= part.from && next < part.to;
     const add = (since: Time, holders: number) => {
-      ages.add(next - since, holders);
+      if (isInPart) ages.add(next - since, holders);
       sum += (next - since) * holders;
       count += holders;
     };
@@ -89,7 +93,7 @@ export function ageProbe(options: {
   };
   /** What was held at the ends of bins since the last event is what is held still. */
   const catchUp = (time: Time) => {
-    for (; next <= time && next < part.to; next += bin) sample();
+    for (; next <= time; next += bin) sample();
   };
   const release = (held: Held, node: number) => {
     const holds = held.byNode[held.at + node] ?? 0;
@@ -144,7 +148,7 @@ export function ageProbe(options: {
   return {
     ...followLiveness(liveChanged, (_, node) => kept.delete(node)),
     stored(time, node, info) {
-      if (part !== everything && !part.hasKey(info.key)) return;
+      if (selectsKeys && !part.hasKey(info.key)) return;
       catchUp(time);
       let held = keys.get(info.keyIndex);
       if (held === undefined) {

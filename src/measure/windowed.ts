@@ -1,7 +1,6 @@
 import { measureWindow } from "../scenario/measure-window.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
-import { ageProbe } from "./age.ts";
 import { bytesProbe } from "./bytes.ts";
 import { callbackQueuesProbe } from "./callback-queues.ts";
 import { connectivityProbe } from "./connectivity.ts";
@@ -10,8 +9,7 @@ import { everything, type Part, within } from "./part.ts";
 
 /** The probes of what `measure.from` and `measure.to` restrict. */
 export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
-  const places = scenario.cluster.nodes;
-  const nodes = places.length;
+  const nodes = scenario.cluster.nodes.length;
   const { bin } = scenario.measure;
   const { from, to } = window;
   return {
@@ -20,7 +18,6 @@ export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
     callbackQueues: callbackQueuesProbe(),
     stamps: stampsProbe({ nodes }),
     connectivity: connectivityProbe({ nodes, bin }),
-    age: ageProbe({ clusters: places.map(({ cluster }) => cluster), bin, part: window }),
   };
 }
 
@@ -30,9 +27,8 @@ export type WindowedProbes = ReturnType<typeof windowedProbes>;
  * The probes that see only the window, beside those of the whole run that series and phases need; none where the window
  * is the whole run.
  */
-export function restricted(window: Part, { age, ...others }: WindowedProbes): Probe[] {
-  // The age depends on events before the window too.
-  return window === everything ? [] : [age, ...Object.values(others).map((probe) => within(window, probe))];
+export function restricted(window: Part, probes: WindowedProbes): Probe[] {
+  return window === everything ? [] : Object.values(probes).map((probe) => within(window, probe));
 }
 
 /** So many nodes are followed, spread over the ids: their messages stand for all. */

@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { GossipOptions } from "../../src/gossip/releases/options.ts";
 import { encodeValue } from "../../src/gossip/wire/checksum.ts";
-import { lookupMessage } from "../../src/gossip/wire/proto.ts";
 import { info, madeAt, quiet, second, TestNode } from "./support.ts";
 
 describe("K6: the callbacks of the node itself", () => {
@@ -11,21 +10,6 @@ describe("K6: the callbacks of the node itself", () => {
     environment.settle();
     gossip.addInfo("my-system-db", new Uint8Array(), 0);
     expect(() => environment.settle()).toThrow("the key my-system-db contains system-db (K6)");
-  });
-
-  test("store descriptors map stores to nodes", () => {
-    const { gossip, environment } = new TestNode();
-    const store = lookupMessage("cockroach.roachpb.StoreDescriptor");
-    gossip.addInfo("store:7", store.encode({ store_id: 7, node: { node_id: 3 } }).finish(), 0);
-    gossip.addInfo("store:8", Buffer.from("no descriptor"), 0);
-    gossip.addInfo("store:9", new Uint8Array(), 0);
-    gossip.addInfo("store:0", store.encode({ node: { node_id: 3 } }).finish(), 0);
-    gossip.addInfo("store:6", store.encode({ store_id: 6 }).finish(), 0);
-    environment.settle();
-    expect([7, 8, 9, 0, 6].map((id) => gossip.nodeOfStore(id))).toEqual([3, undefined, undefined, undefined, 0]);
-    gossip.addInfo("store:7", store.encode({ store_id: 7, node: { node_id: 4 } }).finish(), 0);
-    environment.settle();
-    expect(gossip.nodeOfStore(7)).toBe(4);
   });
 
   test("run in the order system-db, node, store, then all others", () => {

@@ -84,6 +84,15 @@ test("a part has the ages of its keys and nodes, at the ends of bins in its wind
   expect(probe.measurement()).toEqual(summarize([19, 29]));
 });
 
+test("the series goes beyond the window of a part", () => {
+  const probe = ageProbe({ clusters: [1], bin: 10, part: partOf({ keys: null, nodes: null, from: 11, to: 30 }) });
+  start(probe, [1]);
+  probe.stored(1, 1, version("k", 1, 1));
+  probe.ended(30);
+  expect(meansOf(probe)).toEqual(["10: 9", "20: 19", "30: 29"]);
+  expect(probe.measurement()).toEqual(summarize([19]));
+});
+
 test("a version that is older than 1,024 remembered ones counts from the oldest of them", () => {
   const probe = ageProbe({ clusters: [1, 1], bin: 3000 });
   start(probe, [1, 2]);
