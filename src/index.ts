@@ -8,7 +8,7 @@ export { parseDuration, parseSize } from "./kernel/units.ts";
 export { assertScenario } from "./library/assertion/assert-scenario.ts";
 export type { AssertScenarioOptions } from "./library/assertion/options.ts";
 export { compareReports, compareWithBaseline, comparisonInWords } from "./library/comparisons.ts";
-export type { PublicDefinition as ScenarioDefinition } from "./library/deprecated/definitions.ts";
+export type { PublicDefinition as ScenarioDefinition, ScenarioInput } from "./library/deprecated/definitions.ts";
 export {
   type Figure,
   type FigureName,

@@ -167,6 +167,8 @@ interface Units {
   /** What a message calls the quantity. */
   readonly expected: string;
   readonly factors: ReadonlyMap<string, number>;
+  /** Further spellings, which messages do not list. */
+  readonly aliases?: ReadonlyMap<string, number>;
   /** Whether it may be negative. */
   readonly isSigned?: boolean;
   /** What a number without a unit most likely means, the likeliest first. */
@@ -229,6 +231,8 @@ const rates: Units = {
     ["B/s", 8],
     ...prefixed({ ...decimal, ...binary }, "B/s", 8),
   ]),
+  // Not `mbps`, which is bytes to Linux's tc, nor `MBps` and `kb/s`, which people write for both.
+  aliases: new Map([...prefixed({ "": 1, ...decimal, K: 1e3 }, "bps", 1), ["Mb/s", 1e6], ["Gb/s", 1e9]]),
   likely: ["Mbit/s"],
 };
 
@@ -236,6 +240,7 @@ const rates: Units = {
 export const secondsPerMonth = 30 * 86_400;
 
 const byteRates: Units = {
+  ...rates,
   factors: new Map([
     ...rates.factors,
     ...prefixed({ M: 1e6, G: 1e9, T: 1e12, Gi: binary.Gi }, "B/month", 8 / secondsPerMonth),
@@ -288,7 +293,7 @@ export type QuantityKind = keyof typeof kinds;
 
 /** Which units a text of this kind may have. */
 export function unitNames(kind: QuantityKind): string[] {
-  return [...kinds[kind].factors.keys()];
+  return [...kinds[kind].factors.keys(), ...(kinds[kind].aliases?.keys() ?? [])];
 }
 
 /** For the end of a message about a number without a unit: `; did you mean "20 ms" or "20 s"?` */
@@ -307,7 +312,7 @@ function parseQuantity(text: string, units: Units): number {
     const hint = digits === undefined || unit !== "" ? "" : didYouMean(...withLikelyUnits(digits, units));
     throw new QuantityError(`expected ${units.expected}, found ${quoted(text)}${hint}`);
   }
-  const factor = units.factors.get(unit);
+  const factor = units.factors.get(unit) ?? units.aliases?.get(unit);
   if (factor === undefined) {
     const meant = meantUnits(unit, units).map((name) => `${digits} ${name}`);
     if (meant.length > 0) throw new QuantityError(`there is no unit ${quoted(unit)}${didYouMean(...meant)}`);

@@ -4,18 +4,18 @@ import { resolveAddedFault } from "../scenario/faults/added-fault.ts";
 import type { Fault } from "../scenario/faults/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { ScenarioError } from "../scenario/scenario-error.ts";
-import type { PublicDefinition } from "./deprecated/definitions.ts";
+import type { ScenarioInput } from "./deprecated/definitions.ts";
 import { defineScenario } from "./scenarios.ts";
-import type { SimulationDefinition } from "./simulation-types.ts";
+import type { SimulationInput } from "./simulation-types.ts";
 
-export function steppedScenario(given: SimulationDefinition | Scenario): Scenario {
+export function steppedScenario(given: SimulationInput | Scenario): Scenario {
   if (typeof given !== "object" || given === null)
     throw new TypeError("Simulation.start: expected the fields of a scenario, or the result of loadScenario");
   if ("remarks" in given) return given;
   // The bins would otherwise widen to fit a duration that the test is unlikely to use up.
   const open = given.duration === undefined && { duration: "24 h", measure: { bin: "1 s", ...given.measure } };
   const whole = given.extends === undefined ? { name: "simulation", workload: [], ...given, ...open } : given;
-  return inNameOf("Simulation.start", /^defineScenario: /, () => defineScenario(whole as PublicDefinition));
+  return inNameOf("Simulation.start", /^defineScenario: /, () => defineScenario(whole as ScenarioInput));
 }
 
 export function readFault(caller: string, fields: object, scenario: Scenario, now: Time): Fault {

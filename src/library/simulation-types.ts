@@ -7,7 +7,7 @@ import type {
   ValueCodec,
   WriteOptions,
 } from "../node/app/interface.ts";
-import type { ScenarioLayer, WholeScenario } from "../scenario/definition.ts";
+import type { ScenarioLayer, Shortened, WholeScenario } from "../scenario/definition.ts";
 
 type Optional<Fields, Key extends keyof Fields> = Fields extends unknown
   ? Omit<Fields, Key> & Partial<Pick<Fields, Key>>
@@ -15,6 +15,8 @@ type Optional<Fields, Key extends keyof Fields> = Fields extends unknown
 
 /** The fields of a scenario file, of which `name` and `duration` may be left out. */
 export type SimulationDefinition = Optional<WholeScenario, "name" | "duration"> | ScenarioLayer;
+
+export type SimulationInput = SimulationDefinition | Shortened<SimulationDefinition>;
 
 /** An entry of a scenario's `faults`. Without `at` it begins now. */
 export type FaultDefinition = Optional<NonNullable<WholeScenario["faults"]>[number], "at">;

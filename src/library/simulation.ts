@@ -19,7 +19,7 @@ import { type PublicReport, type PublicRun, publicReport } from "./deprecated/re
 import { checkedScenario, checkSeed } from "./resolved-scenario.ts";
 import { type SimulateOptions, withCode } from "./simulate.ts";
 import { readFault, readSpan, steppedScenario } from "./simulation-input.ts";
-import type { FaultDefinition, FullSimulatedNode, NodeSelection, SimulationDefinition } from "./simulation-types.ts";
+import type { FaultDefinition, FullSimulatedNode, NodeSelection, SimulationInput } from "./simulation-types.ts";
 
 export interface SimulationOptions extends SimulateOptions {
   /** The virtual time after which a call of a node's method is rejected; by default `"2 min"`. */
@@ -61,7 +61,7 @@ export class Simulation<Node = GossipNode> {
    * @example const sim = await Simulation.start(loadScenario("two-regions.yaml"), { seed: 7 });
    */
   static async start<Node = GossipNode>(
-    definition: SimulationDefinition | Scenario,
+    definition: SimulationInput | Scenario,
     options: SimulationOptions = {},
   ): Promise<Simulation<Node>> {
     const plain = checkedScenario("Simulation.start", steppedScenario(definition));

@@ -96,7 +96,7 @@ export function filePath(what: string) {
 export const duration = once(() => {
   const input = z.union([z.string(), z.literal(0)], expected('a duration with its unit such as "60 s"', "duration"));
   return noted(input, "duration", { name: "duration", write: exactDuration }, ["100 ms", "60 s"]).transform(
-    (written, context) => (written === 0 ? 0 : quantity(parseDuration, written, context)),
+    (written, context) => quantity(parseDuration, written, context),
   );
 });
 
@@ -115,7 +115,7 @@ export function positiveDurationOr(word: string) {
   const notation = { name: "duration", write: exactDuration, unlimited: word };
   return noted(input, "duration", notation, ["2 s", word]).transform((written, context) => {
     if (written === word) return Number.POSITIVE_INFINITY;
-    const nanoseconds = written === 0 ? 0 : quantity(parseDuration, written, context);
+    const nanoseconds = quantity(parseDuration, written, context);
     if (nanoseconds === 0) {
       context.addIssue({ code: "custom", message: `expected a duration longer than 0 s, or ${word}` });
     }
@@ -128,12 +128,17 @@ export const offset = once(() => {
   const input = z
     .union([z.string(), z.literal(0)], expected('a duration with its unit such as "-250 ms"', "duration"))
     .meta({ title: "signed duration" });
-  return input.transform((written, context) => (written === 0 ? 0 : quantity(parseOffset, written, context)));
+  return input.transform((written, context) => quantity(parseOffset, written, context));
 });
+
+/** Its type admits only text, as released; `Shortened` adds the bare 0, which `quantity` reads. */
+function textOrZero(what: string, kind: QuantityKind) {
+  return z.union([z.string(), z.literal(0)], expected(what, kind)) as z.ZodType as z.ZodString;
+}
 
 /** A ratio in parts per million, between `-max` and `max`. */
 export function ppm(max: number) {
-  return z.string(expected('a ratio such as "50 ppm"', "ppm")).transform((written, context) => {
+  return textOrZero('a ratio such as "50 ppm"', "ppm").transform((written, context) => {
     const ratio = quantity(parsePpm, written, context);
     if (Math.abs(ratio) * 1e6 > max) {
       context.addIssue({
@@ -170,7 +175,7 @@ export const shareRate = once(() =>
 
 /** Whole bytes within bounds, both included. */
 export function size(min: number, max: number, adviceOnRate?: string) {
-  const input = z.string(expected('a size with its unit such as "64 KiB"', "size"));
+  const input = textOrZero('a size with its unit such as "64 KiB"', "size");
   return noted(input, "size", { name: "size", write: exactSize }, ["64 B", "4 KiB"]).transform((written, context) => {
     if (adviceOnRate !== undefined && /\/|ps$/.test(written)) {
       context.addIssue({
@@ -215,7 +220,7 @@ export const speed = once(() =>
 
 /** Bytes per second. */
 export const byteRate = once(() => {
-  const input = z.string(expected('a rate with its unit such as "3 KiB/s"', "byte rate"));
+  const input = textOrZero('a rate with its unit such as "3 KiB/s"', "byte rate");
   return noted(input, "byte rate", { name: "rate", write: (rate) => `${exactSize(rate)}/s` }, ["3 KiB/s"]).transform(
     (written, context) => quantity(parseByteRate, written, context),
   );
@@ -231,7 +236,7 @@ export const nonNegative = once(() => {
 
 /** A share from 0 to 1, written as a percentage. */
 export const share = once(() => {
-  const input = z.string(expected('a percentage such as "10 %"', "fraction"));
+  const input = textOrZero('a percentage such as "10 %"', "fraction");
   return noted(input, "fraction", { name: "percentage", write: exactPercent }, ["10 %"]).transform(
     (written, context) => {
       const fraction = quantity(parseFraction, written, context);
@@ -508,7 +513,8 @@ function noted<Field extends z.ZodType>(
   return described;
 }
 
-function quantity(parse: (text: string) => number, written: string, context: z.RefinementCtx): number {
+function quantity(parse: (text: string) => number, written: string | 0, context: z.RefinementCtx): number {
+  if (written === 0) return 0;
   try {
     return parse(written);
   } catch (error) {

@@ -6,6 +6,7 @@ import { withKeptNetwork } from "./overlay/file/kept-network.ts";
 import { layeredOverlay } from "./overlay/layering.ts";
 import { overridePath } from "./override-path.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
+import { expanded, isVarying, longPath } from "./short-forms.ts";
 import { type Entry, show, type Written, type WrittenMapping, writtenAt } from "./written.ts";
 
 export interface ScenarioSource {
@@ -84,7 +85,7 @@ function readMapping(file: string, text: string): WrittenMapping {
 
 /** A scenario is a mapping. Throws `ScenarioError` for anything else. */
 export function asMapping(tree: Written): WrittenMapping {
-  if (tree.kind === "mapping") return withNestedMetrics(withMetricNames(tree));
+  if (tree.kind === "mapping") return withNestedMetrics(withMetricNames(expanded(tree) as WrittenMapping));
   // The file may be anything, even confidential, so its contents are not quoted.
   const found =
     tree.kind === "list"
@@ -175,13 +176,16 @@ function override(tree: WrittenMapping, assignment: string): WrittenMapping {
   const text = assignment.slice(equals + 1);
   // A shell removes the quotes of the pattern "*" and of a colour, and neither an alias nor a comment makes sense here.
   const isText = text.startsWith("*") || (path[0] === "charts" && text.startsWith("#"));
-  const value = readDocument(isText ? JSON.stringify(text) : text, () => place) ?? nothing;
+  // `sweep.cluster.nodes=10,20,40` needs no brackets.
+  const isList = isVarying(path.slice(0, -1)) && /^[^[{"']*,/.test(text);
+  const value = readDocument(isText ? JSON.stringify(text) : isList ? `[${text}]` : text, () => place) ?? nothing;
   return withNestedMetrics(assign(tree, path, withMetricNames(value, path.join("."))));
 }
 
 /** The tree with another value at a path. Throws `ScenarioError` for an item that a list does not have. */
 export function assign(tree: WrittenMapping, path: readonly string[], value: Written): WrittenMapping {
-  return withOneForm(tree, assignWithin(tree, path, value, "") as WrittenMapping);
+  const long = longPath(path, value);
+  return withOneForm(tree, assignWithin(tree, long, expanded(value, long), "") as WrittenMapping);
 }
 
 /** `[a, b]` as `{ a: {}, b: {} }`. */

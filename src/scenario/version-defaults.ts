@@ -11,7 +11,7 @@ import type { Scenario } from "./scenario.ts";
 import { scenarioName } from "./scenario-name.ts";
 import type { Declared } from "./schema.ts";
 import { isUsersItem } from "./timeline/warm-up.ts";
-import type { DeclaredWorkload } from "./workload/schema.ts";
+import { type DeclaredWorkload, usualPublishers } from "./workload/schema.ts";
 import { type WrittenMapping, writtenAt } from "./written.ts";
 
 /** Supplies the fields that the schema requires, where the version has a default for them. */
@@ -78,10 +78,13 @@ export function oldDefaultsIn(tree: WrittenMapping, { cluster }: Scenario): Pick
 }
 
 /** What the version and the warm-up have filled in, in the notation of a file. */
-export function impliedFields(tree: WrittenMapping, scenario: Scenario): [path: string[], value: string | boolean][] {
+export function impliedFields(
+  tree: WrittenMapping,
+  scenario: Scenario,
+): [path: string[], value: string | number | boolean][] {
   const { name, duration, warmup, protocol, cluster, workload } = scenario;
   const defaults = defaultsOf(tree);
-  const fields: Record<string, string | boolean | undefined> = {
+  const fields: Record<string, string | number | boolean | undefined> = {
     name,
     duration: exactDuration(duration),
     warmup: defaults.warmup && exactDuration(warmup ?? 0),
@@ -96,6 +99,7 @@ export function impliedFields(tree: WrittenMapping, scenario: Scenario): [path: 
   );
   for (const [position, item] of workload.filter((one) => !("use" in one)).entries()) {
     if (isUsersItem(item)) fields[`workload.${indices[position]}.at`] = exactDuration(warmup ?? 0);
+    if ("infos" in item) fields[`workload.${indices[position]}.from`] = usualPublishers(item.infos);
     if ("phase" in item) fields[`workload.${indices[position]}.phase`] = item.phase;
   }
   return Object.entries(fields).flatMap(([field, value]) => {

@@ -200,6 +200,12 @@ describe("the types", () => {
       // @ts-expect-error: null takes away only what a file said
       { ...whole, stop: null },
     ];
+    gossipsim.defineScenario({
+      version: 2, nodes: 20, protocol: "memberlist-lan", stop: "membership",
+      network: { latency: "5 ms", loss: 0, host: "10 Mbps" }, workload: [{ key: "config", size: "100 B" }],
+    });
+    // @ts-expect-error: only 0 needs no unit
+    gossipsim.defineScenario({ version: 2, nodes: 20, network: { latency: "5 ms", loss: 1 } });
     // @ts-expect-error: a quantity has a unit
     gossipsim.defineScenario({ ...definition, duration: 1 });
   `;

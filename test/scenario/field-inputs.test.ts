@@ -78,12 +78,11 @@ test.each([
 });
 
 test.each([
-  ["nodes: 3\n", 'unknown key "nodes" here; it belongs to "cluster"'],
-  ["network: { latency: 5 ms }\n", 'unknown key "latency" here; it belongs to "network.sites"'],
+  ["loss: 3 %\n", 'unknown key "loss" here; it belongs to "network"'],
+  ["cluster: 3\n", "did you mean { nodes: 3 }?"],
   ["network: { sites: { latency: m.csv } }\n", "expected { rtt: m.csv }, found { latency: m.csv }"],
   ["network: { sites: { gml: m.gml } }\n", "expected { graphml: m.gml }, found { gml: m.gml }"],
   ["workload: { use: cockroach-2.1 }\n", "a list with one item is written [{ … }]"],
-  ["stop: membership\n", "did you mean { when: membership }?"],
   ["faults: [{ at: 2 s, crash: 1, duration: 3 s }]\n", 'unknown key "duration"; did you mean "restart"?'],
   ["faults: [{ at: 2 s, pause: 1, duration: 3 s }]\n", 'unknown key "duration"; did you mean "for"?'],
 ])("%s is answered with what was meant", (text, hint) => {

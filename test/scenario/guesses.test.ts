@@ -31,7 +31,6 @@ test.each([
   ["sweep: { cluster: { nodes: [8, 16] } }", "sweep: { cluster.nodes: [8, 16] }"],
   ["cluster: { nodes: [8, 16] }", "cluster: { nodes: 8 }\nsweep: { cluster.nodes: [8, 16] }"],
   ["cluster: 5\nruns: 3", "cluster: { nodes: 5 }\nseeds: 3"],
-  ["cluster: {}\nnodes: 5", "cluster: { nodes: 5 }"],
   ["network.loss: 1 %", "network: { sites: { latency: 1 ms }, loss: 1 % }"],
   ["network: { delay: 5 ms, packetLoss: 1 % }", "network: { sites: { latency: 5 ms }, loss: 1 % }"],
   ["network: { sites: [a, b], latency: 5 ms }", "network: { sites: { names: [a, b], latency: 5 ms } }"],
@@ -83,7 +82,7 @@ test.each([
   ["a typo", "cluster: { nodse: 3 }"],
   ["a rate of bytes", "workload: [{ key: k, from: 1, size: 9 B, rate: 10 kB/s }]"],
   ["an unknown word", "colour: blue"],
-  ["a value that would overwrite another", "nodes: 5"],
+  ["a value that would overwrite another", "count: 5"],
   ["levels that would not validate", "vary: { cluster.nodes: [8, many] }"],
   ["lines that would not validate", "faults: { at: 2 s, crash: 99 }"],
 ])("there are no lines for %s", (_, guess) => expect(suggested(withBase(guess))).toBeNull());

@@ -366,7 +366,7 @@ describe("each field", () => {
     expect(refusal(`${text}stop: 5\nseed: x\n`).split("\n")).toEqual([
       'scenarios/x.yaml:2:11: duration: expected a duration with its unit such as "60 s", or auto, found 60; did you mean "60 ms" or "60 s"?',
       'scenarios/x.yaml:9:49: network.sites.latency: expected a duration with its unit such as "60 s", found "fast"',
-      'scenarios/x.yaml:10:7: stop: expected a mapping with keys such as "when", found 5',
+      "scenarios/x.yaml:10:7: stop.when: expected membership, found 5",
       'scenarios/x.yaml:11:7: seed: expected a whole number from 0 to 4294967295, found "x"',
     ]);
   });

@@ -218,7 +218,6 @@ sweep: { protocol.maxHops: [4, 5], together: [{ protocol.maxHops: [4, 5] }] }
 sweep: { protocol: [{ maxHops: 3 }], protocol.maxHops: [4, 5] }
 sweep: { seeds: 3 }
 sweep: { maxHops: [4, 5] }
-sweep: { nodes: [4, 5] }
 sweep: { protocol: { maxHops: [4, 5] } }
 sweep: { together: [{ label: x }] }
 sweep: { together: [{ protocol.maxHops: [4, 5], protocol.minPeers: [4] }] }

@@ -84,10 +84,6 @@ test.each([
 });
 
 test.each([
-  [
-    "{ key: k, size: 1 B }",
-    '11:5: workload.0: missing key "from": expected a node id, the name of a group or site, or all',
-  ],
   ["{ key: k, from: 10, size: 1 B }", "11:21: workload.0.from: there is no node 10; ids are 1 to 9"],
   ["{ key: k, from: 0, size: 1 B }", "11:21: workload.0.from: expected a whole number from 1 to 200000, found 0"],
   [

@@ -1,8 +1,11 @@
-import type { ScenarioDefinition } from "../../scenario/definition.ts";
+import type { ScenarioDefinition, Shortened } from "../../scenario/definition.ts";
 import { ScenarioError } from "../../scenario/scenario-error.ts";
 
 /** `ScenarioDefinition` with the fields of commit 2e5641a. */
 export type PublicDefinition = WithOldFields<ScenarioDefinition>;
+
+/** What the library takes as a scenario in code: a `ScenarioDefinition`, or one with short forms such as `nodes`. */
+export type ScenarioInput = PublicDefinition | Shortened<ScenarioDefinition>;
 
 type WithOldFields<Definition> = {
   readonly [Key in keyof Definition]: Key extends "workload"

@@ -49,7 +49,7 @@ export function* rewritesOfValue(whole: unknown, path: FieldPath): Generator<unk
 }
 
 /** What a bare value in place of a mapping stands for. */
-const mainKeys = ["preset", "nodes", "latency", "when"];
+const mainKeys = ["nodes", "latency"];
 
 /** A level too many, or a name with dots that was written as nested mappings. */
 function unnested(whole: unknown, path: FieldPath): unknown[] {

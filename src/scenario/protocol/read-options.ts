@@ -40,9 +40,9 @@ function readOption(spec: OptionSpec, value: OptionValue | undefined): OptionVal
     case "duration":
       return bounded(value === 0 ? 0 : parseDuration(String(value)), spec, exactDuration);
     case "size":
-      return bounded(parseSize(String(value)), spec, exactSize);
+      return bounded(value === 0 ? 0 : parseSize(String(value)), spec, exactSize);
     case "share":
-      return bounded(parseFraction(String(value)), { max: 1 }, () => "100 %");
+      return bounded(value === 0 ? 0 : parseFraction(String(value)), { max: 1 }, () => "100 %");
     case "integer":
       return Number.isSafeInteger(value) ? bounded(Number(value), spec, String) : refuse("a whole number");
     case "number":

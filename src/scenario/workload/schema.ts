@@ -43,7 +43,11 @@ const publishing = {
       }),
     },
     (value) => (Array.isArray(value) ? "several" : isMapping(value) ? "random" : "one"),
-  ).describe("The publishers, `all`, or `random`, which draws a live node for each update."),
+  )
+    .exactOptional()
+    .describe(
+      "The publishers, `all`, or `random`, which draws a live node for each update (default: node 1, or all if a key has `{node}`).",
+    ),
   of: nodeNames()
     .exactOptional()
     .describe(
@@ -69,6 +73,11 @@ const publishing = {
   jitter: share().prefault(defaults.publishJitter).describe("Maximum variation of each interval, either way."),
 };
 
+/** The default of `from`. */
+export function usualPublishers(infos: readonly { readonly key: string }[]): string | number {
+  return infos.some(({ key }) => key.includes("{node}")) ? "all" : 1;
+}
+
 const replaySchema = mapping({
   replay: filePath("a CSV file").describe(
     "CSV file, relative to this file, of updates to replay, as `tap` writes it (inputs.md#traces).",
@@ -93,13 +102,13 @@ export const workloadSchema = oneKind({
   use: mapping({
     use: useField().describe("A release's background traffic (releases.md)."),
   }),
-  key: mapping({ ...published, ...publishing }),
+  key: mapping({ ...published, ...publishing }).transform((item) => ({ from: usualPublishers([item]), ...item })),
   infos: mapping({
     infos: listOf(mapping(published), "a list of infos", 1).describe(
       "Several keys that are updated at the same moment.",
     ),
     ...publishing,
-  }),
+  }).transform((item) => ({ from: usualPublishers(item.infos), ...item })),
   replay: replaySchema,
   module: mapping({
     module: filePath("a JavaScript or TypeScript file").describe(

@@ -44,12 +44,9 @@ export const lowLimits: readonly Readonly<Record<string, number>>[] = [{ minPeer
 export const fewestWithLimits = 3;
 
 export function withLimits(tree: WrittenMapping, limits: Readonly<Record<string, number>>): WrittenMapping {
-  const protocol = writtenAt(tree, ["protocol"]);
-  // The name of a release alone stands for its options.
-  const spelledOut = protocol?.kind === "scalar" ? assign(tree, ["protocol", "preset"], protocol) : tree;
   return Object.entries(limits).reduce(
     (changed, [name, value]) => assign(changed, ["protocol", name], { kind: "scalar", place: tree.place, value }),
-    spelledOut,
+    tree,
   );
 }
 

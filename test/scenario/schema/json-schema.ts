@@ -1,5 +1,6 @@
 import { sharePattern } from "../../../src/scenario/metrics/timed-shares.ts";
-import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
+import { type Outline, outlinesAt, scenarioOutline } from "../../../src/scenario/outline.ts";
+import { shortForms, shortKeys } from "../../../src/scenario/short-forms.ts";
 import { explained } from "./explained.ts";
 
 export type Json = { readonly [Key in string]?: unknown };
@@ -8,23 +9,56 @@ const requiredInVersion1 = ["name", "duration"];
 
 /** What an editor needs to complete, explain and check a scenario file: the schema as JSON Schema. */
 export function jsonSchema(): Json {
-  const outline = scenarioOutline();
+  const outline = withShortForms(scenarioOutline());
   const { definitions, schema } = liftRepeated(schemaOf(outline, "", true));
   return {
     $schema: "http://json-schema.org/draft-07/schema#",
     title: "gossipsim scenario",
     description: "A scenario of gossipsim, the simulator of the CockroachDB / GreatDB gossip protocol.",
     ...schema,
+    allOf: oneFormOnly(),
     if: { not: { required: ["extends"] } },
     // biome-ignore lint/suspicious/noThenProperty: the keyword of JSON Schema
     then: {
       ...wholeScenario(outline),
-      required: wholeScenario(outline).required.filter((key) => !requiredInVersion1.includes(key)),
+      required: wholeScenario(outline).required.filter((key) => ![...requiredInVersion1, "cluster"].includes(key)),
+      anyOf: [{ required: ["cluster"] }, { required: ["nodes"] }],
       if: { required: ["version"], properties: { version: { const: 2 } } },
       else: { required: requiredInVersion1 },
     },
     definitions,
   };
+}
+
+/** A short form takes what its long form takes. */
+function withShortForms(outline: Outline, path = ""): Outline {
+  if (outline.kind.type !== "mapping") return outline;
+  const fields = new Map(outline.kind.fields);
+  for (const { short, long } of shortForms) {
+    const steps = short.split(".");
+    const key = steps.pop()!;
+    if (steps.join(".") !== path) continue;
+    const values = outlinesAt(long[0].split(".")).filter(({ kind }) => kind.type === "value");
+    const own = fields.get(key);
+    const ownForms = own?.kind.type === "forms" ? own.kind.forms.values() : own ? [own] : [];
+    const forms = [...ownForms, ...values].map((form, index) => [
+      index,
+      { description: "", required: false, kind: form.kind },
+    ]);
+    const field = own ?? { description: `Short for \`${long}\`.`, required: false };
+    fields.set(key, { ...field, kind: { type: "forms", forms: new Map(forms) } });
+  }
+  if (path === "") fields.set("network", withShortForms(fields.get("network"), "network"));
+  return { ...outline, kind: { ...outline.kind, fields } };
+}
+
+/** Refuses a short key beside its long form. */
+function oneFormOnly(): Json[] {
+  const having = (path: string) =>
+    path
+      .split(".")
+      .reduceRight((inner, key) => ({ type: "object", required: [key], properties: { [key]: inner } }), {});
+  return [...shortKeys].map((paths) => ({ not: { allOf: paths.map(having) } }));
 }
 
 /**

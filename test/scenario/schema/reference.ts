@@ -3,6 +3,7 @@ import { defaultsByVersion } from "../../../src/scenario/defaults.ts";
 import { listedMetrics as metrics } from "../../../src/scenario/metrics/catalog.ts";
 import { metricNameOf } from "../../../src/scenario/metrics/row-labels.ts";
 import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts";
+import { shortForms } from "../../../src/scenario/short-forms.ts";
 import { examples } from "./examples.ts";
 import { defaultOf, presetDefault } from "./explained.ts";
 import { typeOf } from "./type-words.ts";
@@ -17,6 +18,11 @@ export function reference(): string {
   return `${[head, "## Top level", tableOf(rowsOf(plain)), ...parts].join("\n\n")}\n`;
 }
 
+function shortFormRow({ short, long, implies = {} }): string[] {
+  const besides = Object.entries(implies).map(([key, value]) => `\`${short}.${key}: ${value}\``);
+  return [`\`${short}: VALUE\``, [...long.map((path) => `\`${path}: VALUE\``), ...besides].join(" and ")];
+}
+
 const head = `# Scenario reference
 
 <!-- \`npm run schema\` writes this page from the schema. -->
@@ -25,17 +31,21 @@ A scenario needs only three fields. The tables give the defaults of version 2; [
 
 \`\`\`yaml
 version: 2
-cluster: { nodes: 5 }
-network: { sites: { latency: 1 ms } }
+nodes: 5
+network: { latency: 1 ms }
 \`\`\`
+
+Short forms work in files, in \`--set\` and in code, and override a base as their long forms do. A file cannot have both forms of a field. A bare \`0\` needs no unit.
+
+${table("ll", ["short form", "long form"], shortForms.map(shortFormRow))}
 
 \`npx gossipsim validate FILE --print\` shows a scenario with every default filled in. For completion in an editor, install a YAML language server and begin the file with \`# yaml-language-server: $schema=…\`, as \`init\` does. \`npx gossipsim schema\` prints that schema, with the reason for each default.
 
 | type | written as |
 | --- | --- |
-| duration | \`ns\`, \`us\`, \`ms\`, \`s\`, \`min\`, \`h\`, \`d\`; \`1m30s\` and a bare \`0\` are allowed |
+| duration | \`ns\`, \`us\`, \`ms\`, \`s\`, \`min\`, \`h\`, \`d\`; \`1m30s\` is allowed |
 | size | \`B\`, \`kB\`, \`MB\`, \`GB\`, \`KiB\`, \`MiB\`, \`GiB\` |
-| rate | \`bit/s\`, \`kbit/s\`, \`Mbit/s\`, \`Gbit/s\`, or a size and \`/s\` |
+| rate | \`bit/s\`, \`kbit/s\`, \`Mbit/s\`, \`Gbit/s\` (also \`Mbps\` and \`Mb/s\`), or a size and \`/s\` |
 | percentage | \`%\` |
 | 1–100 | an integer in that range |
 | nodes | a node id, a range such as \`1-100\`, a group, a site, a region, or a list of these |

@@ -1,5 +1,6 @@
 // The playground's controls edit the scenario's text, which is its only state. Comments and layout survive.
-import { type Document, isMap, isSeq, parseDocument } from "yaml";
+import { type Document, isMap, isScalar, isSeq, parseDocument } from "yaml";
+import { shortForms } from "../../../scenario/short-forms.ts";
 
 export type ScenarioEdit = (document: Document) => void;
 
@@ -19,9 +20,18 @@ export function editedText(text: string, edit: ScenarioEdit): string | null {
   }
 }
 
+/** Where the document has a field: at its short form if it uses that. */
+export function writtenPath(document: Document, field: string): string[] {
+  const short = shortForms.find(({ long }) => long.join() === field)?.short.split(".");
+  return short && isScalar(document.getIn(short, true)) ? short : field.split(".");
+}
+
 /** An empty value removes the field, which restores its default. */
 export function setField(document: Document, field: string, value: string): void {
-  const path = field.split(".");
+  const path = writtenPath(document, field);
+  const preset = document.get("protocol");
+  if (path.length > 1 && path[0] === "protocol" && preset && !isMap(preset))
+    document.set("protocol", document.createNode({ preset }, { flow: true }));
   for (let length = 1; length < path.length; length++) {
     const parent = path.slice(0, length);
     if (!isMap(document.getIn(parent))) document.setIn(parent, document.createNode({}));
@@ -32,7 +42,7 @@ export function setField(document: Document, field: string, value: string): void
 
 /** A release's own workload follows the preset. Another protocol has neither that nor the same options. */
 export function setPreset(document: Document, preset: string, isSameProtocol: boolean): void {
-  if (!isSameProtocol) document.delete("protocol");
+  if (!isSameProtocol && isMap(document.get("protocol"))) document.delete("protocol");
   setField(document, "protocol.preset", preset);
   const workload = document.get("workload");
   if (!isSeq(workload)) return;
@@ -59,7 +69,7 @@ export function halvesOf(nodes: number): (string | number)[][] {
 
 /** Returns a test for a partition into halves of the document's present size. */
 function halvesIn(document: Document): (partition: unknown) => boolean {
-  const halves = halvesOf(Number(document.getIn(["cluster", "nodes"]))).join(";");
+  const halves = halvesOf(Number(document.getIn(writtenPath(document, "cluster.nodes")))).join(";");
   return (partition) => Array.isArray(partition) && partition.join(";") === halves;
 }
 

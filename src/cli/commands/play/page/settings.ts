@@ -1,6 +1,6 @@
 import { parseTime } from "../../../../report/web/clock-text.ts";
 import { make } from "../../../../report/web/dom.ts";
-import { type ScenarioEdit, setField, setNodes, setPreset } from "../edits.ts";
+import { type ScenarioEdit, setField, setNodes, setPreset, writtenPath } from "../edits.ts";
 import type { PlaygroundData, PlayOutline } from "../messages.ts";
 
 interface Setting {
@@ -43,7 +43,7 @@ export function makeSettings({ presets, shapes }: PlaygroundData, apply: (edit: 
     apply((document) => {
       if (field === "protocol.preset") {
         // Without a preset, a scenario runs the first protocol.
-        const before = Math.max(0, protocolOf(document.getIn(["protocol", "preset"])));
+        const before = Math.max(0, protocolOf(document.getIn(writtenPath(document, field))));
         setPreset(document, value, before === protocolOf(value));
       } else if (field === "cluster.nodes" && /^\d{1,4}$/.test(value)) setNodes(document, Number(value));
       else setField(document, field, value);
