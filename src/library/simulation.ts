@@ -36,6 +36,13 @@ interface Stopped extends Pick<StoppedRun, "failure" | "isUnreported"> {
  * exception on a node rejects those promises, with its `cause`, `code`, `node`, `time` and `seed`.
  * `Node` is what the nodes offer, by default the library's interface.
  *
+ * `stop` in the scenario is ignored. Stepping and reading do not change the run's fingerprint. The test's own timers,
+ * real or fake, are left alone, and several simulations can run at once. With a program, the arguments and results of
+ * calls are copied, and cannot contain functions.
+ *
+ * A library node survives an exception in a subscriber, listener or `ready` callback, and the test can go on. After any
+ * other exception, such as a timer's, `advance` and new faults reject with the same error.
+ *
  * @example
  * const sim = await Simulation.start({ cluster: { nodes: 20 }, network: { sites: { latency: "5 ms" } } });
  * await sim.node(1).addInfo("limit", 10);
@@ -182,6 +189,8 @@ export class Simulation<Node = GossipNode> {
 
   /**
    * Brings back nodes that a fault keeps down or paused. Running nodes are crashed, and start again 1 ms later.
+   *
+   * It also starts a program that has exited.
    *
    * @example await sim.restart(2);
    */

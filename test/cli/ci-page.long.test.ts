@@ -3,8 +3,7 @@ import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { checkedJson } from "../../src/report/check/json.ts";
-import { madeChecks } from "../report/made-checks.ts";
+import { schemaErrors } from "../report/check-schema.ts";
 import { bash, project, read, regressed } from "./ci-project.ts";
 import { folderWith, gossipsim, repository, tiny } from "./support.ts";
 
@@ -106,6 +105,7 @@ test("plain shell", async () => {
   expect(bash(folder, blocks("Anywhere else", "sh")[0]!).code).toBe(1);
   const [{ name, headline }] = JSON.parse(read(folder, "out/gossip.json")).scenarios;
   expect(`${name}: ${headline}`).toMatch(/^tiny: different: .* \+.*, .* -/);
+  expect(schemaErrors(read(folder, "out/gossip.json"))).toEqual([]);
   expect(readdirSync(join(folder, "out")).sort()).toEqual(["gossip.json", "gossip.xml"]);
 });
 
@@ -119,12 +119,4 @@ test("every command mentioned in a sentence exists", async () => {
     await gossipsim(folder, ["check", "nightly", "--update"]);
     expect(await gossipsim(folder, words)).toMatchObject({ code: 0 });
   }
-});
-
-test("the table lists every field of the JSON report", () => {
-  const table = read(repository, "docs/commands.md").split("## The JSON report")[1]!;
-  const all = Object.values(madeChecks).map((make) => make());
-  const names = [...checkedJson(all, "none").matchAll(/"(\w+)":/g)].map(([, name]) => name!);
-  const missing = [...new Set(names)].filter((name) => !new RegExp(`[\`.]${name}(?:\\[\\])?\``).test(table));
-  expect(missing).toEqual([]);
 });

@@ -17,6 +17,9 @@ export interface GossipPolicy<Options = PolicyOptions> {
   /**
    * Called for each life of each node, while only `node.options`, `elapsed` and `uniform` can be read. What the result
    * leaves out is decided as shipped.
+   *
+   * An unknown method is an error, except in a class, which may have helpers. No method may be async. An exception or
+   * an invalid result ends a simulation; a real node emits `error`, and falls back to the shipped policy.
    */
   start(node: NodeFacts, options: Options): Partial<Omit<Policy, "name">>;
 }

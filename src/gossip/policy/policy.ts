@@ -37,7 +37,12 @@ export interface Policy {
   shortcut(): string | null;
   /** The id of a dialled peer to hang up on, or null. Asked once per cull interval. */
   cull(): number | null;
-  /** The answer to a node that has dialled this one, and is not connected to it already. */
+  /**
+   * The answer to a node that has dialled this one, and is not connected to it already.
+   *
+   * This is no access control: a rejected client may still get the first delta, and then counts as ready. By default, a
+   * node in a small cluster accepts three clients, or seven if it is a library node.
+   */
   admit(peer: Peer): Admission;
   /** The limits that the node reports and `NodeFacts` applies, when it knows of this many nodes. */
   limits(knownNodes: number): { readonly outgoing: number; readonly incoming: number };

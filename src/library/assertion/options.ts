@@ -10,7 +10,11 @@ export interface AssertScenarioOptions extends LoadOptions, Omit<SimulateAllOpti
    * `reports/baselines`. A missing one fails the assertion.
    */
   readonly baseline?: boolean | string | URL;
-  /** Records the baseline instead, if all else passes. By default, whether `GOSSIPSIM_UPDATE` is `1` or `true`. */
+  /**
+   * Records the baseline instead, if all else passes. By default, whether `GOSSIPSIM_UPDATE` is `1` or `true`.
+   *
+   * Give `false` to a test that shares another's baseline.
+   */
   readonly update?: boolean;
   /** With `false`, an undecided comparison gives a warning instead of failing. */
   readonly strict?: boolean;

@@ -5,7 +5,11 @@ import type { StateReporting } from "../../kernel/state.ts";
 /** A text such as `"1 min"` or `"250 ms"`, or a number of milliseconds. */
 export type TimeSpan = string | number;
 
-/** Bytes, a string, or anything else that JSON can hold. A `Date` and the like are converted, with a warning. */
+/**
+ * Bytes, a string, or anything else that JSON can hold. `addInfo` throws for what JSON would lose, such as `NaN` or a
+ * `Map`. It converts some values with a warning: a `Date` is read back as a string, a nested `Buffer` as a plain object,
+ * and `undefined` in an array as `null`.
+ */
 export type InfoValue = Uint8Array | string | number | boolean | null | object;
 
 /** Turns values of one type into bytes and back. `protobufCodec` makes one for a protobufjs message type. */
@@ -15,11 +19,27 @@ export interface ValueCodec<Read, Written = Read> {
 }
 
 export interface WriteOptions {
-  /** How long the value lives unless it is added again. By default there is no limit. */
+  /**
+   * How long the value lives unless it is added again. By default there is no limit.
+   *
+   * Values expire by wall clocks:
+   * - A node whose clock is ahead sees values expire early until it is corrected, while other nodes keep them. Its own
+   *   writes can live longer by the clock's error.
+   * - The writes of a node whose clock is behind expire early, perhaps at once. They still replace the previous value.
+   * - Once a node has held a value for its whole `ttl`, setting the clock back does not revive it. A value that
+   *   replaced one written by a fast clock can reappear on that node, though.
+   */
   readonly ttl?: TimeSpan;
   /**
    * Whether nodes read the value only while this process is among their `members()`. It needs no renewal, and returns
    * with a writer that was only cut off. By default a value outlives its writer.
+   *
+   * - The last write decides whether a key is ephemeral, and whose it is. A replaced value does not come back when its
+   *   successor goes.
+   * - A write before `ready` replaces whatever the cluster holds under its key.
+   * - With a `ttl` as well, the value also goes after that time, whatever the wall clocks say.
+   * - A writer that is cut off for over an hour may restore a value that another node has removed meanwhile.
+   * - CockroachDB's own nodes keep the value until a library node removes it.
    */
   readonly ephemeral?: boolean;
 }
@@ -127,6 +147,8 @@ export interface GossipNode {
   /**
    * This node's copy of the value; undefined if there is none. Without a codec, the type argument is not checked.
    *
+   * @throws if the value cannot be decoded
+   *
    * @example
    * const max = node.getInfo<{ max: number }>("config:limit")?.max;
    */
@@ -187,6 +209,9 @@ export interface GossipNode {
   /**
    * Tells the others that the node leaves, and ends its timers and connections. What it knew can still be read.
    *
+   * If its neighbours are silent for a second, it tries other members. It gives up after 5 s, or 5 min during a large
+   * transfer. A node that never reached its cluster drops its writes.
+   *
    * @example
    * process.once("SIGTERM", () => node.stop());
    */
@@ -197,6 +222,8 @@ export interface GossipNode {
 export interface FullGossipNode extends GossipNode {
   /**
    * Listens for the next such event only. With `removeListener`, this is what `once` and `on` of `node:events` need.
+   *
+   * The functions of `node:events` reject on any `error` event, and `stop` does not end them.
    *
    * @example
    * node.once("join", ({ address }) => console.log(address));
@@ -216,6 +243,15 @@ export interface FullGossipNode extends GossipNode {
 /**
  * An application: runs on a real node with `node.run(app)`, and on simulated ones with `simulate(scenario, { app })`.
  * It may return what to do at `stop`.
+ *
+ * In a simulation:
+ * - Each process evaluates a scenario's module anew, and it may be TypeScript. The module and its relative imports
+ *   travel to workers with the scenario. Packages are loaded once, and must be installed on the workers.
+ * - If the workload includes CockroachDB's own gossip, its defaults apply in place of those of `Gossip.start`.
+ * - `invariants: converge` lets only the writes of the last 6 s be under way at the end.
+ * - A join list omits the node's own address, so only the first node founds a cluster alone. Unlike a real node, a
+ *   simulated one takes a paused seed for absent.
+ * - Ids count from 1, and so are up to 4 bytes shorter than hashed ones.
  */
 // biome-ignore lint/suspicious/noConfusingVoidType: a function without a result has to fit.
 export type App<Options = AppOptions> = (node: GossipNode, host: AppHost<Options>) => void | (() => void);
@@ -244,6 +280,11 @@ export interface InfoStatus {
   /**
    * Why the node is not ready or, on a real network, why it cannot reach its peers. Absent while all is well. The text
    * is for people, and may change.
+   *
+   * It is also set while the node has an expired certificate or is repeatedly refused by a peer, and for 15 to 90 s
+   * after such a refusal. It names a neighbour whose clock is off by more than 5 s, or by more than both 0.5 s and half
+   * the shortest `ttl` in use. A seed whose peers have all said goodbye has no problem. A lasting problem is also a
+   * process warning, repeated at most once a minute.
    */
   readonly problem?: string;
   readonly infos: Readonly<Record<string, InfoOfStatus>>;

@@ -6,6 +6,9 @@ export interface StartOptions {
   /**
    * `HOST:PORT`; port 0 is any free one. By default `127.0.0.1:0`. Beyond loopback it needs `tls`, `certsDir` or
    * `insecure`.
+   *
+   * A host is a name or an IP address, and IPv6 needs no brackets. Each worker of `node:cluster` is a separate node; if
+   * its port is taken, it warns and uses a free one.
    */
   readonly listen?: string;
   /** Where other nodes find this one; by default where it listens. Needed with `0.0.0.0` and `[::]`. */
@@ -14,19 +17,60 @@ export interface StartOptions {
    * Addresses of nodes of the cluster, tried until one answers. A name stands for all its addresses. A node founds a
    * cluster if there are none, or if its own is among them and no other has a cluster. It waits while a
    * lookup fails for the time being, or a listed peer refuses it.
+   *
+   * Nodes that start together behind a TCP load balancer may found several clusters, which merge since members keep
+   * dialling it. A node that finds only itself there waits for a second one, unless its own address is listed too.
    */
   readonly join?: readonly string[];
-  /** With `false` the node never founds a cluster, and `ready` waits until it has joined one. By default `true`. */
+  /**
+   * With `false` the node never founds a cluster, and `ready` waits until it has joined one. By default `true`.
+   *
+   * A node cannot see that its cluster exists, and may found another, in three situations:
+   * - A partition looks like an empty network. If it interrupts the first transfer, the node founds a cluster with the
+   *   values that it has, and warns about it.
+   * - All nodes on its join list have just restarted without an `addressFile`, and the other members have not yet
+   *   redialled them.
+   * - A server hangs up without sending a byte, as one that has run out of file descriptors can. That looks like a load
+   *   balancer without a backend, so the address counts as unreachable: at once if it closes the connection, and after
+   *   `failureTimeout` if it keeps resetting it.
+   */
   readonly mayFound?: boolean;
-  /** From 1 to 2147483647. By default a hash of the advertised address, above a million. */
+  /**
+   * From 1 to 2147483647. By default a hash of the advertised address, above a million.
+   *
+   * Of two live nodes with the same id, the newer stops with an `IdCollisionError`, within twice `failureTimeout`.
+   * Reusing a crashed node's id at a new address delays the start by about half `failureTimeout`.
+   */
   readonly id?: number;
-  /** Nodes with different cluster names refuse each other. A node without one takes the first name that it meets. */
+  /**
+   * Nodes with different cluster names refuse each other. A node without one takes the first name that it meets.
+   *
+   * A named node cannot join an unnamed cluster, but a named cluster can absorb an unnamed one. Unnamed clusters merge
+   * where a stranger looks like one of their own nodes after a restart:
+   * - A node starts, or restarts, with the stranger's address in `join`.
+   * - The stranger listens at one of your nodes' `join` addresses that no member has ever advertised.
+   * - The stranger has the same join list as the member that it replaces, or neither has a list.
+   * - The stranger's join list or address file names one of your nodes or join addresses.
+   * - Both clusters were founded at the same address by a node without a join list, or in the same millisecond.
+   *
+   * If you change a seed's join list in an unnamed cluster, keep one of its former peers in it, or they take it for a
+   * stranger.
+   */
   readonly cluster?: string;
-  /** A file in which the node keeps the addresses of its peers, to find them after a restart. It also writes `FILE.lineage`. */
+  /**
+   * A file in which the node keeps the addresses of its peers, to find them after a restart. It also writes `FILE.lineage`.
+   *
+   * It holds up to 100 addresses. A damaged file is an error.
+   */
   readonly addressFile?: string;
   /**
    * All notice a failure within this time; by default 12 s. All other intervals are parts of it, so give all nodes the
    * same.
+   *
+   * A node may be silent for half this time without being declared failed, or less if its parent in the tree has just
+   * paused too. Noticing takes up to twice this time after a partition or several failures, or if other nodes pause or
+   * leave meanwhile. A series of departures or a search for another path can add a few seconds. A node that was itself
+   * paused first allows about twice the pause, up to this time, for reconnecting.
    */
   readonly failureTimeout?: TimeSpan;
   /** The release of the protocol, as `protocol.preset` in a scenario; by default `cockroach-25.4`. */

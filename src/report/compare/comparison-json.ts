@@ -2,7 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { attribute } from "./attribution.ts";
 import type { Change, Comparison } from "./comparison.ts";
 
-/** All that is known of a comparison, for JSON; docs/ci.md says what the fields are. */
+/** All that is known of a comparison, for JSON; schema/check.schema.json describes the fields. */
 export function comparisonFields(comparison: Comparison) {
   const { before, after, seeds, sameSettings, changes, unpaired, divergences, shortfall, verdict } = comparison;
   const runOf = ({ runs }: typeof before, seed: number) => {

@@ -4,13 +4,21 @@ import { checkedJson } from "../../../src/report/check/json.ts";
 import { checkedJunit } from "../../../src/report/check/junit.ts";
 import { checkedMarkdown } from "../../../src/report/check/markdown.ts";
 import { checkedText } from "../../../src/report/check/text.ts";
-import { hugeCheck } from "../made-checks.ts";
+import { schemaErrors } from "../check-schema.ts";
+import { hugeCheck, madeChecks } from "../made-checks.ts";
 import { bytes, checkedWith, checks, exact, gated, seeds, time } from "./support.ts";
 
 test("JUnit skips an undecided or unmeasured metric, and passes no other", () => {
   const unmeasured = checkedWith(gated({ [time]: [null] }, { [time]: [null] }));
   const isSkipped = (checked) => checkedJunit([checked], "none").includes("<skipped");
   expect([checks.undecided, unmeasured, checks.within].map(isSkipped)).toEqual([true, true, false]);
+});
+
+test("the JSON Schema describes every field of the JSON report", () => {
+  const all = [...Object.values(madeChecks).map((make) => make()), ...Object.values(checks)];
+  const json = checkedJson(all, "none");
+  expect(schemaErrors(json)).toEqual([]);
+  expect(schemaErrors(json.replace('"worstSeed"', '"bestSeed"'))).not.toEqual([]);
 });
 
 test("a failure shows its metrics and how to replay it, above the folded details", () => {

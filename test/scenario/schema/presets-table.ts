@@ -37,10 +37,12 @@ const names = releaseNames.filter((name) => name !== "greatdb").reverse();
 export function presetsTable(): string {
   const covered = names.map((name) => [`\`${name}\``, coversOf(name)]);
   const greatdb = ["`greatdb`", "GreatDB, with CockroachDB's gossip of March 2017 to August 2018: the same as 2.0"];
-  return [
-    table("ll", ["preset", "stands for"], [...covered, greatdb]),
-    table("llll", ["preset", "option", "change", "evidence"], names.slice(1).flatMap(changesOf)),
-  ].join("\n\n");
+  return table("ll", ["preset", "stands for"], [...covered, greatdb]);
+}
+
+/** The block `preset-changes` of src/gossip/PROTOCOL.md. */
+export function presetChangesTable(): string {
+  return table("llll", ["preset", "option", "change", "evidence"], names.slice(1).flatMap(changesOf));
 }
 
 type Step = { covers: string; note?: string; protocol?: Changes; background?: Changes; connections?: Changes };
@@ -73,7 +75,7 @@ function changesOf(name: Release, index: number): string[][] {
   const switched = changes.filter(({ option }) => option in switches);
   const ruleRows = [...new Set(switched.map(({ evidence }) => evidence))].map((evidence) => {
     const numbers = switched.filter((one) => one.evidence === evidence).map(({ option }) => switches[option]);
-    return [`rules ${numbers.sort().join(", ")}`, "see [protocol](../src/gossip/PROTOCOL.md)", evidence];
+    return [`rules ${numbers.sort().join(", ")}`, "see above", evidence];
   });
   return [...options, ...ruleRows].map((cells, row) => [row === 0 ? release : "", ...cells]);
 }

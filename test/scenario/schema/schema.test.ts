@@ -10,7 +10,7 @@ import { base, parse, refusal } from "../support.ts";
 import { exampleFiles, examples } from "./examples.ts";
 import { expectBlock } from "./generated-block.ts";
 import { jsonSchema } from "./json-schema.ts";
-import { presetsTable } from "./presets-table.ts";
+import { presetChangesTable, presetsTable } from "./presets-table.ts";
 import { reasonFor } from "./reasons.ts";
 import { reference } from "./reference.ts";
 
@@ -40,6 +40,7 @@ describe("up to date (`npm run schema` writes them)", () => {
 
   test("the table of presets", async () => {
     await expectBlock("releases.md", "presets", presetsTable());
+    await expectBlock("../src/gossip/PROTOCOL.md", "preset-changes", presetChangesTable());
   });
 
   test("and the command prints the schema", async () => {
