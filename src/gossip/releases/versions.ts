@@ -102,7 +102,7 @@ const firstBackground: BackgroundOptions = {
 
 /**
  * The releases, oldest first, each as what it changed over the one before. Nothing else in the program asks for a
- * version: what differs between releases is an option. docs/releases.md lists this table.
+ * version: what differs between releases is an option. src/gossip/PROTOCOL.md lists this table.
  *
  * Rules: F.
  */
