@@ -25,7 +25,7 @@ export interface StartOptions {
   /**
    * With `false` the node never founds a cluster, and `ready` waits until it has joined one. By default `true`.
    *
-   * A node cannot see that its cluster exists, and may found another, in three situations:
+   * With `true`, a node can overlook its cluster and found another in three situations:
    * - A partition looks like an empty network. If it interrupts the first transfer, the node founds a cluster with the
    *   values that it has, and warns about it.
    * - All nodes on its join list have just restarted without an `addressFile`, and the other members have not yet
