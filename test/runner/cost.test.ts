@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { buildReport } from "../../src/report/run/report.ts";
 import { costNotice } from "../../src/runner/cost/notice.ts";
 import { RunForecast } from "../../src/runner/cost/run-forecast.ts";
 import { shortcutsFor } from "../../src/runner/cost/shortcuts.ts";
@@ -111,7 +112,7 @@ describe("shortcuts", () => {
     "work, and save events, with %s",
     { tags: "slow" },
     (faults) => {
-      const given = ["cluster.nodes=30", "duration=30s", faults];
+      const given = ["cluster.nodes=30", "duration=90s", faults];
       const events = (...more: string[]) =>
         simulateSeed({ scenario: ring(...given, ...more), seed: 1, wire: "counted" }, () => {}).events;
       const settings = [
@@ -124,6 +125,47 @@ describe("shortcuts", () => {
       for (const [, path, value] of settings) expect(events(`${path}=${value}`)).toBeLessThan(0.8 * before);
     },
   );
+
+  describe("for a file without keys", () => {
+    const bare = (...overrides: string[]) =>
+      load("scenarios/cold-start.yaml", "stop=", "cluster.nodes=40", ...overrides);
+    const run = (scenario) => {
+      const { run, events } = simulateSeed({ scenario, seed: 1, wire: "counted" }, () => {});
+      return { events, metrics: buildReport(scenario, [run]).runs[0].metrics };
+    };
+
+    test.for(["cockroach-25.4", "cockroach-2.1", "consul-lan"])(
+      "begin with `stop: membership`, which gives the same cold start with %s",
+      { tags: "slow" },
+      (preset) => {
+        const given = [`protocol.preset=${preset}`];
+        expect(shortcutsFor([bare(...given)], 1)[0]).toMatch(/^`stop: membership`/);
+        const [whole, stopped] = [run(bare(...given)), run(bare(...given, "stop=membership"))];
+        expect(whole.metrics["coldStart.bytes"]).toBeGreaterThan(0);
+        for (const name of ["membership.time", "coldStart.bytes"])
+          expect(stopped.metrics[name]).toBe(whole.metrics[name]);
+        expect(stopped.events).toBeLessThan(0.8 * whole.events);
+      },
+    );
+
+    test.for([
+      "stop=membership",
+      "workload=[{ key: k, from: 1, size: 1 B }]",
+      "faults=[{ at: 8 s, crash: 3 }]",
+      "cluster.descriptors=false",
+      "expect={ steady.wirePerSecond: { max: 1 MiB/s } }",
+    ])("do not offer it with %s", (override) => {
+      expect(shortcutsFor([bare(), bare(override)], 1).join()).not.toContain("stop");
+    });
+
+    test("advise no duration that is too short for a steady rate", { tags: "slow" }, () => {
+      const advised = (...given: string[]) => /`duration: (\d+) s`/.exec(shortcutsFor([bare(...given)], 1).join())?.[1];
+      expect(advised()).toBeUndefined();
+      const { metrics } = run(bare(`duration=${advised("duration=45s")}s`));
+      expect(metrics["steady.wirePerSecond"]).toBeGreaterThan(0);
+      expect(metrics["steady.needs"] ?? 0).toBe(0);
+    });
+  });
 
   test("leave alone what is compared, and a late fault", () => {
     const sides = [ring("faults=[{ at: 9 s, crash: 3 }]"), ring("protocol.preset=cockroach-2.0")];

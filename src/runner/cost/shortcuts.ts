@@ -5,6 +5,8 @@ import { endOfFault } from "../../scenario/faults/faults.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isAuto } from "../../scenario/timeline/auto-settings.ts";
+import { autoDuration } from "../../scenario/timeline/duration.ts";
+import { hasOwnCode, isUsersItem } from "../../scenario/timeline/warm-up.ts";
 import { volumesOf } from "../../scenario/workload/volume.ts";
 import { workOf } from "./work.ts";
 
@@ -21,6 +23,7 @@ export function shortcutsFor(scenarios: readonly Scenario[], seeds: number): str
   const descriptors = fewerDescriptors(scenarios);
   const hasThreshold = scenarios.some(({ gate }) => gate !== undefined);
   return [
+    coldStartOnly(scenarios),
     descriptors,
     newerPreset(scenarios),
     // Suggest only one of the two: a shorter run could end before the postponed updates.
@@ -28,6 +31,23 @@ export function shortcutsFor(scenarios: readonly Scenario[], seeds: number): str
     seeds > 1 && !hasThreshold ? `one seed instead of ${seeds}, for a first look` : null,
     nodes >= 50 ? `fewer nodes: half as many take about ${isQuadratic ? "a quarter of" : "half"} the time` : null,
   ].filter((shortcut) => shortcut !== null);
+}
+
+/** Null where a scenario asks about more than its cluster, or the cold start is most of the work. */
+function coldStartOnly(scenarios: readonly Scenario[]): string | null {
+  const isBare = (scenario: Scenario) =>
+    scenario.stop === null &&
+    scenario.cluster.descriptors &&
+    !scenario.workload.some(isUsersItem) &&
+    !hasOwnCode(scenario) &&
+    scenario.faults.length === 0 &&
+    scenario.gate === undefined &&
+    scenario.invariants !== "converge" &&
+    !scenario.measure.from &&
+    scenario.expect.every(({ metric }) => /^(?:membership\.time$|coldStart\.)/.test(metric));
+  if (!scenarios.every(isBare) || shareOfWork(scenarios, { stop: { when: "membership", settle: 0 } }) > worthwhile)
+    return null;
+  return "`stop: membership`, which ends the run when all nodes know each other; it shows the cold start, but no rates";
 }
 
 /** Null unless all sides can do without descriptors, if need be by publishing later. */
@@ -59,7 +79,7 @@ function newerPreset(scenarios: readonly Scenario[]): string | null {
     : `\`protocol.preset: cockroach-25.4\`, which batches updates and needs fewer messages than ${preset}`;
 }
 
-/** The run still has to include every moment that the scenario names. */
+/** The run still has to include every moment that the scenario names, and to give a steady rate. */
 function shorterDuration(scenarios: readonly Scenario[]): string | null {
   const moments = scenarios.flatMap(({ duration, faults, workload, expect, measure, cluster, stop }) => [
     ...[duration / 4, 2 * second, measure.bin, measure.from ?? 0, measure.to ?? 0, stop?.settle ?? 0],
@@ -68,11 +88,19 @@ function shorterDuration(scenarios: readonly Scenario[]): string | null {
     ...volumesOf(workload).map(({ at, every }) => at + (every ?? 0)),
     ...expect.flatMap(({ scope }) => [scope.from, Number.isFinite(scope.to) ? scope.to : 0]),
   ]);
-  const seconds = Math.ceil((1.5 * moments.reduce((a, b) => Math.max(a, b), 0)) / second);
+  const needed = [...moments.map((moment) => 1.5 * moment), ...scenarios.map(autoDuration)];
+  const seconds = Math.ceil(needed.reduce((a, b) => Math.max(a, b), 0) / second);
   const duration = seconds * second;
   if (scenarios.some((scenario) => duration >= scenario.duration || scenario.invariants === "converge")) return null;
-  const share = sumBy(scenarios, (scenario) => workOf({ ...scenario, duration })) / sumBy(scenarios, workOf);
-  return share > 0.7
+  const share = shareOfWork(scenarios, { duration });
+  return share > worthwhile
     ? null
     : `\`duration: ${seconds} s\`, which takes about ${Math.round(share * 10) * 10} % of the time`;
+}
+
+/** A change that leaves more than this share of the work is not suggested. */
+const worthwhile = 0.7;
+
+function shareOfWork(scenarios: readonly Scenario[], change: Partial<Scenario>): number {
+  return sumBy(scenarios, (scenario) => workOf({ ...scenario, ...change })) / sumBy(scenarios, workOf);
 }
