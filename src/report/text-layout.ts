@@ -69,3 +69,10 @@ export function withUnitsTied(text: string): string {
     .map((part, index) => (index % 2 === 0 ? tied(part).join(" ") : `\`${part}\``))
     .join("");
 }
+
+/** A cut in the middle, since names of a kind often begin or end alike. */
+export function shortened(text: string, max: number): string {
+  if (text.length <= max) return text;
+  const end = Math.floor((max - 1) / 2);
+  return `${text.slice(0, max - 1 - end).trimEnd()}…${text.slice(text.length - end).trimStart()}`;
+}

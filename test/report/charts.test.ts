@@ -83,8 +83,9 @@ describe("the charts of a run", () => {
     for (const file of ["convergence", "bandwidth"])
       expect(pictureOf(reportOf(made), file).panels[0]!.bands).toEqual(expected);
     expect(
-      comparisonPicture({ report: reportOf(made), label: "a" }, { report: reportOf(made), label: "b" }).panels[0]!
-        .bands,
+      comparisonPicture({ report: reportOf(made), label: "a" }, { report: reportOf(made), label: "b" }).panels.find(
+        ({ name }) => name === "bandwidth",
+      )!.bands,
     ).toEqual(expected);
     const { bands } = pictureOf(reportOf(made, { ...made, faults: [fault] }), "bandwidth").panels[0]!;
     expect(bands!.map(({ label }) => label.endsWith(", in some runs"))).toEqual([false, true]);

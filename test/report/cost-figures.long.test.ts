@@ -4,6 +4,7 @@ import Papa from "papaparse";
 import { describe, expect, test } from "vitest";
 import { mean, sum } from "../../src/kernel/sum.ts";
 import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
+import { legendOf } from "../../src/report/charts/legend.ts";
 import type { Curve, Panel, Picture } from "../../src/report/charts/picture.ts";
 import { withSettings } from "../../src/report/charts/settings.ts";
 import { looksOf } from "../../src/report/charts/style.ts";
@@ -210,13 +211,18 @@ test("without a cost per update, `overview` has the total rate", async () => {
   expect(compared.pictures().map(({ file }) => file)).not.toContain("bytes-per-update");
 });
 
-test("the legend of `time-and-bytes` names each environment, and still knows its released labels", async () => {
+test("the legend of `time-and-bytes` names each topology, and still knows its released labels", async () => {
   const sweep = "sweep: { network.loss: [0 %, 5 %], cluster.overlay: [star, full-mesh, line] }";
   const pictures = (await written(scenario(news, sweep), "sweep")).pictures();
   const labels = { "Pareto front, packet loss 5 %": "lossy" };
   const legend = (settings: FigureSettings) =>
     drawn(pictures, "time-and-bytes", settings).panels[0]!.curves.map(({ label }) => label);
-  expect(legend({})).toEqual(["not on the Pareto front", "packet loss 0 %", "packet loss 5 %"]);
+  expect(legend({})).toEqual(["star", "full-mesh", "line", "off the Pareto front"]);
+  expect(legend({ colours: { "packet loss 0 %": "red" } })).toEqual([
+    "not on the Pareto front",
+    "packet loss 0 %",
+    "packet loss 5 %",
+  ]);
   expect(legend({ labels, hide: ["others"] })).toEqual(["packet loss 0 %", "lossy"]);
 });
 
@@ -264,4 +270,57 @@ test("along one axis of numbers, curves go from dark to light, and no point is c
   const pictures = (await written(scenario(news, "sweep: { network.loss: [0 %, 2 %, 5 %] }"), "sweep")).pictures();
   expect(drawn(pictures, "dissemination").panels[0]!.curves.map(({ look }) => look)).toEqual(looksOf(3));
   expect(drawn(pictures, "time-and-bytes").notes.join()).not.toContain("Pareto");
+});
+
+test("`time-and-bytes` has a line for each topology, and its colours and markers show different axes", async () => {
+  const axes = "cluster.nodes: [6, 12, 24], cluster.overlay: [star, ring], network.loss: [0 %, 1 %]";
+  const sweep = await written(scenario(news, `sweep: { ${axes} }`), "sweep");
+  const { curves, labels } = drawn(sweep.pictures(), "time-and-bytes").panels[0]!;
+  const lines = curves.filter(({ kind }) => kind === "line");
+  expect(lines.map(({ label }) => label)).toEqual(["star · 0 %", "star · 1 %", "ring · 0 %", "ring · 1 %"]);
+  const firstWith = (of: (curve: Curve) => unknown) => lines.map((line) => lines.map(of).indexOf(of(line)));
+  expect(firstWith(({ look }) => look.colour)).toEqual([0, 0, 2, 2]);
+  expect(firstWith(({ look }) => look.shape!.style)).toEqual([0, 1, 0, 1]);
+  expect(lines[2]!.points.map(({ name }) => name)).toEqual([6, 12, 24].map((nodes) => `${nodes} · ring · 0 %`));
+  expect(new Set(labels!.map(({ text }) => text))).toEqual(new Set(["6", "12", "24"]));
+  expect(sweep.csv("time-and-bytes").data).toHaveLength(12);
+});
+
+describe("a comparison by a setting", () => {
+  const delays = "sweep: { protocol.batchDelay: [10 ms, 50 ms] }";
+
+  test("names the setting once, and the sides by their values, which `charts` finds by every name", async () => {
+    const compared = await written(scenario(news, delays), "compare");
+    const pictures = compared.pictures();
+    const curves = drawn(pictures, "dissemination");
+    expect([curves.legendTitle, ...legendOf(curves).map(({ label }) => label)]).toEqual([
+      "batch delay",
+      "10 ms",
+      "50 ms",
+    ]);
+    const ticks = (settings: FigureSettings) =>
+      drawn(pictures, "busiest-node", settings).panels[0]!.x.ticks!.flatMap(({ label }) => label);
+    expect(ticks({})).toEqual(["10 ms", "50 ms"]);
+    expect(legendOf(drawn(pictures, "busiest-node"))).toEqual([]);
+    for (const name of ["50 ms", "a batch delay of 50 ms"]) {
+      const labels = { [name]: "slow" };
+      expect(ticks({ labels })).toEqual(["10 ms", "slow"]);
+      expect(legendOf(drawn(pictures, "dissemination", { labels })).at(-1)!.label).toBe("slow");
+    }
+  });
+
+  test("leaves a membership that is complete within the warm-up to the CSV", async () => {
+    const compared = await written(scenario(news, delays), "compare");
+    const { panels } = drawn(compared.pictures(), "comparison");
+    expect(panels.map(({ title }) => title)).toEqual(["dissemination", "updates", "background"]);
+    expect(compared.csv("comparison").data[0]).toMatchObject({ figure: "membership" });
+  });
+
+  test("shows a cold start on an axis of its own length", async () => {
+    const text = scenario("", delays).replace("warmup: 4 s", "warmup: 0 s");
+    const [{ name, x, curves }] = drawn((await written(text, "compare")).pictures(), "comparison").panels;
+    const complete = Math.max(...curves.map(({ points }) => points.find(({ y }) => y === 1)!.x));
+    expect(name).toBe("membership");
+    expect(x.max! / complete).toBeCloseTo(1.25);
+  });
 });

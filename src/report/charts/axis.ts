@@ -1,7 +1,7 @@
 import { hour, minute } from "../../kernel/time.ts";
 import { formatRate } from "../../kernel/units.ts";
 import { formatMetric } from "../format.ts";
-import { wrap } from "../text-layout.ts";
+import { shortened, wrap } from "../text-layout.ts";
 import type { AxisQuantity, ChartAxis } from "./picture.ts";
 import { colours, fontStack } from "./style.ts";
 
@@ -9,6 +9,20 @@ import { colours, fontStack } from "./style.ts";
 export function namesAxis(title: string, labels: readonly (string | readonly string[])[], first = 0): ChartAxis {
   const ticks = labels.map((label, index) => ({ value: first + index, label, name: [label].flat()[0] ?? "" }));
   return { title, quantity: "count", from: first - 0.5, to: first + labels.length - 0.5, ticks };
+}
+
+/**
+ * A label in at most three lines of at most `room` letters, broken between words, and after the hyphens of a word that
+ * is too long.
+ */
+export function tickLines(label: string, room: number): string[] {
+  const lines: string[] = [];
+  for (const word of label.split(" ").flatMap((word) => (word.length > room ? word.split(/(?<=-)/) : word))) {
+    const joined = `${lines.at(-1) ?? ""}${/\w-$/.test(lines.at(-1) ?? "") ? "" : " "}${word}`;
+    if (lines.length > 0 && (joined.length <= room || lines.length === 3)) lines.splice(-1, 1, joined);
+    else lines.push(word);
+  }
+  return lines.map((line) => shortened(line, room));
 }
 
 interface AxisUnit {

@@ -44,7 +44,7 @@ const maxNamed = 4;
 /** Labelled bands for the faults of some runs. A fault that never ended reaches to `end`. */
 export function faultBands(runs: readonly (readonly NamedFault[])[], end: Time): Band[] {
   const all = bandsByStart(runs, end);
-  if (all.length <= maxNamed) return all;
+  if (all.length <= maxNamed) return all.flatMap((band) => withCommonPart(band, runs, end));
   // One partition must not get lost among many crashes.
   const byKind = [...new Set(runs.flat().map(kindOf))]
     .flatMap((kind) => {
@@ -60,6 +60,15 @@ export function faultBands(runs: readonly (readonly NamedFault[])[], end: Time):
   return withSharedLabels(byKind, end / 20);
 }
 
+/** Where a fault is shorter in some runs, a second band darkens the time that all have in common. */
+function withCommonPart(band: Band, runs: readonly (readonly NamedFault[])[], end: Time): Band[] {
+  const ends = runs
+    .map((faults) => faults.filter(({ from }) => from === band.from).map(({ to }) => to ?? end))
+    .flatMap((own) => (own.length === 0 ? [] : Math.max(...own)));
+  const to = Math.min(...ends);
+  return to < band.to ? [band, { ...band, to }] : [band];
+}
+
 /** Bands that begin within `reach` share a label, since a stack of labels would squeeze the curves. */
 function withSharedLabels(bands: readonly Band[], reach: Time): Band[] {
   const all = bands.map((band) => ({ ...band }));
@@ -71,7 +80,7 @@ function withSharedLabels(bands: readonly Band[], reach: Time): Band[] {
   return all;
 }
 
-function kindOf({ words }: NamedFault): string {
+function kindOf({ words }: Pick<NamedFault, "words">): string {
   return /^(?:power off|link down|UDP outage|\S+)/.exec(words)?.[0] ?? "fault";
 }
 
@@ -116,6 +125,12 @@ function labelOf(faults: readonly (NamedFault & { run: number })[], runs: number
   ]
     .filter(Boolean)
     .join(", ");
+}
+
+/** For a narrow panel: what `labelOf` says of a fault's length and runs, after its kind alone. */
+export function briefLabel(label: string): string {
+  const [, words = "", rest] = /^(.*?)(, (?:of varying length|in some runs).*)$/.exec(label) ?? [];
+  return rest === undefined || words.includes(" and ") ? label : kindOf({ words }) + rest;
 }
 
 /** Long names lose as much of their middle as they must, so that each can still be told from the others. */

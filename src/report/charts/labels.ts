@@ -1,5 +1,6 @@
 import type { Chart } from "chart.js";
 import { visibleLine } from "../safe-text.ts";
+import { briefLabel } from "./bands.ts";
 import type { Curve, Panel, Point } from "./picture.ts";
 import { colours, font } from "./style.ts";
 
@@ -68,7 +69,8 @@ function labelsWithin(
     const place = Math.max(area.left, x(value));
     const whole = area.right - area.left;
     const room = kind === "band" ? Math.min(bandWidth, Math.max(area.right - place, Math.min(whole, 200))) : whole;
-    const shown = cutToWidth(ctx, label, kind === "band", room - 2 * padding);
+    const isTooLong = kind === "band" && ctx.measureText(label).width > room - 2 * padding;
+    const shown = cutToWidth(ctx, isTooLong ? briefLabel(label) : label, kind === "band", room - 2 * padding);
     const text = `${kind === "cross" ? "× " : ""}${shown}${place > area.right + 1 ? " →" : ""}`;
     const width = Math.ceil(ctx.measureText(text).width) + 2 * padding;
     const fits = place + width <= area.right;

@@ -1,9 +1,9 @@
-import type { Curve, Mark, Picture } from "./picture.ts";
+import type { ChartAxis, Curve, Mark, Picture } from "./picture.ts";
 import { colours } from "./style.ts";
 
 /** The first curve of each label, and one entry each for all hollow markers and all crosses. */
 export function legendOf({ panels }: Pick<Picture, "panels">): Curve[] {
-  const named = panels.flatMap(({ curves }) => curves).filter(({ label }) => label !== "");
+  const named = panels.flatMap(({ curves, x }) => curves.filter((curve) => curve.label && !isNamedOn(x, curve)));
   const firsts = named.filter(({ label }, index) => named.findIndex((other) => other.label === label) === index);
   const guides = firsts.filter(({ isGuide }) => isGuide);
   return [
@@ -12,6 +12,17 @@ export function legendOf({ panels }: Pick<Picture, "panels">): Curve[] {
     ...hollowEntry(panels.flatMap(({ curves }) => curves)),
     ...crossEntry(panels.flatMap(({ marks = [] }) => marks)),
   ];
+}
+
+/** A column needs no entry if its whole label stands below it. */
+function isNamedOn(x: ChartAxis, { kind, label }: Curve): boolean {
+  const letters = (text: string | readonly string[]) => [text].flat().join("").replaceAll(" ", "");
+  return kind === "columns" && (x.ticks ?? []).some((tick) => letters(tick.label) === letters(label));
+}
+
+/** The legend's title; none without a series in it. */
+export function legendTitleOf({ legendTitle }: Picture, entries: readonly Curve[]): string | null {
+  return legendTitle && entries.some(({ isGuide, points }) => !isGuide && points.length > 0) ? `${legendTitle}:` : null;
 }
 
 function crossEntry(marks: readonly Mark[]): Curve[] {

@@ -2,9 +2,10 @@ import type { Chart, ChartConfiguration, LegendItem } from "chart.js";
 import { sumBy } from "../../kernel/sum.ts";
 import { wrap } from "../text-layout.ts";
 import { arrivalScale } from "./arrival-scale.ts";
+import { withBandsNamedOnce } from "./figures.ts";
 import { graphConfig, headingHeight } from "./graph.ts";
 import { graphKey } from "./graph-key.ts";
-import { legendOf } from "./legend.ts";
+import { legendOf, legendTitleOf } from "./legend.ts";
 import { drawKey, keyWidth } from "./markers.ts";
 import { layOut, panelConfig } from "./panel.ts";
 import type { Curve, Picture } from "./picture.ts";
@@ -50,6 +51,9 @@ function drawScaled(chart: Chart, picture: Picture): void {
 /** An empty chart with heading and legend, whose area `fill` draws. */
 function frameConfig(picture: Picture, fill: (chart: Chart, picture: Picture) => void): ChartConfiguration {
   const entries = legendOf(picture);
+  const title = legendTitleOf(picture, entries);
+  // An entry without a symbol: on a line of its own, the title would pass for that of the axis above it.
+  const titles = title === null ? [] : [{ ...legendItem(title), fontColor: colours.guide }];
   const [headingSize, noteSize] = [16, 12];
   const text = (size: number, weight: "normal" | "bold" = "normal") => ({ family: fontStack, size, weight });
   return {
@@ -84,7 +88,7 @@ function frameConfig(picture: Picture, fill: (chart: Chart, picture: Picture) =>
             pointStyleWidth: keyWidth,
             boxWidth: keyWidth,
             padding: 10,
-            generateLabels: () => [...legendTitleOf(picture), ...entries.map(({ label }) => legendItem(label))],
+            generateLabels: () => [...titles, ...entries.map(({ label }) => legendItem(label))],
           },
         },
         tooltip: { enabled: false },
@@ -128,11 +132,6 @@ function balanced(text: string, room: number): string[] {
   return even.length > lines.length ? lines : even;
 }
 
-/** An entry without a symbol: on a line of its own, the title would pass for that of the axis above it. */
-function legendTitleOf({ legendTitle }: Picture): LegendItem[] {
-  return legendTitle ? [{ ...legendItem(`${legendTitle}:`), fontColor: colours.guide }] : [];
-}
-
 function legendItem(text: string): LegendItem {
   return { text, fontColor: colours.ink, pointStyle: false, lineWidth: 0 };
 }
@@ -153,7 +152,8 @@ function drawKeys(chart: Chart, entries: readonly Curve[]): void {
 const minPanel = { width: 260, height: 200 };
 
 /** In rows, each with the width of the picture and an equal share of the height, after the labels above its panels. */
-function arrangePanels({ ctx, chartArea }: Chart, { panels, columns: wanted = 1 }: Picture) {
+function arrangePanels({ ctx, chartArea }: Chart, { panels: all, columns: wanted = 1 }: Picture) {
+  const panels = withBandsNamedOnce(all);
   // In a narrow, tall picture the panels stand below each other.
   const isNarrow = chartArea.width / wanted < Math.min(minPanel.width, (1.4 * chartArea.height) / panels.length);
   const columns = isNarrow ? 1 : wanted;

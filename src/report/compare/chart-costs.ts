@@ -2,7 +2,7 @@ import { mean } from "../../kernel/sum.ts";
 import { kindsWith } from "../../measure/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
 import { kindIn } from "../../scenario/metrics/by-key.ts";
-import { namesAxis } from "../charts/axis.ts";
+import { namesAxis, tickLines } from "../charts/axis.ts";
 import { partNames } from "../charts/figures.ts";
 import type { ChartAxis, Curve, Panel } from "../charts/picture.ts";
 import { visibleLine } from "../safe-text.ts";
@@ -107,11 +107,16 @@ function columnsPanel(sides: readonly CostedSide[], metric: string, y: ChartAxis
   );
   const highest = Math.max(0, ...sides.flatMap(({ runs }) => valuesOf(runs, metric)));
   return {
-    x: { ...x, ticks: (x.ticks ?? []).map((tick) => ({ ...tick, label: visibleLine(tick.name ?? "", 18) })) },
+    x: { ...x, ticks: (x.ticks ?? []).map((tick) => ({ ...tick, label: columnLabel(tick.name ?? "", sides.length) })) },
     // The values stand above the columns.
     y: { ...y, to: 1.12 * highest },
     curves,
   };
+}
+
+/** The labels of many columns are slanted, and several lines would then run into each other. */
+export function columnLabel(text: string, columns: number): string | string[] {
+  return columns > 4 ? visibleLine(text, 20) : tickLines(text, 14);
 }
 
 function valuesOf(runs: readonly RunMetrics[], metric: string): number[] {

@@ -12,7 +12,7 @@ export function codeInText(text: string): Markup {
 }
 
 /** Text in which no line breaks between a number and its unit. */
-export function unbroken(text: string): Markup {
+function unbroken(text: string): Markup {
   const parts = text.split(/((?:> )?\d[\d.,]{0,30} (?:[%×]|(?:[nµm]?s|min|h|(?:[KMGT]i)?B(?:\/s)?)\b))/);
   return html`${parts.map((part, index) => (index % 2 === 0 ? part : html`<span class="quantity">${part}</span>`))}`;
 }

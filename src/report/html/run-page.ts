@@ -22,7 +22,7 @@ import { formatSubject, keysClause } from "../subject.ts";
 import { commandBlock } from "./command-block.ts";
 import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
-import { notice, unbroken } from "./notice.ts";
+import { codeInText, notice } from "./notice.ts";
 import type { Page } from "./page.ts";
 import { recordingBlocks } from "./recording-blocks.ts";
 import { packRunData } from "./run-data.ts";
@@ -70,7 +70,7 @@ ${noticeRows(report).map(([label, text]) => notice(label, `${text}.`))}
 ${olderNote(report)}
 ${faultList(report)}
 ${expectationList(report)}
-${scenario.description === "" ? null : html`<p class="question">${scenario.description.trim()}</p>`}
+${scenario.description === "" ? null : html`<p class="question">${codeInText(scenario.description.trim())}</p>`}
 </div><div class="views">${figuresBlock({ figures, pictures })}
 ${recording === null ? noRecording(report) : html`<h2 class="unseen">Replay of the run</h2><div id="viewer"></div>`}
 </div><div id="more-figures"></div></div>
@@ -79,7 +79,7 @@ ${metricTable(report)}
 <div>
 <section aria-labelledby="scenario-title">
 <h2 id="scenario-title">Scenario</h2>
-<dl class="settings">${formatSettings(scenario).map(({ topic, text }) => html`<dt>${topic}</dt><dd>${text}</dd>`)}</dl>
+<dl class="settings">${formatSettings(scenario).map(({ topic, text }) => html`<dt>${topic}</dt><dd>${codeInText(text)}</dd>`)}</dl>
 <details><summary>Complete scenario, with every default; times in nanoseconds, sizes in bytes</summary>
 <pre tabindex="0">${stringify(scenario, { lineWidth: 0, aliasDuplicateObjects: false, flowCollectionPadding: false })}</pre></details>
 </section>
@@ -127,7 +127,7 @@ function faultList(report: Report): Markup | null {
   const [lines, occurrences] = [faultLines(report), occurrenceLines(report)];
   if (lines.length === 0) return null;
   const item = ({ what, effects, isLasting }: FaultLine) =>
-    html`<li${isLasting ? html` class="lasting"` : null}><strong>${what}</strong> ${effects.map((effect) => html`<span>${effect}</span> `)}</li>\n`;
+    html`<li${isLasting ? html` class="lasting"` : null}><strong>${what}</strong> ${effects.map((effect) => html`<span>${codeInText(effect)}</span> `)}</li>\n`;
   const seed = report.runs.length > 1 ? `, seed ${report.runs[0]?.seed}` : "";
   return html`<section class="faults" aria-label="faults"><ul>${lines.map(item)}</ul>
 ${occurrences.length === 0 ? null : html`<details><summary>All faults${seed}</summary><ul>${occurrences.map(item)}</ul></details>`}
@@ -140,7 +140,7 @@ function expectationList({ verdicts }: Report): Markup | null {
   const violated = verdicts.filter(({ met }) => !met);
   const met = verdicts.filter(({ met }) => met);
   const list = (shown: typeof verdicts) =>
-    html`<ul>${shown.map(({ label, subject, finding }) => html`<li>${label}: ${unbroken(finding)} <code>${subject}</code></li>`)}</ul>`;
+    html`<ul>${shown.map(({ label, subject, finding }) => html`<li>${label}: ${codeInText(finding)} <code>${subject}</code></li>`)}</ul>`;
   return html`<div class="expectations">
 ${violated.length === 0 ? null : html`<p class="violated"><strong>${violated.length} of ${countOf(verdicts.length, "expectation")} violated</strong></p>${list(violated)}`}
 ${met.length === 0 ? null : html`<details><summary>${countOf(met.length, "expectation")} met</summary>${list(met)}</details>`}
@@ -162,5 +162,5 @@ function metricTable(report: Report): Markup {
     ({ name, unit, label }) =>
       html`<tr class="${isKeyMetric(name, scenario) ? "key" : "more"}"><th scope="row">${labelOf({ name, unit, label })}</th>${metricCells(report, { name, unit }).map((cell) => html`<td class="number">${cell}</td>`)}<td><code>${name}</code></td></tr>\n`,
   )}</tbody></table></div>
-${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${text}</p>`)}</section>`;
+${accountRows(report).map(([label, text]) => html`<p class="note">${label}: ${codeInText(text)}</p>`)}</section>`;
 }

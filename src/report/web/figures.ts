@@ -1,7 +1,8 @@
 import { Chart, type TooltipItem } from "chart.js";
 import { formatTick } from "../charts/axis.ts";
 import { figureTables } from "../charts/csv.ts";
-import { legendOf } from "../charts/legend.ts";
+import { withBandsNamedOnce } from "../charts/figures.ts";
+import { legendOf, legendTitleOf } from "../charts/legend.ts";
 import { drawKey, keyWidth } from "../charts/markers.ts";
 import { layOut, panelConfig } from "../charts/panel.ts";
 import type { Curve, Panel, Picture, Point } from "../charts/picture.ts";
@@ -18,6 +19,37 @@ export function showFigures(root: HTMLElement, pictures: readonly Picture[], sig
   root.replaceChildren(...pictures.map((picture) => figureOf(picture, signal)));
 }
 
+/** Like `showFigures`, with one legend above all figures for the series that several of them have. */
+export function showWithOneLegend(root: HTMLElement, pictures: readonly Picture[]): void {
+  const all = pictures.flatMap((picture) => legendOf(picture).map((curve) => ({ picture, curve })));
+  // The series of a comparison have names, unlike guides and the lines of a gauge.
+  const series = all.filter(({ curve: { name, isGuide, caveat } }) => (name && !isGuide) || caveat);
+  const common = series.filter(({ curve }, index) => {
+    const places = series.flatMap((other, place) => (isSameEntry(other.curve, curve) ? place : []));
+    return places.length > 1 && places[0] === index;
+  });
+  const shared: SharedLegend = { entries: common.map(({ curve }) => curve), hidden: new Set(), redraws: [] };
+  const title = common[0] ? legendTitleOf(common[0].picture, shared.entries) : null;
+  const legend = legendList(title, shared.entries, shared.hidden, () => {
+    for (const draw of shared.redraws) draw();
+  });
+  legend.classList.add("shared");
+  const figures = pictures.map((picture) => figureOf(picture, undefined, { shared }));
+  root.replaceChildren(legend, make("div", { class: "charts" }, ...figures));
+}
+
+interface SharedLegend {
+  readonly entries: readonly Curve[];
+  /** The labels that the reader has switched off. */
+  readonly hidden: Set<string>;
+  /** Each figure adds the function that draws it. */
+  readonly redraws: (() => void)[];
+}
+
+function isSameEntry(a: Curve, b: Curve): boolean {
+  return a.label === b.label && a.look.colour === b.look.colour;
+}
+
 /** Makes the points of a figure selectable. */
 interface Picker {
   /** Drawn behind the curves, and left out of downloads. */
@@ -27,15 +59,20 @@ interface Picker {
   pick(point: Point): void;
 }
 
-export function figureOf(picture: Picture, signal: AbortSignal | undefined, picker?: Picker): HTMLElement {
-  const { file, title, notes, legendTitle, graphs = [] } = picture;
+export function figureOf(
+  picture: Picture,
+  signal: AbortSignal | undefined,
+  { picker, shared }: { readonly picker?: Picker; readonly shared?: SharedLegend } = {},
+): HTMLElement {
+  const { file, title, notes, graphs = [] } = picture;
   const hidden = new Set<string>();
-  const highlighted = picture.panels.map((panel) => ({
+  const highlighted = withBandsNamedOnce(picture.panels).map((panel) => ({
     ...panel,
     curves: [...(picker?.highlights ?? []), ...panel.curves],
   }));
+  const isShown = ({ label }: Curve) => !hidden.has(label) && !shared?.hidden.has(label);
   const shown = (panels: readonly Panel[]) =>
-    panels.map((panel) => ({ ...panel, curves: panel.curves.filter(({ label }) => !hidden.has(label)) }));
+    panels.map((panel) => ({ ...panel, curves: panel.curves.filter(isShown) }));
   const plots = picture.panels.map(() => make("div", { class: "plot" }));
   const ofGraphs = graphs.length === 0 ? null : make("div", { class: "graphs" });
   // Drawing the graphs changes their height, so an empty element reports changes of the width.
@@ -51,11 +88,9 @@ export function figureOf(picture: Picture, signal: AbortSignal | undefined, pick
     );
     if (ofGraphs?.clientWidth) charts.push(...drawGraphs(ofGraphs, graphs));
   };
-  const entries = legendOf({ panels: highlighted }).map((curve) =>
-    legendEntry(curve, () => {
-      if (!hidden.delete(curve.label)) hidden.add(curve.label);
-      draw();
-    }),
+  shared?.redraws.push(draw);
+  const entries = legendOf({ panels: highlighted }).filter(
+    (curve) => !shared?.entries.some((entry) => isSameEntry(entry, curve)),
   );
   const observer = new ResizeObserver(draw);
   for (const plot of [ruler, ...plots]) observer.observe(plot);
@@ -81,7 +116,7 @@ export function figureOf(picture: Picture, signal: AbortSignal | undefined, pick
     ruler,
     ofGraphs,
     make("div", { class: "curves" }, ...plots),
-    make("ul", { class: "legend curve-legend" }, legendTitle ? make("li", {}, `${legendTitle}:`) : null, ...entries),
+    legendList(legendTitleOf(picture, entries), entries, hidden, draw),
     notes.length === 0
       ? null
       : make(
@@ -90,6 +125,17 @@ export function figureOf(picture: Picture, signal: AbortSignal | undefined, pick
           ...notes.map((note, index) => make("span", {}, index < notes.length - 1 ? `${note} · ` : note)),
         ),
   );
+}
+
+/** A click on an entry adds its label to `hidden`, or takes it out. */
+function legendList(title: string | null, curves: readonly Curve[], hidden: Set<string>, draw: () => void) {
+  const entries = curves.map((curve) =>
+    legendEntry(curve, () => {
+      if (!hidden.delete(curve.label)) hidden.add(curve.label);
+      draw();
+    }),
+  );
+  return make("ul", { class: "legend curve-legend" }, title === null ? null : make("li", {}, title), ...entries);
 }
 
 function legendEntry(curve: Curve, toggle: () => void): HTMLElement {

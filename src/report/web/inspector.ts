@@ -274,13 +274,7 @@ export class Inspector {
     stop.addEventListener("click", () => this.#store.update({ key: null }));
     return [
       make("h3", {}, "Key ", make("code", {}, key), stop),
-      facts([
-        ["published", `${clockText(version.time, to - from)} by node ${version.origin}`],
-        ["received by", `${reached} of ${owed.length} nodes so far, ${times.length} in total`],
-        ["delivered", formatPercent(owed.length > 1 ? Math.max(0, times.length - 1) / (owed.length - 1) : 1)],
-        ["to 50 / 99 / 100 %", `${delayOf(0.5)} / ${delayOf(0.99)} / ${delayOf(1)}`],
-      ]),
-      ...convergenceCurve(times, owed.length, time),
+      // Above the facts, whose height varies, so that the buttons stay in place and in sight.
       make(
         "p",
         { class: "buttons" },
@@ -289,6 +283,13 @@ export class Inspector {
         jump("publication", version),
         jump("next update", versions[place + 1]),
       ),
+      facts([
+        ["published", `${clockText(version.time, to - from)} by node ${version.origin}`],
+        ["received by", `${reached} of ${owed.length} nodes so far, ${times.length} in total`],
+        ["delivered", formatPercent(owed.length > 1 ? Math.max(0, times.length - 1) / (owed.length - 1) : 1)],
+        ["to 50 / 99 / 100 %", `${delayOf(0.5)} / ${delayOf(0.99)} / ${delayOf(1)}`],
+      ]),
+      ...convergenceCurve(times, owed.length, time),
     ];
   }
 

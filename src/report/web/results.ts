@@ -4,7 +4,7 @@ import { withGaps } from "../charts/figures.ts";
 import type { Picture } from "../charts/picture.ts";
 import type { SweepData } from "../html/sweep-data.ts";
 import { button, make } from "./dom.ts";
-import { showFigures } from "./figures.ts";
+import { showFigures, showWithOneLegend } from "./figures.ts";
 import { readBlock } from "./page-data.ts";
 import { startPlane } from "./sweep-plane.ts";
 
@@ -13,7 +13,8 @@ export function startResults(): void {
   const [scenarios, figures, plane] = ["scenarios", "figures", "plane"].map((id) => document.getElementById(id));
   const [pictures, sweep] = [readBlock<{ figures: Picture[] }>("figures-data"), readBlock<SweepData>("sweep")];
   if (scenarios) filterScenarios(scenarios);
-  if (figures && pictures !== null) placeFigures(figures, pictures.header.figures.map(withGaps));
+  const place = figures?.closest('[data-kind="compare"]') ? showWithOneLegend : placeFigures;
+  if (figures && pictures !== null) place(figures, pictures.header.figures.map(withGaps));
   if (plane && sweep !== null) startPlane(plane, sweep.header);
 }
 

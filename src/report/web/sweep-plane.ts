@@ -45,7 +45,8 @@ export function startPlane(root: HTMLElement, data: SweepData): void {
     const describe = ({ point }: PlanePoint) => tooltipOf(data, choice, point);
     drawing.abort();
     drawing = new AbortController();
-    plane.replaceChildren(figureOf(planePicture(data, choice, shown), drawing.signal, { highlights, describe, pick }));
+    const picker = { highlights, describe, pick };
+    plane.replaceChildren(figureOf(planePicture(data, choice, shown), drawing.signal, { picker }));
   };
   points.addEventListener("change", () => points.value !== "" && select(Number(points.value)));
   const named = /^#point=(\d+)$/.exec(location.hash);

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { faultBands, unmeasuredBands } from "../../../src/report/charts/bands.ts";
+import { briefLabel, faultBands, unmeasuredBands } from "../../../src/report/charts/bands.ts";
+import { withBandsNamedOnce } from "../../../src/report/charts/figures.ts";
 import type { Panel } from "../../../src/report/charts/picture.ts";
 import { renderSvg } from "../../../src/report/charts/render.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
@@ -74,6 +75,7 @@ test("faults get a band although runs differ in their victims, lengths or times"
   ]);
   expect(faultBands([[crash(1, 2, 3)], [crash(1, 2, 4)]], 9)).toEqual([
     { from: 2, to: 4, label: "crash of node 1, of varying length" },
+    { from: 2, to: 3, label: "crash of node 1, of varying length" },
   ]);
   const scattered = [1, 2, 3, 4, 5].map((from) => [crash(1, from, from + 2)]);
   expect(faultBands(scattered, 9)).toEqual([{ from: 1, to: 7, label: "crash at varying times" }]);
@@ -101,4 +103,23 @@ test("only the time that no side measures is shaded", () => {
     { from: 8, to: 9, label: "not measured" },
   ]);
   expect(unmeasuredBands([...sides, { measure: {} }], 9)).toEqual([]);
+});
+
+test("a figure names each fault once", () => {
+  const partition = { from: 2, to: 4, label: "partition" };
+  const bands = [partition, { ...partition, to: 3 }];
+  const panels = withBandsNamedOnce([{}, { bands }, { bands: [...bands, { ...partition, from: 7, to: 8 }] }]);
+  expect(panels.map(({ bands }) => bands!.map(({ label }) => label))).toEqual([
+    [],
+    ["partition", ""],
+    ["", "", "partition"],
+  ]);
+});
+
+test.for([
+  ["partition of eu from us, of varying length", "partition, of varying length"],
+  ["power off at eu, for good, in some runs", "power off, in some runs"],
+  ["partition of eu from us", "partition of eu from us"],
+])("a narrow panel labels %j as %j", ([label, brief]) => {
+  expect(briefLabel(label)).toBe(brief);
 });

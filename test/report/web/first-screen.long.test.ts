@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { launchChromium } from "../../../scripts/chromium.mjs";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 import { lacksTool } from "../../machine.ts";
@@ -99,6 +99,20 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
     await expectNoCollisions(out);
   });
 
+  test.each(Object.entries(scenarios))("at 1280 × 900, it has no backticks and whole buttons: %s", async (_, text) => {
+    await page.setViewportSize({ width: 1280, height: 900 });
+    onTestFinished(() => page.setViewportSize({ width: 1400, height: 900 }));
+    await open(text, "run", "--no-charts");
+    expect(await page.locator("main").innerText()).not.toContain("`");
+    await page.locator(".inspector h3").first().waitFor();
+    const panel = (await page.locator(".inspectors").boundingBox())!;
+    const bottoms = await page.evaluate(() =>
+      [...document.querySelectorAll(".inspector .buttons button")].map((one) => one.getBoundingClientRect().bottom),
+    );
+    expect(bottoms.length > 0).toBe((await page.locator(".inspector h3").first().innerText()).startsWith("Key"));
+    for (const bottom of bottoms) expect(bottom).toBeLessThanOrEqual(Math.min(900, panel.y + panel.height));
+  });
+
   test("a comparison of four sides shows their ratios, and no verdict on each pair", async () => {
     const out = await open(
       scenarios.healthy,
@@ -110,6 +124,17 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
     );
     expect(await page.locator(".scorecard tr:has-text('update time') .ratio").count()).toBe(3);
     expect((await page.locator(".alternative > summary").allTextContents()).join()).not.toMatch(/best|better/);
+    expect(await page.locator(".curve-legend li").allTextContents()).toEqual([
+      "batch delay:",
+      "80 ms",
+      "40 ms",
+      "20 ms",
+      "1 ms",
+    ]);
+    const pixels = () => page.locator("[data-figure=bytes] .plot canvas").evaluate((canvas) => canvas.toDataURL());
+    const withAll = await pixels();
+    await page.locator(".curve-legend button").first().click();
+    expect(await pixels()).not.toBe(withAll);
     await expectNoCollisions(out);
   });
 });

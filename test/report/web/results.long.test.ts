@@ -66,17 +66,14 @@ describe.skipIf(isMissing)("at 390 px", () => {
     await gossipsim(folder, [command, "s.yaml", "--no-charts", ...more]);
     const page = await onPhone(join(folder, "reports", written, "report.html"));
     expect(await page.locator(".intro:has(.scorecard)").textContent()).toMatch(verdict);
-    expect(await page.locator("[data-figure=bytes] .legend button").allTextContents()).toEqual([
-      "line",
-      "ring",
-      "star",
-    ]);
+    const legend = page.locator(`${command === "compare" ? "#figures" : "[data-figure=bytes]"} .legend button`);
+    expect(await legend.allTextContents()).toEqual(["line", "ring", "star"]);
     for (const name of ["membership", "dissemination", "bytes"])
       await page.locator(`[data-figure=${name}] .plot canvas`).waitFor();
 
     const errors: Error[] = [];
     page.on("pageerror", (error) => errors.push(error));
-    const entry = page.locator("[data-figure=bytes] .legend button").first();
+    const entry = legend.first();
     await entry.click();
     expect(await entry.getAttribute("aria-pressed")).toBe("false");
     expect(errors).toEqual([]);

@@ -1,7 +1,7 @@
+import { tickLines } from "../../../report/charts/axis.ts";
 import type { ChartAxis } from "../../../report/charts/picture.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import { axisTitle } from "./axis-words.ts";
-import { shortened } from "./chart-words.ts";
 import { formatLevel } from "./level-words.ts";
 import { axisHeading } from "./point-names.ts";
 import { sizeAxisOf } from "./size-axis.ts";
@@ -32,7 +32,7 @@ export function levelAxis(axis: Axis, columns: number): ChartAxis {
     .map(({ label }) => formatLevel(label))
     .map((label, level) => ({
       value: levelPosition(axis, level),
-      label: wrapped(label, room),
+      label: tickLines(label, room),
       ...(axis.scale === "names" && { name: label }),
     }));
   const [min, max] = [Math.min(...places), Math.max(...places)];
@@ -44,18 +44,4 @@ export function levelAxis(axis: Axis, columns: number): ChartAxis {
   }
   const margin = axis.scale === "names" ? 0.5 : max > min ? (max - min) * 0.04 : Math.abs(min) / 10 || 1;
   return { ...shared, from: min - margin, to: max + margin };
-}
-
-/**
- * In at most three lines of at most `room` letters, broken between words, and after the hyphens of a word that is too
- * long.
- */
-function wrapped(label: string, room: number): string[] {
-  const lines: string[] = [];
-  for (const word of label.split(" ").flatMap((word) => (word.length > room ? word.split(/(?<=-)/) : word))) {
-    const joined = `${lines.at(-1) ?? ""}${/\w-$/.test(lines.at(-1) ?? "") ? "" : " "}${word}`;
-    if (lines.length > 0 && (joined.length <= room || lines.length === 3)) lines.splice(-1, 1, joined);
-    else lines.push(word);
-  }
-  return lines.map((line) => shortened(line, room));
 }

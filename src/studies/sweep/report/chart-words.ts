@@ -2,6 +2,7 @@ import { kindsWith } from "../../../measure/kind-metrics.ts";
 import type { ChartAxis } from "../../../report/charts/picture.ts";
 import { absentMetric } from "../../../report/format.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
+import { shortened } from "../../../report/text-layout.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
@@ -33,13 +34,6 @@ const maxChars = 200;
 /** What a run without a value of the metric did: "never", "no value". */
 export function formatAbsent(name: MetricName): string {
   return absentMetric(name) === "never" ? "never" : "no value";
-}
-
-/** A cut in the middle, since names of a kind often begin or end alike. */
-export function shortened(text: string, max: number): string {
-  if (text.length <= max) return text;
-  const end = Math.floor((max - 1) / 2);
-  return `${text.slice(0, max - 1 - end).trimEnd()}…${text.slice(text.length - end).trimStart()}`;
 }
 
 export const allKeys = "all keys";
