@@ -202,3 +202,11 @@ charts: { figures: [topology] }`,
   expect(nodes.map(({ name }) => name)).toEqual(["cy", "bo", "ada"]);
   for (const text of [">ada", ">bo", "k from cy"]) expect(read(folder, "reports/g/topology.svg")).toContain(text);
 });
+
+test("without the cache, a comparison of three sides is still recorded for a figure of the replay", async () => {
+  const folder = folderWith({ "o.yaml": outage });
+  const sides = ["--vary", "network.sites.latency=1ms,2ms,3ms", "--set-both", "charts.figures=replay.updates"];
+  expect((await gossipsim(folder, ["compare", "o.yaml", ...sides, "--no-cache", "--out", "out"])).code).toBe(0);
+  const rows = rowsOf(folder, `out/${readdirSync(join(folder, "out"))[0]}/replay.updates.csv`);
+  expect(new Set(rows.map(({ series }) => series)).size).toBe(3);
+});
