@@ -1,4 +1,3 @@
-import protobuf from "protobufjs/light.js";
 import type { ValueCodec } from "./interface.ts";
 import { isWellFormed, quoted } from "./keys.ts";
 
@@ -10,138 +9,101 @@ export interface ProtobufType<Read, Written> {
 }
 
 /**
- * A codec for the messages of a protobufjs type. Encoding throws a `TypeError` for a message that the type's `verify`
- * refuses, or that would not be read back as it is: one with an unknown field, a number out of range or half of a
- * surrogate pair. A `float` is rounded to 32 bits.
+ * A codec for the messages of a protobufjs type. Like protobufjs, it ignores members that are no fields. Encoding
+ * throws a `TypeError` for a message that the type's `verify` refuses, or that has another spelling of a field
+ * (`max_conns` for `maxConns`), a number out of range or half of a surrogate pair. A class of generated code has no
+ * schema, so its numbers and nested messages are not checked.
  *
  * @example
  * node.addInfo("load:1", { requests: 300 }, { codec: protobufCodec(root.lookupType("Load")) });
  */
 export function protobufCodec<Read, Written = Read>(type: ProtobufType<Read, Written>): ValueCodec<Read, Written> {
+  const fields = fieldsOf(type);
   return {
     encode(message) {
-      const problem = type.verify?.(message as never) ?? null;
+      const problem = type.verify?.(message as never) ?? messageProblem(message, fields);
       if (problem !== null) throw new TypeError(`not a valid message: ${problem}`);
-      const bytes = type.encode(message).finish();
-      // A hand-written adapter may convert values on purpose.
-      if (typeof type === "function" || "fields" in type) checkRoundTrip(message, () => type.decode(bytes));
-      return bytes;
+      return type.encode(message).finish();
     },
     decode: (bytes) => type.decode(bytes),
   };
 }
 
-/** Generated classes have no schema to check against, so the message is compared with what a reader would get. */
-function checkRoundTrip(message: unknown, decode: () => unknown): void {
-  let read: unknown;
-  try {
-    read = decode();
-  } catch (cause) {
-    // The usual cause is a broken string, whose place this finds.
-    compare(message, message, "");
-    refuse("", (cause as Error).message);
+/** What is needed of protobufjs's `Field`. */
+interface Field {
+  readonly type?: string;
+  readonly keyType?: string;
+  readonly repeated?: boolean;
+  /** A message type, or an enum, which has no fields. */
+  readonly resolvedType?: { readonly fields?: Fields } | null;
+}
+
+type Fields = Readonly<Record<string, Field>>;
+
+/** A generated class has its fields' defaults on its prototype. An adapter has no fields, and may convert any value. */
+function fieldsOf(type: object): Fields {
+  const { fields, $type, prototype = {} } = type as { fields?: Fields; $type?: { fields: Fields }; prototype?: object };
+  return fields ?? $type?.fields ?? Object.fromEntries(Object.keys(prototype).map((name) => [name, {}]));
+}
+
+/** The first problem, after the path to it; null for none. */
+function messageProblem(message: unknown, fields: Fields): string | null {
+  const members = Object(message);
+  for (const name of Object.keys(members)) {
+    const value = members[name];
+    if (value === undefined || value === null) continue;
+    if (Object.hasOwn(fields, name)) {
+      const problem = fieldProblem(value, fields[name] as Field);
+      if (problem !== null) return name + problem;
+    } else {
+      const meant = Object.keys(fields).find((field) => lettersOf(field) === lettersOf(name));
+      if (meant !== undefined && !Object.hasOwn(members, meant)) return `${name}: the field is spelled ${meant}`;
+    }
   }
-  compare(message, read, "");
+  return null;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
+function lettersOf(name: string): string {
+  return name.replace(/(?<=[^_])[-_]/g, "").toLowerCase();
+}
 
-/** `keyType` is that of a map field, where it is known. */
-function compare(written: unknown, read: unknown, path: string, keyType?: string): void {
-  if (written === undefined || written === null || typeof written === "function") return;
-  if (read === undefined) refuse(path, "unknown field");
-  const value = written instanceof String ? String(written) : written;
-  if (typeof value === "string" && !isWellFormed(value)) refuse(path, "half of a surrogate pair");
-  if (typeof value !== "object" || typeof read !== "object" || read === null || isLong(read)) {
-    if (!isSameScalar(value, read)) refuse(path, `${quoted(value)} would be read as ${quoted(read)}`);
-  } else if (Array.isArray(read) || read instanceof Uint8Array) {
-    if (value instanceof Uint8Array && read.length === value.length) return;
-    const items = Array.from(value as ArrayLike<unknown>);
-    if (items.length !== read.length) refuse(path, `${read.length} of ${items.length} items would be read`);
-    for (const [index, item] of items.entries()) compare(item, read[index], `${path}[${index}]`);
-  } else if (hasHiddenContent(value)) {
-    refuse(path, `expected a plain object, found a ${value.constructor.name}`);
-  } else if (Object.getPrototypeOf(read) === Object.prototype) {
-    compareEntries(value as Fields, read as Fields, path, keyType);
-  } else {
-    compareFields(value as Fields, read as Fields, path);
+function fieldProblem(value: unknown, field: Field): string | null {
+  const { keyType, repeated } = field;
+  if (keyType === undefined && !repeated) return valueProblem(value, field);
+  for (const [key, item] of Object.entries(value as object)) {
+    const isNumber = keyType !== "string" && /^-?\d+$/.test(key);
+    const problem =
+      (repeated ? null : valueProblem(isNumber ? BigInt(key) : key, { type: keyType ?? "" })) ??
+      valueProblem(item, field);
+    if (problem !== null) return `[${repeated ? key : quoted(key)}]${problem}`;
   }
+  return null;
 }
 
-/** Whether an object has content that is in none of its properties, so that it would be encoded as empty. */
-function hasHiddenContent(value: object): boolean {
-  if (value instanceof Map || value instanceof Set) return value.size > 0;
-  const isBuiltIn = !Array.isArray(value) && Object.prototype.toString.call(value) !== "[object Object]";
-  return isBuiltIn && Object.keys(value).length === 0;
-}
-
-function compareFields(written: Fields, read: Fields, path: string): void {
-  const names = new Set(Object.keys(written));
-  // The encoder skips inherited properties, such as the getters of a class.
-  for (const name in read) names.add(name);
-  const { $type } = read as { $type?: { fields?: Record<string, { keyType?: string }> } };
-  for (const name of names) {
-    if (name === "$type" || name === "$unknowns") continue;
-    compare(written[name], read[name], path === "" ? name : `${path}.${name}`, $type?.fields?.[name]?.keyType);
+function valueProblem(value: unknown, { type = "", resolvedType }: Field): string | null {
+  if (typeof value === "string") return isWellFormed(value) ? null : ": half of a surrogate pair";
+  if (resolvedType?.fields !== undefined) {
+    const problem = messageProblem(value, resolvedType.fields);
+    return problem === null ? null : `.${problem}`;
   }
+  if (type === "bytes")
+    return value instanceof Uint8Array ? null : fieldProblem(value, { type: "byte", repeated: true });
+  const number = Object(value).__isLong__ ? BigInt(String(value)) : value;
+  if (typeof number !== "number" && typeof number !== "bigint") return null;
+  const range = ranges.get(resolvedType ? "int32" : type);
+  const fits =
+    range === undefined
+      ? type !== "float" || !Number.isFinite(number) || Number.isFinite(Math.fround(Number(number)))
+      : number >= range.min && number < range.end;
+  return fits ? null : `: ${number} is out of range for ${type}`;
 }
 
-function compareEntries(written: Fields, read: Fields, path: string, keyType?: string): void {
-  for (const [key, value] of Object.entries(written)) {
-    if (!isWellFormed(key)) refuse(path, "a key has half of a surrogate pair");
-    const found = Object.hasOwn(read, key) ? key : otherSpellings(key, keyType).find((one) => Object.hasOwn(read, one));
-    if (found === undefined) refuse(path, `the key ${quoted(key)} is out of range`);
-    compare(value, read[found], path === "" ? key : `${path}.${key}`);
-  }
-}
-
-/** The decoder spells a map's boolean keys as words, and its 64-bit keys as eight bytes. */
-function otherSpellings(key: string, keyType: string | undefined): string[] {
-  if (!/^-?\d+$/.test(key)) return [];
-  const number = BigInt(key);
-  const isUnsigned = keyType === undefined ? number > 0n : /^(?:uint|fixed)/.test(keyType);
-  if (in64Bits(number, isUnsigned) !== number) return [];
-  const bytes = Array.from({ length: 8 }, (_, at) => Number((number >> BigInt(8 * at)) & 255n));
-  return [["false", "true"][Number(number)] ?? String(number), String.fromCharCode(...bytes)];
-}
-
-function isSameScalar(written: unknown, read: unknown): boolean {
-  if (written === read || Object.is(written, read)) return true;
-  if (typeof written === "number" && typeof read === "number")
-    return Number.isFinite(read) && Math.fround(written) === read;
-  if (typeof written === "string" && (read instanceof Uint8Array || Array.isArray(read))) {
-    const canonical = (base64: string) => base64.replaceAll("=", "").replaceAll("-", "+").replaceAll("_", "/");
-    return canonical(written) === canonical(protobuf.util.base64.encode(read as Uint8Array, 0, read.length));
-  }
-  const isUnsigned = isLong(read) && read.unsigned === true;
-  const integer = integerOf(written, isUnsigned);
-  return integer !== null && integer === integerOf(read, isUnsigned);
-}
-
-interface Long {
-  readonly low: number;
-  readonly high: number;
-  readonly unsigned?: boolean;
-}
-
-/** A message may have fields named `low` and `high` too. */
-function isLong(value: unknown): value is Long {
-  return Object(value).__isLong__ === true;
-}
-
-/** Null for what is no integer. `isUnsigned` applies to two halves that do not say. */
-function integerOf(value: unknown, isUnsigned: boolean): bigint | null {
-  if (typeof value !== "object")
-    return Number.isInteger(value) || /^-?\d+$/.test(String(value)) ? BigInt(value as number | string) : null;
-  const { low, high, unsigned = isUnsigned } = Object(value) as Long;
-  if (![low, high].every((half) => half === (half | 0) || half === half >>> 0)) return null;
-  return in64Bits((BigInt(high) << 32n) + BigInt(low >>> 0), unsigned);
-}
-
-function in64Bits(number: bigint, isUnsigned: boolean): bigint {
-  return isUnsigned ? BigInt.asUintN(64, number) : BigInt.asIntN(64, number);
-}
-
-function refuse(path: string, problem: string): never {
-  throw new TypeError(`not a valid message: ${path === "" ? "" : `${path}: `}${problem}`);
+/** The least value of each type of integer, and the first that is too large. */
+const ranges = new Map([["byte", { min: 0, end: 256 }]]);
+for (const [bits, end] of [
+  [32, 0x1_0000_0000],
+  [64, Number(1n << 64n)],
+] as const) {
+  for (const name of ["uint", "fixed"]) ranges.set(name + bits, { min: 0, end });
+  for (const name of ["int", "sint", "sfixed"]) ranges.set(name + bits, { min: -end / 2, end: end / 2 });
 }

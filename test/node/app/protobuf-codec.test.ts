@@ -1,5 +1,5 @@
 import protobuf from "protobufjs";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { protobufCodec } from "../../../src/node/app/protobuf-codec.ts";
 
 const type = protobuf
@@ -24,6 +24,7 @@ test.each<object>([
   { data: Uint8Array.of(1), children: [{ data: [0, 255] }, { data: "AQI=" }, { data: Buffer.alloc(0) }] },
   { named: { "": {}, a: { count: 1 } }, small: { "-1": "" }, large: { 0: 0, "18446744073709551615": -1 } },
   { flags: { true: 0.1, 0: 2 }, text: "", kind: "text" },
+  { count: 300, startedAt: 1_700_000_000, child: { extra: "\ud83d", _count: 1 }, maxConns: 1, max_conns: 1 },
 ])("%o is encoded as by protobufjs, also as an instance and after decoding", (message) => {
   const bytes = type.encode(message).finish();
   for (const same of [message, type.create(message), type.decode(bytes)])
@@ -31,10 +32,10 @@ test.each<object>([
 });
 
 test.each<[object, string]>([
-  [{ max_conns: 5 }, "max_conns: unknown field"],
-  [{ children: [{}, { named: { a: { typo: 0 } } }] }, "children[1].named.a.typo: unknown field"],
-  [{ maxConns: 2 ** 31 }, "maxConns: 2147483648 would be read as -2147483648"],
-  [{ child: { count: -1 } }, "child.count: -1 would"],
+  [{ max_conns: 5 }, "max_conns: the field is spelled maxConns"],
+  [{ children: [{}, { named: { a: { Count: 0 } } }] }, 'children[1].named["a"].Count: the field is spelled count'],
+  [{ maxConns: 2 ** 31 }, "maxConns: 2147483648 is out of range for int32"],
+  [{ child: { count: -1 } }, "child.count: -1 is out"],
   [{ list: [1, 2 ** 32] }, "list[1]: "],
   [{ big: 2 ** 63 }, "big: "],
   [{ big: Long.MAX_UNSIGNED_VALUE }, "big: "],
@@ -45,15 +46,28 @@ test.each<[object, string]>([
   [{ data: Uint16Array.of(256) }, "data[0]: "],
   [{ child: { note: "\ud83d" } }, "child.note: half of a surrogate pair"],
   [{ note: "\ud83d".padStart(500) }, "note: half of a surrogate pair"],
-  [{ named: { "\ud83d": {} } }, "named: a key has half"],
-  [{ small: { 2147483648: "" } }, "small: the key"],
-  [{ large: { "-1": 1 } }, "large: the key"],
-  [{ small: new Map([[1, "a"]]) }, "small: expected a plain object, found a Map"],
-  [{ child: new Date(0) }, "child: expected a plain object"],
+  [{ named: { "\ud83d": {} } }, 'named["\\ud83d"]: half'],
+  [{ small: { 2147483648: "" } }, 'small["2147483648"]: 2147483648 is out'],
+  [{ large: { "-1": 1 } }, 'large["-1"]: -1 is out'],
   [{ text: "a", low: 1 }, "kind: multiple values"],
-  [Object.create({ count: 1 }), "count: 1 would be read as 0"],
 ])("%o is refused", (message, problem) => {
   expect(() => codec.encode(message)).toThrow(`not a valid message: ${problem}`);
+});
+
+test("a message is not decoded to check it", () => {
+  const decode = vi.spyOn(type, "decode");
+  codec.encode({ child: { count: 1 } });
+  expect(decode).not.toHaveBeenCalled();
+  decode.mockRestore();
+});
+
+test("a generated class is checked by the names on its prototype", () => {
+  const generated = Object.assign(function All() {}, { encode: (message) => type.encode(message), decode: () => ({}) });
+  Object.assign(generated.prototype, { maxConns: 0, note: "" });
+  const { encode } = protobufCodec(generated);
+  expect(encode({ maxConns: 1, spare: 2 })).toEqual(type.encode({ maxConns: 1 }).finish());
+  expect(() => encode({ max_conns: 1 })).toThrow("the field is spelled maxConns");
+  expect(() => encode({ note: "\ud83d" })).toThrow("half of a surrogate pair");
 });
 
 test("an adapter may convert values", () => {
