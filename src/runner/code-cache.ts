@@ -1,7 +1,16 @@
 // Loads the command's CommonJS bundle with the bytecode that V8 compiled for earlier commands. Node's own compile cache
 // needs version 22, and is not written by a thread that is terminated.
 
-import { accessSync, constants, mkdirSync, readFileSync, renameSync, unlinkSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  unlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { Script } from "node:vm";
@@ -66,9 +75,14 @@ export class CodeCache {
     for (const [path, file] of this.#files) {
       if (file.uses.includes(use)) continue;
       file.uses.push(use);
-      attempt(() => writeEntry(join(folder, basename(path)), file));
+      attempt(() => isOwn(path) && writeEntry(join(folder, basename(path)), file));
     }
   }
+}
+
+/** What another user writes into a package, as root does in a container, the package's owner could not remove. */
+function isOwn(path: string): boolean {
+  return process.geteuid === undefined || statSync(path).uid === process.geteuid();
 }
 
 function compile(path: string, entryPath: string): CompiledFile {

@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { CodeCache } from "../../src/runner/code-cache.ts";
 import { folderWith } from "../cli/support.ts";
 
@@ -28,6 +28,14 @@ test("an entry is written once for each kind of work", () => {
     return statSync(entry).ino !== ino;
   };
   expect(["first", "second", "first", "second"].map(rewrites)).toEqual([false, true, false, false]);
+});
+
+test.runIf(process.geteuid)("nothing is written into another user's package", () => {
+  const { folder, run } = project();
+  const user = vi.spyOn(process, "geteuid").mockReturnValue(statSync(folder).uid + 1);
+  expect(run()).toBe("old main.cjs");
+  user.mockRestore();
+  expect(readdirSync(folder).sort()).toEqual(["main.cjs", "part.cjs"]);
 });
 
 test("a changed source of the same length does not get the old bytecode", () => {
