@@ -1,6 +1,7 @@
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { moduleResolve } from "import-meta-resolve";
 import { assertDefined } from "../../kernel/assert.ts";
 import * as gossipExports from "../../node/app/public.ts";
 import { resolvePath } from "../../scenario/file-path.ts";
@@ -141,7 +142,7 @@ export class ModuleGraph {
     }
     const substitute = this.#substitutes.get(specifier);
     if (substitute !== undefined) return substitute();
-    const shared = createRequire(importer)(specifier);
+    const shared = loadShared(specifier, importer, isImport);
     if (this.#packages === undefined || !/^(?:node:)?module$/.test(specifier)) return shared;
     const own = (from: string | URL) =>
       this.#requireFor(evaluation, String(from).startsWith("file:") ? fileURLToPath(from) : String(from));
@@ -183,6 +184,18 @@ export class ModuleGraph {
     }
     return compiled;
   }
+}
+
+/** `require` can load an ES module, but does not find one that its package exports only under `import`. */
+function loadShared(specifier: string, importer: string, isImport: boolean): Record<string | symbol, unknown> {
+  const load = createRequire(importer);
+  try {
+    load.resolve(specifier);
+  } catch (error) {
+    if (isImport && Object(error).code === "ERR_PACKAGE_PATH_NOT_EXPORTED")
+      return load(fileURLToPath(moduleResolve(specifier, pathToFileURL(importer), new Set(["node", "import"]))));
+  }
+  return load(specifier);
 }
 
 /** Computed on demand, since a cluster may have a hundred thousand modules. */
