@@ -179,7 +179,7 @@ describe("a list of pairs", () => {
       'm.csv:1:9: which column has the latencies? Say "column: p95"; columns with numbers: p95, p99',
     ]);
     expect(read(text, { column: "P99" }).milliseconds[0]).toEqual([0.1, 20]);
-    expect(refused(text, { column: "p999" })).toEqual(['m.csv:1:1: no column is called "p999"; did you mean "p99"?']);
+    expect(refused(text, { column: "p999" })).toEqual(['m.csv:1:1: no column is called "p999"; known: p95, p99']);
   });
 });
 
@@ -262,5 +262,34 @@ describe("the bundled tables", () => {
     expect(names).toHaveLength(40);
     expect(oneWay("us-south-dal10-a", "us-south-dal12-a")).toBe(1_005_000);
     expect(oneWay("eu-de-fra02-a", "us-south-dal10-a")).toBe(62_000_000);
+  });
+});
+
+describe("a square table is one set of sites", () => {
+  const table = (...rows: string[]) =>
+    `| ms | Lyon | Turin | Lima |\n| --- | :-: | :-: | :-: |\n| ${rows[0]} | | 8 | 200 |\n| ${rows[1]} | 8 | | 206 |\n| ${rows[2]} | 200 | 206 | |`;
+  const plain = table("Lyon", "Turin", "Lima");
+
+  test.each(["**X**", "*X*", "__X__", "_X_", "`X`", "**_X_**"])("whose names are written %s", (form) => {
+    const marked = (name: string) => form.replace("X", name);
+    expect(read(table(...["Lyon", "Turin", "Lima"].map(marked)))).toEqual(read(plain));
+    expect(read(plain.replace(/Lyon|Turin|206/g, marked))).toEqual(read(plain));
+    expect(read(plain).milliseconds[0]).toEqual([0.1, 4, 100]);
+  });
+
+  test("whose names keep their own underscores", () => {
+    expect(read(plain.replaceAll("Lyon", "eu_west_1")).names[0]).toBe("eu_west_1");
+  });
+
+  test.each([
+    [["LYS", "TRN", "LIM"], 'm.csv:3:3: the row "LYS" differs from the column "Lyon"'],
+    [["Lyon", "Torino", "Lima"], 'm.csv:4:3: the row "Torino" differs from the column "Turin"'],
+  ])("or is refused: %j", (rows, message) => {
+    expect(refused(table(...rows))).toEqual([expect.stringContaining(message)]);
+    expect(read(table(...rows), { layout: "matrix" }).names.length).toBeGreaterThan(3);
+  });
+
+  test.each([",a,b\nb,2,\nc,4,6", ",b,c\na,2,4\nb,,6"])("or a triangle without its diagonal: %j", (text) => {
+    expect(read(text).names.toSorted()).toEqual(["a", "b", "c"]);
   });
 });

@@ -35,9 +35,20 @@ export function* readRows(
     const fields = readRecord(written, lines, separator, { file, line: line.number, column: 1 });
     if (fields.every((field) => field.text === "")) continue;
     isTop = false;
-    yield { file, line: line.number, fields };
+    yield { file, line: line.number, fields: hasText ? fields : withoutEmphasis(fields, written, separator) };
   }
 }
+
+/** Markdown's emphasis is no part of a cell. Outside its tables, underscores and backticks may be. */
+function withoutEmphasis(fields: Field[], line: string, separator: Separator): Field[] {
+  if (separator !== "|" && !line.includes("*")) return fields;
+  const emphasis = separator === "|" ? anyEmphasis : asterisks;
+  return fields.map((field) => ({ ...field, text: field.text.replace(emphasis, "$1") }));
+}
+
+const [anyEmphasis, asterisks] = ["[*_`]", "\\*"].map(
+  (mark) => new RegExp(`(?<![\\p{L}\\p{N}])${mark}{1,4}([\\p{L}\\p{N}].{0,200}?)${mark}{1,4}(?![\\p{L}\\p{N}])`, "gu"),
+) as [RegExp, RegExp];
 
 /** Spreadsheets' errors, such as `#N/A`, are cells. */
 export function isComment(line: string): boolean {

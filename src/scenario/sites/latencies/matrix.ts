@@ -164,11 +164,26 @@ function matchedSites(
     return -1;
   });
   const added = names.slice(columns.length);
+  const [stranger] = added;
+  const isSquare = body.length === columns.length && !isShifted(rowNames, names.slice(0, columns.length));
+  if (stranger !== undefined && isSquare && cells.options.layout === undefined && cells.mistakes.length === 0) {
+    const at = rowNames.indexOf(stranger);
+    const column = withoutRow.find((name) => name === names[at]) ?? withoutRow[0];
+    const hint = 'give each site one name, or write "layout: matrix" if rows and columns are different sites';
+    failAt(body[at] ?? header, side, `the row ${show(stranger)} differs from the column ${show(column)}; ${hint}`);
+  }
   if (added.length > 0) {
     const some = `${added.slice(0, 3).map(show).join(", ")}${added.length > 3 ? ", …" : ""}`;
     cells.note(remark("rowsWithoutColumn")`${added.length} of ${names.length} sites with a row and no column: ${some}`);
   }
   return { names, siteOfRow };
+}
+
+/** A triangle without its diagonal is square too, but its rows begin one site later or earlier than its columns. */
+function isShifted(rows: readonly string[], columns: readonly string[]): boolean {
+  const follows = (a: readonly string[], b: readonly string[]) =>
+    a.slice(1).every((name, index) => plainName(name) === plainName(b[index] ?? ""));
+  return follows(rows, columns) || follows(columns, rows);
 }
 
 /** One letter apart, as by a slip of the finger; names with other numbers are other sites. */
