@@ -415,7 +415,7 @@ function unknownKey(key: string, known: readonly string[]): string {
   const isAboutTopology = ["cluster", "overlay", "sites"].some((name) => known.includes(name));
   if (isAboutTopology && /^(topology|topologies|overlay)$/i.test(key) && !known.includes(key.toLowerCase()))
     return `unknown key ${show(key)}; ${topologies}`;
-  const meant = synonymsOf(key).find((name) => known.includes(name));
+  const [meant] = synonymsAmong(key, known);
   if (meant !== undefined) return `unknown key ${show(key)}; ${messageMarks.suggestion} ${show(meant)}?`;
   return `unknown key ${show(key)}${suggestion(key, known)}`;
 }
@@ -428,6 +428,11 @@ export function synonymsOf(key: string): readonly string[] {
   return otherWords.get(key.toLowerCase()) ?? [];
 }
 
+/** Those that a mapping has. Only in the cluster and its groups is `nodes` a count: elsewhere, `nodes: 3` is node 3. */
+export function synonymsAmong(key: string, known: readonly string[]): string[] {
+  return synonymsOf(key).filter((name) => known.includes(name) && (name !== "nodes" || known.includes("locality")));
+}
+
 /** What people write for keys that are called something else; the first that a mapping has is meant. */
 const otherWords: ReadonlyMap<string, readonly string[]> = new Map([
   ["duration", ["for", "restart"]],
@@ -438,40 +443,27 @@ const otherWords: ReadonlyMap<string, readonly string[]> = new Map([
   ["after", ["at"]],
   ["count", ["nodes"]],
   ["size", ["nodes"]],
-  ["replicas", ["nodes"]],
   ["members", ["nodes"]],
   ["servers", ["nodes"]],
   ["regions", ["names"]],
   ["zones", ["names"]],
   ["datacenters", ["names"]],
   ["delay", ["latency"]],
-  ["bandwidth", ["rate", "up", "host"]],
-  ["cpu", ["processing"]],
+  ["bandwidth", ["rate"]],
   ["runtime", ["duration"]],
-  ["timeout", ["duration"]],
   ["gossip", ["protocol"]],
-  ["options", ["protocol"]],
   ["version", ["preset"]],
   ["release", ["preset"]],
-  ["load", ["workload"]],
-  ["keys", ["workload"]],
   ["failures", ["faults"]],
-  ["events", ["faults"]],
   ["chaos", ["faults"]],
   ["assertions", ["expect"]],
   ["checks", ["expect"]],
-  ["convergence", ["membership.time"]],
-  ["converged", ["membership.time"]],
-  ["traffic", ["bytes.total"]],
-  ["bytes", ["bytes.total", "size"]],
+  ["bytes", ["size"]],
   ["payload", ["size"]],
   ["replicationfactor", ["rangeReplicas"]],
   ["interval", ["every"]],
   ["period", ["every"]],
   ["vary", ["sweep"]],
-  ["matrix", ["sweep"]],
-  ["grid", ["sweep"]],
-  ["parameters", ["sweep"]],
   ["name", ["preset"]],
   ["type", ["preset", "kind"]],
   ["runs", ["seeds"]],

@@ -8,9 +8,12 @@ export function suggestion(name: string, known: readonly string[]): string {
   if (known.length === 0) return "";
   const nearest = nearestName(name, known);
   if (nearest !== undefined) return `; ${messageMarks.suggestion} ${JSON.stringify(nearest)}?`;
-  let shown = known.map((one) => (one.length > maxName ? `${one.slice(0, maxName)}…` : one));
+  // Of hundreds of metrics, those that begin alike say most.
+  const beginningWith = (start: string) => known.filter((one) => one.startsWith(`${start}.`));
+  const [related = known] = [name, name.replace(/\.[^.]*$/, "")].map(beginningWith).filter(({ length }) => length > 0);
+  let shown = related.map((one) => (one.length > maxName ? `${one.slice(0, maxName)}…` : one));
   while (shown.length > 1 && shown.join(", ").length > maxChars) shown = shown.slice(0, -1);
-  return `; known: ${shown.join(", ")}${known.length > shown.length ? ", …" : ""}`;
+  return `; known: ${shown.join(", ")}${related.length > shown.length ? ", …" : ""}`;
 }
 
 /** Keeps messages readable. */
@@ -18,19 +21,36 @@ const maxChars = 240;
 /** Names in a file may be anything. */
 const maxName = 60;
 
-/** The known name fewest edits away: at most a third of the letters, or one where there are at least three. */
+/** The known name that `name` misspells; undefined if there is none, or several are equally near. */
 export function nearestName(name: string, known: readonly string[]): string | undefined {
   if (name.length > 100) return undefined;
-  let nearest: string | undefined;
-  let fewest = Math.floor(name.length / 3) + 1;
-  for (const candidate of known) {
-    const edits = editDistance(name.toLowerCase(), candidate.toLowerCase());
-    if (edits < fewest) {
-      nearest = candidate;
-      fewest = edits;
-    }
-  }
-  return nearest;
+  const names = [...new Set(known)];
+  const edits = names.map((candidate) => (candidate === name ? -1 : slips(name, candidate)));
+  const fewest = edits.reduce((least, count) => Math.min(least, count), Number.POSITIVE_INFINITY);
+  const [nearest, rival] = names.filter((_, index) => edits[index] === fewest);
+  return Number.isFinite(fewest) && rival === undefined ? nearest : undefined;
+}
+
+/**
+ * The edits between two spellings of one name, apart from case and separators. Infinite for two names: those with other
+ * numbers, or with another word, as `maxPeers` and `minPeers`. The words that differ may have one edit, or two from six
+ * letters on.
+ */
+function slips(name: string, other: string): number {
+  const [a, b] = [wordsOf(name), wordsOf(other)];
+  if (name.replace(/\D/g, "") !== other.replace(/\D/g, "")) return Number.POSITIVE_INFINITY;
+  while (a.length > 0 && a[0] === b[0]) for (const words of [a, b]) words.shift();
+  while (a.length > 0 && a.at(-1) === b.at(-1)) for (const words of [a, b]) words.pop();
+  const [written, meant] = [a.join(""), b.join("")];
+  const edits = editDistance(written, meant);
+  return edits <= Math.min(2, Math.floor(written.length / 3)) ? edits : Number.POSITIVE_INFINITY;
+}
+
+function wordsOf(name: string): string[] {
+  return name
+    .replace(/(\p{Ll})(\p{Lu})/gu, "$1 $2")
+    .toLowerCase()
+    .split(/[ .*_-]+/);
 }
 
 /**

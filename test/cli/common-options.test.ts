@@ -14,7 +14,7 @@ test.each([
   ["run --nodes 50", "--set cluster.nodes=50"],
   ["compare --overlay ring", "--set cluster.overlay=ring"],
   ["play --network.loss=1%", "network.loss=1%"],
-  ["sweep --set cluster.nodes=5", "--set 'sweep.cluster.nodes=[10, 20]'"],
+  ["sweep --set cluster.nodes=5", "--vary nodes=10,20"],
   ["compare --vary seed=1,2 --open --json", "add --out"],
   ["check --open --no-html", "--no-html leaves out"],
 ])("%s points to %s", async (command, hint) => {

@@ -150,7 +150,10 @@ describe("other network settings", () => {
       '4:49: network.keepalive.silence: expected at least the interval of the heartbeat, found "6 s"',
     ],
     ["los: 1 %", '4:38: network: unknown key "los"; did you mean "loss"?'],
-    ["bandwidth: 1 %", '4:38: network: unknown key "bandwidth"; did you mean "host"?'],
+    [
+      "bandwidth: 1 %",
+      '4:38: network: unknown key "bandwidth"; for each host, write "host: 10 Mbit/s"; between sites, a "rate" in "links"',
+    ],
   ])("%s", (text, message) => {
     expect(refusal(network(`{ sites: { latency: 1 ms }, ${text} }`))).toBe(`scenarios/x.yaml:${message}`);
   });

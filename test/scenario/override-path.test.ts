@@ -20,6 +20,6 @@ test.each([
   expect(overridePath(["expect", ...steps].join("."))).toEqual(["expect", ...steps]),
 );
 
-test("an unknown statistic gets the nearest metric", () => {
-  expect(refusal(base, { overrides: ["expect.age.p95.max=1s"] })).toContain('did you mean "age.p90"?');
+test("an unknown statistic gets the statistics that there are", () => {
+  expect(refusal(base, { overrides: ["expect.age.p95.max=1s"] })).toContain("known: age.mean, age.p50");
 });

@@ -350,7 +350,6 @@ describe("each field", () => {
 
   test.each([
     ["gossip: {}", 'unknown key "gossip"; did you mean "protocol"?'],
-    ["expect: { convergence: 1 s }", 'expect: unknown key "convergence"; did you mean "membership.time"?'],
     ["seeds: 1-5", 'seeds: expected a number of seeds or a list of them such as 5, which means 1 to 5, found "1-5"'],
     ["seeds: 3-5", 'seeds: expected a number of seeds or a list of them such as [3, 4, 5], found "3-5"'],
     ['seeds: "1, 7"', 'seeds: expected a number of seeds or a list of them such as [1, 7], found "1, 7"'],

@@ -237,7 +237,7 @@ export const toleranceSchema = oneOf(
   { all: share(), some: anyKeys(share(), 'a mapping such as { "dissemination.*": 5 % }') },
   (value) => {
     if (isMapping(value)) return "some";
-    return typeof value === "string" ? "all" : { expected: '1 % or { "dissemination.*": 5 % }' };
+    return typeof value === "string" || value === 0 ? "all" : { expected: '1 % or { "dissemination.*": 5 % }' };
   },
 );
 

@@ -32,7 +32,12 @@ export function meantLines(tree: WrittenMapping, read: (path: string) => string)
   });
   if (meant === undefined || differsByTypos(written, meant)) return [];
   const changed = Object.entries(Object(meant)).filter(([key, value]) => !isSame(value, plainAt(written, [key])));
-  const lines = yamlLines(withoutInherited(Object.fromEntries(changed), tree, tree.place.file));
+  let sections = withoutInherited(Object.fromEntries(changed), tree, tree.place.file);
+  // The short form `nodes` stays in the file, outside the section that is replaced.
+  const cluster = writtenAt(tree, ["cluster"]);
+  const isShort = cluster?.kind === "mapping" && cluster.entries.get("nodes")?.keyPlace.column === tree.place.column;
+  if (isShort && plainAt(sections, ["cluster"])) sections = replacedAt(sections, ["cluster", "nodes"], undefined);
+  const lines = yamlLines(sections);
   return changed.length === 0 || lines.length > maxLines ? [] : lines;
 }
 

@@ -1,29 +1,27 @@
 // The ways in which a guessed field may have been meant, the most likely first. Each yields a whole scenario.
 
 import { expectedMetric, usualLimit } from "../expect/schema.ts";
-import { isMapping, synonymsOf } from "../fields.ts";
+import { isMapping, synonymsAmong } from "../fields.ts";
 import { nearestName } from "../nearest-name.ts";
-import { type Outline, outlinesAt, sectionsWith } from "../outline.ts";
+import { type Outline, outlinesAt } from "../outline.ts";
 import { plainName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
 import { moved, plainAt, replacedAt } from "./edit.ts";
-import { asFirstRange, asInterval, asLatencyTable, asSiteNames, ofBareNumber } from "./translations.ts";
+import { homeOf } from "./home.ts";
+import { asInterval, asLatencyTable, asSiteNames, ofBareNumber } from "./translations.ts";
 
 /** For a key that its mapping does not have. */
 export function* rewritesOfKey(whole: unknown, path: FieldPath): Generator<unknown> {
   const [parent, key] = [path.slice(0, -1), String(path.at(-1))];
   const known = fieldsAt(parent);
-  const synonyms = synonymsOf(key);
-  const renamed = [...synonyms.filter((name) => known.includes(name)), nearestName(key, known) ?? key];
   yield* asLatencyTable(whole, path);
   yield* asSiteNames(whole, path);
   yield* asInterval(whole, path);
-  yield* asFirstRange(whole, path);
+  const renamed = [...synonymsAmong(key, known), nearestName(key, known) ?? key];
   for (const name of renamed.filter((name) => name !== key)) yield* moved(whole, path, [...parent, name]);
   if (key.includes(".")) yield* moved(whole, path, [...parent, ...key.split(".")]);
-  // In an item of a list, a key such as `loss` means something else than in a section.
-  if (parent.every((step) => typeof step === "string"))
-    for (const to of homesOf(key, parent)) yield* moved(whole, path, to);
+  const home = homeOf(key, parent);
+  if (home !== undefined) yield* moved(whole, path, home);
   yield* unnested(whole, path);
 }
 
@@ -56,7 +54,9 @@ function unnested(whole: unknown, path: FieldPath): unknown[] {
   const value = plainAt(whole, path);
   if (!isMapping(value)) return [];
   const dotted = Object.fromEntries(Object.entries(value).map(([key, inner]) => [`${path.at(-1)}.${key}`, inner]));
-  const forms = path[0] === "sweep" || path[0] === "expect" ? [dotted, value] : [value];
+  // A word such as `dissemination` or `probe` is part of what the keys below it mean, unless those are fields already.
+  const areFields = Object.keys(value).every((key) => fieldsAt(path.slice(0, -1)).includes(key));
+  const forms = path[0] === "sweep" ? [dotted, value] : path[0] === "expect" ? [dotted] : areFields ? [value] : [];
   return forms.flatMap((form) => moved(replacedAt(whole, path, form), path, path.slice(0, -1)));
 }
 
@@ -68,31 +68,18 @@ function limitOf(text: string, path: FieldPath): unknown {
   return { [isMinimum ? "min" : "max"]: /^[\d.]+$/.test(bound) ? Number(bound) : bound };
 }
 
-/** The nearest field of this name, in the same section if possible, and those of its synonyms below `here`. */
-function homesOf(key: string, here: FieldPath): FieldPath[] {
-  const rank = (path: FieldPath) => path.length - (path[0] === here[0] ? 10 : 0);
-  // In these sections, a setting would silently do nothing to a run.
-  const isAside = ([section]: FieldPath) =>
-    section !== here[0] && /^(?:explore|tune|charts|baseline)$/.test(`${section}`);
-  return [key, ...synonymsOf(key)].flatMap((name) =>
-    sectionsWith(name)
-      .map((section) => [...section.split(".").filter(Boolean), name])
-      .filter((path) => !isAside(path) && (name === key || here.every((step, depth) => path[depth] === step)))
-      .sort((a, b) => rank(a) - rank(b))
-      .slice(0, 1),
-  );
-}
-
 /** `{ type: crash, node: 3 }` is `{ crash: 3 }`, and `{ type: slow, node: 3, factor: x2 }` is `{ slow: { … } }`. */
 function withKindAsKey(item: unknown, known: readonly string[]): unknown[] {
   const entries = isMapping(item) ? Object.entries(item) : [];
   const [tag, word] = entries.find(([key]) => /^(?:type|kind|action|fault)$/.test(key)) ?? [];
   const kind = known.find((name) => typeof word === "string" && plainName(name) === plainName(word));
   if (kind === undefined) return [];
-  const isOuter = (key: string) => [key, ...synonymsOf(key)].some((name) => known.includes(name));
+  const isOuter = (key: string) => known.includes(key) || synonymsAmong(key, known).length > 0;
   const outer = Object.fromEntries(entries.filter(([key]) => key !== tag && isOuter(key)));
   const inner = entries.filter(([key]) => key !== tag && !isOuter(key));
-  const values = [...(inner.length === 1 ? inner.map(([, value]) => value) : []), Object.fromEntries(inner)];
+  // `count: 3` and `nodes: 3` do not mean node 3.
+  const targets = inner.filter(([key, value]) => /^(?:node|id|target)$/.test(key) || typeof value !== "number");
+  const values = [...(inner.length === 1 ? targets.map(([, value]) => value) : []), Object.fromEntries(inner)];
   return values.map((value) => ({ [kind]: value, ...outer }));
 }
 

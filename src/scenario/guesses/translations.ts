@@ -46,14 +46,6 @@ export function asInterval(whole: unknown, path: FieldPath): unknown[] {
   return moved(replacedAt(whole, path, `${milliseconds} ms`), path, [...parent, "every"]);
 }
 
-/** A leaseholder is the first of the first range's replicas. */
-export function asFirstRange(whole: unknown, path: FieldPath): unknown[] {
-  if (!/^(?:cluster,(?:start,)?)?lease_?holder$/i.test(path.join())) return [];
-  return moved(replacedAt(whole, path, [plainAt(whole, path)]), path, ["cluster", "start", "replicas"]).map((meant) =>
-    replacedAt(meant, ["cluster", "start", "ids"], "at-start"),
-  );
-}
-
 /** `size: 100` is in bytes, and `burst: 400` is that many updates at once. */
 export function ofBareNumber(whole: unknown, path: FieldPath, count: number): unknown[] {
   if (path.at(-1) === "size") return [replacedAt(whole, path, `${count} B`)];

@@ -1,7 +1,8 @@
 import { presentPath } from "../compat/old-scenario-fields.ts";
 import { isMapping } from "../fields.ts";
+import { homeOf } from "../guesses/home.ts";
 import { suggestion } from "../nearest-name.ts";
-import { type Outline, outlinesAt, sectionsWith } from "../outline.ts";
+import { type Outline, outlinesAt } from "../outline.ts";
 import { overridePath } from "../override-path.ts";
 import { type FieldPath, show } from "../written.ts";
 
@@ -89,7 +90,7 @@ function fixedField(name: string | undefined): string | null {
 
 /** Completes the path of a field that is named without its section. */
 function fullPath(path: string, known: readonly string[]): string {
-  const [name = ""] = overridePath(path);
-  const sections = sectionsWith(name).sort((a, b) => a.split(".").length - b.split(".").length);
-  return sections[0] === undefined ? suggestion(name, known) : `; did you mean "${sections[0]}.${path}"?`;
+  const [name = "", ...rest] = overridePath(path);
+  const home = homeOf(name, []);
+  return home === undefined ? suggestion(name, known) : `; did you mean "${[...home, ...rest].join(".")}"?`;
 }

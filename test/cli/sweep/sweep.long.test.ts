@@ -284,7 +284,7 @@ describe("parts", () => {
 
 describe("mistakes", () => {
   const cases: readonly (readonly [args: string, message: string])[] = [
-    ["sweep", "sweep: expected a scenario file with a sweep, or a grid such as --set 'sweep.cluster.nodes=[10, 20]'"],
+    ["sweep", "sweep: expected a scenario file with a sweep, or a grid such as --vary nodes=10,20"],
     ["sweep merge", "sweep merge: expected a scenario file with a sweep, found none"],
     ["sweep merge tiny.yaml", "sweep merge: expected journals after the scenario file"],
     ["sweep merge tiny.yaml none.journal", "cannot read none.journal: no such file or folder"],
