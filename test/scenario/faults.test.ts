@@ -54,6 +54,14 @@ test("one-way partition", () => {
   });
 });
 
+test("a heal sees every resolved partition, also one that is listed after it", () => {
+  const oneWay = "{ at: 10 s, partition: { from: eu, to: us }, name: ocean }";
+  expect(parse(faults("{ at: 40 s, heal: ocean }", oneWay)).faults.map(({ kind }) => kind)).toEqual([
+    "heal",
+    "one-way",
+  ]);
+});
+
 test("heal", () => {
   const cut = "{ at: 1 s, partition: [[eu], [us]], name: ocean }";
   const healed = (heal: string) => parse(faults(cut, `{ at: 40 s, heal: ${heal} }`)).faults[1];

@@ -184,3 +184,75 @@ test("in a log of transitions, the new state counts", () => {
     written({ at: "5 s", crash: 2, restart: "3 s" }),
   );
 });
+
+describe("a log of hosts", () => {
+  const logOf = (...hosts: string[]) =>
+    `host,start_s,duration_s\n${hosts.map((host, index) => `${host},${10 * index + 10},1`).join("\n")}`;
+
+  test.each([
+    [
+      ["db-c.example.com", "db-a.example.com", "DB-C.example.com", "db-b.example.com"],
+      [3, 1, 3, 2],
+    ],
+    [
+      ["web10", "web9"],
+      [2, 1],
+    ],
+    [
+      ["node-4", "node-2"],
+      [4, 2],
+    ],
+    [
+      ["node0", "node2"],
+      [1, 3],
+    ],
+    [
+      ["db2.us.example.com", "db1.us.example.com", "db1.eu.example.com"],
+      [4, 3, 1],
+    ],
+  ])("gives %j to nodes", (hosts, nodes) => {
+    const { faults, remarks } = replayed(logOf(...hosts));
+    expect(faults.flatMap((fault) => fault.nodes)).toEqual(nodes);
+    expect(remarks.join()).toContain(`"${hosts[0]}" is ${nodes[0]}`);
+  });
+
+  test.each([
+    [["db-a", "eu"], 'o.csv:2:1: no group or site is called "db-a"'],
+    [
+      ["alpha", "beta", "gamma", "delta", "omega"],
+      'o.csv:6:1: no node is left for the host "omega": the cluster has 4',
+    ],
+    [["node-9"], "o.csv:2:1: there is no node 9"],
+  ])("refuses %j", (hosts, message) => expect(() => replayed(logOf(...hosts))).toThrow(message));
+
+  test("is no log of sites", () => {
+    expect(() => replayed("region,start_s,end_s\nasia,1,2")).toThrow('no group or site is called "asia"');
+  });
+
+  test("has its headings named by `columns`", () => {
+    const text = "Asset,Node,Lost (s),Seen again (s)\n2,rack 7,10,12";
+    const columns = { node: "asset", start: "Lost (s)", end: "Seen again (s)" };
+    expect(replayed(text, { columns }).faults).toEqual(written({ at: "10 s", crash: 2, restart: "2 s" }));
+    expect(() => replayed(text, { columns: { ...columns, node: "Aset" } })).toThrow('"Aset"; did you mean "Asset"?');
+    expect(() => replayed(text)).toThrow('"columns"');
+  });
+
+  test("has its quiet times shortened by `maxGap`, and nothing else", () => {
+    const text = `node,start,end
+      1,2026-01-02 09:00:00,2026-01-02 09:00:04
+      4,2026-01-05 22:10:00,
+      2,2026-11-11 04:30:00,2026-11-11 04:30:20
+      1,2026-11-11 04:30:15,2026-11-11 04:30:16
+      3,2026-11-11 04:30:22,2026-11-11 04:30:23`;
+    expect(replayed(text, { at: "1 s", maxGap: "5 s" }).faults).toEqual(
+      written(
+        { at: "1 s", crash: 1, restart: "4 s" },
+        { at: "10 s", crash: 4 },
+        { at: "15 s", crash: 2, restart: "20 s" },
+        { at: "30 s", crash: 1, restart: "1 s" },
+        { at: "37 s", crash: 3, restart: "1 s" },
+      ),
+    );
+    expect(replayed(text, { at: "1 s" }).remarks.join()).toContain("maxGap");
+  });
+});

@@ -50,6 +50,15 @@ const wan: MemberlistOptions = {
   tcpTimeout: 30 * second,
 };
 
+const serf = {
+  delegate: "serf",
+  // An empty map of tags.
+  metaSize: 2,
+  joinRetryInterval: 30 * second,
+  reconnectInterval: 30 * second,
+  leavePropagateDelay: second,
+} as const;
+
 const consul = {
   release: "v0.6.0",
   delegate: "consul",
@@ -78,6 +87,8 @@ export const memberlistPresets = {
       tcpTimeout: second,
     },
   },
+  "serf-lan": { description: "HashiCorp's Serf agent.", options: { ...lan, ...serf } },
+  "serf-wan": { description: "Serf's agent with `-profile=wan`.", options: { ...wan, ...serf } },
   "consul-lan": {
     description: "Serf over memberlist, as Consul runs it inside a data centre.",
     options: { ...lan, ...consul },

@@ -148,9 +148,15 @@ export function faultFields() {
       by: enumOf(...outageKinds)
         .prefault(defaults.churnBy)
         .describe("The kind of outage, unless a `kind` column gives it."),
+      columns: mapping({ node: heading(), start: heading(), end: heading(), duration: heading(), kind: heading() })
+        .exactOptional()
+        .describe("The headings of `node`, `start`, `end`, `duration` or `kind`, where they are not recognized."),
+      maxGap: positiveDuration().exactOptional().describe("Shortens longer quiet times between outages to this."),
     }),
   };
 }
+
+const heading = () => text("a heading").exactOptional().describe("The heading of this column.");
 
 /** When, and how often. */
 export const timeFields = once(() => ({

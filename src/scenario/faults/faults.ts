@@ -41,14 +41,16 @@ export function resolveFaults(
   world: World,
   earlier: readonly Fault[] = [],
 ): { readonly faults: Fault[]; readonly endlessFaults?: number[] } {
-  const partitions = [
-    ...earlier.flatMap((fault) => (fault.kind === "partition" || fault.kind === "one-way" ? [fault.name] : [])),
-    ...declared.flatMap((fault) => ("partition" in fault ? [fault.name ?? null] : [])),
-  ];
-  const resolver = new Resolver(partitions, world);
-  const faults = declared.map((fault, index) =>
-    "replay" in fault ? replayed(fault, ["faults", index], world) : resolver.fault(fault, ["faults", index]),
-  );
+  const resolveAmong = (others: readonly Fault[]) => {
+    const resolver = new Resolver(others, world);
+    return (fault: DeclaredFault, index: number) =>
+      "replay" in fault ? replayed(fault, ["faults", index], world) : resolver.fault(fault, ["faults", index]);
+  };
+  // A heal is resolved last, since any fault may turn out to be a partition.
+  const resolveAlone = resolveAmong([]);
+  const others = declared.map((fault, index) => ("heal" in fault ? undefined : resolveAlone(fault, index)));
+  const resolveHeal = resolveAmong([...earlier, ...others.flatMap((fault) => fault ?? [])]);
+  const faults = declared.map((fault, index) => others[index] ?? resolveHeal(fault, index));
   checkNodesAreUp(faults, world.context);
   // Written faults keep their indices, which select their random streams and name them in messages.
   const lists = faults.map((fault) => [fault].flat());
@@ -59,7 +61,8 @@ export function resolveFaults(
   return { faults: all, ...(endlessFaults.length > 0 && { endlessFaults }) };
 }
 
-function replayed({ at, by }: DeclaredReplay, path: FieldPath, { names, context, readFileAt }: World): Fault[] {
+function replayed(declared: DeclaredReplay, path: FieldPath, { names, context, readFileAt }: World): Fault[] {
+  const { at } = declared;
   const { problems, duration } = context;
   if (readFileAt === undefined) {
     problems.add([...path, "replay"], "outages can only be replayed from the scenario's own faults");
@@ -67,7 +70,7 @@ function replayed({ at, by }: DeclaredReplay, path: FieldPath, { names, context,
   }
   checkBeforeEnd(at ?? 0, [...path, "at"], context);
   if ((at ?? 0) >= duration) return [];
-  return problems.attempt(() => parseOutages(readFileAt([...path, "replay"]), { at, by, duration, names }), []);
+  return problems.attempt(() => parseOutages(readFileAt([...path, "replay"]), { ...declared, duration, names }), []);
 }
 
 /**
@@ -85,8 +88,11 @@ class Resolver {
   readonly #network: NetworkSettings;
   readonly #context: Context;
 
-  constructor(partitions: readonly (string | null)[], world: World) {
-    this.#partitions = partitions;
+  /** `others` are the faults that a heal can refer to. */
+  constructor(others: readonly Fault[], world: World) {
+    this.#partitions = others.flatMap((fault) =>
+      fault.kind === "partition" || fault.kind === "one-way" ? [fault.name] : [],
+    );
     this.#count = world.count;
     this.#names = world.names;
     this.#network = world.network;

@@ -1,4 +1,4 @@
-import { type Duration, minute, second, type Time } from "../../kernel/time.ts";
+import { type Duration, hour, minute, second, type Time } from "../../kernel/time.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
 import { remark } from "../coded-remark.ts";
@@ -10,6 +10,7 @@ import { cellText, failAt, type TableRow } from "../table/rows.ts";
 import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
 import { maxTimes, outageKinds } from "./fault-fields.ts";
+import { nodesOfHosts } from "./outage-hosts.ts";
 import { type StateColumn, stateColumn } from "./outage-states.ts";
 import type { Fault } from "./settings.ts";
 
@@ -17,9 +18,13 @@ type OutageKind = (typeof outageKinds)[number];
 
 export interface OutageOptions {
   /** The time in the run of the table's time 0, or with dates of its first outage. */
-  readonly at: Time | undefined;
+  readonly at?: Time;
   /** For rows that name no kind. */
   readonly by: OutageKind;
+  /** The headings of columns that the scenario names. */
+  readonly columns?: Readonly<Partial<Record<Column, string>>>;
+  /** The longest time that passes between outages. */
+  readonly maxGap?: Duration;
   /** The duration of the run. */
   readonly duration: Duration;
   readonly names: NodeNames;
@@ -30,28 +35,40 @@ export interface OutageOptions {
  * Throws `ScenarioError`.
  */
 export function parseOutages(source: ScenarioFile, options: OutageOptions): Fault[] {
-  const table = new HeadedTable(source, tableKind);
+  const table = new HeadedTable(source, tableKind, options.columns);
   const rows = table.allRows(maxRows);
   for (const row of rows) table.checkLength(row);
   const fail = (problem: string) => failAt(rows[0], table.index("start"), problem);
   const times = new TimeReader(table, { start: "start", end: "end" });
   if (times.isDated && options.at === undefined)
     fail('with dates or Unix times, write "at" beside "replay": when in the run the first outage begins');
+  const cells = places.test(headingWords(table.heading("node"))) ? [] : rows.map((row) => table.text(row, "node"));
+  const hosts = nodesOfHosts(cells, options.names);
+  const listed = [...hosts].map(([host, node]) => `${show(host)} is ${node}`);
+  const some = listed.slice(0, 5).join(", ") + (listed.length > 5 ? ", … (validate lists all)" : "");
+  if (hosts.size > 0) table.note(remark("hostNames")`hosts are given to nodes: ${some}`);
   // The order of rows must not affect the run.
-  const all = new OutageReader(table, times, options)
+  const all = new OutageReader(table, times, hosts, options)
     .read(rows)
     .sort((a, b) => a.at - b.at || (a.nodes[0] ?? 0) - (b.nodes[0] ?? 0) || a.lasts - b.lasts || 0);
   const lasting = all.filter(({ lasts }) => lasts > 0);
   const [first = fail("expected an outage longer than 0 s, found none")] = lasting;
   const origin = times.isDated ? first.at : 0;
+  const gaps = gapsBefore(lasting);
+  let skipped = 0;
   const outages = lasting
-    .map((one) => ({ ...one, at: one.at - origin + (options.at ?? 0) }))
+    .map((one, index) => {
+      skipped += Math.max(0, (gaps[index] ?? 0) - (options.maxGap ?? never));
+      return { ...one, at: one.at - skipped - origin + (options.at ?? 0) };
+    })
     .filter(({ at }) => at < options.duration);
+  if (options.maxGap === undefined && gaps.some((gap) => gap > hour))
+    table.note(remark("longGaps")`hours pass between its outages; "maxGap: 1 min" beside "replay" shortens that`);
   const end = `the end of the run at ${formatDuration(options.duration)}`;
   if (outages.length === 0) fail(`all outages begin after ${end}`);
   if (outages.length > maxTimes) fail(`expected at most ${formatCount(maxTimes)} outages before ${end}`);
   const [empty, late] = [all.length - lasting.length, lasting.length - outages.length];
-  source.note(table.describe(), [
+  source.note([table.describe(), ...(listed.length > 5 ? [listed.join(", ")] : [])].join("; "), [
     ...table.remarks(),
     ...(empty > 0 ? [remark("emptyOutages")`${empty} of ${all.length} outages left out for lasting 0 s`] : []),
     ...(late > 0 ? [remark("lateOutages")`${end} leaves out ${late} of ${all.length} outages`] : []),
@@ -70,6 +87,16 @@ interface Outage {
   readonly lasts: Duration;
 }
 
+/** The quiet time before each outage, in order of time. An outage that never ends counts as a moment. */
+function gapsBefore(outages: readonly Outage[]): Duration[] {
+  let quietFrom = outages[0]?.at ?? 0;
+  return outages.map(({ at, lasts }) => {
+    const gap = Math.max(0, at - quietFrom);
+    quietFrom = Math.max(quietFrom, at + (lasts === never ? 0 : lasts));
+    return gap;
+  });
+}
+
 function faultOf({ kind, nodes, at, lasts }: Outage): Fault {
   const shared = { at, within: 0, every: null, times: 1, nodes, each: 0 };
   if (kind === "pause") return { kind, ...shared, for: lasts };
@@ -80,6 +107,9 @@ function faultOf({ kind, nodes, at, lasts }: Outage): Fault {
 }
 
 type Column = "node" | "kind" | "start" | "end" | "duration";
+
+/** Headings under which a name is no host. */
+const places = /^(?:site|zone|region|group)$/;
 
 const subject = "(?:outage|event|incident|failure|fault|down ?time|prob(?:lem)?) ";
 const unit = "[nuμm]?s|\\w*sec(?:ond)?s?|millis|min(?:ute)?s?|h|hrs?|hours?|days|utc|unix|epoch";
@@ -95,12 +125,12 @@ const momentNames = (verbs: string) => [
 
 const tableKind: TableKind<Column> = {
   what: "a table of outages",
-  header: '"node,start,end" or "node,start,duration"',
+  header: '"node,start,end" or "node,start,duration" (or name its headings in "columns")',
   columns: {
     node: called(
       /^nodes?$/,
       /^(?:node|host|server|machine|instance) ?(?:id|name)?$/,
-      /^(?:site|zone|region|group)$/,
+      places,
       /^(?:node ?num|device|monitor|peer|pod)(?: id| name)?$/,
     ),
     start: called(
@@ -138,10 +168,17 @@ const tableKind: TableKind<Column> = {
 class OutageReader {
   readonly #table: HeadedTable<Column>;
   readonly #times: TimeReader<Column>;
+  readonly #hosts: ReadonlyMap<string, number | string>;
   readonly #options: OutageOptions;
   readonly #hasNumberedGraph: boolean;
 
-  constructor(table: HeadedTable<Column>, times: TimeReader<Column>, options: OutageOptions) {
+  constructor(
+    table: HeadedTable<Column>,
+    times: TimeReader<Column>,
+    hosts: ReadonlyMap<string, number | string>,
+    options: OutageOptions,
+  ) {
+    this.#hosts = hosts;
     this.#table = table;
     this.#times = times;
     this.#options = options;
@@ -161,7 +198,7 @@ class OutageReader {
       failAt(
         table.header,
         other,
-        'expected a column "end" or "duration", left empty where a node stays down, or rows that say down and up',
+        'expected a column "end" or "duration", left empty where a node stays down, or rows that say down and up; "columns" names other headings',
       );
     if (state === undefined) return this.#intervals(rows);
     const hasEnd = (row: TableRow) => ends.some((end) => table.index(end) !== state.index && this.#times.has(row, end));
@@ -249,7 +286,9 @@ class OutageReader {
     const isName =
       id === undefined || names.ofGraph.includes(text) || (!/^\d/.test(text) && names.known.includes(text));
     // Files are joined by name, so beside a graph that numbers its nodes in its own way, a number is no id.
-    const found = names.seek(isName ? text : this.#hasNumberedGraph ? String(id) : id);
+    const host = this.#hosts.get(text);
+    const name = host ?? (isName ? text : this.#hasNumberedGraph ? String(id) : id);
+    const found = typeof host === "string" ? host : names.seek(name);
     return typeof found === "string" ? failAt(row, this.#table.index("node"), found) : found;
   }
 

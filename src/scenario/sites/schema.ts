@@ -100,7 +100,9 @@ const tableFields = () => ({
     .exactOptional()
     .describe("Unit of plain numbers (default: from the header or title, or else `ms`)."),
   decimal: enumOf("point", "comma").exactOptional().describe("The decimal mark, if ambiguous."),
-  layout: enumOf("matrix", "pairs").exactOptional().describe("Layout of a table without a header."),
+  layout: enumOf("matrix", "pairs")
+    .exactOptional()
+    .describe("Layout of a table without a header. With `matrix`, rows may be other sites than columns."),
   within: duration()
     .prefault(defaults.within)
     .describe("One-way latency within a site, where the table has none or 0."),

@@ -1,8 +1,9 @@
 import { formatCount } from "../../kernel/units.ts";
 import { type Remark, remark } from "../coded-remark.ts";
 import type { NamedFile } from "../named-file.ts";
-import { nearestName } from "../nearest-name.ts";
+import { nearestName, suggestion } from "../nearest-name.ts";
 import { ScenarioError } from "../scenario-error.ts";
+import { plainName } from "../spelling.ts";
 import { show } from "../written.ts";
 import { isFooter, isUnitRow, repeats } from "./extra-rows.ts";
 import { headingWords, ignoredColumns } from "./headings.ts";
@@ -55,9 +56,10 @@ export class HeadedTable<Column extends string> {
   readonly #numbers: NumberReader;
   readonly #remarks: Remark[] = [];
 
-  constructor(source: NamedFile, kind: TableKind<Column>) {
+  /** `named` are headings that the user has given to columns. */
+  constructor(source: NamedFile, kind: TableKind<Column>, named: Readonly<Record<string, string>> = {}) {
     this.#source = source;
-    this.#kind = kind;
+    this.#kind = withHeadings(kind, named);
     const comments = commentsAbove(source.text).slice(-1);
     this.#separator = separatorOf(source.text, (rows, separator) => {
       // "ms,note" as one cell is the name of a column, too.
@@ -68,7 +70,12 @@ export class HeadedTable<Column extends string> {
     });
     const top = firstOf(readRows(source, this.#separator, kind.text !== undefined), sampleSize);
     this.header = this.#findHeader(top);
-    this.#findColumns();
+    const headings = this.header.fields.slice(0, maxColumns).map(({ text }) => text);
+    for (const name of Object.values(named)) {
+      if (!headings.some((heading) => isCalled(heading, name)))
+        failAt(this.header, 0, `no column is called ${show(name)}${suggestion(name, headings)}`);
+    }
+    this.#findColumns(headings);
     const body = top.filter(({ line }) => line > this.header.line);
     this.#isPadded = body.length > 1 && body.every(({ fields }) => fields.length > this.header.fields.length);
     const [next] = body;
@@ -214,9 +221,8 @@ export class HeadedTable<Column extends string> {
     return best;
   }
 
-  #findColumns(): void {
+  #findColumns(headings: readonly string[]): void {
     const { header } = this;
-    const headings = header.fields.slice(0, maxColumns).map(({ text }) => text);
     for (const column of this.#columns) {
       const free = headings.map((text, index) => (this.#used.has(index) ? "" : text));
       const { indices, rank } = bestFits(free, this.#kind.columns[column]);
@@ -259,6 +265,27 @@ export class HeadedTable<Column extends string> {
 
 /** Columns further to the right are not looked at. */
 const maxColumns = 200;
+
+/** A named heading fits its own column best, and no other. The usual names still fit, as a column of dates may. */
+function withHeadings<Column extends string>(
+  kind: TableKind<Column>,
+  named: Readonly<Record<string, string>>,
+): TableKind<Column> {
+  const names = Object.entries(named);
+  const columns = Object.entries<Fit>(kind.columns).map(([column, usual]) => [
+    column,
+    (heading: string) => {
+      const [owner] = names.find(([, name]) => isCalled(heading, name)) ?? [];
+      if (owner !== undefined) return owner === column ? 0 : Number.POSITIVE_INFINITY;
+      return usual(heading) + Number(column in named);
+    },
+  ]);
+  return { ...kind, columns: Object.fromEntries(columns) };
+}
+
+function isCalled(heading: string, name: string): boolean {
+  return plainName(heading) === plainName(name);
+}
 
 function bestFits(headings: readonly string[], fit: Fit): { readonly indices: number[]; readonly rank: number } {
   const ranks = headings.map(fit);

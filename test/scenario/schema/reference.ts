@@ -145,7 +145,7 @@ function defaultCell({ key, path, outline, form }: Field): string {
   const ofRelease = key === "preset" ? `\`${latest.preset}\`` : presetDefault(latest.preset, key);
   const value = (form === "release" && path === `protocol.${key}` && ofRelease) || defaultOf(outline, path);
   // The description of an unset option says what holds instead.
-  const short = value.replace(/^unset$/, "").replace("; consul-lan, consul-wan", "; consul");
+  const short = value.replace(/^unset$/, "").replaceAll(/(serf|consul)-lan, \1-wan/g, "$1");
   const isRequired = outline.required && key !== "*" && path !== "stop.when";
   return latestDefaults[path] ?? (short || (isRequired ? "required" : ""));
 }
@@ -176,6 +176,7 @@ const selfExplanatory = new Set([
   "workload[].burst",
   "faults[].churn.down",
   "faults[].at",
+  "faults[].columns",
   "host.callbacks[].late",
   "network.sites.generate.watts-strogatz",
   "sweep.sample",

@@ -10,8 +10,10 @@ export interface NodeMapping {
   readonly describe: (max: number) => string;
 }
 
+type Names = Pick<NamedGraph, "names" | "labels">;
+
 /** The labels, if they tell all nodes apart, and otherwise the names. */
-export function shownNames({ names, labels }: NamedGraph): readonly string[] {
+export function shownNames({ names, labels }: Names): readonly string[] {
   return new Set(labels.values()).size === names.length ? names.map((name, index) => labels.get(index) ?? name) : names;
 }
 
@@ -19,7 +21,7 @@ export function shownNames({ names, labels }: NamedGraph): readonly string[] {
  * The file's nodes in an order that does not depend on its rows: alphabetical, with `n2` before `n10`. With `byIds`,
  * the numbers that it gives labelled nodes come first.
  */
-export function nodeOrder(graph: NamedGraph, byIds = true): number[] {
+export function nodeOrder(graph: Names, byIds = true): number[] {
   const { names } = graph;
   const isNumbered = (each: readonly string[]) => numberedIndices(each, names.length) !== null;
   const shown = shownNames(graph);
