@@ -36,6 +36,12 @@ test("a run that stops at complete membership does not cost by its duration", ()
   expect(growth("1h")).toBe(growth("20s"));
 });
 
+test("memberlist may need its whole duration to complete membership, since the last pairs wait for a push/pull", () => {
+  const work = (stop: string) =>
+    workOf(load("scenarios/cold-start.yaml", "protocol.preset=consul-lan", `stop=${stop}`));
+  expect(work("membership")).toBe(work(""));
+});
+
 describe("large messages", () => {
   const large = (...overrides: string[]) => load("bench/waiting/large-message.yaml", ...overrides);
 
@@ -134,7 +140,7 @@ describe("shortcuts", () => {
       return { events, metrics: buildReport(scenario, [run]).runs[0].metrics };
     };
 
-    test.for(["cockroach-25.4", "cockroach-2.1", "consul-lan"])(
+    test.for(["cockroach-25.4", "cockroach-2.1"])(
       "begin with `stop: membership`, which gives the same cold start with %s",
       { tags: "slow" },
       (preset) => {
@@ -153,9 +159,10 @@ describe("shortcuts", () => {
       "workload=[{ key: k, from: 1, size: 1 B }]",
       "faults=[{ at: 8 s, crash: 3 }]",
       "cluster.descriptors=false",
+      "protocol.preset=consul-lan",
       "expect={ steady.wirePerSecond: { max: 1 MiB/s } }",
     ])("do not offer it with %s", (override) => {
-      expect(shortcutsFor([bare(), bare(override)], 1).join()).not.toContain("stop");
+      expect(shortcutsFor([bare(override)], 1).join()).not.toContain("stop");
     });
 
     test("advise no duration that is too short for a steady rate", { tags: "slow" }, () => {
