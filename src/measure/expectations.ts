@@ -40,7 +40,7 @@ import { protocolCountsProbe } from "./protocol-counts.ts";
 import { ReadableProbe } from "./readable/readable-probe.ts";
 import { ownReadingOf, type PartReading, type ReadingName, type Readings } from "./readings.ts";
 import { DisseminationProbe } from "./spread/dissemination.ts";
-import type { SteadyState } from "./steady.ts";
+import { calmSince, type SteadyState } from "./steady.ts";
 import type { Uptime } from "./uptime.ts";
 import { ViewsProbe } from "./views.ts";
 
@@ -194,8 +194,12 @@ function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, pa
       const measured = spread.measurement();
       const steadyFrom = (time: Time) => steadyIn({ from: Math.max(time, from), to });
       const traffic = { whole: whole.wireRecord(), window: window.wireRecord(), steadyFrom };
-      const costs = costsOf(scenario, probe.charges(), traffic)?.costs;
-      const metrics = costValues({ ...window.measurement(), ...(costs && { costs }), steady: steadyFrom(0).traffic });
+      const { costs, steady = steadyFrom(0) } = costsOf(scenario, probe.charges(), traffic) ?? {};
+      const metrics = costValues({
+        ...window.busiestSince(calmSince(steadyFrom(0))),
+        ...(costs && { costs }),
+        steady: steady.traffic,
+      });
       return { metrics, censored: censoredOfCosts(costs), spread: measured };
     },
   };

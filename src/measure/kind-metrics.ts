@@ -10,10 +10,10 @@ const maxPatternLength = 72;
 /** Facts that verdicts need, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
 export const verdictFacts = ["comparesStates", "neverDelivers", "splitOnlyByFaults"] as const;
 
-/**
- * The run with the metrics of its kinds of key, and its `verdictFacts`. For messages, it also gets how long missed
- * deliveries were awaited, and whether the extra time ran out; no baseline keeps those.
- */
+/** Facts that only messages need: how long missed deliveries were awaited, and more. No baseline keeps them. */
+export const messageFacts: readonly string[] = ["waitedInVain", "gaveUpWaiting", "resendsKeys"];
+
+/** The run with the metrics of its kinds of key, its `verdictFacts` and its `messageFacts`. */
 export function withKindMetrics<Run extends RunMetrics & { readonly measurements: Measurements }>(run: Run): Run {
   const { dissemination, bytes, readable = [] } = run.measurements;
   const [metrics, censored] = [{ ...run.metrics }, new Set(run.censored)];
@@ -46,6 +46,7 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
   const { inVain } = dissemination.account ?? {};
   if (inVain) metrics.waitedInVain = inVain.waited;
   if (inVain?.hasGivenUp) metrics.gaveUpWaiting = 1;
+  if (bytes.costs?.resends) metrics.resendsKeys = 1;
   return { ...run, metrics, ...(censored.size > 0 && { censored: [...censored] }) };
 }
 

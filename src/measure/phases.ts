@@ -1,4 +1,5 @@
 import type { Duration, Time } from "../kernel/time.ts";
+import type { Scenario } from "../scenario/scenario.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Quiet } from "./faults.ts";
 
@@ -59,6 +60,16 @@ export function settledAt(phases: RunPhases, until: Time = phases.endTime): Time
     from >= start || to - start >= settle + (to >= Math.min(until, endTime) ? 0 : unnoticed);
   const rest = quiet.find((span) => span.from < until && isAtRest(span));
   return rest === undefined ? null : Math.max(rest.from, start);
+}
+
+/** The faults that have begun by `endTime`, and recur until then. */
+export function faultsUntilEnd({ faults }: Scenario, endTime: Time): { at: Time; every: Duration }[] {
+  return faults.flatMap((fault) => {
+    const { at, every } = fault;
+    if (every === null) return [];
+    const until = fault.kind === "churn" ? fault.until : fault.times > 1 ? at + fault.times * every : at;
+    return until >= endTime && at < endTime ? { at, every } : [];
+  });
 }
 
 export function lastBefore(times: readonly Time[], until: Time): Time | null {

@@ -22,7 +22,7 @@ import type { Driver } from "../simulation/driver.ts";
 import type { Traffic } from "./bytes.ts";
 import type { SteadyTraffic, Unsteady } from "./measurements.ts";
 import { ObservedTraffic } from "./observed-period.ts";
-import { lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
+import { faultsUntilEnd, lastBefore, type RunPhases, type Span, settledAt } from "./phases.ts";
 import type { Uptime } from "./uptime.ts";
 import type { Disturbance, WorkloadCourse } from "./workload-course.ts";
 
@@ -31,6 +31,8 @@ export interface SteadyState {
   /** Null when no whole bin follows the start or the last fault. */
   readonly traffic: SteadyTraffic | null;
   readonly unsteady?: Unsteady;
+  /** When start-up, faults and one-off updates were over. Recurring updates may have taken longer to become steady. */
+  readonly calmFrom?: Time;
 }
 
 /** What a finished run shows. */
@@ -101,7 +103,12 @@ export class SteadyRates {
     if (length !== null && to - from >= minSteadyLength) {
       const { span, change } = this.#windowAfterStartUp({ from, to }, length);
       const reason = this.#whySaturated(until) ?? this.#whyIncomplete(until) ?? change;
-      return { traffic: this.#overWholePeriods(span), ...(reason !== null && { unsteady: { reason, needs: null } }) };
+      const calmFrom = Math.max(ofCluster, workload.oneOffsOver);
+      return {
+        traffic: this.#overWholePeriods(span),
+        calmFrom,
+        ...(reason !== null && { unsteady: { reason, needs: null } }),
+      };
     }
     const needed = shortestFit(sources, minSteadyLength, bin);
     const reason = this.#whySaturated(until);
@@ -126,14 +133,9 @@ export class SteadyRates {
    * without such faults, and for a scenario without a warm-up, which keeps the rate after the last one.
    */
   underRecurringFaults(window: Span): SteadyState | null {
-    const { faults, warmup, measure } = this.#scenario;
+    const { warmup, measure } = this.#scenario;
     const { endTime } = this.#run.phases;
-    const endless = faults.flatMap((fault) => {
-      const { at, every } = fault;
-      if (every === null) return [];
-      const until = fault.kind === "churn" ? fault.until : fault.times > 1 ? at + fault.times * every : at;
-      return until >= endTime && at < endTime ? { at, every } : [];
-    });
+    const endless = faultsUntilEnd(this.#scenario, endTime);
     if (warmup === undefined || endless.length === 0) return null;
     const until = Math.min(endTime, window.to);
     const to = Math.floor(until / measure.bin) * measure.bin;
@@ -172,13 +174,15 @@ export class SteadyRates {
   }
 
   /** When the last part of the workload had `begun`, and when its first or only updates were `over`. */
-  #workloadBefore(until: Time, to: Time): { begun: Time; over: Time } {
+  #workloadBefore(until: Time, to: Time): { begun: Time; over: Time; oneOffsOver: Time } {
     const all = this.#run.disturbances.filter(({ at }) => at < until);
     const latest = (times: readonly Time[]) => times.reduce((a, b) => Math.max(a, b), 0);
     const oneOffs = all.filter(({ isOneOff }) => isOneOff).map(({ over }) => over);
+    const oneOffsOver = oneOffs.length > 0 ? this.#afterCopies(latest(oneOffs), to) : 0;
     return {
       begun: latest(all.map(({ at }) => at)),
-      over: latest([...all.map(({ over }) => over), oneOffs.length > 0 ? this.#afterCopies(latest(oneOffs), to) : 0]),
+      over: latest([...all.map(({ over }) => over), oneOffsOver]),
+      oneOffsOver,
     };
   }
 
@@ -318,6 +322,11 @@ export class SteadyRates {
       messagesPerSecond: perSecond(sums.messages),
     };
   }
+}
+
+/** The start of the time over which to find the busiest node: the longer it is, the less does luck make one look busy. */
+export function calmSince({ traffic, calmFrom = Number.POSITIVE_INFINITY }: SteadyState): Time | null {
+  return traffic && Math.min(traffic.from, calmFrom);
 }
 
 /** The long-run payload rate; undefined where the run does not show it. */

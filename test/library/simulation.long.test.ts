@@ -74,7 +74,9 @@ test.each(faults)("%j from code is the same run as from a scenario", async (faul
   expect([owed, done]).toEqual([drained.owed, drained.done - drained.afterEnd]);
   const isComparable = ([name]) =>
     drained.closedAt === measurements.endTime ||
-    !/^(dissemination|bound|workload\.overtaken|bytes\.\w+(PerUpdate|OfUpdates))/.test(name);
+    !/^(dissemination|bound|fault\.slowestUpdate|afterFaults\.backlog|workload\.overtaken|bytes\.\w+(PerUpdate|OfUpdates))/.test(
+      name,
+    );
   const comparable = (values) => Object.entries(values).filter(isComparable);
   const atEnd = { ...written.metrics, ...(written.measurements.splitHealed && { connected: 0 }) };
   expect([fingerprint, comparable(metrics)]).toEqual([written.fingerprint, comparable(atEnd)]);

@@ -118,6 +118,6 @@ test("new updates are fast again, but those of a partition stay incomplete", slo
     },
     modules,
   );
-  expect(sentenceOf(faultLines(report)[0])).toMatch(/ during, .*15 updates stayed incomplete/);
+  expect(sentenceOf(faultLines(report)[0])).toMatch(/for 15 s: 15 updates stayed incomplete/);
   expect(report.metrics["recovery.dissemination"]).toBeNull();
 });

@@ -96,7 +96,7 @@ test.for([
   expect(rows.find(({ label }) => label === "bytes per update")).toMatchObject({ isMarked: false });
   const labels = rows.map(({ label }) => label);
   const parts = item.every
-    ? ["all nodes", "busiest node", "across sites"]
+    ? ["all nodes, steady", "busiest node, steady", "across sites, steady"]
     : ["busiest node per update", "across sites per update"];
   expect(labels).toEqual(expect.arrayContaining(parts));
   expect(labels).not.toContain("wire bytes");
@@ -122,7 +122,7 @@ describe("one update among 50 nodes", () => {
   ])("with %s costs %d KiB, beside a background of %d KiB/s", ([preset, update, background]) => {
     const { cells } = shown(fields("200 B", { cluster: { nodes: 50 }, protocol: { preset } }));
     expect(cells["bytes per update"].value / (update * KiB)).toBeCloseTo(1, 1);
-    expect((cells.background ?? cells["steady background"]).value / (background * KiB)).toBeCloseTo(1, 1);
+    expect(cells["background, steady"].value / (background * KiB)).toBeCloseTo(1, 1);
   });
 
   test("in a tree costs one message and its acknowledgement for each link", () => {

@@ -92,6 +92,7 @@ describe("a run goes on", () => {
           ...measurements(),
           faults: measurements().faults.map(uncounted),
           dissemination: 0,
+          aroundFaults: { ...measurements().aroundFaults, slowestUpdate: 0, backlog: 0 },
           // An update's cost covers the same time as its deliveries.
           bytes: { ...measurements().bytes, costs: { ...measurements().bytes.costs, ...perUpdate } },
           bound: 0,

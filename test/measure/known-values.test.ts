@@ -95,7 +95,9 @@ const worlds: [string, object, Known][] = [
       "bytes.backgroundWireRate": roundOnWire - xOnWire - yOnWire,
       "steady.backgroundWirePerSecond": roundOnWire - xOnWire - yOnWire,
       "steady.busiestNodeWirePerSecond": clientOnWire,
+      "steady.busiestNode": 2,
       "workload.recurs": 1,
+      "workload.perMinute": 120,
       "dissemination.t99.iqm": hop,
       "bytes.messages": 30,
       "messages.perNodeAndUpdate": 30 / (2 * 20),
@@ -307,7 +309,11 @@ const worlds: [string, object, Known][] = [
     },
     { "connections.duplicate": 1, "detection.undetected": 1, "detection.excused": 1 },
   ],
-  ["a partition that never heals", { faults: [{ partition: [[1], [2]], at: "10 s" }] }, { connected: 0 }],
+  [
+    "a partition that never heals",
+    { faults: [{ partition: [[1], [2]], at: "10 s" }] },
+    { connected: 0, "fault.cutOff": 1 },
+  ],
   ["a partition that heals", { faults: [{ partition: [[1], [2]], at: "10 s", for: "100 ms" }] }, { connected: 1 }],
   [
     "the first dial to a server that is down",
@@ -328,12 +334,29 @@ const worlds: [string, object, Known][] = [
       ...statistics("detection.connections", latency),
       ...statistics("detection.liveness", 3.5 * second),
       ...statistics("detection.returned", admitted + 2 * latency + 4 * work),
+      "fault.noticed": latency,
       "recovery.connections": admitted,
       // The server still has the client's descriptor.
       "recovery.membership": admitted + latency + work,
       ...statistics("catchUp", admitted + latency + work),
       // Its new descriptor takes as long as the first one did.
       "recovery.dissemination": admitted + 2 * latency + 4 * work,
+    },
+  ],
+  [
+    "a pause that holds up the update of 15.25 s",
+    {
+      duration: "30 s",
+      workload: [sentinel, ...eachSecond.map((item) => ({ ...item, at: `2${item.at.slice(1)}` }))],
+      faults: [{ pause: 2, at: "15.3 s", for: "100 ms" }],
+    },
+    {
+      "beforeFaults.updateTime": hop,
+      "beforeFaults.wirePerSecond": roundOnWire,
+      "fault.slowestUpdate": 150 * ms + work,
+      "fault.peakWirePerSecond": roundOnWire,
+      "afterFaults.backlog": work,
+      "afterFaults.updateTime": hop,
     },
   ],
   [

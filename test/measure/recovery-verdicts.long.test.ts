@@ -37,9 +37,9 @@ describe.each([
   });
 
   test("a lasting slowdown is reported", () => {
-    expect(verdicts(slowdown, 3).filter((words) => words.includes("latency did not recover")).length).toBeGreaterThan(
-      1,
-    );
+    expect(
+      verdicts(slowdown, 3).filter((words) => words.includes("update times did not recover")).length,
+    ).toBeGreaterThan(1);
   });
 });
 
@@ -53,7 +53,7 @@ test("a handful of updates gives figures, but no verdict", () => {
   });
   const [line] = faultLines(report);
   expect(line.isLasting).toBe(false);
-  expect(sentenceOf(line)).toMatch(/too few updates to judge latency in \d of 10 seeds \(p75/);
+  expect(sentenceOf(line)).toMatch(/too few updates to judge their times in \d of 10 seeds \(p75/);
 });
 
 test("a run that ends before views could settle is called too short", () => {

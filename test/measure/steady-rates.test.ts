@@ -45,6 +45,7 @@ const steady = ({ window = {}, ...run }) => ratesOf(run).in({ ...everything, ...
 
 test("a steady state has the rates of whole bins", () => {
   expect(steady({ window: { from: 5.5 * s, to: 10.5 * s } })).toEqual({
+    calmFrom: 5.5 * s,
     traffic: {
       from: 6 * s,
       to: 10 * s,

@@ -40,7 +40,9 @@ test.for(Object.entries(kinds))("the rates of %s are not steady while a timer ha
     return gossipsim(folder, [name, "a.yaml", "--allow-code", "--no-html", ...args]);
   };
   await command("check", "", "--update");
-  expect((await command("run", "slow();")).out).toMatch(/background +~[\s\S]*a timer that never fired\s+\(5 min\)/);
+  expect((await command("run", "slow();")).out).toMatch(
+    /all nodes, steady +~[\s\S]*a timer that never fired\s+\(5 min\)/,
+  );
   expect((await command("check", "slow();")).out).toMatch(/~ not steady: it needs a run of 3\d\d s/);
   for (const timeout of ["beat = slow();", "let cancel = slow(); beat = () => { cancel(); cancel = slow(); };"])
     expect(await command("check", timeout, "--strict")).toMatchObject({

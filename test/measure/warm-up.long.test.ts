@@ -45,7 +45,7 @@ test("the table adds up over the window in its heading, and the warm-up has the 
     faults: fc.constantFrom([], [{ at: "500 ms", crash: 2 }], [{ at: "8 s", crash: 3, restart: "1 s" }]),
   });
   const property = fc.property(worlds, ({ version, nodes, preset, overlay, links, item, faults }) => {
-    const { all, heading, measurements } = shown({
+    const { all, heading, measurements, metrics } = shown({
       ...{ ...version, faults, protocol: { preset }, cluster: { nodes, overlay } },
       network: { sites: { names: ["a", "b"], latency: "5 ms" }, ...links },
       workload: [{ key: "k:{node}", size: "100 B", ...item }],
@@ -61,7 +61,7 @@ test("the table adds up over the window in its heading, and the warm-up has the 
     expect(value("all nodes") / nodes).toBeCloseTo(value("mean per node"), 0);
     expect(value("mean per node")).toBeLessThanOrEqual(value("busiest node") + 1e-6);
     expect(value("across sites")).toBeLessThanOrEqual(value("all nodes") + 1e-6);
-    expect(value("start-up bytes") + value("wire bytes")).toBeCloseTo(
+    expect((metrics["warmup.wire"] ?? 0) + value("wire bytes")).toBeCloseTo(
       measurements.bytes.perSecond.wire.reduce((a, b) => a + b),
       -1,
     );
@@ -70,14 +70,15 @@ test("the table adds up over the window in its heading, and the warm-up has the 
 });
 
 test("silence before the workload does not lower the busiest node", () => {
-  const { cells, verdicts } = shown({
+  const { cells, all, verdicts } = shown({
     ...{ version: 2, duration: "20 s", cluster: { nodes: 12, overlay: "ring" }, network: lan },
     workload: [{ key: "load:{node}", from: "all", at: "10 s", every: "500 ms", size: "1 KiB" }],
     expect: { "bytes.wirePerSecondPerNode.max": { max: "20 KiB/s" } },
   });
-  expect(cells["busiest node"].value / KiB).toBeCloseTo(30.2, 0);
-  expect(cells["updates published"].value).toBe(12 * 20);
-  expect([cells["steady rate"], cells["readable keys"], verdicts[0].met]).toEqual([undefined, undefined, false]);
+  for (const cell of [all["busiest node"], cells["busiest node, steady"]])
+    expect(cell.value / KiB).toBeCloseTo(30.2, 0);
+  expect([all["updates published"].value, cells["updates a minute"].value]).toEqual([12 * 20, 12 * 120]);
+  expect(verdicts[0].met).toBe(false);
 });
 
 describe("a steady rate", () => {
@@ -93,25 +94,24 @@ describe("a steady rate", () => {
     { cluster: { nodes: 16, overlay: "random" } },
     { workload: [blob, { ...blob, key: "small", at: "1 s", size: "1 B" }], measure: { keys: "small" } },
   ])("after one transfer is that of an idle cluster, with %j", (change) => {
-    const { cells, all, metrics } = shown({ ...transfer, ...change });
-    const idle = shown({ ...transfer, ...change, duration: "20 s", workload: [], measure: { from: "10 s" } }).cells;
-    expect(all["steady rate"].value / idle["all nodes"].value).toBeCloseTo(1, 1);
-    expect(cells["across sites a month"].text).toBe(idle["across sites a month"].text);
+    const { all, metrics } = shown({ ...transfer, ...change });
+    const idle = shown({ ...transfer, ...change, duration: "20 s", workload: [], measure: { from: "10 s" } }).all;
+    expect(all["all nodes, steady"].value / idle["all nodes"].value).toBeCloseTo(1, 1);
+    expect(all["across sites a month"].text).toBe(idle["across sites a month"].text);
     expect(metrics["dissemination.late"]).toBe(0);
   });
 
   test("that a transfer has not left time for is marked, and gives no monthly figure", () => {
     const { all } = shown({ ...transfer, duration: "8 s" });
-    expect([all["steady rate"].text[0], all["across sites a month"]]).toEqual(["~", undefined]);
+    expect([all["all nodes, steady"].text[0], all["across sites a month"]]).toEqual(["~", undefined]);
   });
 
   test("includes faults that recur until the end, and no others", () => {
     const fault = { at: "20 s", every: "30 s", crash: 2, restart: "2 s" };
     const fields = { version: 2, cluster: { nodes: 3, overlay: "star" }, network: lan, workload: [blob] };
     const steady = (faults: object[]) => shown({ ...fields, faults }).metrics["steady.wirePerSecond"];
-    const longRun = shown({ ...fields, faults: [fault], duration: "620 s", measure: { from: "20 s" } }).cells[
-      "all nodes"
-    ].value;
+    const longRun = shown({ ...fields, faults: [fault], duration: "620 s", measure: { from: "20 s" } }).all["all nodes"]
+      .value;
     expect(steady([fault]) / longRun).toBeCloseTo(1, 1);
     expect(steady([{ ...fault, times: 2 }]) / steady([])).toBeCloseTo(1, 1);
   });
@@ -119,8 +119,8 @@ describe("a steady rate", () => {
   test("includes endless churn", () => {
     const faults = [{ at: "10 s", churn: { every: "1 min", down: "2 s" } }];
     const fields = { version: 2, cluster: { nodes: 3, overlay: "star" }, network: lan, workload: [blob], faults };
-    const { cells, metrics } = shown({ ...fields, duration: "6010 s", measure: { from: "10 s", bin: "10 s" } });
-    expect(metrics["steady.wirePerSecond"] / cells["all nodes"].value).toBeCloseTo(1, 1);
+    const { all, metrics } = shown({ ...fields, duration: "6010 s", measure: { from: "10 s", bin: "10 s" } });
+    expect(metrics["steady.wirePerSecond"] / all["all nodes"].value).toBeCloseTo(1, 1);
   });
 
   test.each([
@@ -177,9 +177,9 @@ describe("a steady rate", () => {
       workload: [{ key: "load:{node}", from: "all", every: "10 s", phase: "random", size: "64 B" }],
     };
     const healthy = shown(bill).metrics["steady.crossSiteWirePerSecond"];
-    const { cells, all } = shown({ ...bill, faults: [{ partition: [["eu"], ["us"]], at: "20 s", for: "10 s" }] });
+    const { all } = shown({ ...bill, faults: [{ partition: [["eu"], ["us"]], at: "20 s", for: "10 s" }] });
     expect(all["across sites before faults"].value / healthy).toBeCloseTo(1, 0);
-    expect(cells).toHaveProperty(["across sites a month, with faults"]);
+    expect(all).toHaveProperty(["across sites a month, with faults"]);
     expect(shown({ ...bill, version: 2 }).metrics["steady.crossSiteWirePerSecond"]).toBeLessThan(healthy / 4);
   });
 });
@@ -201,9 +201,9 @@ describe("the warm-up", () => {
   const plain = { version: 2, cluster: { nodes: 6 }, network: lan, workload: [] };
 
   test("gives the times of an application that writes only at its start, and labels them", () => {
-    const { cells } = shown(plain, { app: (node) => void node.addInfo(`hello:${node.id}`, 1) });
+    const { cells, all } = shown(plain, { app: (node) => void node.addInfo(`hello:${node.id}`, 1) });
     expect(cells["median update at start-up"].value).toBeGreaterThan(0);
-    expect([cells["updates published"].value, cells.delivered.value]).toEqual([6, 1]);
+    expect([all["updates published"].value, cells.delivered.value]).toEqual([6, 1]);
   });
 
   test("keeps first writes out of the times of later ones", () => {

@@ -26,7 +26,7 @@ describe("measure.from and measure.to", () => {
     const limit = (unit: string) => ({ ns: "1 s", B: "1 B", "B/s": "1 B/s", share: "1 %" })[unit] ?? 1;
     // A node's id takes no limit.
     expect(() => scenarioOf({ ...lostSite, expect: { "bytes.busiestNode": { min: 1 } } })).toThrow("a node's id");
-    const quantities = restricted!.filter(({ name }) => !/^bytes\.busiestNode(OfUpdates)?$/.test(name));
+    const quantities = restricted!.filter(({ name }) => !/\.busiestNode(OfUpdates)?$/.test(name));
     const expectations = quantities.map(({ name, unit }) => [name, { min: limit(unit), ...window }]);
     const { verdicts } = reportOf({ ...lostSite, expect: Object.fromEntries(expectations) });
     expect(verdicts).toHaveLength(quantities.length);
@@ -39,7 +39,9 @@ describe("measure.from and measure.to", () => {
   });
 
   test("leave the other metrics, the series and the run as they are", () => {
-    for (const { name } of others!) expect(windowed.metrics[name], name).toBe(whole.metrics[name]);
+    // Updates are timed only in the window, also around faults.
+    const unaffected = others!.filter(({ name }) => !/^(fault|beforeFaults|afterFaults)\.(?!crossSite)/.test(name));
+    for (const { name } of unaffected) expect(windowed.metrics[name], name).toBe(whole.metrics[name]);
     expect(windowed.measurements.bytes.perSecond).toEqual(whole.measurements.bytes.perSecond);
     expect(windowed.fingerprint).toBe(whole.fingerprint);
   });

@@ -117,7 +117,9 @@ describe("every label of a scorecard", () => {
     expect([...notMetrics]).toEqual(["across sites a month", "monthly bill"]);
     for (const label of [...notMetrics, "monthly bill, with faults"])
       for (const fields of [{ expect: { [label]: { max: 1 } } }, { scorecard: label }, { tune: { minimize: label } }])
-        expect(outcome(fields)).toEqual([expect.stringContaining(`"${label}" is no metric; it follows from "steady`)]);
+        expect(outcome(fields)).toEqual([
+          expect.stringContaining(`"${label}" is no metric; it follows from "across sites, steady`),
+        ]);
   });
 });
 

@@ -1,4 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
+import type { Observation } from "../statistics.ts";
 
 /** What a fault did to the cluster. */
 export interface FaultImpact {
@@ -34,6 +35,24 @@ export interface FaultImpact {
     /** The versions that live nodes have lacked since the fault. Absent if there are none, or no more than usual. */
     readonly incomplete?: number;
   };
+}
+
+/** The cluster before, during and after all faults of a run. Updates are timed to all nodes. Null: there was nothing to measure. */
+export interface AroundFaults {
+  /** The upper quartile of the update times, in the steady states before the first fault and after the last. */
+  readonly updateTime: BeforeAndAfter;
+  /** Wire bytes per second before the first fault; null unless that rate was steady. */
+  readonly wireRateBefore: number | null;
+  /** How long the nodes took to notice a fault, as `FaultDetection.time`. */
+  readonly noticed: Observation | null;
+  /** The most nodes that were cut off at once; null for a protocol without lasting connections. */
+  readonly cutOff: number | null;
+  /** The time of the slowest update that was under way between the start of the first fault and the end of the last. */
+  readonly slowestUpdate: Observation | null;
+  /** Wire bytes per second in the fullest bin, from the start of the first fault until the cluster had recovered. */
+  readonly peakWireRate: number | null;
+  /** From the end of a fault until the updates that were under way then had arrived. */
+  readonly backlog: Observation | null;
 }
 
 export interface BeforeAndAfter {

@@ -80,7 +80,9 @@ export class SpreadLog {
   #compareTimes(before: Span | null, after: Span | null): FaultImpact["spread"] {
     const earlier = before === null ? [] : this.#times(before).filter(({ end }) => end <= before.to);
     const usual = upperQuartile(earlier, earlier.length);
-    if (before === null || usual === null || after === null) return { before: usual, after: null, recovered: null };
+    if (after === null) return { before: usual, after: null, recovered: null };
+    if (before === null || usual === null)
+      return { before: null, after: upperQuartile(this.#times(after), this.#publishedIn(after)), recovered: null };
     const limit = usual * timeTolerance;
     const late = this.#lateIn(after, limit);
     const time = upperQuartile(this.#times({ from: after.from, to: after.to - limit }), late.count);

@@ -461,6 +461,12 @@ const corrections: readonly Correction[] = [
     changes: /^(?:connected$|settled\.time|recovery\.(?!bytes))/,
     affectsRun: ({ metrics }) => metrics.connected === 0,
   },
+  {
+    since: "0.8.0",
+    reason: "steady rates share the period of the background, and the busiest node's leaves out start-up and faults",
+    changes: /^steady\.(?!background|needs)/,
+    affectsRun: ({ metrics }) => "steady.busiestNodeWirePerSecond" in metrics,
+  },
 ];
 
 function hasRemark(scenario: Scenario, codes: RegExp): boolean {

@@ -219,6 +219,10 @@ const costs = group({ qualifiers: ["window"], instrument: "costs", needs: ["cont
       nothing: "the background is unknown, or the run is too short for its long-term rate",
     }),
   ]),
+  metric("workload.perMinute", "count", "updates a minute in the steady state", {
+    worse: "neither",
+    nothing: "no updates of your keys recur until the end",
+  }),
   metric("workload.recurs", "share", "runs in which updates recur until the end", { worse: "neither" }),
 ]);
 
@@ -249,6 +253,11 @@ const phases = [
     metric("steady.busiestNodeWirePerSecond", "B/s", "steady traffic, on the wire from the busiest node", {
       layer: "wire",
       instrument: "costs",
+    }),
+    metric("steady.busiestNode", "count", "id of the busiest node in the steady state", {
+      worse: "neither",
+      instrument: "costs",
+      nothing: "no node is clearly the busiest",
     }),
     metric("steady.messagesPerSecond", "count", "steady messages per second"),
   ]),
@@ -374,6 +383,30 @@ const work = [
   ),
 ];
 
+const unmet = "no update was under way during a fault";
+
+const aroundFaults = group({ nothing: "no fault began or ended in the window, or one recurred until the end" }, [
+  metric("beforeFaults.updateTime", "ns", "all nodes reached before the faults, p75 of versions", {
+    nothing: "no update was timed before a fault",
+  }),
+  metric("beforeFaults.wirePerSecond", "B/s", "steady traffic before the faults, on the wire", {
+    layer: "wire",
+    nothing: "there was no steady rate before a fault",
+  }),
+  metric("fault.noticed", "ns", "fault noticed by all peers, longest", {
+    nothing: "no fault hit a connection or a view",
+  }),
+  metric("fault.cutOff", "count", "nodes cut off by a fault", { needs: ["cockroach"] }),
+  metric("fault.slowestUpdate", "ns", "all nodes reached during the faults, slowest version", { nothing: unmet }),
+  metric("fault.peakWirePerSecond", "B/s", "peak traffic until the recovery, on the wire", { layer: "wire" }),
+  metric("afterFaults.backlog", "ns", "delayed updates delivered after a fault, longest", {
+    nothing: `no fault ended, or ${unmet}`,
+  }),
+  metric("afterFaults.updateTime", "ns", "all nodes reached after the faults, p75 of versions", {
+    nothing: "too few updates arrived after a fault",
+  }),
+]);
+
 const recovery = [
   ...group(asRecovery, [
     ...group({ needs: ["peers"] }, [
@@ -444,6 +477,7 @@ export const usualEntries = [
   ...processor,
   ...detection,
   ...work,
+  ...aroundFaults,
   ...recovery,
   ...atEnd,
   ...bounds,

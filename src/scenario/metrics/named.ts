@@ -42,7 +42,7 @@ export function metricNamesOfList(list: string): string[] {
 /** Null unless tables have such a row although it is no metric, as for one kind of key. */
 export function whyOnlyRow(name: string): string | null {
   if (/^(?:monthly bill|across sites a month)(?:, with faults)?$/.test(name))
-    return `${show(name)} is no metric; it follows from "steady rate across sites", so name that`;
+    return `${show(name)} is no metric; it follows from "across sites, steady", so name that`;
   if (name.startsWith("info size, ")) return `${show(name)} is no metric; only a baseline with a threshold judges it`;
   const kind = kindIn(name);
   if (kind === null || metricByName.has(name)) return null;
@@ -52,6 +52,7 @@ export function whyOnlyRow(name: string): string | null {
 /** Null unless the metric is an id, of which a mean or a limit makes no sense. */
 export function whyNoQuantity(name: string): string | null {
   if (name === "bytes.busiestNode") return `${name} is only a node's id; its rate is bytes.wirePerSecondPerNode.max`;
+  if (name === "steady.busiestNode") return `${name} is only a node's id; its rate is steady.busiestNodeWirePerSecond`;
   return name === "bytes.busiestNodeOfUpdates"
     ? `${name} is only a node's id; its bytes are bytes.busiestNodeWirePerUpdate`
     : null;

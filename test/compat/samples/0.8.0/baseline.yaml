@@ -134,6 +134,7 @@ metrics:
   bytes.busiestNodeOfUpdates: [null, null]
   bytes.backgroundWireRate: [5753, 5550]
   steady.backgroundWirePerSecond: [null, null]
+  workload.perMinute: [null, null]
   workload.recurs: [null, null]
   warmup.bytes: [null, null]
   warmup.wire: [null, null]
@@ -148,7 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [414.5, 309]
   steady.crossSiteBytesPerSecond: [0, 0]
   steady.crossSiteWirePerSecond: [0, 0]
-  steady.busiestNodeWirePerSecond: [785.8961683845525, 704.2727724578308]
+  steady.busiestNodeWirePerSecond: [780.0000000000001, 664]
+  steady.busiestNode: [1, 1]
   steady.messagesPerSecond: [6, 4]
   beforeFaults.crossSiteWirePerSecond: [null, null]
   steady.needs: [30000000000, 30000000000]
@@ -221,6 +223,14 @@ metrics:
   readable.keys: [null, null]
   readable.pending: [null, null]
   readable.growth: [null, null]
+  beforeFaults.updateTime: [1192000, null]
+  beforeFaults.wirePerSecond: [null, null]
+  fault.noticed: [1000000, 1000000]
+  fault.cutOff: [0, 0]
+  fault.slowestUpdate: [1144000, 1144000]
+  fault.peakWirePerSecond: [1485, 1090]
+  afterFaults.backlog: [null, null]
+  afterFaults.updateTime: [1144000, 1144000]
   recovery.membership: [null, null]
   recovery.connections: [null, null]
   recovery.dissemination: [null, null]
@@ -264,4 +274,4 @@ metrics:
 runs:
   - { seed: 1, fingerprint: "64ff69db3ecd4fae", events: 226, marks: "Tsi-r5rHhsfZ23L_R7IAw8eTDae7k_jZ9MQuqsKcRU9HpQW1v5fM-u16I7-QjnObDWUCU82a1tVKA6aBKOkIcqUsLsL4Yd6fPDY-DN4QOC2JcdB4j0WXL5lcdybdbp8NE70Q7Y_imZFsOhFhNPbbo8mel43SGue1oObBVINi5Qcv-N3_yg07VJ8GzhQq7lKXaVhhXac0Jbn2" }
   - { seed: 2, fingerprint: "0ea6cb9ea65bd320", events: 215, marks: "5YzUYWCk46KXWKWpLnjoAHTSqsoPSmqvcq-U0n9WNuj1Bt6BQM0kuE-aWHUgCRNeiaLivmKRpxeAo77vlouTpGGQ2JefWhMubcqVsV-KcDYZrxsH2vvghn6tdRABLfVQg3br4FDitM0gIc5saDr_BXi7py5TWLCt1h6XaEusYEjotEPhmroYTQ7ltacL8GzplM87qUeus" }
-digest: "c6cbf8b8"
+digest: "d639d01b"
