@@ -50,7 +50,7 @@ export function overview(commands: readonly Command[]): string {
     ),
   ]);
   return [
-    "gossipsim <command>: simulate gossip, and measure its latency and bandwidth",
+    "gossipsim <command>: simulate gossip, and measure its time and bandwidth",
     "",
     ...listed,
     "Options: -h, --help (also after a command); -v, --version",

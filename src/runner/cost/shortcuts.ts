@@ -33,6 +33,8 @@ export function shortcutsFor(scenarios: readonly Scenario[], seeds: number): str
   ].filter((shortcut) => shortcut !== null);
 }
 
+const ofColdStart = ["membership.time", "coldStart.wire", "coldStart.bytes", "coldStart.bytesPerNode"];
+
 /** Null where a scenario asks about more than its cluster, or the cold start is most of the work. */
 function coldStartOnly(scenarios: readonly Scenario[]): string | null {
   const isBare = (scenario: Scenario) =>
@@ -44,7 +46,7 @@ function coldStartOnly(scenarios: readonly Scenario[]): string | null {
     scenario.gate === undefined &&
     scenario.invariants !== "converge" &&
     !scenario.measure.from &&
-    scenario.expect.every(({ metric }) => /^(?:membership\.time$|coldStart\.)/.test(metric));
+    scenario.expect.every(({ metric }) => ofColdStart.includes(metric));
   if (!scenarios.every(isBare) || shareOfWork(scenarios, { stop: { when: "membership", settle: 0 } }) > worthwhile)
     return null;
   return "`stop: membership`, which ends the run when all nodes know each other; it shows the cold start, but no rates";
