@@ -38,7 +38,9 @@ export function formatMethod(scenarios: readonly Simulated[], keys: string | nul
     formatWindows(scenarios),
     keys !== null && `updates of ${keys}`,
     scenarios.some(({ cluster }) => cluster.overlay?.perSeed) && "a random graph per seed",
-    scenarios.length > 0 && scenarios.every(lacksDescriptors) && "no membership gossip",
+    scenarios.length > 0 &&
+      scenarios.every(lacksDescriptors) &&
+      "no membership gossip (`cluster.descriptors`), so no start-up time or bytes",
   ]
     .filter(Boolean)
     .join("; ");

@@ -58,7 +58,7 @@ test("all sides of a comparison get descriptors if one needs them", async () => 
   expect((await run("compare", "--vary", "cluster.overlay=ring,star", "--verbose")).out).toMatch(
     /no\smembership\sgossip/,
   );
-  expect((await run("compare", "--vary", "cluster.descriptors=auto,true")).out).toMatch(/start-up +– +\d/);
+  expect((await run("compare", "--vary", "cluster.descriptors=auto,true", "--verbose")).out).toMatch(/start-up +– +\d/);
 });
 
 test.each([
@@ -118,7 +118,10 @@ test("an invented fault does not bring descriptors back, which would break a lim
 });
 
 test("--verbose says that descriptors are left out, and on which sides", async () => {
-  expect((await run("run", "--verbose")).out).toMatch(/ring topology\n.*; no membership gossip\n/);
+  const warm = async (...options) => (await run("run", "--verbose", "--set", "warmup=3s", ...options)).out;
+  expect(await warm()).toMatch(/ring topology\n.*; no membership gossip .*so no\sstart-up time or bytes\n/);
+  expect(await warm()).not.toMatch(/start-up (bytes|payload)/);
+  expect(await warm("--set", "cluster.descriptors=true")).toMatch(/start-up bytes +\d/);
   expect((await run("compare", "--set", "cluster.descriptors=true")).out).toMatch(
     /adds to the bytes only with membership gossip on/,
   );
@@ -134,5 +137,7 @@ test("a star whose hub dies after the last update is not the cheaper one", async
     "--set",
     "faults=[{ at: 5 s, crash: 1 }]",
   );
-  expect(out).toMatch(/ends connected +100 % +0 %.*crash of node 1 at 5 s (?:is broken|ended split)/s);
+  expect(out).toMatch(
+    /ends connected +100 % +0 %.*no ratios for a side that .*stayed split.*cause +With .*crash of node 1/s,
+  );
 });

@@ -46,7 +46,7 @@ describe("check", () => {
     expect(code).toBe(1);
     expect(out).toMatch(/^CHANGED +tiny /);
     expect(out).toContain("\n  changed since the baseline: settings (cluster)\n");
-    expect(out).toMatch(/\n +wire bytes .*B .*B +\+[\d.]+ %\n/);
+    expect(out).toMatch(/ wire bytes .*B .*B +\+[\d.]+ %\n/);
     expect(out).toMatch(/\n {2}different: .*; most in \w+/);
     expect(out).toMatch(/\n {2}first difference: seed 1: /);
     expect(read(folder)).toBe(before);

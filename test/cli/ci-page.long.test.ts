@@ -60,7 +60,7 @@ test("its worked example fails for the reasons that it gives", () => {
   const folder = project();
   writeFileSync(join(folder, "service.yaml"), blocks("The threshold", "yaml")[0]!);
   expect(blocks("The threshold", "sh").map((commands) => bash(folder, commands))).toMatchObject([
-    { code: 1, out: expect.stringContaining("worse by more than 5 %: steady rate") },
+    { code: 1, out: expect.stringContaining("worse by more than 5 %: all nodes, steady") },
     { code: 1, out: expect.stringContaining("published less") },
   ]);
 });

@@ -180,7 +180,7 @@ network: { sites: { latency: 5 ms } }
     const { code, out } = await gossipsim(folder, args);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny, three, four: 2 \/ 3 \/ 4 nodes, seed 1; .*\n +tiny +three +four\n.*wire bytes +[\d.]+ KiB(?: +[\d.]+ KiB [\d.]+×){2}\n/s,
+      /^tiny, three, four: 2 \/ 3 \/ 4 nodes, seed 1; .*\n +tiny +three +four\n.*cold-start bytes +[\d.]+ KiB(?: +[\d.]+ KiB [\d.]+×){2}\n/s,
     );
     expect(out).toContain("for more, add `--seeds 10`");
     const written = join(folder, "reports/tiny-vs-three-vs-four");

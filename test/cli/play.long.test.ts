@@ -130,10 +130,10 @@ workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, ev
     const withCrash = (at: number) => `${text}faults: [{ at: ${at} s, crash: 3, restart: 1 s }]\n`;
     const folder = folderWith({ "s.yaml": text, "crash.yaml": withCrash(29) });
     const { out } = await gossipsim(folder, ["compare", "s.yaml", "crash.yaml", "--no-charts", "--no-html"]);
-    const compared = /all nodes .*/.exec(out)![0].match(/(?:~ )?[\d.]+ \w*B\/s/g);
+    const compared = /all nodes, steady .*/.exec(out)![0].match(/(?:~ )?[\d.]+ \w*B\/s/g);
     await open(folder);
     const bytes = async () =>
-      (await page.locator('.pins tr:has(th:text-is("all nodes")) td').allInnerTexts()).map((cell) =>
+      (await page.locator('.pins tr:has(th:text-is("all nodes, steady")) td').allInnerTexts()).map((cell) =>
         cell.replace(/\s+(?:≈|[\d.]+×)\s*$/, "").replace(/\s/g, " "),
       );
     expect(await bytes()).not.toContain(compared![0]);

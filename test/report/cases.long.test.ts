@@ -25,7 +25,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     [
       "udp-over-capacity",
       0,
-      /all nodes +~ 14\.\d KiB\/s\n[\s\S]*\n +saturated .*still queued/,
+      /all nodes, steady +~ 14\.\d KiB\/s\n[\s\S]*\n +saturated .*still queued/,
       "network.host.up=10Mbit/s",
     ],
     ["overlay-ignored", 0, /remark: `cluster.overlay` only sets the join lists/, "cluster.overlay=self-organizing"],
@@ -35,7 +35,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     ["oversize", 0, /cause .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["big-value", 0, /cause .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["origin-died", 1, /cause .*node 2 went down \(crash of node 2\) before it had passed on/, "faults.0.at=11s"],
-    ["slow-rounds", 0, /delivered +100 %\n[\s\S]*before the end +20 % .*after `duration`/, "duration=61s"],
+    ["slow-rounds", 0, /delivered +100 %\n[\s\S]*bytes per update +> [\s\S]*too short/, "duration=61s"],
   ])("%s", async (name, code, problem, remedy) => {
     expect(await said(`run ${name}.yaml`)).toEqual({ code, text: expect.stringMatching(problem) });
     const mended = await said(`run ${name}.yaml --set ${remedy}`);
@@ -47,13 +47,11 @@ describe("a run says what is wrong, and following its advice helps", () => {
     const command = "run harmless-fault.yaml --verbose";
     expect(await said(command)).toEqual({
       code: 0,
-      text: expect.stringMatching(/move the first fault to 60 s[\s\S]*before \(not steady\), [^;]* after\n/),
+      text: expect.stringMatching(/the fault comes too early[\s\S]*move the first fault to 60 s/),
     });
     expect(await said(`${command} --set faults.0.at=60s`)).toEqual({
       code: 0,
-      text: expect.not.stringMatching(
-        /not steady(?!: the window's mean)|(?<!updates that )did not reach|saturated|stayed higher/,
-      ),
+      text: expect.not.stringMatching(/not steady|too early|(?<!updates that )did not reach|saturated|stayed higher/),
     });
   });
 
@@ -61,7 +59,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     expect((await said("run early-steady.yaml")).text).toMatch(/expected; not steady: .*push\/pull.*`duration: 60 s`/);
     expect(await said("run early-steady.yaml --set duration=60s")).toEqual({
       code: 1,
-      text: expect.stringMatching(/steady rate +[\d.]+ KiB\/s/),
+      text: expect.stringMatching(/all nodes, steady +[\d.]+ KiB\/s/),
     });
   });
 
@@ -142,10 +140,10 @@ test("a module without timers gets no rounds to make up for what it lost", async
   expect(text).toMatch(/delivered +40 % .*did not reach every node/);
 });
 
-test("a side that is mostly under way says so, and does not win with the bytes that it has not sent yet", async () => {
+test("a side that is mostly under way has no ratio for the bytes that it has not sent yet", async () => {
   const { text } = await said("compare slow-rounds.yaml --vary protocol.options.interval=2s,100ms --seeds 5");
-  expect(text).toMatch(/arrivals before the end +\d\d % +100 %/);
-  expect(text).not.toMatch(/2 s is better/);
+  expect(text).toMatch(/bytes per update +> [^×]*\n/);
+  expect(text).toMatch(/all nodes, steady +~ /);
 });
 
 test("a dense random overlay is drawn", async () => {
@@ -163,7 +161,7 @@ test("explain ranks causes by their sums over all hops", async () => {
 describe("compare", () => {
   test("does not call an unnoticed outage better, and it violates the limit", async () => {
     const { text } = await said("compare unnoticed-outage.yaml --set protocol.suspicionMult=20 --seeds 5");
-    expect(text).toMatch(/detection +[\d.]+ s +> 15 s\n/);
+    expect(text).toMatch(/noticed after +[\d.]+ s +> 15 s\n/);
     expect(text).toMatch(/expect +✗ +✗\n[\s\S]*outages unnoticed +0 +1\n[\s\S]*of 20 violates/);
     expect(text).not.toContain("of 20 is better");
   });

@@ -145,7 +145,7 @@ describe("the default gate fails", { tags: "slow" }, () => {
   test.each([
     ["an application that falls silent", app(), app({ options: { every: "1 h" } }), /^published less/],
     ["values that expire on the way", app(), app({ options: { ttl: 2 } }), /^delivered less/],
-    ["a steady rate behind a large start", table("2 s"), table("1 s"), /5 %: steady rate \+/],
+    ["a steady rate behind a large start", table("2 s"), table("1 s"), /5 %: all nodes, steady \+/],
     [
       "more bytes across zones",
       zones,

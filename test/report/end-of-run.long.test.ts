@@ -46,8 +46,8 @@ describe("an overloaded hub", () => {
   test.for([
     [`run ${plainly}`, {}, 0, "The cluster is overloaded"],
     [check, {}, 1, "is overloaded"],
-    [`compare --vary cluster.overlay=star,line ${plainly}`, {}, 0, "star is broken"],
-    [`sweep ${plainly}`, { sweep: { "cluster.nodes": [8, 20] } }, 0, "is broken"],
+    [`compare --vary cluster.overlay=star,line ${plainly}`, {}, 0, "no ratios for a side"],
+    [`sweep ${plainly}`, { sweep: { "cluster.nodes": [8, 20] } }, 0, "no ratios for a side"],
     ["tune --minimize bytes.wire --no-charts", { tune: { "protocol.batchDelay": ["20 ms"] } }, 1, "is overloaded"],
   ] as const)("is named by %s, which advises no longer run", async ([command, more, code, verdict]) => {
     const found = await said({ ...hub, ...more }, command);
@@ -176,10 +176,11 @@ describe("a broadcast that a restarting node misses", () => {
   };
 
   test.for([`run ${plainly}`, check, `compare --vary faults.0.restart=5s,6s ${plainly}`, `sweep ${plainly}`])(
-    "has its wait and both remedies in %s",
+    "has its wait in %s, and both remedies where it is judged or explained",
     async (command) => {
       const { text } = await said({ ...restart, sweep: { "cluster.nodes": [16, 17] } }, command);
       expect(text).toMatch(/did not reach every node within \d+ min( \d+ s)? after the end/);
+      if (/^(compare|sweep)/.test(command)) return;
       expect(text).toMatch(
         /add `expect: \{ dissemination.delivered.*`; if the cluster is only slow, try a longer `duration`/,
       );

@@ -27,7 +27,7 @@ describe("what a fault did", { tags: "slow" }, () => {
     expect(detection.time! / millisecond).toBeCloseTo(10, 0);
     expect(cutOff).toEqual({ nodes: 1, longest: 30 * second, atEnd: [4] });
     expect(sentences(report)[0]).toMatch(
-      /^at 10 s, crash of node 3, until the end: noticed after 10(\.\d)? ms; 1 live node cut off for > 30 s; .*B\/s eventually.*latency did not recover/,
+      /^at 10 s, crash of node 3, until the end: noticed after 10(\.\d)? ms; 1 live node cut off for > 30 s; update times did not recover/,
     );
   });
 
@@ -35,7 +35,7 @@ describe("what a fault did", { tags: "slow" }, () => {
     const report = line("{ at: 10 s, partition: [[1, 2, 3], [4]], for: 1 s }");
     expect(impactOf(report).cutOff).toEqual({ nodes: 1, longest: second, atEnd: [] });
     expect(sentences(report)[0]).toMatch(
-      /for 1 s: not noticed by all peers while it lasted; 1 live node cut off for 1 s; .*; latency recovered, traffic recovered$/,
+      /for 1 s: not noticed by all peers while it lasted; 1 live node cut off for 1 s; update times recovered, traffic recovered$/,
     );
   });
 
@@ -44,7 +44,7 @@ describe("what a fault did", { tags: "slow" }, () => {
     const { before, after } = impactOf(report).spread;
     expect([before, after].map((time) => Math.round(time! / (10 * millisecond)))).toEqual([3, 15]);
     expect(sentences(report)[0]).toMatch(
-      /no connection broke\); no live node cut off; .*latency did not recover \(p75 30/,
+      /no connection broke\); no live node cut off; .*update times did not recover \(p75 30/,
     );
     expect(faultLines(report)[0]?.isLasting).toBe(true);
   });
@@ -60,7 +60,7 @@ describe("what a fault did", { tags: "slow" }, () => {
     ["{ at: 10 s, linkDown: { nodes: 1 }, for: 2 s }", /link down .*1 live node cut off for 2 s/],
     ["{ at: 10 s, degrade: { nodes: 1, loss: 100 % }, for: 2 s }", /1 live node cut off for 2 s/],
     ["{ at: 10 s, slow: { node: 2, factor: x2 }, for: 2 s }", /slow node 2, .*no live node cut off/],
-    ["{ at: 10 s, clock: { node: 2, offset: 5 ms } }", /clock of node 2 .*latency recovered, traffic recovered/],
+    ["{ at: 10 s, clock: { node: 2, offset: 5 ms } }", /clock of node 2 .*update times recovered, traffic recovered/],
     [
       "{ at: 10 s, upgrade: { to: cockroach-2.1 }, each: 3 s, drain: 0 s, restart: 1 s }",
       /^4 times .*all nodes .* in turn/,
@@ -118,6 +118,8 @@ faults: [{ at: 10 s, powerOff: [eu] }]`);
       summaryMarkdown(report, { charts: [], command: "" }),
       runPage(report, { recording: null, pictures: [], command: null }).body.text,
     ];
-    for (const text of texts) for (const part of [what, ...effects]) expect(text.replace(/\s+/g, " ")).toContain(part);
+    for (const text of texts)
+      for (const part of [what, ...effects])
+        expect(text.replace(/<\/?span[^>]*>/g, "").replace(/\s+/g, " ")).toContain(part);
   });
 });

@@ -266,10 +266,9 @@ test.each([
   [[101, 99, 100, 100, 99], true],
 ])("a cheaper side that publishes %j of 100 updates is best: %s", (counts, isBest) => {
   const cheaper = counts.map((count) => ({ "workload.updates": count, [wire]: 5e5 }));
-  const { compare, sweep, check } = verdictsOn(times(5), cheaper);
+  const { compare, sweep, check, tune } = verdictsOn(times(5), cheaper);
   expect([compare.best.includes(1), sweep.recommended === 1, check.result === "better"]).toEqual(times(3, isBest));
-  expect(compare.sentences.join(" ").includes("after is better")).toBe(isBest);
-  expect(compare.rows.find(({ label }) => label === "updates published").isDetail).toBe(isBest);
+  expect(tune.best.includes(1)).toBe(isBest);
 });
 
 test("to tune, a split with a loss is no nearer to working than a split alone", () => {

@@ -49,7 +49,7 @@ test("compare shows where the costs of two kinds disagree", () => {
   expect(Object.fromEntries(dearerSides("200 kB"))).toEqual({ "load:*": 1, "routes:*": 1 });
 });
 
-test("a sentence names a large saving across sites, unless that side delivered less", () => {
+test("a large saving across sites makes a side best, unless that side delivered less", () => {
   const report = reportOf({ seeds: 5, duration: "10 s", cluster: { nodes: 2 }, assumed: ["size"] });
   const side = (name, rate, delivered = 1) => {
     const changed = { "steady.crossSiteWirePerSecond": rate, "steady.needs": 0, "dissemination.delivered": delivered };
@@ -57,12 +57,12 @@ test("a sentence names a large saving across sites, unless that side delivered l
     return { name, report: { ...report, runs } };
   };
   const against = (other) => cardOf([side("flat", 900), other]);
-  const { sentences, footnotes } = against(side("zoned", 300));
-  expect(sentences[0]).toBe('zoned is better than flat in "steady rate across sites", and worse in no row.');
+  const { best, footnotes } = against(side("zoned", 300));
+  expect(best).toEqual([1]);
   expect(footnotes.join()).toContain("(assumed: size)");
   expect(against(side("zoned", 860)).best).toEqual([]);
   const split = against(side("split", 0, 0.5));
-  expect([split.best, winnersIn(split, "steady rate across sites")]).toEqual([[0], []]);
+  expect([split.best, winnersIn(split, "across sites, steady")]).toEqual([[0], []]);
 });
 
 test("sides that deliver nothing win nothing", () => {
@@ -78,7 +78,7 @@ test("sides that deliver nothing win nothing", () => {
   };
   expect(winnersIn(verdict("1 min"), "wire bytes")).toEqual(["1 kB"]);
   const expired = verdict("30 ms");
-  expect(expired.sentences[0]).toMatch(/^1 kB is broken: .*9 kB also fell short/);
+  expect(expired.sentences[0]).toMatch(/^In all, .* did not reach every node/);
   expect([expired.best, winnersIn(expired, "wire bytes")]).toEqual([[], []]);
 });
 

@@ -1,10 +1,24 @@
 import { meanBy } from "../../kernel/sum.ts";
 import { formatCount } from "../../kernel/units.ts";
+import type { RunMetrics } from "../../measure/metric-values.ts";
 import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { isSignificant, usualThreshold } from "../../measure/significance.ts";
+import { meanOfMetric } from "../compare/delivery-gap.ts";
 
 /** One side's values in a row. Empty if the side has no ratio there. */
 export type RowValues = readonly { readonly seed: number; readonly value: number }[];
+
+/** A cluster that does not do its job looks cheap and fast. Gossip may miss a node now and then, which distorts nothing. */
+export function hasRatios({ runs }: { readonly runs: readonly RunMetrics[] }): boolean {
+  const isHampered = runs.some(({ metrics }) => metrics["recovery.split"] || metrics.overloaded);
+  return !isHampered && (meanOfMetric(runs, "dissemination.delivered") ?? 1) >= 0.99;
+}
+
+/** Whether there are rivals at several sizes, so that a ratio refers only to those of the same size. */
+export function isBySize(sides: readonly { readonly size?: number | undefined }[]): boolean {
+  const sizes = new Set(sides.map(({ size }) => size)).size;
+  return sizes > 1 && sizes < sides.length;
+}
 
 const meanOf = (sample: RowValues): number => meanBy(sample, ({ value }) => value);
 
@@ -30,7 +44,7 @@ function isNoise(sample: RowValues, lowest: RowValues): boolean {
 }
 
 /** The footnotes of a table with ratios. `moreSeeds` says how its reader gets more than one seed. */
-export function ratioNotes(seeds: number, moreSeeds: string): string[] {
-  const key = "× ratio to the metric's lowest value; ≈ within 5 %";
+export function ratioNotes(seeds: number, moreSeeds: string, hasSizes = false): string[] {
+  const key = `× ratio to the metric's lowest value${hasSizes ? " at the same size" : ""}; ≈ within 5 %`;
   return seeds > 1 ? [`${key} or the seeds' noise`] : [key, `one seed cannot show noise; for more, ${moreSeeds}`];
 }

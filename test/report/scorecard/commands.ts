@@ -52,6 +52,18 @@ export function cardOf(sides, asked = []) {
   ).scorecard;
 }
 
+/** The table of `tune`, the only one that ranks its sides in words. */
+export function tunedCardOf(sides) {
+  const tuned = Object.entries(sides).map(([name, seeds]) => ({
+    name,
+    runs: reportWith(seeds).runs,
+    settings: [],
+    values: [],
+    meets: true,
+  }));
+  return tuningScorecard({ scenario: template.scenario, space: { axes: [] }, objectives: [] }, tuned);
+}
+
 /** What each command makes of the same two sides. */
 export function verdictsOn(old, changed) {
   const reports = [reportWith(old), reportWith(changed)];
@@ -69,13 +81,6 @@ export function verdictsOn(old, changed) {
     failed: [],
     expect: { limits: [], judge: () => [{ met: true, miss: 0 }] },
   });
-  const tuned = reports.map(({ runs }, index) => ({
-    name: levels[index].label,
-    runs,
-    settings: [],
-    values: [],
-    meets: true,
-  }));
   const guards = [judgeHealth, judgeSafeguards, judgeKeys].flatMap((judge) => judge(scenario, after.runs, before.runs));
   return {
     compare: cardOf({ before: old, after: changed }),
@@ -86,7 +91,7 @@ export function verdictsOn(old, changed) {
     }).gate,
     sweep: { ...sweepScorecard(sweep), front: sweep.front.points, recommended: sweep.best.groups[0].point },
     tune: {
-      ...tuningScorecard({ scenario, space: { axes: [] }, objectives: [] }, tuned),
+      ...tunedCardOf({ before: old, after: changed }),
       isAllowed: guards.every(({ met }) => met),
     },
   };

@@ -48,10 +48,10 @@ test("a sweep marks a large difference in time as it does a smaller one in bytes
 test.each([2, 6])("a pause of node %i stalls a branch of a tree, but only itself in a random graph", async (node) => {
   const text = scenario(40, "5 ms", `faults: [{ at: 10 s, for: 5 s, pause: ${node} }]`);
   const { ratios, cells } = await asked(text, "compare --vary cluster.overlay=tree,random");
-  expect(ratios("slow update (p99)")).toContain("≈");
-  const [tree, random] = cells("slowest to 90 % of nodes").map(({ value }) => value / 1e9);
+  expect(ratios("slowest update")).toContain("≈");
+  const [tree, random] = cells("nodes cut off").map(({ value }) => value);
   expect(tree).toBeGreaterThan(4);
-  expect(random).toBeLessThan(0.2);
+  expect(random).toBe(0);
 });
 
 test.each([

@@ -82,10 +82,10 @@ describe("runs with an interquartile mean", () => {
     expect(compare.sentences).toEqual([]);
   });
 
-  test("where both rise, a comparison names the median", () => {
-    const { check, compare } = verdictsOn(side(even, 120), side(updates([50, 120], [50, 140]), 130));
+  test("where both rise, tune names the median", () => {
+    const { check, compare, tune } = verdictsOn(side(even, 120), side(updates([50, 120], [50, 140]), 130));
     expect([resultOf(check, iqm), resultOf(check, median), compare.best]).toEqual(["worse", "worse", [0]]);
-    expect(compare.sentences[0]).toMatch(/^before is better than after in "median update"/);
+    expect(tune.sentences[0]).toMatch(/^before is better than after in "median update"/);
   });
 
   test("a slowdown counts although the median holds", () => {

@@ -35,7 +35,7 @@ test("no command contradicts another, or the factors that made the sides", { tag
     expect(cardOf({ after, before }).best.map((index) => 1 - index)).toEqual(best);
     if (best.length > 0) expect([sweep.recommended]).toEqual(best);
     if (best.includes(1)) expect(check.result).not.toBe("worse");
-    if (check.result === "better") expect(compare.sentences.join()).not.toMatch(/before is better/);
+    if (check.result === "better") expect(tune.sentences.join()).not.toMatch(/before is better/);
     for (const name of rows) {
       const [first, second] = rowIn(compare, name).cells;
       const said = [
@@ -50,7 +50,7 @@ test("no command contradicts another, or the factors that made the sides", { tag
     const isBroken = Object.keys(lapse).length > 0;
     const [isWorse, isBetter] = [isBroken || Math.max(...factors) > 1.1, !isBroken && Math.min(...factors) < 0.9];
     expect(best).toEqual(isWorse === isBetter ? [] : [Number(isBetter)]);
-    if (isWorse && isBetter) expect(compare.sentences).toEqual([]);
+    if (isWorse && isBetter) expect(tune.sentences).toEqual([]);
     expect(check.result).toBe(isWorse ? "worse" : isBetter ? "better" : "ok");
   });
   fc.assert(property);
@@ -100,12 +100,11 @@ test.each([
 ])("half the bytes with %j: it %s", (lapse, label, allowed) => {
   const { compare, library, check, sweep, tune } = verdictsOn(times(5), times(5, { ...lapse, [wire]: 5e5 }));
   expect([check.result, gapLabel(library.shortfall)]).toEqual(["worse", label]);
-  for (const { best, rows, ...card } of [compare, library.scorecard, sweep, tune]) {
-    const sentences = card.sentences.filter((sentence) => !sentence.endsWith("meet expect."));
-    expect(best).toEqual(allowed.savings ? [] : [0]);
-    if (allowed.savings) expect([sentences, rowIn({ rows }, Object.keys(lapse)[0]).isDetail]).toEqual([[], false]);
-    else expect(sentences[0]).toMatch(new RegExp(`^after (?:is broken|${label}): `));
-  }
+  for (const { best } of [compare, library.scorecard, sweep, tune]) expect(best).toEqual(allowed.savings ? [] : [0]);
+  for (const { sentences } of [compare, library.scorecard, sweep])
+    expect(sentences.filter((sentence) => !/^In all, |meet expect\.$/.test(sentence))).toEqual([]);
+  if (allowed.savings) expect([tune.sentences, rowIn(compare, Object.keys(lapse)[0]).isDetail]).toEqual([[], false]);
+  else expect(tune.sentences[0]).toMatch(new RegExp(`^after (?:is broken|${label}): `));
   const savings = [
     rowIn(compare, wire).cells[1].isBest,
     directionIn(library, wire) === "better",

@@ -17,7 +17,7 @@ async function ask(line, folder = folderWith(files)) {
       .split("\n")
       .map((text) =>
         text
-          .replace(/^ {2}(?:delivery|time|traffic|other) /, "")
+          .replace(/^ {2}(?:delivery|before|fault|after|time|traffic|other) /, "")
           .trim()
           .replace(/ (?:[\d.,]+×|≈)(?= |$)/g, (ratio) => (hasRatios ? `${ratio} ` : "  "))
           .trimEnd()
@@ -52,10 +52,8 @@ describe("compare", () => {
 
   test("shows the slow updates of a partition, and does not call it best", async () => {
     const { row, words } = await ask("compare two-regions.yaml --set faults= --seeds 10");
-    expect(row("slow update (p99)", true)).toEqual([
-      expect.stringMatching(/^[\d.]+ s \d+×$/),
-      expect.stringMatching(/ ms$/),
-    ]);
+    expect(row("slowest update")).toEqual([expect.stringMatching(/^[\d.]+ s$/), "–"]);
+    expect(row("update time (p75), before")[0]).toMatch(/ ms$/);
     expect(words).not.toMatch(/best|better/);
   });
 
@@ -71,14 +69,14 @@ describe("compare", () => {
 
   test("names the hub of a star", async () => {
     const { row } = await ask("compare hub.yaml --vary cluster.overlay=star,tree --seeds 3");
-    expect(row("busiest node", true)[0]).toMatch(/^node 1: .* \d\d×$/);
+    expect(row("busiest node, steady", true)[0]).toMatch(/^node 1: .* \d\d×$/);
   });
 
   test("calls no side best for having lost nodes", async () => {
     const { words } = await ask(
       'compare tail.yaml --set-both duration=20s --seeds 5 --set faults=[{"at":3s,"crash":8-10}]',
     );
-    expect(words).toMatch(/bytes per update [^×]+×/);
+    expect(words).toMatch(/all nodes, steady [^×]+×/);
     expect(words).not.toMatch(/best|better/);
   });
 
@@ -93,8 +91,10 @@ describe("compare", () => {
     });
   });
 
-  test("shows a job row in which alone the sides differ", async () => {
-    const { row } = await ask("compare tail.yaml --set-both workload.0.every=2s --set workload.0.ttl=1s --seeds 3");
+  test("has the readable keys among its details", async () => {
+    const { row } = await ask(
+      "compare tail.yaml --set-both workload.0.every=2s --set workload.0.ttl=1s --seeds 3 --verbose",
+    );
     const [long, short] = row("readable keys").map(Number);
     expect(short).toBeLessThan(0.6 * long);
   });
@@ -175,7 +175,7 @@ describe("check", () => {
   test("passes later writes, which move only a rate that is not steady", async () => {
     const check = await recorded("late-fault.yaml");
     const { code, row } = await check("--strict --set workload.0.at=5s");
-    expect([code, row("steady rate")[1][0]]).toEqual([0, "~"]);
+    expect([code, row("all nodes, steady")[1][0]]).toEqual([0, "~"]);
   });
 
   test.each(["baseline: { threshold: 5 % }\n", ""])(

@@ -13,8 +13,9 @@ import { shippedProtocols } from "../../../src/scenario/protocol/registry.ts";
 import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
 import { reportOf, scenarioOf } from "../../measure/support.ts";
 import fc, { cases } from "../../property.ts";
-import { busiest, cardOf, median, reportWith, tail, times, wire } from "./commands.ts";
+import { cardOf, median, reportWith, tail, times, tunedCardOf, wire } from "./commands.ts";
 
+const busiest = "steady.busiestNodeWirePerSecond";
 const cellsIn = ({ rows }, name) => rows.find(({ metric }) => metric === name).cells;
 const ratiosIn = (card, name) => cellsIn(card, name).map(({ ratio }) => ratio);
 const timed = (...milliseconds) => milliseconds.map((time) => ({ [median]: time * 1e6 }));
@@ -35,13 +36,26 @@ test.each([
   expect(ratiosIn(cardOf({ a: timed(...values), b: timed(...lowest) }), median)[0]).toBe(ratio);
 });
 
-test("a broken side has no ratio, and is not what the others are measured by", () => {
-  const card = cardOf({ split: times(5, { ...split, [wire]: 1 }), a: times(5), b: times(5, { [wire]: 3e6 }) });
-  expect(ratiosIn(card, wire)).toEqual([undefined, undefined, "3.0×"]);
+test.for([
+  [split, false],
+  [{ "dissemination.delivered": 0.989 }, false],
+  [{ "dissemination.delivered": 0.99, "dissemination.incomplete": 9 }, true],
+  [{ "recovery.split": 9e9, connected: 0 }, false],
+  [{ overloaded: 1 }, false],
+  [{ "membership.falseDeaths": 9 }, true],
+])("a side with %j has ratios, and is what the others are measured by: %s", ([lapse, hasRatios]) => {
+  const card = cardOf({ x: times(5, { ...lapse, [wire]: 5e5 }), a: times(5), b: times(5, { [wire]: 3e6 }) });
+  expect(ratiosIn(card, wire)).toEqual(hasRatios ? [undefined, "2.0×", "6.0×"] : [undefined, undefined, "3.0×"]);
+  expect(card.footnotes.some((note) => note.startsWith("no ratios"))).toBe(!hasRatios);
+  expect(scorecardLines(card, 100).join("\n")).not.toMatch(/broken|working|better/);
+});
+
+test("tune says which side is broken, and which is better", () => {
+  const card = tunedCardOf({ split: times(5, { ...split, [tail]: 1 }), a: times(5), b: times(5, { [tail]: 9e8 }) });
   expect(card.rows[0].cells.map(({ text }) => text)).toEqual(["broken", "working", "working"]);
   expect(card.sentences).toEqual([
     expect.stringMatching(/^split is broken: 300 of 500 updates did not reach every node/),
-    'a is better than b in "wire bytes", and worse in no row.',
+    'a is better than b in "slow update (p99)", and worse in no row.',
   ]);
 });
 
@@ -71,15 +85,16 @@ test.each([
   expect(footnotes.some((note) => note.includes("--seeds"))).toBe(expected);
 });
 
-const rows = [median, tail, wire, busiest];
+const [rate, catchUp] = ["steady.wirePerSecond", "catchUp.max"];
+const rows = [median, tail, rate, catchUp];
 const factors = fc.array(fc.constantFrom(1, 1, 1.02, 1.3, 9, 700), { minLength: 4, maxLength: 4 });
-const usual = { [median]: 1e8, [tail]: 3e8, [wire]: 1e6, [busiest]: 1e3 };
+const usual = { [median]: 1e8, [tail]: 3e8, [rate]: 1e6, [catchUp]: 1e9 };
 const scaled = (by) => Object.fromEntries(rows.map((name, row) => [name, usual[name] * by[row]]));
 
-test("the sentences name exactly the dominated sides, and only sides that dominate them", { tags: "slow" }, () => {
+test("tune's sentences name exactly the dominated sides, and only sides that dominate them", { tags: "slow" }, () => {
   const dominates = (a, b) => a.some((x, row) => b[row] > 1.05 * x) && a.every((x, row) => x <= 1.05 * b[row]);
   const property = fc.property(fc.array(factors, { minLength: 2, maxLength: 4 }), (all) => {
-    const { sentences } = cardOf(Object.fromEntries(all.map((by, side) => [`s${side}`, times(5, scaled(by))])));
+    const { sentences } = tunedCardOf(Object.fromEntries(all.map((by, side) => [`s${side}`, times(5, scaled(by))])));
     const claims = sentences.flatMap((sentence) => {
       const [winner, ...losers] = sentence.match(/(?<=\bs)\d/g) ?? [];
       return losers.map((loser) => [Number(winner), Number(loser)]);
@@ -98,7 +113,12 @@ test("four sides fit into 100 columns, each row on the line of its label", { tag
     isStuck: fc.boolean(),
     needs: fc.constantFrom(0, null),
   });
-  const kinds = { [`${median}.membership-table:*`]: 1e8, [`${median}.load:*`]: 2e8, "bytes.busiestNode": 1234 };
+  const kinds = {
+    [`${median}.membership-table:*`]: 1e8,
+    [`${median}.load:*`]: 2e8,
+    [busiest]: 1e3,
+    "steady.busiestNode": 1234,
+  };
   const property = fc.property(fc.array(side, { minLength: 4, maxLength: 4 }), (all) => {
     const runsOf = ({ by, isStuck, needs }) =>
       times(12).map((_, seed) => ({
@@ -111,10 +131,10 @@ test("four sides fit into 100 columns, each row on the line of its label", { tag
       lines.filter((line) => line.length > 100 || line === ""),
       lines.join("\n"),
     ).toEqual([]);
-    const values = cellsIn(card, wire).map(({ text, ratio }) => (ratio ? `${text} ${ratio}` : text));
+    const values = cellsIn(card, rate).map(({ text, ratio }) => (ratio ? `${text} ${ratio}` : text));
     expect(
       lines
-        .find((line) => line.includes("wire bytes"))
+        .find((line) => line.includes("all nodes"))
         .split(/ {2,}/)
         .slice(-4),
     ).toEqual(values);
@@ -151,8 +171,7 @@ test.each([
     },
   }));
   const card = sideBySide(sides).scorecard;
-  const isNamed = card.sentences.some((sentence) => sentence.includes("better"));
-  expect([card.best.length > 0, cellsIn(card, median)[0].isBest, isNamed]).toEqual(times(3, hasWinner));
+  expect([card.best.length > 0, cellsIn(card, median)[0].isBest]).toEqual(times(2, hasWinner));
   expect(ratiosIn(card, median)).toEqual([undefined, "2.0×"]);
 });
 
@@ -178,10 +197,10 @@ test.each([true, false])("with descriptors %s, start-up has a value or a reason"
 });
 
 test("a narrow table puts the node and the count of seeds below the value", () => {
-  const runs = [[], [median]].map((censored) => ({ "bytes.busiestNode": 7, [busiest]: 500, censored }));
+  const runs = [[], [median]].map((censored) => ({ "steady.busiestNode": 7, [busiest]: 500, censored }));
   const text = scorecardLines(cardOf({ a: runs, b: runs }), 60).join("\n");
   expect(text).toMatch(/median update( +100 ms){2}\n( +unfinished in){2}\n( +1 of 2 seeds){2}\n/);
-  expect(text).toMatch(/busiest node( +(~ )?500 B\/s){2} ≈\n( +node 7){2}\n/);
+  expect(text).toMatch(/busiest node, steady( +500 B\/s){2} ≈\n( +node 7){2}\n/);
 });
 
 test("the bill has the ratio of rate times price, and none without a price", () => {
@@ -217,7 +236,7 @@ test.each([
 });
 
 test("the line to paste allows every defect of the broken side", () => {
-  const { sentences } = cardOf({ a: times(2, { ...split, "recovery.split": 9e9 }), b: times(2) });
+  const { sentences } = tunedCardOf({ a: times(2, { ...split, "recovery.split": 9e9 }), b: times(2) });
   expect(sentences[0]).toMatch(/did not reach every node, and .* split .*dissemination\.delivered: .*, connected: /);
 });
 
@@ -235,11 +254,17 @@ test.for([
 
 test.for([
   ["a trade-off", { a: [1, 1, 2, 1], b: [1, 1, 1, 2] }, []],
-  ["a loss within 5 %", { a: [1, 1, 1, 1.04], b: [1, 1, 2, 1] }, ['a is better than b in "wire bytes"']],
-  ["a chain", { c: [1, 1, 3, 2], b: [1, 1, 2, 1], a: [1, 1, 1, 1] }, ['a is better than c and b in "wire bytes"']],
+  ["a loss within 5 %", { a: [1, 1, 1, 1.04], b: [1, 1, 2, 1] }, ['a is better than b in "all nodes, steady"']],
+  [
+    "a chain",
+    { c: [1, 1, 3, 2], b: [1, 1, 2, 1], a: [1, 1, 1, 1] },
+    ['a is better than c and b in "all nodes, steady"'],
+  ],
 ])("only an unbeaten side is called better, in the rows that it wins against all: %s", ([, sides, claims]) => {
   const runs = Object.entries(sides).map(([name, by]) => [name, times(5, scaled(by))]);
-  expect(cardOf(Object.fromEntries(runs)).sentences).toEqual(claims.map((claim) => `${claim}, and worse in no row.`));
+  expect(tunedCardOf(Object.fromEntries(runs)).sentences).toEqual(
+    claims.map((claim) => `${claim}, and worse in no row.`),
+  );
 });
 
 test.for([

@@ -138,7 +138,7 @@ test("the library over TLS runs in every kind of task, and leaves no disk behind
   for (const line of ["run p.yaml --no-charts --export events.jsonl", ...(isRelease ? costly : [])]) {
     const { code, out, err } = await command(folder, `${line} --allow-code`, { TMPDIR });
     expect(code, out + err).toBe(0);
-    if (line.startsWith("run")) expect(out).toMatch(/published +1\n +delivered +100 %\n/);
+    if (line.startsWith("run")) expect(out).toMatch(/delivered +100 %\n +time +update time .*\n +traffic +wire bytes /);
   }
   expect(readdirSync(TMPDIR).filter((name) => name.includes("disks"))).toEqual([]);
 });

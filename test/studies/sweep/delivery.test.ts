@@ -44,17 +44,17 @@ describe("a point that delivered less", () => {
     expect(analysis.best?.groups).toMatchObject([{ point: 1, settings: ["protocol.policy=fast"] }]);
   });
 
-  test("never has a saving named without that being said", () => {
-    expect(sweepScorecard(analysis).sentences).toContain(
-      "split delivered less: 400 of 500 updates did not reach every node.",
-    );
-    expect(sweepScorecard(analysis).sentences.join()).not.toContain("split is better");
+  test("has no ratios, and the table says why", () => {
+    const { rows, footnotes } = sweepScorecard(analysis);
+    expect(rows.flatMap(({ cells }) => cells[2].ratio ?? [])).toEqual([]);
+    expect(rows.find(({ metric }) => metric === "bytes.total").cells[0].ratio).toBeUndefined();
+    expect(footnotes).toContainEqual(expect.stringMatching(/^no ratios for a side that delivered under 99 %/));
   });
 
   test("is marked in every table and chart, with its censored time as a lower bound", () => {
-    expect(sweepTerminal(analysis, 120, String)).toMatch(/delivered .* 50 %\n.* > 55 s\n.*split delivered less/s);
-    expect(sweepMarkdown(analysis, options)).toMatch(/\\> 55 s \|\n[\s\S]*split delivered less/);
-    expect(sweepPage(analysis, options).body.text).toMatch(/&#62; 55.s.*split delivered less/s);
+    expect(sweepTerminal(analysis, 120, String)).toMatch(/delivered .* 50 %\n.* > 55 s\n.*no ratios/s);
+    expect(sweepMarkdown(analysis, options)).toMatch(/\\> 55 s \|\n[\s\S]*no ratios/);
+    expect(sweepPage(analysis, options).body.text).toMatch(/&#62; 55.s.*no ratios/s);
     for (const { panels } of sweepPictures(analysis)) {
       const points = panels[0]!.curves.flatMap(({ points }) => points);
       expect(points.flatMap(({ caveat }) => caveat ?? [])).toEqual(["delivered less"]);
@@ -75,7 +75,7 @@ test("no point is recommended where none delivered anything", () => {
   );
   const analysis = analyseSweep({ ...dead, expect: sweep.expect });
   for (const text of [sweepTerminal(analysis, 120, String), sweepPage(analysis, options).body.text]) {
-    expect(text).toMatch(/broken.*broken.*In all, 1,000\sof 1,000\supdates did not reach every node/s);
+    expect(text).toMatch(/delivered\b.*\b0.%.*\b0.%.*no ratios/s);
     expect(text).not.toMatch(/best:|is better|protocol\.policy=b/);
   }
 });

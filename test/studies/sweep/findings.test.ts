@@ -3,7 +3,7 @@ import type { PointLevels } from "../../../src/scenario/sweep/sweep.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { growthTables } from "../../../src/studies/sweep/report/growth-table.ts";
-import { narrowScorecard, sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
+import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
 import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
@@ -80,7 +80,7 @@ describe("ratios", () => {
 
 describe("the scorecard", () => {
   const loss = names("network.loss", ["0 %", "1 %", "5 %"]);
-  const better = (a, b) => `${a} is better than ${b} in "bytes per update", and worse in no row.`;
+
   const cardOf = (...made: Parameters<typeof makeSweep>) => sweepScorecard(analyseSweep(makeSweep(...made)));
 
   it("counts the seeds that never finished", () => {
@@ -94,17 +94,30 @@ describe("the scorecard", () => {
   });
 
   it.each([
-    [[50, 50, 50], [better("delta", "full")]],
+    [
+      [50, 50, 50],
+      [1, 3, 5],
+    ],
     [
       [50, 50, 200],
-      [`With 0 % and 1 % packet loss, ${better("delta", "full")}`, `With 5 % packet loss, ${better("full", "delta")}`],
+      [1, 3, 4],
     ],
-    [[50, 100, 100], [`With 0 % packet loss, ${better("delta", "full")}`]],
-  ])("judges every environment: %j against 100", (bytes, sentences) => {
+    [[50, 100, 100], [1]],
+  ])("finds the best of every environment for programs, and says nothing: %j against 100", (bytes, best) => {
     const card = cardOf({ axes: [loss, stamps] }, ([at, kind]) => ({
       "bytes.wirePerUpdate": kind === 0 ? 100 : bytes[at!]!,
     }));
-    expect(card.sentences).toEqual(sentences);
+    expect([card.best, card.sentences]).toEqual([best, []]);
+  });
+
+  it("gives ratios among the points of the same size", () => {
+    const sizes = numbers("cluster.nodes", [10, 20]);
+    const ratios = (axes) =>
+      cardOf({ axes }, ([size, kind = 0]) => ({ "bytes.wirePerUpdate": 100 * 10 ** size * (1 + kind) }))
+        .rows.find(({ label }) => label === "bytes per update")
+        .cells.map(({ ratio }) => ratio);
+    expect(ratios([sizes, stamps])).toEqual([undefined, "2.0×", undefined, "2.0×"]);
+    expect(ratios([sizes])).toEqual([undefined, "10×"]);
   });
 
   it("names no winner along an axis that changes the size too", () => {
@@ -117,22 +130,6 @@ describe("the scorecard", () => {
     const levels = Array.from({ length: 23 }, (_, index) => index);
     const { sides } = cardOf({ axes: [numbers("network.jitter", levels)], seeds: [1] }, () => ({}));
     expect(sides.map(Number)).toEqual(levels.filter((level) => level % 2 === 0));
-  });
-
-  it("keeps, where it is too wide, what differs, what is bad and what the user asked for", () => {
-    const analysis = analyseSweep(
-      makeSweep({ axes: [stamps], metrics: ["hops.max"] }, ([at]) => ({
-        "bytes.wirePerUpdate": 100 + at!,
-        "membership.time": null,
-      })),
-    );
-    const shown = narrowScorecard(sweepScorecard(analysis), analysis)
-      .rows.filter(({ isDetail }) => !isDetail)
-      .map(({ label }) => label);
-    expect(shown).toEqual(
-      expect.arrayContaining(["delivered", "start-up", "bytes per update", "hops at arrival, max"]),
-    );
-    expect(shown).not.toContain("median update");
   });
 
   it.each([true, false])("picks no point where only conditions vary, and expect is met: %s", (met) => {
