@@ -135,7 +135,7 @@ export const scenarioSchema = mapping({
     metrics: listOf(text("the name of a metric"), "a list of metrics", 1)
       .exactOptional()
       .describe(
-        "The metrics that `threshold` applies to, in place of the default ones (scorecard.md#what-is-checked).",
+        "The metrics that `threshold` applies to, in place of the default ones (metrics.md#what-is-checked).",
       ),
     tolerance: toleranceSchema
       .exactOptional()
@@ -148,7 +148,7 @@ export const scenarioSchema = mapping({
     (value) => (Array.isArray(value) ? "several" : "one"),
   )
     .exactOptional()
-    .describe("Extra scorecard rows, such as `[hops.max]` (scorecard.md)."),
+    .describe("Extra scorecard rows, such as `[hops.max]` (metrics.md#the-scorecard)."),
   charts: chartsSchema.exactOptional().describe("What `run`, `compare` and `sweep` draw, and how."),
   sweep: sweepSchema.exactOptional().describe("The grid that `gossipsim sweep` runs with every seed."),
   explore: exploreSchema.exactOptional().describe("What `gossipsim explore` searches for, and what it varies."),
