@@ -134,9 +134,7 @@ export const scenarioSchema = mapping({
       ),
     metrics: listOf(text("the name of a metric"), "a list of metrics", 1)
       .exactOptional()
-      .describe(
-        "The metrics that `threshold` applies to, in place of the default ones (metrics.md#what-is-checked).",
-      ),
+      .describe("The metrics that `threshold` applies to, in place of the default ones (metrics.md#what-is-checked)."),
     tolerance: toleranceSchema
       .exactOptional()
       .describe("Allowed deviation from the baseline, for all metrics or by pattern (ci.md#exact-baselines)."),

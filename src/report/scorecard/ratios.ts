@@ -3,7 +3,7 @@ import { formatCount } from "../../kernel/units.ts";
 import type { RunMetrics } from "../../measure/metric-values.ts";
 import { pairBySeed } from "../../measure/pair-by-seed.ts";
 import { isSignificant, usualThreshold } from "../../measure/significance.ts";
-import { meanOfMetric } from "../compare/delivery-gap.ts";
+import { type DeliveryGap, gapLabel, meanOfMetric } from "../compare/delivery-gap.ts";
 
 /** One side's values in a row. Empty if the side has no ratio there. */
 export type RowValues = readonly { readonly seed: number; readonly value: number }[];
@@ -12,6 +12,12 @@ export type RowValues = readonly { readonly seed: number; readonly value: number
 export function hasRatios({ runs }: { readonly runs: readonly RunMetrics[] }): boolean {
   const isHampered = runs.some(({ metrics }) => metrics["recovery.split"] || metrics.overloaded);
   return !isHampered && (meanOfMetric(runs, "dissemination.delivered") ?? 1) >= 0.99;
+}
+
+/** How a chart marks a side for its `loss`; null for no mark. A few missed deliveries get none, as they leave the ratios. */
+export function lossMark(side: { readonly runs: readonly RunMetrics[] }, loss: DeliveryGap | null): string | null {
+  const label = loss && gapLabel(loss);
+  return label === "delivered less" && hasRatios(side) ? null : label;
 }
 
 /** Whether there are rivals at several sizes, so that a ratio refers only to those of the same size. */

@@ -45,6 +45,13 @@ test("a sweep marks a large difference in time as it does a smaller one in bytes
   );
 });
 
+test("a sweep over sizes with a fault shows how the fault's figures grow", async () => {
+  const text = scenario(8, "5 ms", "faults: [{ at: 10 s, for: 5 s, pause: 2 }]");
+  const line = "sweep s.yaml --vary nodes=4,8 --no-charts --no-html";
+  const { out } = await gossipsim(folderWith({ "s.yaml": text }), line.split(" "));
+  expect(out.match(/(?<=\()[a-z]+\.[\w.]+(?=\)\n)/g)).toEqual(["fault.slowestUpdate", "fault.peakWirePerSecond"]);
+});
+
 test.each([2, 6])("a pause of node %i stalls a branch of a tree, but only itself in a random graph", async (node) => {
   const text = scenario(40, "5 ms", `faults: [{ at: 10 s, for: 5 s, pause: ${node} }]`);
   const { ratios, cells } = await asked(text, "compare --vary cluster.overlay=tree,random");

@@ -5,7 +5,7 @@ import { hasSameConditions, isConditionField, setByPresets } from "../../../src/
 import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
 import { reportedScenario } from "../../../src/report/run/reported-scenario.ts";
 import { scorecardLines, scorecardMarkdown } from "../../../src/report/scorecard/layout.ts";
-import { ratiosOf } from "../../../src/report/scorecard/ratios.ts";
+import { lossMark, ratiosOf } from "../../../src/report/scorecard/ratios.ts";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { scorecardOf } from "../../../src/report/scorecard/scorecard.ts";
 import { prefersSteadyBackground, trafficViews } from "../../../src/report/scorecard/traffic-view.ts";
@@ -48,6 +48,14 @@ test.for([
   expect(ratiosIn(card, wire)).toEqual(hasRatios ? [undefined, "2.0×", "6.0×"] : [undefined, undefined, "3.0×"]);
   expect(card.footnotes.some((note) => note.startsWith("no ratios"))).toBe(!hasRatios);
   expect(scorecardLines(card, 100).join("\n")).not.toMatch(/broken|working|better/);
+});
+
+test.for([
+  [0.995, null],
+  [0.95, "delivered less"],
+])("a chart marks a side that delivered %d as %s", ([delivered, mark]) => {
+  const runs = [{ metrics: { "dissemination.delivered": delivered } }];
+  expect(lossMark({ runs }, { isLoss: true, words: "" })).toBe(mark);
 });
 
 test("tune says which side is broken, and which is better", () => {

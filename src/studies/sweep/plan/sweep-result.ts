@@ -46,6 +46,7 @@ export function sweepResult(
   const { metrics, unranked } = sweep.metrics
     ? { metrics: sweep.metrics, unranked: [] }
     : usualMetrics(kinds, measured, firstRuns);
+  const ofFaults = sweep.metrics ? [] : faultMetrics.filter((name) => firstRuns.some((run) => run[name] != null));
   const isOfStartUp = metrics.includes("membership.time") && !unranked.some((name) => name === "membership.time");
   return {
     name: scenario.name,
@@ -60,8 +61,9 @@ export function sweepResult(
     points,
     scenarioAt: study.scenarioAt,
     seeds,
-    metrics,
-    unranked,
+    metrics: [...metrics, ...ofFaults],
+    unranked: [...unranked, ...ofFaults],
+    ofFaults,
     asked: sweep.metrics ?? undefined,
     added: scenario.scorecard,
     pricePerGB: scenario.network.pricePerGB,
@@ -85,6 +87,8 @@ export function sweepResult(
         }),
   };
 }
+
+const faultMetrics: readonly MetricName[] = ["fault.slowestUpdate", "fault.peakWirePerSecond"];
 
 function remarksOn(scenario: Scenario, { axes }: Plan["study"]["sweep"], isOfStartUp: boolean): string[] {
   const { start, overlay } = scenario.cluster;

@@ -1,13 +1,14 @@
 import type { ChartAxis, Curve, Point } from "../../../report/charts/picture.ts";
 import { colours } from "../../../report/charts/style.ts";
-import { gapLabel } from "../../../report/compare/delivery-gap.ts";
+import { lossMark } from "../../../report/scorecard/ratios.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isCensoredAt, metricAt, type PointStatistics } from "./statistics.ts";
 import type { SweepResult } from "./sweep.ts";
 
 /** Why a point's place alone would flatter it, if it would. */
 export function caveatOf(point: PointStatistics, names: readonly MetricName[]): Pick<Point, "caveat"> {
-  if (point.loss !== null) return { caveat: gapLabel(point.loss) };
+  const caveat = lossMark(point, point.loss);
+  if (caveat !== null) return { caveat };
   if (names.some((name) => isCensoredAt(metricAt(point, name)))) return { caveat: "at least this value" };
   return point.meets === false ? { caveat: "violates expect" } : {};
 }

@@ -48,7 +48,7 @@ export function metricAxis(
     rowLabel(metric.name) === metric.name ? [] : [0, sweep.points.length - 1].flatMap((point) => sweep.runsOf(point));
   const label = rowLabel(metric.name, runs);
   // In the scorecard, "all nodes" and the like stand in the group "traffic".
-  const group = metric.unit === "B/s" ? "traffic, " : "";
+  const group = metric.unit === "B/s" && !label.includes("traffic") ? "traffic, " : "";
   // The scorecard has a row for each kind of key.
   const pooled = kindsWith(metric.name, runs).length > 1 ? `, ${allKeys}` : "";
   return {

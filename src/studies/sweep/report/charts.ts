@@ -8,7 +8,7 @@ import { scatterPicture } from "./chart-scatter.ts";
 import { isGrid } from "./grid.ts";
 import { axisHeading } from "./point-names.ts";
 import { sizeAxisOf } from "./size-axis.ts";
-import { limitedMetrics, rankedMetrics, shownMetrics } from "./sweep.ts";
+import { featuredMetrics, shownMetrics } from "./sweep.ts";
 
 /**
  * The figures of a sweep: each of its metrics against the parameters, the convergence curves of its points, then its
@@ -20,9 +20,8 @@ export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   const axes = analysis.sweep.axes.map((axis) => ({ ...axis, name: axisHeading(axis) }));
   const ofMetrics = shown.map((name) => {
     const picture = draw(analysis, name);
-    // Scripts may rely on the files of unranked metrics, but the page keeps to what the scorecard ranks.
-    const isRanked = [...rankedMetrics(analysis.sweep), ...limitedMetrics(analysis.sweep)].includes(name);
-    return picture && { ...picture, isOffPage: !isRanked };
+    // Scripts may rely on the files of all metrics, but the page keeps to those of the scorecard.
+    return picture && { ...picture, isOffPage: !featuredMetrics(analysis.sweep).includes(name) };
   });
   const [overview = null, ...curves] = pointsPictures(analysis);
   return [

@@ -17,7 +17,7 @@ import { axisHeading } from "./point-names.ts";
 import { formatExponent } from "./power-law.ts";
 import { sizeAxisOf } from "./size-axis.ts";
 import { metricAt, type PointStatistics } from "./statistics.ts";
-import { limitedMetrics, rankedMetrics } from "./sweep.ts";
+import { featuredMetrics } from "./sweep.ts";
 import { formatTrend } from "./trend.ts";
 import { formatSeedsPerPoint } from "./words.ts";
 
@@ -52,7 +52,7 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
   );
   const runs = points.flatMap((point) => point.runs);
   const axis = assertDefined(sweep.axes[along]);
-  return [...new Set([...rankedMetrics(sweep), ...limitedMetrics(sweep)])].map((metric) => {
+  return featuredMetrics(sweep).map((metric) => {
     const own = growths.filter((growth) => growth.metric === metric && growth.axis === along);
     const fits = lines.map(([first]) => own.find(({ points }) => points[0] === first) ?? { law: null, trend: null });
     const means = axis.levels.map(({ label }, level) => [

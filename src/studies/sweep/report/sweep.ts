@@ -40,6 +40,8 @@ export interface SweepResult {
   readonly metrics: readonly MetricName[];
   /** Those of `metrics` that only get a chart and their keys in sweep.json, on which scripts may rely. */
   readonly unranked?: readonly MetricName[];
+  /** With faults, those of `unranked` that describe them. The ranked metrics then depend on the duration. */
+  readonly ofFaults?: readonly MetricName[];
   /** The scenario's `sweep.metrics`, and the rows that its `scorecard` adds. */
   readonly asked?: readonly string[] | undefined;
   readonly added?: readonly string[] | undefined;
@@ -87,6 +89,11 @@ export function shownMetrics(sweep: SweepResult): MetricName[] {
 /** The metrics that choose a point, and of which the texts speak. */
 export function rankedMetrics({ metrics, unranked = [] }: SweepResult): MetricName[] {
   return metrics.filter((name) => !unranked.includes(name));
+}
+
+/** The metrics of the page's charts, and of the tables of growth. */
+export function featuredMetrics(sweep: SweepResult): MetricName[] {
+  return [...new Set([...(sweep.ofFaults?.length ? sweep.ofFaults : rankedMetrics(sweep)), ...limitedMetrics(sweep)])];
 }
 
 /** One finished run. */
