@@ -6,7 +6,12 @@ import { withBlock } from "./blocks.mjs";
 
 export const repository = fileURLToPath(new URL("../../", import.meta.url));
 
-const readmesWithBlocks = ["README.md", "scenarios/releases/README.md", "scripts/fidelity/README.md"];
+const readmesWithBlocks = [
+  "README.md",
+  "scenarios/papers/README.md",
+  "scenarios/releases/README.md",
+  "scripts/fidelity/README.md",
+];
 
 /** @typedef {{ block: string, text: string } | { image: string, bytes: Buffer }} Output */
 

@@ -13,14 +13,22 @@ import type { OptionSpecs, OptionValue } from "./options.ts";
 import type { ClusterLoad, Timing } from "./timing.ts";
 import type { Tunable, TuningContext } from "./tunable.ts";
 
-/** @experimental */
+/**
+ * A module's default export. `simulate(scenario, { protocol, protocolOptions })` takes the object itself, whose
+ * variables then outlive the run.
+ *
+ * @experimental
+ */
 export interface Protocol<
   Options = Record<string, unknown>,
   Message = unknown,
   State extends Node<Message, never> = Node<Message>,
 > {
   readonly name: string;
-  /** What a scenario may set. `start` gets every option, in base units. */
+  /**
+   * What a scenario may set, as in `{ mode: { type: "choice", of: ["push", "pull"] } }`. `start` gets every option, in
+   * base units.
+   */
   readonly options?: OptionSpecs<Options>;
   /** Which of them `gossipsim tune` varies, and over which values: `{ fanout: [1, 2, 4] }`. */
   readonly tunable?: Tunable;
@@ -31,7 +39,7 @@ export interface Protocol<
   readonly kinds?: readonly string[];
   /** Parts of a message besides its items. Each has the metric `protocol.parts.PART`. */
   readonly parts?: readonly string[];
-  /** Counters for `host.count`. Each is the metric `protocol.NAME`. */
+  /** Counters for `host.count`, as in `{ repairs: { label: "repairs made" } }`. Each is the metric `protocol.NAME`. */
   readonly metrics?: Readonly<Record<string, CounterSpec>>;
   /**
    * Whether nodes report their views with `host.sees`. Without that, a run has no metrics of membership and failure
@@ -42,7 +50,7 @@ export interface Protocol<
   readonly invariants?: Readonly<Record<string, { check(node: State): string | null | undefined }["check"]>>;
   /**
    * The length of its slowest regular round, from which deadlines and the steady window follow. By default, its longest
-   * option that is named like an interval.
+   * option that is named like an interval, or else its longest duration option.
    */
   period?(options: Options): Duration;
   /** Starts one life of one node, with empty memory. All nodes of a run get the same `options` object. */

@@ -515,3 +515,8 @@ function quantity(parse: (text: string) => number, written: string | 0, context:
     return z.NEVER;
   }
 }
+
+/** A long description. The manual's reference shows its first paragraph, and the JSON Schema all of them. */
+export function paragraphs(...texts: readonly string[]): string {
+  return texts.join("\n\n");
+}

@@ -12,6 +12,7 @@ import {
   listOf,
   mapping,
   oneOf,
+  paragraphs,
   pattern,
   positiveDuration,
   positiveDurationOr,
@@ -102,7 +103,9 @@ export const scenarioSchema = mapping({
   measure: mapping({
     settle: positiveDuration()
       .prefault(defaults.settle)
-      .describe("The cluster has settled once no connection is opened, closed or refused for this long."),
+      .describe(
+        "The quiet time that `settled.time` waits for. Copies sent this long after all nodes had an update count as background, so it also scales the bytes per update of a protocol that resends its state.",
+      ),
     bin: positiveDurationOr("auto")
       .prefault(defaults.bin)
       .describe("Bin width of time series. `auto` is 1 s, widened to keep at most 10,800 bins."),
@@ -150,7 +153,17 @@ export const scenarioSchema = mapping({
   charts: chartsSchema.exactOptional().describe("What `run`, `compare` and `sweep` draw, and how."),
   sweep: sweepSchema.exactOptional().describe("The grid that `gossipsim sweep` runs with every seed."),
   explore: exploreSchema.exactOptional().describe("What `gossipsim explore` searches for, and what it varies."),
-  tune: tuneSchema.exactOptional().describe("What `gossipsim tune` optimizes, and what it varies."),
+  tune: tuneSchema
+    .exactOptional()
+    .describe(
+      paragraphs(
+        "What `gossipsim tune` optimizes, and what it varies.",
+        "A candidate may have at most 10 % more unknown peers (`membership.share`), false deaths (`membership.falseDeaths`), unnoticed outages (`detection.undetected`) and unconverged gauges (`gauges.converged`) than the present settings. Missing 0.1 % of the membership is always allowed.",
+        "It must stay `connected`, keep every kind of key and publisher (`workload.kinds`, `workload.sources`), and neither lose nor leak keys (`readable.keys`, `readable.growth`). If you tune the workload, faults or nodes, publishing one key is enough.",
+        "Your own expectation on one of these metrics replaces its safeguard, if it covers all keys and nodes. Totals and rates leave out the bytes after `duration`, so `tune` warns if the winner puts off more deliveries until then.",
+        "A candidate is skipped if it is invalid, throws, exceeds memory, or needs over 20 times the present events (and over 4 million). The recommended settings can cost more than the present ones, if those fail `expect`.",
+      ),
+    ),
 });
 
 /** For a text such as "1-5" or "1, 7, 9": how a scenario says it. */

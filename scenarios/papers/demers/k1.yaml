@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../schema/scenario.schema.json
 # Demers et al., "Epidemic algorithms for replicated database maintenance" (Xerox CSL-89-1), table 1. A round is 1 s.
 # The limits allow 20 % on the residue, 5 % on traffic and one round on t_last. The mean time is below the published one,
-# so that is only its upper limit (docs/fidelity.md#published-results).
+# so that is only its upper limit (../README.md).
 
 name: demers-k1
 description: Rumour mongering among 1,000 sites, with feedback and a counter of 1.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../../schema/scenario.schema.json
 # Dadgar, Phillips and Currey, "Lifeguard: local health awareness for more accurate failure detection" (2018): median
 # latencies with beta 6. The paper pools many numbers and lengths of stalls, of which this is one. The limits allow one
-# probe interval. For its false positives, see docs/fidelity.md#published-results.
+# probe interval. For its false positives, see ../README.md.
 
 name: lifeguard-alpha5
 description: How soon does Lifeguard with alpha 5 detect 16 stalled agents among 128?

@@ -13,6 +13,7 @@ import {
   listOf,
   mapping,
   oneOf,
+  paragraphs,
   real,
   text,
   whole,
@@ -40,7 +41,10 @@ const joinSchema = oneOf(
     nodes: mapping({ nodes: listOf(nodeId(), "a list of node ids", 1).describe("Every node knows the listed nodes.") }),
     lists: mapping({
       lists: anyKeys(nodeNameList(), "a mapping such as { eu: [1], 7: [3, 4] }").describe(
-        "Join lists such as `{ eu: [1], 7: [3, 4] }`. An id overrides a group or site, which overrides `all`. Unlisted nodes know nobody.",
+        paragraphs(
+          "Join lists such as `{ eu: [1], 7: [3, 4] }`. Unlisted nodes know nobody.",
+          "An id overrides a group or site, which overrides `all`.",
+        ),
       ),
     }),
     file: mapping({
@@ -72,7 +76,10 @@ const groupSchema = mapping({
   site: text("the name of a site")
     .exactOptional()
     .describe(
-      "Where the group runs: a site, a region (round-robin over its zones), `even`, `round-robin`, `random`, or `spread`, which continues one round-robin across all `spread` groups. Optional if there is only one site.",
+      paragraphs(
+        "Where the group runs: a site, a region, `spread`, or a value of `cluster.placement`. Optional if there is only one site.",
+        "A region is filled round-robin over its zones. `spread` continues one round-robin across all `spread` groups.",
+      ),
     ),
   locality: text('tiers such as "region=eu-west,zone=a"').exactOptional().describe("Overrides `cluster.locality`."),
   startDelay: duration().exactOptional().describe("Delays the group's start; `start.within` still applies."),
@@ -119,12 +126,15 @@ export const clusterSchema = mapping({
     as: enumOf("new", "restart")
       .prefault(defaults.startAs)
       .describe(
-        "`new`: the first node reachable through all join lists founds the cluster. The others try their addresses in turn, as CockroachDB has since 20.2 (earlier releases paused for a second on reaching another joining node). `restart`: former members keep only their ids and each other's addresses, and stamps keep increasing.",
+        "Whether the nodes found a `new` cluster, or `restart` as its former members.\n\n`new`: the first node reachable through all join lists founds the cluster. The others try their addresses in turn, as CockroachDB has since 20.2 (earlier releases paused for a second on reaching another joining node).\n\n`restart`: former members keep only their ids and each other's addresses, and stamps keep increasing.",
       ),
     ids: idsSchema
       .exactOptional()
       .describe(
-        "With `as: new`, when a node gets its id and can publish: after a `round-trip` to the first range (the default), a given time after connecting, or `at-start` (the default with a fixed overlay).",
+        paragraphs(
+          "When a node of a new cluster gets its id, and can publish.",
+          "By default that is after a `round-trip` to the first range, or `at-start` with a fixed overlay. A duration counts from when the node has connected.",
+        ),
       ),
     connections: anyKeys(nodeNameList(), "a mapping such as { 2: [1], 3: [1, 2] }")
       .exactOptional()

@@ -156,7 +156,9 @@ export const releaseSchema = (allPresets: readonly string[]) =>
     {
       preset: gossipPreset(allPresets)
         .prefault(defaults.preset)
-        .describe("The release that supplies the defaults, or `gossipsim` for the library's own node."),
+        .describe(
+          "The release that supplies the defaults, or `gossipsim` for the library's own node.\n\nWith `gossipsim`, the workload's values go through `addInfo`, within the library's limits, and a size of 0 calls `removeInfo`. `use` and reserved keys are ignored with a remark, since the library publishes its own `sentinel`. A group or an `upgrade` that names a release still runs library nodes, with that release's protocol.",
+        ),
       ...options,
       failureTimeout: positiveDuration()
         .exactOptional()

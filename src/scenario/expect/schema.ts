@@ -15,6 +15,7 @@ import {
   nonNegative,
   once,
   oneOf,
+  paragraphs,
   positiveDurationOr,
   share,
   size,
@@ -101,7 +102,10 @@ const otherFields = once(() => {
     invariants: enumOf("hold", "converge")
       .exactOptional()
       .describe(
-        "`hold` ends a run at the first violated invariant. `converge` also requires timely convergence after the start and after faults; with other protocols, by the end of the run. If your code calls `host.state`, all nodes must end in the same state.",
+        paragraphs(
+          "`hold` ends a run at the first violated invariant. `converge` also requires that the nodes come to agree (protocols.md#metrics).",
+          "CockroachDB's protocol must converge in time after the start and after faults. Other protocols are checked at the end of the run. Every running node must then know every other, and hold every update that is at least `measure.settle` old, unless it has expired or its publisher has gone down. If your code calls `host.state`, states are compared instead of updates.",
+        ),
       ),
     gauge: anyKeys(
       mapping({ time: ofGauge("time"), min: ofGauge("min"), median: ofGauge("median"), max: ofGauge("max") }),

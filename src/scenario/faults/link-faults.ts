@@ -3,7 +3,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { nodeNames } from "../cluster/node-fields.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
-import { enumOf, hasKey, isMapping, listOf, mapping, oneOf, positiveDurationOr } from "../fields.ts";
+import { enumOf, hasKey, isMapping, listOf, mapping, oneOf, paragraphs, positiveDurationOr } from "../fields.ts";
 import { checkLink } from "../network/links.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import { indexOfName } from "../spelling.ts";
@@ -46,7 +46,10 @@ function reachSchema<Worse extends z.ZodRawShape>(worse: Worse) {
     {
       both: mapping({
         between: listOf(nodeNames(), "a list of two sides", 2).describe(
-          "Two sides, in both directions; the same nodes twice mean the links among them. In a graph, two sites mean their link and all paths over it; see `network.reroute`.",
+          paragraphs(
+            "Two sides, in both directions; the same nodes twice mean the links among them.",
+            "In a graph, two sites mean their link and all paths over it; see `network.reroute`.",
+          ),
         ),
         ...worse,
       }),

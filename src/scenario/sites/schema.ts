@@ -10,6 +10,7 @@ import {
   mapping,
   oneKind,
   oneOf,
+  paragraphs,
   positiveDuration,
   rate,
   seedNumber,
@@ -38,7 +39,13 @@ const within = () =>
 
 const graphmlSchema = mapping({
   graphml: filePath("a GraphML or GML file").describe(
-    "GraphML or GML file, relative to this file, of sites and links (inputs.md#graphs).",
+    paragraphs(
+      "GraphML or GML file, relative to this file, of sites and links (inputs.md#graphs).",
+      "An edge's `latency`, `delay` or `rtt` is in milliseconds, unless a unit is given in the value, the name (`delay_us`) or another attribute (`delay_unit`).",
+      "`packet_loss` is a fraction. So is `loss`, unless any edge has a `loss` of 1 or more, or also has Mininet's `bw`: then it is a percentage.",
+      "`bandwidth` and other capacities are ignored unless they have a unit, which may be in `capacity_unit`.",
+      "Parallel edges become one link with the sum of their speeds, and self-loops are dropped. Distances are great circles, rounded to microseconds.",
+    ),
   ),
   propagation: speed().prefault(defaults.propagation).describe("Signal speed, for coordinates and distances."),
   within: within(),
@@ -99,10 +106,16 @@ const tableFields = () => ({
   unit: enumOf("ms", "us", "ns", "s", "km")
     .exactOptional()
     .describe("Unit of plain numbers (default: from the header or title, or else `ms`)."),
-  decimal: enumOf("point", "comma").exactOptional().describe("The decimal mark, if ambiguous."),
+  decimal: enumOf("point", "comma")
+    .exactOptional()
+    .describe(
+      "The decimal mark of a number such as `1,210`. By default the table's unambiguous numbers decide. If there are none, only a semicolon-separated table has decimal commas.",
+    ),
   layout: enumOf("matrix", "pairs")
     .exactOptional()
-    .describe("Layout of a table without a header. With `matrix`, rows may be other sites than columns."),
+    .describe(
+      "Layout of a table without a header. By default a table with only numbers is a matrix, unless its first two columns can only be ids. With `matrix`, rows may be other sites than columns.",
+    ),
   within: duration()
     .prefault(defaults.within)
     .describe("One-way latency within a site, where the table has none or 0."),
@@ -111,14 +124,21 @@ const tableFields = () => ({
     .describe("Site names for an unlabelled matrix (default: `site-1`, `site-2` …)."),
   column: text("the name of a column")
     .exactOptional()
-    .describe("In a list of pairs, the column that holds the latency."),
+    .describe(
+      "In a list of pairs, the column that holds the latency. By default it is the mean, or else the median, and never loss or jitter.",
+    ),
   propagation: speed().exactOptional().describe("Signal speed, for coordinates and distances."),
 });
 
 const generatedSchema = mapping({
   generate: oneOf({ plain: enumOf("star", "ring", "line", "grid", "full-mesh"), drawn: drawnShapes }, (value) =>
     isMapping(value) ? "drawn" : "plain",
-  ).describe("Shape of the graph: a name, or a mapping such as `{ random-regular: 3 }`."),
+  ).describe(
+    paragraphs(
+      "Shape of the graph: a name, or a mapping such as `{ random-regular: 3 }`.",
+      "A disconnected random graph is redrawn, up to a hundred times.",
+    ),
+  ),
   count: siteCount().describe("Number of sites, named like `site-1` or `region-1-site-1`."),
   latency: latencyOrRange("a link"),
   rate: rate().prefault(defaults.bandwidth).describe("Capacity in each direction of links without a stated speed."),
@@ -138,7 +158,13 @@ export const sitesSchema = oneOf(
     generate: generatedSchema,
     rtt: mapping({
       rtt: filePath("a CSV file").describe(
-        "File, relative to this file, of round-trip times between sites (inputs.md#latency-tables). Each direction's latency is half of its own entry.",
+        paragraphs(
+          "File, relative to this file, of round-trip times between sites (inputs.md#latency-tables). Each direction's latency is half of its own entry.",
+          "A matrix has site names in its first row, its first column or both. Names that differ only by case, spacing or Unicode normal form are one site, and Markdown's emphasis is dropped. A square matrix must name its rows like its columns, unless it is a triangle without its diagonal or you write `layout: matrix`.",
+          "In a list, repeated pairs are averaged. Columns of speeds and losses are read as in `network.sites.graphml`, and apply to the listed pairs only. Distances need `unit: km`, or a header such as `length_km`.",
+          "Between two sites, -1, dashes and `N/A` mean no value. So does 0, unless the sites of every such pair are equally far from all others: then they get the latency `within`.",
+          "JSON may hold maps of maps, records, a matrix beside its names, or a Prometheus instant vector. `column` chooses among several tables. A list of places may be GeoJSON points.",
+        ),
       ),
       ...tableFields(),
     }),

@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import { enumOf, isMapping, listOf, mappingAndMore, oneOf, text, whole } from "../fields.ts";
+import { enumOf, isMapping, listOf, mappingAndMore, oneOf, paragraphs, text, whole } from "../fields.ts";
 import { levels } from "../sweep/schema.ts";
 
 const metrics = () =>
@@ -31,10 +31,19 @@ export const tuneSchema = mappingAndMore(
       .describe("Maximum number of runs, including confirmation (default: 300 for each metric, more with many seeds)."),
     confirm: whole(2, 100_000)
       .exactOptional()
-      .describe("Number of new seeds for the confirmation (default: as in the search, at least 10)."),
+      .describe(
+        paragraphs(
+          "Number of new seeds for the confirmation (default: as in the search, at least 10).",
+          "If the winner fails on them, up to four safer candidates are tried. Each retry makes a lucky pass more likely, so `summary.md` lists them. Rejected finalists also suggest that the search has missed the optimum.",
+          "For an expectation on a `share` of updates, `tune` also prints a lower confidence limit (Clopper–Pearson at 99 %, treating updates as independent).",
+        ),
+      ),
   },
   values.describe(
-    "Values to try for a field path: a list, a range, or `auto` for the protocol's own. By default every tunable option varies.",
+    paragraphs(
+      "Values to try for a field path: a list, a range, or `auto` for the protocol's own. By default every tunable option varies.",
+      "A range gives 13 values, unless it has `values` or `step`. A module lists its tunable options in `tunable`. Settings for failure detection, recovery and zone-aware routing vary by default only if you optimize or limit `detection.dead`, `recovery` or cross-site traffic.",
+    ),
   ),
 );
 

@@ -13,6 +13,7 @@ import {
   mapping,
   oneKind,
   oneOf,
+  paragraphs,
   positiveDuration,
   positiveDurationOr,
   share,
@@ -56,7 +57,7 @@ const publishing = {
   at: duration()
     .prefault(defaults.publishAt)
     .describe(
-      "Time of the first update, from the start of the run. A node that has not started or has no id by then waits this long once it is ready.",
+      "Time of the first update, from the start of the run.\n\nA node that has not started or has no id by then waits this long once it is ready.",
     ),
   every: drawn(positiveDuration, "10 s")
     .exactOptional()
@@ -80,7 +81,11 @@ export function usualPublishers(infos: readonly { readonly key: string }[]): str
 
 const replaySchema = mapping({
   replay: filePath("a CSV file").describe(
-    "CSV file, relative to this file, of updates to replay, as `tap` writes it (inputs.md#traces).",
+    paragraphs(
+      "CSV file, relative to this file, of updates to replay, as `tap` writes it (inputs.md#traces).",
+      "When a node first starts, it catches up by publishing the latest earlier row for each of its keys. Rows past the end of the run are skipped and counted by `validate`; it is an error if none remain.",
+      "To convert CockroachDB's `/_status/gossip/local`, write a row for each new `origStamp`. Omit the `node:` and `gossip-clients:` keys, which nodes publish anyway. `time_ns` is `origStamp` minus the earliest one, `node` is `nodeId`, and `ttl_ns` is `ttlStamp` minus `origStamp`. `size_bytes` is the value's length, minus 5 for its checksum and tag.",
+    ),
   ),
   at: duration().prefault(defaults.replayAt).describe("When the replay starts."),
 });

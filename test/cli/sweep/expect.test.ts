@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { Ajv2020 } from "ajv/dist/2020.js";
 import { describe, expect, test } from "vitest";
+import schema from "../../../schema/sweep.schema.json" with { type: "json" };
 import { folderWith, gossipsim } from "../support.ts";
 
 const cluster = `name: budget
@@ -18,10 +20,15 @@ const budget = (limit: string) => `expect: { steady.bytesPerSecondPerNode: { max
 const seeds = "seeds: 4\n";
 const bare = ["--no-charts", "--no-html"];
 
+// Closed here, so that a field which the schema does not describe is an error.
+const validate = new Ajv2020({ allowUnionTypes: true }).compile({ ...schema, additionalProperties: false });
+
 async function swept(folder: string, ...args: string[]) {
   const outcome = await gossipsim(folder, ["sweep", ...args]);
   const read = (file: string) => readFileSync(join(folder, "reports/budget-sweep", file), "utf8");
-  return { ...outcome, read, json: JSON.parse(read("sweep.json")) };
+  const json = JSON.parse(read("sweep.json"));
+  expect(validate(json) ? [] : validate.errors).toEqual([]);
+  return { ...outcome, read, json };
 }
 
 const meeting = ({ points }: { points: { meets: boolean }[] }) => points.map(({ meets }) => meets);

@@ -12,7 +12,7 @@ import { readMemberlistConfiguration } from "../../../src/protocols/memberlist/i
 import { run } from "../../running.ts";
 import { isRelease, sampleSeed } from "../../tier.ts";
 
-// The small version of the table in docs/fidelity.md.
+// The small version of the table in scripts/fidelity/README.md.
 const simulator = { run, parse: parseScenario, read: readMemberlistConfiguration, write: deploymentScenario };
 
 const slow = { timeout: 600_000 };

@@ -13,7 +13,7 @@ import { parseScenario } from "../../../src/library/scenarios.ts";
 import { run } from "../../running.ts";
 import { isRelease } from "../../tier.ts";
 
-// The small version of the table in docs/fidelity.md.
+// The small version of the table in scripts/fidelity/README.md.
 const setUps = recordedSetUps.filter(({ nodes, compression }) =>
   isRelease ? nodes <= 32 : nodes === 8 && compression,
 );

@@ -8,14 +8,14 @@ export const examples: Readonly<Record<string, string>> = {
     - { name: eu, nodes: 15, site: frankfurt }
     - { name: us, nodes: 15, site: dallas }
   join: { nodes: [1, 16] }
-  start: { within: 1 s, order: ids }
+  start: { within: 1 s }
   locality: "region={site},zone={group}"
 `,
   network: `network:
   sites: { names: [frankfurt, dallas], latency: 60 ms, within: 0.5 ms }
   jitter: { kind: lognormal, sigma: 0.1 }
-  host: { up: 1 Gbit/s, down: 1 Gbit/s }
-  transport: { kind: grpc-tls, heartbeats: false }
+  host: 1 Gbit/s
+  transport: grpc-tls
 `,
   workload: `workload:
   - use: cockroach-25.4

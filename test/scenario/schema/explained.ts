@@ -11,7 +11,8 @@ export function explained(outline: Outline, path: string): string {
   const value = defaultOf(outline, path);
   if (value === "") return description;
   const reason = reasonFor(description);
-  return `${description} Default: ${value}.${reason === undefined ? "" : ` ${reason}`}`;
+  const [summary, ...details] = description.split("\n\n");
+  return [`${summary} Default: ${value}.${reason === undefined ? "" : ` ${reason}`}`, ...details].join("\n\n");
 }
 
 /** In words; empty where nothing has to hold, or where what is within says it. */

@@ -20,7 +20,7 @@ const reasons = new Map(
 /** Which default a field has, by its description: the two stand beside each other in the schema. */
 const names = sources.flatMap((text) =>
   [...text.matchAll(/\.prefault\(defaults\.(\w+)[\w.]*\)\s*\.describe\(\s*(["`'])((?:(?!\2)[\s\S])*)\2/g)].map(
-    ([, name, , description]) => [description!, name!] as const,
+    ([, name, , description]) => [description!.replaceAll("\\n", "\n"), name!] as const,
   ),
 );
 

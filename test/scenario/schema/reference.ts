@@ -1,3 +1,4 @@
+import { expect } from "vitest";
 import { table } from "../../../scripts/docs/blocks.mjs";
 import { defaultsByVersion } from "../../../src/scenario/defaults.ts";
 import { listedMetrics as metrics } from "../../../src/scenario/metrics/catalog.ts";
@@ -6,14 +7,17 @@ import { type Outline, scenarioOutline } from "../../../src/scenario/outline.ts"
 import { shortForms } from "../../../src/scenario/short-forms.ts";
 import { examples } from "./examples.ts";
 import { defaultOf, presetDefault } from "./explained.ts";
+import { leftToSchema } from "./left-to-schema.ts";
 import { typeOf } from "./type-words.ts";
 
-/** `docs/scenario-reference.md`: every field of a scenario, as the schema has it. A field that occurs in several places is explained once. */
+/** `docs/scenario-reference.md`: the fields of a scenario, each with the first paragraph of its description. A field that occurs in several places is explained once. */
 export function reference(): string {
   const fields = partsOf(scenarioOutline()).map(([key, outline]) => fieldAt(key, key, outline));
   const sections = fields.filter(({ key, within }) => within.length > 0 && key !== "stop");
   const plain = fields.filter((field) => !sections.includes(field));
   const rowsOf = rowWriter(fields);
+  const paths = new Set(fields.flatMap(withDescendants).map(({ path }) => path));
+  expect([...leftToSchema].filter((path) => !paths.has(path))).toEqual([]);
   const parts = sections.flatMap((field) => section(field, rowsOf));
   return `${[head, "## Top level", tableOf(rowsOf(plain)), ...parts].join("\n\n")}\n`;
 }
@@ -39,7 +43,9 @@ Short forms work in files, in \`--set\` and in code, and override a base as thei
 
 ${table("ll", ["short form", "long form"], shortForms.map(shortFormRow))}
 
-\`npx gossipsim validate FILE --print\` shows a scenario with every default filled in. For completion in an editor, install a YAML language server and begin the file with \`# yaml-language-server: $schema=…\`, as \`init\` does. \`npx gossipsim schema\` prints that schema, with the reason for each default.
+\`npx gossipsim validate FILE --print\` shows a scenario with every default filled in.
+
+This page leaves some subjects to the [JSON Schema](../schema/scenario.schema.json): calibration, how files are guessed, the details of \`use\`, and rarely used options. It only names their fields, below each table. The schema also has corner cases, and the reason for each default. \`npx gossipsim schema\` prints it. Your editor shows it as you type if it has a YAML language server, and the file begins with \`# yaml-language-server: $schema=…\`, as those from \`init\` do.
 
 | type | written as |
 | --- | --- |
@@ -125,9 +131,10 @@ const guides: Readonly<Record<string, string>> = {
 };
 
 const latest = defaultsByVersion[2];
-const releaseHead = "Older presets have [other defaults](releases.md#the-presets).";
-const useHead = ["### Background traffic"];
-const isUseOption = ([path]: Row) => /^`workload\[\]\.use\.(?!version`)/.test(path);
+const subsectionHeads: Readonly<Record<string, string>> = {
+  release: "Older presets have [other defaults](releases.md#the-presets).",
+  memberlist: "The defaults are those of `memberlist-lan`; `validate --print` shows another preset's.",
+};
 
 /** Where version 2 differs from the schema, which fills in the defaults of version 1. */
 const latestDefaults: Readonly<Record<string, string>> = {
@@ -138,14 +145,14 @@ const latestDefaults: Readonly<Record<string, string>> = {
   "cluster.descriptors": `\`${latest.descriptors}\``,
   "cluster.locality": `\`${latest.locality}\` with several sites`,
   "workload[].at": "the warm-up's end",
-  "workload[].phase": `\`${latest.sharedPhase}\` with several publishers and no \`at\`, else \`fixed\``,
+  "workload[].phase": `\`${latest.sharedPhase}\` with several publishers and no \`at\``,
 };
 
 function defaultCell({ key, path, outline, form }: Field): string {
   const ofRelease = key === "preset" ? `\`${latest.preset}\`` : presetDefault(latest.preset, key);
   const value = (form === "release" && path === `protocol.${key}` && ofRelease) || defaultOf(outline, path);
-  // The description of an unset option says what holds instead.
-  const short = value.replace(/^unset$/, "").replaceAll(/(serf|consul)-lan, \1-wan/g, "$1");
+  // The first preset's value is enough. The description of an unset option says what holds instead.
+  const short = (form === "memberlist" ? value.split("; ")[0] : value).replace(/^unset$/, "");
   const isRequired = outline.required && key !== "*" && path !== "stop.when";
   return latestDefaults[path] ?? (short || (isRequired ? "required" : ""));
 }
@@ -154,36 +161,43 @@ function defaultCell({ key, path, outline, form }: Field): string {
 const saidElsewhere =
   /, relative to this (?:one|file),?|, the default in version 2,| \(default 1\)(?=; with `run`)| \(version 2\)| In version 2, [^.]* by default\.| It runs only with `--allow-code`\./g;
 
-function section({ key, outline, within }: Field, rowsOf: RowsOf): string[] {
+function section(field: Field, rowsOf: RowsOf): string[] {
+  const { key, within } = field;
   const example = examples[key];
   const tables = [...new Set(within.map(({ form }) => form))].flatMap((name) => {
-    const rows = rowsOf(within.filter(({ form }) => form === name));
-    if (key === "workload")
-      return [tableOf(rows.filter((row) => !isUseOption(row))), ...useHead, tableOf(rows.filter(isUseOption))];
-    const heading = name === "" ? [] : [`### ${name}`, ...(name === "release" ? [releaseHead] : [])];
-    return [...heading, tableOf(key === "expect" ? [anyMetric, ...rows] : rows)];
+    const fields = within.filter(({ form }) => form === name);
+    const rows = rowsOf(fields);
+    const heading = name === "" ? [] : [`### ${name}`, ...(name in subsectionHeads ? [subsectionHeads[name]] : [])];
+    return [...heading, tableOf(key === "expect" ? [anyMetric, ...rows] : rows), ...onlyNamed(fields)];
   });
   const shown = example === undefined ? [] : [`\`\`\`yaml\n${example.trimEnd()}\n\`\`\``];
   const more = key in guides ? ` See [examples](${guides[key]}).` : "";
-  return [`## ${key}`, outline.description + more, ...shown, ...tables];
+  return [`## ${key}`, summaryOf(field) + more, ...shown, ...tables];
+}
+
+/** Names the fields that are left to the schema, by the mapping that holds them. */
+function onlyNamed(fields: readonly Field[]): string[] {
+  const keysByParent = new Map<string, Set<string>>();
+  for (const { key, path } of fields.flatMap(withDescendants).filter(({ path }) => leftToSchema.has(path))) {
+    const parent = path.slice(0, -key.length - 1);
+    keysByParent.set(parent, (keysByParent.get(parent) ?? new Set()).add(`\`${key}\``));
+  }
+  const items = [...keysByParent].map(([parent, keys]) => `- \`${parent}\`: ${[...keys].join(", ")}`);
+  return items.length === 0 ? [] : ["The schema also describes:", items.join("\n")];
 }
 
 /** Fields whose parts get no rows, since those would only repeat their names. */
 const selfExplanatory = new Set([
   "network.sites.latency",
-  "network.sites.generate.regions.latency",
   "workload[].every",
   "workload[].burst",
   "faults[].churn.down",
   "faults[].at",
   "faults[].columns",
-  "host.callbacks[].late",
-  "network.sites.generate.watts-strogatz",
-  "sweep.sample",
 ]);
 
 /** Mappings that get no row, since those of their fields say it all. */
-const containers = new Set(["stop", "cluster.start", "network.host", "network.keepalive", "host.processing"]);
+const containers = new Set(["stop", "cluster.start", "network.host", "host.processing"]);
 
 /** Explains each field where it is nested least, and only names it elsewhere. */
 function rowWriter(top: readonly Field[]): RowsOf {
@@ -197,7 +211,7 @@ function rowWriter(top: readonly Field[]): RowsOf {
     const parent = parentOf(field);
     const isForm = parent !== undefined && (formKeys(parent.outline).includes(key) || otherFormKeys.has(path));
     const type = outline.description.includes("`--allow-code`") ? "code" : typeOf(outline);
-    const says = withLinks(outline.description.replaceAll(saidElsewhere, ""));
+    const says = withLinks(summaryOf(field).replaceAll(saidElsewhere, ""));
     return isForm ? [`**\`${path}\`**`, type, "", says] : [`\`${path}\``, type, defaultCell(field), says];
   };
   /** Where these fields are explained: `` `up`, `down` as in `network.host` ``. */
@@ -212,6 +226,7 @@ function rowWriter(top: readonly Field[]): RowsOf {
       .join("; ");
   const rowsOf: RowsOf = (fields) =>
     fields.flatMap((field): Row[] => {
+      if (leftToSchema.has(field.path)) return [];
       const [path, type, byDefault, says] = row(field);
       if (containers.has(field.path)) return rowsOf(field.within);
       if (field !== crash && keysOf(field) === keysOf(crash)) return [[path, "targets", byDefault, says]];
@@ -224,12 +239,18 @@ function rowWriter(top: readonly Field[]): RowsOf {
         return [[path, type, byDefault, says + keys]];
       }
       const own = field.within.filter((one) => homeOf(one) === one);
-      const repeated = field.within.filter((one) => homeOf(one) !== one);
+      const repeated = field.within.filter((one) => homeOf(one) !== one && !leftToSchema.has(one.path));
       const isOverride = own.length === 0 && /^Overrides `[\w.]+`\.$/.test(says);
       const takes = repeated.length === 0 || isOverride ? "" : ` Takes ${references(repeated.map(homeOf))}.`;
       return [[path, type, byDefault, says + takes], ...rowsOf(own)];
     });
   return (fields) => mergeEqualRows(rowsOf(fields));
+}
+
+function summaryOf({ path, form, outline }: Field): string {
+  if (path === "protocol.preset" && form === "memberlist")
+    return "The program that supplies the defaults (protocols.md#memberlist).";
+  return outline.description.split("\n\n")[0];
 }
 
 /** Descriptions cite pages as plain text, because editors show them too. */

@@ -5,7 +5,7 @@ import { formatExponent, type PowerLaw, portableLog } from "./power-law.ts";
 
 type Law = "logarithmic" | "power";
 
-/** What the data say about growth along an axis. docs/sweeps.md has the rules. */
+/** What the data say about growth along an axis. src/studies/README.md has the rules. */
 export interface Trend {
   /** `irregular`: the levels differ, and no law fits. `unclear`: they differ by no more than chance. */
   readonly shape: Law | "linear" | "constant" | "irregular" | "unclear";
