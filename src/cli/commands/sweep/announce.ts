@@ -3,6 +3,9 @@ import { countOf } from "../../../report/format.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { longCommand, shortcutsFor } from "../../../runner/cost/shortcuts.ts";
 import { formatTime } from "../../../runner/cost/time-words.ts";
+import { withOverrides } from "../../../scenario/layers.ts";
+import { overridePath } from "../../../scenario/override-path.ts";
+import { writtenAt } from "../../../scenario/written.ts";
 import type { SweepEstimate } from "../../../studies/sweep/plan/estimate.ts";
 import type { Executor } from "../../../studies/sweep/plan/executor.ts";
 import type { Plan, SeededStudy } from "../../../studies/sweep/plan/plan.ts";
@@ -20,6 +23,21 @@ export function announce(
   return visibleText(
     [`${study.scenario.name}: ${size}`, ...all.map(([name, text]) => name.padEnd(width) + text), ""].join("\n"),
   );
+}
+
+/** A remark for each field that both a `--set` and the sweep give a value. Mappings merge, so both may count. */
+export function overriddenSettings({ study }: SeededStudy, settings: readonly string[]): string[] {
+  const place = { file: "", line: 0, column: 0 };
+  return settings.flatMap((setting) => {
+    const alone = withOverrides({ kind: "mapping", place, entries: new Map() }, [setting]);
+    return study.sweep.axes.flatMap(({ paths }) => {
+      const isSet = (path: string) =>
+        (writtenAt(alone, overridePath(path))?.kind ?? "mapping") !== "mapping" ||
+        setting.replace(/=[^{]*$/, "") === path;
+      const hint = paths.length === 1 ? `; --vary ${paths[0]}=… replaces its values` : "";
+      return paths.filter(isSet).map((path) => `the sweep varies ${path}, which overrides --set ${setting}${hint}`);
+    });
+  });
 }
 
 /**

@@ -17,7 +17,7 @@ import { isOlderJournal } from "../../../studies/sweep/plan/older-journals.ts";
 import { type Plan, type PlannedRun, planRuns, type SeededStudy } from "../../../studies/sweep/plan/plan.ts";
 import { type JournalEntry, sweepFormat } from "../../../studies/sweep/plan/sweep-journal.ts";
 import { Remarks } from "../../remarks.ts";
-import { announce, formatRuns, shortcutRows, tooLargeRows } from "./announce.ts";
+import { announce, formatRuns, overriddenSettings, shortcutRows, tooLargeRows } from "./announce.ts";
 import { finishSweep, type SweepOutput } from "./finish-sweep.ts";
 import { isInShard, type Shard } from "./shard.ts";
 
@@ -29,6 +29,8 @@ export interface RunSweepOptions {
   readonly dryRun: boolean;
   /** Run even more than `maxRuns`. */
   readonly yes: boolean;
+  /** What was given with `--set`. */
+  readonly settings: readonly string[];
   readonly output: SweepOutput;
 }
 
@@ -63,8 +65,9 @@ export async function runSweep(sweep: SeededStudy, options: RunSweepOptions, io:
       return exitCode.ok;
     }
     const remarks = new Remarks();
+    const overridden = overriddenSettings(sweep, options.settings);
     const plan = await planRuns(sweep, io.interrupted, (point, scenario) =>
-      remarks.add(study.settingsAt(point).join(", "), scenario),
+      remarks.add(study.settingsAt(point).join(", "), { ...scenario, remarks: [...overridden, ...scenario.remarks] }),
     );
     const shownRemarks = remarks.show(output, io);
     const part = partOf(plan, shard);
