@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { parseLatencyTable } from "../../src/scenario/sites/latency-table.ts";
 import { failAt, readRows } from "../../src/scenario/table/rows.ts";
 
 const rowsOf = (file: string, text: string) => [...readRows({ file, text }, ",", true)];
@@ -43,4 +44,26 @@ test("reports a mistake at its field, or at the last field if it is missing", ()
   const [row] = rowsOf("m.csv", "\na, b\n");
   expect(() => failAt(row!, 1, "wrong")).toThrow("m.csv:2:4: wrong");
   expect(() => failAt(row!, 5, "wrong")).toThrow("m.csv:2:4: wrong");
+});
+
+const matrix = "| | a | b |\n|---|---|---|\n| a | 0 | 90 |\n| b | 90 | 0 |\n";
+const sitesOf = (text: string) => parseLatencyTable("t.md", text, { within: 100_000 });
+
+test.each(["*Measured in March 2026.*", "All values in ms.", "> Note: 3 runs, 10 s each", 'Source: "ping | awk"'])(
+  "text around a Markdown table is no part of it: %s",
+  (note) => {
+    const { names, latency } = sitesOf(matrix);
+    for (const text of [`${matrix}\n${note}\n`, `${note}\n\n${matrix}`.replaceAll("\n", "\r\n")]) {
+      expect(sitesOf(text)).toMatchObject({ names, latency });
+      expect([...readRows({ file: "t.md", text }, "|", true)]).toHaveLength(3);
+    }
+  },
+);
+
+test("a note below a Markdown table may state its unit", () => {
+  expect(sitesOf(`${matrix}All values in s.`).latency).toEqual(sitesOf(matrix.replaceAll("90", "90000")).latency);
+});
+
+test.each(["[b](https://example.com)", "**[b](https://example.com/b_(city))**", "[`b`][1]"])("%s is b", (link) => {
+  expect(sitesOf(`| from | to | rtt |\n|-|-|-|\n| a | ${link} | 9 |\n| b | a | 9 |`).names).toEqual(["a", "b"]);
 });

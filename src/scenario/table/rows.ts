@@ -35,17 +35,21 @@ export function* readRows(
     const fields = readRecord(written, lines, separator, { file, line: line.number, column: 1 });
     if (fields.every((field) => field.text === "")) continue;
     isTop = false;
-    yield { file, line: line.number, fields: hasText ? fields : withoutEmphasis(fields, written, separator) };
+    yield { file, line: line.number, fields: hasText ? fields : withoutMarkup(fields, written, separator) };
   }
 }
 
-/** Markdown's emphasis is no part of a cell. Outside its tables, underscores and backticks may be. */
-function withoutEmphasis(fields: Field[], line: string, separator: Separator): Field[] {
+/** Markdown's emphasis and links are no part of a cell. Outside its tables, underscores and backticks may be. */
+function withoutMarkup(fields: Field[], line: string, separator: Separator): Field[] {
   if (separator !== "|" && !line.includes("*")) return fields;
-  const emphasis = separator === "|" ? anyEmphasis : asterisks;
-  return fields.map((field) => ({ ...field, text: field.text.replace(emphasis, "$1") }));
+  const marks = separator === "|" ? [link, anyEmphasis] : [asterisks];
+  return fields.map((field) => ({
+    ...field,
+    text: marks.reduce((text, mark) => text.replace(mark, "$1"), field.text),
+  }));
 }
 
+const link = /(?<!\w)\[([^[\]]+)\](?:\((?:[^()]|\([^()]*\)){0,2000}\)|\[[^[\]]*\])/g;
 const [anyEmphasis, asterisks] = ["[*_`]", "\\*"].map(
   (mark) => new RegExp(`(?<![\\p{L}\\p{N}])${mark}{1,4}([\\p{L}\\p{N}].{0,200}?)${mark}{1,4}(?![\\p{L}\\p{N}])`, "gu"),
 ) as [RegExp, RegExp];
@@ -94,12 +98,8 @@ export function separatorOf(
   text: string,
   sense: (rows: readonly string[][], separator: Separator) => number,
 ): Separator {
-  const sample: string[] = [];
-  for (const line of linesOf(text)) {
-    const [, stated] = separatorLine.exec(line.text) ?? [];
-    if (stated !== undefined) return stated as Separator;
-    if (!isDecoration(line.text) && !isComment(line.text) && sample.push(line.text) === sampleSize) break;
-  }
+  const { sample, stated } = topOf(text);
+  if (stated !== undefined) return stated;
   let best = { separator: "," as Separator, rating: 0 };
   for (const separator of separators) {
     const rows = sample.map((line) => cellsOf(line, separator));
@@ -107,6 +107,17 @@ export function separatorOf(
     if (rating > best.rating) best = { separator, rating };
   }
   return best.separator;
+}
+
+/** The first lines that hold rows, and the separator that is stated among them. */
+export function topOf(text: string): { sample: string[]; stated: Separator | undefined } {
+  const sample: string[] = [];
+  let stated: string | undefined;
+  for (const line of linesOf(text)) {
+    stated ??= separatorLine.exec(line.text)?.[1];
+    if (!isDecoration(line.text) && !isComment(line.text) && sample.push(line.text) === sampleSize) break;
+  }
+  return { sample, stated: stated as Separator | undefined };
 }
 
 /** Rows among which the header is looked for. */
@@ -137,14 +148,20 @@ export function placeOfField({ file, line, fields }: TableRow, index: number): S
   return { file, line, column: fields[Math.min(index, fields.length - 1)]?.column ?? 1 };
 }
 
-/** Without a copy of them all at once: recordings are long. */
+/** The header of a Markdown table, with its opening pipe if it has one, and the rule below it. */
+const markdownHeader = /^\uFEFF?(?:( {0,3}\|)|[^|\r\n]*\|).*(?:\r\n?|\n)(?=.*\|)(?=.*-)[-:| \t]+$/m;
+
+/** Without a copy of them all at once: recordings are long. The text around a Markdown table becomes comments. */
 function* linesOf(text: string): Generator<Line, undefined> {
   const end = /\r\n|\n|\r/g;
   let from = text.startsWith("\uFEFF") ? 1 : 0;
-  for (let number = 1; from <= text.length; number++) {
+  const markdown = markdownHeader.exec(text.slice(0, 65_536));
+  for (let number = 1, isRow = false; from <= text.length; number++) {
     end.lastIndex = from;
     const found = end.exec(text);
-    yield { text: text.slice(from, found?.index), number };
+    const line = text.slice(from, found?.index);
+    isRow = !markdown || (isRow || !markdown[1] ? /\|/ : /^\s*\|/).test(line);
+    yield { text: isRow || isDecoration(line) ? line : `# ${line.replace(/^\s*#+/, "")}`, number };
     if (found === null) return;
     from = end.lastIndex;
   }

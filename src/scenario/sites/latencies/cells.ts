@@ -88,7 +88,7 @@ export class LatencyCells {
   #missingZeros = 0;
   readonly #zeros: SitePair[] = [];
 
-  /** `titles`: the text above the table. `setting`: how a user states the decimal mark. */
+  /** `titles`: the text around the table. `setting`: how a user states the decimal mark. */
   constructor(
     options: LatencyTableOptions,
     separator: Separator,
@@ -127,7 +127,7 @@ export class LatencyCells {
     const sources = [
       { origin: "as the scenario says", unit: unit === undefined ? undefined : timeUnitOf(unit) },
       { origin: "as the header says", unit: unitIn(heading) },
-      { origin: "as the text above it says", unit: this.#titles.map(unitInSentence).findLast(Boolean) },
+      { origin: "as the text around it says", unit: this.#titles.map(unitInSentence).findLast(Boolean) },
     ];
     const found = sources.find((source) => source.unit !== undefined);
     this.#unit = found?.unit ?? millisecond;

@@ -9,7 +9,7 @@ import { isNumberCell, isValueCell } from "./cells.ts";
 /** The cells of a latency table, without what stands around them. */
 export interface Grid {
   readonly separator: Separator;
-  /** Comments and titles above it. */
+  /** Comments and titles around it. */
   readonly titles: readonly string[];
   /** The header, if there is one, comes first. */
   readonly rows: readonly TableRow[];
@@ -26,6 +26,8 @@ export function readGrid(source: NamedFile): Grid {
   const titles = [
     ...commentsAbove(source.text).map(({ text }) => text),
     ...written.slice(0, start).map(({ fields }) => fields.map(({ text }) => text).join(" ")),
+    // A note below a Markdown table may state its unit.
+    ...(separator === "|" ? [source.text.slice(source.text.lastIndexOf("|") + 1)] : []),
   ];
   const [first, ...rest] = [...commentedHeader(source, separator, written[0]), ...written.slice(start)];
   if (first === undefined) return { separator, titles, rows: [], units: undefined };

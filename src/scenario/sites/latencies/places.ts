@@ -7,16 +7,7 @@ import { readAll } from "../../scenario-error.ts";
 import { isFooter, repeats } from "../../table/extra-rows.ts";
 import { headingWords } from "../../table/headings.ts";
 import { plainNumber } from "../../table/numbers.ts";
-import {
-  cellText,
-  failAt,
-  isComment,
-  isDecoration,
-  readRows,
-  sampleSize,
-  separatorOf,
-  type TableRow,
-} from "../../table/rows.ts";
+import { cellText, failAt, readRows, separatorOf, type TableRow, topOf } from "../../table/rows.ts";
 import { cellsOf } from "../../table/split-line.ts";
 import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
@@ -60,11 +51,7 @@ export function placeRows(source: NamedFile): Rows | null {
     const header = rows.find(namesCoordinates) ?? impliedHeader(rows);
     return rows.filter(({ length }) => length === header?.length).length;
   });
-  const lines = source.text
-    .slice(0, 65_536)
-    .split(/[\r\n]+/)
-    .filter((line) => !isComment(line) && !isDecoration(line));
-  const top = lines.slice(0, sampleSize).map((line) => cellsOf(line, separator));
+  const top = topOf(source.text.slice(0, 65_536)).sample.map((line) => cellsOf(line, separator));
   const implied = impliedHeader(top)?.map((text) => ({ text, column: 1 }));
   if (implied !== undefined) return [{ file: source.file, line: 1, fields: implied }, ...readRows(source, separator)];
   const isHeader = (cells: string[], index: number) =>
