@@ -41,5 +41,5 @@ export function checkFigureNames(charts: ChartSettings, written: () => Written):
 function hintFor(name: string): string {
   if (name.includes(",")) return "; a list needs brackets";
   const meant = /^(?:overlay|graph|network)s?$/.test(name) ? "topology" : name;
-  return metricSuggestion(meant, fixedNames);
+  return metricSuggestion(meant, fixedNames, `; known: ${fixedNames.join(", ")}, and the metrics`);
 }

@@ -6,7 +6,7 @@ import { withKeptNetwork } from "./overlay/file/kept-network.ts";
 import { layeredOverlay } from "./overlay/layering.ts";
 import { overridePath } from "./override-path.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
-import { expanded, isVarying, longPath } from "./short-forms.ts";
+import { inLongForm, isVarying, longPath } from "./short-forms.ts";
 import { type Entry, show, type Written, type WrittenMapping, writtenAt } from "./written.ts";
 
 export interface ScenarioSource {
@@ -85,7 +85,7 @@ function readMapping(file: string, text: string): WrittenMapping {
 
 /** A scenario is a mapping. Throws `ScenarioError` for anything else. */
 export function asMapping(tree: Written): WrittenMapping {
-  if (tree.kind === "mapping") return withNestedMetrics(withMetricNames(expanded(tree) as WrittenMapping));
+  if (tree.kind === "mapping") return withNestedMetrics(withMetricNames(inLongForm(tree) as WrittenMapping));
   // The file may be anything, even confidential, so its contents are not quoted.
   const found =
     tree.kind === "list"
@@ -185,7 +185,7 @@ function override(tree: WrittenMapping, assignment: string): WrittenMapping {
 /** The tree with another value at a path. Throws `ScenarioError` for an item that a list does not have. */
 export function assign(tree: WrittenMapping, path: readonly string[], value: Written): WrittenMapping {
   const long = longPath(path, value);
-  return withOneForm(tree, assignWithin(tree, long, expanded(value, long), "") as WrittenMapping);
+  return withOneForm(tree, assignWithin(tree, long, inLongForm(value, long), "") as WrittenMapping);
 }
 
 /** `[a, b]` as `{ a: {}, b: {} }`. */

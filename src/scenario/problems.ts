@@ -19,7 +19,8 @@ export class Problems {
     // What is quoted may look right, and differ in what cannot be seen.
     const odd = oddSpaceIn(problem);
     const words = odd === null ? problem : `${problem}; it has ${odd} in it`;
-    this.#found.push({ place, problem: said ? words : `${name}: ${words}` });
+    const [text, last] = [said ? words : `${name}: ${words}`, this.#found.at(-1)];
+    if (last?.place !== place || last.problem !== text) this.#found.push({ place, problem: text });
   }
 
   /** Reports that two mutually exclusive keys were both given. */

@@ -45,7 +45,7 @@ function variedField(field: string, levels: Written): string {
 }
 
 /** The value at `path` in its long form. Values keep their places. Throws `ScenarioError` if both forms are written. */
-export function expanded(node: Written, path: readonly string[] = []): Written {
+export function inLongForm(node: Written, path: readonly string[] = []): Written {
   // A key with dots only looks like a path.
   if (path.some((step) => step.includes("."))) return node;
   const here = path.join(".");
@@ -60,12 +60,13 @@ export function expanded(node: Written, path: readonly string[] = []): Written {
   }
   const leadsToShortForm = path.length === 0 || shortForms.some(({ short }) => short.startsWith(`${here}.`));
   if (!leadsToShortForm && !isVarying(path) && !/^(?:explore|sweep\.together)$/.test(here)) return node;
-  if (node.kind === "list") return { ...node, items: node.items.map((item, at) => expanded(item, [...path, `${at}`])) };
+  if (node.kind === "list")
+    return { ...node, items: node.items.map((item, at) => inLongForm(item, [...path, `${at}`])) };
   const entries = new Map<string, Entry>();
   for (const [key, entry] of node.entries) {
     const name = isVarying(path) ? variedField(key, entry.value) : key;
     if (name !== key && node.entries.has(name)) throw bothForms(entry, key, name);
-    entries.set(name, { ...entry, value: expanded(entry.value, [...path, key]) });
+    entries.set(name, { ...entry, value: inLongForm(entry.value, [...path, key]) });
   }
   for (const [key, entry] of entries) {
     const short = [...path, key].join(".");

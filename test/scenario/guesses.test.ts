@@ -104,6 +104,15 @@ test.each([
   ["expect: { disemination.t99: { max: 1 s } }", "dissemination.t99"],
   ["protocol: { preset: dskit, gossip_to_the_dead_time: 3 s }", "gossipToTheDeadTime"],
   ["nodse: 3", "nodes"],
+  ["notes: mine", null],
+  ["expect: { dissemination.p50: { max: 1 s } }", null],
+  ["expect: { dissemination.p99: { max: 1 s } }", null],
+  ["expect: { dissemination.t99.median: { max: 1 s } }", "dissemination.t99.p50"],
+  ["expect: { hops.median: { max: 3 } }", "hops.p50"],
+  ["expect: { hops.avg: { max: 3 } }", "hops.mean"],
+  ["expect: { average update: { max: 1 s } }", "mean update"],
+  ["expect: { slow update: { max: 1 s } }", "slow update (p99)"],
+  ["scorecard: [typical update]", "typical update (IQM)"],
   ["network: { latncy: 3 ms }", "latency"],
 ])("only a spelling is mended: %s", (guess, meant) => {
   expect(/did you mean "(.*)"/.exec(refusal(stringify(withBase(guess))))?.[1] ?? null).toBe(meant);
@@ -118,3 +127,8 @@ test("inherited fields are not repeated", () => {
   const files = { "scenarios/base.yaml": stringify(base) };
   expect(suggested({ name: "y", extends: "base.yaml", loss: "1 %" }, { files })).toEqual({ network: { loss: "1 %" } });
 });
+
+test.each(["expect: { speed: { max: 1 } }", "expect: { top speed: { max: 1 } }", "scorecard: [speed]"])(
+  "a metric without related names is sent to the manual: %s",
+  (guess) => expect(refusal(stringify(withBase(guess)))).toMatch(/"; docs\/metrics\.md#all-metrics lists the metrics$/),
+);

@@ -338,7 +338,7 @@ describe("each field", () => {
       'scenarios/x.yaml:1:1: missing key "cluster": expected a mapping with keys such as "nodes"',
     ]);
     expect(refusal("name: x\nduration: 1 s\ncluster: { nodes: 1 }\nnetwork: {}\n")).toBe(
-      'scenarios/x.yaml:4:10: network: missing key "sites": expected { latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }',
+      'scenarios/x.yaml:4:10: network: expected { latency: 5 ms }, or "sites" with { latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }',
     );
   });
 

@@ -135,3 +135,37 @@ test("the playground's controls edit the form that is written", () => {
   const withOption = (text: string) => parse(editedText(text, (it) => setField(it, "protocol.gossipNodes", "5")));
   expect(withOption(short)).toEqual(withOption(long));
 });
+
+test.each(["host: 10", "host: fast"])("one bad value is one mistake: %s", (host) => {
+  const mistakes = [expect.objectContaining({ problem: expect.stringMatching(/^network\.host: /) })];
+  expect(() => parse(short.replace("host: { up: 10 Mbps }", host))).toThrow(expect.objectContaining({ mistakes }));
+  expect(refusal(short.replace("10 Mbps", "fast, down: fast")).split("\n")).toHaveLength(2);
+});
+
+test.each(["{ rtt: 15 ms }", "{ sites: { rtt: 15ms } }", "{ sites: { names: [a, b], rtt: 0.015 s } }"])(
+  "a duration in place of the file of round trips is told its latency: %s",
+  (network) => {
+    expect(refusal(`version: 2\nnodes: 3\nnetwork: ${network}`)).toMatch(
+      /^.*; write "latency: 7\.5 ms", which is one way$/,
+    );
+  },
+);
+
+test("a file without a network is shown the short form", () => {
+  expect(refusal("version: 2\nnodes: 3")).toContain("network: expected { latency: 5 ms }, or");
+});
+
+test.each([
+  ["nodes=4", "cluster.nodes"],
+  ["cluster={ nodes: 4 }", "cluster.nodes"],
+  ["network.host=3Mbps", "network.host"],
+  ["network.loss=1%", undefined],
+  ["cluster={ overlay: self-organizing }", undefined],
+])("sweep says whether it overrides --set %s", { tags: "slow" }, async (setting, path) => {
+  const folder = folderWith({ "x.yaml": `${short}sweep: { nodes: [2, 3], network.host: [1 Mbps] }` });
+  const { code, err } = await gossipsim(folder, ["sweep", "x.yaml", "--dry-run", "--set", setting]);
+  expect(code).toBe(0);
+  expect(/remark: the sweep varies .*? values/.exec(err.replace(/\s+/g, " "))?.[0]).toBe(
+    path && `remark: the sweep varies ${path}, which overrides --set ${setting}; --vary ${path}=… replaces its values`,
+  );
+});

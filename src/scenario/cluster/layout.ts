@@ -34,7 +34,7 @@ export function resolveLayout<Fields extends Declared>(
     stated && hasKnownSites ? problems.attempt(() => resolveSites(stated, readFileAt, problems), null) : null;
   const file = problems.attempt(() => readOverlayFile(written, readFileAt, problems), null);
   if (stated === undefined && file === undefined && hasKnownSites)
-    problems.add(["network"], `missing key "sites": expected ${formsOfSites}`);
+    problems.add(["network"], `expected { latency: 5 ms }, or "sites" with ${formsOfSites}`);
   const known = read ?? file?.network?.sites;
   const graph = file && known && problems.attempt(() => clusterOfGraph(file, written.cluster, known, context), null);
   if (graph && known) return { declared: written, sites: known, siteNames: known.names, nodes: graph.nodes, graph };

@@ -30,7 +30,7 @@ import {
   traitsOf,
 } from "../metrics/catalog.ts";
 import type { Metric, MetricUnit, Qualifier } from "../metrics/metric.ts";
-import { unknownMetric, whyOnlyRow } from "../metrics/named.ts";
+import { metricSuggestion, unknownMetric, whyOnlyRow } from "../metrics/named.ts";
 import { plainLabels } from "../metrics/row-labels.ts";
 import { listedTwin } from "../metrics/timed-shares.ts";
 import { wordingOf } from "../metrics/wording.ts";
@@ -53,7 +53,13 @@ export function expectationFields(written?: readonly string[]) {
   const { invariants, gauge, protocol } = otherFields();
   const schema = mapping(
     { invariants, ...(fields as Record<ExpectedName, ReturnType<typeof fieldOf>>), gauge, protocol },
-    { get: (key) => (/ |^dissemination\.t-?\d/.test(key) ? unknownMetric(key) : (whyOnlyRow(key) ?? undefined)) },
+    {
+      get: (key) =>
+        / |^dissemination\.t-?\d/.test(key)
+          ? unknownMetric(key)
+          : (whyOnlyRow(key) ??
+            `unknown key ${show(key)}${metricSuggestion(key, [...Object.keys(otherFields()), ...names])}`),
+    },
   );
   return shares.length === 0 ? schema : (schema.extend(added) as typeof schema);
 }

@@ -1,6 +1,6 @@
 import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
 import { messageMarks } from "../message-marks.ts";
-import { nearestName } from "../nearest-name.ts";
+import { mayBeSlip, nearestName } from "../nearest-name.ts";
 import { nodeNumberIn, nodeOrder } from "../overlay/file/node-ids.ts";
 import { matchNames } from "../overlay/file/site-match.ts";
 import { plainName } from "../spelling.ts";
@@ -18,7 +18,7 @@ export function nodesOfHosts(cells: readonly string[], names: NodeNames): Map<st
   const isHost = (name: string) =>
     nodeIdIn(name) === undefined &&
     `${names.seek(name)}`.startsWith(messageMarks.unknownName) &&
-    nearestName(name, names.known) === undefined;
+    nearestName(name, names.known, mayBeSlip) === undefined;
   if (names.ofGraph.some((name) => !/^\d+$/.test(name)) || !spellings.every(isHost)) return new Map();
   const numbers = spellings.map(nodeNumberIn);
   const first = numbers.includes(0) ? 0 : 1;

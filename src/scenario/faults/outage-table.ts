@@ -3,7 +3,7 @@ import { formatCount, formatDuration } from "../../kernel/units.ts";
 import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
 import { remark } from "../coded-remark.ts";
 import type { ScenarioFile } from "../named-file.ts";
-import { nearestName, suggestion } from "../nearest-name.ts";
+import { mayBeSlip, nearestName } from "../nearest-name.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { headingWords } from "../table/headings.ts";
 import { cellText, failAt, type TableRow } from "../table/rows.ts";
@@ -298,12 +298,9 @@ class OutageReader {
     const kind = text === "" ? by : kindCalled(text);
     if (kind !== undefined) return kind;
     const heading = this.#table.heading("kind");
-    if (/^(?:kind|by)$/i.test(heading) && nearestName(text, outageKinds) !== undefined)
-      failAt(
-        row,
-        this.#table.index("kind"),
-        `no kind of outage is called ${show(text)}${suggestion(text, outageKinds)}`,
-      );
+    const meant = /^(?:kind|by)$/i.test(heading) && nearestName(text, outageKinds, mayBeSlip);
+    if (meant)
+      failAt(row, this.#table.index("kind"), `no kind of outage is called ${show(text)}; did you mean "${meant}"?`);
     this.#table.note(
       remark(
         "otherKinds",

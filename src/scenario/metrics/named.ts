@@ -18,8 +18,10 @@ export function unknownMetric(text: string, others: readonly string[] = []): str
   return whyOnlyRow(text) ?? `no metric is called ${show(text)}${metricSuggestion(text, others)}`;
 }
 
+const allMetrics = "; docs/metrics.md#all-metrics lists the metrics";
+
 /** The nearest name or label, for the end of a message. */
-export function metricSuggestion(text: string, others: readonly string[] = []): string {
+export function metricSuggestion(text: string, others: readonly string[] = [], otherwise = allMetrics): string {
   const [times] = /^dissemination\.t-?\d+(?:\.\d+)?/.exec(text) ?? [];
   if (times !== undefined && !isDistribution(times))
     return "; shares go from t0.001 to t100, written like t80 or t99.9";
@@ -28,7 +30,9 @@ export function metricSuggestion(text: string, others: readonly string[] = []): 
   if (share !== undefined) return `; dissemination.t${share} has the statistics ${statistics.join(", ")}`;
   const suffix = /,.*| at start-up$/.exec(text)?.[0] ?? "";
   const labels = plainLabels.map(([, label]) => label + suffix).filter((label) => metricNameOf(label) !== label);
-  return suggestion(text, [...others, ...metricByName.keys(), ...labels]);
+  const whole = labels.find((label) => label.replace(/ \(\w+\)/, "") === text.toLowerCase());
+  const meant = whole ?? text.replace(/\.median$/, ".p50").replace(/\b(?:avg|average)\b/, "mean");
+  return suggestion(meant, [...others, ...metricByName.keys(), ...labels], otherwise);
 }
 
 /** The metrics of an option such as `--metric a,b`. A comma before a space may also be part of a label. */

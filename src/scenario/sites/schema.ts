@@ -179,6 +179,8 @@ export const sitesSchema = oneOf(
     }),
   },
   (value) => {
+    const half = halfOf(Object(value).rtt);
+    if (half) return { expected: `a file after "rtt"`, found: `a duration; ${half}` };
     for (const kind of ["rtt", "table", "graphml", "graph", "generate"] as const) if (hasKey(value, kind)) return kind;
     const misplaced = Object.entries(isMapping(value) ? value : {}).find(([, text]) => kindOfFile(text) !== null);
     if (misplaced !== undefined) {
@@ -188,6 +190,12 @@ export const sitesSchema = oneOf(
     return isMapping(value) ? "inline" : { expected: formsOfSites };
   },
 );
+
+/** What to write for a duration under the key `rtt`; false for any other value. */
+export function halfOf(rtt: unknown): string | false {
+  const { success, data } = duration().safeParse(rtt);
+  return success && `write "latency: ${data / 2e6} ms", which is one way`;
+}
 
 /** The key for a file of this name; null for what is no such name. */
 function kindOfFile(text: unknown): "graphml" | "rtt" | null {

@@ -1,7 +1,7 @@
 import { formatCount } from "../../kernel/units.ts";
 import { type Remark, remark } from "../coded-remark.ts";
 import type { NamedFile } from "../named-file.ts";
-import { nearestName, suggestion } from "../nearest-name.ts";
+import { mayBeSlip, nearestName, suggestion } from "../nearest-name.ts";
 import { ScenarioError } from "../scenario-error.ts";
 import { plainName } from "../spelling.ts";
 import { show } from "../written.ts";
@@ -242,7 +242,7 @@ export class HeadedTable<Column extends string> {
   #checkMissing(headings: readonly string[]): void {
     const missing = this.#columns.filter((column) => !this.#indexOf.has(column) && !this.#kind.exact?.includes(column));
     for (const [index, text] of headings.entries()) {
-      const meant = this.#used.has(index) ? undefined : nearestName(text, missing);
+      const meant = this.#used.has(index) ? undefined : nearestName(text, missing, mayBeSlip);
       if (meant !== undefined)
         failAt(this.header, index, `no column is called ${show(text)}; did you mean ${show(meant)}?`);
     }

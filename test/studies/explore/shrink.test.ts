@@ -38,7 +38,10 @@ describe("shrinking", () => {
     ];
     const tree = readLayers({ file: "large.yaml", text, read, overrides });
     const shrunk = await shrink(tree, { shows: async () => true, read, maxRuns: 200 });
-    expect(plainValue(shrunk.tree)).toMatchObject({ protocol: { preset: "cockroach-25.4" }, workload: [{ from: 1 }] });
+    const { protocol, workload } = Object(plainValue(shrunk.tree));
+    expect(protocol).toMatchObject({ preset: "cockroach-25.4" });
+    // Node 1 publishes by default.
+    expect(workload).toEqual([{ key: "a", size: "1 B" }]);
     expect(shrunk.needed).toEqual([]);
   });
 
