@@ -57,7 +57,11 @@ export function keyClassesOf(scenario: Scenario, hasStandInApp = false): KeyClas
     mayHaveUsers: application !== undefined || listed.size + replayed.size > 0 || !isCockroach(scenario.protocol),
     expectsUsers: hasOwnApp || (chosen === undefined && isNamed),
     isMeasured: chosen === undefined ? isUsers : (key) => patternOf(key, chosen) !== undefined,
-    selection: scenario.measure.keys?.includes("*") ? "all" : isNamed || hasOwnApp ? "some" : "users if any",
+    selection: scenario.measure.keys?.includes("*")
+      ? "all"
+      : isNamed || hasOwnApp || scenario.stop?.timeHousekeeping === false
+        ? "some"
+        : "users if any",
     kindOf(key) {
       const kind = listed.has(key) ? key : (patternOf(key, kinds) ?? patternByPrefix(key));
       // `measure.keys` may choose only a part of a kind.

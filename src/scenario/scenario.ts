@@ -28,7 +28,7 @@ export interface Scenario extends WithRemarks {
   /** The first part of `duration`, in which the cluster starts; absent without one. */
   readonly warmup?: Duration;
   /** Ends a run `settle` after membership is complete and the faults are over. */
-  readonly stop: { readonly when: "membership"; readonly settle: Duration } | null;
+  readonly stop: { readonly when: "membership"; readonly settle: Duration; readonly timeHousekeeping?: boolean } | null;
   /** A run is abandoned after so many events. Unlike a limit on time, this ends the same runs on every machine. */
   readonly maxEvents?: number;
   readonly cluster: Cluster;

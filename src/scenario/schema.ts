@@ -6,6 +6,7 @@ import { expectationFields, toleranceSchema } from "./expect/schema.ts";
 import { exploreSchema } from "./explore/schema.ts";
 import { faultSchema } from "./faults/schema.ts";
 import {
+  boolean,
   duration,
   enumOf,
   filePath,
@@ -84,6 +85,9 @@ export const scenarioSchema = mapping({
       "Ends the run early, once every live node knows every other and all faults are over.",
     ),
     settle: duration().prefault(defaults.settle).describe("How long the run continues after that."),
+    timeHousekeeping: boolean()
+      .exactOptional()
+      .describe("`false` saves a fifth of the time: the protocol's own updates are then not timed."),
   })
     .exactOptional()
     .describe("Ends a run before its duration is over."),

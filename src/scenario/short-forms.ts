@@ -8,7 +8,7 @@ interface ShortForm {
   /** The fields that get its value. If they lie within `short`, only a single value there is the short form. */
   readonly long: readonly string[];
   /** What the short form sets besides, next to the fields in `long`. */
-  readonly implies?: Readonly<Record<string, string>>;
+  readonly implies?: Readonly<Record<string, string | boolean>>;
 }
 
 /** `Shortened` in definition.ts has their types. */
@@ -17,7 +17,7 @@ export const shortForms: readonly ShortForm[] = [
   { short: "protocol", long: ["protocol.preset"] },
   { short: "network.latency", long: ["network.sites.latency"] },
   { short: "network.host", long: ["network.host.up", "network.host.down"] },
-  { short: "stop", long: ["stop.when"], implies: { settle: "0 s" } },
+  { short: "stop", long: ["stop.when"], implies: { settle: "0 s", timeHousekeeping: false } },
 ];
 
 /** The short forms that are keys of their own, with the one path that each stands for. */

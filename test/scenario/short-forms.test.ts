@@ -22,7 +22,7 @@ cluster: { nodes: 20 }
 protocol: { preset: memberlist-lan }
 network: { sites: { latency: 5 ms }, loss: 0 %, host: { up: 10 Mbit/s } }
 workload: [{ key: config, from: 1, size: 100 B }]
-stop: { when: membership, settle: 0 s }
+stop: { when: membership, settle: 0 s, timeHousekeeping: false }
 `;
 const source = (text: string, ...overrides: string[]) => ({ file: "x.yaml", text, read: () => "", overrides });
 
@@ -45,7 +45,7 @@ describe.each([
   ["protocol: 25.4", "protocol: { preset: cockroach-25.4 }"],
   ["network: { latency: 9 ms }", "network: { sites: { latency: 9 ms } }"],
   ["network: { host: 1 Gbps }", "network: { host: { up: 1 Gbit/s, down: 1 Gbit/s } }"],
-  ["stop: membership", "stop: { when: membership, settle: 0 s }"],
+  ["stop: membership", "stop: { when: membership, settle: 0 s, timeHousekeeping: false }"],
 ])("%s", (one, other) => {
   test.each([short, long])("overrides either form, in a file and with --set", (base) => {
     const below = base.replace(/stop: .*/, "stop: { when: membership, settle: 3 s }");

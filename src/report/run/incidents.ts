@@ -33,7 +33,10 @@ export function incidentsOf(report: Report): Row[] {
           },
     ),
     ...(runs.some(({ metrics }) => metrics["membership.falseSuspicions"]) ? suspicionRows(report) : []),
-    ...rateWarnings(report, "at the end").filter(([label]) => label !== "not steady"),
+    // A cold start ends at its busiest moment, so a backlog is no news.
+    ...(scenario.stop?.settle === 0 ? [] : rateWarnings(report, "at the end")).filter(
+      ([label]) => label !== "not steady",
+    ),
     ...faultRows(report),
     ...refusalRows(report),
     ...presentRows({ conflicts: formatConflicts(report), "real time": formatLag(first) }),

@@ -115,7 +115,14 @@ test("keys that are sent again and again get a footnote", () => {
 test("a run that stops with its start-up shows only that", () => {
   for (const seed of [1, 2, 3, 4, 5]) {
     const card = runScorecard(ask({ nodes: 60, seed, stop: "membership" }));
-    expect(shownRows(card).map(({ label }) => label)).toEqual(["delivered", "start-up", "cold-start bytes"]);
+    expect(shownRows(card).map(({ label }) => label)).toEqual(["membership known", "start-up", "cold-start bytes"]);
     expect([card.footnotes, card.sentences]).toEqual([[], []]);
   }
+});
+
+test("leaving housekeeping untimed changes neither the start-up nor its bytes", () => {
+  const [short, long] = ["membership", { when: "membership", settle: "0 s" }].map((stop) => ask({ stop }));
+  const start = ({ fingerprint, metrics }) => [fingerprint, metrics["membership.time"], metrics["coldStart.wire"]];
+  expect(start(short)).toEqual(start(long));
+  expect([short, long].map(({ metrics }) => metrics["dissemination.delivered"])).toEqual([null, 1]);
 });
