@@ -149,3 +149,10 @@ test("tune takes labels, as a command and as a function", async () => {
   expect((await gossipsim(folder, ["tune", "a.yaml", "--minimize", "start-up, delivered"])).err).toContain(message);
   await expect(tune(join(folder, "a.yaml"), { minimize: "delivered" })).rejects.toThrow(message);
 });
+
+test.for(["steady", "before", "update time (p75)"])(
+  "%j, which is part of a label, is told to be quoted whole",
+  (part) => {
+    expect(outcome({ expect: { [part]: { max: "1 s" } } })).toEqual([expect.stringContaining("in quotes")]);
+  },
+);

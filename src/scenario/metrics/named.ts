@@ -28,6 +28,9 @@ export function metricSuggestion(text: string, others: readonly string[] = [], o
   // A listed name may be nearer, but is of another share.
   const share = addedShareIn(text.replace(/^(?=t\d)/, "dissemination."));
   if (share !== undefined) return `; dissemination.t${share} has the statistics ${statistics.join(", ")}`;
+  // In braces or brackets, YAML ends a name at a comma.
+  if (plainLabels.some(([, label]) => label !== text && label.split(", ").includes(text)))
+    return "; if that is part of a row's label, write all of it, in quotes because of its comma";
   const suffix = /,.*| at start-up$/.exec(text)?.[0] ?? "";
   const labels = plainLabels.map(([, label]) => label + suffix).filter((label) => metricNameOf(label) !== label);
   const whole = labels.find((label) => label.replace(/ \(\w+\)/, "") === text.toLowerCase());
