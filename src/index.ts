@@ -46,7 +46,7 @@ export type {
 } from "./library/simulation-types.ts";
 export { terminalSummary } from "./library/terminal-summary.ts";
 export { type TuneOptions, tune } from "./library/tune.ts";
-export { isCensored, type MetricValues, type RunMetrics } from "./measure/metric-values.ts";
+export { isCensored, type MetricValues, type RunMetrics } from "./measure/metrics/metric-values.ts";
 export type { App, AppHost, FullApp, FullGossipNode, GossipNode } from "./node/app/interface.ts";
 export type * from "./node/app/policy-types.ts";
 export type { OptionSpec } from "./protocols/options.ts";

@@ -94,7 +94,7 @@ static double uniform() {
   return (state >> 11) * 0x1p-53;
 }
 
-// As in src/measure/fingerprint.ts.
+// As in src/measure/events/fingerprint.ts.
 static struct {
   uint32_t a = 0x811c9dc5, b = 0x9e3779b9;
   void word(uint32_t word) {

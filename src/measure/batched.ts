@@ -1,8 +1,8 @@
 import { assertDefined } from "../kernel/assert.ts";
 import type { Probe } from "../simulation/trace.ts";
 import type { TracedInfo } from "../simulation/traced.ts";
-import type { LifeEvents } from "./liveness.ts";
-import { NumberLog } from "./number-log.ts";
+import { NumberLog } from "./stats/number-log.ts";
+import type { LifeEvents } from "./world/liveness.ts";
 
 const batchSize = 8192;
 

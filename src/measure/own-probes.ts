@@ -2,15 +2,15 @@ import { hasMemberLists, isLibraryCluster } from "../scenario/cockroach/library-
 import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
-import type { AlarmKind } from "./alarms.ts";
-import type { Conditions } from "./conditions.ts";
-import { detectionProbe } from "./detection.ts";
-import { type DetectionTimes, detectionAccount, detectionTimes, type Waits } from "./detection-account.ts";
+import { protocolCountsProbe } from "./counts/protocol-counts.ts";
 import type { Measurements } from "./measurements.ts";
-import { everything, includingWarmUp, type Part, within } from "./part.ts";
-import { protocolCountsProbe } from "./protocol-counts.ts";
-import type { Summary } from "./statistics.ts";
-import { ViewsProbe } from "./views.ts";
+import type { AlarmKind } from "./members/alarms.ts";
+import { detectionProbe } from "./members/detection.ts";
+import { type DetectionTimes, detectionAccount, detectionTimes, type Waits } from "./members/detection-account.ts";
+import { ViewsProbe } from "./members/views.ts";
+import { everything, includingWarmUp, type Part, within } from "./metrics/part.ts";
+import type { Summary } from "./stats/statistics.ts";
+import type { Conditions } from "./world/conditions.ts";
 
 /** The probes that depend on how a protocol detects failures: by its connections, or by its views. */
 export interface OwnProbes {

@@ -2,7 +2,7 @@ import { sumBy } from "../kernel/sum.ts";
 import type { Duration } from "../kernel/time.ts";
 import { formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import type { Measurements } from "../measure/measurements.ts";
-import type { MetricValues } from "../measure/metric-values.ts";
+import type { MetricValues } from "../measure/metrics/metric-values.ts";
 import { countOf } from "./format.ts";
 import { percentDown } from "./run/tally.ts";
 

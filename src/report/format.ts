@@ -1,6 +1,6 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import { formatGaugeValue } from "../measure/gauges/gauge-words.ts";
-import type { Summary } from "../measure/statistics.ts";
+import type { Summary } from "../measure/stats/statistics.ts";
 import { metricByName, traitsOf } from "../scenario/metrics/catalog.ts";
 import { gaugeIn } from "../scenario/metrics/gauge-settings.ts";
 import type { Metric, MetricUnit, Statistic } from "../scenario/metrics/metric.ts";

@@ -1,4 +1,4 @@
-import { namedPatterns } from "../measure/measured-keys.ts";
+import { namedPatterns } from "../measure/updates/measured-keys.ts";
 import { shapeOf } from "../scenario/overlay/settings.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";

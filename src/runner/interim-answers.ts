@@ -1,5 +1,5 @@
 import type { Interim } from "../measure/measure.ts";
-import { isCensored, type RunMetrics } from "../measure/metric-values.ts";
+import { isCensored, type RunMetrics } from "../measure/metrics/metric-values.ts";
 import { formatMetric } from "../report/format.ts";
 import { visibleLine } from "../report/safe-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";

@@ -5,7 +5,7 @@ import {
   type ReplayJob,
   windowIsOver,
   windowProbe,
-} from "../measure/event-window.ts";
+} from "../measure/events/event-window.ts";
 import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { resumableRun } from "../simulation/run.ts";

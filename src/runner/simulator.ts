@@ -1,10 +1,10 @@
 import type { Duration } from "../kernel/time.ts";
-import type { ConvergenceCurves } from "../measure/convergence-curves.ts";
-import type { ReplayedWindow, ReplayJob } from "../measure/event-window.ts";
+import type { ReplayedWindow, ReplayJob } from "../measure/events/event-window.ts";
 import type { Interim } from "../measure/measure.ts";
 import type { ExpectedValue } from "../measure/measurements.ts";
-import type { MetricValues, RunMetrics } from "../measure/metric-values.ts";
-import type { Readings } from "../measure/readings.ts";
+import type { MetricValues, RunMetrics } from "../measure/metrics/metric-values.ts";
+import type { Readings } from "../measure/metrics/readings.ts";
+import type { ConvergenceCurves } from "../measure/updates/convergence-curves.ts";
 import type { Run } from "../report/run/report.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { GivenCode } from "./code/user-code.ts";

@@ -1,8 +1,8 @@
 import { blocking, type Resumable } from "../kernel/resumable.ts";
 import { UserError } from "../kernel/user-error.ts";
-import { coverageProbe } from "../measure/coverage.ts";
+import { coverageProbe } from "../measure/events/coverage.ts";
 import { measure } from "../measure/measure.ts";
-import { type MetricValues, runMetrics } from "../measure/metric-values.ts";
+import { type MetricValues, runMetrics } from "../measure/metrics/metric-values.ts";
 import { allVerdicts } from "../report/run/report.ts";
 import type { BoundVerdict } from "../report/run/verdicts.ts";
 import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";

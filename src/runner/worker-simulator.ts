@@ -1,7 +1,7 @@
 import { totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { Piscina } from "piscina";
-import type { ReplayedWindow } from "../measure/event-window.ts";
+import type { ReplayedWindow } from "../measure/events/event-window.ts";
 import type { NodePlace } from "../scenario/cluster/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { outOfMemory } from "./out-of-memory.ts";

@@ -1,5 +1,5 @@
 import type { Resumable } from "../kernel/resumable.ts";
-import type { ReplayJob } from "../measure/event-window.ts";
+import type { ReplayJob } from "../measure/events/event-window.ts";
 import type { ExplainJob } from "./explain.ts";
 import { prepareJob } from "./simulate-job.ts";
 import type { OnProgress, SimulationJob } from "./simulator.ts";

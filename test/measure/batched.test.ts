@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { batched } from "../../src/measure/batched.ts";
-import { PairTraffic } from "../../src/measure/pair-traffic.ts";
+import { PairTraffic } from "../../src/measure/bytes/pair-traffic.ts";
 import { info } from "../gossip/support.ts";
 
 const many = 20_000;

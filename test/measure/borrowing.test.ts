@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { openConnections } from "../../src/measure/open-connections.ts";
+import { openConnections } from "../../src/measure/members/open-connections.ts";
 import { fanOut, type Probe } from "../../src/simulation/trace.ts";
 import { measure, recorder, run } from "../running.ts";
 import { smallWorld } from "./support.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { summarize } from "../../src/measure/statistics.ts";
+import { summarize } from "../../src/measure/stats/statistics.ts";
 import { measure, run } from "../running.ts";
 import { measured, type Recorded, smallWorld } from "./support.ts";
 

@@ -1,6 +1,6 @@
 // Builds the events that tests feed to a probe, in place of a simulation.
-import { lifeEvents } from "../../src/measure/liveness.ts";
-import { StateTable } from "../../src/measure/state-table.ts";
+import { lifeEvents } from "../../src/measure/world/liveness.ts";
+import { StateTable } from "../../src/measure/world/state-table.ts";
 import { addressOf } from "../../src/simulation/address.ts";
 import type { OverlayEvent, TracedInfo, TracedMessage } from "../../src/simulation/traced.ts";
 import { scenarioOf } from "./support.ts";

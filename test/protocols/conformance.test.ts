@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { releaseNames, releases } from "../../src/gossip/releases/versions.ts";
 import { second } from "../../src/kernel/time.ts";
-import { runMetrics } from "../../src/measure/metric-values.ts";
+import { runMetrics } from "../../src/measure/metrics/metric-values.ts";
 import { driverOf } from "../../src/runner/drivers.ts";
 import { defaults } from "../../src/scenario/defaults.ts";
 import { metricByName } from "../../src/scenario/metrics/catalog.ts";

@@ -1,6 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { defineScenario, simulate } from "../../src/index.ts";
-import { type ConvergenceCurves, convergenceCurves, maxCurvePoints } from "../../src/measure/convergence-curves.ts";
+import {
+  type ConvergenceCurves,
+  convergenceCurves,
+  maxCurvePoints,
+} from "../../src/measure/updates/convergence-curves.ts";
 import { formatChange } from "../../src/report/check/headline.ts";
 import { convergencePictures } from "../../src/report/compare/chart-convergence.ts";
 import { compareRecords } from "../../src/report/compare/comparison.ts";

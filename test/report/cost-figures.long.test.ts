@@ -3,7 +3,7 @@ import { join } from "node:path";
 import Papa from "papaparse";
 import { describe, expect, test } from "vitest";
 import { mean, sum } from "../../src/kernel/sum.ts";
-import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
+import { withKindMetrics } from "../../src/measure/metrics/kind-metrics.ts";
 import { legendOf } from "../../src/report/charts/legend.ts";
 import type { Curve, Panel, Picture } from "../../src/report/charts/picture.ts";
 import { withSettings } from "../../src/report/charts/settings.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { fingerprint } from "../../src/measure/fingerprint.ts";
+import { fingerprint } from "../../src/measure/events/fingerprint.ts";
 import { firstDifference, type ReplayableRun } from "../../src/report/compare/first-difference.ts";
 import { replayWindow } from "../../src/runner/replay-window.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { defineScenario, simulate } from "../../src/index.ts";
-import { withKindMetrics } from "../../src/measure/kind-metrics.ts";
+import { withKindMetrics } from "../../src/measure/metrics/kind-metrics.ts";
 import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts";
 import { healthOf } from "../../src/report/check/health.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";

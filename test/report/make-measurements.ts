@@ -1,9 +1,9 @@
 import { backgrounds, releases } from "../../src/gossip/releases/versions.ts";
 import { millisecond, second } from "../../src/kernel/time.ts";
-import { noWireBytes } from "../../src/measure/bytes.ts";
-import type { DigestTrail } from "../../src/measure/digest-trail.ts";
+import { noWireBytes } from "../../src/measure/bytes/bytes.ts";
+import type { DigestTrail } from "../../src/measure/events/digest-trail.ts";
 import type { Measurements, MessageKind } from "../../src/measure/measurements.ts";
-import { type Summary, summarize } from "../../src/measure/statistics.ts";
+import { type Summary, summarize } from "../../src/measure/stats/statistics.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 
 /** A made-up run whose metrics are plausible and add up; no simulation behind it. */

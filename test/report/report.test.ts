@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { metricValues } from "../../src/measure/metric-values.ts";
+import { metricValues } from "../../src/measure/metrics/metric-values.ts";
 import { keyMetrics } from "../../src/report/run/key-metrics.ts";
 import { buildReport, serializeReport } from "../../src/report/run/report.ts";
 import { metricByName, metrics } from "../../src/scenario/metrics/catalog.ts";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
-import { fingerprint } from "../../src/measure/fingerprint.ts";
+import { fingerprint } from "../../src/measure/events/fingerprint.ts";
 import { buildReport, serializeReport } from "../../src/report/run/report.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";

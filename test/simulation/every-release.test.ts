@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { releaseNames } from "../../src/gossip/releases/versions.ts";
-import { fingerprint } from "../../src/measure/fingerprint.ts";
+import { fingerprint } from "../../src/measure/events/fingerprint.ts";
 import { run } from "../running.ts";
 import { scenario } from "./support.ts";
 

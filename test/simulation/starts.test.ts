@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { membershipShare } from "../../src/measure/metric-values.ts";
+import { membershipShare } from "../../src/measure/metrics/metric-values.ts";
 import { measured } from "../measure/support.ts";
 import { run } from "../running.ts";
 import { parse } from "../scenario/support.ts";

@@ -1,6 +1,6 @@
 // The exports that the library had at commit 2e5641a.
 
-import type { MetricValues } from "../../measure/metric-values.ts";
+import type { MetricValues } from "../../measure/metrics/metric-values.ts";
 import { formatMetric } from "../../report/format.ts";
 import { type MetricName, metrics } from "../../scenario/metrics/catalog.ts";
 import type { Metric, MetricUnit } from "../../scenario/metrics/metric.ts";

@@ -2,7 +2,7 @@
 
 import type { Release } from "../../gossip/releases/versions.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import type { MetricValues } from "../../measure/metric-values.ts";
+import type { MetricValues } from "../../measure/metrics/metric-values.ts";
 import type { BaselineFindings } from "../../report/check/baseline-comparison.ts";
 import type { Change, Comparison } from "../../report/compare/comparison.ts";
 import type { Report, ReportedRun } from "../../report/run/report.ts";

@@ -1,8 +1,8 @@
 import { formatDuration } from "../../kernel/units.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { kindOfTemplate, patternOfTemplate } from "../measured-keys.ts";
 import type { SpreadVersion } from "../spread/version.ts";
+import { kindOfTemplate, patternOfTemplate } from "../updates/measured-keys.ts";
 
 /** With more names than this at one place, that part of the keys is taken for an id. */
 const maxNames = 16;

@@ -1,6 +1,6 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import { NodeSums } from "../node-sums.ts";
-import type { Span } from "../phases.ts";
+import { NodeSums } from "../bytes/node-sums.ts";
+import type { Span } from "../bytes/phases.ts";
 
 /** What all ledgers of a run share. */
 export interface LedgerFrame {

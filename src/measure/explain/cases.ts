@@ -8,15 +8,15 @@ import type { Driver } from "../../simulation/driver.ts";
 import { isMemberState, Membership } from "../../simulation/membership.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedVersion } from "../../simulation/traced.ts";
-import { conditionsOf } from "../conditions.ts";
-import { livesIn } from "../convergence.ts";
-import { detectionProbe } from "../detection.ts";
 import { measure } from "../measure.ts";
 import type { Measurements } from "../measurements.ts";
-import { isCensored, runMetrics } from "../metric-values.ts";
-import { everything, measuredPart } from "../part.ts";
+import { livesIn } from "../members/convergence.ts";
+import { detectionProbe } from "../members/detection.ts";
+import { ViewsProbe } from "../members/views.ts";
+import { isCensored, runMetrics } from "../metrics/metric-values.ts";
+import { everything, measuredPart } from "../metrics/part.ts";
 import { DisseminationProbe } from "../spread/dissemination.ts";
-import { ViewsProbe } from "../views.ts";
+import { conditionsOf } from "../world/conditions.ts";
 import type { Case } from "./case.ts";
 
 /** The case that gave a metric its value. */

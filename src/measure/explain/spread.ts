@@ -4,9 +4,9 @@ import { Topology } from "../../network/fabric/topology.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { MessageWaypoint, Probe } from "../../simulation/trace.ts";
 import type { TracedInfo, TracedMessage, TracedStreamEnd, TracedVersion } from "../../simulation/traced.ts";
-import { boundProbe } from "../bound.ts";
-import { faultWords } from "../fault-words.ts";
-import { followLiveness } from "../liveness.ts";
+import { faultWords } from "../faults/fault-words.ts";
+import { boundProbe } from "../updates/bound.ts";
+import { followLiveness } from "../world/liveness.ts";
 import { type Delays, delaysOf } from "./delays.ts";
 
 /** How one version of a key reached the nodes of a cluster. Plain data. */

@@ -3,7 +3,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { defaultGauge } from "../../scenario/metrics/gauge-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
-import { followLiveness } from "../liveness.ts";
+import { followLiveness } from "../world/liveness.ts";
 import { Gauge, type GaugeMeasurement } from "./gauge.ts";
 
 /** Each gauge gets a chart. A run with more has probably put a node id or a key in their names. */

@@ -2,11 +2,11 @@
 
 import { second, type Time } from "../../kernel/time.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { Conditions } from "../conditions.ts";
+import { faultsUntilEnd, type RunPhases, type Span, settledAt } from "../bytes/phases.ts";
 import type { FaultMeasurement } from "../measurements.ts";
-import { faultsUntilEnd, type RunPhases, type Span, settledAt } from "../phases.ts";
 import { isComplete, type SpreadVersion } from "../spread/version.ts";
-import type { Observation } from "../statistics.ts";
+import type { Observation } from "../stats/statistics.ts";
+import type { Conditions } from "../world/conditions.ts";
 import type { AroundFaults } from "./fault-impact.ts";
 
 interface FinishedRun {

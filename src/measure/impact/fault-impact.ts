@@ -1,5 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
-import type { Observation } from "../statistics.ts";
+import type { Observation } from "../stats/statistics.ts";
 
 /** What a fault did to the cluster. */
 export interface FaultImpact {

@@ -1,9 +1,9 @@
 import type { Duration, Time } from "../../kernel/time.ts";
-import { NumberLog } from "../number-log.ts";
-import type { Span } from "../phases.ts";
-import { fisherTail, type Proportion } from "../significance.ts";
-import type { CompletedSpread, LackingVersion } from "../spread-watch.ts";
-import { rankOf } from "../statistics.ts";
+import type { Span } from "../bytes/phases.ts";
+import type { CompletedSpread, LackingVersion } from "../faults/spread-watch.ts";
+import { NumberLog } from "../stats/number-log.ts";
+import { fisherTail, type Proportion } from "../stats/significance.ts";
+import { rankOf } from "../stats/statistics.ts";
 import type { ActiveFault } from "./active-fault.ts";
 import { type FaultImpact, timeTolerance } from "./fault-impact.ts";
 

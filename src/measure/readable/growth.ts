@@ -1,6 +1,6 @@
 import { meanBy, sum, sumBy } from "../../kernel/sum.ts";
 import { type Duration, minute, type Time } from "../../kernel/time.ts";
-import { median } from "../statistics.ts";
+import { median } from "../stats/statistics.ts";
 
 /** The writes of one key, wherever they were made. Deliveries play no part, so catching up never looks like growth. */
 export class KeyHistory {

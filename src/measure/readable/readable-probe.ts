@@ -4,11 +4,11 @@ import { libraryNodesOf } from "../../scenario/cockroach/library-nodes.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { TracedInfo, TracedWrite } from "../../simulation/traced.ts";
-import { ByKey } from "../by-key.ts";
-import { clocksProbe } from "../clocks.ts";
-import { LivenessProbe } from "../liveness.ts";
-import { type KeyClasses, kindOfTemplate } from "../measured-keys.ts";
-import { everything, type Part } from "../part.ts";
+import { everything, type Part } from "../metrics/part.ts";
+import { ByKey } from "../updates/by-key.ts";
+import { type KeyClasses, kindOfTemplate } from "../updates/measured-keys.ts";
+import { clocksProbe } from "../world/clocks.ts";
+import { LivenessProbe } from "../world/liveness.ts";
 import { growthByKind, KeyHistory } from "./growth.ts";
 
 /** What live nodes can read of one kind of the user's keys: values that have neither expired nor been deleted. */

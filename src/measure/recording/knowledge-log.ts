@@ -1,7 +1,7 @@
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { TracedInfo } from "../../simulation/traced.ts";
-import { LivenessProbe } from "../liveness.ts";
-import { NumberLog } from "../number-log.ts";
+import { NumberLog } from "../stats/number-log.ts";
+import { LivenessProbe } from "../world/liveness.ts";
 
 /**
  * How many live nodes each live node knows: of how many it holds the unexpired `node:` info. When there are more than

@@ -2,8 +2,8 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import { addressOf } from "../../simulation/address.ts";
 import type { OverlayEvent } from "../../simulation/traced.ts";
-import { NumberLog } from "../number-log.ts";
-import type { End, OverlayEdge, ReleaseReason } from "../open-connections.ts";
+import type { End, OverlayEdge, ReleaseReason } from "../members/open-connections.ts";
+import { NumberLog } from "../stats/number-log.ts";
 import { linkCauses, linkEnds } from "./recording.ts";
 
 type LinkEnd = (typeof linkEnds)[number];

@@ -1,8 +1,8 @@
 import { type Duration, microsecond, millisecond, type Time } from "../../kernel/time.ts";
 import type { ProcessorLoad } from "../../simulation/processor.ts";
 import type { TracedMessage } from "../../simulation/traced.ts";
-import { NumberLog } from "../number-log.ts";
-import { PairTraffic } from "../pair-traffic.ts";
+import { PairTraffic } from "../bytes/pair-traffic.ts";
+import { NumberLog } from "../stats/number-log.ts";
 
 /** More rows than this are too many for a page: then pairs of nodes are summed up over frames twice as wide. */
 const maxLoads = 80_000;

@@ -1,7 +1,7 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { AccountDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { ClockTime } from "../../simulation/traced.ts";
-import { Sample } from "../sample.ts";
+import { Sample } from "../stats/sample.ts";
 import type { Audience } from "./audience.ts";
 import type { Closing } from "./deliveries.ts";
 import { hasVersion, heldIndex } from "./sequence.ts";

@@ -2,12 +2,12 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { sum, sumBy } from "../../kernel/sum.ts";
 import type { Time } from "../../kernel/time.ts";
 import { isUsualShare } from "../../scenario/metrics/timed-shares.ts";
-import { type DeliveryAccount, undecidedOf } from "../account.ts";
-import { Histogram } from "../histogram.ts";
-import { groupOf } from "../key-group.ts";
 import type { BoundMeasurement, DisseminationMeasurement, WorkloadMeasurement } from "../measurements.ts";
-import { Sample, type SampleCounts } from "../sample.ts";
-import { ratioOf } from "../statistics.ts";
+import { Histogram } from "../stats/histogram.ts";
+import { Sample, type SampleCounts } from "../stats/sample.ts";
+import { ratioOf } from "../stats/statistics.ts";
+import { type DeliveryAccount, undecidedOf } from "../updates/account.ts";
+import { groupOf } from "../updates/key-group.ts";
 import { SlowestUpdates } from "./slowest-updates.ts";
 import {
   firstBlocked,

@@ -1,7 +1,7 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { ClockTime } from "../../simulation/traced.ts";
-import type { MissReason } from "../account.ts";
-import type { Sample } from "../sample.ts";
+import type { Sample } from "../stats/sample.ts";
+import type { MissReason } from "../updates/account.ts";
 
 /** The percentages of the nodes to which versions are timed, ascending up to 100. */
 export type Thresholds = readonly number[];

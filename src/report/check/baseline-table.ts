@@ -1,4 +1,4 @@
-import { isCensored } from "../../measure/metric-values.ts";
+import { isCensored } from "../../measure/metrics/metric-values.ts";
 import { newerFormat } from "../migrations/formats.ts";
 import type { Recorded, RecordedRun } from "../run/record.ts";
 import { columns } from "../text-layout.ts";

@@ -1,4 +1,4 @@
-import { isCensored, type MetricValues, metricNamesIn } from "../../measure/metric-values.ts";
+import { isCensored, type MetricValues, metricNamesIn } from "../../measure/metrics/metric-values.ts";
 import { formatMetric } from "../format.ts";
 import { metricNamed, type RecordedRun } from "../run/record.ts";
 import { padCells } from "../text-table.ts";

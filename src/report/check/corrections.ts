@@ -1,5 +1,5 @@
 import { second } from "../../kernel/time.ts";
-import { namedPatterns } from "../../measure/measured-keys.ts";
+import { namedPatterns } from "../../measure/updates/measured-keys.ts";
 import { fastRate } from "../../network/fabric/host-queue.ts";
 import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
 import { isWideTree, outlivesDescriptors } from "../../scenario/cockroach/descriptor-traffic.ts";

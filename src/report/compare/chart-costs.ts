@@ -1,6 +1,6 @@
 import { mean } from "../../kernel/sum.ts";
-import { kindsWith } from "../../measure/kind-metrics.ts";
-import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
+import { kindsWith } from "../../measure/metrics/kind-metrics.ts";
+import { isCensored, type RunMetrics } from "../../measure/metrics/metric-values.ts";
 import { kindIn } from "../../scenario/metrics/by-key.ts";
 import { namesAxis, tickLines } from "../charts/axis.ts";
 import { partNames } from "../charts/figures.ts";

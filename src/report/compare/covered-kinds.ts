@@ -1,6 +1,6 @@
 import { meanBy, sumBy } from "../../kernel/sum.ts";
-import { patternsOf } from "../../measure/kind-metrics.ts";
-import type { RunMetrics } from "../../measure/metric-values.ts";
+import { patternsOf } from "../../measure/metrics/kind-metrics.ts";
+import type { RunMetrics } from "../../measure/metrics/metric-values.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 
 const counts = ["workload.updates", "warmup.updates", "readable.keys", "readable.pending", "readable.growth"];

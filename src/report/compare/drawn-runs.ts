@@ -1,10 +1,10 @@
+import type { MetricValues } from "../../measure/metrics/metric-values.ts";
 import {
   type ConvergenceCurves,
   type CurvePoint,
   convergenceCurves,
   fineCurvePoints,
-} from "../../measure/convergence-curves.ts";
-import type { MetricValues } from "../../measure/metric-values.ts";
+} from "../../measure/updates/convergence-curves.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Report } from "../run/report.ts";
 

@@ -2,10 +2,10 @@
 
 import { mean, meanBy, sampleVariance, sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
-import { kindsWith } from "../../measure/kind-metrics.ts";
-import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
-import { pairBySeed } from "../../measure/pair-by-seed.ts";
-import { studentTails } from "../../measure/significance.ts";
+import { kindsWith } from "../../measure/metrics/kind-metrics.ts";
+import { isCensored, type RunMetrics } from "../../measure/metrics/metric-values.ts";
+import { pairBySeed } from "../../measure/stats/pair-by-seed.ts";
+import { studentTails } from "../../measure/stats/significance.ts";
 import { kindIn, ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
 import { formatShare } from "../delivery.ts";

@@ -1,6 +1,6 @@
 import type { Time } from "../../kernel/time.ts";
-import { type DigestTrail, type Divergence, divergenceOf } from "../../measure/digest-trail.ts";
-import type { EventWindow, ReplayedWindow } from "../../measure/event-window.ts";
+import { type DigestTrail, type Divergence, divergenceOf } from "../../measure/events/digest-trail.ts";
+import type { EventWindow, ReplayedWindow } from "../../measure/events/event-window.ts";
 
 /** The first event in which two runs differ. */
 export interface FirstDifference {

@@ -1,5 +1,5 @@
 import { mean } from "../../kernel/sum.ts";
-import type { RunMetrics } from "../../measure/metric-values.ts";
+import type { RunMetrics } from "../../measure/metrics/metric-values.ts";
 import type { Metric } from "../../scenario/metrics/metric.ts";
 import { formatShare } from "../delivery.ts";
 import { absentMetric, describeMetric, isMilestone } from "../format.ts";

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { whyUntimed } from "../../measure/expectation-notes.ts";
-import { isCensored } from "../../measure/metric-values.ts";
+import { whyUntimed } from "../../measure/metrics/expectation-notes.ts";
+import { isCensored } from "../../measure/metrics/metric-values.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";

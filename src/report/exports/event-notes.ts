@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Time } from "../../kernel/time.ts";
-import { faultWords } from "../../measure/fault-words.ts";
+import { faultWords } from "../../measure/faults/fault-words.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedInfo, TracedMessage } from "../../simulation/traced.ts";
 import { eventFields, eventFieldTypes } from "./event-fields.ts";

@@ -1,6 +1,6 @@
 import type { Time } from "../../kernel/time.ts";
-import { followLiveness } from "../../measure/liveness.ts";
-import { openConnections } from "../../measure/open-connections.ts";
+import { openConnections } from "../../measure/members/open-connections.ts";
+import { followLiveness } from "../../measure/world/liveness.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { ContentOptions, Exporter } from "./export.ts";
 

@@ -1,6 +1,6 @@
 import protobuf from "protobufjs/minimal.js";
 import type { Time } from "../../kernel/time.ts";
-import { faultWords } from "../../measure/fault-words.ts";
+import { faultWords } from "../../measure/faults/fault-words.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { TracedMessage } from "../../simulation/traced.ts";

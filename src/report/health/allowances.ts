@@ -1,6 +1,6 @@
 // What a scenario's `expect` says that its cluster may leave undone.
 
-import type { MetricValues } from "../../measure/metric-values.ts";
+import type { MetricValues } from "../../measure/metrics/metric-values.ts";
 import type { Expectation } from "../../scenario/expect/settings.ts";
 import { measureWindow } from "../../scenario/measure-window.ts";
 import { kindIn } from "../../scenario/metrics/by-key.ts";

@@ -1,7 +1,7 @@
 import { mean, sum } from "../../kernel/sum.ts";
 import { second } from "../../kernel/time.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import { median } from "../../measure/statistics.ts";
+import { median } from "../../measure/stats/statistics.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { formatOn } from "../charts/axis.ts";
 import type { ChartAxis, Point } from "../charts/picture.ts";

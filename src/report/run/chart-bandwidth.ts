@@ -1,7 +1,7 @@
 import { sum } from "../../kernel/sum.ts";
-import { withKindMetrics } from "../../measure/kind-metrics.ts";
 import type { BytesMeasurement } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
+import { withKindMetrics } from "../../measure/metrics/kind-metrics.ts";
 import { timeBands } from "../charts/bands.ts";
 import type { Curve, Panel, Picture, Point } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";

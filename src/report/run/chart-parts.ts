@@ -1,8 +1,8 @@
 import { mean } from "../../kernel/sum.ts";
 import { formatDuration } from "../../kernel/units.ts";
-import type { CurvePoint } from "../../measure/convergence-curves.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import { median, quantile } from "../../measure/statistics.ts";
+import { median, quantile } from "../../measure/stats/statistics.ts";
+import type { CurvePoint } from "../../measure/updates/convergence-curves.ts";
 import type { Curve, Look, Mark, Point } from "../charts/picture.ts";
 import { colours } from "../charts/style.ts";
 import { endApart, overSeeds } from "../compare/curve-panels.ts";

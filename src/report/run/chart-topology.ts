@@ -1,5 +1,5 @@
 import { formatCount, formatDuration } from "../../kernel/units.ts";
-import { maxTopologyNodes } from "../../measure/topology.ts";
+import { maxTopologyNodes } from "../../measure/members/topology.ts";
 import type { Graph, Picture } from "../charts/picture.ts";
 import { visibleLine } from "../safe-text.ts";
 import type { Report } from "./report.ts";

@@ -1,4 +1,4 @@
-import { timedUpdates } from "../../measure/metric-values.ts";
+import { timedUpdates } from "../../measure/metrics/metric-values.ts";
 import { SlowestUpdates } from "../../measure/spread/slowest-updates.ts";
 import { isWide } from "../charts/axis.ts";
 import { timeBands } from "../charts/bands.ts";

@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration } from "../../kernel/units.ts";
-import { formatEffect, namesOf } from "../../measure/fault-words.ts";
+import { formatEffect, namesOf } from "../../measure/faults/fault-words.ts";
 import type { FaultMeasurement } from "../../measure/measurements.ts";
 import { faultSeries } from "../../scenario/faults/series.ts";
 import { formatSeries } from "./format-fault.ts";

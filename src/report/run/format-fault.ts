@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent, formatPpm, formatRate } from "../../kernel/units.ts";
-import type { Names } from "../../measure/fault-words.ts";
+import type { Names } from "../../measure/faults/fault-words.ts";
 import type { Affected, Fault, LinkReach } from "../../scenario/faults/settings.ts";
 import { countOf } from "../format.ts";
 import { formatQuantity } from "../format-quantity.ts";

@@ -1,5 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { whyUntimed } from "../../measure/expectation-notes.ts";
+import { whyUntimed } from "../../measure/metrics/expectation-notes.ts";
 import { allowanceAdvice } from "../health/defect.ts";
 import { closingRows } from "./causes.ts";
 import { formatUnpublished } from "./key-kinds.ts";

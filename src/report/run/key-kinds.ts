@@ -1,5 +1,5 @@
-import { unpublishedPatterns } from "../../measure/measured-keys.ts";
 import type { Measurements } from "../../measure/measurements.ts";
+import { unpublishedPatterns } from "../../measure/updates/measured-keys.ts";
 import { formatPatterns } from "../subject.ts";
 import type { Report } from "./report.ts";
 

@@ -2,7 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { Measurements } from "../../measure/measurements.ts";
 import { isCockroachRun } from "../../measure/measurements.ts";
-import { membershipShare } from "../../measure/metric-values.ts";
+import { membershipShare } from "../../measure/metrics/metric-values.ts";
 import { countOf } from "../format.ts";
 
 /** Membership, when it was complete and lost, in words. */

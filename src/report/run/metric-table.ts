@@ -1,4 +1,4 @@
-import { minSeedsForInterval } from "../../measure/statistics.ts";
+import { minSeedsForInterval } from "../../measure/stats/statistics.ts";
 import type { Metric } from "../../scenario/metrics/metric.ts";
 import { labelOf } from "../../scenario/metrics/wording.ts";
 import { absentMetric, describeMetric, formatMetric } from "../format.ts";

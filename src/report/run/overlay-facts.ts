@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { formatCount } from "../../kernel/units.ts";
-import { type DiameterBounds, diameterOf, exactUpTo } from "../../measure/diameter.ts";
-import { worstCrash } from "../../measure/worst-crash.ts";
+import { worstCrash } from "../../measure/faults/worst-crash.ts";
+import { type DiameterBounds, diameterOf, exactUpTo } from "../../measure/members/diameter.ts";
 import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import { formatShape } from "../../scenario/overlay/overlay-words.ts";
 import { shippedWith } from "../../scenario/protocol/registry.ts";

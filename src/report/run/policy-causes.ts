@@ -1,6 +1,6 @@
 import { second } from "../../kernel/time.ts";
 import type { Measurements } from "../../measure/measurements.ts";
-import type { Occurrences } from "../../measure/policy-conduct.ts";
+import type { Occurrences } from "../../measure/members/policy-conduct.ts";
 import { show } from "../../scenario/written.ts";
 import { countOf } from "../format.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import type { Time } from "../../kernel/time.ts";
-import { type Summary, summarize } from "../../measure/statistics.ts";
+import { type Summary, summarize } from "../../measure/stats/statistics.ts";
 import { type NodeSite, nodeSitesOf } from "../../scenario/cluster/node-words.ts";
 import type { Cluster } from "../../scenario/cluster/settings.ts";
 import type { ProtocolSettings } from "../../scenario/cockroach/settings.ts";

@@ -1,6 +1,6 @@
 import type { Duration } from "../../kernel/time.ts";
 import { formatBytes, formatDuration, formatPercent, formatRate } from "../../kernel/units.ts";
-import { namesOf } from "../../measure/fault-words.ts";
+import { namesOf } from "../../measure/faults/fault-words.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Join } from "../../scenario/cluster/settings.ts";
 import { faultSeries } from "../../scenario/faults/series.ts";

@@ -1,7 +1,7 @@
 import { formatCount, formatDuration } from "../../kernel/units.ts";
+import { linkPairs, pathOf, type TopologyMeasurement } from "../../measure/members/topology.ts";
 import { siteLayout } from "../../measure/recording/site-layout.ts";
 import type { SampleUpdate } from "../../measure/spread/sample-update.ts";
-import { linkPairs, pathOf, type TopologyMeasurement } from "../../measure/topology.ts";
 import { graphLayout, type UnplacedGraph } from "../charts/graph-layout.ts";
 import type { DrawnNode, Graph, GraphLink } from "../charts/picture.ts";
 import { countOf } from "../format.ts";

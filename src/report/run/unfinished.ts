@@ -1,9 +1,9 @@
 import { sumBy } from "../../kernel/sum.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
-import { type Account, formatUndecided } from "../../measure/account.ts";
-import type { Queueing } from "../../measure/queueing.ts";
-import { maxBusyShare, type Saturation } from "../../measure/saturation.ts";
-import { formatUnsteady } from "../../measure/steady.ts";
+import { formatUnsteady } from "../../measure/bytes/steady.ts";
+import { type Account, formatUndecided } from "../../measure/updates/account.ts";
+import type { Queueing } from "../../measure/world/queueing.ts";
+import { maxBusyShare, type Saturation } from "../../measure/world/saturation.ts";
 import { countOf } from "../format.ts";
 import type { Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";

@@ -2,7 +2,7 @@ import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { meanBy } from "../../kernel/sum.ts";
 import { exactDuration, exactPercent, formatDuration, formatMonthly, formatPercent } from "../../kernel/units.ts";
 import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
-import { type Observation, observedQuantile, quantile } from "../../measure/statistics.ts";
+import { type Observation, observedQuantile, quantile } from "../../measure/stats/statistics.ts";
 import { formatIds } from "../../scenario/cluster/node-words.ts";
 import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
 import { metricByName, traitsOf } from "../../scenario/metrics/catalog.ts";

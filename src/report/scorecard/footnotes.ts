@@ -1,7 +1,7 @@
 // What the marks and the gaps in the short table mean.
 
 import { second } from "../../kernel/time.ts";
-import type { RunMetrics } from "../../measure/metric-values.ts";
+import type { RunMetrics } from "../../measure/metrics/metric-values.ts";
 import { traitsOf } from "../../scenario/metrics/catalog.ts";
 import { formatAssumed } from "../cross-site.ts";
 import { metricNamed } from "../run/record.ts";

@@ -2,8 +2,8 @@
 // baselines and reports need `isMedianJump`.
 
 import { mean, meanBy } from "../../kernel/sum.ts";
-import { isCensored, type RunMetrics } from "../../measure/metric-values.ts";
-import { marginOfError } from "../../measure/statistics.ts";
+import { isCensored, type RunMetrics } from "../../measure/metrics/metric-values.ts";
+import { marginOfError } from "../../measure/stats/statistics.ts";
 import { kindIn, ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../scenario/metrics/catalog.ts";
 

@@ -1,8 +1,8 @@
 import { meanBy } from "../../kernel/sum.ts";
 import { formatCount } from "../../kernel/units.ts";
-import type { RunMetrics } from "../../measure/metric-values.ts";
-import { pairBySeed } from "../../measure/pair-by-seed.ts";
-import { isSignificant, usualThreshold } from "../../measure/significance.ts";
+import type { RunMetrics } from "../../measure/metrics/metric-values.ts";
+import { pairBySeed } from "../../measure/stats/pair-by-seed.ts";
+import { isSignificant, usualThreshold } from "../../measure/stats/significance.ts";
 import { type DeliveryGap, gapLabel, meanOfMetric } from "../compare/delivery-gap.ts";
 
 /** One side's values in a row. Empty if the side has no ratio there. */

@@ -1,7 +1,7 @@
 // Which figures of traffic describe a set of runs without depending on the length of their window.
 
 import { meanBy } from "../../kernel/sum.ts";
-import type { RunMetrics } from "../../measure/metric-values.ts";
+import type { RunMetrics } from "../../measure/metrics/metric-values.ts";
 
 export const updateCostMetric = "bytes.wirePerUpdate";
 export const backgroundMetric = "bytes.backgroundWireRate";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import type { ReplayedWindow, ReplayJob } from "../../measure/event-window.ts";
-import { coversExpectations, expectedValues } from "../../measure/readings.ts";
+import type { ReplayedWindow, ReplayJob } from "../../measure/events/event-window.ts";
+import { coversExpectations, expectedValues } from "../../measure/metrics/readings.ts";
 import { fileProblem } from "../../node/files/file-error.ts";
 import { countOf } from "../../report/format.ts";
 import { visibleText } from "../../report/safe-text.ts";

@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { SystemError, UserError } from "../../kernel/user-error.ts";
-import type { EventMarks } from "../../measure/event-marks.ts";
+import type { EventMarks } from "../../measure/events/event-marks.ts";
 import { readTextFile } from "../../node/files/read-file.ts";
 import { newerFormat } from "../../report/migrations/formats.ts";
 

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { maxCurvePoints } from "../../measure/convergence-curves.ts";
+import { maxCurvePoints } from "../../measure/updates/convergence-curves.ts";
 
 const curve = z
   .array(z.tuple([z.number().min(0), z.number().min(0)]).readonly())

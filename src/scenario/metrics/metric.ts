@@ -48,7 +48,7 @@ export type Family =
   | "gauge"
   | "protocol";
 
-/** What measures a metric over a part of a run; see `instruments` in src/measure/expectations.ts. */
+/** What measures a metric over a part of a run; see `instruments` in src/measure/metrics/expectations.ts. */
 export type InstrumentName =
   | "spread"
   | "infos"

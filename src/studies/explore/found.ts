@@ -1,5 +1,5 @@
 import type { Duration } from "../../kernel/time.ts";
-import { isCensored } from "../../measure/metric-values.ts";
+import { isCensored } from "../../measure/metrics/metric-values.ts";
 import { formatShortfall } from "../../report/delivery.ts";
 import type { Failure, Trial } from "../../runner/trial.ts";
 import type { FaultPlan } from "./fault-plan.ts";

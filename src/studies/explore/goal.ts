@@ -1,6 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { exactDuration, exactPercent, exactSize } from "../../kernel/units.ts";
-import { isCensored } from "../../measure/metric-values.ts";
+import { isCensored } from "../../measure/metrics/metric-values.ts";
 import type { Trial } from "../../runner/trial.ts";
 import { metricByName, traitsOf } from "../../scenario/metrics/catalog.ts";
 import type { Metric } from "../../scenario/metrics/metric.ts";

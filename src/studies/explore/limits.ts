@@ -2,7 +2,7 @@
 
 import type { Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
-import type { MetricValues } from "../../measure/metric-values.ts";
+import type { MetricValues } from "../../measure/metrics/metric-values.ts";
 import { expectedMetric } from "../../scenario/expect/schema.ts";
 import { ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { isOf } from "../../scenario/metrics/catalog.ts";

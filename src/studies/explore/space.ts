@@ -2,7 +2,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { exactDuration } from "../../kernel/units.ts";
-import type { MetricValues } from "../../measure/metric-values.ts";
+import type { MetricValues } from "../../measure/metrics/metric-values.ts";
 import type { GivenCode } from "../../runner/code/user-code.ts";
 import type { ExploredField } from "../../scenario/explore/exploration.ts";
 import { inventedKinds } from "../../scenario/explore/schema.ts";

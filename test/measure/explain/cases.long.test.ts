@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { spreadProbe } from "../../../src/measure/explain/spread.ts";
-import { metricValues } from "../../../src/measure/metric-values.ts";
+import { metricValues } from "../../../src/measure/metrics/metric-values.ts";
 import { metrics } from "../../../src/scenario/metrics/catalog.ts";
 import { explainable, isExplainable } from "../../../src/scenario/metrics/explainable.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";

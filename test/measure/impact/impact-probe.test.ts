@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { FaultLog } from "../../../src/measure/impact/active-fault.ts";
 import { impactProbes } from "../../../src/measure/impact/impact-probe.ts";
-import { everything } from "../../../src/measure/part.ts";
+import { everything } from "../../../src/measure/metrics/part.ts";
 import { fanOut } from "../../../src/simulation/trace.ts";
 import { clusterOf, crash, partition, start } from "../rig.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import type { CompletedSpread, LackingVersion } from "../../../src/measure/faults/spread-watch.ts";
 import { SpreadLog } from "../../../src/measure/impact/spread-log.ts";
-import type { CompletedSpread, LackingVersion } from "../../../src/measure/spread-watch.ts";
 
 /** `blocked` and `expired`: the fault lay on its way; `elsewhere`: another fault did; `lost`: none did. */
 type Outcome = number | "lost" | "blocked" | "expired" | "elsewhere";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { activeFaultOf } from "../../../src/measure/impact/active-fault.ts";
 import { ViewWatch } from "../../../src/measure/impact/view-watch.ts";
-import { ViewsProbe } from "../../../src/measure/views.ts";
+import { ViewsProbe } from "../../../src/measure/members/views.ts";
 import { fanOut } from "../../../src/simulation/trace.ts";
 import { clusterOf, crash, partition, startAcquainted } from "../rig.ts";
 

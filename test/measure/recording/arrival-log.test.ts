@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { groupOf } from "../../../src/measure/key-group.ts";
 import { ArrivalLog } from "../../../src/measure/recording/arrival-log.ts";
+import { groupOf } from "../../../src/measure/updates/key-group.ts";
 import { plain, relayed, us, version } from "../rig.ts";
 
 const logOf = (capacity: number, more = {}) =>

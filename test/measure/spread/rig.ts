@@ -1,7 +1,7 @@
 import { expect } from "vitest";
-import { groupOf } from "../../../src/measure/key-group.ts";
-import { everything } from "../../../src/measure/part.ts";
+import { everything } from "../../../src/measure/metrics/part.ts";
 import { DisseminationProbe } from "../../../src/measure/spread/dissemination.ts";
+import { groupOf } from "../../../src/measure/updates/key-group.ts";
 import { usualShares } from "../../../src/scenario/metrics/entries.ts";
 import { ids, relayed, start, version } from "../rig.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { topologyOf } from "../../../src/measure/members/topology.ts";
 import { UpdateSampler } from "../../../src/measure/spread/sample-update.ts";
-import { topologyOf } from "../../../src/measure/topology.ts";
 import { clusterOf, crash } from "../rig.ts";
 
 test.for([

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { summarize } from "../../../src/measure/statistics.ts";
+import { summarize } from "../../../src/measure/stats/statistics.ts";
 import { ids } from "../rig.ts";
 
 import { tracking } from "./rig.ts";

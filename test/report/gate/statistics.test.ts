@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { isClearMajority } from "../../../src/measure/significance.ts";
-import { marginOfError } from "../../../src/measure/statistics.ts";
+import { isClearMajority } from "../../../src/measure/stats/significance.ts";
+import { marginOfError } from "../../../src/measure/stats/statistics.ts";
 import { mayBeNoise } from "../../../src/report/check/threshold/gate.ts";
 import { judgeFurther, judgeMetric } from "../../../src/report/check/threshold/judge.ts";
 import { marginOfMean } from "../../../src/report/check/threshold/noise.ts";

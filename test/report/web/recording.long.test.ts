@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { second } from "../../../src/kernel/time.ts";
-import { keyClassesOf } from "../../../src/measure/measured-keys.ts";
 import { ArrivalLog } from "../../../src/measure/recording/arrival-log.ts";
 import { packColumns, unpackColumns } from "../../../src/measure/recording/columns.ts";
+import { keyClassesOf } from "../../../src/measure/updates/measured-keys.ts";
 import { firstDifferenceTime } from "../../../src/report/web/first-difference.ts";
 import { linksAt } from "../../../src/report/web/link-phases.ts";
 import fc from "../../property.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { studentT975 } from "../../../src/measure/statistics.ts";
+import { studentT975 } from "../../../src/measure/stats/statistics.ts";
 import { levelDifferences } from "../../../src/studies/sweep/report/differences.ts";
 import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
 import fc, { cases } from "../../property.ts";

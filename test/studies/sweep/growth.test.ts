@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { formatBytes } from "../../../src/kernel/units.ts";
-import { studentT975 } from "../../../src/measure/statistics.ts";
+import { studentT975 } from "../../../src/measure/stats/statistics.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { growths } from "../../../src/studies/sweep/report/growth.ts";
 import { fitPowerLaw } from "../../../src/studies/sweep/report/power-law.ts";

@@ -2,7 +2,7 @@ import { ClusterObserver } from "../../../cockroach/import/observer.ts";
 import type { Info } from "../../../gossip/info.ts";
 import { nanosecondsSince1970 } from "../../../gossip/stamp.ts";
 import { formatCount, formatDuration } from "../../../kernel/units.ts";
-import { quantile } from "../../../measure/statistics.ts";
+import { quantile } from "../../../measure/stats/statistics.ts";
 import { preciseTime } from "../../../node/grpc/environment.ts";
 import { heardInfo } from "../heard-info.ts";
 import { RecordedTrace } from "./recorded-trace.ts";

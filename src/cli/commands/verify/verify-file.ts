@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import { formatCount } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
-import { type EventMarks, firstDifferentSpan } from "../../../measure/event-marks.ts";
-import type { EventWindow } from "../../../measure/event-window.ts";
+import { type EventMarks, firstDifferentSpan } from "../../../measure/events/event-marks.ts";
+import type { EventWindow } from "../../../measure/events/event-window.ts";
 import { differenceNear, type Replay } from "../../../report/compare/first-difference.ts";
 import { countOf } from "../../../report/format.ts";
 import { settingsOf } from "../../../report/run/record.ts";

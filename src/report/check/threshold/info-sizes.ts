@@ -1,6 +1,6 @@
 import { meanBy } from "../../../kernel/sum.ts";
 import { infoSizePrefix } from "../../../measure/costs/gated-costs.ts";
-import { metricNamesIn, type RunMetrics } from "../../../measure/metric-values.ts";
+import { metricNamesIn, type RunMetrics } from "../../../measure/metrics/metric-values.ts";
 
 /** In bytes. A smaller info is the lesser part of its message, and a few bytes more would overstate its cost. */
 const largeInfo = 128;

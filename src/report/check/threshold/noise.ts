@@ -1,4 +1,4 @@
-import { marginOfError } from "../../../measure/statistics.ts";
+import { marginOfError } from "../../../measure/stats/statistics.ts";
 
 /**
  * Half the width of the 99.5 % confidence interval of a sample's mean; infinite for fewer than two values. Only the

@@ -1,4 +1,4 @@
-import { isCensored } from "../../../measure/metric-values.ts";
+import { isCensored } from "../../../measure/metrics/metric-values.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import type { RecordedMetric, RecordedRun } from "../../run/record.ts";

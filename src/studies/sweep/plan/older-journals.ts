@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import { sumBy } from "../../../kernel/sum.ts";
-import { metricNamesIn } from "../../../measure/metric-values.ts";
+import { metricNamesIn } from "../../../measure/metrics/metric-values.ts";
 import { countOf } from "../../../report/format.ts";
 import { writeJson } from "../../../report/json.ts";
 import {

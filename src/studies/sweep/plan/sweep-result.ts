@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
-import type { MetricValues } from "../../../measure/metric-values.ts";
+import type { MetricValues } from "../../../measure/metrics/metric-values.ts";
 import { faultsClause } from "../../../report/planned-faults.ts";
 import { guessRemarks, settingRemarks } from "../../../report/run/remarks.ts";
 import { trafficViews, updateCostMetric } from "../../../report/scorecard/traffic-view.ts";

@@ -1,4 +1,4 @@
-import { kindsWith } from "../../../measure/kind-metrics.ts";
+import { kindsWith } from "../../../measure/metrics/kind-metrics.ts";
 import type { ChartAxis } from "../../../report/charts/picture.ts";
 import { absentMetric } from "../../../report/format.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";

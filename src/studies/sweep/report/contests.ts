@@ -1,4 +1,4 @@
-import { usualThreshold } from "../../../measure/significance.ts";
+import { usualThreshold } from "../../../measure/stats/significance.ts";
 import { meanOfMetric } from "../../../report/compare/delivery-gap.ts";
 import { metricNamed } from "../../../report/run/record.ts";
 import { isJudged } from "../../../report/scorecard/rows.ts";

@@ -1,5 +1,5 @@
 import { assertDefined } from "../../../kernel/assert.ts";
-import { minSeedsForInterval } from "../../../measure/statistics.ts";
+import { minSeedsForInterval } from "../../../measure/stats/statistics.ts";
 import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";

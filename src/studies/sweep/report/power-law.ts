@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { mean, sum } from "../../../kernel/sum.ts";
-import { studentT975 } from "../../../measure/statistics.ts";
+import { studentT975 } from "../../../measure/stats/statistics.ts";
 
 /**
  * cost = factor · x^exponent, by least squares over the logarithms of all runs. What is printed is rounded, as another

@@ -1,6 +1,6 @@
-import type { ConvergenceCurves } from "../../../measure/convergence-curves.ts";
 import type { ExpectedValue } from "../../../measure/measurements.ts";
-import type { MetricValues, RunMetrics } from "../../../measure/metric-values.ts";
+import type { MetricValues, RunMetrics } from "../../../measure/metrics/metric-values.ts";
+import type { ConvergenceCurves } from "../../../measure/updates/convergence-curves.ts";
 import type { Defect } from "../../../report/health/defect.ts";
 import type { SetUp } from "../../../report/scorecard/set-up.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";

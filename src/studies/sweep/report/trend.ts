@@ -1,6 +1,6 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { mean, sampleVariance, sumBy } from "../../../kernel/sum.ts";
-import { studentTails } from "../../../measure/significance.ts";
+import { studentTails } from "../../../measure/stats/significance.ts";
 import { formatExponent, type PowerLaw, portableLog } from "./power-law.ts";
 
 type Law = "logarithmic" | "power";

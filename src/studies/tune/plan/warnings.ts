@@ -1,5 +1,5 @@
 import { formatPercent } from "../../../kernel/units.ts";
-import { usualThreshold } from "../../../measure/significance.ts";
+import { usualThreshold } from "../../../measure/stats/significance.ts";
 import { formatDeliveryGap, gapOf } from "../../../report/compare/delivery-gap.ts";
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { countOf } from "../../../report/format.ts";

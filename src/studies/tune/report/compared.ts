@@ -1,7 +1,7 @@
 import { assertDefined, notNull } from "../../../kernel/assert.ts";
-import { isCensored } from "../../../measure/metric-values.ts";
-import { pairBySeed } from "../../../measure/pair-by-seed.ts";
-import { replicate } from "../../../measure/statistics.ts";
+import { isCensored } from "../../../measure/metrics/metric-values.ts";
+import { pairBySeed } from "../../../measure/stats/pair-by-seed.ts";
+import { replicate } from "../../../measure/stats/statistics.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import type { ComparedMetric, MetricChange } from "./result.ts";

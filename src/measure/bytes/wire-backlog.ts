@@ -1,0 +1,190 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import { sum, sumBy } from "../../kernel/sum.ts";
+import { type Duration, millisecond, second, type Time } from "../../kernel/time.ts";
+import type { RateLimit } from "../../network/fabric/host-queue.ts";
+
+/** Wire bytes that wait for a link, and those of them that are bound for another site. */
+export interface Waiting {
+  wire: number;
+  crossSiteWire: number;
+}
+
+/** What one link has carried in the current bin. */
+interface Meter {
+  readonly limit: RateLimit;
+  readonly id: number;
+  /** Rounded down, to an integer that V8 need not box. */
+  readonly bytesPerMillisecond: number;
+  carried: number;
+}
+
+/** The bytes that wait for the same links. */
+interface Flow {
+  readonly meters: readonly Meter[];
+  readonly isCrossSite: boolean;
+  bytes: number;
+  /** By sender: all that it has added. */
+  readonly added: Map<number, number>;
+}
+
+/**
+ * The network reports bytes when a host queues them. This holds them back until every link on their way has room, so
+ * that no bin counts more than a link can carry. It cannot read the network's queues, which acknowledgements bypass.
+ */
+export class WireBacklog {
+  readonly #bin: Duration;
+  readonly #start: Time;
+  readonly #meters = new Map<RateLimit, Meter>();
+  readonly #flows = new Map<string, Flow>();
+  readonly #backlogs: Waiting[] = [];
+  /** By node id, for `carriesAtOnce`. */
+  readonly #uplinks: (Meter | undefined)[];
+  readonly #downlinks: (Meter | undefined)[];
+  /** By sender: the bytes that were added in this bin or still waited at its start, and the updates' part of them. */
+  readonly #offered: Float64Array;
+  readonly #charged: Float64Array;
+  /** At the end of each bin: the waiting bytes that no update pays for. */
+  readonly uncharged: number[] = [];
+
+  /** All other times count from `start`. */
+  constructor(bin: Duration, nodes: number, start: Time) {
+    this.#start = start;
+    this.#bin = bin;
+    this.#uplinks = new Array(nodes + 1);
+    this.#downlinks = new Array(nodes + 1);
+    this.#offered = new Float64Array(nodes + 1);
+    this.#charged = new Float64Array(nodes + 1);
+  }
+
+  /** Updates pay for so many of the bytes that this sender has added. */
+  charge(from: number, bytes: number): void {
+    this.#charged[from] = (this.#charged[from] ?? 0) + bytes;
+  }
+
+  /** `limits` are those between two nodes where only hosts have any. */
+  noteHosts(from: number, to: number, [up, down]: readonly RateLimit[]): void {
+    if (up === undefined || down === undefined) return;
+    this.#uplinks[from] = this.#meterOf(up);
+    this.#downlinks[to] = this.#meterOf(down);
+  }
+
+  /** The usual case of `add`, without look-ups: both hosts' links have room. Does nothing if it returns false. */
+  carriesAtOnce(time: Time, from: number, to: number, bytes: number): boolean {
+    const up = this.#uplinks[from];
+    const down = this.#downlinks[to];
+    const elapsed = time - this.#backlogs.length * this.#bin;
+    if (up === undefined || down === undefined || elapsed < 0 || elapsed >= this.#bin) return false;
+    if (!surelyFits(up, elapsed, bytes) || !surelyFits(down, elapsed, bytes)) return false;
+    up.carried += bytes;
+    down.carried += bytes;
+    this.#offered[from] = (this.#offered[from] ?? 0) + bytes;
+    return true;
+  }
+
+  add(time: Time, from: number, limits: readonly RateLimit[], bytes: number, isCrossSite: boolean): void {
+    this.#advance(time);
+    this.#offered[from] = (this.#offered[from] ?? 0) + bytes;
+    // An acknowledgement may be reported after its bin has closed. It has waited since, if anything has.
+    for (let index = Math.floor(time / this.#bin); this.#backlogs[index]?.wire; index++)
+      addTo(assertDefined(this.#backlogs[index]), bytes, isCrossSite);
+    const meters = limits.map((limit) => this.#meterOf(limit));
+    const rest = bytes - this.#carry(time, meters, bytes);
+    if (rest === 0) return;
+    const key = `${isCrossSite} ${meters.map(({ id }) => id)}`;
+    const flow = this.#flows.get(key) ?? { meters, isCrossSite, bytes: 0, added: new Map() };
+    this.#flows.set(key, flow);
+    flow.bytes += rest;
+    flow.added.set(from, (flow.added.get(from) ?? 0) + rest);
+  }
+
+  /** Whose bytes still wait. The senders that share a queue have parts of it in proportion to what they added. */
+  *waitingBySender(): Generator<[node: number, bytes: number]> {
+    for (const { bytes, added } of this.#flows.values()) {
+      const all = sum([...added.values()]);
+      for (const [node, own] of added) yield [node, bytes * (own / all)];
+    }
+  }
+
+  waitingAt(time: Time): Waiting {
+    this.#advance(time);
+    return this.#drain(time);
+  }
+
+  /** What waits at the end of each bin. The last bin may be cut short. */
+  finish(time: Time): readonly Waiting[] {
+    const last = this.waitingAt(time);
+    if (time % this.#bin === 0) return this.#backlogs;
+    this.#splitWaiting();
+    return [...this.#backlogs, last];
+  }
+
+  /** A queue prefers neither updates nor the background, so what waits has the mix of what its sender offered. */
+  #splitWaiting(): void {
+    const waiting = [...this.waitingBySender()].map(([node, bytes]) => {
+      const share = Math.min(1, (this.#charged[node] ?? 0) / (this.#offered[node] || 1));
+      return { node, bytes, charged: share * bytes };
+    });
+    this.uncharged.push(sumBy(waiting, ({ bytes, charged }) => bytes - charged));
+    this.#offered.fill(0);
+    this.#charged.fill(0);
+    for (const { node, bytes, charged } of waiting) {
+      this.#offered[node] = (this.#offered[node] ?? 0) + bytes;
+      this.charge(node, charged);
+    }
+  }
+
+  #meterOf(limit: RateLimit): Meter {
+    let meter = this.#meters.get(limit);
+    if (meter === undefined) {
+      const bytesPerMillisecond = Math.min(limit.bitsPerSecond / 8000, 1e9) | 0;
+      meter = { limit, id: this.#meters.size, bytesPerMillisecond, carried: 0 };
+      this.#meters.set(limit, meter);
+    }
+    return meter;
+  }
+
+  /** Returns how many of the bytes fit through all these links by `time`. */
+  #carry(time: Time, meters: readonly Meter[], bytes: number): number {
+    const elapsed = time - this.#backlogs.length * this.#bin;
+    let fitting = bytes;
+    for (const meter of meters) {
+      const { liftedAt } = meter.limit;
+      if (liftedAt === null || this.#start + time <= liftedAt) fitting = Math.min(fitting, capacityOf(meter, elapsed));
+    }
+    for (const meter of meters) meter.carried += fitting;
+    return fitting;
+  }
+
+  #drain(time: Time): Waiting {
+    const waiting = { wire: 0, crossSiteWire: 0 };
+    for (const [key, flow] of this.#flows) {
+      flow.bytes -= this.#carry(time, flow.meters, flow.bytes);
+      if (flow.bytes === 0) this.#flows.delete(key);
+      addTo(waiting, flow.bytes, flow.isCrossSite);
+    }
+    return waiting;
+  }
+
+  #advance(time: Time): void {
+    for (let end = (this.#backlogs.length + 1) * this.#bin; end <= time; end += this.#bin) {
+      this.#backlogs.push(this.#drain(end));
+      this.#splitWaiting();
+      for (const meter of this.#meters.values()) meter.carried = 0;
+    }
+  }
+}
+
+/** The bytes that a link can still carry until so far into its bin. */
+function capacityOf({ limit, carried }: Meter, elapsed: Duration): number {
+  return Math.max(0, Math.floor((limit.bitsPerSecond * (elapsed / second)) / 8) - carried);
+}
+
+/** A quicker and stricter test than `capacityOf`. */
+function surelyFits({ bytesPerMillisecond, carried }: Meter, elapsed: Duration, bytes: number): boolean {
+  return (carried + bytes + 1) * millisecond <= bytesPerMillisecond * elapsed;
+}
+
+function addTo(waiting: Waiting, bytes: number, isCrossSite: boolean): void {
+  waiting.wire += bytes;
+  if (isCrossSite) waiting.crossSiteWire += bytes;
+}

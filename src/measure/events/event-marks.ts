@@ -1,0 +1,55 @@
+import type { Probe } from "../../simulation/trace.ts";
+import { fingerprintEvents, Hash } from "./fingerprint.ts";
+
+/**
+ * Digests of a run in at most 400 kB, whatever its length: enough to find the first different events on another
+ * machine.
+ */
+export interface EventMarks {
+  readonly events: number;
+  readonly fingerprint: string;
+  /** Events from one mark to the next: a power of two. */
+  readonly step: number;
+  /** The digest of all events so far, after each `step` of them. */
+  readonly marks: Uint32Array;
+}
+
+const maxMarks = 100_000;
+
+/** Marks every event at first, and fewer as the run gets longer. */
+export function marksProbe(): Probe & { marks(): EventMarks } {
+  const hash = new Hash();
+  const hashed = fingerprintEvents(hash);
+  let marks: number[] = [];
+  let step = 1;
+  const marking = <Event extends readonly unknown[]>(add: (...event: Event) => void) => {
+    return (...event: Event) => {
+      add(...event);
+      if (hash.events % step !== 0) return;
+      marks.push(hash.shortDigest());
+      if (marks.length < maxMarks) return;
+      marks = marks.filter((_, index) => index % 2 === 1);
+      step *= 2;
+    };
+  };
+  const names = Object.keys(hashed) as (keyof typeof hashed)[];
+  const probe = Object.fromEntries(names.map((name) => [name, marking(hashed[name] as (...event: unknown[]) => void)]));
+  return {
+    ...(probe as Probe),
+    marks: () => ({ events: hash.events, fingerprint: hash.digest(), step, marks: Uint32Array.from(marks) }),
+  };
+}
+
+/** The events among which two runs first differ, by their numbers; null when the runs are the same. */
+export function firstDifferentSpan(
+  a: EventMarks,
+  b: EventMarks,
+): { readonly from: number; readonly to: number } | null {
+  if (a.fingerprint === b.fingerprint && a.events === b.events) return null;
+  const step = Math.max(a.step, b.step);
+  const at = ({ step: own, marks }: EventMarks, events: number) => marks[events / own - 1];
+  const shorter = Math.min(a.events, b.events);
+  let same = 0;
+  while (same + step <= shorter && at(a, same + step) === at(b, same + step)) same += step;
+  return { from: same + 1, to: Math.min(same + step, Math.max(a.events, b.events)) };
+}

@@ -1,0 +1,91 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { FaultImpact } from "../impact/fault-impact.ts";
+import type { FaultMeasurement, MembershipMeasurement, RecoveryTimes } from "../measurements.ts";
+import { type CompletedSpread, SpreadWatch } from "./spread-watch.ts";
+
+/** When faults began and ended; `format` names them. */
+export function faultsProbe(format: (effect: FaultEffect) => string): Probe & {
+  /** To be called when a version has reached every node. */
+  spread(time: Time, spread: CompletedSpread): void;
+  measurement(record: RecoveryRecord): FaultMeasurement[];
+} {
+  const faults: { readonly from: Time; to: Time | null; readonly effect: FaultEffect }[] = [];
+  const watch = new SpreadWatch();
+  return {
+    fault(time, effect, active) {
+      if (active) {
+        faults.push({ from: time, to: null, effect });
+        watch.faultBegan(time);
+        return;
+      }
+      const index = faults.findLastIndex((fault) => fault.to === null && fault.effect === effect);
+      const ended = faults[index];
+      if (ended === undefined) return;
+      ended.to = time;
+      watch.faultEnded(time, index);
+    },
+    spread: (time, spread) => watch.spread(time, spread),
+    measurement: (record) =>
+      faults.map(({ from, to, effect }, index) => ({
+        from,
+        to,
+        words: format(effect),
+        recovery: recoveryFrom(to, { ...record, spreadAgain: watch.recoveredAt(index) }),
+      })),
+  };
+}
+
+/** One fast update is no recovery while the fault leaves others incomplete. */
+export function withImpact(fault: FaultMeasurement, impact: FaultImpact): FaultMeasurement {
+  const isLasting = impact.spread.incomplete !== undefined && impact.spread.recovered === false;
+  return {
+    ...fault,
+    ...(isLasting && fault.recovery && { recovery: { ...fault.recovery, dissemination: null } }),
+    impact,
+  };
+}
+
+/** A span in which the cluster was at rest (settled.ts). */
+export interface Quiet {
+  readonly from: Time;
+  readonly to: Time;
+}
+
+/** Facts about a finished run. */
+export interface RecoveryRecord {
+  readonly membership: MembershipMeasurement;
+  /** Spans of at least the settle time, ascending. */
+  readonly quiet: readonly Quiet[];
+  readonly settle: Duration;
+  readonly endTime: Time;
+}
+
+/** The recovery times, from the end of a fault; null for a fault that never ended. */
+export function recoveryFrom(
+  to: Time | null,
+  { membership, quiet, settle, endTime, spreadAgain }: RecoveryRecord & { readonly spreadAgain: Time | null },
+): RecoveryTimes | null {
+  if (to === null) return null;
+  // A span that began during the fault counts only if it outlasts the fault by the settle time, or lasts to the end.
+  const rest = quiet.find((span) => span.to > to && span.to >= Math.min(to + settle, endTime));
+  return {
+    membership: since(to, completeFrom(membership, to)),
+    connections: since(to, rest === undefined ? null : Math.max(rest.from, to)),
+    dissemination: since(to, spreadAgain),
+  };
+}
+
+function since(start: Time, moment: Time | null): Duration | null {
+  return moment === null ? null : moment - start;
+}
+
+/** The first moment from `start` on at which membership was complete. */
+function completeFrom({ time, changes }: MembershipMeasurement, start: Time): Time | null {
+  if (time === null) return null;
+  if (time > start) return time;
+  const isComplete = changes.findLast((change) => change.time <= start)?.complete ?? true;
+  if (isComplete) return start;
+  return changes.find((change) => change.time > start && change.complete)?.time ?? null;
+}

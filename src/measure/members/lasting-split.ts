@@ -1,0 +1,154 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import { isPermanent } from "../../scenario/faults/fault-end.ts";
+import { actionOf } from "../../scenario/faults/kinds.ts";
+import type { Fault } from "../../scenario/faults/settings.ts";
+import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { Measurements, MembershipMeasurement } from "../measurements.ts";
+import type { Conditions } from "../world/conditions.ts";
+import { followLiveness } from "../world/liveness.ts";
+import type { PastConnection } from "./connectivity.ts";
+import type { SplitOutcome } from "./healing.ts";
+import type { ViewsProbe } from "./views.ts";
+
+/** What holds a cluster together: the nodes' views if they have any, and otherwise their connections. */
+interface Ties {
+  readonly views: Pick<ViewsProbe, "memberUntil"> | null;
+  readonly membership: Pick<MembershipMeasurement, "complete">;
+  /** Null for a protocol without lasting connections. */
+  readonly history: (() => readonly PastConnection[]) | null;
+}
+
+/** Calls `visit` with each peer of a node, and the last time at which they were tied; Infinity if they still are. */
+type TieGraph = (node: number, visit: (peer: number, until: Time) => void) => void;
+
+type Interval = readonly [from: Time, to: Time];
+
+/** The fault-free time for which the live nodes have been split at the end. A fault stops this clock without resetting it. */
+export function lastingSplitProbe(
+  { clusters, reach, faults }: Conditions,
+  planned: readonly Fault[],
+): Probe & { measurement(ties: Ties): Duration } {
+  const nodes = clusters.map((_, index) => index + 1);
+  const active = new Map<FaultEffect, Time>();
+  const disturbed: Interval[] = [];
+  const lastDown = new Float64Array(nodes.length + 1);
+  let end = 0;
+  const addOutage = (from: Time, to: Time): void => {
+    // It covers an earlier interval with the same start, so the first starts of all nodes need only one.
+    if (disturbed.at(-1)?.[0] === from) disturbed.pop();
+    disturbed.push([from, to]);
+  };
+  const liveness = followLiveness((time, node, isLive) => {
+    if (isLive) addOutage(lastDown[node] ?? 0, time);
+    else lastDown[node] = time;
+  });
+  const liveUntil = (node: number): Time => (liveness.isLive(node) ? Infinity : (lastDown[node] ?? 0));
+
+  /** Views may be partial, so it is enough that their graph is strongly connected. */
+  const viewGraphs = (views: NonNullable<Ties["views"]>): TieGraph[] => {
+    // A node loses its view when it goes down, so until then its peers' views stand in for it.
+    const knew = (a: number, b: number): Time =>
+      Math.max(views.memberUntil(a, b), Math.min(views.memberUntil(b, a), lastDown[a] ?? 0));
+    return [knew, (a: number, b: number): Time => knew(b, a)].map((until) => (node, visit) => {
+      for (const peer of nodes) visit(peer, until(node, peer));
+    });
+  };
+
+  return {
+    ...liveness,
+    fault(time, effect, isActive) {
+      // Outages are followed through the liveness of their nodes.
+      if (actionOf(effect) === "stops") return;
+      if (isActive) active.set(effect, time);
+      else {
+        disturbed.push([active.get(effect) ?? time, time]);
+        active.delete(effect);
+      }
+    },
+    ended(time) {
+      end = time;
+      for (const [effect, since] of active) if (reach.separates(effect)) disturbed.push([since, time]);
+      // Churn leaves nodes down at the end that are due back.
+      for (const { action, from, source } of faults.active.values()) {
+        const fault = planned[source];
+        if (action === "stops" && fault && !isPermanent(fault, planned, time)) disturbed.push([from, time]);
+      }
+    },
+    measurement({ views, membership, history }) {
+      if (views === null ? !reach.isSplit() : membership.complete) return 0;
+      const graphs = views ? viewGraphs(views) : history ? [connectionGraph(history())] : [];
+      const live = nodes.filter(liveness.isLive);
+      const groups = [...new Set(clusters)].map((one) => live.filter((node) => clusters[node - 1] === one));
+      const splitAt = Math.min(...graphs.flatMap((graph) => groups.map((group) => lastWhole(group, graph, liveUntil))));
+      return lengthOutside([splitAt, end], disturbed);
+    },
+  };
+}
+
+/** Whether a split at the end has lasted, and for how long. No figure depends on the length of the extra time. */
+export function splitVerdict(
+  { deadlines, faults, paths: { barriers }, reach }: Conditions,
+  end: Time,
+  faultFree: Duration,
+  outcome: SplitOutcome,
+): Pick<Measurements, "lastingSplit" | "splitHealed" | "splitBy" | "splitOnlyByFaults"> {
+  const deadline = deadlines.join + deadlines.detection;
+  const isOverdue = faultFree > deadline;
+  const since = barriers.at(-1)?.from;
+  if (since !== undefined)
+    return {
+      lastingSplit: Math.max(1, isOverdue ? faultFree : 0, end - since),
+      splitBy: barriers.map((fault) => faults.all.indexOf(fault)),
+      ...(!isOverdue && { splitOnlyByFaults: true }),
+    };
+  if (outcome === "healed") return { lastingSplit: 0, ...(reach.isSplit() && { splitHealed: true }) };
+  if (outcome === "unknown") return { lastingSplit: isOverdue ? faultFree : 0 };
+  // Like a missed delivery, it counts until the end or its deadline.
+  return { lastingSplit: Math.max(faultFree, deadline) };
+}
+
+function connectionGraph(history: readonly PastConnection[]): TieGraph {
+  const ties: [peer: number, until: Time][][] = [];
+  const add = (node: number, peer: number, until: Time): void => {
+    ties[node] ??= [];
+    ties[node].push([peer, until]);
+  };
+  for (const { client, server, until } of history) {
+    add(client, server, until);
+    add(server, client, until);
+  }
+  return (node, visit) => {
+    for (const [peer, until] of ties[node] ?? []) visit(peer, until);
+  };
+}
+
+/** The latest time since which ties have led from the group's first node to all others: a widest-path search. */
+function lastWhole(group: readonly number[], graph: TieGraph, liveUntil: (node: number) => Time): Time {
+  const reached = new Map<number, Time>();
+  const frontier = new Map(group.slice(0, 1).map((node): [number, Time] => [node, Infinity]));
+  while (frontier.size > 0) {
+    let [next, latest] = [0, 0];
+    for (const [node, time] of frontier) {
+      if (time > latest) [next, latest] = [node, time];
+      if (latest === Infinity) break;
+    }
+    frontier.delete(next);
+    reached.set(next, latest);
+    graph(next, (peer, until) => {
+      if (until === 0 || reached.has(peer)) return;
+      const time = Math.min(latest, until, liveUntil(peer));
+      if (time > (frontier.get(peer) ?? 0)) frontier.set(peer, time);
+    });
+  }
+  return group.reduce((least, node) => Math.min(least, reached.get(node) ?? 0), Infinity);
+}
+
+function lengthOutside([start, end]: Interval, intervals: readonly Interval[]): Duration {
+  let [length, covered] = [0, start];
+  for (const [from, to] of intervals.toSorted((a, b) => a[0] - b[0])) {
+    length += Math.max(0, Math.min(from, end) - covered);
+    covered = Math.max(covered, to);
+  }
+  return length + Math.max(0, end - covered);
+}

@@ -1,0 +1,78 @@
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { PeerState } from "../../protocols/protocol.ts";
+import type { Quiet } from "../faults/faults.ts";
+import { LivenessProbe } from "../world/liveness.ts";
+
+/** A node, or the key of the member that it left behind when it returned under a new name. */
+type Member = number | string;
+
+/**
+ * When the cluster was at rest for the settle span: no connection was opened, closed or refused, no view changed, and
+ * no live node suspected another.
+ */
+export class SettledProbe extends LivenessProbe {
+  readonly #settle: Duration;
+  readonly #quiet: Quiet[] = [];
+  /** By observer. */
+  readonly #suspects = new Map<number, Set<Member>>();
+  readonly #downSince = new Map<Member, Time>();
+  /** The suspicions of live observers. */
+  #pending = 0;
+  #lastChange: Time = 0;
+
+  constructor(settle: Duration) {
+    super();
+    this.#settle = settle;
+  }
+
+  /** All spans of at least that length, in their order. */
+  quiet(): readonly Quiet[] {
+    return this.#quiet;
+  }
+
+  connection(time: Time): void {
+    this.#changed(time);
+  }
+
+  viewChanged(time: Time, node: number, peer: Member, state: PeerState): void {
+    // The time until an outage is noticed was no rest either.
+    this.#changed(time, state === "alive" ? time : this.#downSince.get(peer));
+    const suspects = this.#suspects.get(node);
+    if ((suspects?.has(peer) ?? false) === (state === "suspect")) return;
+    if (state === "suspect") this.#suspects.set(node, (suspects ?? new Set<Member>()).add(peer));
+    else suspects?.delete(peer);
+    if (this.isLive(node)) this.#pending += state === "suspect" ? 1 : -1;
+  }
+
+  replaced(time: Time, node: number, life: number): void {
+    const former = `${node} ${life}`;
+    this.#downSince.set(former, this.#downSince.get(node) ?? time);
+    for (const suspects of this.#suspects.values()) if (suspects.delete(node)) suspects.add(former);
+  }
+
+  formerViewChanged(time: Time, node: number, peer: number, state: PeerState, life: number): void {
+    this.viewChanged(time, node, `${peer} ${life}`, state);
+  }
+
+  ended(time: Time): void {
+    this.#changed(time);
+  }
+
+  protected liveChanged(time: Time, node: number, isLive: boolean): void {
+    if (isLive) this.#downSince.delete(node);
+    else this.#downSince.set(node, time);
+    const count = this.#suspects.get(node)?.size ?? 0;
+    if (count > 0) this.#changed(time);
+    this.#pending += isLive ? count : -count;
+  }
+
+  protected override memoryLost(_: Time, node: number): void {
+    this.#suspects.delete(node);
+  }
+
+  #changed(time: Time, quietUntil = time): void {
+    const from = this.#lastChange;
+    if (this.#pending === 0 && quietUntil - from >= this.#settle) this.#quiet.push({ from, to: quietUntil });
+    this.#lastChange = time;
+  }
+}

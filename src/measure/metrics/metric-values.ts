@@ -1,0 +1,463 @@
+import { meanBy, sum, sumBy } from "../../kernel/sum.ts";
+import { listedMetrics, metrics } from "../../scenario/metrics/catalog.ts";
+import { isApplicable } from "../../scenario/metrics/meaning.ts";
+import type { SteadyState } from "../bytes/steady.ts";
+import type { CostsMeasurement } from "../costs/measurement.ts";
+import { finalValues, type GaugeMeasurement, noGaugeValues } from "../gauges/gauge.ts";
+import type { AlarmsMeasurement, Measurements, ProtocolCounts, RecoveryTimes, ViewCounts } from "../measurements.ts";
+import { alarmKinds } from "../members/alarms.ts";
+import type { SpreadTimes } from "../spread/samples.ts";
+import { rankOf, ratioOf, type Summary, summarize } from "../stats/statistics.ts";
+import { undecidedOf } from "../updates/account.ts";
+
+/**
+ * The value of every metric of a run by name, in the order of the list. Null: it did not happen, or there was nothing
+ * to measure.
+ */
+export type MetricValues = Readonly<Record<string, number | null>>;
+
+/** The metrics of a run, and which of them are only lower bounds. */
+export interface RunMetrics {
+  /** By name. */
+  readonly metrics: MetricValues;
+  /**
+   * The names of those that depend on something that had not happened when the run ended: each is at least its value.
+   * Absent: none.
+   */
+  readonly censored?: readonly string[];
+}
+
+export function runMetrics(measurements: Omit<Measurements, "expected">): RunMetrics {
+  const censored = censoredIn(measurements);
+  return { metrics: metricValues(measurements), ...(censored.length === 0 ? {} : { censored }) };
+}
+
+/**
+ * Whether a run's value for a metric is only a lower bound, because the run ended before the awaited event.
+ *
+ * @example
+ * if (isCensored(run, "dissemination.t99.max")) console.log("some update never arrived");
+ */
+export function isCensored({ censored }: Pick<RunMetrics, "censored">, name: string): boolean {
+  return censored?.includes(name) ?? false;
+}
+
+function censoredIn(measurements: Omit<Measurements, "expected">): string[] {
+  const { dissemination, detection, bound, protocol, bytes, aroundFaults } = measurements;
+  const { connections, liveness, returned, dead = protocol?.views?.dead } = detection;
+  const { accused: _, ...alarms } = detection.alarms ?? {};
+  const times = { connections, liveness, returned, ...(dead && { dead }), ...alarms };
+  return [
+    ...censoredOfSpread(dissemination, bound),
+    ...censoredOfCosts(bytes.costs),
+    ...censoredOf("detection", times),
+    ...(aroundFaults?.noticed?.censored ? ["fault.noticed"] : []),
+    ...(aroundFaults?.slowestUpdate?.censored ? ["fault.slowestUpdate"] : []),
+    ...(aroundFaults?.backlog?.censored ? ["afterFaults.backlog"] : []),
+  ];
+}
+
+export function censoredOfSpread(spread: Measurements["dissemination"], { stretch }: Measurements["bound"]): string[] {
+  const ofCatchUp = (spread.catchUp?.censored ?? []).map((statistic) => `catchUp.${statistic}`);
+  const ofIqm = spread.t99Iqm?.censored ? ["dissemination.t99.iqm"] : [];
+  return [...censoredOf("dissemination", byShare(spread)), ...ofIqm, ...ofCatchUp, ...censoredOf("bound", { stretch })];
+}
+
+export function censoredOfCosts(costs: CostsMeasurement | undefined): string[] {
+  return costs?.perUpdate?.censored ? Object.keys(updateCostValues(costs)) : [];
+}
+
+function censoredOf(name: string, summaries: Record<string, Summary<number>>): string[] {
+  return Object.entries(summaries).flatMap(([key, { censored = [] }]) =>
+    censored.map((one) => `${name}.${key}.${one}`),
+  );
+}
+
+export function metricValues(measurements: Omit<Measurements, "expected">): MetricValues {
+  const { dissemination, gauges } = measurements;
+  return {
+    ...protocolValues(measurements),
+    ...(dissemination.shares && spreadTimeValues(dissemination)),
+    ...(gauges && gaugeValues(gauges)),
+  };
+}
+
+function gaugeValues(gauges: readonly GaugeMeasurement[]): Values {
+  // The values of some nodes would pass limits that are meant for all.
+  const ofAll = (gauge: GaugeMeasurement) => (gauge.silent === 0 ? finalValues(gauge) : noGaugeValues);
+  const each = gauges.map((gauge) => named(`gauge.${gauge.name}`, { time: gauge.time, ...ofAll(gauge) }));
+  return Object.assign({ "gauges.converged": meanBy(gauges, ({ time }) => Number(time !== null)) }, ...each);
+}
+
+/** Null for runs of older versions. */
+function alarmValues({ alarms }: Measurements["detection"]): Values {
+  const times = alarmKinds.map((kind) => statisticsOf(`detection.${kind}`, alarms?.[kind] ?? summarize([])));
+  return Object.assign(accusedValues(alarms?.accused), ...times);
+}
+
+export function accusedValues(accused: AlarmsMeasurement["accused"] | undefined): Values {
+  return { "membership.falseDeathsOfHealthy": accused ? sumBy(accused, ({ whileHealthy }) => whileHealthy) : null };
+}
+
+function protocolValues(measurements: Omit<Measurements, "expected">): MetricValues {
+  const { protocol, bytes, appErrors, detection } = measurements;
+  if (protocol === undefined)
+    return {
+      ...valuesOf(metrics, valuesIn(measurements)),
+      ...(detection.falseDeaths !== undefined && { "membership.falseDeaths": detection.falseDeaths }),
+      ...(detection.dead && statisticsOf("detection.dead", detection.dead)),
+      ...(detection.alarms && alarmValues(detection)),
+      ...(appErrors && { "app.errors": appErrors.count }),
+    };
+  const { views } = protocol;
+  const context = {
+    cluster: { descriptors: views !== null },
+    protocol: { options: {}, ...(protocol.isOpaque && { isProgram: true }) },
+  };
+  const meant = listedMetrics.filter(({ name }) => isApplicable(name, context) && name !== "gauges.converged");
+  const ofViews =
+    views === null
+      ? {}
+      : { ...viewValues(views), ...statisticsOf("detection.dead", views.dead), ...alarmValues(detection) };
+  // Its own kinds may be called like any other metric of bytes.
+  const common = valuesIn({ ...measurements, bytes: { ...bytes, byKind: {} } });
+  return { ...valuesOf(meant, { ...common, ...ofViews }), ...ownValues(bytes.byKind, protocol) };
+}
+
+function valuesOf(wanted: readonly { readonly name: string }[], found: Values): MetricValues {
+  return Object.fromEntries(
+    wanted.map(({ name }) => {
+      const value = found[name];
+      if (value === undefined) throw new Error(`nobody measures ${name}`);
+      return [name, value];
+    }),
+  );
+}
+
+/** The metrics that a protocol has declared. */
+export function ownValues(byKind: Measurements["bytes"]["byKind"], { counters, parts }: ProtocolCounts): Values {
+  return Object.fromEntries([
+    ...Object.entries(byKind).flatMap(([kind, { bytes, messages }]) => [
+      [`protocol.bytes.${kind}`, bytes],
+      [`protocol.messages.${kind}`, messages],
+    ]),
+    ...Object.entries(named("protocol.parts", parts)),
+    ...counters.map(({ name, value }) => [`protocol.${name}`, value]),
+  ]);
+}
+
+function valuesIn(m: Omit<Measurements, "expected">): Values {
+  const { coldStart } = m.bytes;
+  const { overlay } = m.connections;
+  const { connections, liveness, returned } = m.detection;
+  return {
+    "membership.time": membershipTime(m),
+    "membership.share": membershipShare(m),
+    "membership.lost": m.membership.changes.filter(({ complete, planned }) => !complete && !planned).length,
+    "settled.time": m.settled.time,
+    ...disseminationValues(m.dissemination),
+    "dissemination.undecided": undecidedOf(m.dissemination.account),
+    "dissemination.beforeEnd": shareBeforeEnd(m),
+    ...perUpdateValues({ messages: m.bytes.messages, infos: m.infos.sent }, m.nodes * timedUpdates(m.dissemination)),
+    ...named("workload", m.workload ?? { updates: null, kinds: null, sources: null, overtaken: null }),
+    "workload.share": m.bytes.workload ? ratioOf(m.bytes.workload, m.bytes.total) : null,
+    ...readableValues(m.readable),
+    ...ageValues(m.age),
+    ...bytesValues(m.bytes),
+    ...costValues(m.bytes),
+    "coldStart.bytes": coldStart?.total ?? null,
+    "coldStart.wire": coldStart?.wire ?? null,
+    "coldStart.bytesPerNode": coldStart?.perNode ?? null,
+    ...named("warmup", m.warmup ?? { bytes: null, wire: null, recurring: null }),
+    "warmup.updates": m.warmup ? (m.dissemination.early ?? 0) : null,
+    "warmup.needs": m.timedStartUp ?? 0,
+    "beforeFaults.crossSiteWirePerSecond":
+      m.settled.beforeFaults === null ? null : (m.bytes.steadyBeforeFaults?.crossSiteWirePerSecond ?? null),
+    ...steadyValues({ ...m.bytes, traffic: m.bytes.steady }),
+    "infos.sent": m.infos.sent,
+    ...receivedValues(m.infos),
+    "infos.copies": m.copies ?? null,
+    callbacks: m.callbacks,
+    ...callbackQueueValues(m.callbackQueues),
+    ...statisticsOf("processor.busy", m.processors.busy),
+    ...statisticsOf("processor.backlog", m.processors.backlog),
+    ...detectionMetrics({ connections, liveness, returned }).metrics,
+    "detection.undetected": m.detection.undetected,
+    "detection.excused": m.detection.account?.excused ?? null,
+    ...aroundFaultsValues(m.aroundFaults),
+    ...recoveryValues(m),
+    "recovery.bytes": m.bytes.recovery,
+    ...hopsValues(m.hops),
+    ...connectionsValues(m.connections),
+    "recovery.split": m.lastingSplit ?? null,
+    connected: Number((!m.isSplit || m.splitHealed === true) && !m.lastingSplit && !m.splitBy),
+    overloaded: Number(m.overloaded === true),
+    running: m.running ?? null,
+    "overlay.edges": overlay.edges.length,
+    "overlay.diameter": overlay.diameter,
+    "overlay.degree.max": overlay.degrees.length === 0 ? null : most(overlay.degrees),
+    "overlay.cutOff": m.worstCrash?.cutOff ?? null,
+    ...boundValues(m.bound),
+  };
+}
+
+/** A run with `stop` ends in the middle of whatever is going on, and has no such share. */
+function shareBeforeEnd({ dissemination, workload }: Pick<Measurements, "dissemination" | "workload">): number | null {
+  const { done = 0, afterEnd = 0 } = dissemination.account ?? {};
+  return workload?.updates == null ? null : ratioOf(done - afterEnd, done);
+}
+
+type Values = Record<string, number | null>;
+
+// The metrics that can be measured over a part of a run too.
+
+export function disseminationValues(measured: Measurements["dissemination"]): Values {
+  const { published, complete, incomplete, overtaken, deliveries, undelivered } = measured;
+  const done = measured.account?.done ?? deliveries;
+  return {
+    ...named("dissemination", { published, complete, incomplete, overtaken, deliveries: done }),
+    "dissemination.delivered": ratioOf(done, done + undelivered + undecidedOf(measured.account)),
+    ...spreadTimeValues(measured),
+    ...statisticsOf("dissemination.arrival", measured.arrival ?? summarize([])),
+    "dissemination.completeShare": done + incomplete === 0 ? null : ratioOf(complete, complete + incomplete),
+    "dissemination.late": measured.account ? ratioOf(measured.account.late, deliveries) : null,
+    ...statisticsOf("catchUp", measured.catchUp ?? summarize([])),
+  };
+}
+
+export function timedUpdates({ published, early = 0 }: Measurements["dissemination"]): number {
+  return published - early;
+}
+
+/** `pairs`: the number of nodes times that of updates. */
+export function perUpdateValues({ messages, infos }: { messages: number; infos: number }, pairs: number): Values {
+  return { "messages.perNodeAndUpdate": ratioOf(messages, pairs), "infos.perNodeAndUpdate": ratioOf(infos, pairs) };
+}
+
+export function spreadTimeValues(times: SpreadTimes): Values {
+  const each = Object.entries(byShare(times)).map(([share, summary]) =>
+    statisticsOf(`dissemination.${share}`, summary),
+  );
+  return Object.assign({ "dissemination.t99.iqm": times.t99Iqm?.value ?? null }, ...each);
+}
+
+function byShare({ t50, t90, t99, t999, t100, shares = [] }: SpreadTimes): Record<string, Summary<number>> {
+  const added = Object.fromEntries(shares.map(({ percent, time }) => [`t${percent}`, time]));
+  return { t50, t90, t99, "t99.9": t999, t100, ...added };
+}
+
+/** The metrics of distributions of `detection`, given by their names. */
+export function detectionMetrics(times: Record<string, Summary<number>>): Required<RunMetrics> {
+  const each = Object.entries(times).map(([name, summary]) => statisticsOf(`detection.${name}`, summary));
+  return { metrics: Object.assign({}, ...each), censored: censoredOf("detection", times) };
+}
+
+export function viewValues(counts: ViewCounts): Values {
+  return named("membership", counts);
+}
+
+export function steadyValues({ traffic: steady, unsteady }: SteadyState): Values {
+  return {
+    "steady.needs": unsteady === undefined ? 0 : unsteady.needs,
+    "steady.bytesPerSecond": steady?.bytesPerSecond ?? null,
+    "steady.wirePerSecond": steady?.wireBytesPerSecond ?? null,
+    "steady.bytesPerSecondPerNode": steady?.bytesPerSecondPerNode ?? null,
+    "steady.crossSiteBytesPerSecond": steady?.crossSiteBytesPerSecond ?? null,
+    "steady.crossSiteWirePerSecond": steady?.crossSiteWirePerSecond ?? null,
+    "steady.messagesPerSecond": steady?.messagesPerSecond ?? null,
+  };
+}
+
+export function callbackQueueValues({ wait, length }: Measurements["callbackQueues"]): Values {
+  return { ...statisticsOf("callbackQueue.wait", wait), ...statisticsOf("callbackQueue.length", length) };
+}
+
+export function readableValues(kinds: Measurements["readable"]): Values {
+  const total = (name: "keys" | "pending" | "growth") =>
+    kinds === undefined ? null : sumBy(kinds, (kind) => kind[name]);
+  return { "readable.keys": total("keys"), "readable.pending": total("pending"), "readable.growth": total("growth") };
+}
+
+export function ageValues(age: Measurements["age"]): Values {
+  return statisticsOf("age", age);
+}
+
+export function bytesValues(
+  bytes: Omit<Measurements["bytes"], "coldStart" | "steady" | "steadyBeforeFaults" | "recovery" | "changedStamps">,
+): Values {
+  const { total, messages, wire, byComponent, byKind } = bytes;
+  const values: Values = {
+    "bytes.total": total,
+    "bytes.wire": wire.total,
+    "bytes.wireRate": bytes.meanRate?.wire ?? null,
+    "bytes.crossSiteWireRate": bytes.meanRate?.crossSiteWire ?? null,
+    "bytes.crossSite": bytes.crossSite,
+    "bytes.messages": messages,
+    ...named("bytes", byComponent),
+    ...statisticsOf("bytes.perNode", bytes.perNode),
+    ...statisticsOf("bytes.perNodeDown", bytes.perNodeDown),
+    ...statisticsOf("bytes.perLink", bytes.perLink),
+    ...statisticsOf("bytes.perSitePair", bytes.perSitePair),
+    ...statisticsOf("bytes.perSecond", bytes.rate),
+    ...statisticsOf("bytes.wirePerSecond", bytes.wireRate),
+    ...statisticsOf("bytes.wirePerSecondPerNode", bytes.wireRatePerNode ?? summarize([])),
+    "bytes.busiestNode": bytes.busiestNode ?? null,
+    ...named("wire", wire),
+  };
+  for (const [kind, counter] of Object.entries(byKind)) {
+    values[`bytes.${kind}`] = counter.bytes;
+    values[`messages.${kind}`] = counter.messages;
+  }
+  return values;
+}
+
+export function costValues({
+  costs,
+  steady,
+  busiestShare,
+  steadyBusiestNode,
+}: Pick<Measurements["bytes"], "costs" | "steady" | "busiestShare" | "steadyBusiestNode">): Values {
+  return {
+    ...updateCostValues(costs),
+    "bytes.busiestNodeOfUpdates": costs?.perUpdate?.busiestNode ?? null,
+    "bytes.backgroundWireRate": costs?.backgroundRate ?? null,
+    "steady.backgroundWirePerSecond": costs?.steadyBackgroundRate ?? null,
+    "steady.busiestNodeWirePerSecond": steady && busiestShare ? steady.wireBytesPerSecond * busiestShare : null,
+    "steady.busiestNode": steadyBusiestNode ?? null,
+    "workload.perMinute": costs?.updatesPerMinute ?? null,
+    "workload.recurs": costs?.perUpdate ? Number(costs.recurs) : null,
+  };
+}
+
+function updateCostValues(costs: CostsMeasurement | undefined): Values {
+  const { bytes = null, crossSite = null, busiest = null } = costs?.perUpdate ?? {};
+  return {
+    "bytes.wirePerUpdate": bytes,
+    "bytes.crossSiteWirePerUpdate": crossSite,
+    "bytes.busiestNodeWirePerUpdate": busiest,
+  };
+}
+
+export function infosValues({ bytes, sent, fresh }: { bytes: number; sent: number; fresh: number }): Values {
+  return { "bytes.infos": bytes, "infos.sent": sent, "infos.fresh": fresh };
+}
+
+export function receivedValues({ received, fresh, redundancy, refused }: Omit<Measurements["infos"], "sent">): Values {
+  const count = sumBy(refused, ({ count }) => count);
+  return { "infos.received": received, "infos.fresh": fresh, "infos.refused": count, redundancy };
+}
+
+function aroundFaultsValues(around: Measurements["aroundFaults"]): Values {
+  return {
+    "beforeFaults.updateTime": around?.updateTime.before ?? null,
+    "beforeFaults.wirePerSecond": around?.wireRateBefore ?? null,
+    "fault.noticed": around?.noticed?.value ?? null,
+    "fault.cutOff": around?.cutOff ?? null,
+    "fault.slowestUpdate": around?.slowestUpdate?.value ?? null,
+    "fault.peakWirePerSecond": around?.peakWireRate ?? null,
+    "afterFaults.backlog": around?.backlog?.value ?? null,
+    "afterFaults.updateTime": around?.updateTime.after ?? null,
+  };
+}
+
+/**
+ * The slowest recovery from any fault; null where something never recovered, or nothing had to. A cluster that ends
+ * split has not recovered.
+ */
+function recoveryValues({ faults, isSplit, lastingSplit }: Omit<Measurements, "expected">): Values {
+  const recoveries = isSplit || lastingSplit ? [] : faults.flatMap(({ recovery }) => recovery ?? []);
+  const longest = (of: keyof RecoveryTimes) =>
+    recoveries.reduce<number | null>(
+      (worst, recovery) => (worst === null || recovery[of] === null ? null : Math.max(worst, recovery[of])),
+      recoveries.length === 0 ? null : 0,
+    );
+  return {
+    "recovery.membership": longest("membership"),
+    "recovery.connections": longest("connections"),
+    "recovery.dissemination": longest("dissemination"),
+  };
+}
+
+export function hopsValues(hops: Measurements["hops"]): Values {
+  return {
+    "hops.mean": meanHops(hops),
+    "hops.p50": hopsAt(hops, 50),
+    "hops.p90": hopsAt(hops, 90),
+    "hops.p99": hopsAt(hops, 99),
+    "hops.max": maxHops(hops),
+  };
+}
+
+export function connectionsValues(connections: Omit<Measurements["connections"], "overlay" | "series">): Values {
+  return named("connections", connections);
+}
+
+export function boundValues({ time, stretch, bytes, overhead }: Measurements["bound"]): Values {
+  return {
+    "bound.time": time,
+    ...statisticsOf("bound.stretch", stretch),
+    "bound.bytes": bytes,
+    "bound.overhead": overhead,
+  };
+}
+
+/** Share of (holder, subject) pairs held at the end of the run; null when nothing was ever sampled. */
+export function membershipShare(m: Pick<Measurements, "membership">): number | null {
+  return m.membership.series.at(-1)?.share ?? null;
+}
+
+/** The mean hop count of the arrivals; null if there are none. */
+export function meanHops(hops: readonly number[]): number | null {
+  let arrivals = 0;
+  let sum = 0;
+  for (const [distance, count] of hops.entries()) {
+    arrivals += count;
+    sum += distance * count;
+  }
+  return arrivals === 0 ? null : sum / arrivals;
+}
+
+/** The longest way of any arrival; null without any. */
+export function maxHops(hops: readonly number[]): number | null {
+  const last = hops.findLastIndex((count) => count > 0);
+  return last < 0 ? null : last;
+}
+
+/** Nearest rank over arrivals; null without any. */
+function hopsAt(hops: readonly number[], percent: number): number | null {
+  const arrivals = sum(hops);
+  let rank = rankOf(percent, arrivals);
+  const distance = hops.findIndex((count) => {
+    rank -= count;
+    return rank <= 0;
+  });
+  return arrivals === 0 ? null : distance;
+}
+
+function statisticsOf(name: string, { mean, p50, p90, p99, max }: Summary<number>): Values {
+  return named(name, { mean, p50, p90, p99, max });
+}
+
+/** The numbers of a record, under the names of metrics. */
+function named(name: string, record: object): Values {
+  const numbers = Object.entries(record).filter(([, value]) => value === null || typeof value === "number");
+  return Object.fromEntries(numbers.map(([key, value]) => [`${name}.${key}`, value]));
+}
+
+function most(values: readonly number[]): number {
+  return values.reduce((a, b) => Math.max(a, b));
+}
+
+/** The metrics that any of the runs has, in order of first appearance. */
+export function metricNamesIn(runs: readonly RunMetrics[]): string[] {
+  const names = new Set<string>();
+  for (const { metrics } of runs) for (const name of Object.keys(metrics)) names.add(name);
+  return [...names];
+}
+
+/** How long membership took to become complete. The wait for a late group is the scenario's, and does not count. */
+export function membershipTime({
+  membership: { time, lateStart = 0 },
+}: Pick<Measurements, "membership">): number | null {
+  return time === null ? null : time - lateStart;
+}

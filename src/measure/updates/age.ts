@@ -1,0 +1,177 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import { Slabs } from "../../kernel/slabs.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { ClockTime, TracedInfo } from "../../simulation/traced.ts";
+import { everything, type Part } from "../metrics/part.ts";
+import { Histogram } from "../stats/histogram.ts";
+import type { Summary } from "../stats/statistics.ts";
+import { followLiveness } from "../world/liveness.ts";
+import { ByKey } from "./by-key.ts";
+import { HeldVersions } from "./held-versions.ts";
+
+interface Held {
+  /** The stamps and times of the latest publications, oldest first. */
+  readonly stamps: ClockTime[];
+  readonly times: Time[];
+  /** When the latest publication expires. After that, no node is expected to hold the key. */
+  expiry: Time;
+  /** Since when there has been a publication that had not expired. */
+  since: Time;
+  /** The clusters whose nodes publish it, and are expected to hold it. */
+  clusters: readonly number[];
+  /** Versions that some node holds, or held until they expired. */
+  readonly versions: HeldVersions;
+  /** By node id, from `at` on: the serial of the last version that it has held; 0 for none. */
+  readonly byNode: Int32Array;
+  readonly at: number;
+}
+
+/** The mean age of all infos held by live nodes at one moment. */
+export interface MeanAge {
+  readonly time: Time;
+  readonly mean: Duration;
+}
+
+/**
+ * The age of the infos that nodes hold, at the end of each bin: the time since the last version that a node got was
+ * published. A node whose version has expired while others are published, as behind a partition, still counts from that
+ * one. A node without the key counts from the first publication or its own start, whichever is later, but is never
+ * fresher than a node with the latest version.
+ *
+ * `measurement` covers the samples within the times of `part`, and `series` those of the whole run.
+ *
+ * Sampling iterates over versions, not nodes, since only a few versions of a key are held at any time.
+ */
+export function ageProbe(options: {
+  /** The cluster of each node, by its id - 1. */
+  clusters: readonly number[];
+  bin: Duration;
+  part?: Part;
+}): Probe & { measurement(): Summary<Duration>; series(): readonly MeanAge[] } {
+  const { clusters, bin, part = everything } = options;
+  /** By node id: since when it has been up; NaN while it is not. */
+  const upSince = new Float64Array(clusters.length + 1).fill(Number.NaN);
+  let live = 0;
+  const keys = new ByKey<Held>();
+  const ages = new Histogram();
+  const slabs = new Slabs<Int32Array>(Int32Array);
+  const selectsKeys = part.hasKey !== everything.hasKey;
+  let next: Time = bin;
+
+  const series: MeanAge[] = [];
+
+  const sample = () => {
+    let sum = 0;
+    let count = 0;
+    const isInPart = next >= part.from && next < part.to;
+    const add = (since: Time, holders: number) => {
+      if (isInPart) ages.add(next - since, holders);
+      sum += (next - since) * holders;
+      count += holders;
+    };
+    for (const held of keys.values()) {
+      if (held.expiry <= next) continue;
+      const { byNode, at, versions, since, clusters: publishing } = held;
+      let holding = 0;
+      for (let place = 0; place < versions.size; place++) {
+        const holders = versions.holdersOf(place);
+        add(Math.max(versions.publicationOf(place), since), holders);
+        holding += holders;
+      }
+      if (holding >= live) continue;
+      // Some nodes should hold the key and never got it.
+      const latest = assertDefined(held.times.at(-1));
+      for (let node = 1; node < upSince.length; node++) {
+        const start = assertDefined(upSince[node]);
+        if (byNode[at + node] !== 0 || Number.isNaN(start) || !publishing.includes(assertDefined(clusters[node - 1])))
+          continue;
+        add(Math.min(Math.max(since, start), latest), 1);
+      }
+    }
+    if (count > 0) series.push({ time: next, mean: sum / count });
+  };
+  /** What was held at the ends of bins since the last event is what is held still. */
+  const catchUp = (time: Time) => {
+    for (; next <= time; next += bin) sample();
+  };
+  const release = (held: Held, node: number) => {
+    const holds = held.byNode[held.at + node] ?? 0;
+    if (holds === 0) return;
+    held.byNode[held.at + node] = 0;
+    held.versions.release(holds);
+  };
+  const hold = (held: Held, node: number, info: TracedInfo) => {
+    const { time } = info.record;
+    release(held, node);
+    held.byNode[held.at + node] = held.versions.hold(time) ?? held.versions.add(time, publicationOf(held, time));
+  };
+
+  const publish = (held: Held, time: Time, node: number, info: TracedInfo) => {
+    held.stamps.push(info.record.time);
+    held.times.push(time);
+    if (held.times.length === 2 * maxPublications) {
+      held.stamps.splice(0, maxPublications);
+      held.times.splice(0, maxPublications);
+    }
+    if (held.expiry <= time) held.since = time;
+    // A stamp that is no number lies beyond all virtual time.
+    held.expiry = Number(info.ttlStamp);
+    const cluster = assertDefined(clusters[node - 1]);
+    if (!held.clusters.includes(cluster)) held.clusters = held.clusters.concat(cluster);
+  };
+
+  /** By node: what it held when it went down, until it loses its memory. */
+  const kept = new Map<number, (readonly [Held, valueTime: ClockTime, publishedAt: Time])[]>();
+  const setAside = (node: number) => {
+    const own = [...keys.values()].filter(({ byNode, at }) => byNode[at + node] !== 0);
+    kept.set(
+      node,
+      own.map((held) => [held, ...held.versions.timesOf(held.byNode[held.at + node] ?? 0)]),
+    );
+    for (const held of own) release(held, node);
+  };
+  const restore = (node: number) => {
+    for (const [{ byNode, at, versions }, valueTime, publishedAt] of kept.get(node) ?? [])
+      byNode[at + node] ||= versions.hold(valueTime) ?? versions.add(valueTime, publishedAt);
+    kept.delete(node);
+  };
+  const liveChanged = (time: Time, node: number, isLive: boolean) => {
+    catchUp(time);
+    if (!part.hasNode(node)) return;
+    live += isLive ? 1 : -1;
+    upSince[node] = isLive ? time : Number.NaN;
+    if (isLive) restore(node);
+    else setAside(node);
+  };
+
+  return {
+    ...followLiveness(liveChanged, (_, node) => kept.delete(node)),
+    stored(time, node, info) {
+      if (selectsKeys && !part.hasKey(info.key)) return;
+      catchUp(time);
+      let held = keys.get(info.keyIndex);
+      if (held === undefined) {
+        const at = slabs.take(clusters.length + 1);
+        const versions = new HeldVersions();
+        held = { stamps: [], times: [], expiry: 0, since: time, clusters: [], versions, byNode: slabs.current, at };
+        keys.set(info.record.key, held);
+      }
+      if (info.peerId === 0) publish(held, time, node, info);
+      if (part.hasNode(node)) hold(held, node, info);
+    },
+    ended: catchUp,
+    measurement: () => ages.summary(),
+    series: () => series,
+  };
+}
+
+/**
+ * So many publications of a key are remembered at least. A version that still reaches a node after so many others,
+ * while nobody holds it, counts from the oldest of them.
+ */
+const maxPublications = 1024;
+
+function publicationOf({ stamps, times }: Held, stamp: ClockTime): Time {
+  return assertDefined(times[Math.max(0, stamps.lastIndexOf(stamp))]);
+}

@@ -1,0 +1,136 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import type { Duration } from "../../kernel/time.ts";
+import type { NetworkSettings } from "../../scenario/network/settings.ts";
+import type { FixedConnection } from "../../scenario/overlay/settings.ts";
+import { hasOverlay } from "../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { withLinkLatencies } from "../../scenario/sites/graph-sites.ts";
+import type { Probe } from "../../simulation/trace.ts";
+
+/** The least time in which any protocol could bring an info from one node to another. */
+export type PathBound = (from: number, to: number) => Duration;
+
+/**
+ * A bound that holds for the run so far. Only CockroachDB's protocol is held to a fixed overlay, so the bound of any
+ * other follows the overlay until a node sends past its neighbours.
+ */
+export function boundProbe(scenario: Scenario): Probe & { readonly bound: PathBound; hasLeftOverlay(): boolean } {
+  const { overlay, ...cluster } = scenario.cluster;
+  let bound = pathBound(scenario);
+  if (overlay === undefined || hasOverlay(scenario.protocol)) return { bound, hasLeftOverlay: () => false };
+  const pairOf = (a: number, b: number) => Math.min(a, b) * (cluster.nodes.length + 1) + Math.max(a, b);
+  const edges = new Set(overlay.connections.map(([a, b]) => pairOf(a, b)));
+  let hasLeft = false;
+  return {
+    borrowsMessages: true,
+    messageSent(_, from, __, to) {
+      if (hasLeft || from === to || edges.has(pairOf(from, to))) return;
+      hasLeft = true;
+      bound = pathBound({ ...scenario, cluster });
+    },
+    bound: (from, to) => bound(from, to),
+    hasLeftOverlay: () => hasLeft,
+  };
+}
+
+/**
+ * The shortest one-way paths over any number of relays, and in a fixed overlay along its connections. A hop takes the
+ * mean latency, and at each of its ends the processing of a message with one info.
+ */
+export function pathBound(scenario: Scenario): PathBound {
+  const { network, cluster } = scenario;
+  const processing = leastProcessing(scenario);
+  const latency = leastLatencies(network);
+  const hop: SiteHop = (from, to) =>
+    assertDefined(latency[from * network.sites.length + to]) +
+    assertDefined(processing.get(from)) +
+    assertDefined(processing.get(to));
+  const siteOf = cluster.nodes.map(({ site }) => site);
+  const { overlay } = cluster;
+  return overlay === undefined ? overSites(siteOf, hop) : overConnections(siteOf, overlay.connections, hop);
+}
+
+/** How long one hop takes at least, between nodes at these sites. */
+type SiteHop = (from: number, to: number) => Duration;
+
+/** Only nodes relay, so sites without any are left out. `siteOf` is by node id - 1. */
+function overSites(siteOf: readonly number[], hop: SiteHop): PathBound {
+  const sites = [...new Set(siteOf)];
+  const count = sites.length;
+  const times = new Float64Array(count * count);
+  for (const [row, from] of sites.entries()) {
+    for (const [column, to] of sites.entries()) times[row * count + column] = hop(from, to);
+  }
+  shorten(times, count);
+  const places = new Map(sites.map((site, place) => [site, place]));
+  const placeOf = Int32Array.from(siteOf, (site) => assertDefined(places.get(site)));
+  return (from, to) => (from === to ? 0 : (times[(placeOf[from - 1] ?? 0) * count + (placeOf[to - 1] ?? 0)] ?? 0));
+}
+
+/**
+ * Found for each origin when it first publishes (Bellman–Ford with a queue). A node that no connections lead to has the
+ * bound 0.
+ */
+function overConnections(siteOf: readonly number[], connections: readonly FixedConnection[], hop: SiteHop): PathBound {
+  const peers = Array.from({ length: siteOf.length + 1 }, (): number[] => []);
+  for (const [a, b] of connections) {
+    peers[a]?.push(b);
+    peers[b]?.push(a);
+  }
+  const timesFrom = (origin: number) => {
+    const times = new Float64Array(peers.length).fill(Number.POSITIVE_INFINITY);
+    times[origin] = 0;
+    const queue = new Set([origin]);
+    for (const node of queue) {
+      queue.delete(node);
+      for (const peer of assertDefined(peers[node])) {
+        const time = assertDefined(times[node]) + hop(assertDefined(siteOf[node - 1]), assertDefined(siteOf[peer - 1]));
+        if (time >= assertDefined(times[peer])) continue;
+        times[peer] = time;
+        queue.add(peer);
+      }
+    }
+    return times.map((time) => (Number.isFinite(time) ? time : 0));
+  };
+  const byOrigin = new Array<Float64Array | undefined>(peers.length);
+  return (from, to) => {
+    byOrigin[from] ??= timesFrom(from);
+    return byOrigin[from][to] ?? 0;
+  };
+}
+
+/** By site: what the fastest of its nodes spends on a message with one info. */
+function leastProcessing({ cluster, host, groupHosts = [] }: Scenario): Map<number, Duration> {
+  const byGroup = new Map(groupHosts.map(({ group, processing }) => [group, processing]));
+  const bySite = new Map<number, Duration>();
+  for (const { site, group } of cluster.nodes) {
+    const { message, info } = byGroup.get(group) ?? host.processing;
+    bySite.set(site, Math.min(message + info, bySite.get(site) ?? Number.POSITIVE_INFINITY));
+  }
+  return bySite;
+}
+
+/** Floyd–Warshall, in place. The diagonal is the way between two nodes of one site. */
+function shorten(times: Float64Array, count: number): void {
+  for (let via = 0; via < count; via++) {
+    for (let from = 0; from < count; from++) {
+      const first = times[from * count + via] ?? 0;
+      for (let to = 0; to < count; to++) {
+        const detour = first + (times[via * count + to] ?? 0);
+        if (detour < (times[from * count + to] ?? 0)) times[from * count + to] = detour;
+      }
+    }
+  }
+}
+
+/** The least latency between any two sites during the run, row-major. */
+function leastLatencies(network: NetworkSettings): readonly Duration[] {
+  const { sites, latencyChanges = [] } = network;
+  if (latencyChanges.length === 0) return network.latency;
+  const least = new Map<number, Duration>();
+  for (const { from, to, latency } of latencyChanges) {
+    const pair = from * sites.length + to;
+    least.set(pair, Math.min(latency, least.get(pair) ?? latency));
+  }
+  return withLinkLatencies(network, (pair, stated) => Math.min(stated, least.get(pair) ?? stated)).latency;
+}

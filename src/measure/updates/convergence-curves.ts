@@ -1,0 +1,93 @@
+import { isCockroachRun, type Measurements } from "../measurements.ts";
+
+/** A time in nanoseconds, and the value from then on. */
+export type CurvePoint = readonly [time: number, value: number];
+
+/** What the convergence chart draws of one run, small enough to be kept for thousands of runs. */
+export interface ConvergenceCurves {
+  /** Share of membership known; empty where nodes publish no descriptors. */
+  readonly membership: readonly CurvePoint[];
+  /**
+   * Share of the deliveries that were due, by the time since publication. It ends below 1 where some were never made.
+   */
+  readonly dissemination: readonly CurvePoint[];
+  /** Payload sent so far; the last point is at the end of the run. */
+  readonly bytes: readonly CurvePoint[];
+  /** The same in wire bytes. This and the rest are absent from journals before version 3. */
+  readonly wire?: readonly CurvePoint[];
+  /** What `dissemination` lacks of 1, with points that suit a logarithmic scale. */
+  readonly tail?: readonly CurvePoint[];
+  /** Share of the observers that have noticed an outage, by the time since it began; empty without outages. */
+  readonly detection?: readonly CurvePoint[];
+  /** Set where nodes declare nobody dead, so that `detection` counts the peers that have disconnected. */
+  readonly countsDisconnections?: true;
+  /** The longest time for which an update, and an outage, was followed. */
+  readonly observed?: { readonly dissemination: number; readonly detection: number };
+}
+
+/** The most points that one curve keeps in a journal. */
+export const maxCurvePoints = 80;
+
+/** Where there are few runs. A histogram of deliveries has fewer. */
+export const fineCurvePoints = 1000;
+
+export function convergenceCurves(measurements: Measurements, maxPoints = maxCurvePoints): ConvergenceCurves {
+  const { membership, dissemination, detection } = measurements;
+  const pointsOf = (series: typeof dissemination.cdf) => series.map(({ time, share }): CurvePoint => [time, share]);
+  const isLost = dissemination.cdf.length === 0 && dissemination.undelivered > 0;
+  const arrivals: CurvePoint[] = isLost ? [[0, 0]] : pointsOf(dissemination.cdf);
+  const noticed = pointsOf(detection.noticed ?? []);
+  return {
+    membership: thinned(pointsOf(membership.series), maxPoints),
+    dissemination: thinned(arrivals, maxPoints),
+    bytes: bytesSoFar(measurements, false),
+    wire: bytesSoFar(measurements, true),
+    tail: tailOf(arrivals, maxPoints),
+    detection: noticed.at(-1)?.[1] === 0 ? [[0, 0]] : thinned(noticed, maxPoints),
+    ...(noticed.length > 0 && isCockroachRun(measurements) && !detection.dead && { countsDisconnections: true }),
+    observed: { dissemination: dissemination.t100.max ?? 0, detection: noticed.at(-1)?.[0] ?? 0 },
+  };
+}
+
+/** Keeps the points at which the missing share has fallen by a factor, and the last one. */
+function tailOf(arrivals: readonly CurvePoint[], maxPoints: number): CurvePoint[] {
+  for (let step = 0.001; ; step *= 1.5) {
+    const kept: CurvePoint[] = [];
+    for (const [index, [time, share]] of arrivals.entries()) {
+      const missing = Math.max(0, Number((1 - share).toPrecision(5)));
+      if (missing * (1 + step) < (kept.at(-1)?.[1] ?? 1) || index === arrivals.length - 1) kept.push([time, missing]);
+    }
+    if (kept.length <= maxPoints) return kept;
+  }
+}
+
+/**
+ * Keeps the points at which the share has moved by a step, those at which it becomes or stops being whole, and the last
+ * change.
+ */
+function thinned(shares: readonly CurvePoint[], maxPoints: number): CurvePoint[] {
+  const changes = shares.filter(([, share], index) => share !== shares[index - 1]?.[1]);
+  for (let step = 0.4 / maxPoints; ; step *= 1.5) {
+    const kept: CurvePoint[] = [];
+    for (const [index, [time, share]] of changes.entries()) {
+      const before = kept.at(-1)?.[1] ?? -1;
+      // A membership that flaps a thousand times has no room for each time.
+      const isTurn = step < 0.1 && (share === 1) !== (before === 1);
+      if (isTurn || Math.abs(share - before) >= step || index === changes.length - 1) kept.push([time, share]);
+    }
+    if (kept.length <= maxPoints) return kept.map(([time, share]) => [time, Math.floor(share * 1e4 + 1e-6) / 1e4]);
+  }
+}
+
+function bytesSoFar({ endTime, bytes: { perSecond } }: Measurements, isWire: boolean): CurvePoint[] {
+  const { bin, infos, stamps, identity, envelope, wire } = perSecond;
+  const every = Math.ceil(infos.length / (maxCurvePoints - 2));
+  const points: CurvePoint[] = [[0, 0]];
+  let sum = 0;
+  for (const index of infos.keys()) {
+    for (const part of isWire ? [wire] : [infos, stamps, identity, envelope]) sum += part[index] ?? 0;
+    const end = (index + 1) * bin;
+    if ((index + 1) % every === 0 && end < endTime) points.push([end, sum]);
+  }
+  return [...points, [endTime, sum]];
+}

@@ -1,0 +1,35 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import type { TracedInfo, TracedKey, TracedMessage } from "../../simulation/traced.ts";
+import { ByKey } from "./by-key.ts";
+
+/** The part of a key before the first colon. */
+export function groupOf(key: string): string {
+  const colon = key.indexOf(":");
+  return colon < 0 ? key : key.slice(0, colon);
+}
+
+/** What is counted by the group of a key. A key's group is found once. */
+export class KeyGroups<T> {
+  readonly #find: (key: string) => T;
+  readonly #byKey = new ByKey<T>();
+
+  constructor(find: (key: string) => T) {
+    this.#find = find;
+  }
+
+  of(info: TracedInfo): T {
+    return this.#byKey.get(info.keyIndex) ?? this.#add(info.record.key);
+  }
+
+  /** The group of the info at this place in the delta. Reads the infos as objects only if the key is new. */
+  inMessage(message: TracedMessage, place: number): T {
+    const index = message.keyIndexAt(place);
+    return this.#byKey.get(index) ?? assertDefined(message.delta.map(this.of, this)[place]);
+  }
+
+  #add(key: TracedKey): T {
+    const group = this.#find(key.text);
+    this.#byKey.set(key, group);
+    return group;
+  }
+}

@@ -1,0 +1,130 @@
+import type { Time } from "../../kernel/time.ts";
+import { allShares } from "../../scenario/metrics/timed-shares.ts";
+import { type AccountDeadlines, deadlinesOf } from "../../scenario/timeline/deadlines.ts";
+import { untimedUntil } from "../../scenario/timeline/warm-up.ts";
+import type { Driver } from "../../simulation/driver.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import { FaultLog } from "../impact/active-fault.ts";
+import type { Measurements } from "../measurements.ts";
+import type { Closing } from "../spread/deliveries.ts";
+import { MissEvidence } from "../spread/evidence.ts";
+import type { Thresholds } from "../spread/version.ts";
+import { StatesProbe } from "../states/states-probe.ts";
+import { boundProbe, type PathBound } from "../updates/bound.ts";
+import { type KeyClasses, keyClassesOf } from "../updates/measured-keys.ts";
+import { clocksProbe, type WallTime } from "./clocks.ts";
+import { type DeadRoutesProbe, deadRoutesProbe } from "./dead-routes.ts";
+import { Pace } from "./pace.ts";
+import { Paths } from "./paths.ts";
+import { queueingProbe } from "./queueing.ts";
+import { type Reach, reachProbe } from "./reach.ts";
+import { type SaturationProbe, saturationProbe } from "./saturation.ts";
+import { StateTable } from "./state-table.ts";
+
+/** The circumstances under which deliveries are judged, shared by all parts of a run. */
+export interface Conditions {
+  /** They go after the probes that use these conditions, so that a node that is going down still counts as live. */
+  readonly probes: readonly Probe[];
+  readonly table: StateTable;
+  /** The cluster of each node, by its id - 1. */
+  readonly clusters: readonly number[];
+  readonly bound: PathBound;
+  readonly pace: Pace;
+  readonly deadlines: AccountDeadlines;
+  readonly keys: KeyClasses;
+  readonly thresholds: Thresholds;
+  /** Where the window opens, if it only leaves out the warm-up; else 0. */
+  readonly untimedUntil: Time;
+  /** An update at this very time belongs to the next period. Scenarios without a warm-up have always counted it. */
+  readonly excludedEnd: Time | null;
+  readonly wallTime: WallTime;
+  readonly reach: Reach;
+  readonly paths: Paths;
+  readonly deadRoutes: Pick<DeadRoutesProbe, "separates">;
+  readonly faults: FaultLog;
+  readonly saturation: Pick<SaturationProbe, "published" | "isOverloaded">;
+  /** Null unless the scenario expects the nodes' states to converge. */
+  readonly states: StatesProbe | null;
+  readonly evidence: Pick<MissEvidence, "of" | "faultsAgainst">;
+  /** Whether a fault explains that a node has not heard from a live peer. */
+  isOutOfReach(time: Time, node: number, peer: number): boolean;
+  /** Whether a node's first start, at this time, belongs to the start of the cluster. */
+  isColdStart(time: Time, node: number): boolean;
+  closing(time: Time, reason: Closing["reason"]): Closing;
+  measurement(): Pick<
+    Measurements,
+    "isSplit" | "running" | "saturated" | "overloaded" | "queueing" | "leftOverlay" | "deadRoutes"
+  >;
+}
+
+export function conditionsOf(driver: Driver): Conditions {
+  const { scenario } = driver;
+  const pace = new Pace(driver);
+  const table = new StateTable(scenario.cluster.nodes.length);
+  const bounds = boundProbe(scenario);
+  const reach = reachProbe(driver, table);
+  const faults = new FaultLog(scenario);
+  const saturation = saturationProbe(pace, table);
+  const paths = new Paths(driver, reach, faults, bounds.hasLeftOverlay);
+  const clocks = clocksProbe();
+  const evidence = new MissEvidence(driver, paths, faults);
+  const queueing = queueingProbe();
+  const deadRoutes = deadRoutesProbe(
+    scenario.cluster.nodes.map(({ site }) => site),
+    paths,
+  );
+  const { deadlines } = pace;
+  const { nodes, start } = scenario.cluster;
+  const firstDelay = nodes.reduce((least, { startDelay }) => Math.min(least, startDelay), Number.POSITIVE_INFINITY);
+  return {
+    // Only CockroachDB's nodes and the library's read a wall clock.
+    probes: [
+      pace,
+      table,
+      reach,
+      faults,
+      paths.probe,
+      bounds,
+      saturation,
+      queueing,
+      deadRoutes,
+      ...evidence.probes,
+      ...(driver.hasOverlay ? [clocks] : []),
+    ],
+    pace,
+    table,
+    clusters: nodes.map(({ cluster }) => cluster),
+    bound: bounds.bound,
+    deadlines,
+    keys: keyClassesOf(scenario, driver.hasStandInApp),
+    thresholds: allShares(scenario),
+    untimedUntil: untimedUntil(scenario),
+    excludedEnd: scenario.warmup === undefined ? null : scenario.duration,
+    wallTime: clocks.wallTime,
+    reach,
+    paths,
+    deadRoutes,
+    faults,
+    saturation,
+    states: scenario.invariants === "converge" ? new StatesProbe(deadlinesOf(driver)) : null,
+    evidence,
+    // A suspicion that a cut has caused may run out after it has healed.
+    isOutOfReach: (time, node, peer) => reach.wereApart(node, peer, time - deadlines.detection),
+    isColdStart: (time, node) => nodes[node - 1]?.startDelay === firstDelay && time <= firstDelay + start.within,
+    closing: (time, reason) => ({
+      time,
+      reason,
+      isCutOff: reach.cutOff(reason === "down" ? time : undefined),
+      isSaturated: saturation.measurement().some(({ atEnd }) => atEnd),
+    }),
+    measurement: () => ({
+      isSplit: reach.isSplit(),
+      running: reach.running(),
+      saturated: saturation.measurement(),
+      ...(saturation.isOverloaded() && { overloaded: true }),
+      ...queueing.measurement(),
+      ...deadRoutes.measurement(),
+      ...(bounds.hasLeftOverlay() && { leftOverlay: true }),
+    }),
+  };
+}

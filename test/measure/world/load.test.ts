@@ -1,0 +1,101 @@
+import { expect, test } from "vitest";
+import { summarize } from "../../../src/measure/stats/statistics.ts";
+import { callbackQueuesProbe } from "../../../src/measure/world/callback-queues.ts";
+import { processorsProbe } from "../../../src/measure/world/processors.ts";
+import { queueingProbe } from "../../../src/measure/world/queueing.ts";
+import { saturationProbe } from "../../../src/measure/world/saturation.ts";
+import { idle, instantPair, s, start, withTable } from "../rig.ts";
+
+const queue = (kind: string, node: number, load: object) => ({
+  kind,
+  ends: [node],
+  queue: { loadAt: () => ({ ...idle, queuedBytes: 5, drops: 0, longestWait: 0, ...load }) },
+});
+
+test("a shared processor's work counts for a node only while that node is up", () => {
+  const [probe, load] = [withTable((table) => processorsProbe(2, table)), { ...idle }];
+  for (const [event, time, busy] of [
+    ["nodeUp", 10, 1],
+    ["nodeDown", 20, 3],
+    ["nodeUp", 30, 9],
+    ["ended", 40, 12],
+  ])
+    probe[event](time, 1, null, Object.assign(load, { busy }));
+  expect(probe.measurement().busy).toEqual(summarize([(2 + 3) / 20]));
+});
+
+test("utilization is at most 1, and the backlog is the longest of a node's lives", () => {
+  const [probe, load] = [withTable((table) => processorsProbe(3, table)), { ...idle }];
+  probe.nodeUp(0, 1, null, load);
+  Object.assign(load, { busy: 99, backlog: 7 });
+  for (const node of [1, 3]) probe.nodeDown(8, node);
+  start(probe, [1, 2], 10);
+  probe.ended(10);
+  expect(probe.measurement()).toEqual({ busy: summarize([1, 0]), backlog: summarize([7, 0]) });
+});
+
+const scenario = instantPair();
+/** The deadline is 5 s. */
+const saturationOf = (duration: number) =>
+  withTable((table) =>
+    saturationProbe({ scenario: { ...scenario, duration }, timing: { hops: 1, round: 4 * s } }, table),
+  );
+
+test.for([
+  [100, "backlog", 5],
+  [6, "backlog", 3],
+  [3, "backlog", 2],
+  [100, "busy", 80],
+  [2, "busy", 1.6],
+])("in a run of %i s, a processor is saturated once its %s reaches %d s", ([duration, name, least]) => {
+  const found = [least * s - 1, least * s].map((value) => {
+    const probe = saturationOf(duration * s);
+    probe.nodeUp(0, 2, null, { ...idle, [name]: value });
+    probe.queues(duration * s, []);
+    return probe.measurement();
+  });
+  expect(found).toMatchObject([[], [{ kind: "processor", ends: [2], queuedBytes: 0, atEnd: false }]]);
+});
+
+test("the worst of each kind is one that is still behind, or else the first that was busy longest", () => {
+  const probe = saturationOf(100 * s);
+  probe.queues(s, [queue("link", 9, { busy: s })]);
+  const uplinks = [6, 9, 9, 7].map((backlog, index) =>
+    queue("uplink", index + 1, { backlog: backlog * s, busy: 25 * s }),
+  );
+  probe.queues(100 * s, [
+    ...uplinks,
+    queue("downlink", 1, { backlog: 5 * s, currentBacklog: 5 * s, busy: 200 * s }),
+    queue("downlink", 2, { backlog: 5 * s, currentBacklog: 5 * s }),
+  ]);
+  expect(probe.measurement()).toEqual([
+    { kind: "downlink", ends: [1], count: 2, busyFor: 5 * s, busyShare: 1, atEnd: true, queuedBytes: 10 },
+    { kind: "uplink", ends: [2], count: 4, busyFor: 9 * s, busyShare: 0.25, atEnd: false, queuedBytes: 20 },
+  ]);
+});
+
+test.for([
+  [[{ longestWait: s - 1 }], {}],
+  [
+    [{ longestWait: s }, { longestWait: 2 * s }, {}],
+    { queueing: { kind: "link", ends: [1], count: 2, drops: 0, longestWait: 2 * s } },
+  ],
+  [
+    [{ longestWait: s }, { drops: 1 }, { drops: 4 }],
+    { queueing: { kind: "link", ends: [2], count: 2, drops: 5, longestWait: 0 } },
+  ],
+])("queues are reported for drops, or else for a wait of a second: %j", ([loads, expected]) => {
+  const probe = queueingProbe();
+  probe.queues(
+    0,
+    loads.map((load, index) => queue("link", index, load)),
+  );
+  expect(probe.measurement()).toStrictEqual(expected);
+});
+
+test("each node that ran a callback has its longest queue", () => {
+  const probe = callbackQueuesProbe();
+  for (const count of [1, 3, 2]) probe.callbacksWait(0, 1, count);
+  for (const node of [1, 2]) probe.callbackStarted(0, node, 10 * node);
+  expect(probe.measurement()).toEqual({ wait: summarize([10, 20]), length: summarize([3, 0]) });
+});
