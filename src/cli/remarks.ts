@@ -1,5 +1,5 @@
 import { formatBytes } from "../kernel/units.ts";
-import { guessRemarks, settingRemarks } from "../report/run/remarks.ts";
+import { guessRemarks, settingRemarks } from "../report/run/causes/remarks.ts";
 import type { ReportedScenario } from "../report/run/reported-scenario.ts";
 import { visibleLine } from "../report/safe-text.ts";
 import { hanging } from "../report/text-layout.ts";

@@ -1,6 +1,6 @@
 import { migratedReport } from "../report/migrations/old-reports.ts";
 import type { Report } from "../report/run/report.ts";
-import { terminalSummary as summary } from "../report/run/terminal.ts";
+import { terminalSummary as summary } from "../report/run/summary/terminal.ts";
 import { width as usualWidth } from "../report/text-layout.ts";
 import { restoreSettings } from "../runner/files/read-report.ts";
 

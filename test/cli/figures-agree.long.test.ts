@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import Papa from "papaparse";
 import { expect, test } from "vitest";
-import { runScorecard } from "../../src/report/run/run-scorecard.ts";
+import { runScorecard } from "../../src/report/run/summary/run-scorecard.ts";
 import type { Scorecard } from "../../src/report/scorecard/scorecard.ts";
 import fc from "../property.ts";
 import { isRelease, sampleSeed } from "../tier.ts";

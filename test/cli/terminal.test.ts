@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { coloured } from "../../src/cli/colours.ts";
-import { terminalSummary } from "../../src/report/run/terminal.ts";
+import { terminalSummary } from "../../src/report/run/summary/terminal.ts";
 import { textWidth } from "../../src/report/text-layout.ts";
 import { endEstimate } from "../../src/runner/end-estimate.ts";
 import { madeReport } from "../report/made-reports.ts";

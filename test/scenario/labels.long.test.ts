@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { defineScenario, metricOf, simulate, simulateAll, tune } from "../../src/index.ts";
 import type { Report } from "../../src/report/run/report.ts";
-import { runScorecard } from "../../src/report/run/run-scorecard.ts";
+import { runScorecard } from "../../src/report/run/summary/run-scorecard.ts";
 import { rowsFor } from "../../src/report/scorecard/rows.ts";
 import { kindIn } from "../../src/scenario/metrics/by-key.ts";
 import { metricByName } from "../../src/scenario/metrics/catalog.ts";

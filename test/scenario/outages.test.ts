@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { faultLines, occurrenceLines } from "../../src/report/run/fault-lines.ts";
+import { faultLines, occurrenceLines } from "../../src/report/run/faults/fault-lines.ts";
 import { microsecondsOfDate } from "../../src/scenario/table/time-text.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
 import fc from "../property.ts";

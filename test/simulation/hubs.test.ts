@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { formatSettings } from "../../src/report/run/settings.ts";
+import { formatSettings } from "../../src/report/run/summary/settings.ts";
 import { byDegree } from "../../src/simulation/faults/hubs.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
 

@@ -59,7 +59,7 @@ export async function withReplayPictures(
 }
 
 export async function allRunPictures({ report, recording }: Omit<RecordedReport, "name">, settings?: ChartSettings) {
-  const { runPictures } = await import("../../report/run/charts.ts");
+  const { runPictures } = await import("../../report/run/charts/charts.ts");
   return withReplayPictures(runPictures(report, recording !== null), [{ name: "", report, recording }], settings);
 }
 

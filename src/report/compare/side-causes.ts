@@ -1,4 +1,4 @@
-import { causesInRun } from "../run/causes.ts";
+import { causesInRun } from "../run/causes/causes.ts";
 import type { Report } from "../run/report.ts";
 import { sharedCauses } from "../shared-causes.ts";
 

@@ -4,7 +4,7 @@ import type { FixedOverlay } from "../../scenario/overlay/settings.ts";
 import { unmeasuredBands } from "../charts/bands.ts";
 import type { Band } from "../charts/picture.ts";
 import type { Report, ReportedRun } from "../run/report.ts";
-import { formatMeasuredSpan } from "../run/rows.ts";
+import { formatMeasuredSpan } from "../run/summary/rows.ts";
 import { packData } from "./page.ts";
 
 /** What the page's script needs of a report beside the recording. */

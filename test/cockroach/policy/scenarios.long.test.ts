@@ -10,7 +10,7 @@ import {
   simulate,
 } from "../../../src/index.ts";
 import { Gossip } from "../../../src/node/index.ts";
-import { causesOf } from "../../../src/report/run/causes.ts";
+import { causesOf } from "../../../src/report/run/causes/causes.ts";
 import { buildReport } from "../../../src/report/run/report.ts";
 import { triedCost } from "../../../src/runner/cost-trial.ts";
 import fc, { cases } from "../../property.ts";

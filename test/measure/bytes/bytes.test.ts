@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { bytesProbe } from "../../../src/measure/bytes/bytes.ts";
 import { WireBacklog } from "../../../src/measure/bytes/wire-backlog.ts";
 import { summarize } from "../../../src/measure/stats/statistics.ts";
-import { seriesTable } from "../../../src/report/run/series-table.ts";
+import { seriesTable } from "../../../src/report/run/summary/series-table.ts";
 import { clusterOf, ids, message, s, version } from "../rig.ts";
 
 const base = clusterOf(3, {

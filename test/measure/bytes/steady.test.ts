@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { formatUnsteady } from "../../../src/measure/bytes/steady.ts";
-import { rateWarnings } from "../../../src/report/run/unfinished.ts";
+import { rateWarnings } from "../../../src/report/run/causes/unfinished.ts";
 import { reportOf } from "../support.ts";
 
 const cluster = { nodes: 3, overlay: "line" };

@@ -3,8 +3,8 @@ import { carefulAnswer, offBy, plainAnswer } from "../../../bench/first-answers/
 import { question } from "../../../bench/first-answers/questions.mjs";
 import { defineScenario, Simulation, simulate } from "../../../src/index.ts";
 import { buildReport } from "../../../src/report/run/report.ts";
-import { runHeading, runMethod } from "../../../src/report/run/rows.ts";
-import { runScorecard } from "../../../src/report/run/run-scorecard.ts";
+import { runHeading, runMethod } from "../../../src/report/run/summary/rows.ts";
+import { runScorecard } from "../../../src/report/run/summary/run-scorecard.ts";
 import fc, { cases } from "../../property.ts";
 
 const [s, KiB] = [1e9, 1024];

@@ -4,7 +4,7 @@ import { boundedProtocols, fieldsOf, question, repairingProtocols } from "../../
 import { defineScenario, simulate } from "../../../src/index.ts";
 import { withKindMetrics } from "../../../src/measure/metrics/kind-metrics.ts";
 import { buildReport } from "../../../src/report/run/report.ts";
-import { runScorecard } from "../../../src/report/run/run-scorecard.ts";
+import { runScorecard } from "../../../src/report/run/summary/run-scorecard.ts";
 import fc, { cases } from "../../property.ts";
 
 const KiB = 1024;

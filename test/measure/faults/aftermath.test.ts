@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { sumBy } from "../../../src/kernel/sum.ts";
-import { whyUnconverged } from "../../../src/report/run/causes.ts";
-import { faultLines, sentenceOf } from "../../../src/report/run/fault-lines.ts";
+import { whyUnconverged } from "../../../src/report/run/causes/causes.ts";
+import { faultLines, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
 import { modules } from "../modules.ts";
 import { s } from "../rig.ts";
 import { measured, reportOf, scenarioOf } from "../support.ts";

@@ -2,7 +2,7 @@ import { MultiUndirectedGraph } from "graphology";
 import { connectedComponents } from "graphology-components";
 import { describe, expect, test } from "vitest";
 import { worstCrash } from "../../../src/measure/faults/worst-crash.ts";
-import { formatOverlayFacts } from "../../../src/report/run/overlay-facts.ts";
+import { formatOverlayFacts } from "../../../src/report/run/summary/overlay-facts.ts";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { standingOf } from "../../../src/report/scorecard/standing.ts";
 import fc, { cases } from "../../property.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { whyUnsettled } from "../../../src/report/run/causes.ts";
-import { faultLines, sentenceOf } from "../../../src/report/run/fault-lines.ts";
-import { formatImpact } from "../../../src/report/run/impact-words.ts";
+import { whyUnsettled } from "../../../src/report/run/causes/causes.ts";
+import { faultLines, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
+import { formatImpact } from "../../../src/report/run/faults/impact-words.ts";
 import { reportOf } from "../support.ts";
 
 const files = {

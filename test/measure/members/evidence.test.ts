@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { withKindMetrics } from "../../../src/measure/metrics/kind-metrics.ts";
 import { defectsOf } from "../../../src/report/health/defect.ts";
-import { closingRows, whyUnconverged } from "../../../src/report/run/causes.ts";
-import { formatImpact } from "../../../src/report/run/impact-words.ts";
+import { closingRows, whyUnconverged } from "../../../src/report/run/causes/causes.ts";
+import { formatImpact } from "../../../src/report/run/faults/impact-words.ts";
 import { allVerdicts } from "../../../src/report/run/report.ts";
 import { modules } from "../modules.ts";
 import { reportOf } from "../support.ts";

@@ -4,7 +4,7 @@ import { membershipProbe } from "../../../src/measure/members/convergence.ts";
 import { runMetrics } from "../../../src/measure/metrics/metric-values.ts";
 import type { Baseline } from "../../../src/report/check/baseline.ts";
 import { correctionsSince } from "../../../src/report/check/corrections.ts";
-import { membershipPicture } from "../../../src/report/run/chart-membership.ts";
+import { membershipPicture } from "../../../src/report/run/charts/chart-membership.ts";
 import { reportOf } from "../../report/simulated-report.ts";
 import { decidingCaseProbe, run } from "../../running.ts";
 import { parse } from "../../scenario/support.ts";

@@ -4,7 +4,7 @@ import { replicate } from "../../../src/measure/stats/statistics.ts";
 import { formatShortfall } from "../../../src/report/delivery.ts";
 import { decidingCaseText } from "../../../src/report/explain/deciding-case-text.ts";
 import { defectsOf } from "../../../src/report/health/defect.ts";
-import { verdictsOn } from "../../../src/report/run/verdicts.ts";
+import { verdictsOn } from "../../../src/report/run/verdicts/verdicts.ts";
 import { tryScenario } from "../../../src/runner/trial.ts";
 import { metricByName, metrics } from "../../../src/scenario/metrics/catalog.ts";
 import { caveatsOf } from "../../../src/studies/explore/found.ts";

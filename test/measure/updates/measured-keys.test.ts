@@ -3,7 +3,7 @@ import { Simulation } from "../../../src/library/simulation.ts";
 import { keyClassesOf } from "../../../src/measure/updates/measured-keys.ts";
 import { deliveryGapOf } from "../../../src/report/compare/delivery-gap.ts";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
-import { terminalSummary } from "../../../src/report/run/terminal.ts";
+import { terminalSummary } from "../../../src/report/run/summary/terminal.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import { modules } from "../modules.ts";
 import { reportOf, scenarioOf } from "../support.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { everything } from "../../../src/measure/metrics/part.ts";
 import { WindowWaitProbe } from "../../../src/measure/updates/window-waits.ts";
-import { causesInRun, closingRows } from "../../../src/report/run/causes.ts";
+import { causesInRun, closingRows } from "../../../src/report/run/causes/causes.ts";
 import { relayed, version } from "../rig.ts";
 import { reportOf } from "../support.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { whyUnconverged } from "../../../src/report/run/causes.ts";
-import { runRemarks } from "../../../src/report/run/remarks.ts";
-import { remarkRows } from "../../../src/report/run/rows.ts";
+import { whyUnconverged } from "../../../src/report/run/causes/causes.ts";
+import { runRemarks } from "../../../src/report/run/causes/remarks.ts";
+import { remarkRows } from "../../../src/report/run/summary/rows.ts";
 import { reportOf } from "../../report/simulated-report.ts";
 
 const busy = 'key: "note:{seq}", from: 1, every: 25 ms';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { bandwidthPictures } from "../../../src/report/run/chart-bandwidth.ts";
-import { faultLines, sentenceOf } from "../../../src/report/run/fault-lines.ts";
+import { bandwidthPictures } from "../../../src/report/run/charts/chart-bandwidth.ts";
+import { faultLines, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
 import { kindGroups } from "../../../src/report/web/kind-groups.ts";
 import { reportOf } from "../../report/simulated-report.ts";
 

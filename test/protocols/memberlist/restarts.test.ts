@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { obstacleOf } from "../../../src/report/run/obstacles.ts";
+import { obstacleOf } from "../../../src/report/run/causes/obstacles.ts";
 import { reportOf } from "../../report/simulated-report.ts";
 import { ms, quiet, scripted } from "./scripted-node.ts";
 

@@ -4,7 +4,7 @@ import { withBandsNamedOnce } from "../../../src/report/charts/figures.ts";
 import type { Panel } from "../../../src/report/charts/picture.ts";
 import { renderSvg } from "../../../src/report/charts/render.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";
-import { runPictures } from "../../../src/report/run/charts.ts";
+import { runPictures } from "../../../src/report/run/charts/charts.ts";
 import type { FigureSettings } from "../../../src/scenario/charts.ts";
 import { reportOf } from "../simulated-report.ts";
 

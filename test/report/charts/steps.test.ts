@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { second } from "../../../src/kernel/time.ts";
-import { costRates, stepWidth, withoutWarmUp } from "../../../src/report/run/byte-rates.ts";
-import { measurementsOf } from "../../../src/report/run/chart-parts.ts";
+import { costRates, stepWidth, withoutWarmUp } from "../../../src/report/run/charts/byte-rates.ts";
+import { measurementsOf } from "../../../src/report/run/charts/chart-parts.ts";
 import { reportOf } from "../simulated-report.ts";
 
 test.each([

@@ -1,7 +1,7 @@
 // The short table describes the cluster, and not the length of the run.
 
 import { expect, test } from "vitest";
-import { runScorecard } from "../../../src/report/run/run-scorecard.ts";
+import { runScorecard } from "../../../src/report/run/summary/run-scorecard.ts";
 import { shownRows } from "../../../src/report/scorecard/layout.ts";
 import { reportOf } from "../../measure/support.ts";
 

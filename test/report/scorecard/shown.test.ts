@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
 import { scorecardBlock } from "../../../src/report/html/scorecard-table.ts";
-import { runScorecard } from "../../../src/report/run/run-scorecard.ts";
+import { runScorecard } from "../../../src/report/run/summary/run-scorecard.ts";
 import { scorecardLines, scorecardMarkdown, shownRows } from "../../../src/report/scorecard/layout.ts";
 import { metricNameOf } from "../../../src/scenario/metrics/row-labels.ts";
 import { reportOf } from "../../measure/support.ts";

@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
-import { briefSummary } from "../../../report/run/brief.ts";
 import { interruptedReport } from "../../../report/run/interrupted.ts";
 import { buildReport, type Report, serializeReport } from "../../../report/run/report.ts";
-import { seriesTable } from "../../../report/run/series-table.ts";
-import { summaryMarkdown } from "../../../report/run/summary.ts";
-import { terminalSummary } from "../../../report/run/terminal.ts";
+import { briefSummary } from "../../../report/run/summary/brief.ts";
+import { seriesTable } from "../../../report/run/summary/series-table.ts";
+import { summaryMarkdown } from "../../../report/run/summary/summary.ts";
+import { terminalSummary } from "../../../report/run/summary/terminal.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { aligned } from "../../../report/text-layout.ts";
 import type { ScenarioResults } from "../../../runner/batch-plan.ts";

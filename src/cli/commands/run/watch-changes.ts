@@ -2,7 +2,7 @@ import { stringify } from "yaml";
 import { formatRelative } from "../../../report/compare/change-words.ts";
 import { andMore } from "../../../report/format.ts";
 import type { Report } from "../../../report/run/report.ts";
-import { sideOf } from "../../../report/run/run-scorecard.ts";
+import { sideOf } from "../../../report/run/summary/run-scorecard.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import { shownRows } from "../../../report/scorecard/layout.ts";
 import { rowsFor } from "../../../report/scorecard/rows.ts";

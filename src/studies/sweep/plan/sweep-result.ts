@@ -2,7 +2,7 @@ import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
 import type { MetricValues } from "../../../measure/metrics/metric-values.ts";
 import { faultsClause } from "../../../report/planned-faults.ts";
-import { guessRemarks, settingRemarks } from "../../../report/run/remarks.ts";
+import { guessRemarks, settingRemarks } from "../../../report/run/causes/remarks.ts";
 import { trafficViews, updateCostMetric } from "../../../report/scorecard/traffic-view.ts";
 import { formatMethod, formatNamedKeys, formatSubject } from "../../../report/subject.ts";
 import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";

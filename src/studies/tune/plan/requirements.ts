@@ -3,8 +3,13 @@ import { logarithm } from "../../../kernel/distributions.ts";
 import { mean } from "../../../kernel/sum.ts";
 import { exactPercent, formatCount } from "../../../kernel/units.ts";
 import type { ExpectedValue } from "../../../measure/measurements.ts";
-import { percentDown, tallyOf } from "../../../report/run/tally.ts";
-import { type BoundVerdict, type MeasuredRun, type Verdict, verdictsOn } from "../../../report/run/verdicts.ts";
+import { percentDown, tallyOf } from "../../../report/run/verdicts/tally.ts";
+import {
+  type BoundVerdict,
+  type MeasuredRun,
+  type Verdict,
+  verdictsOn,
+} from "../../../report/run/verdicts/verdicts.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { invariantsVerdict, measuredFor } from "../../sweep/plan/judge-point.ts";

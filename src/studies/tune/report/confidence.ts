@@ -1,4 +1,4 @@
-import type { Tally } from "../../../report/run/tally.ts";
+import type { Tally } from "../../../report/run/verdicts/tally.ts";
 
 /** Up to five finalists are tried, and together they keep 95 % (Bonferroni). */
 const risk = 0.01;

@@ -1,0 +1,102 @@
+import { exactDuration, formatDuration } from "../../../kernel/units.ts";
+import type { Measurements } from "../../../measure/measurements.ts";
+import { isCockroach } from "../../../scenario/protocol/settings.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { formatAssumed } from "../../cross-site.ts";
+import { countOf } from "../../format.ts";
+import { joinsOnly } from "../../subject.ts";
+import type { Report } from "../report.ts";
+import type { ReportedScenario } from "../reported-scenario.ts";
+import { formatQueueOverload } from "./broadcast-queue.ts";
+import { counterOf } from "./counter.ts";
+
+// Remarks on settings that do not do what they seem to. Unlike `scenario.remarks`, they are no part of the digest that
+// baselines hold.
+
+/** The remarks on a scenario and its runs. */
+export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">): string[] {
+  const all = runs.map(({ measurements }) => measurements);
+  const isIgnored = !joinsOnly(scenario) && all.some(({ leftOverlay }) => leftOverlay);
+  const ignored = `${scenario.protocol.preset} sends to nodes that are not neighbours in \`cluster.overlay\`, so results and bounds are not those of the overlay; pick peers from \`host.neighbours\``;
+  return [
+    ...settingRemarks(scenario),
+    ...(isIgnored ? [ignored] : []),
+    ...idleSettings(all, scenario),
+    ...unfiredTimers({ scenario, runs }),
+    ...all.flatMap((run) => formatOversized(run, scenario) ?? []).slice(0, 1),
+    ...all.flatMap((run) => formatQueueOverload(run, scenario) ?? []).slice(0, 1),
+  ];
+}
+
+/** Only a run shows whether a user's protocol reads its clock, or has a state to compare. */
+function idleSettings(runs: readonly Measurements[], { protocol, workload, cluster }: ReportedScenario): string[] {
+  if (isCockroach(protocol) || protocol.module === undefined) return [];
+  const isIdle = ({ dissemination, comparesStates, gauges }: Measurements) =>
+    dissemination.published === 0 && !comparesStates && !gauges;
+  return [
+    ...(runs.every(({ ignoredClock }) => ignoredClock)
+      ? ["the `clock` fault had no effect: no node called `host.wallTime`"]
+      : []),
+    ...(workload.length === 0 && !cluster.descriptors && runs.every(isIdle)
+      ? ["nothing is published: `workload` is empty"]
+      : []),
+  ];
+}
+
+/** A duration that was chosen before the application ran cannot know its timers. */
+export function unfiredTimers({ scenario, runs }: Pick<Report, "scenario" | "runs">): string[] {
+  const interval = runs.reduce((most, { measurements }) => Math.max(most, measurements.unfiredTimer ?? 0), 0);
+  if (interval === 0 || scenario.warmup === undefined) return [];
+  return [
+    `the application's timer of ${formatDuration(interval)} never fired; \`duration: ${exactDuration(4 * interval)}\` includes it in the rates`,
+  ];
+}
+
+/** Bills repeat the guesses; this covers the other figures. */
+export function guessRemarks(scenario: Scenario | ReportedScenario): string[] {
+  return scenario.assumed === undefined ? [] : [`all traffic figures rest on guesses${formatAssumed(scenario)}`];
+}
+
+/** The remarks that need no run. */
+export function settingRemarks(scenario: Scenario | ReportedScenario): string[] {
+  const { protocol, workload } = scenario;
+  if (joinsOnly(scenario))
+    return [
+      `\`cluster.overlay\` only sets the join lists: with ${protocol.preset}, every node then gossips with any other`,
+    ];
+  // GreatDB's gossip is that of 2.0.
+  const releaseOf = (name: string) => (name === "greatdb" ? "cockroach-2.0" : name);
+  const mismatches = workload.flatMap((item) =>
+    "use" in item && releaseOf(item.use) !== releaseOf(protocol.preset)
+      ? `the workload is that of ${item.use}, but the protocol is ${protocol.preset}; \`protocol.preset: ${item.use}\` makes them match`
+      : [],
+  );
+  return [...mismatches, ...missingDescriptors(scenario)];
+}
+
+function missingDescriptors({ cluster, protocol }: Scenario | ReportedScenario): string[] {
+  if (cluster.descriptors || !isCockroach(protocol)) return [];
+  const effects = [
+    ...(cluster.overlay === undefined ? ["nodes find no better peers, which changes the times"] : []),
+    ...(protocol.highWaterStamps === "full"
+      ? ["messages lack the stamps of silent nodes, which lowers the bytes"]
+      : []),
+  ];
+  const advice = "`cluster.descriptors: auto` keeps them where they matter";
+  return effects.length === 0 ? [] : [`without descriptors, ${effects.join(", and ")}; ${advice}`];
+}
+
+/** Null unless memberlist refused to broadcast a value. */
+export function formatOversized(run: Measurements, { protocol }: ReportedScenario): string | null {
+  const count = counterOf(run, "oversized");
+  if (count === 0 || isCockroach(protocol) || protocol.module !== undefined) return null;
+  const room = Number(protocol.options.udpBufferSize);
+  const ofPackets =
+    room > 65_535
+      ? "a broadcast holds less than 64 KiB"
+      : `a value must fit into \`protocol.udpBufferSize\` (${room} B) with its headers`;
+  const limit = ["serf", "consul"].includes(`${protocol.options.delegate}`)
+    ? "Serf allows 512 B for an event, with its name"
+    : ofPackets;
+  return `${countOf(count, "value was", "values were")} too large to broadcast: ${limit}`;
+}

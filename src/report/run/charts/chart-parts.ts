@@ -1,0 +1,119 @@
+import { mean } from "../../../kernel/sum.ts";
+import { formatDuration } from "../../../kernel/units.ts";
+import type { Measurements } from "../../../measure/measurements.ts";
+import { median, quantile } from "../../../measure/stats/statistics.ts";
+import type { CurvePoint } from "../../../measure/updates/convergence-curves.ts";
+import type { Curve, Look, Mark, Point } from "../../charts/picture.ts";
+import { colours } from "../../charts/style.ts";
+import { endApart, overSeeds } from "../../compare/curve-panels.ts";
+import { meanValueOf } from "../../compare/mean-value.ts";
+import { countOf } from "../../format.ts";
+import { rowLabel } from "../../scorecard/rows.ts";
+import { formatSubject } from "../../subject.ts";
+import { formatClock } from "../real-time.ts";
+import { metricNamed } from "../record.ts";
+import { countSeeds, type Report } from "../report.ts";
+
+export function measurementsOf({ runs }: Pick<Report, "runs">): readonly Measurements[] {
+  return runs.map((run) => run.measurements);
+}
+
+/** "thirteen-regions: bytes per node", the name cut where the whole would not fit on one line. */
+export function headingOf({ scenario: { name } }: Report, shows: string): string {
+  const room = 84 - shows.length;
+  return `${name.length <= room ? name : `${name.slice(0, room - 1)}…`}: ${shows}`;
+}
+
+/** "195 nodes · seed 1 · 60 s of virtual time". */
+export function runConditions(report: Report): string {
+  const ends = measurementsOf(report).map(({ endTime }) => endTime);
+  const [shortest, longest] = [Math.min(...ends), Math.max(...ends)].map(formatDuration);
+  const time = shortest === longest ? longest : `${shortest} to ${longest}`;
+  return `${countOf(report.scenario.cluster.nodes, "node")} · ${countSeeds(report)} · ${time} of ${formatClock(report)} · ${formatSubject([report.scenario])}`;
+}
+
+/** The curve of a single run, or those of several runs behind that of the median run. */
+export function seedCurves(
+  curves: readonly (readonly Point[])[],
+  label: string,
+  { scenario, runs }: Pick<Report, "scenario" | "runs">,
+): Curve[] {
+  const [only = []] = curves;
+  const first = { kind: "steps" as const, look: { colour: colours.first }, width: 2.5, name: scenario.name };
+  if (curves.length === 1) return [{ ...first, label: "", points: only }];
+  return [
+    ...curves.map(
+      (points, index): Curve => ({
+        label: "one seed each",
+        name: `seed ${runs[index]?.seed}`,
+        width: 1,
+        points,
+        kind: "steps",
+        look: { colour: colours.one },
+      }),
+    ),
+    { ...first, label: `${label}, median`, points: medianCurve(curves) },
+  ];
+}
+
+/** Where seeds end at different shares, it is their mean that ends at the scorecard's, and so it leads. */
+export function withMean(curves: readonly Curve[], bySeed: readonly (readonly Point[])[]): readonly Curve[] {
+  const steps = bySeed.map(stepsOf);
+  if (!endApart(steps)) return curves;
+  const { points, kind } = overSeeds(steps, "steps", mean);
+  const until = curves.at(-1)?.until ?? 0;
+  return [
+    ...curves.map((curve) => ({ ...curve, width: 1 })),
+    { label: "mean", points, kind, look: { colour: colours.second }, width: 3, until },
+  ];
+}
+
+export function stepsOf(points: readonly Point[]): CurvePoint[] {
+  return points.map(({ x, y }) => [x, y]);
+}
+
+/**
+ * The median curve of several runs, for growing shares: at each change of any run (thinned to about a thousand points),
+ * the share that half of the runs have reached. So it reaches each share at the median of the runs' times.
+ */
+export function medianCurve(curves: readonly (readonly Point[])[]): Point[] {
+  if (curves.length === 1) return [...(curves[0] ?? [])];
+  const places = [...new Set(curves.flatMap((curve) => curve.map(({ x }) => x)))].sort((a, b) => a - b);
+  const every = Math.max(1, Math.ceil(places.length / 1000));
+  // All curves are read from left to right once.
+  const next = curves.map(() => 0);
+  return places.flatMap((x, index) => {
+    const values = curves.map((curve, run) => {
+      let at = next[run] ?? 0;
+      for (; (curve[at]?.x ?? Number.POSITIVE_INFINITY) <= x; at++);
+      next[run] = at;
+      return curve[at - 1]?.y ?? 0;
+    });
+    if (index % every !== 0 && index < places.length - 1) return [];
+    return {
+      x,
+      y:
+        quantile(
+          values.sort((a, b) => b - a),
+          50,
+        ) ?? 0,
+    };
+  });
+}
+
+/** When runs reached something, if half of them did: the median, with a word on those that did not. */
+export function markAt(times: readonly (number | null)[], what: string, look: Partial<Look> = {}): Mark[] {
+  const never = times.filter((time) => time === null).length;
+  const time = median(times.map((time) => time ?? Number.POSITIVE_INFINITY));
+  if (time === null || time === Number.POSITIVE_INFINITY) return [];
+  const among = times.length > 1 ? ` (median${never > 0 ? `, ${never} never` : ""})` : "";
+  return [{ x: time, label: `${what} ${formatDuration(time)}${among}`, kind: "line", ...look }];
+}
+
+/** "busiest node 4.61 KiB/s": rows of the scorecard, for a figure's notes. */
+export function tableValues({ runs }: Report, ...metrics: string[]): string[] {
+  return metrics.flatMap((metric) => {
+    const { value, words } = meanValueOf(runs, metricNamed(metric));
+    return value === null ? [] : `${rowLabel(metric)} ${words}`;
+  });
+}

@@ -1,0 +1,61 @@
+import { expect, test } from "vitest";
+import { faultsClause } from "../../../../src/report/planned-faults.ts";
+import { causesInRun } from "../../../../src/report/run/causes/causes.ts";
+import { lastProgress } from "../../../../src/report/run/causes/progress.ts";
+import { withUnitsTied, wrap } from "../../../../src/report/text-layout.ts";
+import { parseScenario } from "../../../../src/scenario/parse.ts";
+import { reportOf } from "../../simulated-report.ts";
+
+test("a line to paste stays as it is, in a terminal of any width and on a page", () => {
+  const line = "`expect: { dissemination.delivered: { min: 3 % }, dissemination.deliveries: { min: 0 } }`";
+  const text = `after 5 s, add ${line}. Then run it again`;
+  for (let width = 10; width < 140; width++) {
+    expect(wrap(text, width).join("\n")).toContain(line);
+    expect(wrap(text, width).join(" ")).toBe(text);
+  }
+  expect(withUnitsTied(text)).toBe(text.replace("5 s", "5\u00A0s"));
+});
+
+test.each([
+  [["", ""], ""],
+  [["{ at: 2 s, for: 3 s, partition: [[1], [2]] }"], "; partition from 2 s to 5 s"],
+  [
+    ["{ at: 2 s, partition: [[1], [2]] }, { at: 4 s, heal: all }, { at: 6 s, heal: all }"],
+    "; partition from 2 s to 4 s",
+  ],
+  [
+    ["{ at: 2 s, partition: [[1], [2]] }, { at: 3 s, heal: all }, { at: 5 s, for: 1 s, partition: [[1], [2]] }"],
+    "; partition from 2 s to 3 s and partition from 5 s to 6 s",
+  ],
+  [["{ at: 2 s, crash: 1 }", "{ at: 2 s, crash: 1 }"], "; crash of node 1 at 2 s"],
+  [["{ at: 2 s, crash: { random: 1 } }"], "; crash at 2 s"],
+  [["{ at: 2 s, crash: 1 }", "{ at: 3 s, crash: 1 }"], "; faults: crash"],
+  [["", "{ at: 3 s, crash: 1 }"], "; faults on some sides: crash"],
+])("a heading names the faults %j", (sides, clause) => {
+  const texts = sides.map(
+    (fault) => `version: 2\nnetwork: { sites: { latency: 1 ms } }\ncluster: { nodes: 2 }\nfaults: [${fault}]`,
+  );
+  expect(faultsClause(texts.map((text) => parseScenario({ file: "a.yaml", text })))).toBe(clause);
+});
+
+test("progress ends when a curve first reaches its peak, not when it was last there", () => {
+  const membership = { series: [0.5, 0.9, 0.9, 0.9, 0.9].map((share, time) => ({ time, share })) };
+  const connections = { series: [1, 2, 3, 2, 3].map((open, time) => ({ time, open })) };
+  expect(lastProgress({ membership, connections })).toBe(2);
+});
+
+test.for([
+  [
+    "cluster: { nodes: 6, overlay: { edges: [[1, 2], [2, 3], [3, b]] } }\nfaults: [{ at: 3 s, crash: 3 }, { at: 9 s, pause: 2, for: 50 ms }]",
+    /^all of b stayed cut off after the crash/,
+  ],
+  [
+    "protocol: { preset: memberlist-lan }\ncluster: { nodes: 6 }\nfaults: [{ at: 4 s, for: 25990 ms, partition: [[a], [b]] }]",
+    /^nodes dropped each other during the partition of a from b, and some were still missing 10 ms after it$/,
+  ],
+])("a side's cause reads alone: %s", { tags: "slow" }, ([fields, cause]) => {
+  const { runs, scenario } = reportOf(
+    `duration: 30 s\nnetwork: { sites: { names: [a, b], latency: 20 ms } }\n${fields}`,
+  );
+  expect(causesInRun(runs[0].measurements, scenario)).toContainEqual(expect.stringMatching(cause));
+});
