@@ -187,7 +187,7 @@ test("no comment hides a merge conflict, which the compiler would not notice", (
 
 describe("a thread that simulates", () => {
   test("loads nothing that reads scenarios or writes files", () => {
-    const loaded = loadedBy("runner/simulation-worker.ts");
+    const loaded = loadedBy("runner/threads/simulation-worker.ts");
     expect(loaded.length).toBeGreaterThan(100);
     expect(loaded.filter((name) => /^(?:report|studies|cli)\/|^(?:yaml|zod|fflate)$/.test(name))).toEqual([]);
   });

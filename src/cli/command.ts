@@ -1,5 +1,5 @@
 import type { Options } from "yargs";
-import type { Io } from "../runner/io.ts";
+import type { Io } from "../runner/terminal/io.ts";
 
 /** A command of the program: its help, and the function that handles the parsed arguments. */
 export interface Command {

@@ -1,6 +1,6 @@
 import { UserError } from "../kernel/user-error.ts";
-import type { Io } from "../runner/io.ts";
 import { queueVariable, readQueueAddress } from "../runner/queue/queue-address.ts";
+import type { Io } from "../runner/terminal/io.ts";
 import type { ExecutorChoice } from "../studies/sweep/plan/executor.ts";
 import type { Arguments, Command } from "./command.ts";
 import { readJobs } from "./jobs.ts";

@@ -1,11 +1,11 @@
 import { availableParallelism } from "node:os";
 import { textWidth } from "../report/text-layout.ts";
-import { createSimulator } from "../runner/create-simulator.ts";
-import { exitCode } from "../runner/exit-code.ts";
-import { Interrupt } from "../runner/interrupt.ts";
-import type { Io } from "../runner/io.ts";
-import { peakMemory } from "../runner/peak-memory.ts";
-import { processorTime } from "../runner/processor-time.ts";
+import { processorTime } from "../runner/cost/processor-time.ts";
+import { peakMemory } from "../runner/memory/peak-memory.ts";
+import { exitCode } from "../runner/terminal/exit-code.ts";
+import { Interrupt } from "../runner/terminal/interrupt.ts";
+import type { Io } from "../runner/terminal/io.ts";
+import { createSimulator } from "../runner/threads/create-simulator.ts";
 import { coloured } from "./colours.ts";
 import { ClosedPipe, writeWhole } from "./standard-output.ts";
 

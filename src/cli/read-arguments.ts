@@ -1,7 +1,7 @@
 import yargs, { type Options } from "yargs";
 import { UserError } from "../kernel/user-error.ts";
 import { packageVersion } from "../report/package-folder.ts";
-import type { Io } from "../runner/io.ts";
+import type { Io } from "../runner/terminal/io.ts";
 import { nearestName } from "../scenario/nearest-name.ts";
 import { Arguments, type Command, nameOf } from "./command.ts";
 import { overview } from "./overview.ts";

@@ -3,7 +3,7 @@ import { guessRemarks, settingRemarks } from "../report/run/causes/remarks.ts";
 import type { ReportedScenario } from "../report/run/reported-scenario.ts";
 import { visibleLine } from "../report/safe-text.ts";
 import { hanging } from "../report/text-layout.ts";
-import type { Io } from "../runner/io.ts";
+import type { Io } from "../runner/terminal/io.ts";
 import { defaults } from "../scenario/defaults.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";

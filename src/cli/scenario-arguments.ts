@@ -1,7 +1,7 @@
 import type { Options } from "yargs";
 import { wrap } from "../report/text-layout.ts";
-import type { Io } from "../runner/io.ts";
-import { shellCommand } from "../runner/shell-command.ts";
+import type { Io } from "../runner/terminal/io.ts";
+import { shellCommand } from "../runner/terminal/shell-command.ts";
 import { defaultScenarioFile, defaultsNotice } from "../scenario/default-scenario.ts";
 import type { Arguments } from "./command.ts";
 

@@ -1,6 +1,6 @@
 import type { FailedRun, Run } from "../report/run/report.ts";
 import type { LoadedScenario } from "./files/load-scenarios.ts";
-import type { SimulationJob, SimulationResult } from "./simulator.ts";
+import type { SimulationJob, SimulationResult } from "./threads/simulator.ts";
 
 /** The runs that a scenario has had. */
 export interface ScenarioResults {

@@ -3,7 +3,7 @@ import type { Comparison } from "../report/compare/comparison.ts";
 import { formatDivergence, type ShownDivergence } from "../report/compare/comparison-text.ts";
 import { firstDifference, type ReplayableRun } from "../report/compare/first-difference.ts";
 import type { Scenario } from "../scenario/scenario.ts";
-import type { Simulator } from "./simulator.ts";
+import type { Simulator } from "./threads/simulator.ts";
 
 /** Candidate events to show when the first different event is not known exactly. */
 const maxCandidates = 6;

@@ -10,7 +10,7 @@ import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { resumableRun } from "../simulation/run.ts";
 import { driverOf } from "./drivers.ts";
-import { withinHeapLimit } from "./out-of-memory.ts";
+import { withinHeapLimit } from "./memory/out-of-memory.ts";
 
 /** Runs a scenario once more, up to the end of the window. */
 export function* resumableReplay(

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseScenario, simulate } from "../../src/index.ts";
 import { shortcutsFor } from "../../src/runner/cost/shortcuts.ts";
-import { refuseIfTooLarge } from "../../src/runner/memory-shortfall.ts";
+import { refuseIfTooLarge } from "../../src/runner/memory/memory-shortfall.ts";
 import { readLayers } from "../../src/scenario/layers.ts";
 import { readStudy } from "../../src/scenario/sweep/study.ts";
 import { Space } from "../../src/studies/explore/space.ts";

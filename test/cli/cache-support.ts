@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import { Interrupt } from "../../src/runner/interrupt.ts";
-import type { Simulator } from "../../src/runner/simulator.ts";
+import { Interrupt } from "../../src/runner/terminal/interrupt.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { gossipsim } from "./support.ts";
 
 export const small = `name: a

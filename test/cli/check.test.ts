@@ -2,9 +2,9 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, wr
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { assertScenario } from "../../src/index.ts";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import { Interrupt } from "../../src/runner/interrupt.ts";
-import type { Simulator } from "../../src/runner/simulator.ts";
+import { Interrupt } from "../../src/runner/terminal/interrupt.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 
 const baseline = "reports/baselines/tiny.yaml";

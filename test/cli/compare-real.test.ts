@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 
 test.each([

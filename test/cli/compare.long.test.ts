@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import type { Simulator } from "../../src/runner/simulator.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 
 const read = (folder: string, ...path: string[]) => readFileSync(join(folder, ...path), "utf8");

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import type { Simulator } from "../../src/runner/simulator.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 /** The longer the latency, the later is membership complete. */

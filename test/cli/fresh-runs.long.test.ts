@@ -1,8 +1,8 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import { Interrupt } from "../../src/runner/interrupt.ts";
+import { Interrupt } from "../../src/runner/terminal/interrupt.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 const plain = `name: a

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { heapLimit } from "../../src/runner/worker-simulator.ts";
+import { heapLimit } from "../../src/runner/threads/worker-simulator.ts";
 
 const gibibyte = 1024 ** 3;
 const machine = { total: 24 * gibibyte, constrained: undefined, nodeOptions: "" };

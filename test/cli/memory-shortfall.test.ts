@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { workClock } from "../../src/runner/cost/notice.ts";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import { refuseIfTooLarge } from "../../src/runner/memory-shortfall.ts";
+import { refuseIfTooLarge } from "../../src/runner/memory/memory-shortfall.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { folderWith, gossipsim } from "./support.ts";
 

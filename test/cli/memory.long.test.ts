@@ -6,7 +6,7 @@ import { isRelease } from "../tier.ts";
 import { folderWith, repository, tiny } from "./support.ts";
 
 const program = join(repository, "dist/bundle/gossipsim.js");
-const meter = pathToFileURL(join(repository, "dist/runner/peak-memory.js"));
+const meter = pathToFileURL(join(repository, "dist/runner/memory/peak-memory.js"));
 
 /** Prints the peak memory of a process when it ends. */
 const measuring = `data:text/javascript,import{peakMemory}from"${meter}";process.on("exit",()=>console.error("peak",peakMemory()/2**20))`;

@@ -2,8 +2,8 @@ import { getHeapStatistics } from "node:v8";
 import { expect, test } from "vitest";
 import { Arena } from "../../src/gossip/store/records/arena.ts";
 import { SystemError } from "../../src/kernel/user-error.ts";
-import { fullArenaAsOutOfMemory, withinHeapLimit } from "../../src/runner/out-of-memory.ts";
-import { fromThread, toThread } from "../../src/runner/thread-error.ts";
+import { fullArenaAsOutOfMemory, withinHeapLimit } from "../../src/runner/memory/out-of-memory.ts";
+import { fromThread, toThread } from "../../src/runner/threads/thread-error.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { tiny } from "./support.ts";
 

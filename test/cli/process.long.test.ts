@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import type { Report } from "../../src/report/run/report.ts";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import { parseScenario } from "../../src/scenario/parse.ts";
 import { isRelease } from "../tier.ts";
 import { folderWith, gossipsim, repository, tiny } from "./support.ts";
@@ -394,8 +394,8 @@ workload: [{ use: { version: cockroach-2.0 } }]
 
 test("a worker thread replays a run exactly as the main thread does", async () => {
   const { createWorkerSimulator } = (await import(
-    pathToFileURL(join(repository, "dist/runner/worker-simulator.js")).href
-  )) as typeof import("../../src/runner/worker-simulator.ts");
+    pathToFileURL(join(repository, "dist/runner/threads/worker-simulator.js")).href
+  )) as typeof import("../../src/runner/threads/worker-simulator.ts");
   const read = (path: string): string => expect.fail(path);
   const scenario = parseScenario({ file: "tiny.yaml", text: tiny, read });
   const run = { scenario, seed: 1, wire: "counted" } as const;

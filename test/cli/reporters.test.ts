@@ -2,9 +2,9 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import { Interrupt } from "../../src/runner/interrupt.ts";
-import type { Simulator } from "../../src/runner/simulator.ts";
+import { Interrupt } from "../../src/runner/terminal/interrupt.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 
 const changed = ["check", "tiny.yaml", "--set", "protocol.batchDelay=10ms"];

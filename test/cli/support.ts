@@ -5,8 +5,8 @@ import { fileURLToPath } from "node:url";
 import { parquetReadObjects } from "hyparquet";
 import { afterEach } from "vitest";
 import { main } from "../../src/cli/cli.ts";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import type { Io } from "../../src/runner/io.ts";
+import type { Io } from "../../src/runner/terminal/io.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 
 export const repository = fileURLToPath(new URL("../../", import.meta.url));
 

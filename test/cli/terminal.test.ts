@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { coloured } from "../../src/cli/colours.ts";
 import { terminalSummary } from "../../src/report/run/summary/terminal.ts";
 import { textWidth } from "../../src/report/text-layout.ts";
-import { endEstimate } from "../../src/runner/end-estimate.ts";
+import { endEstimate } from "../../src/runner/cost/end-estimate.ts";
 import { madeReport } from "../report/made-reports.ts";
 import { scenario, second } from "../simulation/support.ts";
 

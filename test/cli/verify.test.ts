@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { CockroachNode } from "../../src/cockroach/node.ts";
 import { Server } from "../../src/gossip/peers/server.ts";
-import { createInlineSimulator } from "../../src/runner/inline-simulator.ts";
-import type { Simulator } from "../../src/runner/simulator.ts";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 const scenario = `name: eight

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse as parseYaml, stringify } from "yaml";
-import { reportFailure } from "../../src/runner/report-failure.ts";
+import { reportFailure } from "../../src/runner/terminal/report-failure.ts";
 import { scenarioSchema } from "../../src/scenario/schema.ts";
 import { type Given, parse, refusal } from "./support.ts";
 

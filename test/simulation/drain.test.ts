@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatUnderWay } from "../../src/runner/interim-answers.ts";
+import { formatUnderWay } from "../../src/runner/terminal/interim-answers.ts";
 import { scenarioOf } from "../measure/support.ts";
 import { measure, run } from "../running.ts";
 

@@ -1,4 +1,4 @@
-import { exitCode } from "../../runner/exit-code.ts";
+import { exitCode } from "../../runner/terminal/exit-code.ts";
 import { type Command, nameOf } from "../command.ts";
 
 /** `completion`: prints a script with which a shell completes commands and options; it completes files by itself. */

@@ -2,8 +2,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { packageFolder } from "../../report/package-folder.ts";
-import { exitCode } from "../../runner/exit-code.ts";
-import { shellCommand } from "../../runner/shell-command.ts";
+import { exitCode } from "../../runner/terminal/exit-code.ts";
+import { shellCommand } from "../../runner/terminal/shell-command.ts";
 import { suggestion } from "../../scenario/nearest-name.ts";
 import type { Command } from "../command.ts";
 import {

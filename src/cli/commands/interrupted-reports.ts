@@ -1,6 +1,6 @@
 import type { ScenarioResults } from "../../runner/batch-plan.ts";
 import { interruptedFolder } from "../../runner/files/report-folder.ts";
-import type { Io } from "../../runner/io.ts";
+import type { Io } from "../../runner/terminal/io.ts";
 import type { ReportOptions } from "./run/report-scenario.ts";
 
 /** The parts of `ReportOptions` that commands differ in; `folder` is that of the complete report. */

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
-import { exitCode } from "../../runner/exit-code.ts";
 import { builtInNames, builtInPath } from "../../runner/files/named-scenario.ts";
+import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Command } from "../command.ts";
 
 /** `list`: the built-in scenarios, with paths that work in the current folder. */

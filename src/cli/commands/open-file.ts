@@ -1,4 +1,4 @@
-import type { Io } from "../../runner/io.ts";
+import type { Io } from "../../runner/terminal/io.ts";
 
 /** Shows a file in the user's browser: $BROWSER, or what the system opens such files with. Does not wait for it. */
 export async function openFile(path: string, { env, err }: Pick<Io, "env" | "err">): Promise<void> {

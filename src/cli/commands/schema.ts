@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageFolder } from "../../report/package-folder.ts";
-import { exitCode } from "../../runner/exit-code.ts";
+import { exitCode } from "../../runner/terminal/exit-code.ts";
 import type { Command } from "../command.ts";
 
 /** Part of the package. */

@@ -11,7 +11,7 @@ import { presentStored, readReport } from "../../runner/files/read-report.ts";
 import { writeReportFile } from "../../runner/files/report-file.ts";
 import { readPicture } from "../../runner/files/report-parts.ts";
 import { readStoredFigures, type StoredFigures } from "../../runner/files/stored-figures.ts";
-import type { Io } from "../../runner/io.ts";
+import type { Io } from "../../runner/terminal/io.ts";
 import type { ChartSettings } from "../../scenario/charts.ts";
 import { allRunPictures, type ChartFormat, drawCharts } from "./draw-charts.ts";
 import { openFile } from "./open-file.ts";

@@ -1,6 +1,6 @@
 import { UserError } from "../../kernel/user-error.ts";
 import { readSource } from "../../runner/files/load-scenario.ts";
-import type { Io } from "../../runner/io.ts";
+import type { Io } from "../../runner/terminal/io.ts";
 import { type ChartSettings, chosenFigures } from "../../scenario/charts.ts";
 import { defaultScenarioFile } from "../../scenario/default-scenario.ts";
 import { readLayers } from "../../scenario/layers.ts";

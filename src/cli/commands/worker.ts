@@ -1,7 +1,7 @@
 import { parseDuration, QuantityError } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { queueVariable, readQueueAddress } from "../../runner/queue/queue-address.ts";
-import { withSimulator } from "../../runner/with-simulator.ts";
+import { withSimulator } from "../../runner/threads/with-simulator.ts";
 import type { Arguments, Command } from "../command.ts";
 import { readJobs } from "../jobs.ts";
 

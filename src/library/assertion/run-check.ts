@@ -6,11 +6,11 @@ import { width } from "../../report/text-layout.ts";
 import { RunCache } from "../../runner/cache/run-cache.ts";
 import type { PlannedCheck } from "../../runner/check/plan.ts";
 import { type CheckResult, runChecks } from "../../runner/check/run-checks.ts";
-import { createSimulator } from "../../runner/create-simulator.ts";
 import type { BaselineFolder } from "../../runner/files/baseline-folder.ts";
-import { createInlineSimulator } from "../../runner/inline-simulator.ts";
-import type { Io } from "../../runner/io.ts";
-import type { Simulator } from "../../runner/simulator.ts";
+import type { Io } from "../../runner/terminal/io.ts";
+import { createSimulator } from "../../runner/threads/create-simulator.ts";
+import { createInlineSimulator } from "../../runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../runner/threads/simulator.ts";
 import { givenCode } from "../simulate.ts";
 import type { AssertScenarioOptions } from "./options.ts";
 

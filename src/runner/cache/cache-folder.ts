@@ -1,5 +1,5 @@
 import { isAbsolute, join, resolve } from "node:path";
-import type { Io } from "../io.ts";
+import type { Io } from "../terminal/io.ts";
 
 /** Where finished runs are kept: `GOSSIPSIM_CACHE`, or the platform's folder for a user's caches. Null for nowhere. */
 export function cacheFolder({ env, cwd }: Pick<Io, "env" | "cwd">, platform: string = process.platform): string | null {

@@ -2,7 +2,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { protocolModuleOf } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
-import type { Simulator } from "../simulator.ts";
+import type { Simulator } from "../threads/simulator.ts";
 
 /** Whether the scenario brings code of its own, which runs only with the user's permission. */
 export function hasModule(scenario: Scenario): boolean {

@@ -1,7 +1,7 @@
 import { countOf } from "../../report/format.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { Io } from "../io.ts";
-import { quickRun } from "../run-cost.ts";
+import type { Io } from "../terminal/io.ts";
+import { quickRun } from "./run-cost.ts";
 import { longCommand, shortcutsFor } from "./shortcuts.ts";
 import { formatTime } from "./time-words.ts";
 

@@ -1,4 +1,4 @@
-import type { Simulator } from "../simulator.ts";
+import type { Simulator } from "../threads/simulator.ts";
 import type { SweepRunner } from "./sweep-runner.ts";
 
 /** Runs on the threads of this machine, `width` at a time. */

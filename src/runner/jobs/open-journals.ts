@@ -1,7 +1,7 @@
 import { resolve } from "node:path";
 import { SystemError, UserError } from "../../kernel/user-error.ts";
 import { withLock } from "../files/lock.ts";
-import type { Io } from "../io.ts";
+import type { Io } from "../terminal/io.ts";
 import { FreshStart, unfinishedMark } from "./fresh-start.ts";
 import { type JournalFormat, JournalReader, JournalWriter, type Keyed } from "./journal.ts";
 

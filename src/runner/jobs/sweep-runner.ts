@@ -1,5 +1,5 @@
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { OnProgress, RunSummary } from "../simulator.ts";
+import type { OnProgress, RunSummary } from "../threads/simulator.ts";
 
 /** Does the runs of a sweep, on the threads of this machine or on other machines. */
 export interface SweepRunner {

@@ -2,11 +2,11 @@
 
 import { MessageChannel, type MessagePort, resourceLimits, Worker } from "node:worker_threads";
 import type { CallReply } from "../../simulation/system.ts";
-import { outOfMemory } from "../out-of-memory.ts";
-import type { OnProgress, SimulationJob } from "../simulator.ts";
+import { outOfMemory } from "../memory/out-of-memory.ts";
 import type { Stepper, StepResult } from "../stepping/requests.ts";
-import { fromThread } from "../thread-error.ts";
-import type { WorkerTask } from "../worker-task.ts";
+import type { OnProgress, SimulationJob } from "../threads/simulator.ts";
+import { fromThread } from "../threads/thread-error.ts";
+import type { WorkerTask } from "../threads/worker-task.ts";
 import { newDiskFolder, removeDiskFolder } from "./disk-folders.ts";
 import type { CostlyFeature } from "./life.ts";
 import { cloneForCall, type Parcel, pack, unpack } from "./parcel.ts";

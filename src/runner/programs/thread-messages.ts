@@ -1,6 +1,6 @@
 import type { MessagePort } from "node:worker_threads";
-import type { OnProgress, SimulationJob } from "../simulator.ts";
-import type { WorkerTask } from "../worker-task.ts";
+import type { OnProgress, SimulationJob } from "../threads/simulator.ts";
+import type { WorkerTask } from "../threads/worker-task.ts";
 import type { CostlyFeature } from "./life.ts";
 
 /** What a program's thread is started for: one task, one stepped run, or one feature's self-test. */

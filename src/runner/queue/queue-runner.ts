@@ -2,7 +2,7 @@ import { randomUUID } from "node:crypto";
 import { UserError } from "../../kernel/user-error.ts";
 import { engineVersion } from "../jobs/engine-version.ts";
 import type { SweepJob, SweepRunner } from "../jobs/sweep-runner.ts";
-import type { OnProgress, RunSummary } from "../simulator.ts";
+import type { OnProgress, RunSummary } from "../threads/simulator.ts";
 import { connectQueue, load, type QueueConnection, untilReady } from "./connect.ts";
 import { keepRun } from "./expiry.ts";
 import type { Participant, QueuedRun } from "./messages.ts";

@@ -1,6 +1,6 @@
 import type { Job } from "bullmq";
 import { UserError } from "../../kernel/user-error.ts";
-import type { RunSummary } from "../simulator.ts";
+import type { RunSummary } from "../threads/simulator.ts";
 import { type QueuedRun, queuedRun, runOutcome, runProgress } from "./messages.ts";
 import { keyVariable, type Signer } from "./signature.ts";
 

@@ -1,6 +1,6 @@
 import { countOf, formatMetric } from "../../report/format.ts";
-import type { Io } from "../io.ts";
-import { createStatusLine } from "../status-line.ts";
+import type { Io } from "../terminal/io.ts";
+import { createStatusLine } from "../terminal/status-line.ts";
 
 /** Shows what a worker does: a line at the bottom of a terminal, and a summary at the end. */
 export interface QueueProgress {

@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import { MessageChannel, type MessagePort, Worker } from "node:worker_threads";
 import type { RpcStream, RpcStreamHandler } from "../../node/grpc/rpc-calls.ts";
-import { Waker } from "../waker.ts";
+import { Waker } from "../threads/waker.ts";
 import type { GrpcCommand, GrpcEvent } from "./grpc-messages.ts";
 import { serveRun } from "./serve-run.ts";
 

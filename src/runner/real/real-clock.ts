@@ -1,6 +1,6 @@
 import type { Scheduler } from "../../kernel/scheduler.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
-import type { Waker } from "../waker.ts";
+import type { Waker } from "../threads/waker.ts";
 
 /**
  * Drives a scheduler by the machine's clock: events run at their time, or as soon after it as the process can. External

@@ -1,9 +1,9 @@
 import { mean } from "../../kernel/sum.ts";
 import { scenarioOfSeed } from "../../scenario/overlay/of-seed.ts";
 import { driverOf } from "../drivers.ts";
+import { statusesOf } from "../output/simulate-writing.ts";
 import { observed } from "../simulate.ts";
-import { statusesOf } from "../simulate-writing.ts";
-import type { OnProgress, SimulationJob, SimulationResult } from "../simulator.ts";
+import type { OnProgress, SimulationJob, SimulationResult } from "../threads/simulator.ts";
 import { type GrpcThreads, startGrpcThreads } from "./grpc-threads.ts";
 import { runReal } from "./run-real.ts";
 

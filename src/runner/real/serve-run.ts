@@ -4,7 +4,7 @@ import { paths } from "../../node/grpc/paths.ts";
 import { PingService } from "../../node/grpc/ping-service.ts";
 import type { RpcStream, RpcStreamHandler } from "../../node/grpc/rpc-calls.ts";
 import { defaultLimits, RpcServer } from "../../node/grpc/rpc-server.ts";
-import type { Waker } from "../waker.ts";
+import type { Waker } from "../threads/waker.ts";
 import type { GrpcCommand, GrpcEvent } from "./grpc-messages.ts";
 
 /** Runs the gRPC servers of some hosts for a run, which is at the other end of `port`. Wakes it for each message. */

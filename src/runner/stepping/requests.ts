@@ -2,7 +2,7 @@
 
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Fault } from "../../scenario/faults/settings.ts";
-import type { SimulationResult } from "../simulator.ts";
+import type { SimulationResult } from "../threads/simulator.ts";
 
 export interface CallRequest {
   readonly kind: "call";

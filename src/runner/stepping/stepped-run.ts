@@ -16,7 +16,7 @@ import type { CallReply } from "../../simulation/system.ts";
 import type { World } from "../../simulation/world.ts";
 import { driverOf } from "../drivers.ts";
 import { observed } from "../simulate.ts";
-import type { SimulationJob, SimulationResult } from "../simulator.ts";
+import type { SimulationJob, SimulationResult } from "../threads/simulator.ts";
 import type { CallRequest, StepOutcome, Stepper, StepRequest, StepResult, StoppedRun } from "./requests.ts";
 import { errorForTest } from "./test-error.ts";
 

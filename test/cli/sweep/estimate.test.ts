@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { createInlineSimulator } from "../../../src/runner/inline-simulator.ts";
-import type { Simulator } from "../../../src/runner/simulator.ts";
+import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../../src/runner/threads/simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import { readStudy } from "../../../src/scenario/sweep/study.ts";
 import { estimateRuns } from "../../../src/studies/sweep/plan/estimate.ts";

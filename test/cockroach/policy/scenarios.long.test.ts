@@ -12,7 +12,7 @@ import {
 import { Gossip } from "../../../src/node/index.ts";
 import { causesOf } from "../../../src/report/run/causes/causes.ts";
 import { buildReport } from "../../../src/report/run/report.ts";
-import { triedCost } from "../../../src/runner/cost-trial.ts";
+import { triedCost } from "../../../src/runner/cost/cost-trial.ts";
 import fc, { cases } from "../../property.ts";
 import { isRelease } from "../../tier.ts";
 

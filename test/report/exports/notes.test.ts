@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { parseScenario } from "../../../src/index.ts";
 import { type EventWriter, eventFormatter } from "../../../src/report/exports/event-notes.ts";
 import { type NotePage, NoteReader, Notes, pageSize } from "../../../src/report/exports/notes.ts";
-import { createExporter } from "../../../src/runner/export-files.ts";
+import { createExporter } from "../../../src/runner/output/export-files.ts";
 
 /** Notes, with all their pages so far. */
 function pagesOf(write: (notes: Notes) => void): NotePage[] {

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { tune } from "../../../src/library/tune.ts";
-import { createInlineSimulator } from "../../../src/runner/inline-simulator.ts";
-import type { Simulator } from "../../../src/runner/simulator.ts";
+import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
+import type { Simulator } from "../../../src/runner/threads/simulator.ts";
 import { folderWith, gossipsim, tiny } from "../../cli/support.ts";
 import { inTime, shellWords, star, starFolder, starScenario, tuned, tuneStar } from "./support.ts";
 

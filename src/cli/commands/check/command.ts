@@ -1,5 +1,5 @@
 import { UserError } from "../../../kernel/user-error.ts";
-import { withSimulator } from "../../../runner/with-simulator.ts";
+import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { readJobs } from "../../jobs.ts";
 import { pageOptions, readPageChoice } from "../../page-options.ts";

@@ -1,10 +1,10 @@
 import { relative, resolve } from "node:path";
 import { UserError } from "../../../kernel/user-error.ts";
 import type { CheckedScenario, Recording } from "../../../report/check/checked.ts";
-import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { appendToFile, checkReportFile, sizeOf, writeReportFile } from "../../../runner/files/report-file.ts";
-import type { Io } from "../../../runner/io.ts";
+import { codeOption, runCommand } from "../../../runner/terminal/command-lines.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
 import type { Reporter } from "./reporter-choice.ts";
 
 interface ReporterOptions {

@@ -1,5 +1,5 @@
 import { UserError } from "../../../kernel/user-error.ts";
-import { withSimulator } from "../../../runner/with-simulator.ts";
+import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import { metricNamesOfList } from "../../../scenario/metrics/named.ts";
 import { chartOptions, readCharts } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";

@@ -1,5 +1,5 @@
 import { UserError } from "../../../kernel/user-error.ts";
-import { withSimulator } from "../../../runner/with-simulator.ts";
+import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { isDistribution, type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { explainable, isAboutConnections, isExplainable } from "../../../scenario/metrics/explainable.ts";

@@ -1,7 +1,7 @@
 import { isDefect, type RandomWorld, randomWorld } from "../../../cockroach/random-world.ts";
-import { exitCode } from "../../../runner/exit-code.ts";
-import type { Io } from "../../../runner/io.ts";
-import type { Simulator } from "../../../runner/simulator.ts";
+import { exitCode } from "../../../runner/terminal/exit-code.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import type { Simulator } from "../../../runner/threads/simulator.ts";
 import { readLayers } from "../../../scenario/layers.ts";
 import { parseScenario } from "../../../scenario/parse.ts";
 import type { ExploredRun } from "../../../studies/explore/found.ts";

@@ -3,7 +3,7 @@ import { writeJson } from "../../../report/json.ts";
 import type { TrialQuestion } from "../../../runner/explain.ts";
 import { engineVersion } from "../../../runner/jobs/engine-version.ts";
 import type { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
-import type { Simulator } from "../../../runner/simulator.ts";
+import type { Simulator } from "../../../runner/threads/simulator.ts";
 import type { Trial } from "../../../runner/trial.ts";
 import { runSettings, shownInResults } from "../../../scenario/run-settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";

@@ -1,4 +1,4 @@
-import type { Simulator } from "../../../runner/simulator.ts";
+import type { Simulator } from "../../../runner/threads/simulator.ts";
 import { isUnproven, type Trial } from "../../../runner/trial.ts";
 import { assign, type ScenarioSource } from "../../../scenario/layers.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";

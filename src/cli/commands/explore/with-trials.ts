@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import { timeLeftByPace } from "../../../runner/cost/time-left.ts";
 import { checkReportFolder } from "../../../runner/files/report-folder.ts";
-import type { Io } from "../../../runner/io.ts";
 import { resumeAdvice } from "../../../runner/jobs/fresh-start.ts";
 import { withSearchJournal } from "../../../runner/jobs/open-journals.ts";
-import type { Simulator } from "../../../runner/simulator.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import type { Simulator } from "../../../runner/threads/simulator.ts";
 import { createSweepProgress } from "../../../studies/sweep/plan/sweep-progress.ts";
 import { createTrials, type Trials } from "./run-trials.ts";
 import { trialFormat } from "./trial-journal.ts";

@@ -8,12 +8,12 @@ import {
   type ConfigurationText,
 } from "../../../protocols/configuration.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
-import { exitCode } from "../../../runner/exit-code.ts";
 import { readBundle } from "../../../runner/files/bundle.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
-import type { Io } from "../../../runner/io.ts";
-import { shellCommand } from "../../../runner/shell-command.ts";
+import { exitCode } from "../../../runner/terminal/exit-code.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import { shellCommand } from "../../../runner/terminal/shell-command.ts";
 import { nearestName } from "../../../scenario/nearest-name.ts";
 import { shippedProtocols } from "../../../scenario/protocol/registry.ts";
 import { scenarioName } from "../../../scenario/scenario-name.ts";

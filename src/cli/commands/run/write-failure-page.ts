@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
 import { saysAbandoned } from "../../../runner/event-limit.ts";
-import { failurePage } from "../../../runner/failure-page.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
-import type { Io } from "../../../runner/io.ts";
-import type { SimulationJob } from "../../../runner/simulator.ts";
-import { withSimulator } from "../../../runner/with-simulator.ts";
+import { failurePage } from "../../../runner/output/failure-page.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import type { SimulationJob } from "../../../runner/threads/simulator.ts";
+import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 
 /** Writes the page of a run that the user's code has ended, beside the report's folder, and returns its path. */
 export async function writeFailurePage(

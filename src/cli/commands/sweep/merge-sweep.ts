@@ -3,12 +3,12 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { countOf } from "../../../report/format.ts";
 import { engineOfLaterBuild } from "../../../report/migrations/old-journals.ts";
 import { visibleText } from "../../../report/safe-text.ts";
-import { exitCode } from "../../../runner/exit-code.ts";
 import { checkReportFolder } from "../../../runner/files/report-folder.ts";
-import type { Io } from "../../../runner/io.ts";
 import { engineVersion } from "../../../runner/jobs/engine-version.ts";
 import type { JournalReader } from "../../../runner/jobs/journal.ts";
 import { withJournals } from "../../../runner/jobs/open-journals.ts";
+import { exitCode } from "../../../runner/terminal/exit-code.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
 import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
 import {
   isOlderJournal,

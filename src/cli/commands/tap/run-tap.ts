@@ -6,8 +6,8 @@ import { exactDuration } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { Tap } from "../../../node/grpc/tap.ts";
 import { readClientIdentity } from "../../../node/process/certificates.ts";
-import { exitCode } from "../../../runner/exit-code.ts";
-import type { Io } from "../../../runner/io.ts";
+import { exitCode } from "../../../runner/terminal/exit-code.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
 import { TapRecorder } from "./tap-recorder.ts";
 import { scenarioFile, writeTapped } from "./tapped-files.ts";
 

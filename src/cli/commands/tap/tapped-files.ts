@@ -6,8 +6,8 @@ import type { Duration } from "../../../kernel/time.ts";
 import { exactDuration } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
-import type { Io } from "../../../runner/io.ts";
-import { shellCommand } from "../../../runner/shell-command.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import { shellCommand } from "../../../runner/terminal/shell-command.ts";
 import { scenarioName } from "../../../scenario/scenario-name.ts";
 import type { RecordedTrace } from "./recorded-trace.ts";
 

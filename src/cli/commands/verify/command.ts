@@ -1,5 +1,5 @@
 import { UserError } from "../../../kernel/user-error.ts";
-import { withSimulator } from "../../../runner/with-simulator.ts";
+import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import type { Arguments, Command } from "../../command.ts";
 import { announceDefaults, setOption } from "../../scenario-arguments.ts";

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { UserError } from "../../../kernel/user-error.ts";
 import { packageFolder } from "../../../report/package-folder.ts";
-import type { Io } from "../../../runner/io.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
 
 /**
  * Runs gossipsim under another Node.js, and returns what it prints. Rejects with `UserError` when that is no Node.js,

@@ -1,13 +1,18 @@
 import { forecasting } from "../../../runner/cost/run-forecast.ts";
 import { longCommand } from "../../../runner/cost/shortcuts.ts";
 import { expectedTimeLeft, timeLeftByPace } from "../../../runner/cost/time-left.ts";
-import { exitCode } from "../../../runner/exit-code.ts";
-import { formatFinishedRun, formatUnderWay, type RunUnderWay, runUnderWay } from "../../../runner/interim-answers.ts";
-import type { Io } from "../../../runner/io.ts";
 import { engineVersion } from "../../../runner/jobs/engine-version.ts";
 import type { JournalWriter } from "../../../runner/jobs/journal.ts";
 import type { SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
-import { firstLine, reportFailure } from "../../../runner/report-failure.ts";
+import { exitCode } from "../../../runner/terminal/exit-code.ts";
+import {
+  formatFinishedRun,
+  formatUnderWay,
+  type RunUnderWay,
+  runUnderWay,
+} from "../../../runner/terminal/interim-answers.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import { firstLine, reportFailure } from "../../../runner/terminal/report-failure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
 import type { FailedSweepRun } from "../report/sweep.ts";

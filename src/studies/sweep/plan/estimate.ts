@@ -1,9 +1,9 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { sumBy } from "../../../kernel/sum.ts";
+import { untriedCost } from "../../../runner/cost/run-cost.ts";
 import { workOf } from "../../../runner/cost/work.ts";
-import type { Io } from "../../../runner/io.ts";
-import { untriedCost } from "../../../runner/run-cost.ts";
-import type { Simulator } from "../../../runner/simulator.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import type { Simulator } from "../../../runner/threads/simulator.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
 import { sizeAxisOf } from "../report/size-axis.ts";

@@ -1,13 +1,13 @@
 import { countOf } from "../../../report/format.ts";
 import type { RunCache } from "../../../runner/cache/run-cache.ts";
-import type { Io } from "../../../runner/io.ts";
 import { localRunner } from "../../../runner/jobs/local-runner.ts";
 import type { SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
+import { summaryOf } from "../../../runner/output/run-summary.ts";
 import type { QueueAddress } from "../../../runner/queue/queue-address.ts";
 import type { Signer } from "../../../runner/queue/signature.ts";
-import { summaryOf } from "../../../runner/run-summary.ts";
-import type { Simulator } from "../../../runner/simulator.ts";
-import { withSimulator } from "../../../runner/with-simulator.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import type { Simulator } from "../../../runner/threads/simulator.ts";
+import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
 import { estimateRuns, type SweepEstimate } from "./estimate.ts";
 

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { maxSeed } from "../../../kernel/max-seed.ts";
 import type { JournalFormat } from "../../../runner/jobs/journal.ts";
 import { runDetails } from "../../../runner/jobs/run-details.ts";
-import type { RunSummary } from "../../../runner/simulator.ts";
+import type { RunSummary } from "../../../runner/threads/simulator.ts";
 
 /** A finished run of a sweep. A line describes itself, so that any later version of gossipsim can merge it. */
 export interface JournalEntry extends Omit<RunSummary, "events"> {

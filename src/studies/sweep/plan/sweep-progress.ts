@@ -1,8 +1,8 @@
 import { countOf } from "../../../report/format.ts";
 import type { TimeLeft, UnderWay } from "../../../runner/cost/time-left.ts";
 import { formatTime } from "../../../runner/cost/time-words.ts";
-import type { Io } from "../../../runner/io.ts";
-import { createStatusLine } from "../../../runner/status-line.ts";
+import type { Io } from "../../../runner/terminal/io.ts";
+import { createStatusLine } from "../../../runner/terminal/status-line.ts";
 
 /**
  * Shows how far a sweep is: a line at the bottom of the terminal, or without a terminal a new line every 30 seconds.

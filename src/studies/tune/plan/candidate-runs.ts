@@ -3,7 +3,7 @@ import { isAbandoned } from "../../../runner/event-limit.ts";
 import type { JournalReader, JournalWriter } from "../../../runner/jobs/journal.ts";
 import { runKeys } from "../../../runner/jobs/run-key.ts";
 import type { SweepJob, SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
-import { firstLine } from "../../../runner/report-failure.ts";
+import { firstLine } from "../../../runner/terminal/report-failure.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import type { Levels, SearchStage, SeedRequest } from "../search/problem.ts";

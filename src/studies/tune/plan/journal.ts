@@ -1,7 +1,7 @@
 import * as z from "zod";
 import type { JournalFormat } from "../../../runner/jobs/journal.ts";
 import { runDetails } from "../../../runner/jobs/run-details.ts";
-import type { RunSummary } from "../../../runner/simulator.ts";
+import type { RunSummary } from "../../../runner/threads/simulator.ts";
 
 /** A run of a search. Unlike a sweep, a search needs a run's events, and must not repeat one that it has abandoned. */
 export type TuningEntry =

@@ -1,9 +1,9 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { countOf } from "../../../report/format.ts";
-import { codeOption, runCommand } from "../../../runner/command-lines.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
-import { shellCommand } from "../../../runner/shell-command.ts";
+import { codeOption, runCommand } from "../../../runner/terminal/command-lines.ts";
+import { shellCommand } from "../../../runner/terminal/shell-command.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";

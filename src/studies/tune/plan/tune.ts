@@ -1,5 +1,5 @@
 import { UserError } from "../../../kernel/user-error.ts";
-import { memoryShortfall } from "../../../runner/memory-shortfall.ts";
+import { memoryShortfall } from "../../../runner/memory/memory-shortfall.ts";
 import { isOf } from "../../../scenario/metrics/catalog.ts";
 import { suggestion } from "../../../scenario/nearest-name.ts";
 import { mistakeAt } from "../../../scenario/tune/space.ts";

@@ -1,0 +1,51 @@
+import { defaultScenarioFile } from "../../scenario/default-scenario.ts";
+import type { Io } from "./io.ts";
+import { shellCommand } from "./shell-command.ts";
+
+/** The command that repeats runs of a scenario with these seeds. */
+export function runCommand(
+  file: string,
+  seed: number | readonly number[],
+  overrides: readonly string[],
+  ...more: string[]
+) {
+  const seeds = typeof seed === "number" ? [seed] : seed;
+  return scenarioCommand("run", file, seeds, overrides, ...more);
+}
+
+/** The command that repeats a sweep; `seeds` is null when the scenario sets them. */
+export function sweepCommand(
+  file: string,
+  seeds: readonly number[] | null,
+  overrides: readonly string[],
+  ...more: string[]
+) {
+  return scenarioCommand("sweep", file, seeds, overrides, ...more);
+}
+
+/** A command that repeats runs needs the same permission to run their modules. */
+export function codeOption({ code }: Pick<Io, "code">): string[] {
+  return code === "allowed" ? ["--allow-code"] : [];
+}
+
+function scenarioCommand(
+  command: "run" | "sweep",
+  file: string,
+  seeds: readonly number[] | null,
+  overrides: readonly string[],
+  ...more: string[]
+) {
+  const sets = overrides.flatMap((override) => ["--set", override]);
+  return shellCommand(["npx", "gossipsim", command, ...fileArguments([file]), ...seedOptions(seeds), ...sets, ...more]);
+}
+
+/** A single number after --seeds would be a count. */
+function seedOptions(seeds: readonly number[] | null): string[] {
+  if (seeds === null) return [];
+  return seeds.length === 1 ? ["--seed", String(seeds[0])] : ["--seeds", seeds.join(",")];
+}
+
+/** The default scenario is run by naming no file. */
+export function fileArguments(files: readonly string[]): string[] {
+  return files.filter((file) => file !== defaultScenarioFile);
+}

@@ -1,0 +1,32 @@
+import { parentPort, workerData } from "node:worker_threads";
+import { finishNow } from "../../kernel/resumable.ts";
+import { isProgram } from "../../scenario/protocol/settings.ts";
+import { fullArenaAsOutOfMemory } from "../memory/out-of-memory.ts";
+import type { OnProgress } from "./simulator.ts";
+import { toThread } from "./thread-error.ts";
+import { prepareTask, throttled, type WorkerTask } from "./worker-task.ts";
+
+/** Progress of a task. */
+export interface WorkerProgress {
+  readonly id: number;
+  readonly progress: Parameters<OnProgress>;
+}
+
+/** Entry point of a thread of the pool. */
+export default async function (task: WorkerTask): Promise<unknown> {
+  const { scenario } = task.job;
+  const post: OnProgress = (...progress) => parentPort?.postMessage({ id: task.id, progress } satisfies WorkerProgress);
+  try {
+    if (isProgram(scenario.protocol))
+      return await (await import("../programs/launch.ts")).performProgramTask(task, post);
+    if (task.kind === "simulate" && task.job.isReal)
+      return await (await import("../real/run-seed.ts")).runSeedForReal(task.job, throttled(post));
+    return finishNow((await prepareTask(task, throttled(post)))());
+  } catch (error) {
+    throw toThread(fullArenaAsOutOfMemory(error, scenario));
+  }
+}
+
+// A program's thread starts from this file too, so that the engine is bundled only once for threads.
+const order = workerData?.programOrder;
+if (order !== undefined) void import("../programs/thread.ts").then(({ serveProgram }) => serveProgram(order));
