@@ -7,7 +7,7 @@ import { parseArgs } from "node:util";
 import { assertDefined } from "#built/kernel/assert";
 import { Random } from "#built/kernel/random";
 import { alignedTable } from "#built/report/text-table";
-import { summarizeRun } from "#built/runner/run-summary";
+import { summarizeRun } from "#built/runner/output/run-summary";
 import { judgeCandidate } from "#built/studies/tune/plan/judge";
 import { planTuning } from "#built/studies/tune/plan/plan";
 import { searchSettings } from "#built/studies/tune/search/search";

@@ -2,7 +2,7 @@
 import { parseScenario } from "#built/library/scenarios";
 import { simulate } from "#built/library/simulate";
 import { buildReport } from "#built/report/run/report";
-import { runScorecard } from "#built/report/run/run-scorecard";
+import { runScorecard } from "#built/report/run/summary/run-scorecard";
 import { careful, carefulScenario, plainScenario } from "./questions.mjs";
 
 /** @typedef {import("./questions.mjs").Question} Question */

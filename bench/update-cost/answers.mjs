@@ -3,7 +3,7 @@ import { meanBy } from "#built/kernel/sum";
 import { parseScenario } from "#built/library/scenarios";
 import { simulate } from "#built/library/simulate";
 import { buildReport } from "#built/report/run/report";
-import { runScorecard } from "#built/report/run/run-scorecard";
+import { runScorecard } from "#built/report/run/summary/run-scorecard";
 import { sectionOfRow } from "#built/report/scorecard/rows";
 
 /** @typedef {Record<string, unknown>} Fields */
