@@ -149,7 +149,7 @@ export function placeOfField({ file, line, fields }: TableRow, index: number): S
 }
 
 /** The header of a Markdown table, with its opening pipe if it has one, and the rule below it. */
-const markdownHeader = /^\uFEFF?(?:( {0,3}\|)|[^|\r\n]*\|).*(?:\r\n?|\n)(?=.*\|)(?=.*-)[-:| \t]+$/m;
+const markdownHeader = /^\uFEFF?(?:( {0,3}\|)|[^|\r\n\u2028\u2029]*\|).*(?:\r\n?|\n)(?=.*\|)(?=.*-)[-:| \t]+$/m;
 
 /** Without a copy of them all at once: recordings are long. The text around a Markdown table becomes comments. */
 function* linesOf(text: string): Generator<Line, undefined> {
