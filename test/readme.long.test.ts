@@ -15,7 +15,7 @@ const readme = read("README.md");
 test.each(["README.md", "docs/tutorial.md"])(
   "the commands of %s work in an empty folder, and print what is shown (npm run docs -- transcripts)",
   async (page) => {
-    const outputs = await follow(page, folderWith());
+    const outputs = await follow(read(page), folderWith());
     expect(outputs.length).toBe(read(page).match(/^```text$/gm)!.length);
     for (const { block, text } of outputs) expect(withBlock(read(page), block, text)).toBe(read(page));
   },
@@ -26,7 +26,7 @@ test("its scenario meets its expectation, and shows what the text describes", as
   const { code, out } = await gossipsim(folder, ["run", "two-regions.yaml"]);
   expect(code).toBe(0);
   expect(out.replace(/\s+/g, " ")).toMatch(
-    /slow update \(p99\) [\d.]+ s .* cut off .*traffic stayed higher.*✓ median update/,
+    /slowest update [\d.]+ s .* cut off .*traffic stayed higher.*✓ median update/,
   );
 });
 
