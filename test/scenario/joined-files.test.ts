@@ -109,6 +109,11 @@ describe("a weighted graph, named once", () => {
     expect(latency.map((each) => each / 1e6)).toEqual([0.1, 2, 2, 0.1]);
   });
 
+  test("adds up the speeds of parallel edges", () => {
+    const edges = 'graph { a -- b [ms=5, bandwidth="1 Mbit/s"]; a -- b [ms=5, bandwidth="3 Mbit/s"] }';
+    expect(alone(edges).network.limits.map(({ rate }) => rate)).toEqual([4e6, 4e6]);
+  });
+
   test("remains the network when a shape replaces it, until other sites are given", () => {
     const [own, ring] = [alone(weighted), alone(weighted, "cluster.overlay=ring")];
     expect([ring.network.latency, sitesOf(ring)]).toEqual([own.network.latency, sitesOf(own)]);

@@ -313,6 +313,17 @@ test.for([{ expect: { "bytes.wirePerUpdate.news": { max: "1 kB" } } }, { scoreca
   },
 );
 
+test("a background that doubles during the run has no steady rate", () => {
+  const backgroundWith = (laterBytes) => {
+    const more = (host) => {
+      let ticks = 0;
+      every(host, second, () => host.send(host.neighbours[0], null, ++ticks < 40 ? 100 : laterBytes));
+    };
+    return runOf({ duration: "60 s" }, flood({ more })).metrics["steady.backgroundWirePerSecond"];
+  };
+  expect([100, 200 + udp].map(backgroundWith)).toEqual([7 * (100 + udp), null]);
+});
+
 test("a module that lists no items has no costs, rather than costs of zero", () => {
   const silent = { name: "silent", start: (host) => ({ publish: () => host.send(2, null, 100) }) };
   const { metrics, measurements } = runOf({}, silent);
