@@ -4,14 +4,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 # Other versions of Node.js are conda-forge's builds.
-# Each change is checked on the oldest and the newest.
-others="20 26"
-[ "${TEST_TIER:-}" != release ] || others="20 22 24 26"
-if ! command -v micromamba > /dev/null; then
-  [ "${TEST_TIER:-}" != release ] || { echo "a release is checked on all versions of Node.js: install micromamba"; exit 1; }
-  echo "skipped: other versions of Node.js, which need micromamba"
-  others=""
-fi
+command -v micromamba > /dev/null || { echo "a release is checked on all versions of Node.js: install micromamba"; exit 1; }
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -21,12 +14,12 @@ runs=(
   "quickstart"
   "thirteen-regions --set duration=600ms --set stop=null"
   "research-network --set duration=1s --set stop=null"
+  "partition --set duration=35s"
 )
-[ "${TEST_TIER:-}" != release ] || runs+=("partition --set duration=35s")
 failed=0
 
 here=$(node -p 'process.versions.node.split(".")[0]')
-for version in here $others; do
+for version in here 20 22 24 26; do
   [ "$version" != "$here" ] || continue
   node=$(command -v node)
   if [ "$version" != here ]; then
@@ -38,12 +31,7 @@ for version in here $others; do
   fi
   for run in "${runs[@]}"; do
     read -r name options <<< "$run"
-    # Counting here and encoding on the other versions covers both differences with one run each.
-    if [ "${TEST_TIER:-}" = release ] || [ -z "$others" ]; then wires="counted encoded"
-    elif [ "$version" = here ]; then wires=counted
-    else wires=encoded
-    fi
-    for wire in $wires; do
+    for wire in counted encoded; do
       out="$work/$version-$wire"
       # shellcheck disable=SC2086 # several words
       "$node" dist/bundle/gossipsim.js run "scenarios/$name.yaml" $options --wire "$wire" --no-charts --no-html --quiet --out "$out"
