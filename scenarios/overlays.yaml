@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # Which topology spreads one key to 200 nodes fastest, and what does it cost?
 #
-# `gossipsim compare overlays` runs all three. Look at the median update beside the busiest node: the star takes one hop,
+# `gossipsim compare overlays` runs all three. Look at the update time beside the busiest node: the star takes one hop,
 # but its hub sends every copy.
 
 name: overlays

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # Which topology spreads an update across three regions fastest, and what does it risk?
 #
-# `gossipsim compare regions` runs all four. Look at the median update beside the nodes that one crash cuts off.
+# `gossipsim compare regions` runs all four. Look at the update time beside the nodes that one crash cuts off.
 
 version: 2
 description: Which topology spreads an update across three regions fastest, and what does it risk?

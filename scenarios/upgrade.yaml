@@ -4,8 +4,9 @@
 # From 1 min on, one node after the other drains, stops and returns as the newer release, with the minute in between that CockroachDB's manual
 # recommends. Both releases gossip with each other all the time. Node 1 publishes `setting` every 10 s.
 #
-# Look at the chart of bytes per second: it falls step by step. "membership" is lost and regained with each node that returns, and the row of `setting`
-# under "Dissemination by key" in summary.md shows whether anybody missed news. `--set faults.0.upgrade.to=cockroach-22.1` is a downgrade.
+# Look at the chart of bytes per second: it falls step by step. "membership" (--verbose) is lost and regained with each node that
+# returns, and the row of `setting` under "Dissemination by key" in summary.md shows whether anybody missed news.
+# `--set faults.0.upgrade.to=cockroach-22.1` is a downgrade.
 
 name: upgrade
 description: What happens while a cluster is upgraded from 23.1 to 25.4, and what does it pay before and after?

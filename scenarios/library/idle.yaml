@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schema/scenario.schema.json
 # What do the library's nodes send when nothing happens?
 #
-# 30 nodes of `gossipsim/gossip` in three zones hold no values. Look at "steady state" (--verbose): nearly all of it is pings
+# 30 nodes of `gossipsim/gossip` in three zones hold no values. Look at "all nodes, steady": nearly all of it is pings
 # and the sentinel.
 
 name: library-idle
