@@ -3,7 +3,7 @@
 // Writes the generated tables and pictures of the manual. With --check it writes nothing, and fails if any is out of date.
 
 import { parseArgs } from "node:util";
-import { costs } from "./docs/costs.mjs";
+import { costSummary, costs } from "./docs/costs.mjs";
 import { deployments } from "./docs/deployments.mjs";
 import { fidelity } from "./docs/fidelity.mjs";
 import { linux } from "./docs/linux.mjs";
@@ -30,6 +30,7 @@ const parts = {
   // It rewrites pages itself, so nothing else may meanwhile.
   reference: { make: reference, runsAlone: true },
   costs: { make: costs, runsAlone: true, dependsOnMachine: true },
+  "cost-summary": { make: costSummary },
   samples: { make: samples },
   transcripts: { make: transcripts },
   pictures: { make: pictures },

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { costSummary } from "../scripts/docs/costs.mjs";
 import { publish } from "../scripts/docs/outputs.mjs";
 import { folderWith } from "./cli/support.ts";
 
@@ -32,4 +33,8 @@ test("a check names what is out of date, and writes nothing", () => {
 
 test("a block that no page has is an error", () => {
   expect(() => publish({ block: "c", text: "" }, { check: true, root: project().root })).toThrow("generated: c");
+});
+
+test("docs/performance.md has the costs that bench/README.md records (npm run docs -- cost-summary)", async () => {
+  expect((await costSummary()).flatMap((output) => publish(output, { check: true }))).toEqual([]);
 });

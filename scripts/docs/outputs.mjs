@@ -8,6 +8,7 @@ export const repository = fileURLToPath(new URL("../../", import.meta.url));
 
 const readmesWithBlocks = [
   "README.md",
+  "bench/README.md",
   "scenarios/papers/README.md",
   "scenarios/releases/README.md",
   "scripts/fidelity/README.md",
