@@ -66,7 +66,7 @@ export function screenshot() {
  */
 async function playground(page, out) {
   await gossipsim(["play", "--out", out]);
-  await page.setViewportSize({ width: 1440, height: 940 });
+  await page.setViewportSize({ width: 1440, height: 1240 });
   await page.goto(`${pathToFileURL(join(out, "playground.html"))}`);
   for (const name of ["Pin result", "Partition"]) await page.getByRole("button", { name, exact: true }).click();
   await page.locator("[data-state=done]").waitFor();
