@@ -66,9 +66,11 @@ export function screenshot() {
  */
 async function playground(page, out) {
   await gossipsim(["play", "--out", out]);
-  await page.setViewportSize({ width: 1440, height: 1240 });
+  await page.setViewportSize({ width: 1440, height: 940 });
   await page.goto(`${pathToFileURL(join(out, "playground.html"))}`);
   for (const name of ["Pin result", "Partition"]) await page.getByRole("button", { name, exact: true }).click();
   await page.locator("[data-state=done]").waitFor();
-  return page.screenshot();
+  // The table of a fault pushes the grid below the window.
+  await page.evaluate("scrollTo(0, 0)");
+  return page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width: 1440, height: 1205 } });
 }
