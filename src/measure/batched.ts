@@ -12,8 +12,8 @@ type BatchedProbe = Pick<
 >;
 
 /**
- * Passes stored infos on in batches, so that the tables of the probes stay in the cache. The probes get only the events
- * of `BatchedProbe`, in their original order.
+ * Passes stored infos on to probes in batches, so that their tables stay in the CPU's cache. The probes get only the
+ * events of `BatchedProbe`, in their original order.
  */
 export function batched(all: readonly BatchedProbe[]) {
   let probes = all;

@@ -15,7 +15,7 @@ import type { Conditions } from "./world/conditions.ts";
 /** The probes that depend on how a protocol detects failures: by its connections, or by its views. */
 export interface OwnProbes {
   readonly probes: readonly Probe[];
-  /** Null where membership is not measured by views. */
+  /** The probe of the nodes' views, or null if membership is not measured by views. */
   readonly views: ViewsProbe | null;
   measurement(): Pick<Measurements, "detection" | "protocol">;
   times(form: keyof DetectionTimes): Record<keyof Waits | AlarmKind, Summary<number>>;

@@ -4,13 +4,13 @@ import type { Duration, Time } from "../../kernel/time.ts";
 
 interface BusiestNode {
   readonly share: number;
-  /** Null if its lead is mostly luck. */
+  /** The id of the busiest node, or null if its lead is mostly luck. */
   readonly node: number | null;
 }
 
 const maxSnapshots = 32;
 
-/** The wire bytes that each node had sent at evenly spaced times. Only the end of a run shows when its steady state began. */
+/** Each node's wire bytes at evenly spaced times, kept because only a run's end shows when its steady state began. */
 export class SenderHistory {
   /** When the next snapshot is due. */
   next: Time;
@@ -37,8 +37,8 @@ export class SenderHistory {
   }
 
   /**
-   * The busiest node from about `from` on, and its long-term share of the traffic; null without traffic. `queued` are
-   * the nodes' totals, and `sent` the part of them that their links carried.
+   * The busiest node from about `from` on, and its long-term share of the traffic; null without traffic. `queued` has
+   * the bytes that each node queued, and `sent` the part of them that its links carried.
    */
   busiestSince(from: Time, queued: Float64Array, sent: Float64Array): BusiestNode | null {
     const count = this.#snapshots.length;

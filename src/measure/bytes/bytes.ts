@@ -34,11 +34,11 @@ export interface WireRecord {
   readonly length: Duration;
   readonly end: Time;
   readonly queuedByBin: readonly number[];
-  /** Before `earlyUntil`. */
+  /** The bytes that were queued before the probe's `earlyUntil`. */
   readonly queuedEarly: number;
   readonly sentByBin: readonly number[];
   readonly sent: number;
-  /** What still waits for a link at the end of each bin, and the part of it that no update pays for. */
+  /** The bytes that still wait for a link at the end of each bin, and the part of them that no update pays for. */
   readonly waitingByBin: readonly { readonly wire: number; readonly uncharged: number }[];
 }
 
@@ -49,7 +49,7 @@ export function bytesProbe(options: {
   scenario: Scenario;
   kinds: readonly string[];
   bin: Duration;
-  /** Where the bins begin and end, if not with the run. */
+  /** The times at which the bins begin and end; by default, those of the run. */
   from?: Time;
   to?: Time;
   earlyUntil?: Time;
@@ -58,14 +58,13 @@ export function bytesProbe(options: {
 }): Probe & {
   /** The bytes sent up to now. Acknowledgements that are reported late are added to the result afterwards. */
   soFar(now: Time): BytesSoFar;
-  /** The payload bytes sent so far. */
   total(): number;
-  /** The traffic in [from, to). Both must lie on bin boundaries. */
+  /** The traffic in [from, to). Both times must lie on bin boundaries. */
   between(from: Time, to: Time): Traffic;
-  /** Updates pay for so many of the wire bytes that were just reported. */
+  /** Charges this many of the wire bytes that were just reported to updates. */
   charge(from: number, bytes: number): void;
   wireRecord(): WireRecord;
-  /** The busiest node from this time on; none for null. */
+  /** The busiest node from this time on, and its share. Both are null if the time is. */
   busiestSince(from: Time | null): Pick<BytesMeasurement, "busiestShare" | "steadyBusiestNode">;
   measurement(): Measured;
 } {
@@ -166,7 +165,7 @@ export function bytesProbe(options: {
       addWire(time, node, to, messageBytes + compression + framing + tls + headers);
     },
     wireControl(time, node, component, bytes, to) {
-      // These are as frequent as messages, and a fixed property is faster than a computed one.
+      // Control packets are as frequent as messages, and a fixed property is faster than a computed one.
       if (component === "acknowledgements") wire.acknowledgements += bytes;
       else if (component === "handshake") wire.handshake += bytes;
       else if (component === "heartbeat") wire.heartbeat += bytes;
@@ -293,7 +292,7 @@ interface Counter {
   infos: number;
 }
 
-/** Unrolled, since this runs for each message. */
+/** Adds a message's components to the sums. The loop is unrolled, since it runs for each message. */
 function addTo(sums: Components, amounts: Readonly<Components>): void {
   sums.infos += amounts.infos;
   sums.stamps += amounts.stamps;
@@ -326,7 +325,7 @@ class BinnedSums<Name extends string> {
     this.#current = { ...zero };
   }
 
-  /** The sums of the bin that `time` lies in, to be added to. It is nearly always the same as before. */
+  /** The sums of the bin that `time` lies in, for the caller to add to. The bin is cached, since it seldom changes. */
   at(time: Time): Record<Name, number> {
     if (time < this.#from || time >= this.#to) this.#moveTo(time);
     return this.#current;
@@ -340,17 +339,14 @@ class BinnedSums<Name extends string> {
     this.#to = this.#from + this.#bin;
   }
 
-  /** Appends empty bins up to `time`. */
   extendTo(time: Time): void {
     while (this.#bins.length * this.#bin < time) this.#bins.push({ ...this.#zero });
   }
 
-  /** Sums a counter over [from, to). Both must lie on bin boundaries. */
   sum(name: Name, from: Time, to: Time): number {
     return sumBy(this.#bins.slice(from / this.#bin, to / this.#bin), (bin) => bin[name]);
   }
 
-  /** The sum of these counters, for each of the first `count` bins. */
   sumsOf(names: readonly Name[], count: number): number[] {
     return this.#bins.slice(0, count).map((bin) => sumBy(names, (name) => bin[name]));
   }
@@ -365,7 +361,7 @@ function sumsOf(links: LinkBytes, sites: Int32Array, siteCount: number) {
   const sentPerNode = new Float64Array(sites.length);
   const ofSites = new Map<number, { key: number; bytes: number }>();
   const byLink = new Map<number, { bytes: number; count: number }>();
-  // Most links are like the one before.
+  // Consecutive links mostly have the same bytes and sites, so the last entries are cached.
   let alike = { bytes: -1, count: 0 };
   let sum = { key: -1, bytes: 0 };
   links.forEach((from, to, bytes) => {
@@ -385,7 +381,6 @@ function sumsOf(links: LinkBytes, sites: Int32Array, siteCount: number) {
   return { byLink, bySitePair: Array.from(ofSites.values(), (sum) => sum.bytes), sentPerNode };
 }
 
-/** Zeroed counters for the parts of the wire bytes. */
 export function noWireBytes() {
   return {
     protobuf: 0,

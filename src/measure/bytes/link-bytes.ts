@@ -3,9 +3,7 @@ import { batchSizeFor } from "./node-sums.ts";
 
 /** A log begins with room for as many entries as there are nodes, within these bounds. */
 const firstCapacity = { min: 8192, max: 65_536 };
-/**
- * The ids of senders that share a log differ in so many bits: their log then fits into the cache while it is merged.
- */
+/** The number of low bits in which the ids of a log's senders differ, so that the log fits the cache in a merge. */
 const senderBits = 10;
 const senders = 1 << senderBits;
 
@@ -28,12 +26,9 @@ class LinkLog {
  */
 export class LinkBytes {
   readonly #logs: LinkLog[];
-  /**
-   * While a log is merged: by receiver, its first entry from the current sender. What is left from other senders and
-   * logs does no harm.
-   */
+  /** The index of each receiver's first entry from the current sender, during a merge. Stale indices do no harm. */
   readonly #firstTo: Int32Array;
-  /** Space for the numbers of a log's entries. */
+  /** Scratch space for sorting the indices of a log's entries. */
   #order = new Int32Array(0);
   // Messages go to their logs in batches, during which the ends of all logs stay in the cache.
   readonly #from: Int32Array;
@@ -71,7 +66,7 @@ export class LinkBytes {
     log.bytes[log.length++] = bytes;
   }
 
-  /** Visits each pair once, with its sum. */
+  /** Visits each pair of nodes once, with the bytes that the first sent to the second. */
   forEach(visit: (from: number, to: number, bytes: number) => void): void {
     this.#flush();
     for (const [index, log] of this.#logs.entries()) {
@@ -83,8 +78,8 @@ export class LinkBytes {
   }
 
   /**
-   * At least three quarters are free afterwards, so that merging costs little for each message. Pages that are never
-   * written take no memory.
+   * Merges a full log, and enlarges it until three quarters are free, so that merging costs little for each message.
+   * Pages that are never written take no memory.
    */
   #makeRoom(index: number): LinkLog {
     const log = this.#logs[index]!;

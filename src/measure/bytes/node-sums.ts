@@ -1,6 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every message.
 
-/** Where the tables by node outgrow the cache, a long batch uses each of their cache lines several times. */
+/** The length of a batch. Once the tables by node outgrow the cache, a long one reuses each of their cache lines. */
 export function batchSizeFor(nodes: number): number {
   return nodes > 20_000 ? 32_768 : 512;
 }
@@ -27,7 +27,7 @@ export class NodeSums {
     if (++this.#waiting === this.#nodes.length) this.sums();
   }
 
-  /** By node id - 1. */
+  /** Adds the pending amounts, and returns the sums, indexed by node id - 1. */
   sums(): Float64Array {
     for (let at = 0; at < this.#waiting; at++) this.#sums[this.#nodes[at]! - 1]! += this.#amounts[at]!;
     this.#waiting = 0;

@@ -4,15 +4,15 @@ import type { Span } from "./phases.ts";
 
 /** Traffic repeats after a time if windows of that length deviate from their mean by at most this share, on average. */
 const maxDeviation = 0.075;
-/** Below this, another window would not be worth a shorter measurement. */
+/** The deviation below which the usual window is kept, since a better fit is not worth a shorter measurement. */
 const negligibleDeviation = 0.02;
-/** The search is quadratic in the bins, so a long run tries only so many positions of each window. */
+/** The most positions that are tried for each window, since the search is otherwise quadratic in the bins. */
 const maxPositions = 256;
 
-/** The bytes sent in a span, from which the periods of the user's code are found: it declares none. */
+/** The bytes sent in a span, which reveal the periods of the user's code, since that code declares none. */
 export class ObservedTraffic {
   readonly #bin: Duration;
-  /** The bytes before each bin, and after the last. */
+  /** The running total of the bytes before each bin, and after the last. */
   readonly #before = [0];
 
   constructor({ from, to }: Span, bin: Duration, bytesBetween: (from: Time, to: Time) => number) {
@@ -23,7 +23,7 @@ export class ObservedTraffic {
     }
   }
 
-  /** A time after which the traffic repeats, and which fits the span twice; null unless it fits far better than `usual`. */
+  /** A period of the traffic that fits into the span twice, or null unless it fits far better than `usual`. */
   periodBetterThan(usual: Duration): Duration | null {
     const ofUsual = this.#deviation(usual);
     if (ofUsual <= negligibleDeviation) return null;

@@ -1,14 +1,14 @@
 import { NumberLog } from "../stats/number-log.ts";
 
 /**
- * Numbers directed pairs of nodes from 0, in the order in which they first send something. It is asked for each
- * message, so it is a hash table in an array of its own: a Map takes three times as long.
+ * Numbers directed pairs of nodes from 0, in the order in which they first send something. Every message needs a
+ * look-up, so this is a hash table in a typed array: a Map takes three times as long.
  */
 export class PairIndex {
   readonly from = new NumberLog();
   readonly to = new NumberLog();
   readonly #nodes: number;
-  /** Slot by slot the pair's key, 0 in an empty one, and its number. */
+  /** The slots of the table, each of two cells: the pair's key, or 0 if the slot is empty, and the pair's number. */
   #slots = new Float64Array(2 * 1024);
   /** How far a hash of 32 bits is shifted to give a slot. */
   #shift = 22;

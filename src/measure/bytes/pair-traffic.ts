@@ -3,13 +3,13 @@ import { PairIndex } from "./pair-index.ts";
 
 const batchSize = 8192;
 
-/** By the number of the pair in `pairs`. */
+/** The traffic of each pair of nodes, indexed by the pair's number in `pairs`. */
 export interface PairSums {
   readonly pairs: PairIndex;
   readonly messages: NumberLog;
-  /** Since the last `clearBytes`. */
+  /** The bytes that each pair has sent since the last `clearBytes`. */
   readonly bytes: NumberLog;
-  /** The pairs that have such bytes. */
+  /** The pairs that have sent any bytes since the last `clearBytes`. */
   readonly active: NumberLog;
 }
 
@@ -19,7 +19,7 @@ export interface PairSums {
  */
 export class PairTraffic {
   readonly #sums: PairSums;
-  /** Sender, receiver and bytes in turn. */
+  /** The messages that have yet to be added up, each as its sender, its receiver and its bytes. */
   readonly #batch = new NumberLog();
 
   constructor(nodes: number) {
@@ -39,7 +39,6 @@ export class PairTraffic {
     if (batch.length === 3 * batchSize) this.sums();
   }
 
-  /** The totals of all messages so far. */
   sums(): PairSums {
     const { pairs, messages, bytes, active } = this.#sums;
     const batch = this.#batch;

@@ -3,13 +3,13 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { Quiet } from "../faults/faults.ts";
 
-/** [from, to). */
+/** The half-open span of time [from, to). */
 export interface Span {
   readonly from: Time;
   readonly to: Time;
 }
 
-/** What decides when a run was at rest. */
+/** The events of a run that decide when it was at rest. */
 export interface RunPhases {
   readonly endTime: Time;
   /** The spans of at least `settle` in which no connection or view changed, ascending. */
@@ -17,17 +17,17 @@ export interface RunPhases {
   readonly settle: Duration;
   /** How long a dead connection can go unnoticed. */
   readonly unnoticed: Duration;
-  /** When membership was first complete; null: never. */
+  /** When membership was first complete, or null if it never was. */
   readonly known: Time | null;
   /** Whether the live nodes are split at the end. */
   readonly isSplit: boolean;
   /** When faults began or ended. */
   readonly faultChanges: readonly Time[];
-  /** When faults began or ended. A recurring fault, such as churn, counts only when it first begins. */
+  /** When faults began or ended, except that a recurring fault, such as churn, counts only when it first begins. */
   readonly regimeChanges: readonly Time[];
 }
 
-/** `observed.faults` are those that happened. */
+/** Collects the phases of a finished run. `observed.faults` lists the faults that actually happened. */
 export function runPhases(
   { scenario }: Driver,
   observed: Pick<RunPhases, "endTime" | "quiet" | "known" | "isSplit"> & {
@@ -47,15 +47,15 @@ export function runPhases(
 }
 
 /**
- * The first moment after the faults from which no connection changed for the settle span. Null: there was none before
- * `until`, or the faults left the cluster split. Faults from `until` on are left aside.
+ * The first moment after the faults from which no connection changed for the settle span. It is null if there was none
+ * before `until`, or the faults left the cluster split. Faults from `until` on are ignored.
  */
 export function settledAt(phases: RunPhases, until: Time = phases.endTime): Time | null {
   const { quiet, settle, unnoticed, endTime, isSplit } = phases;
   const fault = lastBefore(phases.faultChanges, until);
   if (fault !== null && isSplit && until >= endTime) return null;
   const start = fault ?? 0;
-  // The calm before a fault is noticed is no rest.
+  // The quiet between a fault and its detection does not count as rest.
   const isAtRest = ({ from, to }: Quiet) =>
     from >= start || to - start >= settle + (to >= Math.min(until, endTime) ? 0 : unnoticed);
   const rest = quiet.find((span) => span.from < until && isAtRest(span));

@@ -28,21 +28,21 @@ import type { Disturbance, WorkloadCourse } from "./workload-course.ts";
 
 /** The traffic with which a window ends. With `unsteady` it is only provisional. */
 export interface SteadyState {
-  /** Null when no whole bin follows the start or the last fault. */
+  /** The rates of the traffic, or null if no whole bin follows the start or the last fault. */
   readonly traffic: SteadyTraffic | null;
   readonly unsteady?: Unsteady;
   /** When start-up, faults and one-off updates were over. Recurring updates may have taken longer to become steady. */
   readonly calmFrom?: Time;
 }
 
-/** What a finished run shows. */
+/** The observations of a finished run from which its steady rates are found. */
 export interface TrafficRecord {
   readonly phases: RunPhases;
   readonly uptime: Pick<Uptime, "meanIn" | "mostUpSince">;
   readonly isSaturated: boolean;
   /** Whether the overlay ends with more links than a tree. */
   readonly hasSpareLinks: boolean;
-  /** The links at the end, as a multiple of those before the first fault, or of a tree's if it had fewer. */
+  /** The final number of links, as a multiple of that before the first fault, or of a tree's if that is more. */
   readonly linkGrowth: number;
   readonly disturbances: readonly Disturbance[];
   readonly backlogClearedAt: WorkloadCourse["backlogClearedAt"];
@@ -58,7 +58,7 @@ interface Window {
 /** A rate is still changing if the two halves of its window differ by a larger factor. */
 const maxDrift = 1.15;
 
-/** The duration that a steady rate needs is advised in multiples of this. */
+/** The step to which an advised duration is rounded up. */
 const needsStep: Duration = 5 * second;
 
 /** Finds steady rates: over whole periods of all traffic that matters, once start-up and faults have died down. */
@@ -129,8 +129,8 @@ export class SteadyRates {
   }
 
   /**
-   * Faults that recur until the end belong to the long-term rate, which is then that of their whole periods. Null
-   * without such faults, and for a scenario without a warm-up, which keeps the rate after the last one.
+   * The rate over whole periods of the faults that recur until the end, which belong to the long-term rate. It is null
+   * without such faults, and for a scenario without a warm-up, which keeps the rate after the last fault.
    */
   underRecurringFaults(window: Span): SteadyState | null {
     const { warmup, measure } = this.#scenario;
@@ -152,7 +152,7 @@ export class SteadyRates {
     };
   }
 
-  /** `rest`: when the last change was over. `regular`: when its after-effects were too. */
+  /** Finds when the cluster's last change was over (`rest`), and when its after-effects were too (`regular`). */
   #startIn(from: Time, until: Time): { rest: Time; regular: Time; isSettled: boolean } {
     const { phases, uptime } = this.#run;
     const { join, delivery, detection } = this.#deadlines;
@@ -186,7 +186,7 @@ export class SteadyRates {
     };
   }
 
-  /** Duplicates and retransmissions outlast the last delivery. They show as bins that are fuller than any later on. */
+  /** When the copies of delivered updates have died down. They show as bins that are fuller than any later ones. */
   #afterCopies(delivered: Time, to: Time): Time {
     const { bin } = this.#scenario.measure;
     const from = roundUp(delivered, bin);
@@ -212,7 +212,7 @@ export class SteadyRates {
     return Math.max(rest, hasSpareLinks ? rest + pruning : (changed ?? 0)) + coolDown;
   }
 
-  /** Faults can leave an overlay denser than it stays. */
+  /** The periodic culling of connections, if faults have left the overlay denser than it will stay. */
   #culling(until: Time): PeriodicTraffic | undefined {
     const { phases, linkGrowth } = this.#run;
     const period = this.#timing.culling;
@@ -241,8 +241,8 @@ export class SteadyRates {
   }
 
   /**
-   * The user's code may take a while to start up, so an unsteady rate is measured again without the run's first quarter.
-   * That hides no periodic traffic, since a timer that fires so early fires again later.
+   * Chooses the window of the rate. The user's code may take a while to start up, so an unsteady rate is measured again
+   * without the run's first quarter. That hides no periodic traffic: a timer that fires so early fires again.
    */
   #windowAfterStartUp(room: Span, length: Duration): Window {
     const { bin } = this.#scenario.measure;
@@ -274,7 +274,7 @@ export class SteadyRates {
     return { span, change: drift ?? varies };
   }
 
-  /** A little less than `length`, if a cut heartbeat would distort the wire bytes. */
+  /** Shortens `length` a little if it would cut a period of the heartbeats, which would distort the wire bytes. */
   #withWholeHeartbeats(length: Duration): Duration {
     const { sources, heartbeats } = this.#rhythm;
     if (misfit(heartbeats, length) === undefined) return length;
@@ -282,7 +282,7 @@ export class SteadyRates {
     return shorter >= Math.max(minSteadyLength, length / 2) ? shorter : length;
   }
 
-  /** The fit expects random phases to be spread out. If the traffic shows them bunched up, the partial period is left out. */
+  /** The traffic in a span. If it shows random phases bunched up, not spread out, the partial period is left out. */
   #overWholePeriods(span: Span): SteadyTraffic {
     const { sources, heartbeats, hasUnknownTimers } = this.#rhythm;
     const fitted = this.#trafficIn(span);
@@ -324,7 +324,7 @@ export class SteadyRates {
   }
 }
 
-/** The start of the time over which to find the busiest node: the longer it is, the less does luck make one look busy. */
+/** The earliest time from which to look for the busiest node. In a longer span, luck makes fewer nodes look busy. */
 export function calmSince({ traffic, calmFrom = Number.POSITIVE_INFINITY }: SteadyState): Time | null {
   return traffic && Math.min(traffic.from, calmFrom);
 }

@@ -10,7 +10,7 @@ import type { Probe } from "../../simulation/trace.ts";
  */
 export class UnfiredTimers implements Probe {
   readonly slowTimer: Duration;
-  /** Known at the end; 0 without any. */
+  /** The longest delay of a timer that never fired, or 0 if there is none. It is known once the run has ended. */
   longest: Duration = 0;
   readonly #timers: { time: Time; delay: Duration; isPending: () => boolean }[] = [];
 

@@ -18,14 +18,14 @@ interface Observed {
   readonly windowed: Bytes;
 }
 
-/** The cost of the warm-up, and whether it was long enough. */
+/** Measures the cost of the warm-up, and whether the warm-up was long enough. */
 export function warmUpProbes({ scenario, kinds }: Driver): {
   readonly probes: readonly Probe[];
   measurement(observed: Observed): Pick<Measurements, "warmup" | "timedStartUp">;
 } {
   const { bin, to } = scenario.measure;
   const until = untimedUntil(scenario);
-  // Usually its bytes are those that the window lacks, which spares each message a third count.
+  // The warm-up's bytes are usually those that the window lacks, which spares each message a third count.
   const own = until > 0 && to !== undefined ? bytesProbe({ scenario, kinds, bin, to: until }) : null;
   return {
     probes: own === null ? [] : [within({ ...everything, to: until }, own)],

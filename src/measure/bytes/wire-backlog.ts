@@ -13,7 +13,7 @@ export interface Waiting {
 interface Meter {
   readonly limit: RateLimit;
   readonly id: number;
-  /** Rounded down, to an integer that V8 need not box. */
+  /** The link's rate, rounded down to an integer that V8 need not box. */
   readonly bytesPerMillisecond: number;
   carried: number;
 }
@@ -23,7 +23,7 @@ interface Flow {
   readonly meters: readonly Meter[];
   readonly isCrossSite: boolean;
   bytes: number;
-  /** By sender: all that it has added. */
+  /** The bytes that each sender has added to the flow in all. */
   readonly added: Map<number, number>;
 }
 
@@ -37,16 +37,16 @@ export class WireBacklog {
   readonly #meters = new Map<RateLimit, Meter>();
   readonly #flows = new Map<string, Flow>();
   readonly #backlogs: Waiting[] = [];
-  /** By node id, for `carriesAtOnce`. */
+  /** The meters of each node's own links, by node id, for `carriesAtOnce`. */
   readonly #uplinks: (Meter | undefined)[];
   readonly #downlinks: (Meter | undefined)[];
-  /** By sender: the bytes that were added in this bin or still waited at its start, and the updates' part of them. */
+  /** Each sender's bytes that were added in this bin or waited at its start; `#charged` has the updates' part. */
   readonly #offered: Float64Array;
   readonly #charged: Float64Array;
-  /** At the end of each bin: the waiting bytes that no update pays for. */
+  /** The waiting bytes that no update pays for, at the end of each bin. */
   readonly uncharged: number[] = [];
 
-  /** All other times count from `start`. */
+  /** `start` is the time in the run from which the times given to all methods count. */
   constructor(bin: Duration, nodes: number, start: Time) {
     this.#start = start;
     this.#bin = bin;
@@ -56,19 +56,19 @@ export class WireBacklog {
     this.#charged = new Float64Array(nodes + 1);
   }
 
-  /** Updates pay for so many of the bytes that this sender has added. */
+  /** Charges this many of the bytes that the sender has added to updates. */
   charge(from: number, bytes: number): void {
     this.#charged[from] = (this.#charged[from] ?? 0) + bytes;
   }
 
-  /** `limits` are those between two nodes where only hosts have any. */
+  /** Remembers the sender's uplink and the receiver's downlink, in a network where only hosts have limits. */
   noteHosts(from: number, to: number, [up, down]: readonly RateLimit[]): void {
     if (up === undefined || down === undefined) return;
     this.#uplinks[from] = this.#meterOf(up);
     this.#downlinks[to] = this.#meterOf(down);
   }
 
-  /** The usual case of `add`, without look-ups: both hosts' links have room. Does nothing if it returns false. */
+  /** Does the work of `add` without look-ups if both hosts' links have room, and returns whether it did. */
   carriesAtOnce(time: Time, from: number, to: number, bytes: number): boolean {
     const up = this.#uplinks[from];
     const down = this.#downlinks[to];
@@ -97,7 +97,7 @@ export class WireBacklog {
     flow.added.set(from, (flow.added.get(from) ?? 0) + rest);
   }
 
-  /** Whose bytes still wait. The senders that share a queue have parts of it in proportion to what they added. */
+  /** Yields each sender's waiting bytes. Senders that share a queue own it in proportion to what they added. */
   *waitingBySender(): Generator<[node: number, bytes: number]> {
     for (const { bytes, added } of this.#flows.values()) {
       const all = sum([...added.values()]);
@@ -110,7 +110,7 @@ export class WireBacklog {
     return this.#drain(time);
   }
 
-  /** What waits at the end of each bin. The last bin may be cut short. */
+  /** Returns the bytes that wait at the end of each bin. The last bin may be cut short. */
   finish(time: Time): readonly Waiting[] {
     const last = this.waitingAt(time);
     if (time % this.#bin === 0) return this.#backlogs;
@@ -118,7 +118,7 @@ export class WireBacklog {
     return [...this.#backlogs, last];
   }
 
-  /** A queue prefers neither updates nor the background, so what waits has the mix of what its sender offered. */
+  /** Splits the waiting bytes. A queue favours nothing, so they have the mix of updates that their sender offered. */
   #splitWaiting(): void {
     const waiting = [...this.waitingBySender()].map(([node, bytes]) => {
       const share = Math.min(1, (this.#charged[node] ?? 0) / (this.#offered[node] || 1));
@@ -179,7 +179,7 @@ function capacityOf({ limit, carried }: Meter, elapsed: Duration): number {
   return Math.max(0, Math.floor((limit.bitsPerSecond * (elapsed / second)) / 8) - carried);
 }
 
-/** A quicker and stricter test than `capacityOf`. */
+/** Whether the link surely has room for the bytes. This test is quicker and stricter than `capacityOf`. */
 function surelyFits({ bytesPerMillisecond, carried }: Meter, elapsed: Duration, bytes: number): boolean {
   return (carried + bytes + 1) * millisecond <= bytesPerMillisecond * elapsed;
 }

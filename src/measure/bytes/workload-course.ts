@@ -15,20 +15,20 @@ export interface Disturbance {
 interface Watched {
   readonly opening: Opening;
   readonly fits: (key: string) => boolean;
-  /** Whether all updates of its keys are one-offs, even those of a publisher that started late. */
+  /** Whether all updates of the opening's keys are one-offs, even those of a publisher that started late. */
   readonly isExclusive: boolean;
   lastDelivery: Time;
 }
 
 /** Observes when the user's updates began, and when those that precede a regular rate had been delivered. */
 export class WorkloadCourse {
-  /** Infinite if the user published nothing. */
+  /** When the user first published an update, or infinity if that has not happened. */
   #first: Time = Number.POSITIVE_INFINITY;
   readonly #watched: readonly Watched[];
   readonly #listsKeys: boolean;
   readonly #indexOfT90: number;
   readonly #bin: Duration;
-  /** By the bin of their publication: when the updates that took longer than a bin had reached most nodes. */
+  /** When the updates that took longer than a bin had reached 90 % of the nodes, by the bin of their publication. */
   readonly #delayed = new Map<number, Time>();
 
   constructor(scenario: Scenario, openings: readonly Opening[]) {
@@ -52,7 +52,7 @@ export class WorkloadCourse {
   readonly watches = (key: string): boolean =>
     this.#watched.some(({ opening, fits }) => opening.transient !== null && fits(key));
 
-  /** Takes a version that is followed no further. */
+  /** Notes the delivery times of a version that is followed no further. */
   readonly finished = ({ key, sequence, publishedAt, lastReachedAt, times }: SpreadVersion): void => {
     if (!sequence.key.isUsers) return;
     this.#first = Math.min(this.#first, publishedAt);

@@ -3,13 +3,13 @@ import type { Payer } from "../../network/observer.ts";
 import type { SpreadVersion } from "../spread/version.ts";
 import type { ByteLedger } from "./ledger.ts";
 
-/** Copies are still flowing if the oldest update had one in this last share of the time for which it was watched. */
+/** The last share of the oldest update's time under watch. A copy sent in it shows that copies are still flowing. */
 const lastStretch = 0.2;
 
 /** How long the updates were watched, and how long they would have had to be. */
 export interface Watch {
   readonly end: Time;
-  /** For how long after the last delivery copies count. */
+  /** The time after an update's last delivery for which its copies still count. */
   readonly settle: Duration;
   /** The longest silence after which the protocol could still send a copy. */
   readonly pause: Duration;
@@ -17,22 +17,22 @@ export interface Watch {
   readonly isOverloaded: boolean;
 }
 
-/** The updates of one kind or form of key and one stage of the run, and their wire bytes by the age at which they were sent. */
+/** The updates of one kind or form of key in one stage of the run, and their wire bytes by age when sent. */
 export class Cohort {
   readonly ledger: ByteLedger;
-  /** When they were published, in any order. */
+  /** The times at which the updates were published, in any order. */
   readonly publications: Time[] = [];
-  /** A checksum of which nodes published them, and how often. It is a sum, so their order does not matter. */
+  /** A checksum of which nodes published the updates, and how often. Being a sum, it ignores their order. */
   writers = 0;
-  /** The nodes that published one of them in the last fifth of the window. */
+  /** The nodes that published one of the updates in the last fifth of the window. */
   readonly lateWriters = new Set<number>();
   first: Time = Number.POSITIVE_INFINITY;
   last: Time = 0;
-  /** When the first one reached its last node. */
+  /** When the first update reached its last node. */
   #firstReached: Time = 0;
   /** The infos that entered their origins' stores, and their bytes. */
   readonly infos = { count: 0, bytes: 0 };
-  /** By `ageBinOf`. */
+  /** The wire bytes of the copies, indexed by `ageBinOf` their age when sent. */
   readonly bytesByAge: number[] = [];
   /** The payers of messages that hold nothing else, which saves an object for most messages. */
   readonly #soleShares: CohortShare[] = [];
@@ -43,7 +43,7 @@ export class Cohort {
     this.ledger = ledger;
   }
 
-  /** One for the updates of all these, which share a ledger; undefined for none. */
+  /** Merges cohorts that share a ledger into one, or returns undefined if there are none. */
   static union(cohorts: readonly Cohort[]): Cohort | undefined {
     if (cohorts[0] === undefined || cohorts.length === 1) return cohorts[0];
     const all = new Cohort(cohorts[0].ledger);
@@ -89,9 +89,9 @@ export class Cohort {
   }
 
   /**
-   * The mean cost of an update, when they were watched until `end`. The last ones have not had all their copies by
-   * then, so the bytes of each age are divided among the updates that got that old (the estimator for censored costs of
-   * Lin et al., 1997). If all got old enough, this is the plain mean.
+   * The mean cost of an update that was watched until `end`. The last updates have not had all their copies by then, so
+   * the bytes of each age are divided among the updates that got that old (the estimator for censored costs of Lin et
+   * al., 1997). If all got old enough, this is the plain mean.
    */
   meanCost(end: Time): number {
     const watched = Float64Array.from(this.publications, (time) => end - time).sort();
@@ -112,18 +112,18 @@ export class Cohort {
   }
 }
 
-/** 24 bits that are not linear in the id, or nodes 1 and 3 would add up to node 2 twice. */
+/** Hashes a node id to 24 bits. The hash is not linear, or nodes 1 and 3 would add up to twice node 2. */
 function scrambled(node: number): number {
   const mixed = Math.imul(node, 0x9e3779b1);
   return Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 8;
 }
 
-/** Bins widen with the age: 2 ms at 1 ms, and 0.2 s at 10 s. */
+/** The bin of an age. Bins widen with the age: they span 3 ms at 1 ms, and 0.2 s at 10 s. */
 function ageBinOf(age: Duration): number {
   return Math.floor(Math.sqrt(age / millisecond));
 }
 
-/** A cohort's part of one message, in a list of all that have a part. */
+/** A cohort's part of one message, linked to the parts of the message's other cohorts. */
 export class CohortShare implements Payer {
   readonly #cohort: Cohort;
   readonly #ageBin: number;

@@ -4,7 +4,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { SpreadVersion } from "../spread/version.ts";
 import { kindOfTemplate, patternOfTemplate } from "../updates/measured-keys.ts";
 
-/** With more names than this at one place, that part of the keys is taken for an id. */
+/** The most names that may appear at one place in a kind's keys before that part is taken for an id. */
 const maxNames = 16;
 
 /** A key as one entry of the workload publishes it. */
@@ -15,7 +15,7 @@ interface Entry {
   readonly size: number;
 }
 
-/** The largest values come first. */
+/** Groups the workload's entries by their kind of key, with the largest values first. */
 export function entriesByKind({ workload, cluster }: Scenario): ReadonlyMap<string, readonly Entry[]> {
   const all = workload
     .filter((item) => "infos" in item)
@@ -53,7 +53,6 @@ export class KeyForms {
   /** The names that have followed each beginning of a form. */
   readonly #names = new Map<string, Set<string>>();
 
-  /** `entries` are those of this kind, from `entriesByKind`. */
   constructor(scenario: Scenario, pattern: string, entries: readonly Entry[] = []) {
     this.#scenario = scenario;
     this.#pattern = pattern;

@@ -6,13 +6,13 @@ import type { Span } from "../bytes/phases.ts";
 export interface LedgerFrame {
   /** The site of each node, by its id - 1. */
   readonly sites: Int32Array;
-  /** Whether they differ. In a large cluster, each look-up misses the cache. */
+  /** Whether the nodes are at several sites. If not, `sites` is skipped, whose look-ups can miss the cache. */
   readonly hasSites: boolean;
   readonly bin: Duration;
   readonly window: Span;
-  /** Counts all wire bytes of the run, and needs to know whose bytes wait for a full link. */
+  /** The counter of all wire bytes of the run, which needs to know whose bytes wait for a full link. */
   readonly wire: { charge(from: number, bytes: number): void };
-  /** After the end of the run, bytes still count towards an update's cost, but belong to no span of time. */
+  /** The stage of the run. While it drains, bytes still count towards an update's cost, but towards no bin. */
   stage: "running" | "draining" | "closed";
 }
 
@@ -21,7 +21,7 @@ export class ByteLedger {
   total = 0;
   crossSite = 0;
   readonly bySender: NodeSums;
-  /** By bin from time 0. */
+  /** The bytes in each bin from time 0. */
   readonly byBin: number[] = [];
   beforeWindow = 0;
   inWindow = 0;

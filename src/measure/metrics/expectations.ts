@@ -184,7 +184,7 @@ function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, pa
   const spread: DisseminationProbe = new DisseminationProbe({
     ...conditions,
     part,
-    onStamped: (time, info, version) => probe.stamped(time, info, version),
+    onStoredAtOrigin: (time, info, version) => probe.storedAtOrigin(time, info, version),
     onFinished: (version) => probe.finished(version),
   });
   return {

@@ -7,9 +7,9 @@ export class KeyHistory {
   readonly creator: number;
   readonly createdAt: Time;
   writtenAt: Time;
-  /** When the last value expires, or was deleted. */
+  /** When the key's last value expires, or was deleted. */
   endsAt: Time = Number.POSITIVE_INFINITY;
-  /** The share of the live nodes that can read it at the end. Were it an integer at first, V8 would rebuild every history. */
+  /** The share of live nodes that can read the key at the end. An initial integer would make V8 rebuild histories. */
   readers = Number.NaN;
 
   constructor(time: Time, creator: number) {
@@ -28,12 +28,12 @@ export class KeyHistory {
   }
 }
 
-/** For this share of the run after its first key, a node is still setting up: joining nodes bring keys, but no leak. */
+/** The share of the run after a node's first key in which it is still setting up, so that its new keys are no leak. */
 const setUpShare = 0.1;
-/** So many short-lived kinds are one kind, whose keys vary before the separator, as `job-17:state` does. */
+/** The number of short-lived kinds from which they are pooled as one, like keys of the form `job-17:state`. */
 const minPooledKinds = 10;
 
-/** For each kind, the keys per minute that a live node still gains for good at `end`. Keys are in order of creation. */
+/** The keys per minute that a live node still gains for good at `end`, given each kind's keys in creation order. */
 export function growthByKind(kinds: readonly (readonly KeyHistory[])[], end: Time): number[] {
   const isBrief = (keys: readonly KeyHistory[]) =>
     (keys.at(-1)?.createdAt ?? end) - (keys[0]?.createdAt ?? 0) <= setUpShare * end;
@@ -44,8 +44,8 @@ export function growthByKind(kinds: readonly (readonly KeyHistory[])[], end: Tim
 }
 
 /**
- * A trend in the count would mistake a store that fills, or fluctuates, for one that leaks. So this counts only keys
- * that have outlived every key that went away, of which a bounded store has no steady supply.
+ * Returns the keys per minute that a kind leaks. A trend in the count would mistake a store that fills or fluctuates
+ * for a leak, so only keys count that have outlived every key that went away. A bounded store has few of those.
  */
 function growthOf(keys: readonly KeyHistory[], end: Time): number {
   // A value that expires and was never renewed does not stay.
@@ -69,12 +69,12 @@ function afterSetUp(keys: readonly KeyHistory[], setUp: Duration): KeyHistory[] 
   return keys.filter(({ creator, createdAt }) => createdAt > (firsts.get(creator) ?? 0) + setUp);
 }
 
-/** Its ttl or, without one, for how long it was rewritten: keys that are drawn from a fixed pool come up again. */
+/** A key's ttl or, without one, the time for which it was rewritten, as keys drawn from a fixed pool are. */
 function timeInUse({ createdAt, writtenAt, endsAt }: KeyHistory): Duration {
   return Number.isFinite(endsAt) ? endsAt - writtenAt : writtenAt - createdAt;
 }
 
-/** Keys per minute in (from, to]; 0 unless each third adds some, and they have neither tailed off nor stopped. */
+/** The new keys per minute in (from, to], or 0 if a third of the span adds none, or they tail off or stop. */
 function sustainedRate(keys: readonly KeyHistory[], from: Time, to: Time): number {
   const within = keys.filter(({ createdAt }) => createdAt > from && createdAt <= to);
   const inThird = (third: number) =>
@@ -87,7 +87,7 @@ function sustainedRate(keys: readonly KeyHistory[], from: Time, to: Time): numbe
   return (median(within.map(({ readers }) => readers)) ?? 0) * perMinute(within);
 }
 
-/** The least-squares slope of their count. Unlike a count over a span, it does not depend on where the span ends. */
+/** The least-squares slope of the number of keys. Unlike a count, it does not depend on where a span ends. */
 function perMinute(keys: readonly KeyHistory[]): number {
   const middle = meanBy(keys, ({ createdAt }) => createdAt);
   const offsets = keys.map(({ createdAt }) => createdAt - middle);

@@ -13,13 +13,13 @@ import { growthByKind, KeyHistory } from "./growth.ts";
 
 /** What live nodes can read of one kind of the user's keys: values that have neither expired nor been deleted. */
 export interface ReadableKind {
-  /** As in `dissemination.byKey`. */
+  /** The pattern of the kind's keys, as in `dissemination.byKey`. */
   readonly pattern: string;
   /** The number of keys at one node, averaged over all the time for which nodes were live. */
   readonly keys: number;
-  /** Likewise, the keys for whose first value the node was still waiting. */
+  /** The number of keys for whose first value a node was still waiting, averaged like `keys`. */
   readonly pending: number;
-  /** The mean over the nodes that are live at the end. */
+  /** The number of keys at one node, averaged over the nodes that are live at the end. */
   readonly atEnd: number;
   /** The keys per minute that a node still gains for good at the end; 0 for a bounded store. */
   readonly growth: number;
@@ -29,49 +29,49 @@ interface Kind {
   /** The time for which keys were readable, over all nodes. An interval subtracts its start, and later adds its end. */
   keyTime: number;
   pendingTime: number;
-  /** By publisher: when it created its first key. */
+  /** When each publisher created its first key of this kind. */
   readonly firstWrites: Map<number, Time>;
   atEnd: number;
-  /** Of the keys whose number the scenario does not fix. */
+  /** The histories of the kind's keys, leaving out those whose number the scenario fixes. */
   readonly histories: KeyHistory[];
 }
 
 interface HeldKey {
   readonly kind: Kind;
   readonly history: KeyHistory;
-  /** Whether an application writes it. What nodes publish under it otherwise is then a repair. */
+  /** Whether an application writes the key. Any other publication under such a key is a repair. */
   isWritten: boolean;
-  /** Until then no arrival is a tombstone, so its value need not be looked at. */
+  /** Whether the key has ever been deleted. Until then no arrival is a tombstone, so values need not be read. */
   wasDeleted: boolean;
-  /** By node id, from `at` on: when its value expires, by its own clock. */
+  /** When each node's value expires by the node's own clock, at index `at` + node id. */
   readonly expiries: Float64Array;
-  /** Likewise: 1 while the end of an interval is still to be booked. */
+  /** Whether each node has a readable interval whose end is still to be booked, indexed like `expiries`. */
   readonly isOpen: Uint8Array;
   readonly at: number;
 }
 
-/** The expiry of a value that is deleted, and of one that has not arrived. */
+/** The expiry that marks a deleted value; `unseen` marks a value that has not arrived. */
 const absent = Number.NEGATIVE_INFINITY;
 const unseen = -Number.MAX_VALUE;
 
-/** Integrates the number of readable keys exactly. An expiry is booked when its key is next touched, so needs no timer. */
+/** Integrates the number of readable keys exactly. It needs no timer: an expiry is booked at the key's next use. */
 export class ReadableProbe extends LivenessProbe {
   readonly #nodes: number;
   readonly #readsClocks: boolean;
   readonly #classes: KeyClasses;
   readonly #part: Part;
-  /** Keys with random publishers. They are one series, so a node's first key is no part of its set-up. */
+  /** Tests for keys with random publishers. Such keys form one series, so a node's first one is not its set-up. */
   readonly #drawn: readonly ((key: string) => boolean)[];
   readonly #clocks = clocksProbe();
-  /** Both hand out the same offsets. */
+  /** The expiries and the flags are allocated in step, so that one offset serves both. */
   readonly #expiries = new Slabs<Float64Array>(Float64Array);
   readonly #flags = new Slabs<Uint8Array>(Uint8Array);
   readonly #kinds = new Map<string, Kind>();
   readonly #keys: HeldKey[] = [];
-  /** Only for library nodes, whose writes name no index. */
+  /** The keys by their text, kept only for library nodes, whose writes carry no key index. */
   readonly #byText: Map<string, HeldKey> | null;
   readonly #byIndex = new ByKey<HeldKey | null>();
-  /** By node id: 1 while it is live and belongs to the part. */
+  /** Whether each node is live and belongs to the part, by node id. */
   readonly #live: Uint8Array;
   readonly #liveSince: Float64Array;
   /** The time for which nodes were live, summed like `keyTime`. */
@@ -104,7 +104,7 @@ export class ReadableProbe extends LivenessProbe {
     for (const { expiries, at } of this.#keys) expiries[at + node] = unseen;
   }
 
-  /** A node judges expiry by its own clock, so a step of that can hide values, or show them again. */
+  /** Applies a clock fault. A node judges expiry by its own clock, so a step can hide values or show them again. */
   fault(time: Time, effect: FaultEffect, isActive: boolean, source: number): void {
     if (effect.kind !== "clock" || !this.#readsClocks || this.#isOver(time)) return;
     const live = effect.nodes.filter((node) => this.#live[node] === 1);
@@ -153,7 +153,7 @@ export class ReadableProbe extends LivenessProbe {
     }
   }
 
-  /** Call this after the run. Undefined where the user has no keys, nor code that could publish any. */
+  /** The readable keys after the run, or undefined if the user has neither keys nor code that could publish any. */
   measurement(): ReadableKind[] | undefined {
     const isAsked = this.#classes.expectsUsers || this.#part.hasKey !== everything.hasKey;
     if (this.#kinds.size === 0 && !isAsked) return undefined;
@@ -243,7 +243,7 @@ export class ReadableProbe extends LivenessProbe {
     key.expiries[cell] = expiry;
   }
 
-  /** Returns how many of the nodes can still read the key. */
+  /** Closes the key's intervals at these nodes, and returns how many of them can still read it. */
   #closeAt(time: Time, nodes: readonly number[], key: HeldKey): number {
     let readers = 0;
     for (const node of nodes) if (this.#close(time, this.#clocks.wallTime(node, time), node, key)) readers++;

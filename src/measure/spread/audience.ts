@@ -7,17 +7,17 @@ import type { SpreadVersion } from "./version.ts";
  * nodes of the part count.
  */
 export class Audience {
-  /** These are by node id. Infinity while it is down. */
+  /** The time and the serial number of each node's latest start, by node id; infinity while the node is down. */
   readonly #upSince: Float64Array;
   readonly #startNumber: Float64Array;
   readonly #clusters: Int32Array;
-  /** Indexed by node id; -1 for nodes that do not count. */
+  /** The cluster in which each node counts, by node id; -1 for a node outside the part. */
   readonly #countsIn: Int32Array;
   readonly #liveByCluster = new Map<number, number>();
   readonly #hasBeenDown = new Set<number>();
   #starts = 0;
 
-  /** `clusters`: that of each node, by its id - 1. */
+  /** `clusters` has the cluster of each node, by its id - 1, and `counts` selects the nodes of the part. */
   constructor(clusters: readonly number[], counts: (node: number) => boolean) {
     this.#clusters = Int32Array.from([0, ...clusters]);
     this.#countsIn = this.#clusters.map((cluster, node) => (counts(node) ? cluster : -1));
@@ -25,7 +25,7 @@ export class Audience {
     this.#startNumber = this.#upSince.slice();
   }
 
-  /** How many there have been. */
+  /** The number of times that a node has started so far. */
   get starts(): number {
     return this.#starts;
   }
@@ -53,7 +53,7 @@ export class Audience {
     return this.#liveByCluster.get(this.#clusters[origin] ?? 0) ?? 0;
   }
 
-  /** Whether the node has been live since the publication, whether it counts or not. */
+  /** Whether the node has been live since the version's publication, even if it is outside the part. */
   hasRunSince(node: number, { starts }: SpreadVersion): boolean {
     return (this.#startNumber[node] ?? 0) <= starts;
   }

@@ -10,9 +10,9 @@ import type { SpreadVersion, TrackedKey } from "./version.ts";
 /** A node that lacks some of the data that existed when it started. */
 interface CatchUp {
   readonly since: Time;
-  /** The number of keys. */
+  /** The number of keys that the node still lacks. */
   lacking: number;
-  /** When it last got a key, or a key that it lacked ceased to exist. */
+  /** When the node last got a key, or a key that it lacked ceased to exist. */
   until: Time;
   hasReceived: boolean;
 }
@@ -25,12 +25,12 @@ export class CatchUps {
   readonly times = new Sample();
   endTime: Time = Number.POSITIVE_INFINITY;
   readonly #audience: Audience;
-  /** How long a node of a healthy cluster needs at most. */
+  /** The longest time that a node of a healthy cluster needs to catch up. */
   readonly #deadline: Duration;
   readonly #byNode = new Map<number, CatchUp>();
-  /** By node: the overdue catch-ups that outages cut short. They end with the node's next one. */
+  /** The overdue catch-ups that outages cut short, by node. They end when the node's next catch-up does. */
   readonly #interrupted = new Map<number, { readonly since: Time; readonly waited: Duration }[]>();
-  /** By key and node: the version that the node lacks. */
+  /** The versions that nodes still lack, by key and node. */
   readonly #wanted = new Map<TrackedKey, Map<number, SpreadVersion>>();
 
   constructor(audience: Audience, { join, delivery }: AccountDeadlines) {
@@ -50,7 +50,7 @@ export class CatchUps {
     if (lacking > 0) this.#byNode.set(node, { since: time, lacking, until: time, hasReceived: false });
   }
 
-  /** Goes by the value's time, since the tracker no longer knows a version that is complete and replaced. */
+  /** Notes an arrival by its value's time, since the tracker forgets a version that is complete and replaced. */
   received(time: Time, node: number, key: TrackedKey, valueTime: ClockTime): void {
     const wanted = this.#wanted.size === 0 ? undefined : this.#wanted.get(key)?.get(node);
     if (wanted === undefined || valueTime < wanted.valueTime) return;
@@ -58,7 +58,7 @@ export class CatchUps {
     this.#release(time, node, key, true);
   }
 
-  /** Call this before the version becomes the key's newest. */
+  /** Notes that a version is about to become the key's newest. */
   replacing(time: Time, key: TrackedKey, version: SpreadVersion): void {
     if (!this.#wanted.has(key)) return;
     this.#expire(time, key);
@@ -67,7 +67,7 @@ export class CatchUps {
     for (const node of this.#waitingFor(key)) if (agreesWith(node, version)) this.#release(time, node, key);
   }
 
-  /** Call this once the node has left the audience. A catch-up that it cuts short counts only if it was overdue. */
+  /** Notes that a node has left the audience. A catch-up that this cuts short counts only if it was overdue. */
   nodeDown(time: Time, node: number): void {
     this.#expireAll(time);
     const since = this.#byNode.get(node)?.since ?? time;
@@ -87,7 +87,7 @@ export class CatchUps {
     }
   }
 
-  /** Whether a node may still get, in time, a key from outside the window. Others are awaited as deliveries. */
+  /** Whether a node may still get, in time, a key from outside the window. Other keys are awaited as deliveries. */
   isUndecided(time: Time): boolean {
     this.#expireAll(time);
     return [...this.#wanted].some(([{ latest }, nodes]) => {
@@ -143,7 +143,7 @@ export class CatchUps {
   }
 }
 
-/** A node that has no value of a key needs no tombstone for it. */
+/** Whether the node has the version, or needs none: a node without any value of a key needs no tombstone. */
 function agreesWith(node: number, version: SpreadVersion): boolean {
   const { sequences } = version.sequence.key;
   return hasVersion(node, version) || (version.isTombstone && sequences.every((one) => heldIndex(one, node) === 0));

@@ -6,13 +6,13 @@ export interface SampleUpdate {
   readonly key: string;
   readonly publisher: number;
   readonly publishedAt: Time;
-  /** The nodes that got it or a newer value, in order of arrival, as columns. A sender of 0 is unknown, or none. */
+  /** The nodes that got the update or a newer value, as columns in order of arrival. An unknown sender is 0. */
   readonly arrivals: {
     readonly node: readonly number[];
     readonly delay: readonly Duration[];
     readonly sender: readonly number[];
   };
-  /** The nodes that got it only after a restart. Their delay is that of their outage, so it is left out. */
+  /** The nodes that got the update only after a restart. Their delays reflect their outages, and are left out. */
   readonly restarted?: { readonly node: readonly number[]; readonly sender: readonly number[] };
   /** The nodes that never got the update because they were down. */
   readonly down: readonly number[];
@@ -53,13 +53,13 @@ export class UpdateSampler {
     if (!this.#arrivals.has(node)) this.#arrivals.set(node, { node, time, wasDown, sender: 0 });
   }
 
-  /** The node has just stored a value of the sampled key. */
+  /** Notes the sender from which the node has just stored a value of the sampled key. */
   received(time: Time, node: number, sender: number): void {
     const arrival = this.#arrivals.get(node);
     if (arrival?.time === time) arrival.sender ||= sender;
   }
 
-  /** `absent`: the nodes whose outage explains why they may lack it. */
+  /** Returns how the sampled update spread. `absent` lists the nodes whose outage explains why they may lack it. */
   measurement(absent: readonly number[]): SampleUpdate | null {
     if (this.version === null) return null;
     const { key, origin, publishedAt } = this.version;

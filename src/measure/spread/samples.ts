@@ -18,14 +18,14 @@ import {
   type UpdateStage,
 } from "./version.ts";
 
-/** Ratios of times: a millionth is finer than anybody needs. */
+/** The resolution of a stretch, which is a ratio of times. A millionth is finer than any report needs. */
 const stretchUnit = 1 / 1_048_576;
 
 /** The times of the versions of one stage. */
 class StageSamples {
-  /** For each version and node other than its origin: how long it took. */
+  /** The time that each version took to reach each node other than its origin. */
   readonly arrivals = new Histogram();
-  /** Over all versions, for each of `thresholds`. */
+  /** The times that versions took to reach each of the thresholds. */
   readonly times: readonly Sample[];
   readonly bounds = new Sample();
   readonly stretches = new Sample({ unit: stretchUnit });
@@ -56,17 +56,15 @@ export class SpreadSamples {
     this.stages = { early: new StageSamples(thresholds), timed: new StageSamples(thresholds) };
   }
 
-  /** The samples of the keys that match a pattern. */
   kind(pattern: string): GroupSamples {
     return this.#group(pattern, { key: groupOf(pattern), pattern });
   }
 
-  /** The samples of the keys with a prefix. */
   prefix(key: string): GroupSamples {
     return this.#group(key, { key });
   }
 
-  /** Once for each version. */
+  /** Adds the times of a finished version. It must be called once for each version. */
   add(version: SpreadVersion): void {
     const { group, stage, publishedAt, times, wasAwaited, shortfall } = version;
     if (group === null) return;
@@ -122,7 +120,6 @@ export class SpreadSamples {
     };
   }
 
-  /** How much the user published of the measured keys. */
   workload(): WorkloadMeasurement {
     const kinds = [...this.#groups.values()].filter(({ byUser }) => byUser.size > 0);
     const counts = kinds.flatMap(({ byUser }) => [...byUser.values()]);
@@ -135,7 +132,7 @@ export class SpreadSamples {
     };
   }
 
-  /** The times if all versions that are still under way arrived at the last moment: no way to go on gives less. */
+  /** The times if all versions still under way had arrived at the last moment, which no longer run could beat. */
   leastTimes(): SpreadTimes {
     return {
       ...this.#byThreshold((sample) => sample.leastSummary()),
@@ -148,7 +145,7 @@ export class SpreadSamples {
     return Object.fromEntries(this.#thresholds.map((percent) => [percent, this.#timesAt(percent).counts()]));
   }
 
-  /** `bytes`: the payload bytes that were sent. */
+  /** Compares the run with its lower bounds. `bytes` is the payload that was sent. */
   bound(bytes: number): BoundMeasurement {
     return {
       time: this.#shown().bounds.quantile(50),
@@ -159,8 +156,8 @@ export class SpreadSamples {
   }
 
   /**
-   * The early updates that are only the first of a series, over the timed ones: for each kind, at most what its later
-   * rate explains, and one for each publisher. `lengths` is that of the warm-up over that of the window.
+   * The ratio of the warm-up's recurring updates to the timed updates. Each kind counts at most what its later rate
+   * explains, plus one for each publisher. `lengths` is the ratio of the warm-up's length to the window's.
    */
   recurringEarly(lengths: number): number {
     const recurring = sumBy([...this.#groups.values()], ({ published, early, byUser }) =>
@@ -203,7 +200,7 @@ export class SpreadSamples {
     return shares.length === 0 ? usual : { ...usual, shares };
   }
 
-  /** `threshold` is an index into the thresholds. */
+  /** The samples to which a time belongs. `threshold` is an index into the thresholds. */
   #samplesOf(threshold: number, group: GroupSamples, stage: UpdateStage): Sample[] {
     const all = assertDefined(this.stages[stage].times[threshold]);
     const percent = this.#thresholds[threshold];
@@ -222,7 +219,7 @@ export class SpreadSamples {
   #addIncomplete({ stage, shortfall }: SpreadVersion): void {
     this.#counts.incomplete++;
     const { age = 0, bound = 0 } = shortfall ?? {};
-    // It takes at least its bound, however young it is.
+    // A version takes at least its bound, however young it was when it was censored.
     if (bound > 0) this.stages[stage].stretches.addCensored(Math.max(1, age / bound));
   }
 }

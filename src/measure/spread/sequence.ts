@@ -4,7 +4,7 @@ import { assertDefined } from "../../kernel/assert.ts";
 import type { ClockTime } from "../../simulation/traced.ts";
 import type { Sequence, SpreadVersion, TrackedKey } from "./version.ts";
 
-/** 0 for none. */
+/** The index of the last version of the sequence that the node holds, or 0 if it holds none. */
 export function heldIndex({ held, heldAt }: Sequence, node: number): number {
   return held[heldAt + node] ?? 0;
 }
@@ -14,12 +14,12 @@ export function hasVersion(node: number, { sequence, index }: SpreadVersion): bo
   return heldIndex(sequence, node) >= index;
 }
 
-/** The version with this value, if any node can still be owed it. Values of one time differ by their writers. */
+/** The version with this value, if a node can still be owed it. Values with the same time differ by their writers. */
 export function versionWith(key: TrackedKey, writer: number, valueTime: ClockTime): SpreadVersion | undefined {
   const sequence = sequenceOf(key, writer);
   if (sequence === undefined) return undefined;
   const { valueTimes, open, last } = sequence;
-  // Nearly always one of the newest arrives.
+  // The search begins at the end, since nearly always one of the newest versions arrives.
   let position = valueTimes.length - 1;
   while (position >= 0 && valueTimes[position] !== valueTime) position--;
   for (let tied = position - 1; tied >= 0 && valueTimes[tied] === valueTime; tied--) {

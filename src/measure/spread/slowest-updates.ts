@@ -4,13 +4,13 @@ import type { Duration, Time } from "../../kernel/time.ts";
 export interface UpdateTime {
   readonly publishedAt: Time;
   readonly took: Duration;
-  /** It never got there, and was followed for `took`. */
+  /** Set if the update never reached 99 % of the nodes; `took` is then the time for which it was followed. */
   readonly censored?: true;
 }
 
 const maxBins = 128;
 
-/** The slowest update in each bin of publication time. Bins widen as they fill, so that a long run takes no more room. */
+/** Keeps the slowest update in each bin of publication time. Bins widen as they fill, which bounds the memory. */
 export class SlowestUpdates {
   readonly #byBin = new Map<number, UpdateTime>();
   #width: Duration = 1;
@@ -25,7 +25,7 @@ export class SlowestUpdates {
     }
   }
 
-  /** In order of publication. */
+  /** The kept updates, in order of publication. */
   list(): UpdateTime[] {
     return [...this.#byBin.values()].sort((a, b) => a.publishedAt - b.publishedAt);
   }

@@ -32,16 +32,14 @@ export interface TrackerOptions
   readonly part: Part;
   readonly sampler?: UpdateSampler;
   readonly onPublish?: (time: Time, origin: number) => void;
-  /** Called when a version, of the window or not, has reached every node before the end of the run. */
+  /** Is called when a version, in the window or not, has reached every node before the end of the run. */
   readonly onSpread?: (time: Time, spread: CompletedSpread) => void;
-  /** Called for each version, of the window or not, when it is followed no further. */
+  /** Is called for each version, in the window or not, when it is followed no further. */
   readonly onFinished?: (version: SpreadVersion) => void;
   readonly onLacking?: (version: LackingVersion) => void;
-  /** Whether a node would lack a publisher's versions without any fault; `onLacking` leaves it out. */
+  /** Whether a node would lack a publisher's versions even without faults. `onLacking` leaves such nodes out. */
   readonly isKeptApart?: (origin: number, node: number) => boolean;
-  /**
-   * Called when a version of the window has reached so many nodes by an arrival, and for each that is censored there.
-   */
+  /** Is called when an arrival takes a version of the window to a threshold, or the version is censored at one. */
   readonly onReached?: (percent: number, found: Case, stage: UpdateStage) => void;
 }
 
@@ -56,11 +54,11 @@ export class SpreadTracker {
   readonly #nodes: readonly number[];
   readonly #open = new Set<Sequence>();
   readonly #slabs = new Slabs<Int32Array>(Int32Array);
-  /** For progress: `samples` gets the latest version of a key only at the end. */
+  /** The times to 99 % for showing progress, since `samples` gets the latest version of a key only at the end. */
   readonly #t99SoFar = new Histogram();
-  /** By node: the latest versions that it held when it went down, until it loses its memory. None is owed twice. */
+  /** The latest versions that each node held when it went down. They are not owed again unless it loses its memory. */
   readonly #kept = new Map<number, Set<SpreadVersion>>();
-  /** By node and key: the version that it lost with its memory. That was delivered, so it is not owed again. */
+  /** The versions that each node lost with its memory, by key. They were delivered once, and are not owed again. */
   readonly #forgotten = new Map<number, Map<TrackedKey, SpreadVersion>>();
   /** The latest versions that no live node held at the end. A write after the end does not make them owed again. */
   readonly #extinct = new Set<SpreadVersion>();
@@ -96,7 +94,7 @@ export class SpreadTracker {
     return this.#endTime === null && time >= from && time < to && time !== this.#options.excludedEnd;
   }
 
-  /** Later versions are followed only because they may replace earlier ones. */
+  /** Notes the end of the run. Later versions are followed only because they may replace earlier ones. */
   ended(time: Time): void {
     this.#endTime = time;
     this.deliveries.endTime = time;
@@ -176,7 +174,7 @@ export class SpreadTracker {
     return version;
   }
 
-  /** Returns whether the version was news to the node, and still spreading. */
+  /** Delivers a version to a node, and returns whether the version was new to the node and still spreading. */
   arrive(time: Time, node: number, version: SpreadVersion): boolean {
     const { sequence, coversUpTo } = version;
     if (hasVersion(node, version) || this.deliveries.isExpired(time, node, version)) return false;
@@ -196,7 +194,7 @@ export class SpreadTracker {
         if (!hasVersion(node, version) && this.deliveries.postpone(node, version, closing)) continue;
         if (hasVersion(node, version)) {
           version.formerHolders = (version.formerHolders ?? new Set()).add(node);
-          // In a long wait, churn would leave only the nodes that lack it, and censor the shares that it did reach.
+          // In a long wait, churn would leave only nodes that lack the version, and censor shares that it did reach.
           if (time > Math.max(this.deliveries.endTime, version.publishedAt + this.#options.deadlines.delivery))
             continue;
           version.reached--;
@@ -224,7 +222,7 @@ export class SpreadTracker {
     }
   }
 
-  /** The counted deliveries that have not been made. Lazy, since there may be millions. */
+  /** Yields the counted deliveries that have not been made, lazily, since there may be millions. */
   *unmade(time: Time): Generator<OwedDelivery, void> {
     for (const key of this.keys.values()) {
       const late = this.#owedToLateNodes(key, time);
@@ -239,7 +237,7 @@ export class SpreadTracker {
     }
   }
 
-  /** Settles all that is left. */
+  /** Settles all deliveries and catch-ups that are still open. */
   close(closing: Closing): void {
     this.catchUps.close(closing);
     for (const key of this.keys.values()) {
@@ -314,7 +312,7 @@ export class SpreadTracker {
     }
   }
 
-  /** By holding `arrived`, the node has all versions of the sequence up to `index`. */
+  /** Records that by holding `arrived`, the node has all versions of the sequence up to `index`. */
   #advance(time: Time, node: number, sequence: Sequence, index: number, arrived: SpreadVersion): void {
     const { open } = sequence;
     const before = heldIndex(sequence, node);
@@ -339,7 +337,7 @@ export class SpreadTracker {
     if (isAnySettled) this.#retire(time, sequence);
   }
 
-  /** A wrong clock can let an earlier write win, which delivers nothing new. */
+  /** Whether `arrived` delivers the version. An earlier write that wins by a wrong clock delivers nothing new. */
   #standsIn(time: Time, node: number, version: SpreadVersion, arrived: SpreadVersion): boolean {
     if (version === arrived) return true;
     return arrived.publishedAt >= version.publishedAt && !this.deliveries.isExpired(time, node, version);
@@ -369,7 +367,7 @@ export class SpreadTracker {
     if (isExact && isTimed && time < part.to && this.#endTime === null) this.samples.deliveredBytes += version.length;
   }
 
-  /** The node has returned, and its wait is over. From here on it is like any node that started later. */
+  /** Ends the wait of a node that has restarted. From here on it counts like any node that started later. */
   #reachPostponed(time: Time, node: number, version: SpreadVersion, arrived: SpreadVersion): void {
     if (!this.#standsIn(time, node, version, arrived)) this.deliveries.passOver(time, node, version);
     else if (version.postponed?.get(node)?.isTimed) this.#reach(time, node, version, arrived);
@@ -383,7 +381,7 @@ export class SpreadTracker {
     this.#kept.set(node, (this.#kept.get(node) ?? new Set()).add(version));
   }
 
-  /** The node goes down without the version, which has taken this long at least. */
+  /** Closes the delivery to a node that goes down without the version, which has thus taken at least this long. */
   #giveUp(node: number, version: SpreadVersion, closing: Closing): void {
     this.deliveries.close(node, version, closing);
     if (version.isOutranked) return;
@@ -422,7 +420,7 @@ export class SpreadTracker {
     if (open.length === 0) this.#open.delete(sequence);
   }
 
-  /** `crossed`: how many thresholds the version had crossed before this arrival. */
+  /** Reports the thresholds that an arrival has crossed. `crossed` counts those that were crossed before it. */
   #tell(time: Time, node: number, version: SpreadVersion, event: { arrived: SpreadVersion; crossed: number }): void {
     const { key, publishedAt } = version;
     const newerFrom = version === event.arrived ? null : event.arrived.publishedAt;

@@ -6,7 +6,7 @@ import type { MissReason } from "../updates/account.ts";
 /** The percentages of the nodes to which versions are timed, ascending up to 100. */
 export type Thresholds = readonly number[];
 
-/** Versions of the warm-up are `early`. Their deliveries count, but their times only stand in for lack of others. */
+/** The stage of a version. Those of the warm-up are `early`: they are owed, but timed only if there are no others. */
 export type UpdateStage = "early" | "timed";
 
 /** Versions of one kind of key: their number, their deliveries, and their times to half and 99 % of the nodes. */
@@ -14,75 +14,70 @@ export interface GroupSamples {
   readonly key: string;
   readonly pattern?: string;
   published: number;
-  /** By node: how many of `published` it wrote under keys of the user's. */
+  /** The number of versions that each node published under the user's keys. */
   readonly byUser: Map<number, number>;
   readonly deliveries: { done: number; missed: number; overtaken: number };
-  /** How many of `published` were in the warm-up. */
+  /** The number of versions that were published in the warm-up. */
   early: number;
   readonly times: Readonly<Record<UpdateStage, { readonly t50: Sample; readonly t99: Sample }>>;
 }
 
 /**
- * One published value of a key. Its audience is the nodes of its origin's cluster that have been live since the
- * publication, and its `postponed`.
+ * One published value of a key. Its audience consists of the nodes of its origin's cluster that have been live since
+ * the publication, and the nodes in `postponed`.
  */
 export interface SpreadVersion {
   readonly sequence: Sequence;
-  /** Position in its sequence, from 1. */
+  /** The version's position in its sequence, from 1. */
   readonly index: number;
-  /** The last index that it stands in for: its own, or that of a later version that ties with it. */
+  /** The last index that the version stands in for: its own, or that of a later version that ties with it. */
   coversUpTo: number;
-  /** With several writers, a version vector: for each of the key's sequences, the last index that this replaces. */
+  /** The version vector of a key with several writers: the last index that this version replaces in each sequence. */
   replaces: number[] | null;
   readonly key: string;
   readonly origin: number;
   readonly originUpSince: Time;
-  /** Infinity unless the origin went down while this was spreading. */
+  /** When the origin first went down while the version was spreading, or infinity if it did not. */
   originDownAt: Time;
   readonly publishedAt: Time;
-  /** How many starts of nodes came before it; several things can happen at one time. */
+  /** The number of node starts before the publication, which orders events that happen at the same time. */
   readonly starts: number;
   readonly valueTime: ClockTime;
   readonly expiry: Time;
   readonly isTombstone: boolean;
-  /** Whether it is missed at a node that has neither it nor a newer one by its expiry. */
+  /** Whether the version is missed at a node that has neither it nor a newer one by its expiry. */
   readonly isPerishable: boolean;
-  /** Another node's value is as new and was not published later, so stores that hold it reject this one. */
+  /** Whether another node's value is as new and was not published later, so that its holders reject this version. */
   isOutranked: boolean;
-  /** The length of its entry in a delta, at the origin, where it is shortest. */
+  /** The length of the version's entry in a delta, measured at the origin, where it is shortest. */
   length: number;
-  /** Null: it was published outside of the window and the warm-up, and is followed for the sake of others. */
+  /** The samples that count the version; null outside the window and the warm-up, where it only replaces others. */
   readonly group: GroupSamples | null;
   readonly stage: UpdateStage;
   lastReachedAt: Time;
-  /** The size of its audience; of those, how many have it or a newer one, and how many had this very one. */
+  /** The size of the audience. `reached` of those have the version or a newer one, and `exact` had this very one. */
   audience: number;
   reached: number;
   exact: number;
-  /** The nodes of its audience that will never take it: its replacement came after its expiry, or was written earlier. */
+  /** The nodes that will never take the version: its replacement came after its expiry, or was written earlier. */
   passedOverAt: Set<number> | null;
-  /** The nodes that went down with it while it was spreading. */
+  /** The nodes that held the version, and went down while it was spreading. */
   formerHolders: Set<number> | null;
-  /** By node: those that went down when they should have had it. They may still get it after a restart. */
+  /** The nodes that went down when they should have had the version. They may still get it after a restart. */
   postponed: Map<number, Postponement> | null;
-  /** How long it took to each of the thresholds that it has crossed. */
+  /** The time that the version took to each of the thresholds that it has crossed. */
   readonly times: Duration[];
-  /**
-   * Whether a node other than its origin got it, or lacked it for a while. Otherwise it had nobody to reach, and is no
-   * sample.
-   */
+  /** Whether a node other than the origin got the version, or lacked it for a while. If none did, it is not timed. */
   wasAwaited: boolean;
-  /** Whether a node got it that started after the publication. */
+  /** Whether the version reached a node that started after its publication. */
   reachedLateNode: boolean;
-  /**
-   * The least time in which it could have reached the nodes that it did, and those that went down when it could have.
-   */
+  /** The least time in which the version could have reached the nodes that it did, and those that waited that long. */
   bound: Duration;
-  /** How many nodes that started after the publication were owed it. */
+  /** The number of nodes that started after the publication, and were owed the version. */
   lateNodes: number;
-  /** Why the last of its missed deliveries was missed; null if none was. */
+  /** Why the version's last missed delivery was missed, or null if it has none. */
   missedFor: MissReason | null;
-  /** Null unless a delivery was never made, or is still under way at the end. */
+  /** The deliveries that were never made or are still under way at the end, or null if there are none. */
   shortfall: Shortfall | null;
 }
 
@@ -93,7 +88,7 @@ export interface Postponement {
   readonly due: Time;
   /** How long the node had lacked the version when it last went down. */
   readonly age: Duration;
-  /** False for a node that started after the publication, whose wait `catchUp` times. */
+  /** Whether the wait is timed as a delivery. `catchUp` times that of a node that started after the publication. */
   readonly isTimed: boolean;
 }
 
@@ -101,37 +96,34 @@ export interface Postponement {
 export interface TrackedKey {
   readonly text: string;
   /**
-   * A user's key has a sequence for each writer, and each value must arrive before it expires. Housekeeping is renewed
-   * by whoever holds a lease, so it has one sequence, in which any newer version will do.
+   * Whether the key is the user's. Such a key has a sequence for each writer, and each value must arrive before it
+   * expires. Housekeeping is renewed by whoever holds a lease, so it has one sequence, where any newer version will do.
    */
   readonly isUsers: boolean;
   readonly group: GroupSamples;
   readonly sequences: Sequence[];
   /**
-   * The last one before the end of the run. It becomes a sample only when the next one is published or the probe
-   * closes, since nodes that start later are owed it too.
+   * The last version published before the end of the run. It becomes a sample only when the next one is published or
+   * the probe closes, since nodes that start later are owed it too.
    */
   latest: SpreadVersion | null;
-  /** The version whose value is the newest, which wrong clocks can make another than the latest. */
+  /** The version with the newest value. Wrong clocks can make it differ from `latest`. */
   newest: SpreadVersion | null;
-  /**
-   * Only for an application's key: the versions that the library has published again on behalf of their writers, by
-   * their new times.
-   */
+  /** The versions that the library has republished, by their new times; null unless an application writes the key. */
   republished: Map<ClockTime, SpreadVersion> | null;
 }
 
 /** Versions of a key of which each replaces all before it. */
 export interface Sequence {
   readonly key: TrackedKey;
-  /** 0 if all writers share it. */
+  /** The id of the node that writes the sequence, or 0 if all writers share it. */
   readonly writer: number;
   /** The versions that some node of their audience still waits for, ascending by index. */
   readonly open: SpreadVersion[];
   /** The time of the value of each open version, in one array since each arrival searches them. */
   readonly valueTimes: ClockTime[];
   last: SpreadVersion | null;
-  /** By node id, from `heldAt` on: the index of the last version that it holds, or holds a replacement for. */
+  /** The index of the last version that each node holds or has a replacement for, at index `heldAt` + node id. */
   readonly held: Int32Array;
   readonly heldAt: number;
 }
@@ -139,11 +131,11 @@ export interface Sequence {
 export interface Shortfall {
   /** The longest that a node lacked the version. */
   age: Duration;
-  /** The nodes at which it is overdue: those in its audience, those that went down, and those that started later. */
+  /** The numbers of nodes that lack the version: those in its audience, that went down, and that started later. */
   awaited: number;
   departed: number;
   late: number;
-  /** The longest of the shortest paths to those nodes, and one of them; 0 for none. */
+  /** The longest of the shortest paths to the nodes that lack the version; `node` is one of them, or 0 for none. */
   bound: Duration;
   node: number;
 }
@@ -164,7 +156,7 @@ export function crosses(reached: number, audience: number, percent: number): boo
   return reached >= audience || (100 * reached) / audience >= percent;
 }
 
-/** Whether no node of its audience waits for it any more. */
+/** Whether all nodes of the version's audience have stopped waiting for it. */
 export function isSettled({ reached, passedOverAt, audience }: SpreadVersion): boolean {
   return reached + (passedOverAt?.size ?? 0) >= audience;
 }

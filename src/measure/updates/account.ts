@@ -14,30 +14,30 @@ export interface Account {
 
 /** A delivery is a pair of an update and a node other than its origin. */
 export interface DeliveryAccount extends Account {
-  /** Arrivals after the deadline. They are done, unless `measure.deadline` is set. */
+  /** The number of arrivals after the deadline. They count as done, unless `measure.deadline` is set. */
   readonly late: number;
-  /** The part of `excused` that lost against another node's value. The rest is of nodes that went down. */
+  /** The excused deliveries that lost against another node's value. The others were owed to nodes that went down. */
   readonly outranked: number;
-  /** When the last one under way is due; null without any. */
+  /** When the last delivery that is under way is due, or null if none is under way. */
   readonly lastDue: Time | null;
   /** When the account was closed: after the end of the run, if deliveries were open then. Absent before 0.4.0. */
   readonly closedAt?: Time;
   /** The part of `done` that was made after the end of the run, whose bytes are not counted. */
   readonly afterEnd?: number;
   /**
-   * How long after the end of the run the missed ones were awaited, and whether the extra time ran out then. Absent if
-   * none could still count, as after its expiry, and before 0.8.0.
+   * How long after the end of the run the missed deliveries were awaited, and whether the extra time ran out then. This
+   * is absent if none could still have counted, as after its expiry, and from reports before 0.8.0.
    */
   readonly inVain?: { readonly waited: Duration; readonly hasGivenUp: boolean };
-  /** Why some are still under way, although the run went on for them. */
+  /** Why some deliveries are still under way, although the run was extended for them. */
   readonly obstacle?: string;
-  /** The missed ones by what the run shows of their cause, the most frequent first. */
+  /** The missed deliveries, grouped by the cause that the run shows, the most frequent first. */
   readonly misses: readonly Miss[];
 }
 
 export type MissReason = "cutOff" | "originDown" | "saturated" | "expired" | "startedLater" | "late" | "overdue";
 
-/** How many deliveries were missed for a reason, and one of them. */
+/** The number of deliveries that were missed for one reason, and an example of them. */
 export interface Miss {
   readonly reason: MissReason;
   readonly count: number;
@@ -47,11 +47,11 @@ export interface Miss {
   readonly node: number;
   /** How many nodes wrote the key; absent for one. */
   readonly writers?: number;
-  /** The faults that lay on its way, as indices into `Measurements.faults`. Absent for none, and before 0.7.0. */
+  /** The faults on the update's way, as indices into `Measurements.faults`; absent for none, and before 0.7.0. */
   readonly faults?: readonly number[];
-  /** The copies that the network lost on its way, with the sender and the receiver of the first. Absent for none. */
+  /** The copies of the update that the network lost, and the sender and receiver of the first; absent for none. */
   readonly lostCopies?: { readonly count: number; readonly from: number; readonly to: number };
-  /** What ended it while those faults lasted: its expiry, or the outage of its only holder. Absent for neither. */
+  /** What ended the update during those faults, if anything did: its expiry, or the outage of its only holder. */
   readonly ended?: { readonly by: "expired" | "originDown"; readonly at: Time };
 }
 

@@ -16,13 +16,13 @@ interface Held {
   readonly times: Time[];
   /** When the latest publication expires. After that, no node is expected to hold the key. */
   expiry: Time;
-  /** Since when there has been a publication that had not expired. */
+  /** The start of the current span in which the key has always had an unexpired publication. */
   since: Time;
-  /** The clusters whose nodes publish it, and are expected to hold it. */
+  /** The clusters whose nodes publish the key, and are therefore expected to hold it. */
   clusters: readonly number[];
   /** Versions that some node holds, or held until they expired. */
   readonly versions: HeldVersions;
-  /** By node id, from `at` on: the serial of the last version that it has held; 0 for none. */
+  /** The serial of the last version that each node has held, or 0 for none, at index `at` + node id. */
   readonly byNode: Int32Array;
   readonly at: number;
 }
@@ -50,7 +50,7 @@ export function ageProbe(options: {
   part?: Part;
 }): Probe & { measurement(): Summary<Duration>; series(): readonly MeanAge[] } {
   const { clusters, bin, part = everything } = options;
-  /** By node id: since when it has been up; NaN while it is not. */
+  /** When each node last came up, by node id; NaN while it is down. */
   const upSince = new Float64Array(clusters.length + 1).fill(Number.NaN);
   let live = 0;
   const keys = new ByKey<Held>();
@@ -91,7 +91,7 @@ export function ageProbe(options: {
     }
     if (count > 0) series.push({ time: next, mean: sum / count });
   };
-  /** What was held at the ends of bins since the last event is what is held still. */
+  /** Samples each bin that has ended since the last event. Nothing has changed since, so the samples are exact. */
   const catchUp = (time: Time) => {
     for (; next <= time; next += bin) sample();
   };
@@ -121,7 +121,7 @@ export function ageProbe(options: {
     if (!held.clusters.includes(cluster)) held.clusters = held.clusters.concat(cluster);
   };
 
-  /** By node: what it held when it went down, until it loses its memory. */
+  /** The versions that each node held when it went down, kept until it loses its memory. */
   const kept = new Map<number, (readonly [Held, valueTime: ClockTime, publishedAt: Time])[]>();
   const setAside = (node: number) => {
     const own = [...keys.values()].filter(({ byNode, at }) => byNode[at + node] !== 0);
@@ -167,8 +167,8 @@ export function ageProbe(options: {
 }
 
 /**
- * So many publications of a key are remembered at least. A version that still reaches a node after so many others,
- * while nobody holds it, counts from the oldest of them.
+ * The number of a key's publications that are always remembered. If an older version reaches a node while no other node
+ * holds it, its age counts from the oldest publication remembered.
  */
 const maxPublications = 1024;
 

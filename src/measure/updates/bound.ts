@@ -11,8 +11,8 @@ import type { Probe } from "../../simulation/trace.ts";
 export type PathBound = (from: number, to: number) => Duration;
 
 /**
- * A bound that holds for the run so far. Only CockroachDB's protocol is held to a fixed overlay, so the bound of any
- * other follows the overlay until a node sends past its neighbours.
+ * Provides a lower bound on delivery times that holds for the run so far. Only CockroachDB's protocol is held to a
+ * fixed overlay, so any other's bound follows the overlay until a node sends past its neighbours.
  */
 export function boundProbe(scenario: Scenario): Probe & { readonly bound: PathBound; hasLeftOverlay(): boolean } {
   const { overlay, ...cluster } = scenario.cluster;
@@ -34,8 +34,8 @@ export function boundProbe(scenario: Scenario): Probe & { readonly bound: PathBo
 }
 
 /**
- * The shortest one-way paths over any number of relays, and in a fixed overlay along its connections. A hop takes the
- * mean latency, and at each of its ends the processing of a message with one info.
+ * Finds the shortest one-way paths over any number of relays, keeping to the connections of a fixed overlay. A hop
+ * takes the mean latency, plus the processing of a message with one info at each end.
  */
 export function pathBound(scenario: Scenario): PathBound {
   const { network, cluster } = scenario;
@@ -53,7 +53,7 @@ export function pathBound(scenario: Scenario): PathBound {
 /** How long one hop takes at least, between nodes at these sites. */
 type SiteHop = (from: number, to: number) => Duration;
 
-/** Only nodes relay, so sites without any are left out. `siteOf` is by node id - 1. */
+/** Finds the shortest paths over the sites that have nodes, since only nodes relay. `siteOf` is by node id - 1. */
 function overSites(siteOf: readonly number[], hop: SiteHop): PathBound {
   const sites = [...new Set(siteOf)];
   const count = sites.length;
@@ -67,10 +67,7 @@ function overSites(siteOf: readonly number[], hop: SiteHop): PathBound {
   return (from, to) => (from === to ? 0 : (times[(placeOf[from - 1] ?? 0) * count + (placeOf[to - 1] ?? 0)] ?? 0));
 }
 
-/**
- * Found for each origin when it first publishes (Bellman–Ford with a queue). A node that no connections lead to has the
- * bound 0.
- */
+/** Finds an origin's shortest paths when they are first needed (Bellman–Ford). Unreachable nodes get the bound 0. */
 function overConnections(siteOf: readonly number[], connections: readonly FixedConnection[], hop: SiteHop): PathBound {
   const peers = Array.from({ length: siteOf.length + 1 }, (): number[] => []);
   for (const [a, b] of connections) {
@@ -99,7 +96,7 @@ function overConnections(siteOf: readonly number[], connections: readonly FixedC
   };
 }
 
-/** By site: what the fastest of its nodes spends on a message with one info. */
+/** The time that the fastest node of each site spends on a message with one info. */
 function leastProcessing({ cluster, host, groupHosts = [] }: Scenario): Map<number, Duration> {
   const byGroup = new Map(groupHosts.map(({ group, processing }) => [group, processing]));
   const bySite = new Map<number, Duration>();
@@ -110,7 +107,7 @@ function leastProcessing({ cluster, host, groupHosts = [] }: Scenario): Map<numb
   return bySite;
 }
 
-/** Floyd–Warshall, in place. The diagonal is the way between two nodes of one site. */
+/** Shortens all paths in place (Floyd–Warshall). The diagonal holds the time between two nodes of one site. */
 function shorten(times: Float64Array, count: number): void {
   for (let via = 0; via < count; via++) {
     for (let from = 0; from < count; from++) {

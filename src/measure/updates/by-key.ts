@@ -1,18 +1,15 @@
 import type { TracedKey } from "../../simulation/traced.ts";
 
-/**
- * A map from keys. It is an array by their numbers, since probes look up the key of each info that is sent or stored.
- */
+/** A map from keys, stored as an array by key index, since probes look up every info that is sent or stored. */
 export class ByKey<T> {
   readonly #byIndex: (T | undefined)[] = [];
   readonly #values: T[] = [];
 
-  /** `index` is that of the key. */
   get(index: number): T | undefined {
     return index < this.#byIndex.length ? this.#byIndex[index] : undefined;
   }
 
-  /** A key is set once. */
+  /** Adds the value of a key, which must not have one yet. */
   set({ index }: TracedKey, value: T): void {
     while (this.#byIndex.length <= index) this.#byIndex.push(undefined);
     this.#byIndex[index] = value;

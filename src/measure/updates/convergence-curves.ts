@@ -5,19 +5,17 @@ export type CurvePoint = readonly [time: number, value: number];
 
 /** What the convergence chart draws of one run, small enough to be kept for thousands of runs. */
 export interface ConvergenceCurves {
-  /** Share of membership known; empty where nodes publish no descriptors. */
+  /** The share of the membership that is known over time; empty if nodes publish no descriptors. */
   readonly membership: readonly CurvePoint[];
-  /**
-   * Share of the deliveries that were due, by the time since publication. It ends below 1 where some were never made.
-   */
+  /** The share of due deliveries made, by the time since publication. It ends below 1 if some were never made. */
   readonly dissemination: readonly CurvePoint[];
-  /** Payload sent so far; the last point is at the end of the run. */
+  /** The payload bytes sent so far. The last point is at the end of the run. */
   readonly bytes: readonly CurvePoint[];
-  /** The same in wire bytes. This and the rest are absent from journals before version 3. */
+  /** The wire bytes sent so far. This curve and those below are absent from journals before version 3. */
   readonly wire?: readonly CurvePoint[];
-  /** What `dissemination` lacks of 1, with points that suit a logarithmic scale. */
+  /** The share of due deliveries not yet made, with points that suit a logarithmic scale. */
   readonly tail?: readonly CurvePoint[];
-  /** Share of the observers that have noticed an outage, by the time since it began; empty without outages. */
+  /** The share of observers that have noticed an outage, by the time since it began; empty without outages. */
   readonly detection?: readonly CurvePoint[];
   /** Set where nodes declare nobody dead, so that `detection` counts the peers that have disconnected. */
   readonly countsDisconnections?: true;
@@ -28,7 +26,7 @@ export interface ConvergenceCurves {
 /** The most points that one curve keeps in a journal. */
 export const maxCurvePoints = 80;
 
-/** Where there are few runs. A histogram of deliveries has fewer. */
+/** The most points that a curve keeps if there are few runs. It exceeds the size of a histogram of deliveries. */
 export const fineCurvePoints = 1000;
 
 export function convergenceCurves(measurements: Measurements, maxPoints = maxCurvePoints): ConvergenceCurves {
@@ -61,17 +59,14 @@ function tailOf(arrivals: readonly CurvePoint[], maxPoints: number): CurvePoint[
   }
 }
 
-/**
- * Keeps the points at which the share has moved by a step, those at which it becomes or stops being whole, and the last
- * change.
- */
+/** Keeps the points at which the share has moved by a step, reaches or leaves 1, or changes for the last time. */
 function thinned(shares: readonly CurvePoint[], maxPoints: number): CurvePoint[] {
   const changes = shares.filter(([, share], index) => share !== shares[index - 1]?.[1]);
   for (let step = 0.4 / maxPoints; ; step *= 1.5) {
     const kept: CurvePoint[] = [];
     for (const [index, [time, share]] of changes.entries()) {
       const before = kept.at(-1)?.[1] ?? -1;
-      // A membership that flaps a thousand times has no room for each time.
+      // A curve has no room for every turn of a membership that flaps a thousand times.
       const isTurn = step < 0.1 && (share === 1) !== (before === 1);
       if (isTurn || Math.abs(share - before) >= step || index === changes.length - 1) kept.push([time, share]);
     }

@@ -6,7 +6,7 @@ import { ratioOf } from "../stats/statistics.ts";
 import { KeyGroups } from "./key-group.ts";
 import type { KeyClasses } from "./measured-keys.ts";
 
-/** How many copies of the measured keys nodes receive for each one that is new to them. */
+/** Counts how many copies of the measured keys nodes receive for each copy that is new to them. */
 export class CopiesProbe implements Probe {
   readonly borrowsMessages = true;
   readonly #part: Part;
@@ -16,7 +16,7 @@ export class CopiesProbe implements Probe {
   #measured = 0;
   #all = 0;
   #isAnyPublished = false;
-  /** The measured infos in the message that is being read. */
+  /** The number of measured infos in the message that is being received. */
   #arriving = 0;
 
   constructor(keys: KeyClasses, part: Part) {
@@ -45,7 +45,7 @@ export class CopiesProbe implements Probe {
     this.#isAnyPublished ||= this.#isMeasured.of(info);
   }
 
-  /** Null without `firstArrivals`. What a store accepts will not do, since it takes a value again over fewer hops. */
+  /** The copies per first arrival, if any. Accepted infos would overcount: a store retakes a value over fewer hops. */
   measurement(firstArrivals: number): number | null {
     return ratioOf(this.#fallsBack && !this.#isAnyPublished ? this.#all : this.#measured, firstArrivals);
   }

@@ -40,7 +40,7 @@ export class HeldVersions {
     return this.#serial;
   }
 
-  /** Counts one more holder, and returns the version's serial; null if nobody held it. */
+  /** Counts one more holder, and returns the version's serial, or null if no node held that version. */
   hold(valueTime: ClockTime): number | null {
     const place = this.#find(valueTimeAt, valueTime);
     if (place < 0) return null;
@@ -63,7 +63,7 @@ export class HeldVersions {
     else this.#cells[place * width + holdersAt] = holders;
   }
 
-  /** -1 if no version has that value in the field. */
+  /** Returns the place of the version with this value in the field, or -1 if there is none. */
   #find(field: number, value: ClockTime): number {
     let place = this.size - 1;
     while (place >= 0 && this.#cells[place * width + field] !== value) place--;

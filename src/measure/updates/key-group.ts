@@ -8,7 +8,7 @@ export function groupOf(key: string): string {
   return colon < 0 ? key : key.slice(0, colon);
 }
 
-/** What is counted by the group of a key. A key's group is found once. */
+/** Maps each key to a group, such as a counter for its prefix. A key's group is looked up once and then cached. */
 export class KeyGroups<T> {
   readonly #find: (key: string) => T;
   readonly #byKey = new ByKey<T>();

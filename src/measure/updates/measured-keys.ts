@@ -11,13 +11,13 @@ export interface KeyClasses {
   isUsers(key: string): boolean;
   /** Whether the workload lists the key without `{seq}`, so that there is a fixed number of its kind. */
   isFixed(key: string): boolean;
-  /** False if `isUsers` holds for no key of a run. */
+  /** Whether a run can have any key for which `isUsers` holds. */
   readonly mayHaveUsers: boolean;
   /** Whether the user's keys are what is measured, even if none is ever published. */
   readonly expectsUsers: boolean;
-  /** Whether dissemination covers the key. */
+  /** Whether the dissemination metrics cover the key. */
   isMeasured(key: string): boolean;
-  /** `"users if any"`: a test may yet publish keys of its own, and until then all keys are measured. */
+  /** Which keys are measured. With `"users if any"`, all are, until a test publishes a key of its own. */
   readonly selection: "all" | "some" | "users if any";
   /** The pattern of the key's kind, such as `load:*`. */
   kindOf(key: string): string;
@@ -27,7 +27,7 @@ export interface KeyClasses {
 
 type Listing = Extract<Scenario["workload"][number], { infos: unknown }>;
 
-/** A key as the scenario writes it. */
+/** A kind of key as the scenario writes it, with a test for the keys of that kind. */
 interface KeyKind {
   readonly pattern: string;
   readonly fits: (key: string) => boolean;
@@ -107,7 +107,7 @@ function kindOfPattern(pattern: string): KeyKind {
   return { pattern, fits: wildcard(pattern) };
 }
 
-/** Stricter than its pattern: `{site}:{node}` must not match the protocol's `node:1`. */
+/** The kind of a template's keys. Its test is stricter than its pattern: `{site}:{node}` must not match `node:1`. */
 export function kindOfTemplate(template: string, { network, cluster }: Scenario): KeyKind {
   const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
   const anyOf = (names: readonly string[]) => `(?:${[...new Set(names)].map(escaped).join("|")})`;
@@ -124,7 +124,7 @@ export function patternOfTemplate(template: string): string {
   return template.replace(/(?:\{\w+\})+/g, "*");
 }
 
-/** For keys that the scenario gives no form for: what follows the first separator, or else digit, is taken to vary. */
+/** Guesses the pattern of a key without a template: what follows its first separator varies, or else its digits on. */
 function patternByPrefix(key: string): string {
   const separator = key.search(/[:/]/);
   const end = separator < 0 ? key.search(/\d/) : separator + 1;

@@ -8,13 +8,13 @@ import type { KeyClasses } from "./measured-keys.ts";
 
 /** The kind of update that TCP's congestion window held up longest. */
 export interface WindowWait {
-  /** The pattern of its keys. */
+  /** The pattern of the keys of that kind. */
   readonly keys: string;
-  /** Of the time from publication to arrival, summed over the nodes. */
+  /** The share of the time from publication to arrival that was spent waiting, summed over the nodes. */
   readonly share: number;
 }
 
-/** Below this, other delays matter more. */
+/** The share of an update's delay below which waits for the window go unreported, since other delays matter more. */
 const minShare = 1 / 4;
 
 interface Totals {
@@ -35,14 +35,14 @@ interface Followed {
 export class WindowWaitProbe implements Probe {
   readonly #deadlines: AccountDeadlines;
   readonly #part: Part;
-  /** Null for a key that is not measured. */
+  /** The kind of each key, or null for a key that is not measured. */
   readonly #kinds: KeyGroups<string | null>;
   readonly #totals = new Map<string, Totals>();
-  /** By node: the last followed update that it got, when, and how long that had waited on its way. */
+  /** The last followed update that each node got; the next two arrays say when, and how long it had waited. */
   readonly #held: (Followed | undefined)[];
   readonly #arrivedAt: Float64Array;
   readonly #waited: Float64Array;
-  /** By receiver and sender: the waits since the sender has had the update. */
+  /** How long the window has stalled each connection since its sender got the update, by receiver and sender. */
   readonly #stalls = new Map<number, Map<number, Duration>>();
   #followed: Followed | null = null;
   #lacking = 0;
@@ -111,7 +111,7 @@ export class WindowWaitProbe implements Probe {
     this.#waited[node] = 0;
   }
 
-  /** A much larger update takes over at once, so that frequent small ones do not hide it. */
+  /** Whether to follow a new update. A much larger one takes over at once, so that small ones do not hide it. */
   #prefers(time: Time, bytes: number): boolean {
     const followed = this.#followed;
     if (followed === null || this.#lacking === 0) return true;

@@ -4,10 +4,10 @@ import type { CallbackQueuesMeasurement } from "../measurements.ts";
 import { Histogram } from "../stats/histogram.ts";
 import { summarize } from "../stats/statistics.ts";
 
-/** How long infos waited for callbacks that take time, and how many of them at once. */
+/** Measures how long infos waited for callbacks that take time, and how many waited at once. */
 export function callbackQueuesProbe(): Probe & { measurement(): CallbackQueuesMeasurement } {
   const waits = new Histogram();
-  /** By node: the most infos that waited for one worker. */
+  /** The most infos that waited for one worker, by node id. */
   const lengths = new Map<number, number>();
   const note = (node: number, length: number) => {
     if (length > (lengths.get(node) ?? -1)) lengths.set(node, length);

@@ -23,7 +23,7 @@ import { StateTable } from "./state-table.ts";
 
 /** The circumstances under which deliveries are judged, shared by all parts of a run. */
 export interface Conditions {
-  /** They go after the probes that use these conditions, so that a node that is going down still counts as live. */
+  /** The probes that keep the conditions current. They go last, so that others see a node going down as live. */
   readonly probes: readonly Probe[];
   readonly table: StateTable;
   /** The cluster of each node, by its id - 1. */
@@ -33,9 +33,9 @@ export interface Conditions {
   readonly deadlines: AccountDeadlines;
   readonly keys: KeyClasses;
   readonly thresholds: Thresholds;
-  /** Where the window opens, if it only leaves out the warm-up; else 0. */
+  /** The start of the window if that only leaves out the warm-up, and otherwise 0. */
   readonly untimedUntil: Time;
-  /** An update at this very time belongs to the next period. Scenarios without a warm-up have always counted it. */
+  /** The end of the run, at which an update belongs to the next period; null without a warm-up, where it counts. */
   readonly excludedEnd: Time | null;
   readonly wallTime: WallTime;
   readonly reach: Reach;
@@ -43,7 +43,7 @@ export interface Conditions {
   readonly deadRoutes: Pick<DeadRoutesProbe, "separates">;
   readonly faults: FaultLog;
   readonly saturation: Pick<SaturationProbe, "published" | "isOverloaded">;
-  /** Null unless the scenario expects the nodes' states to converge. */
+  /** The probe that compares the nodes' states, or null unless the scenario expects them to converge. */
   readonly states: StatesProbe | null;
   readonly evidence: Pick<MissEvidence, "of" | "faultsAgainst">;
   /** Whether a fault explains that a node has not heard from a live peer. */
@@ -77,7 +77,6 @@ export function conditionsOf(driver: Driver): Conditions {
   const { nodes, start } = scenario.cluster;
   const firstDelay = nodes.reduce((least, { startDelay }) => Math.min(least, startDelay), Number.POSITIVE_INFINITY);
   return {
-    // Only CockroachDB's nodes and the library's read a wall clock.
     probes: [
       pace,
       table,

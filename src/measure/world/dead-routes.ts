@@ -3,9 +3,9 @@ import { connectedComponents, type Paths } from "./paths.ts";
 
 /** Routes with a loss of 100 % that nodes tried, and found no way around. */
 export interface DeadRoutes {
-  /** Indices into `network.sites`, in ascending order. */
+  /** The routes, as pairs of indices into `network.sites`, in ascending order. */
   readonly routes: readonly (readonly [from: number, to: number])[];
-  /** Whether there was a way around them until the faults that lasted to the end. */
+  /** Whether the routes separated nodes only together with faults that lasted until the end. */
   readonly needsFaults: boolean;
 }
 
@@ -17,7 +17,7 @@ export interface DeadRoutesProbe extends Probe {
   measurement(): { deadRoutes?: DeadRoutes };
 }
 
-/** `sites` has the site of each node. */
+/** Finds the routes that lose every packet and keep nodes apart. `sites` has the site of each node. */
 export function deadRoutesProbe(sites: readonly number[], paths: Paths): DeadRoutesProbe {
   if (!paths.hasDeadLinks) return { separates: () => false, measurement: () => ({}) };
   const tried = new Map(sites.map((_, index) => [index + 1, new Set<number>()]));
@@ -33,7 +33,7 @@ export function deadRoutesProbe(sites: readonly number[], paths: Paths): DeadRou
     const parts = connectedComponents([...tried.keys()], (a, b) => works(a, b) && works(b, a), peersOf);
     return (a, b) => parts.get(a) === parts.get(b);
   };
-  /** The nodes that the `open` routes would join, if none of them were dead. */
+  /** Returns a test for two nodes that the `open` routes would join, were none of those routes dead. */
   const separatedOver = (open: Link): Link => {
     const [wouldJoin, joins] = [joinedOver(open), joinedOver((a, b) => open(a, b) && !paths.isDead(a, b))];
     return (a, b) => wouldJoin(a, b) && !joins(a, b);

@@ -43,12 +43,12 @@ export class HostUseProbe implements Probe {
     this.#wasPublisherHeard ||= this.#hasPublisherSent && from !== node && this.#publishers.has(from);
   }
 
-  /** A program reads its clock through `Date`. */
+  /** Whether a module never read its clock despite a `clock` fault. Programs are exempt, since they use `Date`. */
   get ignoredClock(): boolean {
     return this.#faults.has("clock") && !this.#isProgram && !this.#used.has("wallTime");
   }
 
-  /** No node called `host.deliver`, and neither a fault nor the network kept the publishers from being heard. */
+  /** Whether no node called `host.deliver`, although neither a fault nor the network silenced the publishers. */
   get neverDelivers(): boolean {
     const wasSilenced = !this.#wasPublisherHeard && (this.#hasPublisherSent || this.#faults.size > 0);
     const lostAllCopies = this.#wasCopySent && !this.#hasCopyArrived;

@@ -11,13 +11,12 @@ export type LifeEvents = Required<Pick<Probe, (typeof lifeEvents)[number]>>;
  * even if it keeps its memory. A probe extends this class, or spreads `followLiveness` into itself.
  */
 export abstract class LivenessProbe implements Probe {
-  /** By node id. */
   #isLive = new Uint8Array(64);
 
-  /** Called once for each change, which `isLive` already shows. */
+  /** Is called whenever a node becomes live or goes down, after `isLive` has changed. */
   protected abstract liveChanged(time: Time, node: number, isLive: boolean): void;
 
-  /** The node's process is gone, and its memory with it. The node is no longer live by then. */
+  /** Is called when a node's process is gone, and its memory with it. The node is no longer live by then. */
   protected memoryLost(_time: Time, _node: number): void {}
 
   isLive(node: number): boolean {
@@ -54,7 +53,7 @@ export abstract class LivenessProbe implements Probe {
   }
 }
 
-/** `LivenessProbe` for a probe that is a plain object. */
+/** Returns the methods of a `LivenessProbe`, for a probe that is a plain object to spread into itself. */
 export function followLiveness(
   liveChanged: (time: Time, node: number, isLive: boolean) => void,
   memoryLost: (time: Time, node: number) => void = () => {},

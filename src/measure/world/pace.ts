@@ -9,7 +9,7 @@ import type { HostMember, Probe } from "../../simulation/trace.ts";
 
 /**
  * The periods and deadlines by which a run is judged. Until a module sets a timer, it only reacts to messages, so what
- * it has not sent at once is lost. Both can change during the run: read them when they are needed.
+ * it has not sent at once is lost. Periods and deadlines can thus change during the run: read them when needed.
  */
 export class Pace implements Probe {
   readonly scenario: Scenario;

@@ -13,20 +13,20 @@ import type { Reach } from "./reach.ts";
 /** The ways that a message can take from node to node, given the overlay and the faults. */
 export class Paths {
   readonly probe: Probe;
-  /** Whether the protocol uses TCP. Known only in a scenario with faults. */
+  /** Whether the protocol uses TCP. For a protocol without an overlay, only a scenario with faults finds out. */
   hasStreams: boolean;
-  /** The permanent faults that together split the cluster. Known from the end of the run on. */
+  /** The permanent faults that together split the cluster. The list is empty until the run has ended. */
   barriers: readonly ActiveFault[] = [];
   readonly #driver: Driver;
   readonly #reach: Reach;
   readonly #faults: FaultLog;
   readonly #hasLeftOverlay: () => boolean;
-  /** The faults that drop everything on their links now, or all datagrams. */
+  /** The active faults that drop all packets on their links, or all datagrams. */
   #blocking: ActiveFault[] = [];
   #neighbours: number[][] | undefined;
   readonly #reachable = new Map<number, Set<number>>();
   readonly #loss: number;
-  /** Set only where some link loses every packet. */
+  /** The network, kept only if some link loses every packet. */
   #network: NetworkLimits | undefined;
 
   constructor(driver: Driver, reach: Reach, faults: FaultLog, hasLeftOverlay: () => boolean) {
@@ -93,7 +93,7 @@ export class Paths {
     return action === "cuts" || (cutsDatagrams(effect) && !this.hasStreams);
   }
 
-  /** The faults that dropped everything on their links. One with a detour did so until packets took that. */
+  /** The faults that dropped everything on their links. A fault with a detour ends when packets took the detour. */
   cuts(): ActiveFault[] {
     return this.#faults.all.flatMap((fault) => {
       if (fault.reroutedAt !== undefined) return { ...fault, to: Math.min(fault.reroutedAt, fault.to ?? Infinity) };
@@ -108,7 +108,7 @@ export class Paths {
     return hasOverlay || (isUsersProtocol(scenario.protocol) && !this.#hasLeftOverlay());
   }
 
-  /** In ascending order. Undefined unless the nodes keep to an overlay. */
+  /** The node's neighbours in ascending order, or undefined unless the nodes keep to a fixed overlay. */
   neighboursOf(node: number): readonly number[] | undefined {
     const { overlay, nodes } = this.#driver.scenario.cluster;
     if (overlay === undefined || !this.keepsToOverlay()) return undefined;
@@ -119,7 +119,7 @@ export class Paths {
   }
 }
 
-/** For each node, the first of its connected component. Without `neighboursOf`, any two nodes may be joined. */
+/** Maps each node to the first node of its connected component. Without `neighboursOf`, any two may be joined. */
 export function connectedComponents(
   nodes: readonly number[],
   joins: (a: number, b: number) => boolean,

@@ -7,7 +7,7 @@ import type { StateTable } from "./state-table.ts";
 
 /** Each node's processor utilization while it was up. A shared processor counts for each of its nodes. */
 export function processorsProbe(nodes: number, table: StateTable): Probe & { measurement(): ProcessorsMeasurement } {
-  // By node id. Each life subtracts the readings at its start, and adds those at its end.
+  // The sums are indexed by node id. Each process subtracts the readings at its start, and adds those at its end.
   const [busy, up, isOpen] = [new Float64Array(nodes + 1), new Float64Array(nodes + 1), new Uint8Array(nodes + 1)];
   const earlier = new Map<number, Set<ProcessorLoad>>();
   let measured: ProcessorsMeasurement = { busy: summarize([]), backlog: summarize([]) };
@@ -28,7 +28,7 @@ export function processorsProbe(nodes: number, table: StateTable): Probe & { mea
       read(time, node, table.loadOf(node), 1);
       earlier.set(node, (earlier.get(node) ?? new Set<ProcessorLoad>()).add(table.loadOf(node)));
     },
-    // The loads are live, and the run may go on after its end.
+    // The loads are read here, since they keep changing if the run goes on after its end.
     ended(time) {
       for (const node of table.started) if (isOpen[node]) read(time, node, table.loadOf(node), 1);
       const shares = table.started.map((node) => (up[node] ? Math.min(1, (busy[node] ?? 0) / up[node]) : 0));

@@ -5,11 +5,11 @@ import type { Probe } from "../../simulation/trace.ts";
 
 /** The queues that overflowed or held a packet for long, and the worst of them. */
 export interface Queueing extends Pick<LimitedQueue, "kind" | "ends"> {
-  /** Those that overflowed, if any did. */
+  /** The number of queues that overflowed or, if none did, that held a packet for long. */
   readonly count: number;
-  /** Packets that all of them dropped. */
+  /** The number of packets that all queues together dropped. */
   readonly drops: number;
-  /** The longest that a packet waited in the worst one. */
+  /** The longest time that a packet waited in the worst queue. */
   readonly longestWait: Duration;
 }
 

@@ -15,9 +15,9 @@ export interface Reach {
   /** Whether the live nodes of a cluster form more than one connected component. */
   isSplit(): boolean;
   /**
-   * Tells whether a fault cuts a live node off from an info's origin. If the origin is down, the info may be anywhere,
-   * so any split separates them. A node that goes down with its memory is paused first, so a pause that begins at `time`
-   * does not count.
+   * Returns a test of whether a fault cuts a live node off from an info's origin. If the origin is down, the info may
+   * be anywhere, so any split counts. A node that goes down with its memory is paused first, so a pause that begins at
+   * `time` does not count.
    */
   cutOff(time?: Time): (origin: number, node: number) => boolean;
   /** Whether this fault is a cut or a pause, while cuts and pauses split the nodes further than outages alone. */
@@ -28,11 +28,11 @@ export interface Reach {
   running(): number;
   /** Whether the node is neither down nor paused. */
   runs(node: number): boolean;
-  /** For each live node, a node that stands for those that working connections join it to. */
+  /** Maps each live node to a representative of the nodes that working connections join it to. */
   connected(): Map<number, number>;
 }
 
-/** The nodes themselves take seconds to notice that a connection is dead, so the faults are consulted as well. */
+/** Follows which nodes reach each other. Nodes take seconds to notice a dead connection, so faults count as well. */
 export function reachProbe({ scenario, hasOverlay }: Driver, table: StateTable): Probe & Reach {
   const pausedSince = new Map<number, Time>();
   const frozenBefore = (time = Number.POSITIVE_INFINITY) =>
@@ -42,11 +42,11 @@ export function reachProbe({ scenario, hasOverlay }: Driver, table: StateTable):
   const isFixed = hasOverlay && overlay !== undefined;
   let isSplit = false;
   let running = 0;
-  /** The components that faults leave now, and those that they left until a cut healed. Few runs ask for them. */
+  /** The components that faults leave now, and in `healed` those before each cut healed, computed on demand. */
   let present: Map<number, number> | undefined;
   const healed: { readonly time: Time; readonly cuts: Set<number>[][]; components?: Map<number, number> }[] = [];
 
-  /** `peers`: whom each node has dialled; null if any node may turn to any other. */
+  /** Finds the components, given whom each node has dialled. `peers` is null if any node may send to any other. */
   const componentsOver = (
     peers: ReadonlyMap<number, Pick<TracedNode, "clientPeers">> | null,
     frozen: ReadonlySet<number>,
@@ -152,7 +152,7 @@ function unconnectedComponents(
   return components;
 }
 
-/** For each live node, a node that stands for its connected component (union–find). */
+/** Maps each live node to a representative of its connected component, by union–find. */
 function componentsOf(
   live: ReadonlyMap<number, Pick<TracedNode, "clientPeers">>,
   works: (a: number, b: number) => boolean,

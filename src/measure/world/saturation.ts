@@ -10,21 +10,21 @@ import type { StateTable } from "./state-table.ts";
 export interface Saturation extends Pick<LimitedQueue, "ends"> {
   readonly kind: LimitedQueue["kind"] | "processor";
   readonly count: number;
-  /** The longest that the worst one was busy without a pause. */
+  /** The longest time for which the worst link or processor was busy without a pause. */
   readonly busyFor: Duration;
-  /** The share of the run for which it was busy. */
+  /** The share of the run in which the worst link or processor was busy. */
   readonly busyShare: number;
-  /** Whether it had a backlog when the run ended. */
+  /** Whether the worst link or processor had a backlog when the run ended. */
   readonly atEnd: boolean;
-  /** What waited in all of these links at the end. */
+  /** The bytes that waited in all saturated links of this kind at the end. */
   readonly queuedBytes: number;
 }
 
-/** Senders that shed load, or wait for answers, leave short pauses on a link that is full. */
+/** The busy share at which a link counts as full. It is below 1, since senders that shed load or wait leave gaps. */
 export const maxBusyShare = 0.8;
 
 export interface SaturationProbe extends Probe {
-  /** To be called for each measured update. */
+  /** Notes the publication of a measured update. */
   readonly published: (time: Time) => void;
   /** Whether a link or a processor ends the run with a backlog that the workload keeps feeding. */
   readonly isOverloaded: () => boolean;

@@ -12,7 +12,7 @@ export class StateTable extends LivenessProbe {
   /** The nodes that have been up, in the order of their first start. */
   readonly started: number[] = [];
   wasAnyDown = false;
-  // Of each node's latest process, by node id.
+  // The state and load of each node's latest process, by node id.
   readonly #states: (TracedNode | undefined)[];
   readonly #loads: (ProcessorLoad | undefined)[];
 

@@ -4,14 +4,14 @@ import { NumberLog } from "../stats/number-log.ts";
 import { quantile } from "../stats/statistics.ts";
 import { LivenessProbe } from "./liveness.ts";
 
-/** When nodes were live. */
+/** Records the spans of time in which nodes were live. */
 export class Uptime extends LivenessProbe {
-  // Each span in which a node was live, in the order of their starts.
+  // The start and end of each span in which a node was live, in the order of their starts.
   readonly #from = new NumberLog();
   readonly #to = new NumberLog();
-  /** By node id: the index of its latest span. */
+  /** The index of each node's latest span, by node id. */
   readonly #current: Int32Array;
-  /** By node id: when it last went down or was paused; infinity while it runs. */
+  /** When each node last went down or was paused, by node id; infinity while it runs. */
   readonly #runsUntil: Float64Array;
 
   constructor(nodes: number) {
@@ -50,13 +50,13 @@ export class Uptime extends LivenessProbe {
     return times.reduce((a, b) => Math.max(a, b), 0);
   }
 
-  /** The mean number of live nodes. */
+  /** The mean number of live nodes during the span. */
   meanIn({ from, to }: Span): number {
     const overlap = (start: Time, span: number) => Math.max(0, Math.min(to, this.#to.at(span)) - Math.max(from, start));
     return this.#from.values().reduce((sum, start, span) => sum + overlap(start, span) / (to - from), 0);
   }
 
-  /** Since when four in five of the nodes that are up just before `time` have been. */
+  /** The time since which four in five of the nodes that are live just before `time` have been live. */
   mostUpSince(time: Time): Time {
     const starts = this.#from.values().filter((start, span) => start < time && this.#to.at(span) >= time);
     return quantile(starts, 80) ?? 0;
