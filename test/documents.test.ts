@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { templateNames } from "../src/cli/templates.ts";
+import { templateNames } from "../src/cli/commands/init.ts";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 const pages = [

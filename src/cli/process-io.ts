@@ -1,4 +1,7 @@
+import { writeSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { SystemError } from "../kernel/user-error.ts";
+import { fileProblem } from "../node/files/file-error.ts";
 import { textWidth } from "../report/text-layout.ts";
 import { processorTime } from "../runner/cost/processor-time.ts";
 import { peakMemory } from "../runner/memory/peak-memory.ts";
@@ -6,8 +9,6 @@ import { exitCode } from "../runner/terminal/exit-code.ts";
 import { Interrupt } from "../runner/terminal/interrupt.ts";
 import type { Io } from "../runner/terminal/io.ts";
 import { createSimulator } from "../runner/threads/create-simulator.ts";
-import { coloured } from "./colours.ts";
-import { ClosedPipe, writeWhole } from "./standard-output.ts";
 
 /** Connects the program to its process. */
 export function processIo(cwd: string): Io {
@@ -65,4 +66,53 @@ function onSignal(signal: "SIGINT" | "SIGTERM", code: number, controller: AbortC
     firstAt = performance.now();
     controller.abort(new Interrupt("interrupted", code));
   });
+}
+
+/** Verdicts at the beginning of results, with the ANSI code of their colour. */
+const colours: readonly (readonly [string, string])[] = [
+  ["VIOLATED|FAILED|INCOMPLETE|✗|cause(?= {2})", "31"],
+  ["CHANGED|INTERRUPTED|remark|(?:refused|fault)(?= {2})", "33"],
+  ["ok|✓", "32"],
+];
+
+const begins = new RegExp(`^( *)(?:${colours.map(([words]) => `(${words})`).join("|")})(?=[ :])`, "gm");
+
+/** Colours the verdicts at the start of lines, for a terminal. */
+export function coloured(text: string): string {
+  return text.replace(begins, (whole, indent: string, ...groups: (string | undefined)[]) => {
+    const code = colours[groups.findIndex((word) => word !== undefined)]?.[1];
+    return `${indent}\x1b[${code}m${whole.slice(indent.length)}\x1b[0m`;
+  });
+}
+
+/** Thrown when the reader of a pipe has closed it, as `head` does once it has seen enough. */
+class ClosedPipe extends Error {
+  override readonly name = "ClosedPipe";
+}
+
+/**
+ * Writes all of `text` to a file descriptor before it returns. `process.stdout` takes a short write, as on a full disk,
+ * for a whole one, and loses the rest without an error. Throws `ClosedPipe`, or `SystemError` with what the operating
+ * system says.
+ */
+export function writeWhole(descriptor: number, text: string): void {
+  const bytes = Buffer.from(text);
+  let written = 0;
+  while (written < bytes.length) {
+    try {
+      written += writeSync(descriptor, bytes, written);
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      if (code === "EAGAIN") sleep(retryInterval);
+      else if (code === "EPIPE") throw new ClosedPipe("the reader has closed the pipe");
+      else throw new SystemError(`cannot write to standard output: ${fileProblem(error)}`);
+    }
+  }
+}
+
+/** Milliseconds between attempts when another process has made the pipe non-blocking and its reader is slow. */
+const retryInterval = 5;
+
+function sleep(milliseconds: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }

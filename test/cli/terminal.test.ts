@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { coloured } from "../../src/cli/colours.ts";
+import { coloured } from "../../src/cli/process-io.ts";
 import { terminalSummary } from "../../src/report/run/summary/terminal.ts";
 import { textWidth } from "../../src/report/text-layout.ts";
-import { endEstimate } from "../../src/runner/cost/end-estimate.ts";
+import { endEstimate } from "../../src/runner/cost/work.ts";
 import { madeReport } from "../report/made-reports.ts";
 import { scenario, second } from "../simulation/support.ts";
 

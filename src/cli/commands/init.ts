@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { packageFolder } from "../../report/package-folder.ts";
@@ -6,15 +6,10 @@ import { exitCode } from "../../runner/terminal/exit-code.ts";
 import { shellCommand } from "../../runner/terminal/shell-command.ts";
 import { suggestion } from "../../scenario/nearest-name.ts";
 import type { Command } from "../command.ts";
-import {
-  commandOfTemplate,
-  fromTemplate,
-  moduleOfTemplate,
-  templateNames,
-  templateQuestion,
-  usualTemplate,
-} from "../templates.ts";
 import { schemaFile } from "./schema.ts";
+
+/** The template that `init` uses by default. */
+const usualTemplate = "starter";
 
 /** `init`: writes a starter scenario. */
 export const init: Command = {
@@ -90,4 +85,44 @@ export function schemaFor(path: string): string | null {
   const fromProject = relative(project, path);
   const isWithin = !fromProject.startsWith("..") && !isAbsolute(fromProject);
   return isWithin ? relative(dirname(path), schemaFile).replaceAll("\\", "/") : null;
+}
+
+const folder = join(packageFolder, "templates");
+
+/** The names of the commented scenarios that `init` writes, the usual one first. */
+export function templateNames(): string[] {
+  const names = readdirSync(folder).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
+  return [usualTemplate, ...names.filter((name) => name !== usualTemplate).sort()];
+}
+
+/** One line about the template. */
+function templateQuestion(template: string): string {
+  return /^description: (.*)$/m.exec(readTemplate(template))?.[1] ?? "";
+}
+
+/** The command that answers its question. */
+function commandOfTemplate(template: string): string {
+  return /^(sweep|tune):/m.exec(readTemplate(template))?.[1] ?? "run";
+}
+
+/**
+ * The scenario of a template under a name of its own; `schema` is where an editor finds the JSON Schema, as seen from
+ * the file.
+ */
+function fromTemplate(template: string, name: string, schema: string): string {
+  return readTemplate(template)
+    .replace(/^(# yaml-language-server: \$schema=).*/, (_, start) => start + schema)
+    .replace(/^name: \S+ */m, (old) => `name: ${name} `.padEnd(old.length));
+}
+
+/** The example protocol that the template runs, which belongs beside the scenario; null for none. */
+function moduleOfTemplate(template: string): { readonly name: string; readonly text: string } | null {
+  const name = /^ +(?:module|program): \.\/(\S+)/m.exec(readTemplate(template))?.[1];
+  return name === undefined
+    ? null
+    : { name, text: readFileSync(join(packageFolder, "examples/protocols", name), "utf8") };
+}
+
+function readTemplate(template: string): string {
+  return readFileSync(join(folder, `${template}.yaml`), "utf8").replaceAll("\r\n", "\n");
 }

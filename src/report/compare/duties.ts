@@ -2,16 +2,16 @@
 
 import { mean, meanBy, sampleVariance, sumBy } from "../../kernel/sum.ts";
 import { formatCount, formatPercent } from "../../kernel/units.ts";
-import { kindsWith } from "../../measure/metrics/kind-metrics.ts";
+import { kindsWith, patternsOf } from "../../measure/metrics/kind-metrics.ts";
 import { isCensored, type RunMetrics } from "../../measure/metrics/metric-values.ts";
 import { pairBySeed } from "../../measure/stats/pair-by-seed.ts";
 import { studentTails } from "../../measure/stats/significance.ts";
 import { kindIn, ofAllKinds } from "../../scenario/metrics/by-key.ts";
 import { gaugeIn, isGaugeTime } from "../../scenario/metrics/gauge-settings.ts";
+import { wildcard } from "../../scenario/wildcard.ts";
 import { formatShare } from "../delivery.ts";
 import { formatMean, shortList } from "../format.ts";
 import type { SeededRun } from "../scorecard/rule.ts";
-import { withCoveredKindsMerged } from "./covered-kinds.ts";
 
 /** A duty in which one side clearly fell short of another. */
 export interface Lapse {
@@ -260,4 +260,51 @@ function isClearlyLess(is: readonly number[], was: readonly number[], slack: num
   if (seeds >= 5 && is.every((score) => score < least - Math.max(slack, usualSlack) * Math.abs(least))) return true;
   const error = seeds === 1 ? 0 : Math.sqrt(sampleVariance(is) / is.length + sampleVariance(was) / was.length);
   return error === 0 || studentTails(drop / error, 2 * seeds - 2) / 2 < falseAlarms;
+}
+
+const counts = ["workload.updates", "warmup.updates", "readable.keys", "readable.pending", "readable.growth"];
+
+/**
+ * Both sides, with the kinds of key that only one has counted under a pattern that the other has them in. The same key
+ * is a kind of its own where the workload spells it out, as `load:1`, and part of `load:*` where it does not.
+ */
+function withCoveredKindsMerged<Run extends RunMetrics>(
+  runs: readonly Run[],
+  others: readonly Run[],
+): readonly [runs: readonly Run[], others: readonly Run[]] {
+  const mergedWith = (side: readonly Run[], other: readonly Run[]): readonly Run[] =>
+    coveredKinds(side, other).reduce((all, { kinds, pattern }) => all.map((run) => merged(run, kinds, pattern)), side);
+  return [mergedWith(runs, others), mergedWith(others, runs)];
+}
+
+/** The kinds that only `runs` have, by the pattern under which `others` have their keys. */
+function coveredKinds(
+  runs: readonly RunMetrics[],
+  others: readonly RunMetrics[],
+): { pattern: string; kinds: string[] }[] {
+  const known = patternsOf("workload.updates", others).sort((a, b) => b.length - a.length);
+  const own = patternsOf("workload.updates", runs).filter((kind) => !known.includes(kind));
+  const narrowest = new Map(own.map((kind) => [kind, known.find((pattern) => wildcard(pattern)(kind))]));
+  const keysOf = (side: readonly RunMetrics[], kind: string): number =>
+    meanBy(side, ({ metrics }) => metrics[`readable.keys.${kind}`] ?? 0);
+  return known.flatMap((pattern) => {
+    const kinds = own.filter((kind) => narrowest.get(kind) === pattern);
+    const missing = keysOf(others, pattern) - keysOf(runs, pattern);
+    // A key that merely fits the pattern, as `load:total` does, has taken none away from it.
+    return kinds.length > 0 && missing > sumBy(kinds, (kind) => keysOf(runs, kind)) / 2 ? { pattern, kinds } : [];
+  });
+}
+
+function merged<Run extends RunMetrics>(run: Run, kinds: readonly string[], pattern: string): Run {
+  const metrics = { ...run.metrics };
+  const published = [pattern, ...kinds].filter((kind) => metrics[`workload.updates.${kind}`]).length;
+  if (metrics["workload.kinds"] && published > 1) metrics["workload.kinds"] -= published - 1;
+  for (const kind of kinds) {
+    for (const count of counts) {
+      const value = metrics[`${count}.${kind}`];
+      if (value != null) metrics[`${count}.${pattern}`] = (metrics[`${count}.${pattern}`] ?? 0) + value;
+      delete metrics[`${count}.${kind}`];
+    }
+  }
+  return { ...run, metrics };
 }

@@ -17,7 +17,6 @@ import { downloadButtons } from "./downloads.ts";
 import { drawFaults, type FaultSpan } from "./fault-spans.ts";
 import { type Points, valueAt } from "./reported-series.ts";
 import { theme } from "./theme.ts";
-import { binaryTicks } from "./ticks.ts";
 import { isEmpty, replayPicture, type Series, type TimePanel } from "./time-panel.ts";
 import type { View } from "./view.ts";
 
@@ -260,4 +259,28 @@ export function drawWhenSeen(charts: readonly PanelChart[], signal: AbortSignal)
   });
   for (const { element } of charts) observer.observe(element);
   signal.addEventListener("abort", () => observer.disconnect());
+}
+
+/** What of a scale of Chart.js its callbacks read and set. */
+interface Scale {
+  max: number;
+  ticks: { value: number }[];
+}
+
+/** For linear scales of bytes. Chart.js counts in tens; these ticks go up by powers of two. */
+const binaryTicks = {
+  bounds: "data" as const,
+  afterDataLimits(scale: Scale) {
+    const step = binaryStep(scale.max);
+    scale.max = Math.max(1, Math.ceil(scale.max / step)) * step;
+  },
+  afterBuildTicks(scale: Scale) {
+    const step = binaryStep(scale.max);
+    scale.ticks = Array.from({ length: Math.round(scale.max / step) + 1 }, (_, index) => ({ value: index * step }));
+  },
+};
+
+/** A power of two, of which two to four reach up to `max`. */
+function binaryStep(max: number): number {
+  return 2 ** Math.ceil(Math.log2(Math.max(1, max) / 4.001));
 }

@@ -1,4 +1,4 @@
-import type { Time } from "../../kernel/time.ts";
+import type { Duration, Time } from "../../kernel/time.ts";
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
 import type { RecordingHeader } from "../../measure/recording/recording.ts";
 import type { RunDataColumn } from "../html/run-data.ts";
@@ -9,7 +9,6 @@ import { type LinkPhase, linksAt } from "./link-phases.ts";
 import { slowMotionOf } from "./opening.ts";
 import { membershipSeries, type Points, type ReportedModel, trafficSeries, valueAt } from "./reported-series.ts";
 import type { RecordedArrival, RecordedConnection, Version } from "./run-model.ts";
-import { rates, sampled, sparkline } from "./sparkline.ts";
 import { lastAtOrBefore } from "./steps.ts";
 import type { ViewStore } from "./store.ts";
 import { afterglow, type View } from "./view.ts";
@@ -355,4 +354,59 @@ function thinnedNotes({ thinned, hasMembership, nodes }: RecordingHeader): strin
 
 function facts(rows: readonly (readonly [string, string])[]): HTMLElement {
   return make("dl", {}, ...rows.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]));
+}
+
+type Span = Pick<View, "time" | "from" | "to">;
+
+const columns = 160;
+
+/** A value for each column of a sparkline over the visible part of the run. */
+function sampled({ from, to }: Span, valueAt: (time: number) => number): Float64Array {
+  return Float64Array.from({ length: columns }, (_, column) =>
+    valueAt(from + ((column + 0.5) / columns) * (to - from)),
+  );
+}
+
+/** Bytes per second from sums over frames. Of frames that share a column the busiest counts. */
+function rates({ from, to }: Span, byFrame: ArrayLike<number>, frame: Duration): Float64Array {
+  const width = (to - from) / columns;
+  return Float64Array.from({ length: columns }, (_, column) => {
+    const first = Math.floor((from + column * width) / frame);
+    const end = Math.max(first + 1, Math.floor((from + (column + 1) * width) / frame));
+    let most = 0;
+    for (let at = first; at < end; at++) most = Math.max(most, byFrame[at] ?? 0);
+    return (most * 1e9) / frame;
+  });
+}
+
+/**
+ * A small chart over the visible part of the run, with a line at its moment; a second series hangs down. `max`: the
+ * value at full height.
+ */
+function sparkline(
+  { time, from, to }: Span,
+  { up, down, max }: { readonly up: Float64Array; readonly down?: Float64Array; readonly max: number },
+): SVGElement {
+  const height = down === undefined ? 20 : 40;
+  const path = (values: Float64Array, sign: number) => {
+    const steps = [...values].map((value, column) => `L${column} ${(20 - (sign * 19 * value) / max).toFixed(2)}h1`);
+    return `M0 20${steps.join("")}L${columns} 20Z`;
+  };
+  const place = ((time - from) / (to - from)) * columns;
+  const chart = svg("svg", {
+    viewBox: `0 0 ${columns} ${height}`,
+    preserveAspectRatio: "none",
+    class: "sparkline",
+    "aria-hidden": "true",
+  });
+  chart.append(svg("path", { d: path(up, 1), class: "up" }));
+  if (down !== undefined) chart.append(svg("path", { d: path(down, -1), class: "down" }));
+  chart.append(svg("line", { x1: place, x2: place, y1: 0, y2: height }));
+  return chart;
+}
+
+function svg(tag: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
+  return element;
 }

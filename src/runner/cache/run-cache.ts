@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { isAbsolute, join, resolve } from "node:path";
 import type { ReplayedWindow, ReplayJob } from "../../measure/events/event-window.ts";
 import { coversExpectations, expectedValues } from "../../measure/metrics/readings.ts";
 import { fileProblem } from "../../node/files/file-error.ts";
@@ -10,7 +11,6 @@ import { runKeys } from "../jobs/run-key.ts";
 import { renameRecording } from "../output/packed-recording.ts";
 import type { Io } from "../terminal/io.ts";
 import { type SimulationJob, type SimulationResult, type Simulator, writesFiles } from "../threads/simulator.ts";
-import { cacheFolder } from "./cache-folder.ts";
 import { EntryStore } from "./entry-store.ts";
 import type { MemoryStore } from "./memory-store.ts";
 
@@ -148,4 +148,13 @@ export class RunCache {
 
 export function formatReuse(reused: number, total: number, purpose = ""): string {
   return `gossipsim: reused ${reused} of ${countOf(total, "run")} from the cache${purpose}\n`;
+}
+
+/** Where finished runs are kept: `GOSSIPSIM_CACHE`, or the platform's folder for a user's caches. Null for nowhere. */
+export function cacheFolder({ env, cwd }: Pick<Io, "env" | "cwd">, platform: string = process.platform): string | null {
+  const { GOSSIPSIM_CACHE: chosen, XDG_CACHE_HOME: xdg, LOCALAPPDATA: local, HOME: home } = env;
+  if (chosen) return chosen.toLowerCase() === "off" ? null : resolve(cwd, chosen);
+  if (xdg && isAbsolute(xdg)) return join(xdg, "gossipsim");
+  if (platform === "win32") return local ? join(local, "gossipsim", "Cache") : null;
+  return home ? join(home, platform === "darwin" ? "Library/Caches" : ".cache", "gossipsim") : null;
 }

@@ -1,25 +1,25 @@
 import { randomUUID } from "node:crypto";
 import { hostname } from "node:os";
 import type { Job, Worker } from "bullmq";
+import type { Redis } from "ioredis";
 import { formatDuration } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
-import { countOf } from "../../report/format.ts";
+import { countOf, formatMetric } from "../../report/format.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
 import { engineVersion } from "../jobs/engine-version.ts";
 import { runKeys } from "../jobs/run-key.ts";
 import type { Io } from "../terminal/io.ts";
+import { createStatusLine } from "../terminal/status-line.ts";
 import type { Simulator } from "../threads/simulator.ts";
 import { connectQueue, load, type QueueConnection, untilReady } from "./connect.ts";
 import { keepQueue, keepRun } from "./expiry.ts";
 import type { Participant, RunOutcome, RunProgress } from "./messages.ts";
 import { deregister, heartbeat, heartbeatInterval, listActive } from "./presence.ts";
 import type { QueueAddress } from "./queue-address.ts";
-import { jobIdOf, queueName, workerOptions } from "./run-queue.ts";
+import { jobIdOf, keepSeconds, prefix, queueName, workerOptions } from "./run-queue.ts";
 import { openRequest } from "./run-state.ts";
-import { SavedResults } from "./saved-results.ts";
 import { ScenarioStore } from "./scenario-store.ts";
-import type { SignedMessage, Signer } from "./signature.ts";
-import { createWorkerProgress, type QueueProgress } from "./worker-progress.ts";
+import { type SignedMessage, type Signer, signedMessage } from "./signature.ts";
 
 export interface WorkerOptions {
   readonly address: QueueAddress;
@@ -225,4 +225,97 @@ async function leave(worker: Worker, connection: QueueConnection): Promise<void>
   await Promise.race([worker.close(!connection.isThere()), tooLate]);
   clearTimeout(timer);
   connection.close();
+}
+
+/**
+ * Keeps a result until BullMQ has accepted it. A worker's lock expires during an outage, so BullMQ refuses its result
+ * and hands the run out again. Whoever gets it then finds the result here.
+ */
+export class SavedResults {
+  readonly #redis: Redis;
+  readonly #signer: Signer;
+
+  constructor(redis: Redis, signer: Signer) {
+    this.#redis = redis;
+    this.#signer = signer;
+  }
+
+  async save(jobId: string, result: SignedMessage): Promise<void> {
+    await this.#redis.set(keyOf(jobId), JSON.stringify(result), "EX", keepSeconds);
+  }
+
+  /** Null if there is none that can be read and trusted. */
+  async find(jobId: string): Promise<SignedMessage | null> {
+    try {
+      const result = signedMessage.parse(JSON.parse((await this.#redis.get(keyOf(jobId))) ?? ""));
+      return this.#signer.open("result", jobId, result) === null ? null : result;
+    } catch {
+      return null;
+    }
+  }
+
+  async drop(jobId: string): Promise<void> {
+    await this.#redis.del(keyOf(jobId));
+  }
+}
+
+function keyOf(jobId: string): string {
+  return `${prefix}:${queueName()}:saved-${jobId}`;
+}
+
+/** Shows what a worker does: a line at the bottom of a terminal, and a summary at the end. */
+interface QueueProgress {
+  begin(): TrackedRun;
+  /** Prints a line about something else. */
+  readonly say: (text: string) => void;
+  /** Prints the summary. */
+  close(): void;
+}
+
+interface TrackedRun {
+  /** Null for a run that had been done already. */
+  end(how: keyof Counts | null): void;
+}
+
+interface Counts {
+  done: number;
+  failed: number;
+  returned: number;
+}
+
+function createWorkerProgress(io: Io): QueueProgress {
+  const startedAt = io.now();
+  const counts: Counts = { done: 0, failed: 0, returned: 0 };
+  let underWay = 0;
+  const { show, clear } = createStatusLine(io);
+  const draw = (): void => {
+    if (io.terminalWidth() !== null) show(`${formatCounts(counts)}, ${underWay} under way`);
+  };
+  return {
+    begin() {
+      underWay++;
+      draw();
+      return {
+        end(how) {
+          underWay--;
+          if (how !== null) counts[how]++;
+          draw();
+        },
+      };
+    },
+    say(text) {
+      clear();
+      io.err(`gossipsim: ${text}\n`);
+    },
+    close() {
+      clear();
+      const time = formatMetric(Math.round((io.now() - startedAt) / 1000) * 1e9, "ns");
+      io.err(`${formatCounts(counts)} in ${time}\n`);
+    },
+  };
+}
+
+function formatCounts({ done, failed, returned }: Counts): string {
+  const others = [...(failed === 0 ? [] : [`${failed} failed`]), ...(returned === 0 ? [] : [`${returned} returned`])];
+  return [`${countOf(done, "run")} done`, ...others].join(", ");
 }

@@ -2,8 +2,8 @@ import { randomBytes } from "node:crypto";
 import { copyFileSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { cacheFolder } from "../../../src/runner/cache/cache-folder.ts";
 import { EntryStore } from "../../../src/runner/cache/entry-store.ts";
+import { cacheFolder } from "../../../src/runner/cache/run-cache.ts";
 import { folderWith } from "../../cli/support.ts";
 
 const key = (number: number) => `${number}`.padStart(64, "0");

@@ -1,13 +1,13 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { buildReport } from "../../../src/report/run/report.ts";
-import { costNotice } from "../../../src/runner/cost/notice.ts";
 import { RunForecast } from "../../../src/runner/cost/run-forecast.ts";
 import { shortcutsFor } from "../../../src/runner/cost/shortcuts.ts";
 import { expectedTimeLeft, steadied } from "../../../src/runner/cost/time-left.ts";
 import { transferWorkOf, workOf } from "../../../src/runner/cost/work.ts";
 import { readScenarioFile } from "../../../src/runner/files/load-scenario.ts";
 import { simulateSeed } from "../../../src/runner/simulate.ts";
+import { costNotice } from "../../../src/runner/terminal/progress.ts";
 import { repository } from "../../cli/support.ts";
 
 const load = (file: string, ...overrides: string[]) => readScenarioFile(file, overrides, { cwd: repository });

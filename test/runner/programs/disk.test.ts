@@ -1,9 +1,9 @@
 import fs from "node:fs";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { openDirectory } from "../../../src/runner/programs/builtins/directory.ts";
 import { checkWritable, dataDirOf, openFilesOf } from "../../../src/runner/programs/builtins/disk.ts";
 import { VirtualFileHandle } from "../../../src/runner/programs/builtins/file-handle.ts";
+import { openDirectory } from "../../../src/runner/programs/builtins/files.ts";
 import { filesInSql } from "../../../src/runner/programs/builtins/sqlite.ts";
 import { newDiskFolder, removeDiskFolder } from "../../../src/runner/programs/disk-folders.ts";
 import { folderWith } from "../../cli/support.ts";

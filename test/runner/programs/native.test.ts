@@ -5,8 +5,7 @@ import net from "node:net";
 import { expect, test } from "vitest";
 import { realImmediate, SharedLoop } from "../../../src/runner/programs/native/event-loop.ts";
 import { makeNative } from "../../../src/runner/programs/native/stream.ts";
-import { PaddingFilter, padSignatures } from "../../../src/runner/programs/native/tls-padding.ts";
-import { SessionCache, ticketSurplus } from "../../../src/runner/programs/native/tls-sessions.ts";
+import { PaddingFilter, padSignatures, SessionCache, ticketSurplus } from "../../../src/runner/programs/native/tls.ts";
 import { StreamHandle } from "../../../src/runner/programs/node-internals.ts";
 import { errno } from "../../../src/runner/programs/sockets/ports.ts";
 

@@ -4,7 +4,7 @@ import http2 from "node:http2";
 import tls from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
 import { dataDirOf } from "../../../src/runner/programs/builtins/disk.ts";
-import { separateModuleState } from "../../../src/runner/programs/builtins/module-state.ts";
+import { separateModuleState } from "../../../src/runner/programs/builtins/install.ts";
 import { confineSqlite } from "../../../src/runner/programs/builtins/sqlite.ts";
 import { liftResetLimit, refuseAtResetLimit, withDate } from "../../../src/runner/programs/native/http2.ts";
 import { folderWith } from "../../cli/support.ts";

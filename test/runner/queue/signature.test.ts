@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { SavedResults } from "../../../src/runner/queue/saved-results.ts";
+import { SavedResults } from "../../../src/runner/queue/process-queue.ts";
 import { readSigner, Signer } from "../../../src/runner/queue/signature.ts";
 
 const signer = new Signer("k".repeat(32));

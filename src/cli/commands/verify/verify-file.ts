@@ -1,3 +1,4 @@
+import { execFile } from "node:child_process";
 import { resolve } from "node:path";
 import { formatCount } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
@@ -5,6 +6,7 @@ import { type EventMarks, firstDifferentSpan } from "../../../measure/events/eve
 import type { EventWindow } from "../../../measure/events/event-window.ts";
 import { differenceNear, type Replay } from "../../../report/compare/first-difference.ts";
 import { countOf } from "../../../report/format.ts";
+import { packageFolder } from "../../../report/package-folder.ts";
 import { settingsOf } from "../../../report/run/record.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import type { EventsQuestion } from "../../../runner/explain.ts";
@@ -22,7 +24,6 @@ import { isCockroach, isProgram, protocolModuleOf } from "../../../scenario/prot
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { mapApplication } from "../../../scenario/workload/settings.ts";
 import { Remarks } from "../../remarks.ts";
-import { runUnder } from "./other-node.ts";
 
 /** The options of `verify`. */
 export interface VerifyRequest {
@@ -264,4 +265,29 @@ async function differenceFrom(span: EventWindow, { replay }: Variant, args: read
 
 function formatSpan({ from, to }: EventWindow): string {
   return `${formatCount(from)} to ${formatCount(to)}`;
+}
+
+/**
+ * Runs gossipsim under another Node.js, and returns what it prints. Rejects with `UserError` when that is no Node.js,
+ * or too old.
+ */
+function runUnder(node: string, args: readonly string[], { cwd, interrupted }: Pick<Io, "cwd" | "interrupted">) {
+  return new Promise<string>((resolve, reject) => {
+    const program = `${packageFolder}dist/bundle/gossipsim.js`;
+    const options = { cwd, signal: interrupted, maxBuffer: maxOutput };
+    execFile(node, [program, ...args], options, (error, stdout, stderr) => {
+      if (error === null) resolve(stdout);
+      else if (interrupted.aborted) reject(error);
+      else reject(new UserError(`--node ${node}: ${reasonOf(error, stderr)}`));
+    });
+  });
+}
+
+const maxOutput = 64 * 1024 * 1024;
+
+function reasonOf(error: Error & { code?: string | number | null }, stderr: string): string {
+  if (error.code === "ENOENT") return "no such program";
+  if (error.code === "EACCES") return "not a program that may be run";
+  const [line = ""] = stderr.trim().split("\n").slice(-1);
+  return line === "" ? "it failed without a message" : line.replace(/^gossipsim: /, "");
 }

@@ -1,6 +1,10 @@
+import { sum, sumBy } from "../../../kernel/sum.ts";
+import { formatCount } from "../../../kernel/units.ts";
 import type { Measurements } from "../../../measure/measurements.ts";
+import { namesAxis } from "../../charts/axis.ts";
 import { timeBands } from "../../charts/bands.ts";
 import type { Panel, Picture } from "../../charts/picture.ts";
+import { colours } from "../../charts/style.ts";
 import { curvePictures } from "../../compare/chart-convergence.ts";
 import { drawnRuns } from "../../compare/drawn-runs.ts";
 import { faultsClause } from "../../planned-faults.ts";
@@ -11,7 +15,6 @@ import { bandwidthPictures } from "./chart-bandwidth.ts";
 import { bytesPerNodePictures } from "./chart-bytes-per-node.ts";
 import { aboutUpdateTimes, disseminationPicture, updateMarks } from "./chart-dissemination.ts";
 import { gaugePictures } from "./chart-gauges.ts";
-import { hopsPicture } from "./chart-hops.ts";
 import { membershipPicture } from "./chart-membership.ts";
 import { headingOf, measurementsOf, runConditions, tableValues } from "./chart-parts.ts";
 import { topologyPicture } from "./chart-topology.ts";
@@ -102,4 +105,43 @@ function runCurves(report: Report): Picture[] {
     isCutShort: report.interrupted?.isCutShort === true,
   };
   return curvePictures([series], { heading: name, notes: [runConditions(report)], bands: timeBands([report]) });
+}
+
+/** Over how many hops infos arrive, as shares of all arrivals; several seeds are counted together. */
+function hopsPicture(report: Report): Picture | null {
+  const lists = measurementsOf(report).map(({ hops }) => hops);
+  const length = Math.max(...lists.map((list) => list.findLastIndex((count) => count > 0) + 1));
+  const hops = Array.from({ length }, (_, index) => sumBy(lists, (list) => list[index] ?? 0));
+  const arrivals = sum(hops);
+  if (arrivals === 0) return null;
+  const points = hops.map((count, x) => ({ x, y: count / arrivals }));
+  const title = "hops per delivery";
+  const together = lists.length > 1 ? ` in ${lists.length} seeds together` : "";
+  const later = sumBy(measurementsOf(report), ({ dissemination }) => dissemination.account?.afterEnd ?? 0);
+  const omitted = later > 0 ? `, without ${formatCount(later)} after the end of the run` : "";
+  return {
+    file: "hops",
+    title,
+    heading: headingOf(report, title),
+    notes: [runConditions(report), `${formatCount(arrivals)} deliveries${together}${omitted}`],
+    panels: [
+      {
+        x: {
+          ...namesAxis(
+            "hops",
+            points.map(({ x }) => `${x}`),
+          ),
+          ...(hops[0] === 0 && { min: 0.5 }),
+        },
+        y: {
+          title: "share of deliveries",
+          quantity: "share",
+          ...(later > 0 && { ownTitle: "deliveries within the run" }),
+        },
+        curves: [
+          { label: "", name: report.scenario.name, points, kind: "bars", look: { colour: colours.first }, width: 0 },
+        ],
+      },
+    ],
+  };
 }

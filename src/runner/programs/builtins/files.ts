@@ -5,7 +5,6 @@ import crypto from "node:crypto";
 import fs from "node:fs";
 import { type Life, outsideTurn, refuseUse } from "../life.ts";
 import { type Callback, forbid, virtualize } from "../patch.ts";
-import { openDirectory } from "./directory.ts";
 import { badDescriptor, checkWritable, openFilesOf } from "./disk.ts";
 import { callSync, transfer, VirtualFileHandle, writeWhole } from "./file-handle.ts";
 import { printOutput } from "./output.ts";
@@ -108,4 +107,24 @@ function trackDescriptors(): void {
     checkFlags(life, path, Object(options).flag);
     return outsideTurn(() => read(path, options));
   });
+}
+
+/** What `fs.opendir` returns. Its entries are sorted, since the real order depends on the file system. */
+export function openDirectory(life: Life, path: string, options?: fs.OpenDirOptions): object {
+  const entries = fs.readdirSync(path, { ...options, withFileTypes: true }).reverse();
+  const readSync = () => entries.pop() ?? null;
+  const closeSync = () => void entries.splice(0);
+  const later = (work: () => unknown) => (done?: Callback) =>
+    done === undefined ? promiseLater(life, work) : completeLater(life, () => [work()], done);
+  return {
+    path,
+    readSync,
+    closeSync,
+    read: later(readSync),
+    close: later(closeSync),
+    [Symbol.dispose]: closeSync,
+    async *[Symbol.asyncIterator]() {
+      while (entries.length > 0) yield readSync();
+    },
+  };
 }

@@ -2,23 +2,25 @@ import children from "node:child_process";
 import cluster from "node:cluster";
 import dgram from "node:dgram";
 import dns from "node:dns";
+import fs from "node:fs";
 import { createRequire } from "node:module";
+import os from "node:os";
+import tls from "node:tls";
+import { parseEnv } from "node:util";
 import v8 from "node:v8";
 import threads from "node:worker_threads";
 import type { Resumable } from "../../../kernel/resumable.ts";
+import { millisecond, second } from "../../../kernel/time.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { trackContextsOnDemand } from "../async-context.ts";
-import { lifeInTurn } from "../life.ts";
-import { watchInternalTimers } from "../node-internals.ts";
-import { forbid, virtualize, virtualizeValue } from "../patch.ts";
+import { type Life, lifeInTurn, perLife } from "../life.ts";
+import { activeChannels, watchInternalTimers } from "../node-internals.ts";
+import { type Callback, forbid, virtualize, virtualizeValue } from "../patch.ts";
 import { basicChecks } from "../self-test/basics.ts";
-import { virtualizeBroadcastChannel } from "./broadcast-channel.ts";
-import { virtualizeClocks } from "./clocks.ts";
 import { virtualizeFetch } from "./fetch.ts";
 import { virtualizeFiles } from "./files.ts";
+import { virtualizeGlobal } from "./global-object.ts";
 import { virtualizeLocale } from "./locale.ts";
-import { virtualizeMachine } from "./machine.ts";
-import { separateModuleState } from "./module-state.ts";
 import { virtualizeNetwork } from "./network.ts";
 import { virtualizeOutput } from "./output.ts";
 import { virtualizePerformance } from "./performance.ts";
@@ -26,7 +28,7 @@ import { virtualizeProcess } from "./process.ts";
 import { virtualizeRandomness } from "./randomness.ts";
 import { confineSqlite } from "./sqlite.ts";
 import { virtualizeThreadPool } from "./thread-pool.ts";
-import { virtualizeTimers } from "./timers.ts";
+import { VirtualTimer, virtualizeTimers } from "./timers.ts";
 
 /**
  * Patches this thread's globals and built-in modules for good. Throws `UserError` if this Node.js fails the checks.
@@ -104,4 +106,148 @@ function forbidTheRest(): void {
   virtualizeValue(threads, "isMainThread", () => true);
   for (const name of ["parentPort", "workerData"]) virtualizeValue(threads, name, () => null);
   cluster.setMaxListeners(0);
+}
+
+/** The class of one process, whose channels reach only each other. */
+export function broadcastChannelOf(life: Life): new (name: string) => EventTarget {
+  const open = new Set<BroadcastChannel>();
+  class BroadcastChannel extends EventTarget {
+    readonly name: string;
+    onmessage: ((event: Event) => void) | null = null;
+
+    constructor(name: string) {
+      super();
+      this.name = String(name);
+      this.addEventListener("message", (event) => this.onmessage?.(event));
+      open.add(this);
+    }
+
+    postMessage(message: unknown): void {
+      if (!open.has(this)) throw new DOMException("BroadcastChannel is closed.", "InvalidStateError");
+      for (const other of open) {
+        if (other === this || other.name !== this.name) continue;
+        const event = new MessageEvent("message", { data: structuredClone(message) });
+        new VirtualTimer(life, () => open.has(other) && other.dispatchEvent(event), {});
+      }
+    }
+
+    close(): void {
+      open.delete(this);
+    }
+
+    ref(): this {
+      return this;
+    }
+
+    unref(): this {
+      return this;
+    }
+  }
+  return BroadcastChannel;
+}
+
+function virtualizeBroadcastChannel(): void {
+  virtualizeValue(threads, "BroadcastChannel", broadcastChannelOf);
+  virtualizeGlobal("BroadcastChannel", () => threads.BroadcastChannel);
+}
+
+const epoch = Date.UTC(2025, 0, 1);
+
+function wallClock(life: Life): number {
+  const now = life.readClock();
+  return epoch + Math.floor((now + (life.host.clock?.errorAt(now) ?? 0)) / millisecond);
+}
+
+/** The arguments of `new Date`, with a local time read as UTC. */
+function timeOf(Real: DateConstructor, values: unknown[]): unknown {
+  if (values.length === 0) return Real.now();
+  if (values.length > 1) return Reflect.apply(Real.UTC, Real, values);
+  return typeof values[0] === "string" ? Real.parse(values[0]) : values[0];
+}
+
+function virtualizeClocks(): void {
+  virtualize(Date, "now", wallClock);
+  globalThis.Date = new Proxy(Date, {
+    construct: (Real, values, target) =>
+      Reflect.construct(Real, lifeInTurn() ? [timeOf(Real, values)] : values, target),
+    apply: (Real) => new Real(Real.now()).toString(),
+  });
+  // Serializers test `value.constructor === Date`.
+  Date.prototype.constructor = Date;
+  virtualize(performance, "now", (life) => (life.readClock() - life.startedAt) / millisecond);
+  virtualizeValue(performance, "timeOrigin", (life) => epoch + life.startedAt / millisecond);
+  virtualize(process, "uptime", (life) => (life.readClock() - life.startedAt) / second);
+  virtualize(os, "uptime", (life) => life.readClock() / second);
+  virtualize(process.hrtime, "bigint", (life) => BigInt(life.readClock()));
+  virtualize(process, "hrtime", (life, [seconds, nanoseconds]: [number, number] = [0, 0]) => {
+    const time = life.readClock() - seconds * second - nanoseconds;
+    return [Math.floor(time / second), time % second];
+  });
+}
+
+const memory = 2 ** 32;
+
+/** What programs read about their machine often ends up on the wire, so it must be the same everywhere. */
+function virtualizeMachine(): void {
+  const card = (address: string, internal: boolean) => [
+    { address, netmask: "255.255.0.0", family: "IPv4", mac: "02:00:00:00:00:00", internal, cidr: `${address}/16` },
+  ];
+  virtualize(os, "hostname", ({ host }) => `node-${host.id}`);
+  virtualize(os, "networkInterfaces", ({ address }) => ({ lo: card("127.0.0.1", true), eth0: card(address, false) }));
+  virtualize(os, "cpus", ({ host }) => {
+    const times = { user: 0, nice: 0, sys: 0, idle: Math.floor(host.now() / millisecond), irq: 0 };
+    return [{ model: "simulated", speed: 1000, times }];
+  });
+  virtualize(os, "availableParallelism", () => 1);
+  virtualize(os, "loadavg", () => [0, 0, 0]);
+  virtualize(os, "totalmem", () => memory);
+  virtualize(os, "freemem", () => memory / 2);
+  virtualize(process, "cpuUsage", () => ({ user: 0, system: 0 }));
+  virtualize(process.memoryUsage, "rss", () => 2 ** 26);
+  virtualize(process, "memoryUsage", () => ({
+    rss: 2 ** 26,
+    heapTotal: 2 ** 25,
+    heapUsed: 2 ** 24,
+    external: 0,
+    arrayBuffers: 0,
+  }));
+  virtualizeValue(process, "pid", ({ host }) => 1000 + host.id + (host.life - 1) * host.nodes);
+  virtualizeValue(process, "env", () => ({}));
+  virtualize(process, "loadEnvFile", (_, path: string = ".env") => {
+    for (const [name, value] of Object.entries(parseEnv(fs.readFileSync(path, "utf8")))) process.env[name] ??= value;
+  });
+  virtualizeValue(process, "argv", () => ["node", "program"]);
+}
+
+// State in built-in modules that services set, and that must not reach other nodes.
+
+export function separateModuleState(): void {
+  separateAuthorities();
+  separateSubscribers();
+}
+
+function separateAuthorities(): void {
+  const authorities = new WeakMap<Life, unknown[]>();
+  virtualize(tls, "setDefaultCACertificates", (life, list: unknown[]) => void authorities.set(life, [...list]));
+  const get: Callback = virtualize(
+    tls,
+    "getCACertificates",
+    (life, type = "default") => (type === "default" && authorities.get(life)?.map(String)) || get(type),
+  );
+  const create: Callback = virtualize(tls, "createSecureContext", (life, options?: tls.SecureContextOptions) =>
+    create(authorities.has(life) && !options?.ca ? { ...options, ca: authorities.get(life) } : options),
+  );
+}
+
+function separateSubscribers(): void {
+  const wrappersOf = perLife(() => new WeakMap<Callback, Callback>());
+  for (const name of ["subscribe", "unsubscribe"]) {
+    const real: Callback = virtualize(activeChannels(), name, function (life, subscriber: Callback) {
+      if (typeof subscriber !== "function") return real.call(this, subscriber);
+      const wrappers = wrappersOf(life);
+      if (!wrappers.has(subscriber))
+        wrappers.set(subscriber, (...values) => lifeInTurn() === life && subscriber(...values));
+      return real.call(this, wrappers.get(subscriber));
+    });
+  }
 }
