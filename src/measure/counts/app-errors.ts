@@ -7,7 +7,7 @@ export interface AppErrors {
   readonly first: readonly { readonly name: string; readonly text: string }[];
 }
 
-/** An application can give each error a name of its own. */
+/** The most names of errors that are kept, since an application can give each error a name of its own. */
 const maxNames = 20;
 
 export function appErrorsProbe(): Probe & { measurement(): AppErrors } {

@@ -2,7 +2,7 @@ import type { Probe } from "../../simulation/trace.ts";
 import type { Measurements } from "../measurements.ts";
 import { groupOf } from "../updates/key-group.ts";
 
-/** What nodes took in or refused, and how many callbacks they ran. */
+/** Counts the infos that nodes took in or refused, and the callbacks that they ran. */
 export function countsProbe(): Probe & {
   received(): Omit<Measurements["infos"], "sent">;
   callbacks(): number;

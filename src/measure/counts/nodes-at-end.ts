@@ -6,15 +6,12 @@ import type { StateTable } from "../world/state-table.ts";
 /** The state of the nodes when a run ends: the evidence for why it did not converge. */
 export interface NodesAtEnd {
   readonly down: number;
-  /** Running, but not yet members of the cluster. */
+  /** The number of nodes that are running, but are not yet members of the cluster. */
   readonly withoutId: number;
   readonly allStarted: boolean;
   /** The number of clusters that the nodes belong to. */
   readonly clusters: number;
-  /**
-   * When the last sentinel expired, in a scenario with faults; null: it did not. Without it nodes take themselves for
-   * cut off.
-   */
+  /** When the last sentinel expired under faults, or null if it did not. Without it nodes assume a partition. */
   readonly sentinelExpired: Time | null;
 }
 
@@ -32,7 +29,7 @@ export function nodesAtEndProbe(
     },
   };
   return {
-    // Only a fault stops its publishers, and other runs are spared a call for each info.
+    // Only a fault stops the sentinel's publishers, so other runs are spared a call for each info.
     ...(faults.length > 0 ? sentinel : {}),
     startsOver() {
       allStarted = true;

@@ -1,14 +1,11 @@
 import type { Probe } from "../../simulation/trace.ts";
 import { fingerprintEvents, Hash } from "./fingerprint.ts";
 
-/**
- * Digests of a run in at most 400 kB, whatever its length: enough to find the first different events on another
- * machine.
- */
+/** Digests of a run of any length in at most 400 kB, enough to find the first different events on another machine. */
 export interface EventMarks {
   readonly events: number;
   readonly fingerprint: string;
-  /** Events from one mark to the next: a power of two. */
+  /** The number of events from one mark to the next, a power of two. */
   readonly step: number;
   /** The digest of all events so far, after each `step` of them. */
   readonly marks: Uint32Array;
@@ -40,7 +37,7 @@ export function marksProbe(): Probe & { marks(): EventMarks } {
   };
 }
 
-/** The events among which two runs first differ, by their numbers; null when the runs are the same. */
+/** The range of event numbers in which two runs first differ, or null if the runs are the same. */
 export function firstDifferentSpan(
   a: EventMarks,
   b: EventMarks,

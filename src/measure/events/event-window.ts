@@ -9,10 +9,7 @@ import type { OverlayEvent, TracedInfo, TracedMessage, TracedNode } from "../../
 import { faultWords } from "../faults/fault-words.ts";
 import { fingerprintEvents, Hash } from "./fingerprint.ts";
 
-/**
- * Which events of a run: by their numbers, from 1, in the order in which the fingerprint counts them; both ends belong
- * to it.
- */
+/** An inclusive range of a run's events, numbered from 1 in the order in which the fingerprint counts them. */
 export interface EventWindow {
   readonly from: number;
   readonly to: number;
@@ -20,18 +17,13 @@ export interface EventWindow {
 
 /** The events of a run in a window, or fewer if the run ended before. */
 export interface ReplayedWindow {
-  /** One for each event, that of `from` first: equal where the same happened. */
+  /** A digest of each event, starting with `from`. Two runs have equal digests where the same happened. */
   readonly digests: Uint32Array;
-  /**
-   * The first forty events in a line each: number, time, nodes, what happened. The digests cover what the lines say.
-   */
+  /** A line for each of the first forty events: number, time, nodes and what happened. The digests cover this text. */
   readonly lines: readonly string[];
-  /** When these happened. */
+  /** The time of each event in `lines`. */
   readonly times: readonly Time[];
-  /**
-   * What the node knew to which the last event of the window happened; null when the run was over before, and for an
-   * event of no node.
-   */
+  /** What the node of the window's last event knew. Null if the run ended earlier, or the event has no node. */
   readonly known: string | null;
 }
 
@@ -45,14 +37,13 @@ export interface ReplayJob extends EventWindow {
 /** What a window's probe throws once the window is over: nothing after it is needed, so it unwinds the whole run. */
 export const windowIsOver = new Error("the window is over");
 
-/** The most event lines to show. */
 const maxLines = 40;
 /** The longest description, which keeps a whole line within 150 characters. */
 const maxChars = 112;
 
 /** Records the events of a window, and throws `windowIsOver` after the last one. */
 export function windowProbe(driver: Driver, { from, to }: EventWindow): Probe & { replayed(): ReplayedWindow } {
-  // The fingerprint's own list of events, so that both number the same ones.
+  // Using the fingerprint's own list of events makes both number them alike.
   const hash = new Hash();
   const hashed = fingerprintEvents(hash);
   const descriptions = describers(faultWords(driver.scenario));
@@ -102,7 +93,7 @@ function knowledgeOf(node: number, nodes: ReadonlyMap<number, TracedNode | null>
 
 type EventName = keyof ReturnType<typeof fingerprintEvents>;
 
-/** The nodes and the event. */
+/** An event in words: the nodes involved, and what happened. */
 interface Description {
   readonly who: string;
   readonly what: string;
@@ -156,7 +147,7 @@ function formatMessage(message: TracedMessage): string {
   return [`${withBytes(kind, length)}: ${bytes}`, ...details].join("; ");
 }
 
-/** Events with a size, whose sizes are aligned. */
+/** Formats an event with its size, padded so that sizes line up. */
 function withBytes(what: string, bytes: number): string {
   return `${what.padEnd(16)}${formatCount(bytes).padStart(8)} B`;
 }
@@ -169,7 +160,7 @@ function formatParts(parts: Readonly<Record<string, number>>, counts: Readonly<R
     .join(", ");
 }
 
-/** Only the first few are named. */
+/** The most keys of a message that its line names. */
 const maxKeys = 3;
 
 function formatKeys(delta: readonly TracedInfo[]): string {
@@ -207,18 +198,18 @@ function formatConnection(event: OverlayEvent): string {
   }
 }
 
-/** In columns of fixed width, so that the lines of two runs are aligned. */
+/** Lays out an event in columns of fixed width, so that the lines of two runs are aligned. */
 function inColumns(number: number, time: Time, { who, what }: Description): string {
   return `${formatCount(number).padStart(9)}  ${exactTime(time).padStart(14)}  ${who.padEnd(9)}  ${what}`;
 }
 
-/** All nanoseconds: `1.018302733 s`. */
+/** Formats a time to the nanosecond, as in `1.018302733 s`. */
 function exactTime(time: Time): string {
   const whole = Math.floor(time / second);
   return `${whole}.${String(time - whole * second).padStart(9, "0")} s`;
 }
 
-/** Numbers only, as a window may be of millions. */
+/** A growing list of digests in a typed array, since a window may have millions of events. */
 class Digests {
   #numbers = new Uint32Array(1024);
   #count = 0;
@@ -232,7 +223,7 @@ class Digests {
     this.#numbers[this.#count++] = digest;
   }
 
-  /** In an array of just that length, which is cheap to hand over. */
+  /** The digests in an array of their exact length, which is cheap to pass to another thread. */
   all(): Uint32Array {
     return this.#numbers.slice(0, this.#count);
   }

@@ -66,7 +66,7 @@ export function fingerprintEvents(hash: Hash) {
   } satisfies Probe;
 }
 
-/** Numbers instead of names: acknowledgements are as many as messages. */
+/** Transport components are hashed as numbers and not as names, since acknowledgements are as frequent as messages. */
 const components: Readonly<Record<TransportComponent, number>> = {
   tls: 1,
   headers: 2,
@@ -76,7 +76,7 @@ const components: Readonly<Record<TransportComponent, number>> = {
   retransmitted: 6,
 };
 
-/** A fixed property is faster than a computed one. */
+/** Looks up a component's code. Reading a fixed property is faster than reading a computed one. */
 function codeOf(component: TransportComponent): number {
   if (component === "acknowledgements") return components.acknowledgements;
   if (component === "heartbeat") return components.heartbeat;
@@ -87,16 +87,14 @@ function codeOf(component: TransportComponent): number {
 /** Plain data, such as what a fault does. */
 type Fields = string | number | boolean | null | readonly Fields[] | { readonly [name: string]: Fields };
 
-/**
- * Two lanes of 32-bit multiplicative mixing (FNV-1a's idea on whole words): not for secrets, only to tell runs apart.
- */
+/** A hash that tells runs apart, and is not cryptographic: two lanes of 32-bit mixing, like FNV-1a on whole words. */
 export class Hash {
-  // As signed words: so they stay whole numbers to the engine.
+  // The lanes are signed 32-bit words, so that the engine keeps them as integers.
   #a = startA;
   #b = startB;
 
   #events = 0;
-  /** How many events the next mark stands for, and the marks so far. */
+  /** The number of events that the next mark covers. */
   #next = nextMark(0);
   #marks = "";
 
@@ -131,18 +129,17 @@ export class Hash {
     }
   }
 
-  /** The number of events so far. */
   get events(): number {
     return this.#events;
   }
 
-  /** Starts anew, so that the digest covers only the next event. */
+  /** Resets the hash but not the count of events, so that the digest covers only the next event. */
   restart(): void {
     this.#a = startA;
     this.#b = startB;
   }
 
-  /** In 32 bits, where the digest is not needed as a text. */
+  /** A 32-bit digest, for callers that need no text. */
   shortDigest(): number {
     return this.#a >>> 0;
   }
@@ -160,12 +157,12 @@ export class Hash {
     this.#next = nextMark(this.#next);
   }
 
-  /** Eighteen bits of the digest, six a character. */
+  /** Encodes eighteen bits of the digest in three characters. */
   #mark(): string {
     return [0, 6, 12].map((shift) => markDigits[(this.#a >>> shift) & 63]).join("");
   }
 
-  /** All 64 bits: a fault may have a fraction, or infinity, among its numbers. */
+  /** Hashes all 64 bits of a number, since a fault may have a fraction or infinity among its fields. */
   #exactly(value: number): void {
     bits.setFloat64(0, value);
     this.#word(bits.getInt32(0));

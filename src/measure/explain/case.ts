@@ -1,23 +1,20 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { PeerState } from "../../protocols/protocol.ts";
 
-/**
- * What a metric measured once in a run: the last arrival that was waited for, or the last change of a connection or a
- * view. Plain data.
- */
+/** One thing that a metric measured: the last awaited arrival, or the last change of a connection or a view. */
 export interface Case {
   readonly time: Time;
-  /** How long it took; null where only the moment counts. */
+  /** How long the case took, or null if only its moment counts. */
   readonly took: Duration | null;
   readonly what:
     | {
         readonly type: "arrival";
         readonly key: string;
         readonly publishedAt: Time;
-        /** When the newer value was published that came instead; null: this one came. */
+        /** The publication time of the newer value that came instead, or null if this value came. */
         readonly newerFrom: Time | null;
         readonly node: number;
-        /** The node still lacked it when the run ended, which is then `time`. */
+        /** Set if the node still lacked the value when the run ended, which is then `time`. */
         readonly isLacking?: true;
         /** The node that the info is about; null where that does not matter. */
         readonly subject: number | null;

@@ -75,7 +75,7 @@ export function decidingCaseProbe(
 }
 
 function nearestCase(cases: readonly Case[], metric: MetricName, value: number, run: Measurements): Case | null {
-  // These are moments, or count from a late start or the end of a fault.
+  // Cases without a duration are matched by their moment, and the metric may count from a late start or a fault's end.
   const recovery = metric === "recovery.membership" ? "membership" : "connections";
   const slowest = run.faults.find((fault) => isOf(metric, "recovery") && fault.recovery?.[recovery] === value);
   const moment = value + ((metric === "membership.time" ? run.membership.lateStart : slowest?.to) ?? 0);
@@ -146,7 +146,7 @@ function membershipCases({ scenario }: Driver, add: (found: Case) => void): Prob
   };
 }
 
-/** Every change of a connection whose other end is known. */
+/** Collects every change of a connection whose other end is known. */
 function connectionCases(_: Driver, add: (found: Case) => void): Probe {
   return {
     connection(time, node, event) {
@@ -156,7 +156,7 @@ function connectionCases(_: Driver, add: (found: Case) => void): Probe {
   };
 }
 
-/** The changes of views that a quiet span followed: only these can be the last before the cluster has settled. */
+/** Collects the changes of views that a quiet span followed, since only these can be the last before settling. */
 function viewCases({ scenario: { measure } }: Driver, add: (found: Case) => void): Probe {
   let latest: Case | null = null;
   const look = (time: Time) => {
@@ -169,7 +169,7 @@ function viewCases({ scenario: { measure } }: Driver, add: (found: Case) => void
   return { viewChanged, formerViewChanged: viewChanged, ended: look };
 }
 
-/** The changes by which the last node noticed a return, or else a death. */
+/** Collects the changes of views by which the last node noticed a return or, without `ofReturns`, a death. */
 function noticedCases(ofReturns: boolean): CaseProbe {
   return ({ scenario: { cluster } }, add) => {
     let change: Case | null = null;

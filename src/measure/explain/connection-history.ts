@@ -5,15 +5,15 @@ import type { OverlayEvent, OverlayNode, TracedNode } from "../../simulation/tra
 
 /** What happened between two nodes, as far as it decides whether they are connected. Plain data. */
 export interface ConnectionHistory {
-  /** In order of time. */
+  /** The events that concern the pair, in order of time. */
   readonly events: readonly PairEvent[];
-  /** The two nodes at the end of the run; null for one that was down. */
+  /** The connection slots of the two nodes at the end of the run, or null for a node that was down. */
   readonly places: readonly [ConnectionSlots | null, ConnectionSlots | null];
 }
 
 export interface PairEvent {
   readonly time: Time;
-  /** To which node it happened: one of the two, or a third one that forwarded one of them to the other. */
+  /** The node at which the event happened: one of the pair, or a third that forwarded one of them to the other. */
   readonly node: number;
   readonly event: OverlayEvent | { readonly type: "up" | "down" };
   /** The node's connection slots after the event; null when it is down. */
@@ -55,7 +55,7 @@ export function connectionProbe(pair: readonly [number, number]): Probe & { hist
     if (event.type === "dialled") return peer !== null && event.address === addressOf(peer);
     if (event.type === "hung-up") return peer !== null && (event.peerId === peer || event.address === addressOf(peer));
     if (event.peerId === peer) return true;
-    // A third node, or one of the two, names one of them to the other.
+    // A refusal also concerns the pair if it forwards one of them to the other.
     return event.type === "refused" && peerOf(event.peerId) === event.alternateId;
   };
   return {

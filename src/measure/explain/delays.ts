@@ -7,7 +7,7 @@ export const delayCauses = [
   "down",
   /** The two nodes had not exchanged anything yet on the connection that carried it. */
   "unconnected",
-  /** The sender had it and had not put it into a message yet: batching, or other messages of the stream came first. */
+  /** The sender had not put the info into a message yet, because of batching or of other messages on the stream. */
   "waiting",
   "senderQueue",
   "senderWork",
@@ -15,17 +15,17 @@ export const delayCauses = [
   "writeQuota",
   /** Nothing got through from one host to the other, or the congestion window was full. */
   "blocked",
-  /** The bandwidth of the sender's host. */
+  /** The message waited for the bandwidth of the sender's host. */
   "uplink",
   /** The mean latency between the two sites. */
   "latency",
-  /** More than the mean latency, or less: jitter, faults, and links with a limited rate. */
+  /** The deviation from the mean latency, either way, due to jitter, faults, and links with a limited rate. */
   "variation",
   /** Segments were lost and sent again. */
   "retransmission",
-  /** The bandwidth of the receiver's host. */
+  /** The message waited for the bandwidth of the receiver's host. */
   "downlink",
-  /** Something sent earlier was missing. */
+  /** The message waited for something that was sent earlier and was still missing. */
   "ordering",
   /** The receiver reads nothing while its answer cannot leave. */
   "unread",
@@ -35,10 +35,10 @@ export const delayCauses = [
 
 export type DelayCause = (typeof delayCauses)[number];
 
-/** Durations by cause. Only `variation` may be negative; what is missing is 0. */
+/** The delay from each cause. Only `variation` may be negative, and a missing cause counts as 0. */
 export type Delays = Readonly<Partial<Record<DelayCause, Duration>>>;
 
-/** The way of one message. */
+/** The times at which one message passed each stage of its way. */
 export interface MessageWay {
   /** When the sender's store had the info. */
   readonly storedAt: Time;
@@ -102,7 +102,6 @@ export function delaysOf(
   return delays;
 }
 
-/** The sum for each cause. */
 export function sumOfDelays(all: readonly Delays[]): Delays {
   const sum: Partial<Record<DelayCause, Duration>> = {};
   for (const delays of all) {

@@ -12,26 +12,18 @@ import { type Delays, delaysOf } from "./delays.ts";
 /** How one version of a key reached the nodes of a cluster. Plain data. */
 export interface Spread {
   readonly key: string;
-  /** Id of the node that published it. */
+  /** The id of the node that published the version. */
   readonly publisher: number;
   readonly publishedAt: Time;
   /** The first arrival at each node, in order of time; the publisher itself is not among them. */
   readonly arrivals: readonly Arrival[];
-  /**
-   * Its arrival at the node that was asked for, after that had restarted with empty memory; null: it did not, or nobody
-   * asked.
-   */
+  /** The version's arrival at the `restarted` node after that had lost its memory, or null if there was none. */
   readonly afterRestart: Arrival | null;
-  /** All messages that carried it, in the order in which they were sent. */
+  /** All messages that carried the version, in the order in which they were sent. */
   readonly copies: readonly Copy[];
-  /**
-   * Nodes that ran at the end of the run and never had it, with the time at which they got a newer version instead;
-   * null: they have none.
-   */
+  /** The nodes that ran at the end and never had the version, with the time at which they got a newer one, or null. */
   readonly missing: readonly { readonly node: number; readonly newerAt: Time | null }[];
-  /**
-   * Faults that were active between the publication and the last arrival; `to` is null for one that outlasted the run.
-   */
+  /** The faults active between the publication and the last arrival; `to` is null for one that outlasted the run. */
   readonly faults: readonly { readonly what: string; readonly from: Time; readonly to: Time | null }[];
 }
 
@@ -39,14 +31,11 @@ export interface Arrival {
   readonly node: number;
   readonly time: Time;
   readonly hops: number;
-  /** The node from which it came. */
+  /** The node from which the version came. */
   readonly from: number;
   /** What delayed this hop, from the arrival at `from` until `time`. */
   readonly delays: Delays;
-  /**
-   * Mean latency of the shortest path from the publisher, over any number of relays: nothing can be faster without
-   * jitter.
-   */
+  /** The mean latency of the shortest path from the publisher over any relays, which only jitter can beat. */
   readonly bound: Duration;
 }
 
@@ -54,15 +43,14 @@ export interface Copy {
   readonly from: number;
   readonly to: number;
   readonly sentAt: Time;
-  /** Null: it did not arrive. */
+  /** The time at which the copy arrived, or null if it did not. */
   readonly receivedAt: Time | null;
-  /** The receiver had it already. */
+  /** Whether the receiver already had the version. */
   readonly isDuplicate: boolean;
 }
 
-/** The result for one key. */
 export interface FollowedKey {
-  /** Null when the key was not published in time. */
+  /** How the version spread, or null if the key was not published in time. */
   readonly spread: Spread | null;
   /** All keys that were published, for a hint about a name that is unknown. */
   readonly keys: readonly string[];
@@ -83,7 +71,7 @@ interface CopyOnItsWay {
 interface StoredCopy {
   readonly time: Time;
   readonly hops: number;
-  /** Null at the publisher. */
+  /** The copy that brought the version, or null at the publisher. */
   readonly copy: CopyOnItsWay | null;
 }
 
@@ -97,11 +85,11 @@ interface Version {
   readonly newerAt: Map<number, Time>;
 }
 
-/** Which version of a key: the last that was published by `at`, or without it the first. */
+/** The version of a key to follow: the last that was published by `at`, or the first if `at` is null. */
 export interface FollowedVersion {
   readonly key: string;
   readonly at: Time | null;
-  /** A node whose last restart counts. */
+  /** The node whose arrival after its last restart is to be reported too. */
   readonly restarted?: number;
 }
 
@@ -116,16 +104,14 @@ export function spreadProbe(
   const upAt = new Map<number, Time>();
   const faults: { readonly effect: object; readonly what: string; readonly from: Time; to: Time | null }[] = [];
   const format = faultWords(scenario);
-  /**
-   * When each end of a stream first received something: a client sends infos only then (L3), a server exists only then.
-   */
+  /** When each end of a stream first received something. Only then does a client send infos (L3), or a server exist. */
   const heardAt = new Map<TracedStreamEnd, Time>();
   let version: Version | null = null;
   let hasEnded = false;
-  /** What the node that stores something at this moment has just received. */
+  /** The copy in the message that was received last, or null if that carried none. */
   let received: CopyOnItsWay | null = null;
 
-  /** A protocol may take in an info some time after its message. */
+  /** Finds the copy that brought the version, since a protocol may take in an info some time after its message. */
   const carrierOf = ({ copies }: Version, node: number, peer: number) => {
     const isIt = (copy: CopyOnItsWay) => copy.to === node && copy.from === peer && copy.receivedAt !== null;
     return received !== null && isIt(received) ? received : ([...copies.values()].findLast(isIt) ?? null);

@@ -7,7 +7,7 @@ import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 /** The names of a fault's targets in reports. */
 export interface Names {
   readonly nodes: NodeWords;
-  /** By index. */
+  /** The name of each site, by its index. */
   readonly sites: readonly string[];
 }
 

@@ -5,9 +5,9 @@ import type { FaultImpact } from "../impact/fault-impact.ts";
 import type { FaultMeasurement, MembershipMeasurement, RecoveryTimes } from "../measurements.ts";
 import { type CompletedSpread, SpreadWatch } from "./spread-watch.ts";
 
-/** When faults began and ended; `format` names them. */
+/** Records when faults began and ended, and how the cluster recovered. `format` names the faults. */
 export function faultsProbe(format: (effect: FaultEffect) => string): Probe & {
-  /** To be called when a version has reached every node. */
+  /** Must be called when a version has reached every node. */
   spread(time: Time, spread: CompletedSpread): void;
   measurement(record: RecoveryRecord): FaultMeasurement[];
 } {
@@ -37,7 +37,7 @@ export function faultsProbe(format: (effect: FaultEffect) => string): Probe & {
   };
 }
 
-/** One fast update is no recovery while the fault leaves others incomplete. */
+/** Adds a fault's impact. One fast update is no recovery while the fault leaves others incomplete. */
 export function withImpact(fault: FaultMeasurement, impact: FaultImpact): FaultMeasurement {
   const isLasting = impact.spread.incomplete !== undefined && impact.spread.recovered === false;
   return {
@@ -47,16 +47,16 @@ export function withImpact(fault: FaultMeasurement, impact: FaultImpact): FaultM
   };
 }
 
-/** A span in which the cluster was at rest (settled.ts). */
+/** A span in which the cluster was at rest, as `SettledProbe` defines it. */
 export interface Quiet {
   readonly from: Time;
   readonly to: Time;
 }
 
-/** Facts about a finished run. */
+/** The facts about a finished run from which recovery times follow. */
 export interface RecoveryRecord {
   readonly membership: MembershipMeasurement;
-  /** Spans of at least the settle time, ascending. */
+  /** The quiet spans that lasted at least the settle time, in order. */
   readonly quiet: readonly Quiet[];
   readonly settle: Duration;
   readonly endTime: Time;

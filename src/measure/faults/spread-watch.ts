@@ -10,10 +10,10 @@ export interface CompletedSpread {
 
 /** A version that a live node has missed, and still lacks at the end. */
 export interface LackingVersion {
-  /** Its publication, or the later start of the node. */
+  /** The time of the version's publication, or of the node's start if that was later. */
   readonly since: Time;
   readonly isExpired: boolean;
-  /** Those that lay on its way. */
+  /** The faults that lay on the version's way to the node. */
   readonly faults: readonly ActiveFault[];
 }
 
@@ -32,9 +32,9 @@ interface WatchedFault {
 export class SpreadWatch {
   readonly #took = new Sample();
   readonly #faults: WatchedFault[] = [];
-  /** Faults that began at the time of the latest event: what ends at that time still counts as before them. */
+  /** The faults that began with the latest event. A spread that ends at that moment still counts as before them. */
   #beginning: { readonly time: Time; readonly faults: WatchedFault[] } = { time: 0, faults: [] };
-  /** Faults that are over and not recovered from. */
+  /** The faults that are over, and from which dissemination has not recovered. */
   #open: WatchedFault[] = [];
 
   faultBegan(time: Time): void {
@@ -44,7 +44,7 @@ export class SpreadWatch {
     this.#beginning.faults.push(fault);
   }
 
-  /** `index`: how many faults began before it. */
+  /** Records the end of a fault. `index` is the number of faults that began before it. */
   faultEnded(time: Time, index: number): void {
     const fault = this.#faults[index];
     if (fault === undefined) return;

@@ -3,12 +3,12 @@ import type { FixedConnection } from "../../scenario/overlay/settings.ts";
 
 /** The single crash that leaves the most live nodes outside the largest component. */
 export interface WorstCrash {
-  /** Of several such nodes, the lowest id. */
+  /** The node whose crash is worst, or the one with the lowest id if several are. */
   readonly node: number;
   readonly cutOff: number;
 }
 
-/** For the nodes 1 to `nodes`, in linear time. */
+/** Finds the worst crash among the nodes 1 to `nodes`, in linear time. */
 export function worstCrash(nodes: number, links: readonly FixedConnection[]): WorstCrash {
   const { roots, sizes, detached, largestDetached } = searchForCuts(nodes, links);
   let [largest, second] = [0, 0];
@@ -25,8 +25,8 @@ export function worstCrash(nodes: number, links: readonly FixedConnection[]): Wo
 
 /**
  * Hopcroft and Tarjan's depth-first search for articulation points, without recursion, which a long line would
- * overflow. By node id: the root of its tree, the size of its subtree, and the total and the largest size of the
- * subtrees that its loss detaches.
+ * overflow. Returns for each node the root of its tree, the size of its subtree, and the total and the largest size of
+ * the subtrees that its loss detaches.
  */
 function searchForCuts(nodes: number, links: readonly FixedConnection[]) {
   const untried = Array.from({ length: nodes + 1 }, (): number[] => []);

@@ -5,13 +5,13 @@ export function formatGaugeValue(value: number): string {
   return String(Number.isInteger(value) ? value : Number(value.toPrecision(6)));
 }
 
-/** "within 1 % of 14", "within 0.5 of each other". */
+/** Formats a gauge's tolerance, as in "within 1 % of 14" or "within 0.5 of each other". */
 export function formatGaugeTolerance({ tolerance, isRelative, target }: GaugeMeasurement): string {
   const distance = isRelative ? `${formatGaugeValue(100 * tolerance)} %` : formatGaugeValue(tolerance);
   return `within ${distance} of ${target ?? "each other"}`;
 }
 
-/** "13.9 to 14.2 at the end, median 14". */
+/** Formats a gauge's final values, as in "13.9 to 14.2 at the end, median 14". */
 export function formatGaugeEnd(gauge: GaugeMeasurement): string {
   const { min, median, max } = finalValues(gauge);
   if (min === null || median === null || max === null)

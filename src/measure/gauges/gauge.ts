@@ -4,17 +4,17 @@ import { formatHolders } from "../states/difference.ts";
 import { NodeValues } from "./node-values.ts";
 
 export interface GaugeMeasurement extends Omit<GaugeSettings, "nodes"> {
-  /** From when every live node had a value within the tolerance, until the end; null: not at the end. */
+  /** The time from which every live node stayed within the tolerance, or null if they were not within it at the end. */
   readonly time: Time | null;
-  /** Live nodes without a value at the end. */
+  /** The number of live nodes without a value at the end. */
   readonly silent: number;
   /** Which nodes ended with which values, in words; absent if the gauge converged. */
   readonly holders?: string;
-  /** Steps, which are exact at the end of each bin and of the run. */
+  /** The values over time as steps, which are exact at the end of each bin and of the run. */
   readonly series: readonly GaugePoint[];
 }
 
-/** Over the live nodes that have a value; null if none has. */
+/** A gauge's statistics at one time, over the live nodes that have a value. They are null if none has. */
 export interface GaugePoint {
   readonly time: Time;
   readonly min: number | null;
@@ -31,7 +31,7 @@ export class Gauge {
   readonly #bin: Duration;
   readonly #covered: ReadonlySet<number> | null;
   readonly #live = new Set<number>();
-  /** Also of nodes that are down with their memory kept. */
+  /** The last value that each node set, even if it is down with its memory kept. */
   readonly #latest = new Map<number, number>();
   readonly #values: NodeValues;
   readonly #series: GaugePoint[] = [];
@@ -60,7 +60,7 @@ export class Gauge {
     this.#values.set(node, isLive ? (this.#latest.get(node) ?? Number.NaN) : Number.NaN);
   }
 
-  /** Call this after the run. */
+  /** The gauge's result, which may be asked for only after the run. */
   measurement(): GaugeMeasurement {
     this.#advance(Infinity);
     const { nodes: _, ...settings } = this.#settings;
@@ -75,7 +75,7 @@ export class Gauge {
     };
   }
 
-  /** The furthest from the median come first, since only a few are named. */
+  /** Says which nodes hold which values. The furthest from the median come first, since only a few are named. */
   #holders(): string {
     const median = this.#values.median();
     const distance = (value: number) => (Number.isFinite(value) ? Math.abs(value - median) : Number.MAX_VALUE);
@@ -116,7 +116,6 @@ export class Gauge {
 
 export const noGaugeValues = { min: null, median: null, max: null };
 
-/** The values at the end of the run. */
 export function finalValues({ series }: GaugeMeasurement): Omit<GaugePoint, "time"> {
   const { min, median, max } = series.at(-1) ?? noGaugeValues;
   return { min, median, max };

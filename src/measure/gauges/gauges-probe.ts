@@ -6,7 +6,7 @@ import type { Probe } from "../../simulation/trace.ts";
 import { followLiveness } from "../world/liveness.ts";
 import { Gauge, type GaugeMeasurement } from "./gauge.ts";
 
-/** Each gauge gets a chart. A run with more has probably put a node id or a key in their names. */
+/** The most gauges in a run. Each gets a chart, and a run with more probably has node ids or keys in their names. */
 const maxGauges = 16;
 
 /** Follows the gauges that the scenario names, and any other that a node sets. */

@@ -1,4 +1,4 @@
-/** A number for some of the nodes. A segment tree keeps the extremes current in logarithmic time. */
+/** Holds a number for some of the nodes. A segment tree keeps the extremes current in logarithmic time. */
 export class NodeValues {
   /** How many nodes have a value. */
   count = 0;
@@ -21,12 +21,12 @@ export class NodeValues {
     return this.#high[1] as number;
   }
 
-  /** The lower of two middle values. Nodes without a value sort last. */
+  /** The median, or the lower of two middle values. Nodes without a value sort last. */
   median(): number {
     return this.#low.slice(this.#leaves).sort()[(this.count - 1) >> 1] as number;
   }
 
-  /** A value that is not finite removes the node's. */
+  /** Sets a node's value, or removes it if `value` is not finite. */
   set(node: number, value: number): void {
     const [low, high, isSet] = [this.#low, this.#high, Number.isFinite(value)];
     const leaf = this.#leaves + node;

@@ -16,7 +16,7 @@ interface FinishedRun {
   readonly wire: readonly number[];
 }
 
-/** From an update's publication until it had reached all nodes or, if it is `censored`, until it was missed. */
+/** The span from an update's publication until it had reached all nodes or, if `censored`, until it was missed. */
 interface UpdateSpan extends Span {
   readonly censored: boolean;
 }
@@ -42,7 +42,7 @@ export class AroundFaultsLog {
     if (took !== undefined) this.#updates.push({ from, to: from + took, censored: shortfall !== null });
   }
 
-  /** Null if the window has no before and after: a fault recurs until the end, or none begins or ends in it. */
+  /** The figures around the faults, or null if a fault recurs until the end, or none begins or ends in the window. */
   measurement({ faults: all, phases, wire }: FinishedRun): AroundFaults | null {
     const { bin } = this.#scenario.measure;
     const isInWindow = (time: Time | null): boolean =>
@@ -78,7 +78,7 @@ function timeToNotice({ from, to, impact }: FaultMeasurement, endTime: Time): Ob
   return severs && (connections > 0 || by === "views") ? { value: (to ?? endTime) - from, censored: true } : [];
 }
 
-/** For how long an update outlasted the latest of the `ends` of faults that it was under way at. */
+/** How long an update went on after the last fault that ended while it was under way. `ends` must be ascending. */
 function waitAfter(ends: readonly Time[], { from, to, censored }: UpdateSpan): Observation {
   const end = ends.findLast((time) => time <= to);
   return end === undefined || end < from ? { value: 0 } : { value: to - end, censored };

@@ -3,11 +3,11 @@ import { sumBy } from "../../kernel/sum.ts";
 
 /** The connected components of a graph that changes edge by edge. Two nodes may have several edges. */
 export class Components {
-  /** By node and neighbour: the number of edges. */
+  /** The number of edges between each node and each of its neighbours. */
   readonly #edges = new Map<number, Map<number, number>>();
   readonly #componentOf = new Map<number, Set<number>>();
   readonly #all = new Set<Set<number>>();
-  /** Null after a change that may have made another one the largest. */
+  /** The largest component, or null after a change that may have made another one the largest. */
   #largest: Set<number> | null = null;
 
   get count(): number {
@@ -29,7 +29,7 @@ export class Components {
     return [...this.#all].filter((part) => part !== largest).map((part) => [...part]);
   }
 
-  /** Of several largest components, takes the one with the most weight for the largest, and then the lowest node. */
+  /** Chooses among several largest components the one with the most weight, and then the one with the lowest node. */
   breakTie(weightOf: (node: number) => number): void {
     const { size } = this.#findLargest();
     const [best] = [...this.#all]
@@ -49,7 +49,7 @@ export class Components {
     if (this.#largest?.size === 0) this.#largest = null;
   }
 
-  /** The node must have no edges left. */
+  /** Removes a node, which must have no edges left. */
   remove(node: number): void {
     const component = assertDefined(this.#componentOf.get(node));
     this.#all.delete(component);
@@ -78,7 +78,7 @@ export class Components {
     if (whole === this.#largest) this.#largest = null;
   }
 
-  /** Searches from both nodes in turn, so the cost is that of the smaller part. Null when the searches meet. */
+  /** The part that has split off, or null. Searching from both nodes in turn costs only the smaller part. */
   #splitOff(a: number, b: number): Set<number> | null {
     const searchFrom = (node: number) => {
       const seen = new Set([node]);

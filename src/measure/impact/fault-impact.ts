@@ -3,41 +3,38 @@ import type { Observation } from "../stats/statistics.ts";
 
 /** What a fault did to the cluster. */
 export interface FaultImpact {
-  /** Index into the scenario's faults. One that recurs, or goes from node to node, is the source of several. */
+  /** The fault's index in the scenario. A fault that recurs, or goes from node to node, is the source of several. */
   readonly source: number;
-  /** The nodes that it hit; none for a fault of the network. */
+  /** The nodes that the fault hit; none for a fault of the network. */
   readonly nodes: readonly number[];
   readonly detection: FaultDetection;
-  /** Null: the live nodes stayed connected. */
+  /** The nodes that the fault cut off, or null if the live nodes stayed connected. */
   readonly cutOff: CutOff | null;
-  /**
-   * Payload bytes per second in steady state, before the source first struck and after this fault. Null: the run shows
-   * no steady rate there.
-   */
+  /** Steady payload bytes per second before the source first struck and after this fault, or null if not steady. */
   readonly traffic: BeforeAndAfter;
   /** Traffic before and after the fault, steady or not. Absent from reports before 0.3.0. */
   readonly observedTraffic?: BeforeAndAfter;
   /** Wire bytes per second in the spans of `observedTraffic`, and in between. Absent from reports before 0.5.0. */
   readonly wire?: BeforeAndAfter & {
-    /** Over the bins that the fault touches; null for none. */
+    /** The rate over the bins that the fault touches, or null if it touches none. */
     readonly during: number | null;
-    /** The same from the first time that its source struck, as for a whole rolling restart. */
+    /** The rate from the first time that the fault's source struck until this fault's end, as for a rolling restart. */
     readonly sinceFirst: number | null;
   };
   /** Set if a recurring item of the workload began between the two spans, whose rates then say nothing of the fault. */
   readonly workloadGrew?: true;
   /** Whether the cluster settled only after later faults, which then have their share in the values `after`. */
   readonly includesLater: boolean;
-  /** The 75th percentile of the time to all nodes, over the versions published in the same two spans. */
+  /** The 75th percentile of the time to reach all nodes, over the versions published in the spans of `traffic`. */
   readonly spread: BeforeAndAfter & {
-    /** Null: there is nothing to compare, or too few versions to tell a slowdown from chance. */
+    /** Whether updates are as fast as before. Null with nothing to compare, or too few versions to rule out chance. */
     readonly recovered: boolean | null;
-    /** The versions that live nodes have lacked since the fault. Absent if there are none, or no more than usual. */
+    /** How many versions live nodes have lacked since the fault. Absent if there are none, or no more than usual. */
     readonly incomplete?: number;
   };
 }
 
-/** The cluster before, during and after all faults of a run. Updates are timed to all nodes. Null: there was nothing to measure. */
+/** The cluster before, during and after all faults. Updates are timed to all nodes; null means nothing to measure. */
 export interface AroundFaults {
   /** The upper quartile of the update times, in the steady states before the first fault and after the last. */
   readonly updateTime: BeforeAndAfter;
@@ -51,7 +48,7 @@ export interface AroundFaults {
   readonly slowestUpdate: Observation | null;
   /** Wire bytes per second in the fullest bin, from the start of the first fault until the cluster had recovered. */
   readonly peakWireRate: number | null;
-  /** From the end of a fault until the updates that were under way then had arrived. */
+  /** The time from the end of a fault until the updates that were under way then had arrived. */
   readonly backlog: Observation | null;
 }
 
@@ -63,32 +60,29 @@ export interface BeforeAndAfter {
 export interface FaultDetection {
   /** Whether the fault makes connections useless, or only worse. */
   readonly severs: boolean;
-  /** The open connections that it hit. */
+  /** The number of open connections that the fault hit. */
   readonly connections: number;
   /**
-   * Until running nodes had closed all of them; if it does not sever, until the first one broke. Null: not while the
-   * fault lasted.
+   * The time until running nodes had closed all connections that the fault hit or, if it does not sever, until the
+   * first one broke. Null if that did not happen while the fault lasted.
    */
   readonly time: Duration | null;
-  /** Only without an overlay, and then `cutOff` is not measured. By `views`, `time` is as `ViewWatch` defines it. */
+  /** How a protocol without an overlay, which has no `cutOff`, noticed. With `views`, `ViewWatch` defines `time`. */
   readonly by?: "views" | "nothing";
 }
 
 /** Running nodes outside the largest component of the connections that work. */
 export interface CutOff {
-  /** The most at once. */
+  /** The most nodes that were cut off at once. */
   readonly nodes: number;
-  /** The longest time in one piece for which there were any. */
+  /** The longest unbroken time for which any node was cut off. */
   readonly longest: Duration;
   /** The nodes that were still cut off at the end of the run; then `longest` is a lower bound. */
   readonly atEnd: readonly number[];
 }
 
-/**
- * Dissemination has recovered if it takes at most this factor longer; a new overlay alone may add a hop to two or
- * three.
- */
+/** Dissemination has recovered if at most this factor slower; a new overlay alone may add a hop to two or three. */
 export const timeTolerance = 1.5;
 
-/** Traffic has recovered if it is within this factor, either way. */
+/** Traffic has recovered if it is within this factor of its earlier rate, either way. */
 export const bytesTolerance = 1.25;

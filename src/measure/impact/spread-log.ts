@@ -7,18 +7,18 @@ import { rankOf } from "../stats/statistics.ts";
 import type { ActiveFault } from "./active-fault.ts";
 import { type FaultImpact, timeTolerance } from "./fault-impact.ts";
 
-/** Well below 5 %, since versions that travel together are not independent samples. */
+/** The significance level is well below 5 %, since versions that travel together are not independent samples. */
 const falseAlarms = 0.01;
 
-/** From the start of a series of faults until the next fault that is judged apart, or infinity. */
+/** The span from the start of a series of faults until the next fault that is judged apart, or infinity. */
 interface Struck extends Span {
-  /** When another fault first began after this one had ended; infinity for none. */
+  /** The start of the first other fault after this one's end, or infinity if there is none. */
   readonly nextFrom: Time;
   /** Whether a fault belongs to the series. */
   readonly includes: (fault: ActiveFault) => boolean;
 }
 
-/** When each version was published, and how long those took that reached every node. */
+/** Logs when each version was published, and how long those took that reached every node. */
 export class SpreadLog {
   readonly #lacking: LackingVersion[] = [];
   readonly #published = new NumberLog();
@@ -46,7 +46,7 @@ export class SpreadLog {
     // What was under way when a fault struck is that fault's loss.
     const margin = (times.before ?? 0) * timeTolerance;
     const span = { from: struck.from - margin, to: struck.to - margin };
-    // Nobody needs an expired version any more, so it counts only if it was lost in the calm.
+    // Nobody needs an expired version any more, so it counts only if it was lost after the cluster had settled.
     const lost = this.#lacking.filter(({ since, isExpired }) => !isExpired || since >= (after?.from ?? struck.to));
     const own = lost.filter(({ faults }) => faults.some(struck.includes)).length;
     const inSpan = lost.filter(({ since }) => isIn(span, since));
@@ -91,7 +91,7 @@ export class SpreadLog {
     return { before: usual, after: time, recovered: isClear ? false : null };
   }
 
-  /** Of the versions that had `limit` to spread within the span, those that did not. */
+  /** The share of late versions, among those that had at least `limit` to spread within the span. */
   #lateIn({ from, to }: Span, limit: Duration): Proportion {
     const judged = { from, to: to - limit };
     const count = this.#publishedIn(judged);
@@ -113,7 +113,7 @@ function isIn({ from, to }: Span, time: Time): boolean {
 }
 
 /**
- * The upper quartile of the times of `count` versions, of which these arrived. The median jumps between numbers of
+ * The upper quartile of the times of `count` versions, of which some `arrived`. The median jumps between numbers of
  * hops, and the tail of a few seconds is noise.
  */
 function upperQuartile(arrived: readonly { readonly took: Duration }[], count: number): Duration | null {

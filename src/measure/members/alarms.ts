@@ -9,10 +9,10 @@ export type AlarmKind = (typeof alarmKinds)[number];
 /** A node, or the key of the member that it left behind when it returned under a new name. */
 type Member = number | string;
 
-/** A time that a node was down or paused. */
+/** A period for which a node was down or paused. */
 interface Silence {
   readonly since: Time;
-  /** `settled`: no peer takes it for a member any more, perhaps because it announced its leave. */
+  /** A silence is `settled` once no peer takes the node for a member, perhaps because it announced its leave. */
   state: "paused" | "down" | "settled";
   readonly took: Partial<Record<AlarmKind, Duration>>;
 }
@@ -22,7 +22,7 @@ export class Alarms {
   readonly waits: Record<AlarmKind, Wait[]> = { firstSuspicion: [], firstDeath: [], paused: [] };
   readonly #silences = new Map<Member, Silence>();
 
-  /** An outage during a pause continues that silence. */
+  /** Starts timing a node's silence. An outage during a pause continues that silence. */
   begin(time: Time, node: Member, state: "paused" | "down"): void {
     const silence = this.#silences.get(node) ?? { since: time, state, took: {} };
     if (state === "down") silence.state = state;

@@ -5,7 +5,7 @@ import { followLiveness } from "../world/liveness.ts";
 import { diameterOf } from "./diameter.ts";
 import { openConnections } from "./open-connections.ts";
 
-/** `until` is Infinity while it is open. */
+/** A connection with the times at which it opened and closed; `until` is Infinity while it is open. */
 export interface PastConnection {
   readonly client: number;
   readonly server: number;
@@ -13,10 +13,10 @@ export interface PastConnection {
   readonly until: Time;
 }
 
-/** The overlay network: open connections, and how they were opened and closed. */
+/** Measures the overlay network: its open connections, and how they were opened and closed. */
 export function connectivityProbe(options: { nodes: number; bin: Duration }): Probe & {
   counts(): Omit<ConnectionsMeasurement, "overlay" | "series">;
-  /** Client and server of each connection that was open at that time. */
+  /** The client and server of each connection that was open at `time`. */
   openAt(time: Time): (readonly [number, number])[];
   history(): PastConnection[];
   measurement(): ConnectionsMeasurement;
@@ -28,7 +28,7 @@ export function connectivityProbe(options: { nodes: number; bin: Duration }): Pr
   let open = 0;
   const live = new Set<number>();
 
-  /** One point a bin: what was open after all that happened at its end. */
+  /** Adds a point for each bin that ended before `time`, with the number of connections open at its end. */
   const catchUp = (time: Time) => {
     while (series.length * bin + bin < time) series.push({ time: series.length * bin + bin, open });
   };
@@ -90,7 +90,7 @@ export function connectivityProbe(options: { nodes: number; bin: Duration }): Pr
   };
 }
 
-/** The diameter of the graph of live nodes; of a large one, the longest shortest path found. */
+/** The diameter of the graph of live nodes, or for a large graph the longest shortest path found. */
 function diameterAmong(live: ReadonlySet<number>, edges: readonly (readonly [number, number])[]): number | null {
   const numbers = new Map([...live].map((node, index) => [node, index + 1]));
   const between = edges.flatMap(([a, b]) => {
@@ -100,7 +100,6 @@ function diameterAmong(live: ReadonlySet<number>, edges: readonly (readonly [num
   return live.size === 0 ? null : (diameterOf(live.size, between)?.least ?? null);
 }
 
-/** The connections of each node, by id. */
 function degreesOf(nodes: number, edges: readonly (readonly [number, number])[]): number[] {
   const degrees = new Array<number>(nodes).fill(0);
   for (const [a, b] of edges) {

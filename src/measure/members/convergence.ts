@@ -9,9 +9,9 @@ const seriesStep = 0.005;
 /** A series with more points than this is thinned to every other one. */
 const maxPoints = 50_000;
 
-/** When every live node knew every live node. */
+/** Measures when every live node knew every live node. */
 export function membershipProbe(options: {
-  /** By node id - 1. */
+  /** How late each node starts, indexed by node id - 1. */
   startDelays: readonly Duration[];
   hasMemberLists?: boolean;
   /** How long a node may take to be known again after a restart. */
@@ -30,7 +30,7 @@ export function membershipProbe(options: {
   let complete = false;
   let setbacks = 0;
 
-  /** A gap that only announced restarts have caused is no loss. */
+  /** Marks the latest gap in membership as planned, if only announced restarts caused it. */
   const excuseGap = () => {
     const gap = changes.at(-1);
     if (gap !== undefined && membership.setbacks === setbacks) gap.planned = true;

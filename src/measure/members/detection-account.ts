@@ -5,10 +5,10 @@ import { Sample } from "../stats/sample.ts";
 import type { Summary } from "../stats/statistics.ts";
 import type { Account } from "../updates/account.ts";
 
-/** How long the live nodes took to notice an outage or a return, or for how long they had not. */
+/** How long the live nodes took to notice an outage or a return, or how long it went unnoticed. */
 export interface Wait {
   readonly time: Duration;
-  /** `reversed`: the node came back, or went down again, first. `open`: the run ended first. */
+  /** A wait is `reversed` if the node came back or went down again first, and `open` if the run ended first. */
   readonly end: "noticed" | "reversed" | "open";
 }
 
@@ -16,9 +16,9 @@ export interface Wait {
 export type Waits = Readonly<Record<"connections" | "liveness" | "dead" | "returned", readonly Wait[]>>;
 
 export interface DetectionTimes {
-  /** For reports and comparisons: a statistic that any unfinished wait would raise is a lower bound. */
+  /** The times for reports and comparisons, where a statistic that an unfinished wait would raise is a lower bound. */
   readonly reported: Summary<Duration>;
-  /** For limits: only missed detections are censored, and the others count once `least` exceeds the limit. */
+  /** The times for limits, which censor only missed detections. Other waits count once `least` exceeds the limit. */
   readonly judged: Summary<Duration>;
   readonly least: Summary<Duration>;
 }
@@ -42,7 +42,7 @@ export function detectionTimes<Kind extends string>(
   return { reported: { ...judged, ...bounds, censored }, judged, least };
 }
 
-/** Counts each outage and each return once. A liveness record expires by itself, so nobody owes that. */
+/** Counts each outage and each return once. Liveness records expire by themselves, so no node owes their detection. */
 export function detectionAccount(waits: Waits, deadlines: AccountDeadlines): Account {
   const account = { deadline: deadlines.detection, owed: 0, done: 0, underWay: 0, missed: 0, excused: 0 };
   for (const kind of ["connections", "dead", "returned"] as const) {

@@ -6,16 +6,13 @@ import { followLiveness } from "../world/liveness.ts";
 import type { Wait, Waits } from "./detection-account.ts";
 import { Notices } from "./notices.ts";
 
-/**
- * A record of this key, renewed at even intervals, says that the node lives. It counts for two intervals: 9 s for 4.5
- * s, 6 s for 3 s.
- */
+/** The prefix of the records that nodes renew at even intervals to show that they live. Each lasts two intervals. */
 const livenessPrefix = "liveness:";
 
 /** A node that is down, and the nodes that have not noticed it yet. */
 interface Outage {
   readonly since: Time;
-  /** Live nodes that still hold a connection with it. */
+  /** The live nodes that still hold a connection to the dead node. */
   readonly connected: Set<number>;
 }
 
@@ -25,27 +22,27 @@ interface Return {
   readonly unaware: Set<number>;
 }
 
-/** Called with what ends a duration that is measured. */
+/** Callbacks that receive the event that completed a detection. */
 export interface DetectionHooks {
-  /** The last node has closed its connection to a dead one. */
+  /** Called when the last node has closed its connection to a dead one. */
   readonly onMissed?: (found: Case) => void;
-  /** The last node has heard of the new life of another one. */
+  /** Called when the last node has heard that another one has restarted. */
   readonly onReturned?: (found: Case) => void;
 }
 
-/** How long it takes until a dead node is detected, and until a returned node is known to all. */
+/** Measures how long it takes until a dead node is detected, and until a returned node is known to all. */
 export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): Probe & {
   readonly notices: Notices;
   waits(): Waits;
-  /** Outages and returns that not all had noticed, in either way. */
+  /** The number of outages and returns that some live node never noticed. */
   undetected(): number;
 } {
   const live = new Set<number>();
   /** The latest start of every node that ever ran. */
   const upSince = new Map<number, Time>();
-  /** By node: the live nodes at the other ends of its connections, with the number of these. */
+  /** The number of connections that each live node holds to each of its peers. */
   const peers = new Map<number, Map<number, number>>();
-  /** Nodes that have lost their memory. One that keeps it has no new life to announce. */
+  /** The nodes that have lost their memory. A node that keeps it has no restart to announce. */
   const startsAfresh = new Set<number>();
   const renewedAt = new Map<number, Time>();
   let renewalInterval: Duration = Number.POSITIVE_INFINITY;
@@ -54,7 +51,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   const byConnections: Wait[] = [];
   const byLiveness: Wait[] = [];
   const returned: Wait[] = [];
-  /** When infos were published, as far as somebody asks. */
+  /** The publication time of each info, kept only for `onReturned`. */
   const published = new WeakMap<TracedVersion, Time>();
   const notices = new Notices();
   let undetected = 0;
@@ -70,7 +67,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     if (count > 0) others.set(b, count);
     else others.delete(b);
   };
-  /** `node` no longer has a connection with `peer`. */
+  /** Records that `node` has dropped one of its connections to `peer`. */
   const forget = (time: Time, node: number, peer: number) => {
     connect(node, peer, -1);
     const outage = outages.get(peer);
@@ -82,7 +79,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     byConnections.push({ time: took, end: "noticed" });
     onMissed?.({ time, took, what: { type: "connection", nodes: [node, peer] } });
   };
-  /** `info` is null for a node that went down instead. */
+  /** Records that `node` has heard of the return of `subject`, or has gone down instead if `info` is null. */
   const arrived = (time: Time, node: number, subject: number, info: TracedInfo | null) => {
     const back = returns.get(subject);
     if (back === undefined || !back.unaware.delete(node) || back.unaware.size > 0) return;
@@ -93,7 +90,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     const publishedAt = published.get(info.record) ?? time;
     onReturned({ time, took, what: { type: "arrival", key: info.key, publishedAt, newerFrom: null, node, subject } });
   };
-  /** When the record of a dead node stops counting at the node that holds the newest one. */
+  /** The time from an outage until the node's newest liveness record expires, or null if that is unknown. */
   const livenessOver = (node: number, { since }: Outage): Duration | null => {
     const last = renewedAt.get(node);
     if (last === undefined || renewalInterval === Number.POSITIVE_INFINITY) return null;
@@ -149,13 +146,13 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
       if (info.peerId === 0 && info.key.startsWith(livenessPrefix)) {
         const subject = Number(info.key.slice(livenessPrefix.length));
         const before = renewedAt.get(subject) ?? Number.NEGATIVE_INFINITY;
-        // Across a restart the interval starts anew.
+        // A gap that spans a restart is no renewal interval.
         if (before >= (upSince.get(subject) ?? 0)) renewalInterval = Math.min(renewalInterval, time - before);
         renewedAt.set(subject, time);
       }
       if (returns.size === 0) return;
       if (info.peerId === 0 && onReturned !== undefined) published.set(info.record, time);
-      // Any info that the node has published in its new life.
+      // Any info that the node has published since its restart announces its return.
       const back = returns.get(info.nodeId);
       if (back !== undefined && Number(info.record.time) >= back.since) arrived(time, node, info.nodeId, info);
     },

@@ -5,17 +5,14 @@ import { sumBy } from "../../kernel/sum.ts";
 const maxSources = 32;
 /** A fixed number of searches keeps the work linear in the size of the graph. */
 const maxSearches = 64;
-/** The largest graph whose diameter is exact, in nodes. */
+/** The number of nodes up to which the diameter is exact. */
 export const exactUpTo = maxSearches * maxSources;
-/** In larger graphs, `maxSearches` searches would take longer than the run, so a few from single nodes must do. */
+/** Above this many nodes, `maxSearches` searches would take longer than the run, so a few small ones must do. */
 const manyNodes = 10_000;
-/**
- * So many searches, each from the node that was farthest in the one before, find a bound from below that is nearly
- * always the diameter.
- */
+/** This many searches, each from the farthest node of the previous one, nearly always find the diameter. */
 const sweeps = 32;
 
-/** In hops. Equal where the diameter is known exactly, as it is up to `exactUpTo` nodes. */
+/** Bounds on the diameter in hops. They are equal if it is known exactly, as it is up to `exactUpTo` nodes. */
 export interface DiameterBounds {
   readonly least: number;
   readonly most: number;
@@ -54,7 +51,7 @@ function narrowed(graph: Graph, nodes: number, found: number): DiameterBounds {
   let candidates = Array.from({ length: nodes }, (_, index) => index + 1);
   let least = found;
   for (let count = 0; count < searches && candidates.length > 0; count++) {
-    // The most central ones rule out most others, and those farthest out may find a longer path.
+    // The most central nodes rule out most others, and those farthest out may find a longer path.
     const levels = graph.search(candidates.toSpliced(sources / 2, candidates.length - sources));
     least = Math.max(least, levels.length - 1);
     lowerBounds(atMost, levels);
@@ -86,7 +83,7 @@ function lowerBounds(atMost: Int32Array, levels: readonly Level[]): void {
   }
 }
 
-/** For the nodes of the level that any of the sources in `mask` has reached there. */
+/** Lowers `atMost` to `bound` for each node that a source in `mask` has reached at this level. */
 function lowerTo(bound: number, atMost: Int32Array, { nodes, sources }: Level, mask: number): void {
   for (let at = 0; at < nodes.length; at++) {
     if ((sources[at]! & mask) !== 0) atMost[nodes[at]!] = Math.min(atMost[nodes[at]!]!, bound);
@@ -96,21 +93,18 @@ function lowerTo(bound: number, atMost: Int32Array, { nodes, sources }: Level, m
 /** The nodes at one distance from any of the sources. */
 interface Level {
   readonly nodes: Int32Array;
-  /** For each of them, a bit for each source that is so far from it. */
+  /** A bit mask for each of `nodes`, with the sources that are at this distance from it. */
   readonly sources: Int32Array;
-  /** The sources that are so far from any node. */
+  /** A bit mask of the sources that have any node at this distance. */
   readonly reaching: number;
 }
 
-/**
- * Both ways of all edges in one array, ordered by the node that they leave, so that a search reads on instead of
- * jumping about.
- */
+/** An undirected graph in compressed sparse row form, so that a search reads memory in order. */
 class Graph {
-  /** Where the neighbours of each node begin. */
+  /** The index in `#neighbours` at which each node's neighbours begin. */
   readonly #begin: Int32Array;
   readonly #neighbours: Int32Array;
-  // By node: the sources that have reached it, and those that do so in the next level.
+  // These bit masks hold the sources that have reached each node, and those that reach it in the next level.
   readonly #reached: Int32Array;
   readonly #arriving: Int32Array;
   // The levels of the last search, one after the other. A node is in at most one for each source; pages that are never
@@ -138,14 +132,14 @@ class Graph {
     }
   }
 
-  /** The graph must be connected. */
+  /** Whether every node has two neighbours, which makes a connected graph a ring. */
   isRing(): boolean {
     return this.#begin.every((begin, node) => node === 0 || begin === 2 * (node - 1));
   }
 
   /**
-   * Breadth-first from up to `maxSources` nodes at once (Then and others 2014, "The More the Merrier"). Returns the
-   * levels by their distance, valid until the next search.
+   * Searches breadth-first from up to `maxSources` nodes at once (Then and others 2014, "The More the Merrier").
+   * Returns the levels by their distance, valid until the next search.
    */
   search(from: readonly number[]): Level[] {
     this.#reached.fill(0);
@@ -189,7 +183,7 @@ class Graph {
       for (let edge = begin[node]!; edge < begin[node + 1]!; edge++) {
         const neighbour = neighbours[edge]!;
         const fresh = sources[at]! & ~reached[neighbour]!;
-        // Without a branch, which the processor could not predict.
+        // The node is appended without a branch, which the processor could not predict.
         this.#found[count] = neighbour;
         count += Number(fresh !== 0) & Number(arriving[neighbour] === 0);
         arriving[neighbour]! |= fresh;

@@ -5,7 +5,7 @@ import type { Conditions } from "../world/conditions.ts";
 import { connectedComponents } from "../world/paths.ts";
 import type { ViewsProbe } from "./views.ts";
 
-/** What became of a split at the end. `unknown`: there was none, or the run could not go on to see. */
+/** What became of a split at the end of a run: `unknown` if there was none, or the run could not go on to see. */
 export type SplitOutcome = "healed" | "lasted" | "unknown";
 
 /**
@@ -63,7 +63,7 @@ export function healingProbe(
   };
 }
 
-/** Tells whether the sides that its first call found have joined. A split does not heal by one side going down. */
+/** Returns a test of whether the sides that its first call found have joined. One side going down heals nothing. */
 function healingTest(
   clusters: Conditions["clusters"],
   table: Conditions["table"],

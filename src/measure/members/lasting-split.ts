@@ -15,16 +15,16 @@ import type { ViewsProbe } from "./views.ts";
 interface Ties {
   readonly views: Pick<ViewsProbe, "memberUntil"> | null;
   readonly membership: Pick<MembershipMeasurement, "complete">;
-  /** Null for a protocol without lasting connections. */
+  /** Lists the connections of the whole run. Null for a protocol without lasting connections. */
   readonly history: (() => readonly PastConnection[]) | null;
 }
 
-/** Calls `visit` with each peer of a node, and the last time at which they were tied; Infinity if they still are. */
+/** Calls `visit` with each peer of a node and the last time that the two were tied, or Infinity if they still are. */
 type TieGraph = (node: number, visit: (peer: number, until: Time) => void) => void;
 
 type Interval = readonly [from: Time, to: Time];
 
-/** The fault-free time for which the live nodes have been split at the end. A fault stops this clock without resetting it. */
+/** Measures for how long the live nodes have been split at the end, not counting the time in which faults acted. */
 export function lastingSplitProbe(
   { clusters, reach, faults }: Conditions,
   planned: readonly Fault[],
@@ -35,7 +35,7 @@ export function lastingSplitProbe(
   const lastDown = new Float64Array(nodes.length + 1);
   let end = 0;
   const addOutage = (from: Time, to: Time): void => {
-    // It covers an earlier interval with the same start, so the first starts of all nodes need only one.
+    // An outage covers an earlier one with the same start, so the first starts of all nodes need only one interval.
     if (disturbed.at(-1)?.[0] === from) disturbed.pop();
     disturbed.push([from, to]);
   };
@@ -104,7 +104,7 @@ export function splitVerdict(
     };
   if (outcome === "healed") return { lastingSplit: 0, ...(reach.isSplit() && { splitHealed: true }) };
   if (outcome === "unknown") return { lastingSplit: isOverdue ? faultFree : 0 };
-  // Like a missed delivery, it counts until the end or its deadline.
+  // Like a missed delivery, a lasting split is timed until the end of the run or its deadline.
   return { lastingSplit: Math.max(faultFree, deadline) };
 }
 

@@ -2,7 +2,7 @@ import type { Duration } from "../../kernel/time.ts";
 import type { DetectionMeasurement } from "../measurements.ts";
 import { Histogram } from "../stats/histogram.ts";
 
-/** How long each observer took to notice each outage, in constant memory. One that goes down first does not count. */
+/** The time that each observer took to notice each outage, in constant memory, unless the observer died first. */
 export class Notices {
   readonly #delays = new Histogram(128);
   #missed = 0;
@@ -12,7 +12,7 @@ export class Notices {
     this.#delays.add(delay);
   }
 
-  /** These had not noticed when the node came back or the run ended, `waited` after the outage. */
+  /** Counts the observers that had not noticed an outage when, after `waited`, the node came back or the run ended. */
   miss(observers: number, waited: Duration): void {
     this.#missed += observers;
     if (observers > 0) this.#longestMiss = Math.max(this.#longestMiss, waited);

@@ -13,14 +13,12 @@ export interface OverlayEdge {
 
 export type End = "client" | "server";
 
-/**
- * Why an end let go: its node went `down`, or the server turned away a client that it had served while that had no id.
- */
+/** Why an end let go. `refused` and `duplicate` mean that the server turned away a client that it had served. */
 export type ReleaseReason = "closed" | "down" | "refused" | "duplicate";
 
 export interface ConnectionHooks {
   readonly opened?: (time: Time, connection: OverlayEdge) => void;
-  /** Called once for each end. */
+  /** Called once for each end of a connection, when that end lets go. */
   readonly released?: (time: Time, connection: OverlayEdge, end: End, why: ReleaseReason) => void;
 }
 
@@ -28,7 +26,7 @@ export interface OpenConnections
   extends Required<Pick<Probe, "borrowsMessages" | "nodeUp" | "nodeDown" | "messageReceived" | "connection">> {
   /** A node's connections that at least one end still holds. */
   of(node: number): Iterable<OverlayEdge>;
-  /** The open ones, by client and then by server. */
+  /** The open connections, sorted by client and then by server. */
   all(): OverlayEdge[];
 }
 
@@ -45,10 +43,7 @@ interface Tracked extends OverlayEdge {
 export function openConnections({ opened, released }: ConnectionHooks = {}): OpenConnections {
   const ofNode = new Map<number, Set<Tracked>>();
   const states = new Map<number, TracedNode>();
-  /**
-   * By client and address: streams that it has not hung up. A client may dial a server to which it is connected
-   * already.
-   */
+  /** Each client's number of streams to each address, since it may dial a server to which it is already connected. */
   const streams = new Map<number, Map<string, number>>();
 
   const of = (node: number): Iterable<Tracked> => ofNode.get(node) ?? [];

@@ -7,8 +7,8 @@ import { connectedComponents } from "../world/paths.ts";
 import { victimsOf } from "./alarms.ts";
 
 /**
- * The permanent faults that together leave a node no path to another of its cluster, in the order of their start; none if all
- * have one. No protocol can mend such a split, so it takes no deadline and no update to show it.
+ * The permanent faults that together leave a node no path to another of its cluster, in the order of their start. No
+ * protocol can mend such a split, so it takes no deadline and no update to show it.
  */
 export function permanentSplit(
   scenario: Scenario,

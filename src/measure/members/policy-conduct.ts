@@ -2,15 +2,13 @@ import type { Time } from "../../kernel/time.ts";
 import { addressOf } from "../../simulation/address.ts";
 import type { Probe } from "../../simulation/trace.ts";
 
-/** How often something happened, and when last. */
+/** How often something happened, and when it last did. */
 export interface Occurrences {
   readonly count: number;
   readonly last: Time | null;
 }
 
-/**
- * What became of connections under a user's policy: the evidence for its part in a run that did not converge or settle.
- */
+/** What became of connections under a user's policy, as evidence for why a run did not converge or settle. */
 export interface PolicyConduct {
   /** Dials of the bootstrap loop. */
   readonly searched: Occurrences;
@@ -18,11 +16,11 @@ export interface PolicyConduct {
   readonly missedSentinel: Occurrences;
   /** Dials of addresses that `peers` or `shortcut` named. */
   readonly named: Occurrences;
-  /** The dials to an address that no node has; with the last such address. */
+  /** The dials to an address that no node has, with the last such address. */
   readonly misdialled: Occurrences & { readonly address: string | null };
   readonly rejected: Occurrences;
   readonly forwarded: Occurrences;
-  /** Closed by `keeps` or `cull`. */
+  /** The connections that `keeps` or `cull` closed. */
   readonly dropped: Occurrences;
 }
 
@@ -38,7 +36,7 @@ export function policyConductProbe(nodes: number): Probe & { measurement(): Poli
   };
   const addresses = new Set(Array.from({ length: nodes }, (_, index) => addressOf(index + 1)));
   let wrongAddress: string | null = null;
-  /** When the sentinel expires: by node, and the newest of all. */
+  /** The time at which each node's copy of the sentinel expires. */
   const expiries = new Map<number, Time>();
   let lastExpiry: Time = 0;
 

@@ -7,16 +7,16 @@ import { LivenessProbe } from "../world/liveness.ts";
 type Member = number | string;
 
 /**
- * When the cluster was at rest for the settle span: no connection was opened, closed or refused, no view changed, and
+ * Finds the spans in which the cluster was at rest: no connection was opened, closed or refused, no view changed, and
  * no live node suspected another.
  */
 export class SettledProbe extends LivenessProbe {
   readonly #settle: Duration;
   readonly #quiet: Quiet[] = [];
-  /** By observer. */
+  /** The members that each observer suspects. */
   readonly #suspects = new Map<number, Set<Member>>();
   readonly #downSince = new Map<Member, Time>();
-  /** The suspicions of live observers. */
+  /** The number of suspicions that live observers hold. */
   #pending = 0;
   #lastChange: Time = 0;
 
@@ -25,7 +25,7 @@ export class SettledProbe extends LivenessProbe {
     this.#settle = settle;
   }
 
-  /** All spans of at least that length, in their order. */
+  /** The quiet spans that lasted at least the settle time, in order. */
   quiet(): readonly Quiet[] {
     return this.#quiet;
   }
@@ -35,7 +35,7 @@ export class SettledProbe extends LivenessProbe {
   }
 
   viewChanged(time: Time, node: number, peer: Member, state: PeerState): void {
-    // The time until an outage is noticed was no rest either.
+    // The cluster was not at rest between an outage and its detection either.
     this.#changed(time, state === "alive" ? time : this.#downSince.get(peer));
     const suspects = this.#suspects.get(node);
     if ((suspects?.has(peer) ?? false) === (state === "suspect")) return;

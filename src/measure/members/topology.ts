@@ -11,7 +11,7 @@ export const maxTopologyNodes = 5000;
 
 /** What the figure `topology` shows of a run. */
 export interface TopologyMeasurement {
-  /** As columns: the fixed overlay, or else the connections that were open when `update` reached its last node. */
+  /** The links of the fixed overlay, or else the connections that were open when `update` reached its last node. */
   readonly links: { readonly from: readonly number[]; readonly to: readonly number[] };
   /**
    * The links that a fault cut while the update spread, or cut permanently afterwards. For a protocol without links,
@@ -24,7 +24,7 @@ export interface TopologyMeasurement {
     /** Whether only what `from` sends to `to` is lost. */
     readonly oneWay: readonly boolean[];
   };
-  /** Null if no measured key was published. The connections are then those at the end of the run. */
+  /** The update to draw, or null if no measured key was published. `links` then shows the end of the run. */
   readonly update: SampleUpdate | null;
   /** Each site's place on a map. Absent unless the sites have coordinates. */
   readonly map?: readonly { readonly x: number; readonly y: number }[];

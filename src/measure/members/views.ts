@@ -16,16 +16,16 @@ const states: readonly (PeerState | undefined)[] = [undefined, "alive", "suspect
 interface Change {
   readonly node: number;
   readonly since: Time;
-  /** The detection time of the last live node; null while one has yet to notice. */
+  /** The time that the last live node took to notice the change, or null while one has yet to. */
   took: Duration | null;
-  /** Until the next change, or the end of the run. */
+  /** The time until the node's next change or the end of the run, set only if the change went unnoticed. */
   lasted: Duration | null;
 }
 
 /** The member that a node left behind when it returned under a new name or address. */
 interface FormerMember {
   readonly death: Change;
-  /** The observers that still see it alive or suspect. */
+  /** The observers that still see the former member as alive or suspect. */
   readonly believers: Set<number>;
 }
 
@@ -39,30 +39,30 @@ export class ViewsProbe extends LivenessProbe {
   readonly alarms = new Alarms();
   readonly notices = new Notices();
   readonly #part: Part;
-  /** By observer, while its process lives: by subject, an index into `states`. */
+  /** The view of each observer whose process lives, as an index into `states` for each subject. */
   readonly #views = new Map<number, Uint8Array>();
-  /** By subject: the other observers that see it alive or suspect. */
+  /** The number of other live observers that see each subject as alive or suspect. */
   readonly #believers: Int32Array;
-  /** By subject and observer: when the observer last stopped doing so. */
+  /** The time at which each observer last dropped a subject from its members, by subject and then by observer. */
   readonly #dropped = new Map<number, Float64Array>();
   #live = 0;
   readonly #counts = { suspicions: 0, falseSuspicions: 0, falseDeaths: 0 };
   readonly #deaths: Change[] = [];
   readonly #returns: Change[] = [];
-  /** By node: its latest change, until all have noticed. */
+  /** Each node's latest outage or return, kept until all have noticed it. */
   readonly #pending = new Map<number, Change>();
   readonly #paused = new Set<number>();
   /** Nodes that a fault has targeted so far. Accusations outlast their cause, so none becomes healthy again. */
   readonly #struck = new Set<number>();
   readonly #accused = new Map<number, { node: number; falseDeaths: number; whileHealthy: number }>();
   readonly #hasRun = new Set<number>();
-  /** By node and life, until all have noticed its death. */
+  /** The former members, keyed by node and incarnation, until all have noticed their death. */
   readonly #former = new Map<string, FormerMember>();
 
   readonly #onNoticed: ViewsOptions["onNoticed"];
   readonly #isOutOfReach: ViewsOptions["isOutOfReach"];
 
-  /** `part` restricts the counts. */
+  /** Suspicions and false deaths are counted only within `part`, and detection times over the whole run. */
   constructor(nodes: number, part: Part = everything, { onNoticed, isOutOfReach }: ViewsOptions = {}) {
     super();
     this.#part = part;
@@ -219,7 +219,7 @@ export class ViewsProbe extends LivenessProbe {
     if (!this.#struck.has(node)) counts.whileHealthy++;
   }
 
-  /** Observers that are paused themselves cannot notice. */
+  /** Whether every running observer has dropped a paused node. Paused observers cannot notice. */
   #isPauseNoticed(node: number): boolean {
     const believers = this.#believers[node] ?? 0;
     if (!this.#paused.has(node) || !this.isLive(node) || believers >= this.#paused.size) return false;
@@ -243,7 +243,7 @@ export class ViewsProbe extends LivenessProbe {
     if (changes === this.#deaths) this.alarms.begin(time, node, "down");
     else this.alarms.end(time, node, "reversed");
     this.#pending.set(node, change);
-    // The observers have changed too.
+    // The set of live observers has changed too, which may complete other nodes' detections.
     for (const subject of this.#pending.keys()) this.#review(time, subject);
   }
 

@@ -44,16 +44,15 @@ import {
 import { everything, includingWarmUp, type Part, partOf, within } from "./part.ts";
 import { ownReadingOf, type PartReading, type ReadingName, type Readings } from "./readings.ts";
 
-/** What is known when the run has ended, beside its measurements. */
+/** What is known when the run has ended, besides its measurements. */
 export interface RunEnding extends Pick<Readings, "detection" | "least"> {
   readonly steadyIn: (window: Span) => SteadyState;
   readonly uptime: Pick<Uptime, "lastRunning">;
 }
 
 /**
- * Measures the metrics that a scenario has expectations of. Those of the window of `measure` are measured anyway; each
- * other part of the run that expectations are about has probes of its own, which see that part alone, and only those
- * that it takes.
+ * Measures the metrics that a scenario has expectations of. The window of `measure` is measured anyway. Each other part
+ * of the run that an expectation covers gets the probes that it needs, which see that part alone.
  */
 export function measureExpectations(
   driver: Driver,
@@ -85,7 +84,7 @@ interface Instrument {
   readonly read: (ending: RunEnding) => Omit<PartReading, "lastRunning">;
 }
 
-/** What measures metrics over a part of a run. */
+/** The instruments that can measure metrics over a part of a run, by name. */
 function instruments(driver: Driver, conditions: Conditions, part: Part): Record<ReadingName, () => Instrument> {
   const { scenario, kinds } = driver;
   const places = scenario.cluster.nodes;
@@ -121,7 +120,7 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
       probes: [],
       read: ({ steadyIn }) => ({ metrics: steadyValues(steadyIn(part)), unsteady: steadyIn(part).unsteady }),
     }),
-    // These need events from outside their part of the run too, and select what counts themselves.
+    // The instruments below need events from outside their part of the run too, and select what counts themselves.
     spread: () => spreadInstrument(conditions, part, { keepsTimes: false }),
     times: () => spreadInstrument(conditions, part, { keepsTimes: true }),
     copies() {
@@ -190,7 +189,7 @@ function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, pa
   return {
     probes: [spread, probe, whole, within(part, window)],
     read({ steadyIn }) {
-      // This closes the account, which counts the updates.
+      // Measuring the spread closes its account, which counts the updates that the costs need.
       const measured = spread.measurement();
       const steadyFrom = (time: Time) => steadyIn({ from: Math.max(time, from), to });
       const traffic = { whole: whole.wireRecord(), window: window.wireRecord(), steadyFrom };
@@ -205,7 +204,7 @@ function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, pa
   };
 }
 
-/** Infos of some keys: how many were sent, the bytes of their entries, and how many were accepted from others. */
+/** Counts the infos of some keys: how many were sent, the bytes of their entries, and how many were accepted. */
 function infosProbe(options: { hasKey: (key: string) => boolean }): Probe & {
   measurement(): { readonly bytes: number; readonly sent: number; readonly fresh: number };
 } {

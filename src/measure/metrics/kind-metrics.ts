@@ -3,14 +3,14 @@
 import type { Measurements } from "../measurements.ts";
 import type { RunMetrics } from "./metric-values.ts";
 
-/** Each kind takes columns of a baseline, and room in a line of a journal. */
+/** The most kinds of key with their own metrics. Each takes columns of a baseline, and room in a journal's line. */
 export const maxKinds = 32;
 const maxPatternLength = 72;
 
-/** Facts that verdicts need, as 1 or absent. These go with the metrics, which are all that a journal keeps of a run. */
+/** Facts that verdicts need, stored as 1 or absent among the metrics, which are all that a journal keeps of a run. */
 export const verdictFacts = ["comparesStates", "neverDelivers", "splitOnlyByFaults"] as const;
 
-/** Facts that only messages need: how long missed deliveries were awaited, and more. No baseline keeps them. */
+/** Facts that only messages need, such as how long missed deliveries were awaited. No baseline keeps them. */
 export const messageFacts: readonly string[] = ["waitedInVain", "gaveUpWaiting", "resendsKeys"];
 
 /** The run with the metrics of its kinds of key, its `verdictFacts` and its `messageFacts`. */
@@ -50,7 +50,7 @@ export function withKindMetrics<Run extends RunMetrics & { readonly measurements
   return { ...run, metrics, ...(censored.size > 0 && { censored: [...censored] }) };
 }
 
-/** By name, so that all runs of a scenario keep the same ones. */
+/** The first `maxKinds` kinds in order of name, so that all runs of a scenario keep the same ones. */
 function firstKinds<Kind extends { readonly pattern?: string }>(kinds: readonly Kind[]): Kind[] {
   return kinds
     .filter(({ pattern }) => pattern !== undefined && pattern.length <= maxPatternLength)
@@ -65,7 +65,7 @@ export function patternsOf(metric: string, runs: readonly RunMetrics[]): string[
   return [...new Set(names)].map((name) => name.slice(prefix.length)).sort();
 }
 
-/** The kinds to show apart for this metric. None unless some run has several: an only kind is all keys. */
+/** The kinds to show apart for this metric. There are none unless some run has several, since one kind is all keys. */
 export function kindsWith(metric: string, runs: readonly RunMetrics[]): string[] {
   const hasSeveral = runs.some((run) => patternsOf(metric, [run]).length > 1);
   return hasSeveral ? patternsOf(metric, runs).slice(0, maxKinds) : [];

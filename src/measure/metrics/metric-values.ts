@@ -10,20 +10,14 @@ import type { SpreadTimes } from "../spread/samples.ts";
 import { rankOf, ratioOf, type Summary, summarize } from "../stats/statistics.ts";
 import { undecidedOf } from "../updates/account.ts";
 
-/**
- * The value of every metric of a run by name, in the order of the list. Null: it did not happen, or there was nothing
- * to measure.
- */
+/** A run's metrics by name, in the catalogue's order. Null means it never happened, or had nothing to measure. */
 export type MetricValues = Readonly<Record<string, number | null>>;
 
 /** The metrics of a run, and which of them are only lower bounds. */
 export interface RunMetrics {
-  /** By name. */
+  /** The value of each metric, by name. */
   readonly metrics: MetricValues;
-  /**
-   * The names of those that depend on something that had not happened when the run ended: each is at least its value.
-   * Absent: none.
-   */
+  /** The metrics that are only lower bounds, since the run ended before what they wait for. Absent if none are. */
   readonly censored?: readonly string[];
 }
 
@@ -89,7 +83,7 @@ function gaugeValues(gauges: readonly GaugeMeasurement[]): Values {
   return Object.assign({ "gauges.converged": meanBy(gauges, ({ time }) => Number(time !== null)) }, ...each);
 }
 
-/** Null for runs of older versions. */
+/** The metrics of first alarms and false deaths, which are null for the runs of older versions. */
 function alarmValues({ alarms }: Measurements["detection"]): Values {
   const times = alarmKinds.map((kind) => statisticsOf(`detection.${kind}`, alarms?.[kind] ?? summarize([])));
   return Object.assign(accusedValues(alarms?.accused), ...times);
@@ -119,7 +113,7 @@ function protocolValues(measurements: Omit<Measurements, "expected">): MetricVal
     views === null
       ? {}
       : { ...viewValues(views), ...statisticsOf("detection.dead", views.dead), ...alarmValues(detection) };
-  // Its own kinds may be called like any other metric of bytes.
+  // A protocol's own kinds of message may have the name of another metric of bytes, so they are left out here.
   const common = valuesIn({ ...measurements, bytes: { ...bytes, byKind: {} } });
   return { ...valuesOf(meant, { ...common, ...ofViews }), ...ownValues(bytes.byKind, protocol) };
 }
@@ -201,7 +195,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
   };
 }
 
-/** A run with `stop` ends in the middle of whatever is going on, and has no such share. */
+/** The share of deliveries made before the end. A run with `stop` ends in the middle of its work, and has none. */
 function shareBeforeEnd({ dissemination, workload }: Pick<Measurements, "dissemination" | "workload">): number | null {
   const { done = 0, afterEnd = 0 } = dissemination.account ?? {};
   return workload?.updates == null ? null : ratioOf(done - afterEnd, done);
@@ -209,7 +203,7 @@ function shareBeforeEnd({ dissemination, workload }: Pick<Measurements, "dissemi
 
 type Values = Record<string, number | null>;
 
-// The metrics that can be measured over a part of a run too.
+// The functions below also serve the instruments that measure a part of a run.
 
 export function disseminationValues(measured: Measurements["dissemination"]): Values {
   const { published, complete, incomplete, overtaken, deliveries, undelivered } = measured;
@@ -229,7 +223,7 @@ export function timedUpdates({ published, early = 0 }: Measurements["disseminati
   return published - early;
 }
 
-/** `pairs`: the number of nodes times that of updates. */
+/** Messages and infos per node and update. `pairs` is the number of nodes times the number of updates. */
 export function perUpdateValues({ messages, infos }: { messages: number; infos: number }, pairs: number): Values {
   return { "messages.perNodeAndUpdate": ratioOf(messages, pairs), "infos.perNodeAndUpdate": ratioOf(infos, pairs) };
 }
@@ -401,7 +395,7 @@ export function boundValues({ time, stretch, bytes, overhead }: Measurements["bo
   };
 }
 
-/** Share of (holder, subject) pairs held at the end of the run; null when nothing was ever sampled. */
+/** The share of (holder, subject) pairs held at the end of the run, or null if nothing was ever sampled. */
 export function membershipShare(m: Pick<Measurements, "membership">): number | null {
   return m.membership.series.at(-1)?.share ?? null;
 }
@@ -417,13 +411,13 @@ export function meanHops(hops: readonly number[]): number | null {
   return arrivals === 0 ? null : sum / arrivals;
 }
 
-/** The longest way of any arrival; null without any. */
+/** The highest hop count of any arrival, or null if there are none. */
 export function maxHops(hops: readonly number[]): number | null {
   const last = hops.findLastIndex((count) => count > 0);
   return last < 0 ? null : last;
 }
 
-/** Nearest rank over arrivals; null without any. */
+/** A nearest-rank percentile of the arrivals' hop counts, or null if there are no arrivals. */
 function hopsAt(hops: readonly number[], percent: number): number | null {
   const arrivals = sum(hops);
   let rank = rankOf(percent, arrivals);
@@ -438,7 +432,7 @@ function statisticsOf(name: string, { mean, p50, p90, p99, max }: Summary<number
   return named(name, { mean, p50, p90, p99, max });
 }
 
-/** The numbers of a record, under the names of metrics. */
+/** The numeric and null fields of a record, as metrics named `name.field`. */
 function named(name: string, record: object): Values {
   const numbers = Object.entries(record).filter(([, value]) => value === null || typeof value === "number");
   return Object.fromEntries(numbers.map(([key, value]) => [`${name}.${key}`, value]));

@@ -37,9 +37,7 @@ export function includingWarmUp(part: Part, scenario: Scenario): Part {
   return part.from > 0 && part.from === untimedUntil(scenario) ? { ...part, from: 0 } : part;
 }
 
-/**
- * Passes to a probe only the events at the nodes and times of the part, and all starts, stops and the end of the run.
- */
+/** Shows a probe only the events at the part's nodes and times, plus all starts and stops and the end of the run. */
 export function within({ hasNode, from, to }: Part, probe: Probe): Probe {
   const has = (time: Time, node: number) => time >= from && time < to && hasNode(node);
   const shown: Probe = probe.borrowsMessages ? { borrowsMessages: true } : {};
@@ -57,7 +55,7 @@ export function within({ hasNode, from, to }: Part, probe: Probe): Probe {
   return shown;
 }
 
-/** What happens at a node. */
+/** The trace events that happen at one node, and that `within` filters. */
 const happenings = [
   "stored",
   "refused",
@@ -75,7 +73,7 @@ const happenings = [
 
 type Happening = (typeof happenings)[number];
 
-/** Keys come again and again. */
+/** Caches a test of keys, since the same keys come again and again. */
 function remembered(fits: (key: string) => boolean): (key: string) => boolean {
   const known = new Map<string, boolean>();
   return (key) => {

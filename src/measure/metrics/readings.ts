@@ -11,18 +11,18 @@ import { leftUndecided, noteOn, ofSilentApplication, totalOutage } from "./expec
 import { isCensored, type MetricValues, type RunMetrics, runMetrics } from "./metric-values.ts";
 
 /**
- * What expectations are judged from, beside a run's measurements. It is plain data and depends on no limit, so a stored
- * run can be judged by other expectations than it ran with.
+ * What expectations are judged from, besides a run's measurements. It is plain data and depends on no limit, so a
+ * stored run can be judged by other expectations than it ran with.
  */
 export interface Readings {
   /** The times of detections as limits see them: censored only by those that were missed. */
   readonly detection: RunMetrics;
-  /** See `PartReading`; of all keys and nodes, in the window of `measure`. */
+  /** The lower bounds on times, as in `PartReading`, for all keys and nodes in the window of `measure`. */
   readonly least: MetricValues;
   readonly lastRunning: Time;
   /** Why the run as a whole has no steady rate. */
   readonly unsteady: Unsteady | undefined;
-  /** By the `id` of `ownReadingOf`. */
+  /** The reading of each part of the run, keyed by the `id` that `ownReadingOf` gives it. */
   readonly parts: Readonly<Record<string, PartReading>>;
 }
 
@@ -30,7 +30,7 @@ export interface Readings {
 export interface PartReading extends RunMetrics {
   /** The last moment at which one of the part's nodes ran. */
   readonly lastRunning: Time;
-  /** The least that times can come to, counting what is still under way too. */
+  /** The lower bounds on times, which also count what is still under way. */
   readonly least?: MetricValues;
   /** The times of single updates, by the percentage of the nodes that they reached. */
   readonly times?: Readonly<Record<number, SampleCounts>>;
@@ -38,7 +38,7 @@ export interface PartReading extends RunMetrics {
   readonly unsteady?: Unsteady | undefined;
 }
 
-/** `times` keeps the time of every update, for a limit with a `share`. */
+/** The name of an instrument, or `times`, which keeps the time of every update for a limit with a `share`. */
 export type ReadingName = InstrumentName | "times";
 
 /** The reading that an expectation needs; null if every run measures it anyway. */
@@ -64,7 +64,7 @@ export function coversExpectations({ parts }: Readings, scenario: Scenario): boo
   });
 }
 
-/** In the order of `expect`, which the readings must cover. */
+/** The value of each expectation, in the order of `expect`. The readings must cover them all. */
 export function expectedValues(
   scenario: Scenario,
   whole: Omit<Measurements, "expected">,
@@ -107,7 +107,7 @@ function expectedValue(
 ): ExpectedValue {
   if (scope.from > 0 && whole.endTime <= scope.from) return { value: null, why: "ended" };
   if (share !== undefined) return shareInTime(metric, notNull(max), assertDefined(reading.times));
-  // Which gauges exist is known only now.
+  // Gauges are only known after the run, so an expectation may name one that does not exist.
   const value = needs(metric, "gauges") ? (reading.metrics[metric] ?? null) : reading.metrics[metric];
   if (value === undefined) throw new Error(`nobody measures ${metric} over a part of a run`);
   if (value !== null && isCensored(reading, metric)) return { value, censored: true };

@@ -23,20 +23,17 @@ export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
 
 export type WindowedProbes = ReturnType<typeof windowedProbes>;
 
-/**
- * The probes that see only the window, beside those of the whole run that series and phases need; none where the window
- * is the whole run.
- */
+/** The probes, restricted to the window; none if the window is the whole run, which has its own probes anyway. */
 export function restricted(window: Part, probes: WindowedProbes): Probe[] {
   return window === everything ? [] : Object.values(probes).map((probe) => within(window, probe));
 }
 
-/** So many nodes are followed, spread over the ids: their messages stand for all. */
+/** The number of nodes, spread evenly over the ids, whose messages stand for all. */
 const sampled = 8;
 
 /**
- * Which share of the high-water stamps in messages the receiver did not have from that sender already: what
- * `highWaterStamps: delta` sends of them. Null without any.
+ * Measures the share of the high-water stamps in messages that the receiver did not already have from that sender,
+ * which is what `highWaterStamps: delta` would send. The share is null if no stamps were sent.
  */
 function stampsProbe(options: { nodes: number }): Probe & { changedShare(): number | null } {
   const step = Math.max(1, Math.floor(options.nodes / sampled));

@@ -3,39 +3,39 @@ import type { ClockTime, TracedInfo, TracedKey } from "../../simulation/traced.t
 
 interface RecordedKey {
   readonly text: string;
-  /** Counts the keys of its prefix from 0. */
+  /** The key's position among the keys of its prefix, from 0. */
   readonly index: number;
-  /** Whether it is the first measured key of its prefix. */
+  /** Whether this is the first measured key of its prefix. */
   readonly isFeatured: boolean;
-  /** Versions published so far. */
+  /** The number of versions published so far. */
   versions: number;
-  /** The newest version is nearly always the one that arrives. */
+  /** The newest version's timestamp, kept apart because that version is nearly always the one that arrives. */
   newestTime: ClockTime | null;
   newest: number;
-  /** The versions before it, the newest last: still older ones are hardly under way any more. */
+  /** The last `maxOlder` versions before the newest, oldest first. Still older ones are hardly ever under way. */
   older: readonly { readonly valueTime: ClockTime | null; readonly version: number }[];
   /** The nodes that got the newest version, or a later one, after the end of the run. */
   lateHolders?: Set<number>;
 }
 
-/** Stands for a version that is not recorded. */
+/** The version number that stands for a version that is not recorded. */
 const notRecorded = -1;
 
 const maxOlder = 7;
 
 interface RecordedVersion {
   readonly key: RecordedKey;
-  /** Counts the versions of its key from 0. */
+  /** The version's position among the versions of its key, from 0. */
   readonly index: number;
-  /** Thinning never drops it. */
+  /** Whether thinning must keep this version. */
   readonly isPinned: boolean;
   readonly origin: number;
   readonly publishedAt: Time;
-  /** From publication until it expires, plus 1; 0: never. */
+  /** The time from publication to expiry plus 1, or 0 if the version never expires. */
   readonly ttl: number;
 }
 
-/** What the page opens on, and thinning must therefore spare. */
+/** The keys and versions that the page shows first, and that thinning must therefore spare. */
 interface Featured {
   readonly isMeasured: (key: string) => boolean;
   readonly prefixOf: (key: string) => string;
@@ -46,12 +46,12 @@ interface Featured {
 }
 
 /**
- * Which node received which version of a key, from whom and when. When there are more than `maxArrivals`, every other
- * version of each key is dropped, or every other key of each prefix, depending on which keeps more.
+ * Records which node received which version of a key, from whom and when. Above `maxArrivals` it drops every other
+ * version of each key or, if that frees too little, every other key of each prefix.
  */
 export class ArrivalLog {
   readonly #maxArrivals: number;
-  /** By `Key.index`. */
+  /** The recorded keys, by `TracedKey.index`. */
   readonly #keys: (RecordedKey | undefined)[] = [];
   readonly #keysOfPrefix = new Map<string | null, number>();
   readonly #featured: Featured;
@@ -60,7 +60,7 @@ export class ArrivalLog {
   #versionStride = 1;
   #keyStride = 1;
   #versions: RecordedVersion[] = [];
-  // One row per arrival. Preallocated, since every stored info is written here.
+  // These columns have a row for each arrival. They are preallocated, since every stored info is written here.
   #arrivals = 0;
   readonly #version: Int32Array;
   readonly #node: Int32Array;
@@ -88,7 +88,7 @@ export class ArrivalLog {
     this.#add(version, time, node, peerId);
   }
 
-  /** Adds no version. One that was published after the end counts as the last before it, which it replaces. */
+  /** Records a late arrival. A version published after the end counts as the last one before it, which it replaces. */
   storedAfterEnd(time: Time, node: number, { keyIndex, record, peerId }: TracedInfo): void {
     const key = this.#keys[keyIndex];
     if (key === undefined || key.newestTime === null || this.#arrivals > this.#maxArrivals) return;
@@ -120,7 +120,7 @@ export class ArrivalLog {
     const places = new Int32Array(versions.length);
     for (let version = 1; version < versions.length; version++)
       places[version] = (places[version - 1] ?? 0) + (counts[version - 1] ?? 0);
-    // In the order of versions, and within each in that of time: a counting sort.
+    // A counting sort orders the arrivals by version, and by time within each version.
     const arrivalNode = new Int32Array(this.#arrivals);
     const arrivalFrom = new Int32Array(this.#arrivals);
     const arrivalDelayUs = new Float64Array(this.#arrivals);
@@ -192,7 +192,7 @@ export class ArrivalLog {
     return isPinned || (index % versionStride === 0 && key.index % keyStride === 0);
   }
 
-  /** By version. */
+  /** The number of arrivals of each version. */
   #countArrivals(): Int32Array {
     const counts = new Int32Array(this.#versions.length);
     for (let row = 0; row < this.#arrivals; row++) {
@@ -241,7 +241,7 @@ export class ArrivalLog {
   }
 }
 
-/** A later expiry counts as none. */
+/** An expiry after this time counts as none. */
 const maxTime = 4e15;
 
 function olderVersion({ older }: RecordedKey, valueTime: ClockTime): number {

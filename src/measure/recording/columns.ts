@@ -14,13 +14,13 @@ export interface PackedColumns<Header> {
 
 interface ColumnEntry {
   readonly name: string;
-  /** Values. */
+  /** The number of values in the column. */
   readonly length: number;
   readonly bytes: number;
   readonly isDelta: boolean;
 }
 
-/** Values are integers between -2^52 and 2^52. */
+/** Packs a header and its columns into bytes. Values must be integers between -2^52 and 2^52. */
 export function packColumns(header: object, columns: Readonly<Record<string, ArrayLike<number>>>): Uint8Array {
   const packed = Object.entries(columns).map(([name, values]) => {
     const { plain, delta } = packedLengths(values);
@@ -45,7 +45,7 @@ export function packColumns(header: object, columns: Readonly<Record<string, Arr
 }
 
 /**
- * The inverse of `packColumns`; throws for bytes that are none of its. A column is unpacked when it is first read:
+ * The inverse of `packColumns`, which throws for malformed bytes. A column is unpacked when it is first read, since
  * there may be many, and most are needed later or never.
  */
 export function unpackColumns<Header>(bytes: Uint8Array): PackedColumns<Header> {
@@ -104,12 +104,12 @@ function readVarint(bytes: Uint8Array, start: number): { readonly value: number;
   }
 }
 
-/** JSON in which a character is a byte. */
+/** Writes JSON in ASCII, so that each character is one byte. */
 function asciiJson(value: unknown): string {
   return JSON.stringify(value).replace(/[^ -~]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** Bytes that a column takes as its values, and as their differences. */
+/** The bytes that a column takes when stored as its values, and when stored as their differences. */
 function packedLengths(values: ArrayLike<number>): { readonly plain: number; readonly delta: number } {
   let [plain, delta, before] = [0, 0, 0];
   for (let i = 0; i < values.length; i++) {
@@ -121,13 +121,13 @@ function packedLengths(values: ArrayLike<number>): { readonly plain: number; rea
   return { plain, delta };
 }
 
-/** Small numbers of either sign as small numbers: 0, -1, 1, -2 … become 0, 1, 2, 3 … */
+/** Maps small numbers of either sign to small unsigned ones: 0, -1, 1, -2 … become 0, 1, 2, 3 … */
 function zigzag(value: number): number {
   return value >= 0 ? 2 * value : -2 * value - 1;
 }
 
 function varintLength(value: number): number {
-  // Most are small.
+  // Most values take one or two bytes, so they skip the loop.
   if (value < 0x4000) return value < 0x80 ? 1 : 2;
   let length = 3;
   for (let rest = value / 0x200000; rest >= 1; rest /= 128) length++;
@@ -138,7 +138,7 @@ function writeVarint(bytes: Uint8Array, from: number, value: number): number {
   let at = from;
   let rest = value;
   for (; rest >= 0x80000000; rest = Math.floor(rest / 128)) bytes[at++] = 0x80 | (rest % 128);
-  // What is left fits into 32 bits, which are faster.
+  // The rest of the value fits into 32 bits, where shifts are faster than division.
   for (; rest >= 128; rest >>>= 7) bytes[at++] = 0x80 | (rest & 0x7f);
   bytes[at++] = rest;
   return at;

@@ -4,7 +4,7 @@ import type { LinkReach } from "../../scenario/faults/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 
-/** Nothing passes between a node of one list and a node of the other, in at least one direction. */
+/** Two lists of nodes between which nothing passes, in at least one direction. */
 export type Cut = readonly [a: readonly number[], b: readonly number[]];
 
 type Cluster = Pick<Scenario, "cluster" | "network">;
@@ -26,7 +26,7 @@ export function endsOf(reach: LinkReach, { cluster, network }: Cluster): Cut[] {
   return cutsBetweenSites((from, to) => routes.links(from, to).some(isOnLink), { cluster, network });
 }
 
-/** The nodes of the pairs of sites that `isHit`, with the senders that have the same destinations together. */
+/** The cuts between the nodes of all pairs of sites that `isHit`. Senders with the same destinations share one cut. */
 export function cutsBetweenSites(isHit: (from: number, to: number) => boolean, { cluster, network }: Cluster): Cut[] {
   const sites = [...network.sites.keys()];
   const members: number[][] = sites.map(() => []);

@@ -4,20 +4,19 @@ import { NumberLog } from "../stats/number-log.ts";
 import { LivenessProbe } from "../world/liveness.ts";
 
 /**
- * How many live nodes each live node knows: of how many it holds the unexpired `node:` info. When there are more than
- * `maxChanges` of these counts, they are kept for each step of time only, and steps become twice as long until there
- * are few enough.
+ * Records how many live nodes each live node knows, by holding their unexpired `node:` info. Above `maxChanges` entries
+ * it keeps one count per node and step of time, and doubles the step until there are few enough.
  */
 export class KnowledgeLog extends LivenessProbe {
   readonly #nodes: number;
   readonly #maxChanges: number;
   #step: Duration = 0;
-  /** By holder and subject: when what it holds expires; 0 while it holds none. */
+  /** The time at which each holder's info about each subject expires, or 0 while it holds none. */
   readonly #expiries: Float64Array;
-  /** Unlike `isLive`, this changes only after the expiries up to that moment. */
+  /** Whether each node is live. Unlike `isLive`, this changes only after the expiries up to that moment. */
   readonly #live: Uint8Array;
   readonly #counts: Int32Array;
-  /** By node: its latest entry. */
+  /** The row of each node's latest entry, or -1 if it has none. */
   readonly #latest: Int32Array;
   #nextExpiry = Number.POSITIVE_INFINITY;
   readonly #time = new NumberLog();
@@ -82,7 +81,7 @@ export class KnowledgeLog extends LivenessProbe {
     }
   }
 
-  /** How late a count may be. */
+  /** The most by which a change of a count may be shown late. */
   get step(): Duration {
     return this.#step;
   }
@@ -99,7 +98,7 @@ export class KnowledgeLog extends LivenessProbe {
     }
   }
 
-  /** Several changes of one moment are one entry. */
+  /** Logs a node's count. Several changes at one moment make one entry. */
   #set(time: Time, node: number, count: number): void {
     this.#counts[node] = count;
     const latest = this.#latest[node] ?? -1;
@@ -115,7 +114,7 @@ export class KnowledgeLog extends LivenessProbe {
   }
 
   #thin(): void {
-    // One entry for each node is as few as there can be.
+    // Thinning cannot get below one entry for each node.
     const most = Math.max(0.75 * this.#maxChanges, this.#nodes);
     while (this.#time.length > most) {
       this.#step = Math.max(millisecond, 2 * this.#step);

@@ -9,8 +9,8 @@ import { linkCauses, linkEnds } from "./recording.ts";
 type LinkEnd = (typeof linkEnds)[number];
 
 /**
- * Every attempt of a node to connect to another, open for as long as `openConnections` says. When there are more than
- * `maxLinks`, those that were over soonest are dropped.
+ * Records every attempt of a node to connect to another, open for as long as `openConnections` says. Above `maxLinks`
+ * rows, the shortest attempts are dropped.
  */
 export class LinkLog {
   readonly #maxLinks: number;
@@ -21,7 +21,7 @@ export class LinkLog {
   readonly #ended = new NumberLog();
   readonly #cause = new NumberLog();
   readonly #end = new NumberLog();
-  /** By client and server: their attempt that has neither opened nor ended, and their open connection. */
+  /** The row of each pair's attempt that has neither opened nor ended. `#open` has that of its open connection. */
   readonly #dialling = new Map<number, number>();
   readonly #open = new Map<number, number>();
   readonly #nodes: number;
@@ -35,7 +35,7 @@ export class LinkLog {
     this.#ids = new Map(Array.from({ length: nodes }, (_, index) => [addressOf(index + 1), index + 1]));
   }
 
-  /** To be called after `openConnections` has had the event. */
+  /** Must be called after `openConnections` has had the event. */
   event(time: Time, node: number, event: OverlayEvent): void {
     if (event.type === "dialled") this.#dial(time, node, this.#nodeAt(event.address), linkCauses.indexOf(event.cause));
     else if (event.type === "culled") this.#noteEnd(node, event.peerId, "culled");
@@ -68,7 +68,7 @@ export class LinkLog {
     }
   }
 
-  /** Attempts that were over sooner than this are left out; 0: none. */
+  /** Attempts that were over sooner than this are left out. It is 0 if all are kept. */
   get shortest(): Duration {
     return this.#shortest;
   }
@@ -115,7 +115,7 @@ export class LinkLog {
     this.#finish(this.#dialling, name, time);
   }
 
-  /** Why an open connection ends; the first reason counts. */
+  /** Records why an open connection ends, unless it already has a reason. */
   #noteEnd(client: number, server: number, end: LinkEnd): void {
     const link = this.#open.get(this.#nameOf(client, server));
     if (link !== undefined && this.#end.at(link) === 0) this.#end.set(link, linkEnds.indexOf(end));
@@ -127,7 +127,7 @@ export class LinkLog {
     links.delete(name);
   }
 
-  /** Makes room for another quarter, unless too many links are still open. */
+  /** Drops the shortest attempts until a quarter of the rows is free, or only unfinished ones are left. */
   #thin(): void {
     const most = Math.max(0.75 * this.#maxLinks, this.#dialling.size + this.#open.size);
     while (this.#client.length > most) {

@@ -25,7 +25,7 @@ import { TrafficLog } from "./traffic-log.ts";
 export const maxRecordedNodes = 20_000;
 /** Larger clusters do not record whom each node knows, since there are too many pairs. */
 const maxKnowledgeNodes = 1024;
-// Row limits, which bound the page's size and a long run's memory.
+// These limits on rows bound the page's size and a long run's memory.
 const maxArrivals = 200_000;
 const maxLinks = 100_000;
 const maxKnowledgeChanges = 250_000;
@@ -177,7 +177,7 @@ export function recorder(
   };
 }
 
-/** Which release each node runs, from the start of the run on. */
+/** Records which release each node runs, from the start of the run on. */
 class ReleaseLog {
   readonly names: string[] = [];
   readonly #time = new NumberLog();

@@ -1,7 +1,7 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Cut } from "./cuts.ts";
 
-/** What a recording says beside its columns. Times in nanoseconds from the start of the run. */
+/** What a recording holds besides its columns. Times are in nanoseconds from the start of the run. */
 export interface RecordingHeader {
   readonly format: "gossipsim-recording/2";
   readonly scenario: string;
@@ -11,17 +11,15 @@ export interface RecordingHeader {
   readonly sites: readonly string[];
   readonly groups: readonly string[];
   readonly releases: readonly string[];
-  /** Keys of which versions were recorded, by index. */
+  /** The keys of which versions were recorded. The column `versionKey` indexes this list. */
   readonly keys: readonly string[];
   readonly faults: readonly RecordedFault[];
-  /**
-   * Width of the frames over which traffic is summed up: that of nodes and message kinds, and that of pairs of nodes.
-   */
+  /** The width of the frames that sum up traffic by node and by kind. `pairFrame` is the width for pairs of nodes. */
   readonly frame: Duration;
   readonly pairFrame: Duration;
   /** What was left out to keep the recording small. */
   readonly thinned: {
-    /** One version in so many of each key, and one key in so many of each prefix, can be followed. */
+    /** One in this many versions of each key is recorded, and one in `keys` keys of each prefix. */
     readonly versions: number;
     readonly keys: number;
     /** Attempts to connect that were over sooner than this are left out. */
@@ -29,16 +27,16 @@ export interface RecordingHeader {
     /** How late a change of what a node knows may be shown. */
     readonly knowledge: Duration;
   };
-  /** False where nodes are too many to follow what each knows, or publish no descriptors. */
+  /** Whether the `known` columns are filled, which they are not if nodes are too many or publish no descriptors. */
   readonly hasMembership: boolean;
-  /** The kinds of message of a protocol without an overlay; absent: `messageKinds`. */
+  /** The kinds of message of a protocol without an overlay. If absent, they are `messageKinds`. */
   readonly kinds?: readonly string[];
 }
 
 export interface RecordedFault {
   readonly words: string;
   readonly from: Time;
-  /** Null: it lasts until the end of the run. */
+  /** The time at which the fault ended, or null if it lasted until the end of the run. */
   readonly to: Time | null;
   readonly cuts: readonly Cut[];
 }
@@ -74,25 +72,25 @@ export const columnNames = [
   "lifeState",
   "releaseTime",
   "releaseNode",
-  /** Index into `releases`. */
+  /** An index into the header's `releases`. */
   "releaseIndex",
   "linkClient",
   "linkServer",
   "linkDialled",
-  /** From dialling until the server took the client in, plus 1; 0: it did not. */
+  /** The time from dialling until the server took the client in, plus 1, or 0 if it never did. */
   "linkOpened",
-  /** From dialling until the end, plus 1; 0: it was there at the end of the run. */
+  /** The time from dialling until the link ended, plus 1, or 0 if it lasted until the end of the run. */
   "linkEnded",
-  /** Index into `linkCauses` and `linkEnds`. */
+  /** An index into `linkCauses`, as `linkEnd` is into `linkEnds`. */
   "linkCause",
   "linkEnd",
   "knownTime",
   "knownNode",
   "knownCount",
   "sentBytes",
-  /** Share of the frame for which the node's processor worked. */
+  /** The percentage of the frame for which the node's processor worked. */
   "busyPercent",
-  /** Microseconds that a node's processor had worked without a pause, at most: nothing has waited for longer. */
+  /** The longest that a node's processor had worked without a pause, in microseconds, which bounds any wait. */
   "backlogUs",
   "kindBytes",
   "kindMessages",
@@ -111,13 +109,13 @@ export const columnNames = [
   "versionKey",
   "versionOrigin",
   "versionTime",
-  /** From publication until it expires, plus 1; 0: never. */
+  /** The time from publication to expiry plus 1, or 0 if the version never expires. */
   "versionTtl",
   "versionArrivals",
   "arrivalNode",
-  /** 0 at the origin. */
+  /** The node from which the version came, or 0 at its origin. */
   "arrivalFrom",
-  /** Microseconds from the publication on. */
+  /** The time from publication to arrival, in microseconds. */
   "arrivalDelayUs",
 ] as const;
 
@@ -125,12 +123,12 @@ export type ColumnName = (typeof columnNames)[number];
 
 export type RecordingColumns = Readonly<Record<ColumnName, ArrayLike<number>>>;
 
-/** `suspended`: down with its memory kept. */
+/** The states of a node in a recording. A `suspended` node is down with its memory kept. */
 export const nodeStates = ["down", "up", "paused", "suspended"] as const;
 
 export const linkCauses = ["bootstrap", "forward", "tighten", "call", "policy"] as const;
 
-/** How an attempt to connect ended; `open`: it did not. */
+/** The ways in which an attempt to connect can end; `open` means that it has not. */
 export const linkEnds = ["open", "closed", "refused", "duplicate", "culled", "crashed", "failed"] as const;
 
 export const messageKinds = [

@@ -1,7 +1,7 @@
 import { type Coordinates, middle } from "../../kernel/sphere.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
-/** Sites lie in a square of this width. */
+/** Sites are laid out in a square of this width. */
 export const planeWidth = 10_000;
 
 interface Place {
@@ -10,8 +10,8 @@ interface Place {
 }
 
 /**
- * A map of the sites: where they are on the globe if that is known, otherwise so that distances are about as their
- * latencies. Uses exact operations only, so that every machine draws the same one.
+ * Places the sites on a map: by their coordinates if those are known, and otherwise so that distances resemble
+ * latencies. Uses exact operations only, so that every machine draws the same map.
  */
 export function siteLayout({
   sites,
@@ -23,7 +23,7 @@ export function siteLayout({
   return scaled(byLatency(sites.length, latency));
 }
 
-/** Lambert's azimuthal projection, with north above and the middle of all places in the middle. */
+/** Lambert's azimuthal projection, centred on the middle of all places, with north at the top. */
 function projected(positions: readonly [Coordinates, ...Coordinates[]]): Place[] {
   const centre = middle(positions);
   const flat = Math.sqrt(centre.x * centre.x + centre.y * centre.y);
@@ -37,7 +37,7 @@ function projected(positions: readonly [Coordinates, ...Coordinates[]]): Place[]
   });
 }
 
-/** Stress majorization (De Leeuw 1977), from a first guess by triangulation. */
+/** Lays out sites by latency with stress majorization (De Leeuw 1977), from a first guess by triangulation. */
 function byLatency(count: number, latency: Scenario["network"]["latency"]): Place[] {
   const distance = (a: number, b: number) => ((latency[a * count + b] ?? 0) + (latency[b * count + a] ?? 0)) / 2;
   const farthest = (score: (site: number) => number) => {
@@ -54,7 +54,7 @@ function byLatency(count: number, latency: Scenario["network"]["latency"]): Plac
     (distance(a, site) * distance(a, site) + axis * axis - distance(b, site) * distance(b, site)) / (2 * axis);
   const across = (site: number) =>
     Math.sqrt(Math.max(0, distance(a, site) * distance(a, site) - along(site) * along(site)));
-  // On the side of c, or on the other where that fits the distance to c better.
+  // Each site goes on the same side of the axis as c, or on the other if that fits its distance to c better.
   let places = Array.from({ length: count }, (_, site): Place => {
     const x = along(site);
     const y = across(site);
@@ -63,7 +63,7 @@ function byLatency(count: number, latency: Scenario["network"]["latency"]): Plac
       const dy = side * y - across(c);
       return Math.abs(Math.sqrt(dx * dx + dy * dy) - distance(c, site));
     };
-    // A little beside the axis, or sites on a line would never leave it.
+    // Sites start a little beside the axis, or those on a line would never leave it.
     return { x, y: (misfit(1) <= misfit(-1) ? y : -y) + ((site % 3) - 1) * axis * 0.001 };
   });
   const rounds = count <= 64 ? 300 : count <= 256 ? 60 : count <= 1024 ? 5 : 0;
@@ -71,7 +71,7 @@ function byLatency(count: number, latency: Scenario["network"]["latency"]): Plac
   return firstOnTheLeft(places);
 }
 
-/** Latencies say nothing of left and right: the order in which the sites are written does. */
+/** Mirrors the map to put the first site left of and above the last, since latencies give no orientation. */
 function firstOnTheLeft(places: readonly Place[]): Place[] {
   const [first] = places;
   const last = places.at(-1);
@@ -100,7 +100,7 @@ function majorize(places: readonly Place[], distance: (a: number, b: number) => 
   });
 }
 
-/** Into the square of `planeWidth`. */
+/** Scales and shifts the places into the square of `planeWidth`. */
 function scaled(places: readonly Place[]): Place[] {
   const xs = places.map(({ x }) => x);
   const ys = places.map(({ y }) => y);

@@ -4,37 +4,37 @@ import type { TracedMessage } from "../../simulation/traced.ts";
 import { PairTraffic } from "../bytes/pair-traffic.ts";
 import { NumberLog } from "../stats/number-log.ts";
 
-/** More rows than this are too many for a page: then pairs of nodes are summed up over frames twice as wide. */
+/** The most rows of load that a page can take. Above it, the frames for pairs of nodes become twice as wide. */
 const maxLoads = 80_000;
 
 /**
- * Payload bytes over time: by node, by kind of message, and by directed pair of nodes. Frames begin at a millisecond
- * and become twice as wide whenever there are too many.
+ * Records payload bytes over time: by node, by kind of message, and by directed pair of nodes. Frames begin at a
+ * millisecond and become twice as wide whenever there are too many.
  */
 export class TrafficLog {
   readonly #nodes: number;
   readonly #maxFrames: number;
   #frame: Duration = millisecond;
-  /** Frames that are over. */
+  /** The number of frames that are over. */
   #frames = 0;
   #frameEnd: Time = millisecond;
-  /** Row by row, one for each frame. */
+  /** The bytes that each node sent, in a row for each frame. */
   readonly #sent: Float64Array;
   readonly #kindNames: readonly string[];
-  /** Bytes of each kind, then messages. */
+  /** A row for each frame, with the bytes of each kind of message and then their counts. */
   readonly #kinds: Float64Array;
-  /** Fresh infos that arrived in each frame, the sum of their hops, and the most. */
+  /** The number of fresh infos that arrived in each frame. The next two fields sum and maximize their hops. */
   readonly #hopCount: Float64Array;
   readonly #hopSum: Float64Array;
   readonly #hopMax: Float64Array;
-  /** Nanoseconds for which each node's processor worked. */
+  /** The nanoseconds for which each node's processor worked in each frame. */
   readonly #busy: Float64Array;
-  /** The longest that each had worked without a pause when it sent something. */
+  /** The longest that each node's processor had worked without a pause when it sent something, in each frame. */
   readonly #backlog: Float64Array;
-  /** By node id: its processor, and what that had worked at the end of the last frame. */
+  /** Each node's processor, by id. `#busyBefore` has the time that it had worked by the end of the last frame. */
   readonly #processors: (ProcessorLoad | undefined)[] = [];
   readonly #busyBefore: Float64Array;
-  /** Messages in the whole run, and bytes in the current frame of pairs. */
+  /** Each pair's messages in the whole run, and its bytes in the current frame. */
   readonly #pairs: PairTraffic;
   #pairFrame: Duration = 8 * millisecond;
   #pairFrameEnd: Time = 8 * millisecond;
@@ -75,7 +75,7 @@ export class TrafficLog {
     this.#pairs.add(from, to, length);
   }
 
-  /** A fresh info arrived after this many hops. */
+  /** Records that a fresh info arrived after this many hops. */
   arrived(time: Time, hops: number): void {
     this.advance(time);
     const frame = this.#frames;
@@ -110,7 +110,7 @@ export class TrafficLog {
     );
     return {
       sentBytes: this.#sent.subarray(0, frames * this.#nodes),
-      // Percent: finer than that nobody sees.
+      // Whole percentages are as fine as the page can show.
       busyPercent: this.#busy.subarray(0, frames * this.#nodes).map((busy) => Math.round((100 * busy) / this.#frame)),
       backlogUs: this.#backlog.subarray(0, frames * this.#nodes).map((backlog) => Math.round(backlog / microsecond)),
       kindBytes: kinds.map((place) => this.#kinds[place] ?? 0),
@@ -153,7 +153,7 @@ export class TrafficLog {
   #endPairFrame(): void {
     const { pair, frame, bytes } = this.#loads;
     const sums = this.#pairs.sums();
-    // In order they compress better.
+    // The rows compress better when they are sorted by pair.
     for (const active of sums.active.values().sort()) {
       pair.push(active);
       frame.push(this.#pairFrames);
@@ -165,11 +165,11 @@ export class TrafficLog {
     while (this.#loads.pair.length > maxLoads) if (!this.#widenPairs()) return;
   }
 
-  /** False when wider frames hardly save anything. */
+  /** Doubles the width of the frames for pairs. Returns false if that saved hardly any rows. */
   #widenPairs(): boolean {
     const { pair, frame, bytes } = this.#loads;
     const before = pair.length;
-    /** By pair: its latest row. */
+    /** The latest row of each pair. */
     const rows = new Int32Array(this.#pairs.sums().bytes.length);
     let length = 0;
     for (let i = 0; i < before; i++) {
@@ -194,7 +194,7 @@ export class TrafficLog {
   }
 }
 
-/** Makes one row of each two, in place. */
+/** Merges each two rows into one that holds their sums, in place. */
 function addRows(values: Float64Array, width: number): void {
   const half = values.length / 2;
   for (let target = 0, source = 0; target < half; source += width)

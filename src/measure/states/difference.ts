@@ -7,7 +7,7 @@ export type Held = readonly [node: number, state: Snapshot | undefined];
 const maxValues = 4;
 const maxLength = 60;
 
-/** `state["a"] is 1 on node 2; 7 on nodes 1, 3–4`, for the first place where the states differ; null if none does. */
+/** Describes the first place where states differ, if any, as in `state["a"] is 1 on node 2; 7 on nodes 1, 3–4`. */
 export function formatDisagreement(states: readonly Held[], path = "state"): string | null {
   if (!differ(states)) return null;
   const partsAt = (key: string) => states.map(([node, state]): Held => [node, state?.parts?.get(key)]);
@@ -27,7 +27,7 @@ function differ(states: readonly Held[]): boolean {
   return states.some(([, state]) => state?.text !== states[0]?.[1]?.text);
 }
 
-/** `1 on node 2; 7 on nodes 1, 3–4`, with the rarest value first. */
+/** Says which nodes hold which value, the rarest first, as in `1 on node 2; 7 on nodes 1, 3–4`. */
 export function formatHolders(values: readonly (readonly [node: number, text: string])[]): string {
   const holders = new Map<string, number[]>();
   for (const [node, text] of values) {

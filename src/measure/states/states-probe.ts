@@ -17,13 +17,13 @@ export class StatesProbe implements Probe {
   agreedLate = false;
   readonly #deadline: Duration;
   readonly #isStrict: boolean;
-  /** Null: only an earlier process of that node had a state. */
+  /** The function that reads each node's state, or null if only an earlier process of that node offered one. */
   readonly #readers = new Map<number, (() => Snapshot) | null>();
   readonly #stopped = new Set<number>();
   #lastWrite: Time | null = null;
   #due: Time = 0;
   #nextLook: Time = 0;
-  /** By running node: its state at the last look. */
+  /** The state of each running node when they were last compared. */
   #seen = new Map<number, string | undefined>();
 
   constructor({ delivery, isStrict }: AccountDeadlines) {
@@ -83,7 +83,7 @@ export class StatesProbe implements Probe {
     return this.broken !== null && !isOver && (time < this.#due || (!this.#isStrict && this.#seen.size > 1));
   }
 
-  /** Unless `isAnew`, a difference that has not changed keeps the time at which it was last reported. */
+  /** Compares the states. Unless `isAnew`, an unchanged difference keeps the time at which it was last reported. */
   #compare(time: Time, isAnew: boolean): void {
     const running = [...this.#readers].filter(([node]) => !this.#stopped.has(node)).sort(([a], [b]) => a - b);
     const states = running.map(([node, read]): Held => [node, read?.()]);

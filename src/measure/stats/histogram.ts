@@ -21,7 +21,6 @@ export class Histogram {
     return this.#total;
   }
 
-  /** `times` times. */
   add(value: number, times = 1): void {
     const bin = this.#binOf(value);
     while (this.#counts.length <= bin) this.#counts.push(0);
@@ -32,10 +31,7 @@ export class Histogram {
     if (value > this.#max) this.#max = value;
   }
 
-  /**
-   * Quantiles are the largest value that the bin can hold in which they lie, and never more than the maximum; the rest
-   * is exact.
-   */
+  /** Summarizes the values. Each quantile is rounded up to the top of its bin, or the maximum; the rest is exact. */
   summary(): Summary<number> {
     const count = this.#total;
     if (count === 0) return summarize([]);
@@ -71,7 +67,7 @@ export class Histogram {
     return copy;
   }
 
-  /** For each bin with something in it: its upper bound (exclusive) and the share of all values below that. */
+  /** The exclusive upper bound of each bin that is not empty, with the share of all values below that bound. */
   cumulative(): { bound: number; share: number }[] {
     const points: { bound: number; share: number }[] = [];
     let sum = 0;
@@ -83,7 +79,7 @@ export class Histogram {
     return points;
   }
 
-  /** Small values have bins of their own; above, a bin is an octave and the bits after the leading one. */
+  /** Small values have bins of their own. A larger value's bin is its octave and the bits after its leading one. */
   #binOf(value: number): number {
     const octave = exponent(value / this.#binsPerOctave);
     return octave * this.#binsPerOctave + Math.floor(value / assertDefined(powers[octave]));
@@ -100,7 +96,7 @@ export class Histogram {
 const powers = [1];
 while (powers.length < 64) powers.push(2 * assertDefined(powers.at(-1)));
 
-/** How many times it can be halved and is still 1 or more; 0 for less than 1. Up to 2^64. */
+/** The base-2 logarithm of a value below 2^64, rounded down; 0 for a value below 1. */
 function exponent(value: number): number {
   if (value < 1) return 0;
   return value < 4294967296 ? 31 - Math.clz32(value) : 63 - Math.clz32(value / 4294967296);

@@ -1,4 +1,4 @@
-/** Numbers in the order in which they come, in an array that grows. */
+/** A list of numbers in a typed array that grows as they are appended. */
 export class NumberLog {
   length = 0;
   #values = new Float64Array(256);

@@ -1,4 +1,4 @@
-/** The items with a seed on both sides, in the order of `after`. */
+/** Pairs the items whose seed is on both sides, in the order of `after`. */
 export function pairBySeed<Item extends { readonly seed: number }>(
   before: readonly Item[],
   after: readonly Item[],

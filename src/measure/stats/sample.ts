@@ -3,7 +3,7 @@ import { type Statistic, statistics } from "../../scenario/metrics/metric.ts";
 import { Histogram } from "./histogram.ts";
 import { interquartileMean, type Observation, rankOf, type Summary, summarize } from "./statistics.ts";
 
-/** A sample of up to so many values is summarized exactly. */
+/** A sample of up to this many values is summarized exactly. */
 export const maxExactValues = 100_000;
 
 /**
@@ -32,17 +32,17 @@ export class Sample {
     if (this.#values.length > maxExactValues) this.#fold();
   }
 
-  /** A value that is at least this. It may be infinite, so it ranks above all values that are known. */
+  /** Adds a value of which only a lower bound is known. It may be infinite, so it ranks above all known values. */
   addCensored(least: number): void {
     this.#censored.push(least);
   }
 
-  /** A value that is at least this, with no sign that it will be unusual. Only `leastSummary` has it. */
+  /** Adds a lower bound on a value that shows no sign of being unusual. `summary` leaves it out. */
   addUnderWay(least: number): void {
     this.#underWay.push(least);
   }
 
-  /** With censored values, the mean, the maximum and each quantile that falls on one are lower bounds. */
+  /** Summarizes the sample. With censored values, the mean, the maximum and any quantile on one are lower bounds. */
   summary(): Summary<number> {
     const least = this.#summaryWith(this.#censored);
     if (this.#censored.length === 0) return least;
@@ -65,7 +65,7 @@ export class Sample {
     return this.#summaryWith([...this.#censored, ...this.#underWay]);
   }
 
-  /** A lower bound if more than a quarter of the values are censored; null for an empty sample. */
+  /** The interquartile mean, a lower bound if more than a quarter of the values are censored; null without values. */
   interquartileMean(): Observation | null {
     const count = this.#decided();
     if (count === 0) return null;
@@ -73,7 +73,7 @@ export class Sample {
     return { value: interquartileMean(this.#cumulativeWith(this.#censored), count), censored: true };
   }
 
-  /** With each unknown value at its lower bound. */
+  /** The interquartile mean with each unknown value at its lower bound. */
   leastInterquartileMean(): Observation | null {
     const count = this.#decided() + this.#underWay.length;
     const cumulative = this.#cumulativeWith([...this.#censored, ...this.#underWay]);
@@ -84,7 +84,7 @@ export class Sample {
     return { cumulative: this.#cumulativeWith([]), decided: this.#decided(), underWay: this.#underWay };
   }
 
-  /** By nearest rank; null for an empty sample. */
+  /** A nearest-rank quantile, or null for an empty sample. */
   quantile(percent: 50 | 90 | 99): number | null {
     return this.summary()[`p${percent}`];
   }
@@ -93,7 +93,7 @@ export class Sample {
     return (this.#histogram?.total ?? this.#values.length) + this.#censored.length;
   }
 
-  /** Null while the values are exact. */
+  /** A copy of the histogram with `more` added, or null while the values are still kept exactly. */
   #histogramWith(more: readonly number[]): Histogram | null {
     const histogram = this.#histogram?.copy() ?? null;
     for (const value of more) histogram?.add(value / this.#unit);
@@ -123,7 +123,7 @@ export class Sample {
     };
   }
 
-  /** Among the known values, from 1. */
+  /** The known value at a rank that counts from 1. */
   #atRank(rank: number): number {
     if (this.#histogram !== null) return this.#histogram.atRank(rank) * this.#unit;
     return assertDefined(Float64Array.from(this.#values).sort()[rank - 1]);
@@ -141,7 +141,7 @@ export class Sample {
 export interface SampleCounts {
   /** Ascending values, each with the number of known values up to it. */
   readonly cumulative: readonly (readonly [value: number, count: number])[];
-  /** Known and censored values. */
+  /** The number of known and censored values. */
   readonly decided: number;
   readonly underWay: readonly number[];
 }

@@ -7,11 +7,11 @@ export interface Hypothesis {
   readonly tests: number;
   /** The two-sided significance level of all these tests together. */
   readonly level?: number;
-  /** So many seeds may prove a difference, however many tests there are. */
+  /** This many seeds may prove a difference, however many tests there are. */
   readonly enoughSeeds?: number;
 }
 
-/** For one metric. A verdict covers about ten, and must name a winner among equals in at most 5 % of the cases. */
+/** The significance level for one metric. A verdict covers about ten, and may be wrong among equals in 5 % of cases. */
 const usualLevel = 0.005;
 
 /** The relative difference that is too small to matter, unless a gate sets its own. */
@@ -24,7 +24,7 @@ export function isSignificant(differences: readonly number[], hypothesis: Hypoth
   return wouldShow(effectSize(differences), differences.length, hypothesis);
 }
 
-/** With how many seeds a difference like this one would be clear; null if not even with a thousand. */
+/** The number of seeds with which a difference like this one would be clear, or null if a thousand would not do. */
 export function seedsToShow(differences: readonly number[], hypothesis: Hypothesis): number | null {
   // A few seeds overrate an effect as often as not.
   const effect = 0.7 * effectSize(differences);
@@ -41,7 +41,6 @@ function levelOf({ level = usualLevel, tests }: Hypothesis): number {
   return level / tests;
 }
 
-/** `hits` out of `count`. */
 export interface Proportion {
   readonly hits: number;
   readonly count: number;
@@ -75,15 +74,15 @@ function effectSize(differences: readonly number[]): number {
 }
 
 /**
- * The t test is fooled by values with two modes, such as times a redial apart: one side gets the lower and the other
- * the higher in a quarter of the seeds. With this many seeds, that happens in all of them for under 5 % of the
- * comparisons, up to seven sides.
+ * The fewest seeds that can rank `pairs` pairs of sides. The t test is fooled by values with two modes, such as times a
+ * redial apart: one side gets the lower and the other the higher in a quarter of the seeds. With this many seeds, that
+ * happens in all of them for under 5 % of the comparisons, up to seven sides.
  */
 export function seedsToRank(pairs: number): number {
   return pairs <= 1 ? 3 : pairs <= 6 ? 4 : 5;
 }
 
-/** A sum of bytes has no such modes, so a check can fail it with few seeds. */
+/** The fewest seeds that can show a difference. Sums of bytes have one mode, so the fewest of all will do. */
 function minSeeds({ metric, tests }: Hypothesis): number {
   return seedsToRank(isOf(metric, "traffic", "steady") ? 1 : tests);
 }
@@ -109,9 +108,7 @@ export function studentTails(t: number, freedom: number): number {
   return 1 - (isOdd ? (2 / Math.PI) * (arcTangent(t / Math.sqrt(freedom)) + within) : within);
 }
 
-/**
- * Halves the angle until it equals its tangent, since the last digit of the built-in function depends on the engine.
- */
+/** The arc tangent by halving the angle, since the last digit of the built-in function depends on the engine. */
 function arcTangent(tangent: number): number {
   return tangent > 1e-8 ? 2 * arcTangent(tangent / (1 + Math.sqrt(1 + tangent * tangent))) : tangent;
 }

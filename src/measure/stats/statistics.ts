@@ -1,9 +1,7 @@
 import { sampleVariance, sum, sumBy } from "../../kernel/sum.ts";
 import type { Statistic } from "../../scenario/metrics/metric.ts";
 
-/**
- * Order statistics of a sample; all null for an empty one. Quantiles are nearest-rank: always a value that occurred.
- */
+/** Order statistics of a sample, all null for an empty one. Quantiles are nearest-rank: values that occurred. */
 export interface Summary<T extends number> {
   readonly count: number;
   readonly mean: number | null;
@@ -12,7 +10,7 @@ export interface Summary<T extends number> {
   readonly p90: T | null;
   readonly p99: T | null;
   readonly max: T | null;
-  /** The statistics that are only lower bounds, because they depend on a censored sample. Absent: none. */
+  /** The statistics that are only lower bounds, because they depend on a censored value. Absent if there are none. */
   readonly censored?: readonly Statistic[];
 }
 
@@ -44,12 +42,12 @@ export function quantile<T>(ascending: ArrayLike<T>, percent: number): T | null 
   return ascending[rankOf(percent, ascending.length) - 1] ?? null;
 }
 
-/** From 1. In whole numbers: 0.95 * 20 is a hair above 19. */
+/** The rank of a percentile, counting from 1. It multiplies whole numbers first, to avoid rounding errors. */
 export function rankOf(percent: number, count: number): number {
   return Math.max(1, Math.ceil((percent * count) / 100));
 }
 
-/** Null where one is missing, or the whole is 0. */
+/** The ratio of `part` to `whole`, or null if either is missing or the whole is 0. */
 export function ratioOf(part: number | undefined, whole: number | undefined): number | null {
   return part === undefined || whole === undefined || whole === 0 ? null : part / whole;
 }
@@ -109,19 +107,17 @@ export const minSeedsForInterval = 5;
 export interface Replicated {
   readonly count: number;
   readonly mean: number;
-  /** A run without a value counts as worse than any other; null where the median is one of those. */
+  /** The median, in which a run without a value ranks worst; null if the median falls on such a run. */
   readonly median: number | null;
-  /**
-   * The 95 % confidence interval of the mean (Student's t); null for fewer than two values, and for a censored mean.
-   */
+  /** The 95 % confidence interval of the mean (Student's t); null for fewer than two values or a censored mean. */
   readonly interval: readonly [number, number] | null;
-  /** The first of the highest, or of the lowest. */
+  /** The run with the worst value, or the first of them if several tie. */
   readonly worst: { readonly seed: number; readonly value: number };
   /** The statistics that are only lower bounds, because a run's value is censored. Absent if there are none. */
   readonly censored?: readonly ("mean" | "median" | "worst")[];
 }
 
-/** `missing`: how many runs have no value. */
+/** Summarizes a metric over runs, or returns null without any. `missing` counts the further runs that have no value. */
 export function replicate(
   runs: readonly (Observation & { readonly seed: number })[],
   { worse = "higher", missing = 0 }: { readonly worse?: "higher" | "lower"; readonly missing?: number } = {},
@@ -143,7 +139,7 @@ export function replicate(
   return { count, mean, median, interval: null, worst, censored };
 }
 
-/** Half the width of the confidence interval of a sample's mean, by default at 95 %; infinite for fewer than two values. */
+/** Half the width of the confidence interval of a mean, by default at 95 %; infinite for fewer than two values. */
 export function marginOfError(sample: readonly number[], criticalValue = studentT975): number {
   const { length } = sample;
   if (length < 2) return Number.POSITIVE_INFINITY;
@@ -151,8 +147,8 @@ export function marginOfError(sample: readonly number[], criticalValue = student
 }
 
 /**
- * 97.5 % quantiles of Student's t by degrees of freedom (any table of the distribution); beyond 30 by the first terms
- * of Cornish and Fisher, off by less than 0.0001. Only sums and products: the same to the last bit on every machine.
+ * The 97.5 % quantile of Student's t, from a table up to 30 degrees of freedom and then by the Cornish-Fisher
+ * expansion, off by less than 0.0001. It uses only basic arithmetic, so every machine gets the same bits.
  */
 export function studentT975(freedom: number): number {
   const z = 1.959964;

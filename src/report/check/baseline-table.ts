@@ -6,18 +6,18 @@ import { BaselineError, storedMetrics } from "./baseline.ts";
 
 /** Short baselines of many scenarios in one file: a row for each run, a column for each metric that is compared. */
 export interface BaselineTable {
-  /** Names of the metrics, from the head of the table. */
+  /** The names of the metrics, from the head of the table. */
   readonly metrics: readonly string[];
-  /** By scenario; without runs where only its name is in the table, and it has to be recorded. */
+  /** The record of each scenario. It has no runs if the table only names the scenario, which is yet to be recorded. */
   readonly records: ReadonlyMap<string, Recorded>;
 }
 
-/** Version 1 had no line that names it, and no censored values. */
+/** The table's format. Version 1 had no line that names the format, and no censored values. */
 const format = "gossipsim-baseline-table/2";
 
 const fixed = ["scenario", "seed", "settings", "fingerprint", "events"];
 
-/** @throws BaselineError that names the line. */
+/** Reads a table of baselines, or throws a `BaselineError` that says what is wrong and where. */
 export function parseBaselineTable(text: string): BaselineTable {
   const newer = newerFormat(/^# format: (\S+)/m.exec(text)?.[1], format);
   if (newer !== null) throw new BaselineError(newer, false);

@@ -21,7 +21,7 @@ export function inputLines({ gossipsim, settings, auto, modules = {}, packages =
   ];
 }
 
-/** An exact baseline has few seeds: a line for each metric, so that a changed metric is a changed line. */
+/** Writes an exact baseline, which has few seeds, with a line for each metric, so that a diff shows which changed. */
 export function exactLines(runs: readonly RecordedRun[]): string[] {
   return [
     `seeds: [${runs.map(({ seed }) => seed).join(", ")}]`,
@@ -35,7 +35,7 @@ export function exactLines(runs: readonly RecordedRun[]): string[] {
   ];
 }
 
-/** The baseline of a threshold has many seeds: the means for the reviewer, then a line for each seed. */
+/** Writes a threshold's baseline, which has many seeds: the means for the reviewer, then a line for each seed. */
 export function thresholdLines(runs: readonly RecordedRun[], means: MetricValues): string[] {
   const names = metricNamesIn(runs);
   const head = ["seed", "fingerprint", "events", ...names.map(quoted)];
@@ -68,7 +68,7 @@ function quoted(name: string): string {
   return /^[a-z][\w.-]*$/i.test(name) ? name : JSON.stringify(name);
 }
 
-/** Only the keys of infos differ from seed to seed: where there were none, none were sent. */
+/** Writes one value. A run lacks only the metrics of keys that it never sent, so a missing value is 0. */
 function written(run: RecordedRun, name: string): string {
   const { [name]: value = 0 } = run.metrics;
   if (value === Number.POSITIVE_INFINITY) return ".inf";

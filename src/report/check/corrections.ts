@@ -26,9 +26,9 @@ export interface Correction {
   readonly reason: string;
   /** The metrics that the same events now give another value; `"events"` if runs take another course. */
   readonly changes: RegExp | "events";
-  /** Absent: any scenario may be affected. */
+  /** Whether the correction may affect a scenario. Without this test, it may affect any. */
   readonly affects?: (scenario: Scenario) => boolean;
-  /** It affects only baselines with such a run. Absent: any. */
+  /** If this test is set, the correction affects only baselines with a run that passes it. */
   readonly affectsRun?: (run: Baseline["runs"][number]) => boolean;
 }
 

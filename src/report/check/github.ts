@@ -68,7 +68,7 @@ function levelOf(checked: CheckedScenario, recording: Recording): Level {
 
 type Level = "error" | "warning" | "notice";
 
-/** In the form, and with the escapes, of GitHub's workflow commands. */
+/** Formats one of GitHub's workflow commands, with its escapes. */
 function command(name: Level, properties: Readonly<Record<string, string>>, message: string): string {
   const written = Object.entries(properties).map(([key, value]) => `${key}=${escapedProperty(value)}`);
   return `::${name} ${written.join(",")}::${escaped(visibleText(message))}`;

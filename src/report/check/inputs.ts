@@ -9,15 +9,15 @@ type Digests = Readonly<Record<string, string>>;
 
 /** What a scenario's runs depend on, in enough detail to name what changed. */
 export interface Inputs {
-  /** Its version. A digest of its code would rewrite every baseline with every build. */
+  /** The version of gossipsim. A digest of its code would rewrite every baseline with every build. */
   readonly gossipsim: string;
-  /** By section of the scenario, without code. */
+  /** A digest of each section of the scenario, without its code. */
   readonly settings: Digests;
   /** What `auto` decided, which a check has to repeat. Absent where nothing was left to it. */
   readonly auto?: AutoValues | undefined;
-  /** By file. Absent where only a report is at hand, as is `packages`. */
+  /** A digest of each module, by file. Absent if only a report is at hand, as is `packages`. */
   readonly modules?: Digests;
-  /** By name: the version, a space, and a digest. */
+  /** The version and a digest of each package, separated by a space. */
   readonly packages?: Digests;
 }
 
@@ -34,13 +34,13 @@ export function sectionDigests(scenario: ReportedScenario): Digests {
   return Object.fromEntries(Object.entries(asWritten).map(([section, value]) => [section, fnv1a(writeJson(value))]));
 }
 
-/** Reports lack the start delays, so they have a digest of their own, in the scenarios that have any. */
+/** A digest of the start delays, if the scenario has any. Reports lack them, so `sectionDigests` cannot cover them. */
 export function startDelayDigest({ cluster }: Scenario): Digests {
   const delays = cluster.nodes.map(({ startDelay }) => startDelay);
   return delays.some((delay) => delay > 0) ? { startDelay: fnv1a(delays.join()) } : {};
 }
 
-/** The sections whose digests differ. The start delays are unknown to a report, and to the baselines of older releases. */
+/** The sections whose digests differ. Reports and the baselines of older releases do not know the start delays. */
 export function changedSectionsOf(before: Inputs | undefined, after: Inputs | undefined): string[] {
   const knowsDelays =
     after?.modules !== undefined &&

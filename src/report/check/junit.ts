@@ -39,7 +39,7 @@ export function checkedJunit(all: readonly CheckedScenario[], recording: Recordi
   }).build(document);
 }
 
-/** A case as the XML builder takes it; at most one of failure, error and skipped. */
+/** A test case as the XML builder takes it, with at most one of `failure`, `error` and `skipped`. */
 interface Case {
   readonly "@name": string;
   readonly "@classname": string;
@@ -148,7 +148,7 @@ function experimentCase(checked: CheckedScenario, recording: Recording): CaseOfS
   return { ...name, failure: { "@type": "baseline", ...message, "#text": text } };
 }
 
-/** Where the runs diverge, and a summary: many readers open only the first case. */
+/** The case that says where the runs diverge. It also has the summary, since many readers open only one case. */
 function courseCase(
   { comparison }: CheckedScenario,
   { verdict, more, commands }: Details,
@@ -189,7 +189,7 @@ const groups = ["protobuf bytes", "on the wire", "time", "overlay", "other metri
 const courseName = "baseline: course";
 const baselineNames = [...groups.map((group) => `baseline: ${group}`), courseName];
 
-/** Each metric is in one group, whatever it is. */
+/** The one group to which a metric belongs. */
 function groupOf(name: string): (typeof groups)[number] {
   const { layer } = traitsOf(name);
   if (layer !== undefined) return layer === "wire" ? "on the wire" : "protobuf bytes";
@@ -198,7 +198,7 @@ function groupOf(name: string): (typeof groups)[number] {
   return "other metrics";
 }
 
-/** The first of at least one change, and how many more there are. */
+/** Describes the first of the changes, which must not be empty, and says how many more there are. */
 function leading([first, ...more]: readonly Change[]): string {
   const [row] = comparisonRows([assertDefined(first)]).map((line) => line.replace(/ +/g, " "));
   return more.length === 0 ? assertDefined(row) : `${row}, and ${countOf(more.length, "more metric")}`;

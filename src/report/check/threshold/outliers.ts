@@ -8,14 +8,14 @@ import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
 /** A seed far outside everything that the baseline saw. */
 export interface Outlier {
   readonly seed: number;
-  /** Null if it never happened. */
+  /** The seed's value, or null if what the metric waits for never happened. */
   readonly value: number | null;
   readonly isCensored: boolean;
   /** The value of the baseline's worst seed. */
   readonly worstRecorded: number;
 }
 
-/** A regression in a few seeds hardly moves the mean, and widens its confidence interval, so it needs its own test. */
+/** Finds the seeds far beyond the baseline, since a regression in a few seeds hardly moves the mean. */
 export function outliersOf(
   metric: RecordedMetric,
   threshold: number,
@@ -70,7 +70,7 @@ function limitOf(
   return slowest > seen.worst ? beyond(slowest, 0.5) : Number.POSITIVE_INFINITY;
 }
 
-/** For a median or an interquartile mean, the name of the maximum over all kinds of key; any other name as it is. */
+/** The metric that bounds a median or interquartile mean: the maximum over all keys. Others just lose their kind. */
 export function maximumOf(name: string): string {
   const { distribution, statistic } = traitsOf(name);
   return statistic === "p50" || ofAllKinds(name) === iqmMetric ? `${distribution}.max` : ofAllKinds(name);
