@@ -6,9 +6,9 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { BytesMeasurement } from "../measurements.ts";
 import { summarize, summarizeTally } from "../stats/statistics.ts";
-import { keyClassesOf } from "../updates/measured-keys.ts";
+import { KeyGroups } from "../updates/key-group.ts";
+import { type KeyClasses, keyClassesOf } from "../updates/measured-keys.ts";
 import { SenderHistory } from "./busiest-share.ts";
-import { infoCounters } from "./info-bytes.ts";
 import { LinkBytes } from "./link-bytes.ts";
 import { NodeSums } from "./node-sums.ts";
 import { type Waiting, WireBacklog } from "./wire-backlog.ts";
@@ -392,5 +392,37 @@ export function noWireBytes() {
     handshake: 0,
     heartbeat: 0,
     retransmitted: 0,
+  };
+}
+
+interface InfoCounter {
+  bytes: number;
+  infos: number;
+}
+
+/** Counters of the infos sent, by the prefix of their keys. */
+function infoCounters({ prefixOf, isUsers }: KeyClasses): {
+  readonly groups: KeyGroups<InfoCounter>;
+  measurement(): Pick<BytesMeasurement, "infosByKey" | "workload">;
+} {
+  // The user's keys may share a prefix with the protocol's.
+  const byPrefix = new Map<string, Record<"users" | "others", InfoCounter>>();
+  return {
+    groups: new KeyGroups((key) => {
+      const prefix = prefixOf(key);
+      const both = byPrefix.get(prefix) ?? { users: { bytes: 0, infos: 0 }, others: { bytes: 0, infos: 0 } };
+      byPrefix.set(prefix, both);
+      return isUsers(key) ? both.users : both.others;
+    }),
+    measurement: () => ({
+      infosByKey: [...byPrefix]
+        .map(([key, { users, others }]) => ({
+          key,
+          bytes: users.bytes + others.bytes,
+          infos: users.infos + others.infos,
+        }))
+        .sort((a, b) => b.bytes - a.bytes || (a.key < b.key ? -1 : 1)),
+      workload: sumBy([...byPrefix.values()], ({ users }) => users.bytes),
+    }),
   };
 }

@@ -15,8 +15,8 @@ import { ReadableProbe } from "../readable/readable-probe.ts";
 import { DisseminationProbe } from "../spread/dissemination.ts";
 import { ageProbe } from "../updates/age.ts";
 import { CopiesProbe } from "../updates/copies.ts";
-import { callbackQueuesProbe } from "../world/callback-queues.ts";
 import type { Conditions } from "../world/conditions.ts";
+import { callbackQueuesProbe } from "../world/load.ts";
 import type { Uptime } from "../world/uptime.ts";
 import {
   accusedValues,

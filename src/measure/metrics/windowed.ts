@@ -4,7 +4,7 @@ import type { Probe } from "../../simulation/trace.ts";
 import { bytesProbe } from "../bytes/bytes.ts";
 import { countsProbe } from "../counts/counts.ts";
 import { connectivityProbe } from "../members/connectivity.ts";
-import { callbackQueuesProbe } from "../world/callback-queues.ts";
+import { callbackQueuesProbe } from "../world/load.ts";
 import { everything, type Part, within } from "./part.ts";
 
 /** The probes of what `measure.from` and `measure.to` restrict. */

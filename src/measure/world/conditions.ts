@@ -14,11 +14,10 @@ import { boundProbe, type PathBound } from "../updates/bound.ts";
 import { type KeyClasses, keyClassesOf } from "../updates/measured-keys.ts";
 import { clocksProbe, type WallTime } from "./clocks.ts";
 import { type DeadRoutesProbe, deadRoutesProbe } from "./dead-routes.ts";
+import { queueingProbe, type SaturationProbe, saturationProbe } from "./load.ts";
 import { Pace } from "./pace.ts";
 import { Paths } from "./paths.ts";
-import { queueingProbe } from "./queueing.ts";
 import { type Reach, reachProbe } from "./reach.ts";
-import { type SaturationProbe, saturationProbe } from "./saturation.ts";
 import { StateTable } from "./state-table.ts";
 
 /** The circumstances under which deliveries are judged, shared by all parts of a run. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { partOf } from "../../../src/measure/metrics/part.ts";
 import { summarize } from "../../../src/measure/stats/statistics.ts";
-import { ageProbe } from "../../../src/measure/updates/age.ts";
+import { ageProbe, HeldVersions } from "../../../src/measure/updates/age.ts";
 import { parse } from "../../scenario/support.ts";
 import { ids, relayed, start, version } from "../rig.ts";
 import { measured } from "../support.ts";
@@ -100,4 +100,16 @@ test("a version that is older than 1,024 remembered ones counts from the oldest 
   probe.stored(2500, 2, relayed(version("k", 1, 5)));
   probe.ended(3000);
   expect(probe.measurement()).toMatchObject({ min: 3000 - 2048, max: 3000 - 1025 });
+});
+
+test("each version counts its own holders, and is forgotten with the last", () => {
+  const held = new HeldVersions();
+  const rows = () =>
+    Array.from({ length: held.size }, (_, at) => `${held.holdersOf(at)} since ${held.publicationOf(at)}`);
+  const [a, b, c] = [10, 20, 30].map((time) => held.add(100 + time, time));
+  expect([120, 130, 130, 20].map((time) => held.hold(time))).toEqual([b, c, c, null]);
+  expect(rows()).toEqual(["1 since 10", "2 since 20", "3 since 30"]);
+  for (const serial of [c, b, b]) held.release(serial);
+  expect([rows(), held.hold(120), held.hold(110)]).toEqual([["1 since 10", "2 since 30"], null, a]);
+  expect(() => held.release(b)).toThrow("nobody holds");
 });

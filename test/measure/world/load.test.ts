@@ -1,9 +1,11 @@
 import { expect, test } from "vitest";
 import { summarize } from "../../../src/measure/stats/statistics.ts";
-import { callbackQueuesProbe } from "../../../src/measure/world/callback-queues.ts";
-import { processorsProbe } from "../../../src/measure/world/processors.ts";
-import { queueingProbe } from "../../../src/measure/world/queueing.ts";
-import { saturationProbe } from "../../../src/measure/world/saturation.ts";
+import {
+  callbackQueuesProbe,
+  processorsProbe,
+  queueingProbe,
+  saturationProbe,
+} from "../../../src/measure/world/load.ts";
 import { idle, instantPair, s, start, withTable } from "../rig.ts";
 
 const queue = (kind: string, node: number, load: object) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { PairIndex } from "../../../src/measure/bytes/pair-index.ts";
+import { PairIndex } from "../../../src/measure/bytes/pair-traffic.ts";
 
 test.each([9, 100_000])("numbers directed pairs of %i nodes in the order in which they come", (nodes) => {
   const pairs = Array.from({ length: 5000 }, (_, index): [number, number] => [

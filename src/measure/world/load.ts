@@ -1,0 +1,162 @@
+import { sumBy } from "../../kernel/sum.ts";
+import { type Duration, second, type Time } from "../../kernel/time.ts";
+import type { LimitedQueue, QueueLoad } from "../../network/fabric/host-queue.ts";
+import { derivedDeadlines } from "../../scenario/timeline/deadlines.ts";
+import type { Driver } from "../../simulation/driver.ts";
+import type { ProcessorLoad } from "../../simulation/processor.ts";
+import type { Probe } from "../../simulation/trace.ts";
+import type { CallbackQueuesMeasurement, ProcessorsMeasurement } from "../measurements.ts";
+import { Histogram } from "../stats/histogram.ts";
+import { summarize } from "../stats/statistics.ts";
+import type { StateTable } from "./state-table.ts";
+
+/** The saturated links or processors of one kind, and the worst of them. */
+export interface Saturation extends Pick<LimitedQueue, "ends"> {
+  readonly kind: LimitedQueue["kind"] | "processor";
+  readonly count: number;
+  /** The longest time for which the worst link or processor was busy without a pause. */
+  readonly busyFor: Duration;
+  /** The share of the run in which the worst link or processor was busy. */
+  readonly busyShare: number;
+  /** Whether the worst link or processor had a backlog when the run ended. */
+  readonly atEnd: boolean;
+  /** The bytes that waited in all saturated links of this kind at the end. */
+  readonly queuedBytes: number;
+}
+
+/** The busy share at which a link counts as full. It is below 1, since senders that shed load or wait leave gaps. */
+export const maxBusyShare = 0.8;
+
+export interface SaturationProbe extends Probe {
+  /** Notes the publication of a measured update. */
+  readonly published: (time: Time) => void;
+  /** Whether a link or a processor ends the run with a backlog that the workload keeps feeding. */
+  readonly isOverloaded: () => boolean;
+  measurement(): Saturation[];
+}
+
+/**
+ * A link or a processor is saturated if it is busy most of the time, or has a backlog: no pause for as long as a
+ * delivery may take (or half the run).
+ */
+export function saturationProbe(pace: Pick<Driver, "scenario" | "timing">, table: StateTable): SaturationProbe {
+  let end: Time = Number.POSITIVE_INFINITY;
+  let lastPublication: Time = Number.NEGATIVE_INFINITY;
+  let limit = 0;
+  const found = new Map<Saturation["kind"], Saturation>();
+  const note = (kind: Saturation["kind"], ends: readonly number[], load: ProcessorLoad | QueueLoad) => {
+    const busyShare = Math.min(1, load.busy / end);
+    if (load.backlog < limit && (end < limit || busyShare < maxBusyShare)) return;
+    const own = { kind, ends, busyFor: load.backlog, busyShare, atEnd: load.currentBacklog >= limit };
+    const others = found.get(kind) ?? { ...own, count: 0, queuedBytes: 0 };
+    const queuedBytes = others.queuedBytes + ("queuedBytes" in load ? load.queuedBytes : 0);
+    found.set(kind, { ...(worstFirst(own, others) < 0 ? own : others), count: others.count + 1, queuedBytes });
+  };
+  const measurement = () => [...found.values()].sort(worstFirst);
+  return {
+    queues(time, queues) {
+      end = time;
+      const { scenario, timing } = pace;
+      limit = Math.max(2 * second, Math.min(derivedDeadlines(scenario, timing).delivery, scenario.duration / 2));
+      for (const { kind, ends, queue } of queues) note(kind, ends, queue.loadAt(time));
+      for (const node of table.started) note("processor", [node], table.loadOf(node));
+    },
+    published(time) {
+      if (time <= end) lastPublication = time;
+    },
+    isOverloaded() {
+      const { workload, duration } = pace.scenario;
+      const [worst] = measurement();
+      // A run that `stop` ends is in the middle of its start-up.
+      if (!worst?.atEnd || end < duration) return false;
+      // Only the run shows whether code or a recording went on publishing.
+      const wasStillPublishing = end - lastPublication < worst.busyFor / 2;
+      return workload.some((item) => ("infos" in item ? item.every !== null : wasStillPublishing));
+    },
+    measurement,
+  };
+}
+
+function worstFirst(a: Pick<Saturation, "atEnd" | "busyFor">, b: typeof a): number {
+  return Number(b.atEnd) - Number(a.atEnd) || b.busyFor - a.busyFor;
+}
+
+/** The queues that overflowed or held a packet for long, and the worst of them. */
+export interface Queueing extends Pick<LimitedQueue, "kind" | "ends"> {
+  /** The number of queues that overflowed or, if none did, that held a packet for long. */
+  readonly count: number;
+  /** The number of packets that all queues together dropped. */
+  readonly drops: number;
+  /** The longest time that a packet waited in the worst queue. */
+  readonly longestWait: Duration;
+}
+
+const longWait: Duration = 1 * second;
+
+export function queueingProbe(): Probe & { measurement(): { queueing?: Queueing } } {
+  let queueing: Queueing | undefined;
+  return {
+    queues(time, queues) {
+      const found = queues
+        .map(({ kind, ends, queue }) => ({ kind, ends, ...queue.loadAt(time) }))
+        .filter(({ drops, longestWait }) => drops > 0 || longestWait >= longWait)
+        .sort((a, b) => b.drops - a.drops || b.longestWait - a.longestWait);
+      if (found[0] === undefined) return;
+      const { kind, ends, longestWait } = found[0];
+      const count = found.filter(({ drops }) => drops > 0).length || found.length;
+      queueing = { kind, ends, count, drops: sumBy(found, ({ drops }) => drops), longestWait };
+    },
+    measurement: () => (queueing === undefined ? {} : { queueing }),
+  };
+}
+
+/** Each node's processor utilization while it was up. A shared processor counts for each of its nodes. */
+export function processorsProbe(nodes: number, table: StateTable): Probe & { measurement(): ProcessorsMeasurement } {
+  // The sums are indexed by node id. Each process subtracts the readings at its start, and adds those at its end.
+  const [busy, up, isOpen] = [new Float64Array(nodes + 1), new Float64Array(nodes + 1), new Uint8Array(nodes + 1)];
+  const earlier = new Map<number, Set<ProcessorLoad>>();
+  let measured: ProcessorsMeasurement = { busy: summarize([]), backlog: summarize([]) };
+  const read = (time: Time, node: number, load: ProcessorLoad, sign: 1 | -1) => {
+    busy[node] = (busy[node] ?? 0) + sign * load.busy;
+    up[node] = (up[node] ?? 0) + sign * time;
+    isOpen[node] = Number(sign < 0);
+  };
+  const longestBacklog = (node: number) => {
+    let longest = table.loadOf(node).backlog;
+    for (const { backlog } of earlier.get(node) ?? []) longest = Math.max(longest, backlog);
+    return longest;
+  };
+  return {
+    nodeUp: (time, node, _, load) => read(time, node, load, -1),
+    nodeDown(time, node) {
+      if (!isOpen[node]) return;
+      read(time, node, table.loadOf(node), 1);
+      earlier.set(node, (earlier.get(node) ?? new Set<ProcessorLoad>()).add(table.loadOf(node)));
+    },
+    // The loads are read here, since they keep changing if the run goes on after its end.
+    ended(time) {
+      for (const node of table.started) if (isOpen[node]) read(time, node, table.loadOf(node), 1);
+      const shares = table.started.map((node) => (up[node] ? Math.min(1, (busy[node] ?? 0) / up[node]) : 0));
+      measured = { busy: summarize(shares), backlog: summarize(table.started.map(longestBacklog)) };
+    },
+    measurement: () => measured,
+  };
+}
+
+/** Measures how long infos waited for callbacks that take time, and how many waited at once. */
+export function callbackQueuesProbe(): Probe & { measurement(): CallbackQueuesMeasurement } {
+  const waits = new Histogram();
+  /** The most infos that waited for one worker, by node id. */
+  const lengths = new Map<number, number>();
+  const note = (node: number, length: number) => {
+    if (length > (lengths.get(node) ?? -1)) lengths.set(node, length);
+  };
+  return {
+    callbacksWait: (_, node, count) => note(node, count),
+    callbackStarted(_, node, waited: Duration) {
+      waits.add(waited);
+      note(node, 0);
+    },
+    measurement: () => ({ wait: waits.summary(), length: summarize(lengths.values()) }),
+  };
+}
