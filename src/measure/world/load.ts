@@ -5,9 +5,8 @@ import { derivedDeadlines } from "../../scenario/timeline/deadlines.ts";
 import type { Driver } from "../../simulation/driver.ts";
 import type { ProcessorLoad } from "../../simulation/processor.ts";
 import type { Probe } from "../../simulation/trace.ts";
-import type { CallbackQueuesMeasurement, ProcessorsMeasurement } from "../measurements.ts";
 import { Histogram } from "../stats/histogram.ts";
-import { summarize } from "../stats/statistics.ts";
+import { type Summary, summarize } from "../stats/statistics.ts";
 import type { StateTable } from "./state-table.ts";
 
 /** The saturated links or processors of one kind, and the worst of them. */
@@ -110,6 +109,14 @@ export function queueingProbe(): Probe & { measurement(): { queueing?: Queueing 
   };
 }
 
+/** Processor load, summarized over the nodes that ever ran. */
+export interface ProcessorsMeasurement {
+  /** The share of a node's uptime in which its processor was working. */
+  readonly busy: Summary<number>;
+  /** The longest time for which a processor worked without a pause, which bounds how long anything waited. */
+  readonly backlog: Summary<Duration>;
+}
+
 /** Each node's processor utilization while it was up. A shared processor counts for each of its nodes. */
 export function processorsProbe(nodes: number, table: StateTable): Probe & { measurement(): ProcessorsMeasurement } {
   // The sums are indexed by node id. Each process subtracts the readings at its start, and adds those at its end.
@@ -141,6 +148,13 @@ export function processorsProbe(nodes: number, table: StateTable): Probe & { mea
     },
     measurement: () => measured,
   };
+}
+
+export interface CallbackQueuesMeasurement {
+  /** How long an info waited for its callback. Quantiles are upper bounds, by less than a 32nd; the rest is exact. */
+  readonly wait: Summary<Duration>;
+  /** The most infos that waited for one worker at once, summarized over the nodes. */
+  readonly length: Summary<number>;
 }
 
 /** Measures how long infos waited for callbacks that take time, and how many waited at once. */
