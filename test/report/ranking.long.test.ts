@@ -78,7 +78,7 @@ test("sides that deliver nothing win nothing", () => {
   };
   expect(winnersIn(verdict("1 min"), "wire bytes")).toEqual(["1 kB"]);
   const expired = verdict("30 ms");
-  expect(expired.sentences[0]).toMatch(/^In all, .* did not reach every node/);
+  expect(expired.sentences[0]).toMatch(/^With .* did not reach every node/);
   expect([expired.best, winnersIn(expired, "wire bytes")]).toEqual([[], []]);
 });
 

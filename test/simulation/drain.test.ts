@@ -32,6 +32,23 @@ test("work that multiplies after the end stops at a number of events, and shows 
   expect(seen.at(-1).time).toBeGreaterThan(5e9);
 });
 
+test.each([true, false])("a wait outlasts 200,000 events only if it makes progress: %s", (progresses) => {
+  // 10,000 events a second.
+  const clock = `export default { name: "clock", start(host) {
+    (function tick() { host.after(2e5, tick); })();
+    return { publish() {}, receive() {} };
+  } };`;
+  const ticking = { duration: "1 s", protocol: { module: "./clock.mjs" }, cluster: { nodes: 2 } };
+  let gaveUp = false;
+  const isWaiting = ({ time, hasGivenUp = false, keepWaiting }) => {
+    gaveUp = hasGivenUp;
+    if (progresses) keepWaiting?.();
+    return time < 25e9;
+  };
+  run(scenarioOf(ticking, { "clock.mjs": clock }), { seed: 1, probes: [{ isWaiting }] });
+  expect(gaveUp).toBe(!progresses);
+});
+
 test("the progress line says that the run is past its end", () => {
   expect(formatUnderWay({ scenario, label: "storm, seed 1", progress: [5e9, 0] })).toBe(
     "waiting for the last deliveries, 3 s after the end (storm, seed 1)",

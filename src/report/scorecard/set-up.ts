@@ -19,10 +19,13 @@ export function formatSetUp(
   ].filter((flaw) => flaw !== false);
   const [found = "", remedy] = [0, 1].map((part) => flaws.map((flaw) => flaw[part]).join(" and "));
   if (found !== "") return `${found.charAt(0).toUpperCase()}${found.slice(1)}; \`version: 2\` ${remedy}.`;
-  const overrun = endOfTimedStartUp(runsWhere(({ warmup }) => warmup));
+  const runs = runsWhere(({ warmup }) => warmup);
+  const overrun = endOfTimedStartUp(runs);
   if (overrun === 0) return null;
+  const late = runs.filter((run) => endOfTimedStartUp([run]) > 0).length;
+  const subject = late < runs.length ? `In ${late} of ${runs.length} runs, start-up` : "Start-up";
   const enough = exactDuration(roundUp(overrun, second));
-  return `Start-up lasted until ${formatDuration(overrun)}, past the first timed update; set \`warmup: ${enough}\`, and no earlier \`at\`.`;
+  return `${subject} lasted until ${formatDuration(overrun)}, past the first timed update; set \`warmup: ${enough}\`, and no earlier \`at\`.`;
 }
 
 /** The latest end of a start-up during which updates were timed; 0 if there was none. */

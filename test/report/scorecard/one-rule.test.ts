@@ -102,7 +102,9 @@ test.each([
   expect([check.result, gapLabel(library.shortfall)]).toEqual(["worse", label]);
   for (const { best } of [compare, library.scorecard, sweep, tune]) expect(best).toEqual(allowed.savings ? [] : [0]);
   for (const { sentences } of [compare, library.scorecard, sweep])
-    expect(sentences.filter((sentence) => !/^In all, |meet expect\.$/.test(sentence))).toEqual([]);
+    expect(sentences.filter((sentence) => !/^With .* did not reach every node|meet expect\.$/.test(sentence))).toEqual(
+      [],
+    );
   if (allowed.savings) expect([tune.sentences, rowIn(compare, Object.keys(lapse)[0]).isDetail]).toEqual([[], false]);
   else expect(tune.sentences[0]).toMatch(new RegExp(`^after (?:is broken|${label}): `));
   const savings = [

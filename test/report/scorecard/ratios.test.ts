@@ -58,6 +58,13 @@ test.for([
   expect(lossMark({ runs }, { isLoss: true, words: "" })).toBe(mark);
 });
 
+test("missed updates are counted for the side that missed most, and not for all sides together", () => {
+  const few = { "dissemination.delivered": 0.999, "dissemination.incomplete": 1 };
+  expect(cardOf({ mesh: times(2), ring: times(2, few), star: times(2, split) }).sentences).toEqual([
+    "With star, 120 of 200 updates did not reach every node. Some were also missed with ring.",
+  ]);
+});
+
 test("tune says which side is broken, and which is better", () => {
   const card = tunedCardOf({ split: times(5, { ...split, [tail]: 1 }), a: times(5), b: times(5, { [tail]: 9e8 }) });
   expect(card.rows[0].cells.map(({ text }) => text)).toEqual(["broken", "working", "working"]);

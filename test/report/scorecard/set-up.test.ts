@@ -6,7 +6,7 @@ const side = (scenario, needs: number[]) => ({ scenario, runs: runsOf({ "warmup.
 
 test.each([
   [[0, 0], null],
-  [[0, 7e9, 6e9], expect.stringContaining("set `warmup: 7 s`")],
+  [[0, 7e9, 6e9], expect.stringMatching(/^In 2 of 3 runs, start-up .* set `warmup: 7 s`/)],
   [[7.001e9, 0], expect.stringContaining("set `warmup: 8 s`")],
 ])("the advised warm-up covers the slowest of the start-ups %j", (needs, advice) => {
   expect(formatSetUp([side({ warmup: 5e9 }, needs)])).toEqual(advice);

@@ -1,10 +1,10 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { minSeedsForInterval } from "../../../measure/stats/statistics.ts";
-import { gapLabel } from "../../../report/compare/delivery-gap.ts";
 import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { describeMetric } from "../../../report/format.ts";
 import { metricNamed } from "../../../report/run/record.ts";
+import { lossMark } from "../../../report/scorecard/ratios.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
 import { valueTitle } from "../../../report/setting-words.ts";
 import { foldedTable, transposed } from "../../../report/text-table.ts";
@@ -74,7 +74,7 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
 
 function cellOf(point: PointStatistics, metric: MetricName): string {
   const { loss, meets } = point;
-  return `${loss === null ? "" : "† "}${describeMean(point, metric)}${meets === undefined ? "" : meets ? " ✓" : " ✗"}`;
+  return `${lossMark(point, loss) === null ? "" : "† "}${describeMean(point, metric)}${meets === undefined ? "" : meets ? " ✓" : " ✗"}`;
 }
 
 /** `3.21 MiB ± 120 KiB`: the scorecard's words, with half the confidence interval. */
@@ -110,7 +110,7 @@ function fitRows(fits: readonly Pick<Growth, "law" | "trend">[], metric: MetricN
 /** How to read the tables. */
 export function growthKey({ sweep, points, best }: SweepAnalysis, tables: readonly GrowthTable[]): string {
   const seeds = sweep.seeds.length;
-  const losses = points.flatMap(({ loss }) => (loss === null ? [] : gapLabel(loss)));
+  const losses = points.flatMap((point) => lossMark(point, point.loss) ?? []);
   const hasCell = (text: string) => tables.some(({ rows }) => rows.some((cells) => cells.includes(text)));
   return [
     seeds === 1 ? "one seed" : `means of ${formatSeedsPerPoint({ points })}`,
