@@ -6,6 +6,7 @@ import { backgrounds, type Release } from "../gossip/releases/versions.ts";
 import { KeyTable } from "../gossip/store/key-table.ts";
 import { Records } from "../gossip/store/records/records.ts";
 import { encodeStoreDescriptor, filledNodeDescriptor, type NodeDescriptor } from "../gossip/wire/descriptors.ts";
+import { isRequestKind, type Request, type Response } from "../gossip/wire/messages.ts";
 import { Codec } from "../gossip/wire/wire.ts";
 import { assertDefined, notNull } from "../kernel/assert.ts";
 import type { Random } from "../kernel/random.ts";
@@ -14,6 +15,7 @@ import { type Duration, second, type Time } from "../kernel/time.ts";
 import type { Endpoint } from "../network/endpoint.ts";
 import type { NetworkOptions } from "../network/network.ts";
 import { isRetained } from "../node/app/store/retention.ts";
+import { framedSnappyLength } from "../node/compression/framed-length.ts";
 import { founderOf } from "../scenario/cluster/founder.ts";
 import { tiersOfGroups } from "../scenario/cluster/placeholders.ts";
 import { outlivesDescriptors } from "../scenario/cockroach/descriptor-traffic.ts";
@@ -25,21 +27,23 @@ import {
   isLibraryCluster,
   libraryNodesOf,
 } from "../scenario/cockroach/library-nodes.ts";
-import type { BackgroundSettings } from "../scenario/cockroach/settings.ts";
-import { baseRelease, cockroachSettings, type NodeRelease, type PolicyName } from "../scenario/cockroach/settings.ts";
+import {
+  type BackgroundSettings,
+  baseRelease,
+  cockroachSettings,
+  type NodeRelease,
+  type PolicyName,
+} from "../scenario/cockroach/settings.ts";
 import { isCut } from "../scenario/faults/kinds.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { fitsAny } from "../scenario/workload/published-keys.ts";
-import type { OwnWorkloadItem } from "../scenario/workload/settings.ts";
-import { applicationOf } from "../scenario/workload/settings.ts";
+import { applicationOf, type OwnWorkloadItem } from "../scenario/workload/settings.ts";
 import { addressOf } from "../simulation/address.ts";
 import type { SystemRun } from "../simulation/code.ts";
 import type { FaultEffect } from "../simulation/faults/fault-effect.ts";
 import type { Machine } from "../simulation/machine.ts";
 import type { SystemHost } from "../simulation/system.ts";
 import type { Publication, Workload } from "../simulation/workload/publishers.ts";
-import { snappyLengths } from "./compression.ts";
-import { JoinRound } from "./join-round.ts";
 import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
 import { type PolicyCode, policyChooser } from "./policies.ts";
 import type { FirstRange, RangeNodes } from "./range/first-range.ts";
@@ -451,4 +455,45 @@ export class CockroachCluster implements AppWorld, RangeNodes {
 
 function clusterIdValue(cluster: number): Uint8Array {
   return new Uint8Array(16).fill(1 + cluster);
+}
+
+/**
+ * The order in which a node without an id asks the addresses of its list: each once, before it waits for its bootstrap
+ * loop. So do CockroachDB's nodes since 20.2; earlier ones took each other for themselves, and waited for a second.
+ */
+class JoinRound {
+  readonly #addresses: readonly string[];
+  #left: string[] = [];
+  #asked: string | undefined;
+
+  constructor(addresses: readonly string[]) {
+    this.#addresses = addresses;
+  }
+
+  /** Whom to ask when the node at `address` has no cluster either; undefined when all have been asked. */
+  after(address: string): string | undefined {
+    if (address !== this.#asked) {
+      const place = this.#addresses.indexOf(address);
+      this.#left = place < 0 ? [] : [...this.#addresses.slice(place + 1), ...this.#addresses.slice(0, place)];
+    }
+    this.#asked = this.#left.shift();
+    return this.#asked;
+  }
+}
+
+/**
+ * Gives the length after compression of what travels on a stream: a message that is counted only is encoded for it, and
+ * for nothing else. `onlyIfShorter`: a message that would grow travels uncompressed, as between library nodes.
+ */
+function snappyLengths(codec: Codec, onlyIfShorter: boolean): (payload: unknown) => number {
+  return (payload) => {
+    const travelling = payload as Request | Response | { readonly bytes: Uint8Array };
+    const bytes = "bytes" in travelling ? travelling.bytes : encoded(codec, travelling);
+    const length = framedSnappyLength(bytes);
+    return onlyIfShorter ? Math.min(length, bytes.length) : length;
+  };
+}
+
+function encoded(codec: Codec, message: Request | Response): Uint8Array {
+  return isRequestKind(message.kind) ? codec.encodeRequest(message) : codec.encodeResponse(message);
 }

@@ -4,21 +4,26 @@ import type { Duration, Time } from "../kernel/time.ts";
 import { formatDuration } from "../kernel/units.ts";
 import { UserError } from "../kernel/user-error.ts";
 import type { GossipNode } from "../node/app/interface.ts";
+import { durationOfSpan } from "../node/app/time.ts";
 import { buildReport, type Report } from "../report/run/report.ts";
 import type { GivenCode } from "../runner/code/user-code.ts";
 import { RequestQueue } from "../runner/stepping/request-queue.ts";
 import type { Stepper, StoppedRun } from "../runner/stepping/requests.ts";
 import { SteppedRun } from "../runner/stepping/stepped-run.ts";
+import { resolveAddedFault } from "../scenario/faults/added-fault.ts";
+import type { Fault } from "../scenario/faults/settings.ts";
 import { isCockroach, isProgram } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { ScenarioError } from "../scenario/scenario-error.ts";
 import { autoValuesOf, isAuto } from "../scenario/timeline/auto-settings.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import { addressOf } from "../simulation/address.ts";
 import { standInApp } from "../simulation/driver.ts";
+import type { ScenarioInput } from "./deprecated/definitions.ts";
 import { type PublicReport, type PublicRun, publicReport } from "./deprecated/results.ts";
 import { checkedScenario, checkSeed } from "./resolved-scenario.ts";
+import { defineScenario } from "./scenarios.ts";
 import { type SimulateOptions, withCode } from "./simulate.ts";
-import { readFault, readSpan, steppedScenario } from "./simulation-input.ts";
 import type { FaultDefinition, FullSimulatedNode, NodeSelection, SimulationInput } from "./simulation-types.ts";
 
 export interface SimulationOptions extends SimulateOptions {
@@ -266,5 +271,38 @@ export class Simulation<Node = GossipNode> {
 
   #close(): void {
     this.#queue.close(new Error("the simulation has stopped"));
+  }
+}
+
+export function steppedScenario(given: SimulationInput | Scenario): Scenario {
+  if (typeof given !== "object" || given === null)
+    throw new TypeError("Simulation.start: expected the fields of a scenario, or the result of loadScenario");
+  if ("remarks" in given) return given;
+  // The bins would otherwise widen to fit a duration that the test is unlikely to use up.
+  const open = given.duration === undefined && { duration: "24 h", measure: { bin: "1 s", ...given.measure } };
+  const whole = given.extends === undefined ? { name: "simulation", workload: [], ...given, ...open } : given;
+  return inNameOf("Simulation.start", /^defineScenario: /, () => defineScenario(whole as ScenarioInput));
+}
+
+function readFault(caller: string, fields: object, scenario: Scenario, now: Time): Fault {
+  return inNameOf(caller, /^defineScenario: faults\.0(?:\.|: )/, () => resolveAddedFault(fields, scenario, now));
+}
+
+/** A number is refused: results are in nanoseconds and JavaScript's timers in milliseconds, so it could mean either. */
+function readSpan(caller: string, span: string, least: Duration = 0): Duration {
+  if (typeof span === "string") return durationOfSpan(caller, span, least);
+  throw new TypeError(`${caller}: expected a time with its unit, such as "5 s", found ${String(span)}`);
+}
+
+function inNameOf<Result>(caller: string, place: RegExp, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ScenarioError) {
+      error.message = `${caller}: ${error.lines.map((line) => line.replace(place, "")).join("; ")}`;
+      // The reader's own frames would crowd out the line of the test.
+      Error.captureStackTrace(error, inNameOf);
+    }
+    throw error;
   }
 }

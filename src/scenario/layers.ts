@@ -2,7 +2,6 @@ import { readDocument } from "./document.ts";
 import { resolvePath } from "./file-path.ts";
 import { isUnderOwnMetrics } from "./metrics/own-metrics.ts";
 import { withMetricNames } from "./metrics/written-labels.ts";
-import { withKeptNetwork } from "./overlay/file/kept-network.ts";
 import { layeredOverlay } from "./overlay/layering.ts";
 import { overridePath } from "./override-path.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
@@ -226,4 +225,38 @@ function assignWithin(node: Written, path: readonly string[], value: Written, pa
     });
   }
   return { kind: "mapping", place: node.kind === "mapping" ? node.place : place, entries };
+}
+
+/**
+ * A layer that replaces a graph by a shape, as `--set cluster.overlay=ring` does, changes only the connections: a graph
+ * that supplied the network goes on doing so, until a layer gives other sites.
+ */
+function withKeptNetwork(before: WrittenMapping, after: WrittenMapping): WrittenMapping {
+  const path = ["network", "sites"];
+  const [old, sites] = [writtenAt(before, path), writtenAt(after, path)];
+  if (old?.kind === "mapping" && old.entries.has("graph") && sites?.kind === "mapping") {
+    const added = [...sites.entries].filter(([key, entry]) => entry !== old.entries.get(key));
+    return added.some(([key]) => otherForms.includes(key)) ? withSites(after, sites, added) : after;
+  }
+  const overlay = writtenAt(before, ["cluster", "overlay"]);
+  if (sites !== undefined || overlay?.kind !== "mapping" || !overlay.entries.has("file")) return after;
+  if (writtenAt(after, ["cluster", "overlay", "file"]) !== undefined) return after;
+  return withSites(
+    after,
+    overlay,
+    [...overlay.entries].map(([key, entry]) => [key === "file" ? "graph" : key, entry]),
+  );
+}
+
+const otherForms = ["latency", "rtt", "table", "graphml", "generate"];
+
+function withSites(tree: WrittenMapping, { place }: WrittenMapping, entries: [string, Entry][]): WrittenMapping {
+  const empty: WrittenMapping = { kind: "mapping", place, entries: new Map() };
+  const set = (parent: WrittenMapping, key: string, value: WrittenMapping): WrittenMapping => ({
+    ...parent,
+    entries: new Map(parent.entries).set(key, { keyPlace: place, value }),
+  });
+  const network = writtenAt(tree, ["network"]) ?? empty;
+  if (network.kind !== "mapping") return tree;
+  return set(tree, "network", set(network, "sites", { ...empty, entries: new Map(entries) }));
 }

@@ -1,8 +1,7 @@
 import { DirectedGraph } from "graphology";
 import { dijkstra } from "graphology-shortest-path";
 import { describe, expect, test } from "vitest";
-import type { WrittenLatencies } from "../../src/scenario/sites/latencies/cells.ts";
-import { colocatedPairs, type SitePair } from "../../src/scenario/sites/latencies/colocated.ts";
+import { colocatedPairs, type SitePair, type WrittenLatencies } from "../../src/scenario/sites/latencies/cells.ts";
 import { withoutGaps } from "../../src/scenario/sites/latencies/gaps.ts";
 import fc from "../property.ts";
 

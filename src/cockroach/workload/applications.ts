@@ -8,6 +8,7 @@ import type { App, AppOptions } from "../../node/app/interface.ts";
 import { asError } from "../../node/app/listeners.ts";
 import { type Platform, timingOf } from "../../node/app/platform.ts";
 import { runApp } from "../../node/app/run-app.ts";
+import type { PeerState } from "../../protocols/protocol.ts";
 import { isLibraryCluster } from "../../scenario/cockroach/library-nodes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ApplicationItem } from "../../scenario/workload/settings.ts";
@@ -17,7 +18,6 @@ import type { Publication, Workload } from "../../simulation/workload/publishers
 import type { CockroachNode } from "../node.ts";
 import { MachinePlatform } from "./machine-platform.ts";
 import type { CockroachPublishers } from "./publishers.ts";
-import { traceMembers } from "./trace-members.ts";
 
 /** The code of an application, ready to run. A scenario has only its text: the runner makes this of it. */
 export interface AppCode {
@@ -171,4 +171,22 @@ export class Applications implements Workload {
     const filled = (value: AppOptions[string]) => (typeof value === "string" ? this.#world.filledIn(value, id) : value);
     return Object.fromEntries(Object.entries(this.#item.options).map(([name, value]) => [name, filled(value)]));
   }
+}
+
+/** Reports each change of a library node's `members()` to the trace. */
+function traceMembers(node: AppNode, { id, trace, scheduler }: CockroachNode): void {
+  const report = (peer: number, state: PeerState) => trace.memberChanged(scheduler.now, id, peer, state);
+  // A restarted peer leaves and joins within one event, which is no gap in membership.
+  const dropped = new Set<number>();
+  node.on("leave", ({ id: peer }, reason) => {
+    dropped.add(peer);
+    scheduler.schedule(0, () => dropped.delete(peer) && report(peer, reason === "left" ? "left" : "dead"), id);
+  });
+  node.on("join", ({ id: peer }) => {
+    dropped.delete(peer);
+    report(peer, "alive");
+  });
+  // An application may stop its node without any fault.
+  node.beforeLeaving(() => trace.leaving(scheduler.now, id));
+  report(id, "alive");
 }

@@ -3,17 +3,18 @@ import { Random } from "../../kernel/random.ts";
 import { sumBy } from "../../kernel/sum.ts";
 import { defaults } from "../defaults.ts";
 import { suggestion } from "../nearest-name.ts";
-import type { FixedOverlay } from "../overlay/settings.ts";
+import type { FixedConnection, FixedOverlay } from "../overlay/settings.ts";
 import type { Problems } from "../problems.ts";
 import { checkName, reservedNames } from "../sites/site-names.ts";
 import { indexOfName } from "../spelling.ts";
 import { type FieldPath, show } from "../written.ts";
-import { resolveInitialConnections } from "./initial-connections.ts";
+import { asName } from "./join.ts";
 import { maxNodes } from "./node-fields.ts";
 import type { NodeNames } from "./node-names.ts";
+import { placeholders, unknownPlaceholders } from "./placeholders.ts";
 import { zonesOf } from "./regions.ts";
 import type { DeclaredCluster } from "./schema.ts";
-import type { Cluster, Join, Localities, NodePlace } from "./settings.ts";
+import type { Cluster, Join, Localities, NodePlace, Tiers } from "./settings.ts";
 
 /** Descriptors and start times of nodes. */
 export function resolveCluster(
@@ -187,4 +188,61 @@ function grown(nodes: readonly NodePlace[], count: number): NodePlace[] {
     const original = index < count - rest ? step : Math.floor(((step + 0.5) * length) / rest);
     return { ...assertDefined(nodes[original]), copyOf: original + 1 };
   });
+}
+
+const path = ["cluster", "start", "connections"];
+
+/** The pairs of `cluster.start.connections`, without those of groups that start late. */
+function resolveInitialConnections(
+  { connections, ids = "at-start", listen = "early" }: DeclaredCluster["start"],
+  nodes: readonly NodePlace[],
+  names: NodeNames,
+  problems: Problems,
+): FixedConnection[] {
+  if (connections === undefined) return [];
+  if (ids !== "at-start" || listen !== "early")
+    problems.add(path, 'goes with "ids: at-start" and "listen: early": connected nodes are already members');
+  const pairs = new Map<string, FixedConnection>();
+  for (const [key, written] of Object.entries(connections)) {
+    const at = [...path, key];
+    const [clients, servers] = [names.find(asName(key), at), names.findAll(written, at)];
+    if (clients.length === 1 && written.some((name) => name === clients[0]))
+      problems.add(at, `node ${clients[0]} cannot be connected to itself`);
+    for (const client of clients)
+      for (const server of servers) if (client !== server) pairs.set(`${client} ${server}`, [client, server]);
+  }
+  return [...pairs.values()].filter((pair) => pair.every((id) => nodes[id - 1]?.startDelay === 0));
+}
+
+/** The locality of the cluster's nodes, and of the groups that have their own. */
+export function resolveLocalities(
+  { locality, groups = [] }: DeclaredCluster,
+  nodes: readonly NodePlace[],
+  problems: Problems,
+): Localities {
+  const known = placeholders(nodes);
+  const own = groups.flatMap(({ name, locality }, index) =>
+    locality === undefined
+      ? []
+      : { group: name, locality: tiersOf(locality, ["cluster", "groups", index, "locality"], known, problems) },
+  );
+  return {
+    locality: locality === undefined ? [] : tiersOf(locality, ["cluster", "locality"], known, problems),
+    ...(own.length === 0 ? {} : { groupLocalities: own }),
+  };
+}
+
+function tiersOf(locality: string, path: FieldPath, known: readonly string[], problems: Problems): Tiers {
+  const tiers = locality.split(",").map((tier) => {
+    const [, key, value] = /^\s*([^={}\s]+)=([^=\s]+)\s*$/.exec(tier) ?? [];
+    if (key === undefined || value === undefined) {
+      problems.add(path, `expected tiers such as "region={site},zone={group}", found ${show(tier)}`);
+      return { key: "", value: "" };
+    }
+    for (const problem of unknownPlaceholders(value, known)) problems.add(path, problem);
+    return { key, value };
+  });
+  const repeated = tiers.find(({ key }, index) => key !== "" && tiers.findIndex((tier) => tier.key === key) < index);
+  if (repeated !== undefined) problems.add(path, `duplicate tier ${show(repeated.key)}`);
+  return tiers;
 }

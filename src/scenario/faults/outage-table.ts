@@ -2,15 +2,18 @@ import { type Duration, hour, minute, second, type Time } from "../../kernel/tim
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
 import { remark } from "../coded-remark.ts";
+import { messageMarks } from "../message-marks.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { mayBeSlip, nearestName } from "../nearest-name.ts";
+import { nodeNumberIn, nodeOrder } from "../overlay/file/node-ids.ts";
+import { matchNames } from "../overlay/file/site-match.ts";
+import { plainName } from "../spelling.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { headingWords } from "../table/headings.ts";
 import { cellText, failAt, type TableRow } from "../table/rows.ts";
 import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
 import { maxTimes, outageKinds } from "./fault-fields.ts";
-import { nodesOfHosts } from "./outage-hosts.ts";
 import { type StateColumn, stateColumn } from "./outage-states.ts";
 import type { Fault } from "./settings.ts";
 
@@ -317,4 +320,40 @@ class OutageReader {
 function kindCalled(text: string): OutageKind | undefined {
   const word = headingWords(text).replace(" ", "");
   return outageKinds.find((kind) => kind.toLowerCase() === word);
+}
+
+/**
+ * Gives the hosts of a log to nodes as the names of a graph are: `node-3` is node 3, and other names take nodes in
+ * alphabetical order, within their site or group if all are named after one. The result has each spelling in `cells`,
+ * with its node or with what is wrong. It is empty if the scenario knows any of the names, or names its nodes itself.
+ */
+function nodesOfHosts(cells: readonly string[], names: NodeNames): Map<string, number | string> {
+  const spellings = [...new Set(cells)].filter((cell) => cell !== "");
+  const known = names.known.filter((name) => name !== "all");
+  // A misspelt site is no host.
+  const isHost = (name: string) =>
+    nodeIdIn(name) === undefined &&
+    `${names.seek(name)}`.startsWith(messageMarks.unknownName) &&
+    nearestName(name, names.known, mayBeSlip) === undefined;
+  if (names.ofGraph.some((name) => !/^\d+$/.test(name)) || !spellings.every(isHost)) return new Map();
+  const numbers = spellings.map(nodeNumberIn);
+  const first = numbers.includes(0) ? 0 : 1;
+  if (!numbers.some(Number.isNaN)) return new Map(spellings.map((name) => [name, nodeNumberIn(name) + 1 - first]));
+  const hosts = nodeOrder({ names: spellings, labels: new Map() }).map((index) => spellings[index] ?? "");
+  const homes = matchNames(hosts, known);
+  const taken = new Map<string, number>();
+  const used = new Set<number>();
+  return new Map<string, number | string>(
+    hosts.map((host, index) => {
+      const home = homes.includes(-1) ? "all" : (known[homes[index] ?? 0] ?? "all");
+      const pool = names.seek(home);
+      if (typeof pool === "string") return [host, pool];
+      const node = taken.get(plainName(host)) ?? pool.find((id) => !used.has(id));
+      const where = home === "all" ? "the cluster" : show(home);
+      if (node === undefined) return [host, `no node is left for the host ${show(host)}: ${where} has ${pool.length}`];
+      taken.set(plainName(host), node);
+      used.add(node);
+      return [host, node];
+    }),
+  );
 }

@@ -1,3 +1,4 @@
+import { assertDefined } from "../../kernel/assert.ts";
 import { jitterFactor } from "../../kernel/distributions.ts";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration } from "../../kernel/time.ts";
@@ -7,7 +8,6 @@ import { draw } from "../draw.ts";
 import type { Machine } from "../machine.ts";
 import { filledValue } from "./filled-value.ts";
 import type { Publishers, Workload } from "./publishers.ts";
-import { drawPublishers } from "./random-publishers.ts";
 import type { SequenceNumbers } from "./sequence-numbers.ts";
 
 type Custom = Extract<WorkloadItem, { infos: unknown }>;
@@ -107,4 +107,20 @@ function scheduleUpdates(item: Custom, source: Source, publishers: Publishers, n
     const first = () => (share === 0 ? next() : scheduler.schedule(share, next, owner));
     scheduler.scheduleAt(begin, () => source.start(first, begin));
   }
+}
+
+/**
+ * Draws up to `count` of the machines whose processes run or, if none does, of those that are yet to start. `random`
+ * serves this draw alone.
+ */
+export function drawPublishers(candidates: readonly Machine[], count: number, random: Random): number[] {
+  const live = candidates.filter(({ life, isRunning }) => life > 0 && isRunning);
+  const eligible = new Set(live.length > 0 ? live : candidates.filter(({ life }) => life === 0));
+  const drawn: number[] = [];
+  // With rejection sampling, two runs in which different nodes are down agree on every draw that hits none of those.
+  while (drawn.length < count && eligible.size > 0) {
+    const machine = assertDefined(candidates[random.below(candidates.length)]);
+    if (eligible.delete(machine)) drawn.push(machine.id);
+  }
+  return drawn;
 }

@@ -6,7 +6,7 @@ import { syncBuiltinESMExports } from "node:module";
 import { setImmediate } from "node:timers/promises";
 import threads from "node:worker_threads";
 import { beforeEach, expect, test } from "vitest";
-import { steppedScenario } from "../../../src/library/simulation-input.ts";
+import { steppedScenario } from "../../../src/library/simulation.ts";
 import { performProgramTask, programStepper } from "../../../src/runner/programs/launch.ts";
 import { cloneForCall, pack } from "../../../src/runner/programs/parcel.ts";
 import { receivedError, sendableError } from "../../../src/runner/programs/sent-error.ts";

@@ -4,7 +4,7 @@ import { syncBuiltinESMExports } from "node:module";
 import threads from "node:worker_threads";
 import { crc32 } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
-import { steppedScenario } from "../../../src/library/simulation-input.ts";
+import { steppedScenario } from "../../../src/library/simulation.ts";
 import { provideProgramRuntime } from "../../../src/runner/code/user-code.ts";
 import { folderWith } from "../../cli/support.ts";
 import { saveBuiltins } from "./patched-thread.ts";

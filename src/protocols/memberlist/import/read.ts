@@ -6,16 +6,17 @@ import {
 } from "../../configuration.ts";
 import { chooseCluster } from "./clusters.ts";
 import { readConsul } from "./consul.ts";
-import { documentsOf } from "./documents.ts";
+import { type ConfigurationDocument, documentsOf } from "./documents.ts";
 import { dskitProducts } from "./dskit/products.ts";
 import { readDskit } from "./dskit/read.ts";
 import { readTempo } from "./dskit/tempo.ts";
-import type { ConfigEntry } from "./entry.ts";
+import { type ConfigEntry, formatPlace } from "./entry.ts";
 import { Findings } from "./findings.ts";
+import { mountedBy } from "./mounts.ts";
 import { chooseProduct } from "./product.ts";
 import { type ConfiguredProgram, consulProgram, dskitProgram } from "./programs.ts";
+import type { Reading } from "./reading.ts";
 import type { Setting } from "./settings.ts";
-import { noteUnread } from "./unread.ts";
 import { listVersions } from "./versions.ts";
 import { flagsIn } from "./workloads.ts";
 
@@ -97,4 +98,27 @@ function listStray(entry: ConfigEntry, findings: Findings): boolean {
   for (const stray of strays)
     findings.skip(stray, at < 0 ? "the model has no such setting" : "no imported node has this flag");
   return strays.length > 0;
+}
+
+/** Records what the files leave to other files or tools, since that may change the pods. */
+function noteUnread({ documents, findings }: Reading): void {
+  const at = (document: ConfigurationDocument, keys: RegExp) =>
+    document.filter(({ name, value }) => value !== null && keys.test(name));
+  for (const document of documents) {
+    const references = at(document, /\.(?:valuesFrom\.name|valueFiles|valuesFile)$/);
+    if (references[0] && mountedBy(document, documents).length < references.length)
+      findings.guess(
+        "chart defaults",
+        `values in other files count only if you import them too (${formatPlace(references[0])})`,
+      );
+    const [included] = at(document, /^include(?:\.path)?$|^services\..*\.extends\.file$/);
+    if (included !== undefined)
+      findings.guess("size", `other Compose files count only if you import them too (${formatPlace(included)})`);
+    const [patch] = at(document, /^(?:replicas\.count|patches(?:Json6902|StrategicMerge)?)\b/);
+    if (patch !== undefined)
+      findings.guess(
+        "size",
+        `Kustomize changes nothing (${formatPlace(patch)}); import the output of \`kustomize build\` to be exact`,
+      );
+  }
 }

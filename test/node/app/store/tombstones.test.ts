@@ -3,7 +3,7 @@ import { memberKey, rollCallKey } from "../../../../src/node/app/keys.ts";
 import { encodeCheckpoint, keyHash, parseCheckpoint } from "../../../../src/node/app/store/checkpoint.ts";
 import { Lifespans } from "../../../../src/node/app/store/lifespans.ts";
 import { provenanceKey } from "../../../../src/node/app/store/provenance.ts";
-import { Tombstones } from "../../../../src/node/app/store/tombstones.ts";
+import { ReplacedValues, Tombstones } from "../../../../src/node/app/store/tombstones.ts";
 import { dataOf } from "../../../../src/node/app/values.ts";
 import { second } from "../../../gossip/support.ts";
 import { empty, Rig, text, unixTimeAt } from "../rig.ts";
@@ -266,4 +266,39 @@ test("a former member's record counts as a thousandth of the budget, and a membe
     return rig.wait(0) ?? reviews.mock.calls.length;
   };
   expect([reviewsAfter(501, 2), reviewsAfter(499, 9), reviewsAfter(2, 9)]).toEqual([0, 0, 1]);
+});
+
+/** Each write is an origin, a stamp, and whether it is a tombstone. */
+function after(...writes) {
+  const values = new ReplacedValues();
+  for (const [nodeId, originStamp, isEmpty = false] of writes)
+    values.arrived({ key: "k", nodeId, originStamp, isEmpty });
+  return values;
+}
+
+test("only a value that another origin replaces is remembered", () => {
+  expect(after([1, 10], [2, 20, true]).has("k")).toBe(true);
+  expect(after([1, 10], [1, 20, true]).has("k")).toBe(false);
+  expect(after([1, 10], [1, 15, true], [2, 20]).has("k")).toBe(false);
+});
+
+test("a key is remembered until the last value of each origin is covered", () => {
+  const values = after([1, 10], [2, 20], [1, 30], [3, 40, true]);
+  const kept = [
+    [3, 40],
+    [1, 29],
+    [2, 20],
+    [1, 30],
+  ].map(([origin, stamp]) => {
+    values.prune(({ key, nodeId, originStamp }) => key === "k" && nodeId === origin && originStamp <= stamp);
+    return values.has("k");
+  });
+  expect(kept).toEqual([true, true, true, false]);
+});
+
+test("a forgotten key has no value left to replace", () => {
+  const values = after([1, 10], [2, 20]);
+  values.forget("k");
+  values.arrived({ key: "k", nodeId: 3, originStamp: 30, isEmpty: false });
+  expect(values.has("k")).toBe(false);
 });

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { Random } from "../../src/kernel/random.ts";
-import { sampleOthers } from "../../src/simulation/sample-others.ts";
+import { sampleOthers } from "../../src/simulation/world.ts";
 import fc from "../property.ts";
 
 it("draws a node's peers like a sample from the list of all others", () => {
