@@ -266,7 +266,8 @@ describe("only the modules that are needed are loaded", () => {
   });
 
   test("to estimate how long a run takes, which simulates its first moments", async () => {
-    const simulating = ["crc-32", "protobufjs"];
+    // Modules are evaluated synchronously, so the resolver of their imports cannot be loaded on demand.
+    const simulating = ["crc-32", "import-meta-resolve", "protobufjs"];
     expect(await loaded("validate", "tiny.yaml")).toEqual([...reading, ...simulating, "yargs", "zod"].sort());
   });
 
