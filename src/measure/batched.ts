@@ -6,10 +6,10 @@ import type { LifeEvents } from "./world/liveness.ts";
 
 const batchSize = 8192;
 
-type BatchedProbe = Pick<
-  Probe,
-  "stored" | "wrote" | "ephemeralChanged" | keyof LifeEvents | "fault" | "ended" | "isWaiting"
->;
+/** The events that are passed on at once, after the infos stored before them. */
+type Unbatched = "wrote" | "ephemeralChanged" | keyof LifeEvents | "fault";
+
+type BatchedProbe = Pick<Probe, "stored" | Unbatched | "ended" | "isWaiting">;
 
 /**
  * Passes stored infos on to probes in batches, so that their tables stay in the CPU's cache. The probes get only the
@@ -28,6 +28,12 @@ export function batched(all: readonly BatchedProbe[]) {
     }
     times.length = 0;
   };
+  const passOn =
+    <Name extends Unbatched>(name: Name) =>
+    (...event: Parameters<Required<Probe>[Name]>): void => {
+      flush();
+      for (const probe of probes) (probe[name] as ((...all: typeof event) => void) | undefined)?.(...event);
+    };
   return {
     flush,
     stored(time, node, info) {
@@ -36,34 +42,13 @@ export function batched(all: readonly BatchedProbe[]) {
       times.push(time);
       if (times.length === batchSize) flush();
     },
-    wrote(...event) {
-      flush();
-      for (const probe of probes) probe.wrote?.(...event);
-    },
-    ephemeralChanged(...event) {
-      flush();
-      for (const probe of probes) probe.ephemeralChanged?.(...event);
-    },
-    nodeUp(...event) {
-      flush();
-      for (const probe of probes) probe.nodeUp?.(...event);
-    },
-    nodeDown(...event) {
-      flush();
-      for (const probe of probes) probe.nodeDown?.(...event);
-    },
-    suspended(...event) {
-      flush();
-      for (const probe of probes) probe.suspended?.(...event);
-    },
-    resumed(...event) {
-      flush();
-      for (const probe of probes) probe.resumed?.(...event);
-    },
-    fault(...event) {
-      flush();
-      for (const probe of probes) probe.fault?.(...event);
-    },
+    wrote: passOn("wrote"),
+    ephemeralChanged: passOn("ephemeralChanged"),
+    nodeUp: passOn("nodeUp"),
+    nodeDown: passOn("nodeDown"),
+    suspended: passOn("suspended"),
+    resumed: passOn("resumed"),
+    fault: passOn("fault"),
     ended(time) {
       flush();
       for (const probe of probes) probe.ended?.(time);

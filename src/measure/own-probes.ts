@@ -13,7 +13,7 @@ import type { Summary } from "./stats/statistics.ts";
 import type { Conditions } from "./world/conditions.ts";
 
 /** The probes that depend on how a protocol detects failures: by its connections, or by its views. */
-export interface OwnProbes {
+interface OwnProbes {
   readonly probes: readonly Probe[];
   /** The probe of the nodes' views, or null if membership is not measured by views. */
   readonly views: ViewsProbe | null;

@@ -96,16 +96,7 @@ export function bytesProbe(options: {
   let wasLimited = false;
   const history = new SenderHistory(start, bin);
   let queuedBySender: Float64Array | null = null;
-  const series = new BinnedSums<keyof Sums>(bin, {
-    infos: 0,
-    stamps: 0,
-    identity: 0,
-    envelope: 0,
-    crossSite: 0,
-    crossSiteWire: 0,
-    wire: 0,
-    messages: 0,
-  });
+  const series = new BinnedSums(bin);
   const total = () => component.stamps + component.identity + component.envelope + component.infos;
   const wireTotal = () => sum(Object.values(wire));
   const addWire = (time: Time, from: number, to: number, bytes: number) => {
@@ -304,35 +295,31 @@ type Components = Record<(typeof components)[number], number>;
 
 const components = ["infos", "stamps", "identity", "envelope"] as const;
 
-type Sums = Record<
-  "infos" | "stamps" | "identity" | "envelope" | "crossSite" | "crossSiteWire" | "wire" | "messages",
-  number
->;
+const noSums = { infos: 0, stamps: 0, identity: 0, envelope: 0, crossSite: 0, crossSiteWire: 0, wire: 0, messages: 0 };
 
-/** Several sums for each bin of time. */
-class BinnedSums<Name extends string> {
+type Sums = typeof noSums;
+
+/** The sums of the traffic in each bin of time. */
+class BinnedSums {
   readonly #bin: Duration;
-  readonly #zero: Readonly<Record<Name, number>>;
-  readonly #bins: Record<Name, number>[] = [];
+  readonly #bins: Sums[] = [];
   /** The bin that was last asked for, and its span. */
-  #current: Record<Name, number>;
+  #current = { ...noSums };
   #from: Time = 0;
   #to: Time = 0;
 
-  constructor(bin: Duration, zero: Readonly<Record<Name, number>>) {
+  constructor(bin: Duration) {
     this.#bin = bin;
-    this.#zero = zero;
-    this.#current = { ...zero };
   }
 
   /** The sums of the bin that `time` lies in, for the caller to add to. The bin is cached, since it seldom changes. */
-  at(time: Time): Record<Name, number> {
+  at(time: Time): Sums {
     if (time < this.#from || time >= this.#to) this.#moveTo(time);
     return this.#current;
   }
 
   #moveTo(time: Time): void {
-    while (this.#bins.length * this.#bin <= time) this.#bins.push({ ...this.#zero });
+    while (this.#bins.length * this.#bin <= time) this.#bins.push({ ...noSums });
     const index = Math.floor(time / this.#bin);
     this.#current = assertDefined(this.#bins[index]);
     this.#from = index * this.#bin;
@@ -340,18 +327,18 @@ class BinnedSums<Name extends string> {
   }
 
   extendTo(time: Time): void {
-    while (this.#bins.length * this.#bin < time) this.#bins.push({ ...this.#zero });
+    while (this.#bins.length * this.#bin < time) this.#bins.push({ ...noSums });
   }
 
-  sum(name: Name, from: Time, to: Time): number {
+  sum(name: keyof Sums, from: Time, to: Time): number {
     return sumBy(this.#bins.slice(from / this.#bin, to / this.#bin), (bin) => bin[name]);
   }
 
-  sumsOf(names: readonly Name[], count: number): number[] {
+  sumsOf(names: readonly (keyof Sums)[], count: number): number[] {
     return this.#bins.slice(0, count).map((bin) => sumBy(names, (name) => bin[name]));
   }
 
-  values(name: Name): number[] {
+  values(name: keyof Sums): number[] {
     return this.#bins.map((bin) => bin[name]);
   }
 }
@@ -395,10 +382,7 @@ export function noWireBytes() {
   };
 }
 
-interface InfoCounter {
-  bytes: number;
-  infos: number;
-}
+type InfoCounter = Omit<Counter, "messages">;
 
 /** Counters of the infos sent, by the prefix of their keys. */
 function infoCounters({ prefixOf, isUsers }: KeyClasses): {

@@ -3,7 +3,7 @@ import { NumberLog } from "../stats/number-log.ts";
 const batchSize = 8192;
 
 /** The traffic of each pair of nodes, indexed by the pair's number in `pairs`. */
-export interface PairSums {
+interface PairSums {
   readonly pairs: PairIndex;
   readonly messages: NumberLog;
   /** The bytes that each pair has sent since the last `clearBytes`. */

@@ -7,6 +7,8 @@ import type { SpreadVersion } from "./version.ts";
  * nodes of the part count.
  */
 export class Audience {
+  /** The number of times that a node has started so far. */
+  starts = 0;
   /** The time and the serial number of each node's latest start, by node id; infinity while the node is down. */
   readonly #upSince: Float64Array;
   readonly #startNumber: Float64Array;
@@ -15,7 +17,6 @@ export class Audience {
   readonly #countsIn: Int32Array;
   readonly #liveByCluster = new Map<number, number>();
   readonly #hasBeenDown = new Set<number>();
-  #starts = 0;
 
   /** `clusters` has the cluster of each node, by its id - 1, and `counts` selects the nodes of the part. */
   constructor(clusters: readonly number[], counts: (node: number) => boolean) {
@@ -25,14 +26,9 @@ export class Audience {
     this.#startNumber = this.#upSince.slice();
   }
 
-  /** The number of times that a node has started so far. */
-  get starts(): number {
-    return this.#starts;
-  }
-
   nodeUp(time: Time, node: number): void {
     this.#upSince[node] = time;
-    this.#startNumber[node] = ++this.#starts;
+    this.#startNumber[node] = ++this.starts;
     this.#count(node, 1);
   }
 

@@ -151,7 +151,7 @@ export class SpreadSamples {
       time: this.#shown().bounds.quantile(50),
       stretch: this.#shown().stretches.summary(),
       bytes: this.deliveredBytes,
-      overhead: this.deliveredBytes === 0 ? null : bytes / this.deliveredBytes,
+      overhead: ratioOf(bytes, this.deliveredBytes),
     };
   }
 

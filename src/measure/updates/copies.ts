@@ -34,7 +34,8 @@ export class CopiesProbe implements Probe {
   }
 
   combined(time: Time, node: number, received: number): void {
-    if (!this.#counts(time, node)) return;
+    const { from, to, hasNode } = this.#part;
+    if (time < from || time >= to || !hasNode(node)) return;
     // A value in fragments is in several messages, but is taken in only with the last.
     this.#measured += Math.min(this.#arriving, received);
     this.#arriving = 0;
@@ -48,10 +49,5 @@ export class CopiesProbe implements Probe {
   /** The copies per first arrival, if any. Accepted infos would overcount: a store retakes a value over fewer hops. */
   measurement(firstArrivals: number): number | null {
     return ratioOf(this.#fallsBack && !this.#isAnyPublished ? this.#all : this.#measured, firstArrivals);
-  }
-
-  #counts(time: Time, node: number): boolean {
-    const { from, to, hasNode } = this.#part;
-    return time >= from && time < to && hasNode(node);
   }
 }

@@ -13,6 +13,7 @@ import type { Reach } from "./reach.ts";
 /** The ways that a message can take from node to node, given the overlay and the faults. */
 export class Paths {
   readonly probe: Probe;
+  readonly hasDeadLinks: boolean;
   /** Whether the protocol uses TCP. For a protocol without an overlay, only a scenario with faults finds out. */
   hasStreams: boolean;
   /** The permanent faults that together split the cluster. The list is empty until the run has ended. */
@@ -25,7 +26,6 @@ export class Paths {
   #blocking: ActiveFault[] = [];
   #neighbours: number[][] | undefined;
   readonly #reachable = new Map<number, Set<number>>();
-  readonly #loss: number;
   /** The network, kept only if some link loses every packet. */
   #network: NetworkLimits | undefined;
 
@@ -34,7 +34,7 @@ export class Paths {
     this.#reach = reach;
     this.#faults = faults;
     this.#hasLeftOverlay = hasLeftOverlay;
-    this.#loss = highestLoss(driver.scenario.network);
+    this.hasDeadLinks = highestLoss(driver.scenario.network) === 1;
     this.hasStreams = driver.hasOverlay;
     const wireControl = (_time: Time, _node: number, component: TransportComponent): void => {
       this.hasStreams ||= component === "handshake";
@@ -71,10 +71,6 @@ export class Paths {
   /** Whether both nodes run, and no fault or link drops all that the first sends to the second. */
   passes(from: number, to: number): boolean {
     return this.isOpen(from, to) && !this.isDead(from, to);
-  }
-
-  get hasDeadLinks(): boolean {
-    return this.#loss === 1;
   }
 
   /** Whether the route has a loss of 100 %, whatever the faults. */
