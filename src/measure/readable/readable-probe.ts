@@ -5,7 +5,7 @@ import type { Driver } from "../../simulation/driver.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 import type { TracedInfo, TracedWrite } from "../../simulation/traced.ts";
 import { everything, type Part } from "../metrics/part.ts";
-import { ByKey } from "../updates/by-key.ts";
+import { ByKey } from "../updates/key-group.ts";
 import { type KeyClasses, kindOfTemplate } from "../updates/measured-keys.ts";
 import { clocksProbe } from "../world/clocks.ts";
 import { LivenessProbe } from "../world/liveness.ts";

@@ -1,6 +1,5 @@
 import type { Time } from "../../kernel/time.ts";
-import { hasVersion } from "./sequence.ts";
-import type { SpreadVersion } from "./version.ts";
+import { hasVersion, type SpreadVersion } from "./version.ts";
 
 /**
  * Which nodes are live, and since when. An info is meant for the nodes of its origin's cluster; of those, only the

@@ -4,8 +4,7 @@ import type { ClockTime } from "../../simulation/traced.ts";
 import { Sample } from "../stats/sample.ts";
 import type { Audience } from "./audience.ts";
 import type { Closing } from "./deliveries.ts";
-import { hasVersion, heldIndex } from "./sequence.ts";
-import type { SpreadVersion, TrackedKey } from "./version.ts";
+import { hasVersion, heldIndex, type SpreadVersion, type TrackedKey } from "./version.ts";
 
 /** A node that lacks some of the data that existed when it started. */
 interface CatchUp {

@@ -12,15 +12,19 @@ import { CatchUps } from "./catch-up.ts";
 import { type Closing, Deliveries, type OwedDelivery } from "./deliveries.ts";
 import type { SampleUpdate, UpdateSampler } from "./sample-update.ts";
 import { SpreadSamples } from "./samples.ts";
-import { hasVersion, heldIndex, positionAfter, sequenceOf, tiedWith } from "./sequence.ts";
 import {
   crosses,
   firstBlocked,
+  hasVersion,
+  heldIndex,
   isComplete,
   isSettled,
+  positionAfter,
   type Sequence,
   type SpreadVersion,
+  sequenceOf,
   type TrackedKey,
+  tiedWith,
   type UpdateStage,
 } from "./version.ts";
 

@@ -7,7 +7,7 @@ import { everything, type Part } from "../metrics/part.ts";
 import { Histogram } from "../stats/histogram.ts";
 import type { Summary } from "../stats/statistics.ts";
 import { followLiveness } from "../world/liveness.ts";
-import { ByKey } from "./by-key.ts";
+import { ByKey } from "./key-group.ts";
 
 interface Held {
   /** The stamps and times of the latest publications, oldest first. */
