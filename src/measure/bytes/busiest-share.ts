@@ -12,7 +12,6 @@ const maxSnapshots = 32;
 
 /** Each node's wire bytes at evenly spaced times, kept because only a run's end shows when its steady state began. */
 export class SenderHistory {
-  /** When the next snapshot is due. */
   next: Time;
   readonly #start: Time;
   #step: Duration;

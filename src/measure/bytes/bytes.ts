@@ -13,7 +13,7 @@ import { LinkBytes } from "./link-bytes.ts";
 import { NodeSums } from "./node-sums.ts";
 import { type Waiting, WireBacklog } from "./wire-backlog.ts";
 
-/** The traffic up to a moment. */
+/** The payload bytes and the wire bytes that were sent up to a moment. */
 export interface BytesSoFar {
   readonly time: Time;
   readonly total: number;
@@ -299,11 +299,10 @@ const noSums = { infos: 0, stamps: 0, identity: 0, envelope: 0, crossSite: 0, cr
 
 type Sums = typeof noSums;
 
-/** The sums of the traffic in each bin of time. */
 class BinnedSums {
   readonly #bin: Duration;
   readonly #bins: Sums[] = [];
-  /** The bin that was last asked for, and its span. */
+  /** The bin that `at` last returned; `#from` and `#to` hold its span. */
   #current = { ...noSums };
   #from: Time = 0;
   #to: Time = 0;

@@ -1,7 +1,7 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every message.
 import { batchSizeFor } from "./node-sums.ts";
 
-/** A log begins with room for as many entries as there are nodes, within these bounds. */
+/** The bounds of a log's first capacity, which is otherwise one entry for each node. */
 const firstCapacity = { min: 8192, max: 65_536 };
 /** The number of low bits in which the ids of a log's senders differ, so that the log fits the cache in a merge. */
 const senderBits = 10;

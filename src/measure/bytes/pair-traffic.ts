@@ -72,7 +72,7 @@ export class PairIndex {
   readonly #nodes: number;
   /** The slots of the table, each of two cells: the pair's key, or 0 if the slot is empty, and the pair's number. */
   #slots = new Float64Array(2 * 1024);
-  /** How far a hash of 32 bits is shifted to give a slot. */
+  /** The number of bits by which a 32-bit hash is shifted to give a slot. */
   #shift = 22;
 
   constructor(nodes: number) {

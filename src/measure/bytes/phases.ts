@@ -19,9 +19,8 @@ export interface RunPhases {
   readonly unnoticed: Duration;
   /** When membership was first complete, or null if it never was. */
   readonly known: Time | null;
-  /** Whether the live nodes are split at the end. */
   readonly isSplit: boolean;
-  /** When faults began or ended. */
+  /** The times at which faults began or ended. */
   readonly faultChanges: readonly Time[];
   /** When faults began or ended, except that a recurring fault, such as churn, counts only when it first begins. */
   readonly regimeChanges: readonly Time[];

@@ -54,7 +54,7 @@ interface Window {
   readonly change: string | null;
 }
 
-/** A rate is still changing if the two halves of its window differ by a larger factor. */
+/** The largest factor by which the two halves of a window may differ for its rate to count as steady. */
 const maxDrift = 1.15;
 
 /** The step to which an advised duration is rounded up. */
@@ -295,7 +295,7 @@ export class SteadyRates {
   /** How the two ends of a span differ; null if they do not. Compression can hide a growing payload, so both count. */
   #driftIn({ from, to }: Span, half: Duration): string | null {
     const [first, last] = [this.#run.between(from, from + half), this.#run.between(to - half, to)];
-    // One half may hold a heartbeat more than the other.
+    // One half of the span may hold a heartbeat more than the other.
     const ofHeartbeats = sumBy(this.#rhythm.heartbeats, ({ period, share }) =>
       half % period === 0 ? 0 : share / Math.floor(half / period),
     );
@@ -362,7 +362,7 @@ function differ(first: number, last: number, slack = 0): boolean {
   return Math.max(first, last) > (maxDrift + slack) * Math.min(first, last);
 }
 
-/** Describes the bytes of two windows of this length. */
+/** Describes how the rate differs between two windows of this length, given the bytes of each. */
 function formatChange(verb: string, bytes: readonly [number, number], length: Duration, kind: string): string {
   const [first, last] = bytes.map((one) => `${formatBytes((one * second) / length)}/s`);
   return `the rate ${verb} from ${first} to ${last} ${kind}`;

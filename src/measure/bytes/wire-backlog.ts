@@ -9,7 +9,7 @@ export interface Waiting {
   crossSiteWire: number;
 }
 
-/** What one link has carried in the current bin. */
+/** A count of the bytes that one link has carried in the current bin. */
 interface Meter {
   readonly limit: RateLimit;
   readonly id: number;

@@ -149,7 +149,7 @@ export class CohortShare implements Payer {
   }
 }
 
-/** What all ledgers of a run share. */
+/** The settings and the state that all ledgers of a run share. */
 export interface LedgerFrame {
   /** The site of each node, by its id - 1. */
   readonly sites: Int32Array;

@@ -113,7 +113,7 @@ export class ReadableProbe extends LivenessProbe {
     for (const node of live) this.#setLive(time, node, true);
   }
 
-  /** A node reads its own writes even before it may publish them. */
+  /** Records an application's write, which its node can read even before it may publish it. */
   wrote(time: Time, node: number, write: TracedWrite): void {
     const key = this.#follow(time, node, write.key);
     if (key === null) return;

@@ -31,7 +31,7 @@ export class Audience {
     this.#count(node, 1);
   }
 
-  /** A node that returns after the end of the run is owed nothing new. */
+  /** Notes a restart after the end of the run, which makes the node owed nothing new. */
   nodeBack(time: Time, node: number): void {
     if (this.hasBeenDown(node)) this.#upSince[node] = time;
   }

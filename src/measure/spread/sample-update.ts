@@ -1,7 +1,7 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { SpreadVersion } from "./version.ts";
 
-/** How one update spread. */
+/** The path of one sampled update through the cluster. */
 export interface SampleUpdate {
   readonly key: string;
   readonly publisher: number;

@@ -21,7 +21,6 @@ import {
 /** The resolution of a stretch, which is a ratio of times. A millionth is finer than any report needs. */
 const stretchUnit = 1 / 1_048_576;
 
-/** The times of the versions of one stage. */
 class StageSamples {
   /** The time that each version took to reach each node other than its origin. */
   readonly arrivals = new Histogram();
@@ -42,9 +41,9 @@ function shownStage({ published, early }: Pick<GroupSamples, "published" | "earl
 /** The statistics of versions that are followed no further. */
 export class SpreadSamples {
   readonly stages: Readonly<Record<UpdateStage, StageSamples>>;
-  /** The bytes of the entries that arrived. */
+  /** The bytes of the timed versions' entries, counted once for each node that they reached in the window. */
   deliveredBytes = 0;
-  /** When the first timed update of the user's was published. */
+  /** When the user published the first timed update, or null if there was none. */
   firstTimed: Time | null = null;
   readonly #groups = new Map<string, GroupSamples>();
   readonly #slowest = new SlowestUpdates();

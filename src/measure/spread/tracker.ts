@@ -265,7 +265,7 @@ export class SpreadTracker {
     return sequence;
   }
 
-  /** A node that started after a publication is owed a key's latest version, if that is unexpired and still held. */
+  /** The version that nodes which started after it are owed: the key's latest, if unexpired and still held. */
   #owedToLateNodes({ latest }: TrackedKey, time: Time): SpreadVersion | null {
     if (latest === null || latest.starts === this.#audience.starts) return null;
     if (latest.isOutranked || latest.expiry <= (this.#endTime ?? time)) return null;
@@ -395,7 +395,7 @@ export class SpreadTracker {
     if (least <= waited && least > version.bound) version.bound = least;
   }
 
-  /** Notes the thresholds that the version has crossed. */
+  /** Records the time of each threshold that the version has newly crossed. */
   #cross(time: Time, version: SpreadVersion): void {
     const { times, publishedAt } = version;
     const { thresholds } = this.#options;

@@ -93,7 +93,6 @@ export interface Postponement {
   readonly isTimed: boolean;
 }
 
-/** What is known of a measured key. */
 export interface TrackedKey {
   readonly text: string;
   /**
@@ -114,7 +113,7 @@ export interface TrackedKey {
   republished: Map<ClockTime, SpreadVersion> | null;
 }
 
-/** Versions of a key of which each replaces all before it. */
+/** A series of versions of one key, in which each version replaces all those before it. */
 export interface Sequence {
   readonly key: TrackedKey;
   /** The id of the node that writes the sequence, or 0 if all writers share it. */

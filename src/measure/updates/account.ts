@@ -12,7 +12,7 @@ export interface Account {
   readonly excused: number;
 }
 
-/** A delivery is a pair of an update and a node other than its origin. */
+/** The account of deliveries. A delivery is a pair of an update and a node other than its origin. */
 export interface DeliveryAccount extends Account {
   /** The number of arrivals after the deadline. They count as done, unless `measure.deadline` is set. */
   readonly late: number;
@@ -45,7 +45,7 @@ export interface Miss {
   readonly origin: number;
   readonly publishedAt: Time;
   readonly node: number;
-  /** How many nodes wrote the key; absent for one. */
+  /** The number of nodes that wrote the key; absent if only one did. */
   readonly writers?: number;
   /** The faults on the update's way, as indices into `Measurements.faults`; absent for none, and before 0.7.0. */
   readonly faults?: readonly number[];

@@ -10,7 +10,7 @@ import { followLiveness } from "../world/liveness.ts";
 import { ByKey } from "./key-group.ts";
 
 interface Held {
-  /** The stamps and times of the latest publications, oldest first. */
+  /** The stamps and times of the key's latest publications, oldest first. */
   readonly stamps: ClockTime[];
   readonly times: Time[];
   /** When the latest publication expires. After that, no node is expected to hold the key. */

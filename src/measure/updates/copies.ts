@@ -11,7 +11,7 @@ export class CopiesProbe implements Probe {
   readonly borrowsMessages = true;
   readonly #part: Part;
   readonly #isMeasured: KeyGroups<boolean>;
-  /** Whether all keys count as long as the user has published none. */
+  /** Whether the copies of all keys are counted for as long as the user has published no key. */
   readonly #fallsBack: boolean;
   #measured = 0;
   #all = 0;

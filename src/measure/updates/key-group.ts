@@ -23,7 +23,7 @@ export class ByKey<T> {
     this.#values.push(value);
   }
 
-  /** The values, in insertion order. */
+  /** The values of all keys, in the order in which they were set. */
   values(): readonly T[] {
     return this.#values;
   }

@@ -75,7 +75,7 @@ export class WindowWaitProbe implements Probe {
     this.#hasEnded = true;
   }
 
-  /** Arrivals after the end count, but the run does not go on for them. */
+  /** This probe counts arrivals after the end of the run, but never extends the run for them. */
   isWaiting(): boolean {
     return false;
   }

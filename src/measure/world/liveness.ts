@@ -36,7 +36,7 @@ export abstract class LivenessProbe implements Probe {
     this.#set(time, node, !isSuspended);
   }
 
-  /** A process runs, and may publish, before the trace reports the end of its suspension. */
+  /** Marks the node as live, since a process runs and may publish before the trace reports its suspension over. */
   resumed(time: Time, node: number): void {
     this.#set(time, node, true);
   }
