@@ -52,8 +52,9 @@ export class SenderHistory {
 
 /**
  * The busiest node's long-term share of the traffic, from each node's bytes in the first half of a window and in all of
- * it; null without traffic. The window's own maximum overstates it, since some node is always unlucky. So unless it leads
- * in both halves, its lead over the mean counts only as far as the nodes' differences repeat (the split-half reliability).
+ * it; null without traffic. The window's own maximum overstates it, since some node is always unlucky. So unless it
+ * leads in both halves, its lead over the mean counts only as far as the nodes' differences repeat (the split-half
+ * reliability).
  */
 export function busiestNode(firstHalf: Float64Array, whole: Float64Array): BusiestNode | null {
   const [total, ofFirst] = [sum([...whole]), sum([...firstHalf])];

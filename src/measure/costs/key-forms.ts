@@ -34,7 +34,7 @@ export function entriesByKind({ workload, cluster }: Scenario): ReadonlyMap<stri
   for (const entry of all.sort((a, b) => b.size - a.size)) {
     const entries = byKind.get(patternOfTemplate(entry.key)) ?? [];
     byKind.set(patternOfTemplate(entry.key), entries);
-    // Duplicates are numbered by their rank in size, which holds when a value grows a little or the lines are reordered.
+    // Duplicates are numbered by their rank in size, which survives reordered lines and slightly larger values.
     const count = (counts.get(entry.name) ?? 0) + 1;
     counts.set(entry.name, count);
     entries.push(count > 1 ? { ...entry, name: `${entry.name} (entry ${count})` } : entry);

@@ -131,7 +131,7 @@ export class SpreadSamples {
     };
   }
 
-  /** The times if all versions still under way had arrived at the last moment, which no longer run could beat. */
+  /** The times if all versions still under way had arrived at the last moment. More time cannot lower them. */
   leastTimes(): SpreadTimes {
     return {
       ...this.#byThreshold((sample) => sample.leastSummary()),

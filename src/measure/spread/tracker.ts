@@ -60,7 +60,7 @@ export class SpreadTracker {
   readonly #slabs = new Slabs<Int32Array>(Int32Array);
   /** The times to 99 % for showing progress, since `samples` gets the latest version of a key only at the end. */
   readonly #t99SoFar = new Histogram();
-  /** The latest versions that each node held when it went down. They are not owed again unless it loses its memory. */
+  /** The latest versions that each node held when it went down, until it loses its memory. None is owed twice. */
   readonly #kept = new Map<number, Set<SpreadVersion>>();
   /** The versions that each node lost with its memory, by key. They were delivered once, and are not owed again. */
   readonly #forgotten = new Map<number, Map<TrackedKey, SpreadVersion>>();

@@ -22,7 +22,7 @@ import { StateTable } from "./state-table.ts";
 
 /** The circumstances under which deliveries are judged, shared by all parts of a run. */
 export interface Conditions {
-  /** The probes that keep the conditions current. They go last, so that others see a node going down as live. */
+  /** The conditions' own probes. They go after those that use them, so that a node going down still counts as live. */
   readonly probes: readonly Probe[];
   readonly table: StateTable;
   /** The cluster of each node, by its id - 1. */
@@ -87,6 +87,7 @@ export function conditionsOf(driver: Driver): Conditions {
       queueing,
       deadRoutes,
       ...evidence.probes,
+      // Only CockroachDB's nodes and the library's read a wall clock.
       ...(driver.hasOverlay ? [clocks] : []),
     ],
     pace,
