@@ -16,11 +16,11 @@ const maxMarks = 100_000;
 /** Marks every event at first, and fewer as the run gets longer. */
 export function marksProbe(): Probe & { marks(): EventMarks } {
   const hash = new Hash();
-  const hashed = fingerprintEvents(hash);
   let marks: number[] = [];
   let step = 1;
-  const marking = <Event extends readonly unknown[]>(add: (...event: Event) => void) => {
-    return (...event: Event) => {
+  const marking =
+    (add: (...event: never[]) => void) =>
+    (...event: never[]) => {
       add(...event);
       if (hash.events % step !== 0) return;
       marks.push(hash.shortDigest());
@@ -28,11 +28,8 @@ export function marksProbe(): Probe & { marks(): EventMarks } {
       marks = marks.filter((_, index) => index % 2 === 1);
       step *= 2;
     };
-  };
-  const names = Object.keys(hashed) as (keyof typeof hashed)[];
-  const probe = Object.fromEntries(names.map((name) => [name, marking(hashed[name] as (...event: unknown[]) => void)]));
   return {
-    ...(probe as Probe),
+    ...Object.fromEntries(Object.entries(fingerprintEvents(hash)).map(([name, add]) => [name, marking(add)])),
     marks: () => ({ events: hash.events, fingerprint: hash.digest(), step, marks: Uint32Array.from(marks) }),
   };
 }

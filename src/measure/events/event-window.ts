@@ -7,6 +7,7 @@ import type { RunOptions } from "../../simulation/run.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { OverlayEvent, TracedInfo, TracedMessage, TracedNode } from "../../simulation/traced.ts";
 import { faultWords } from "../faults/fault-words.ts";
+import { NumberLog } from "../stats/number-log.ts";
 import { fingerprintEvents, Hash } from "./fingerprint.ts";
 
 /** An inclusive range of a run's events, numbered from 1 in the order in which the fingerprint counts them. */
@@ -47,7 +48,7 @@ export function windowProbe(driver: Driver, { from, to }: EventWindow): Probe & 
   const hash = new Hash();
   const hashed = fingerprintEvents(hash);
   const descriptions = describers(faultWords(driver.scenario));
-  const digests = new Digests();
+  const digests = new NumberLog();
   const lines: string[] = [];
   const times: Time[] = [];
   const nodes = new Map<number, TracedNode | null>();
@@ -80,7 +81,7 @@ export function windowProbe(driver: Driver, { from, to }: EventWindow): Probe & 
   const names = Object.keys(hashed) as EventName[];
   return {
     ...(Object.fromEntries(names.map((name) => [name, record(name)])) as Probe),
-    replayed: () => ({ digests: digests.all(), lines, times, known }),
+    replayed: () => ({ digests: new Uint32Array(digests.values()), lines, times, known }),
   };
 }
 
@@ -207,24 +208,4 @@ function inColumns(number: number, time: Time, { who, what }: Description): stri
 function exactTime(time: Time): string {
   const whole = Math.floor(time / second);
   return `${whole}.${String(time - whole * second).padStart(9, "0")} s`;
-}
-
-/** A growing list of digests in a typed array, since a window may have millions of events. */
-class Digests {
-  #numbers = new Uint32Array(1024);
-  #count = 0;
-
-  push(digest: number): void {
-    if (this.#count === this.#numbers.length) {
-      const twice = new Uint32Array(2 * this.#count);
-      twice.set(this.#numbers);
-      this.#numbers = twice;
-    }
-    this.#numbers[this.#count++] = digest;
-  }
-
-  /** The digests in an array of their exact length, which is cheap to pass to another thread. */
-  all(): Uint32Array {
-    return this.#numbers.slice(0, this.#count);
-  }
 }

@@ -2,12 +2,12 @@ import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import { Topology } from "../../network/fabric/topology.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { MessageWaypoint, Probe } from "../../simulation/trace.ts";
+import type { Probe } from "../../simulation/trace.ts";
 import type { TracedInfo, TracedMessage, TracedStreamEnd, TracedVersion } from "../../simulation/traced.ts";
 import { faultWords } from "../faults/fault-words.ts";
 import { boundProbe } from "../updates/bound.ts";
 import { followLiveness } from "../world/liveness.ts";
-import { type Delays, delaysOf } from "./delays.ts";
+import { type Delays, delaysOf, type MessageWay } from "./delays.ts";
 
 /** How one version of a key reached the nodes of a cluster. Plain data. */
 export interface Spread {
@@ -56,14 +56,8 @@ export interface FollowedKey {
   readonly keys: readonly string[];
 }
 
-interface CopyOnItsWay {
-  readonly from: number;
-  readonly to: number;
-  readonly storedAt: Time;
-  readonly upAt: Time;
-  readonly connectedAt: Time;
-  readonly sentAt: Time;
-  readonly waypoints: { readonly time: Time; readonly waypoint: MessageWaypoint }[];
+interface CopyOnItsWay extends Copy, Omit<MessageWay, "receivedAt"> {
+  readonly waypoints: MessageWay["waypoints"][number][];
   receivedAt: Time | null;
   isDuplicate: boolean;
 }
@@ -126,12 +120,11 @@ export function spreadProbe(
       record,
       publisher: node,
       publishedAt: time,
-      arrivals: new Map(),
+      arrivals: new Map([[node, { time, hops: 0, copy: null }]]),
       afterRestart: null,
       copies: new Map(),
       newerAt: new Map(),
     };
-    version.arrivals.set(node, { time, hops: 0, copy: null });
   };
 
   const liveness = followLiveness((_, node, isLive) => (isLive && !hasEnded ? live.add(node) : live.delete(node)));

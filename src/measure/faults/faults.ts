@@ -54,7 +54,7 @@ export interface Quiet {
 }
 
 /** The facts about a finished run from which recovery times follow. */
-export interface RecoveryRecord {
+interface RecoveryRecord {
   readonly membership: MembershipMeasurement;
   /** The quiet spans that lasted at least the settle time, in order. */
   readonly quiet: readonly Quiet[];

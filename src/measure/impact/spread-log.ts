@@ -1,3 +1,4 @@
+import { sumBy } from "../../kernel/sum.ts";
 import type { Duration, Time } from "../../kernel/time.ts";
 import type { Span } from "../bytes/phases.ts";
 import type { CompletedSpread, LackingVersion } from "../faults/spread-watch.ts";
@@ -68,9 +69,7 @@ export class SpreadLog {
   }
 
   #publishedIn(span: Span): number {
-    let count = 0;
-    for (let at = 0; at < this.#published.length; at++) if (isIn(span, this.#published.at(at))) count++;
-    return count;
+    return sumBy(this.#published.values(), (time) => Number(isIn(span, time)));
   }
 
   /**

@@ -7,7 +7,7 @@ export const alarmKinds = ["firstSuspicion", "firstDeath", "paused"] as const;
 export type AlarmKind = (typeof alarmKinds)[number];
 
 /** A node, or the key of the member that it left behind when it returned under a new name. */
-type Member = number | string;
+export type Member = number | string;
 
 /** A period for which a node was down or paused. */
 interface Silence {

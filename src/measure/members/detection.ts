@@ -23,7 +23,7 @@ interface Return {
 }
 
 /** Callbacks that receive the event that completed a detection. */
-export interface DetectionHooks {
+interface DetectionHooks {
   /** Called when the last node has closed its connection to a dead one. */
   readonly onMissed?: (found: Case) => void;
   /** Called when the last node has heard that another one has restarted. */
@@ -48,9 +48,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   let renewalInterval: Duration = Number.POSITIVE_INFINITY;
   const outages = new Map<number, Outage>();
   const returns = new Map<number, Return>();
-  const byConnections: Wait[] = [];
-  const byLiveness: Wait[] = [];
-  const returned: Wait[] = [];
+  const waits: Record<keyof Waits, Wait[]> = { connections: [], liveness: [], dead: [], returned: [] };
   /** The publication time of each info, kept only for `onReturned`. */
   const published = new WeakMap<TracedVersion, Time>();
   const notices = new Notices();
@@ -76,7 +74,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     const took = time - outage.since;
     notices.add(took);
     if (outage.connected.size > 0) return;
-    byConnections.push({ time: took, end: "noticed" });
+    waits.connections.push({ time: took, end: "noticed" });
     onMissed?.({ time, took, what: { type: "connection", nodes: [node, peer] } });
   };
   /** Records that `node` has heard of the return of `subject`, or has gone down instead if `info` is null. */
@@ -84,7 +82,7 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
     const back = returns.get(subject);
     if (back === undefined || !back.unaware.delete(node) || back.unaware.size > 0) return;
     const took = time - back.since;
-    returned.push({ time: took, end: "noticed" });
+    waits.returned.push({ time: took, end: "noticed" });
     returns.delete(subject);
     if (info === null || onReturned === undefined) return;
     const publishedAt = published.get(info.record) ?? time;
@@ -99,8 +97,8 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   const endOutage = (time: Time, node: number, outage: Outage, end: Wait["end"]) => {
     const lapse = livenessOver(node, outage);
     const unnoticed = { time: time - outage.since, end };
-    if (lapse !== null) byLiveness.push(lapse <= unnoticed.time ? { time: lapse, end: "noticed" } : unnoticed);
-    if (outage.connected.size > 0) byConnections.push(unnoticed);
+    if (lapse !== null) waits.liveness.push(lapse <= unnoticed.time ? { time: lapse, end: "noticed" } : unnoticed);
+    if (outage.connected.size > 0) waits.connections.push(unnoticed);
     if (outage.connected.size > 0 || (lapse !== null && outage.since + lapse > time)) undetected++;
     notices.miss(outage.connected.size, unnoticed.time);
     outages.delete(node);
@@ -116,17 +114,17 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
   const wentDown = (time: Time, node: number) => {
     live.delete(node);
     const back = returns.get(node);
-    if (back !== undefined) returned.push({ time: time - back.since, end: "reversed" });
+    if (back !== undefined) waits.returned.push({ time: time - back.since, end: "reversed" });
     returns.delete(node);
     for (const subject of returns.keys()) arrived(time, node, subject, null);
     const connected = new Set([...live].filter((other) => peers.get(other)?.has(node)));
     for (const outage of outages.values()) {
       if (outage.connected.delete(node) && outage.connected.size === 0)
-        byConnections.push({ time: time - outage.since, end: "noticed" });
+        waits.connections.push({ time: time - outage.since, end: "noticed" });
     }
     outages.set(node, { since: time, connected });
     peers.delete(node);
-    if (connected.size === 0) byConnections.push({ time: 0, end: "noticed" });
+    if (connected.size === 0) waits.connections.push({ time: 0, end: "noticed" });
   };
 
   return {
@@ -157,11 +155,11 @@ export function detectionProbe({ onMissed, onReturned }: DetectionHooks = {}): P
       if (back !== undefined && Number(info.record.time) >= back.since) arrived(time, node, info.nodeId, info);
     },
     ended(time) {
-      for (const { since } of returns.values()) returned.push({ time: time - since, end: "open" });
+      for (const { since } of returns.values()) waits.returned.push({ time: time - since, end: "open" });
       for (const [node, outage] of outages) endOutage(time, node, outage, "open");
     },
     notices,
-    waits: () => ({ connections: byConnections, liveness: byLiveness, dead: [], returned }),
+    waits: () => waits,
     undetected: () => undetected + returns.size,
   };
 }

@@ -16,13 +16,13 @@ export type End = "client" | "server";
 /** Why an end let go. `refused` and `duplicate` mean that the server turned away a client that it had served. */
 export type ReleaseReason = "closed" | "down" | "refused" | "duplicate";
 
-export interface ConnectionHooks {
+interface ConnectionHooks {
   readonly opened?: (time: Time, connection: OverlayEdge) => void;
   /** Called once for each end of a connection, when that end lets go. */
   readonly released?: (time: Time, connection: OverlayEdge, end: End, why: ReleaseReason) => void;
 }
 
-export interface OpenConnections
+interface OpenConnections
   extends Required<Pick<Probe, "borrowsMessages" | "nodeUp" | "nodeDown" | "messageReceived" | "connection">> {
   /** A node's connections that at least one end still holds. */
   of(node: number): Iterable<OverlayEdge>;

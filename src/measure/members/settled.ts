@@ -2,9 +2,7 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import type { PeerState } from "../../protocols/protocol.ts";
 import type { Quiet } from "../faults/faults.ts";
 import { LivenessProbe } from "../world/liveness.ts";
-
-/** A node, or the key of the member that it left behind when it returned under a new name. */
-type Member = number | string;
+import type { Member } from "./alarms.ts";
 
 /**
  * Finds the spans in which the cluster was at rest: no connection was opened, closed or refused, no view changed, and

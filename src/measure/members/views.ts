@@ -58,16 +58,13 @@ export class ViewsProbe extends LivenessProbe {
   readonly #hasRun = new Set<number>();
   /** The former members, keyed by node and incarnation, until all have noticed their death. */
   readonly #former = new Map<string, FormerMember>();
-
-  readonly #onNoticed: ViewsOptions["onNoticed"];
-  readonly #isOutOfReach: ViewsOptions["isOutOfReach"];
+  readonly #options: ViewsOptions;
 
   /** Suspicions and false deaths are counted only within `part`, and detection times over the whole run. */
-  constructor(nodes: number, part: Part = everything, { onNoticed, isOutOfReach }: ViewsOptions = {}) {
+  constructor(nodes: number, part: Part = everything, options: ViewsOptions = {}) {
     super();
     this.#part = part;
-    this.#onNoticed = onNoticed;
-    this.#isOutOfReach = isOutOfReach;
+    this.#options = options;
     this.#believers = new Int32Array(nodes + 1);
   }
 
@@ -113,7 +110,7 @@ export class ViewsProbe extends LivenessProbe {
     death.took = time - death.since;
     this.#former.delete(key);
     this.alarms.excuse(key);
-    this.#onNoticed?.(death.node, death.took);
+    this.#options.onNoticed?.(death.node, death.took);
   }
 
   #openChanges(): Set<Change> {
@@ -150,7 +147,7 @@ export class ViewsProbe extends LivenessProbe {
     if (state === "dead" && this.#isPauseNoticed(peer)) this.alarms.raise(time, peer, "paused");
     const { from, to, hasNode } = this.#part;
     if (state === "alive" || time < from || time >= to || !hasNode(node)) return;
-    const isFalse = this.isLive(peer) && !this.#isOutOfReach?.(time, node, peer);
+    const isFalse = this.isLive(peer) && !this.#options.isOutOfReach?.(time, node, peer);
     if (state === "suspect") this.#counts.suspicions++;
     if (state === "suspect" && isFalse) this.#counts.falseSuspicions++;
     if (state === "dead" && isFalse) this.#countFalseDeath(peer);
@@ -255,6 +252,6 @@ export class ViewsProbe extends LivenessProbe {
     change.took = time - change.since;
     this.#pending.delete(subject);
     this.alarms.excuse(subject);
-    this.#onNoticed?.(subject, change.took);
+    this.#options.onNoticed?.(subject, change.took);
   }
 }

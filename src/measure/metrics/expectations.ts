@@ -30,7 +30,6 @@ import {
   costValues,
   disseminationValues,
   hopsValues,
-  infosValues,
   type MetricValues,
   ownValues,
   perUpdateValues,
@@ -45,7 +44,7 @@ import { everything, includingWarmUp, type Part, partOf, within } from "./part.t
 import { ownReadingOf, type PartReading, type ReadingName, type Readings } from "./readings.ts";
 
 /** What is known when the run has ended, besides its measurements. */
-export interface RunEnding extends Pick<Readings, "detection" | "least"> {
+interface RunEnding extends Pick<Readings, "detection" | "least"> {
   readonly steadyIn: (window: Span) => SteadyState;
   readonly uptime: Pick<Uptime, "lastRunning">;
 }
@@ -96,7 +95,7 @@ function instruments(driver: Driver, conditions: Conditions, part: Part): Record
     read: () => ({ metrics: values(probe) }),
   });
   return {
-    infos: () => inPart(infosProbe({ hasKey }), (probe) => infosValues(probe.measurement())),
+    infos: () => inPart(infosProbe(hasKey), (probe) => probe.metrics()),
     bytes: () =>
       inPart(bytesProbe({ scenario, kinds, bin, from, to, isOf }), (probe) => bytesValues(probe.measurement())),
     protocol() {
@@ -205,10 +204,7 @@ function costsInstrument({ scenario, kinds }: Driver, conditions: Conditions, pa
 }
 
 /** Counts the infos of some keys: how many were sent, the bytes of their entries, and how many were accepted. */
-function infosProbe(options: { hasKey: (key: string) => boolean }): Probe & {
-  measurement(): { readonly bytes: number; readonly sent: number; readonly fresh: number };
-} {
-  const { hasKey } = options;
+function infosProbe(hasKey: Part["hasKey"]): Probe & { metrics(): MetricValues } {
   let bytes = 0;
   let sent = 0;
   let fresh = 0;
@@ -224,6 +220,6 @@ function infosProbe(options: { hasKey: (key: string) => boolean }): Probe & {
     stored(_, __, info) {
       if (info.peerId !== 0 && hasKey(info.key)) fresh++;
     },
-    measurement: () => ({ bytes, sent, fresh }),
+    metrics: () => ({ "bytes.infos": bytes, "infos.sent": sent, "infos.fresh": fresh }),
   };
 }

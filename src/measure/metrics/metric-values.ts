@@ -1,4 +1,4 @@
-import { meanBy, sum, sumBy } from "../../kernel/sum.ts";
+import { meanBy, sumBy } from "../../kernel/sum.ts";
 import { listedMetrics, metrics } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import type { SteadyState } from "../bytes/steady.ts";
@@ -7,7 +7,7 @@ import { finalValues, type GaugeMeasurement, noGaugeValues } from "../gauges/gau
 import type { AlarmsMeasurement, Measurements, ProtocolCounts, RecoveryTimes, ViewCounts } from "../measurements.ts";
 import { alarmKinds } from "../members/alarms.ts";
 import type { SpreadTimes } from "../spread/samples.ts";
-import { rankOf, ratioOf, type Summary, summarize } from "../stats/statistics.ts";
+import { ratioOf, type Summary, summarize, summarizeTally } from "../stats/statistics.ts";
 import { undecidedOf } from "../updates/account.ts";
 
 /** A run's metrics by name, in the catalogue's order. Null means it never happened, or had nothing to measure. */
@@ -189,7 +189,7 @@ function valuesIn(m: Omit<Measurements, "expected">): Values {
     running: m.running ?? null,
     "overlay.edges": overlay.edges.length,
     "overlay.diameter": overlay.diameter,
-    "overlay.degree.max": overlay.degrees.length === 0 ? null : most(overlay.degrees),
+    "overlay.degree.max": overlay.degrees.length === 0 ? null : overlay.degrees.reduce((a, b) => Math.max(a, b)),
     "overlay.cutOff": m.worstCrash?.cutOff ?? null,
     ...boundValues(m.bound),
   };
@@ -332,10 +332,6 @@ function updateCostValues(costs: CostsMeasurement | undefined): Values {
   };
 }
 
-export function infosValues({ bytes, sent, fresh }: { bytes: number; sent: number; fresh: number }): Values {
-  return { "bytes.infos": bytes, "infos.sent": sent, "infos.fresh": fresh };
-}
-
 export function receivedValues({ received, fresh, redundancy, refused }: Omit<Measurements["infos"], "sent">): Values {
   const count = sumBy(refused, ({ count }) => count);
   return { "infos.received": received, "infos.fresh": fresh, "infos.refused": count, redundancy };
@@ -373,13 +369,7 @@ function recoveryValues({ faults, isSplit, lastingSplit }: Omit<Measurements, "e
 }
 
 export function hopsValues(hops: Measurements["hops"]): Values {
-  return {
-    "hops.mean": meanHops(hops),
-    "hops.p50": hopsAt(hops, 50),
-    "hops.p90": hopsAt(hops, 90),
-    "hops.p99": hopsAt(hops, 99),
-    "hops.max": maxHops(hops),
-  };
+  return statisticsOf("hops", summarizeTally(new Map(hops.map((count, distance) => [distance, { count }]))));
 }
 
 export function connectionsValues(connections: Omit<Measurements["connections"], "overlay" | "series">): Values {
@@ -400,34 +390,6 @@ export function membershipShare(m: Pick<Measurements, "membership">): number | n
   return m.membership.series.at(-1)?.share ?? null;
 }
 
-/** The mean hop count of the arrivals; null if there are none. */
-export function meanHops(hops: readonly number[]): number | null {
-  let arrivals = 0;
-  let sum = 0;
-  for (const [distance, count] of hops.entries()) {
-    arrivals += count;
-    sum += distance * count;
-  }
-  return arrivals === 0 ? null : sum / arrivals;
-}
-
-/** The highest hop count of any arrival, or null if there are none. */
-export function maxHops(hops: readonly number[]): number | null {
-  const last = hops.findLastIndex((count) => count > 0);
-  return last < 0 ? null : last;
-}
-
-/** A nearest-rank percentile of the arrivals' hop counts, or null if there are no arrivals. */
-function hopsAt(hops: readonly number[], percent: number): number | null {
-  const arrivals = sum(hops);
-  let rank = rankOf(percent, arrivals);
-  const distance = hops.findIndex((count) => {
-    rank -= count;
-    return rank <= 0;
-  });
-  return arrivals === 0 ? null : distance;
-}
-
 function statisticsOf(name: string, { mean, p50, p90, p99, max }: Summary<number>): Values {
   return named(name, { mean, p50, p90, p99, max });
 }
@@ -436,10 +398,6 @@ function statisticsOf(name: string, { mean, p50, p90, p99, max }: Summary<number
 function named(name: string, record: object): Values {
   const numbers = Object.entries(record).filter(([, value]) => value === null || typeof value === "number");
   return Object.fromEntries(numbers.map(([key, value]) => [`${name}.${key}`, value]));
-}
-
-function most(values: readonly number[]): number {
-  return values.reduce((a, b) => Math.max(a, b));
 }
 
 /** The metrics that any of the runs has, in order of first appearance. */

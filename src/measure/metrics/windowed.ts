@@ -21,10 +21,8 @@ export function windowedProbes({ scenario, kinds }: Driver, window: Part) {
   };
 }
 
-export type WindowedProbes = ReturnType<typeof windowedProbes>;
-
 /** The probes, restricted to the window; none if the window is the whole run, which has its own probes anyway. */
-export function restricted(window: Part, probes: WindowedProbes): Probe[] {
+export function restricted(window: Part, probes: ReturnType<typeof windowedProbes>): Probe[] {
   return window === everything ? [] : Object.values(probes).map((probe) => within(window, probe));
 }
 

@@ -245,9 +245,5 @@ export class ArrivalLog {
 const maxTime = 4e15;
 
 function olderVersion({ older }: RecordedKey, valueTime: ClockTime): number {
-  for (let i = older.length - 1; i >= 0; i--) {
-    const entry = older[i];
-    if (entry?.valueTime === valueTime) return entry.version;
-  }
-  return notRecorded;
+  return older.findLast((entry) => entry.valueTime === valueTime)?.version ?? notRecorded;
 }

@@ -9,7 +9,6 @@ import type { Probe } from "../../simulation/trace.ts";
 import { batched } from "../batched.ts";
 import { faultWords } from "../faults/fault-words.ts";
 import { openConnections } from "../members/open-connections.ts";
-import { NumberLog } from "../stats/number-log.ts";
 import type { MeanAge } from "../updates/age.ts";
 import { keyClassesOf } from "../updates/measured-keys.ts";
 import { ArrivalLog } from "./arrival-log.ts";
@@ -57,7 +56,7 @@ export function recorder(
   });
   const arriving = batched([arrivals]);
   const releases = new ReleaseLog(scenario);
-  const lives = { time: new NumberLog(), node: new NumberLog(), state: new NumberLog() };
+  const lives = { lifeTime: [] as Time[], lifeNode: [] as number[], lifeState: [] as number[] };
   const viewChanged: Probe["viewChanged"] = (time, node, peer, state) =>
     knowledge?.knowsUntil(time, node, peer, isMemberState(state) ? Number.POSITIVE_INFINITY : time);
   const followsDescriptors = !hasMemberLists(scenario);
@@ -68,9 +67,9 @@ export function recorder(
   let hasEnded = false;
 
   const life = (time: Time, node: number, state: (typeof nodeStates)[number]) => {
-    lives.time.push(time);
-    lives.node.push(node);
-    lives.state.push(nodeStates.indexOf(state));
+    lives.lifeTime.push(time);
+    lives.lifeNode.push(node);
+    lives.lifeState.push(nodeStates.indexOf(state));
   };
 
   return {
@@ -140,10 +139,8 @@ export function recorder(
         nodeGroup: cluster.nodes.map(({ group }) => groups.indexOf(group)),
         siteX: places.map(({ x }) => x),
         siteY: places.map(({ y }) => y),
-        lifeTime: lives.time.values(),
-        lifeNode: lives.node.values(),
-        lifeState: lives.state.values(),
-        ...releases.columns(),
+        ...lives,
+        ...releases.columns,
         ...links.columns(),
         ...(knowledge?.columns() ?? { knownTime: [], knownNode: [], knownCount: [] }),
         ...trafficColumns,
@@ -180,9 +177,7 @@ export function recorder(
 /** Records which release each node runs, from the start of the run on. */
 class ReleaseLog {
   readonly names: string[] = [];
-  readonly #time = new NumberLog();
-  readonly #node = new NumberLog();
-  readonly #index = new NumberLog();
+  readonly columns = { releaseTime: [] as Time[], releaseNode: [] as number[], releaseIndex: [] as number[] };
 
   constructor({ cluster, protocol, groupReleases }: Scenario) {
     const presets = new Map(groupReleases.map(({ group, protocol: { preset } }) => [group, preset]));
@@ -193,17 +188,9 @@ class ReleaseLog {
   upgraded(time: Time, nodes: readonly number[], release: string): void {
     if (!this.names.includes(release)) this.names.push(release);
     for (const node of nodes) {
-      this.#time.push(time);
-      this.#node.push(node);
-      this.#index.push(this.names.indexOf(release));
+      this.columns.releaseTime.push(time);
+      this.columns.releaseNode.push(node);
+      this.columns.releaseIndex.push(this.names.indexOf(release));
     }
-  }
-
-  columns() {
-    return {
-      releaseTime: this.#time.values(),
-      releaseNode: this.#node.values(),
-      releaseIndex: this.#index.values(),
-    };
   }
 }

@@ -33,7 +33,7 @@ export interface RecordingHeader {
   readonly kinds?: readonly string[];
 }
 
-export interface RecordedFault {
+interface RecordedFault {
   readonly words: string;
   readonly from: Time;
   /** The time at which the fault ended, or null if it lasted until the end of the run. */

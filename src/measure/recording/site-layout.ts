@@ -2,7 +2,7 @@ import { type Coordinates, middle } from "../../kernel/sphere.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
 /** Sites are laid out in a square of this width. */
-export const planeWidth = 10_000;
+const planeWidth = 10_000;
 
 interface Place {
   readonly x: number;

@@ -138,13 +138,13 @@ export class TrafficLog {
   }
 
   #widen(): void {
-    addRows(this.#sent, this.#nodes);
-    addRows(this.#busy, this.#nodes);
-    maxRows(this.#backlog, this.#nodes);
-    addRows(this.#kinds, 2 * this.#kindNames.length);
-    addRows(this.#hopCount, 1);
-    addRows(this.#hopSum, 1);
-    maxRows(this.#hopMax, 1);
+    mergeRows(this.#sent, this.#nodes);
+    mergeRows(this.#busy, this.#nodes);
+    mergeRows(this.#backlog, this.#nodes, Math.max);
+    mergeRows(this.#kinds, 2 * this.#kindNames.length);
+    mergeRows(this.#hopCount, 1);
+    mergeRows(this.#hopSum, 1);
+    mergeRows(this.#hopMax, 1, Math.max);
     this.#frames /= 2;
     this.#frame *= 2;
     this.#frameEnd = (this.#frames + 1) * this.#frame;
@@ -194,20 +194,11 @@ export class TrafficLog {
   }
 }
 
-/** Merges each two rows into one that holds their sums, in place. */
-function addRows(values: Float64Array, width: number): void {
+/** Merges each two rows into one, in place. Their values are added unless `merge` is given. */
+function mergeRows(values: Float64Array, width: number, merge = (a: number, b: number): number => a + b): void {
   const half = values.length / 2;
   for (let target = 0, source = 0; target < half; source += width)
     for (const end = target + width; target < end; target++, source++)
-      values[target] = (values[source] ?? 0) + (values[source + width] ?? 0);
-  values.fill(0, half);
-}
-
-/** Merges each two rows into one that holds their maxima, in place. */
-function maxRows(values: Float64Array, width: number): void {
-  const half = values.length / 2;
-  for (let target = 0, source = 0; target < half; source += width)
-    for (const end = target + width; target < end; target++, source++)
-      values[target] = Math.max(values[source] ?? 0, values[source + width] ?? 0);
+      values[target] = merge(values[source] ?? 0, values[source + width] ?? 0);
   values.fill(0, half);
 }

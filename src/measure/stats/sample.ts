@@ -1,4 +1,4 @@
-import { assertDefined } from "../../kernel/assert.ts";
+import { assertDefined, notNull } from "../../kernel/assert.ts";
 import { type Statistic, statistics } from "../../scenario/metrics/metric.ts";
 import { Histogram } from "./histogram.ts";
 import { interquartileMean, type Observation, rankOf, type Summary, summarize } from "./statistics.ts";
@@ -54,7 +54,7 @@ export class Sample {
       const name = `p${percent}` as const;
       const rank = rankOf(percent, least.count);
       if (rank <= known) censored.delete(name);
-      lower = rank <= known ? this.#atRank(rank) : Math.max(lower, assertDefined(least[name] ?? undefined));
+      lower = rank <= known ? this.#atRank(rank) : Math.max(lower, notNull(least[name]));
       quantiles[name] = lower;
     }
     return { ...least, ...quantiles, censored: [...censored] };
@@ -110,17 +110,9 @@ export class Sample {
   #summaryWith(more: readonly number[]): Summary<number> {
     const histogram = this.#histogramWith(more);
     if (histogram === null) return summarize(this.#values.concat(more));
-    const { count, mean, min, p50, p90, p99, max } = histogram.summary();
-    const scaled = (value: number | null) => (value === null ? null : value * this.#unit);
-    return {
-      count,
-      mean: scaled(mean),
-      min: scaled(min),
-      p50: scaled(p50),
-      p90: scaled(p90),
-      p99: scaled(p99),
-      max: scaled(max),
-    };
+    const summary = histogram.summary();
+    const scaled = (["min", ...statistics] as const).map((name) => [name, notNull(summary[name]) * this.#unit]);
+    return { ...summary, ...Object.fromEntries(scaled) };
   }
 
   /** The known value at a rank that counts from 1. */

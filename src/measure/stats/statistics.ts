@@ -77,10 +77,8 @@ export function summarize<T extends number>(sample: Iterable<T>): Summary<T> {
   const sorted = new Float64Array(sample).sort();
   const count = sorted.length;
   if (count === 0) return { count, mean: null, min: null, p50: null, p90: null, p99: null, max: null };
-  let sum = 0;
-  for (const value of sorted) sum += value;
   const at = (percent: number) => quantile(sorted, percent) as T;
-  return { count, mean: sum / count, min: at(0), p50: at(50), p90: at(90), p99: at(99), max: at(100) };
+  return { count, mean: sum(sorted) / count, min: at(0), p50: at(50), p90: at(90), p99: at(99), max: at(100) };
 }
 
 /** Summarizes a large sample with few different values, given as how often each occurs. */

@@ -34,11 +34,6 @@ function isTold(checked: CheckedScenario, recording: Recording): boolean {
   return recording === "done" && checked.comparison?.verdict !== "same";
 }
 
-function isBroken(checked: CheckedScenario): boolean {
-  const outcome = outcomeOf(checked);
-  return outcome === "violated" || outcome === "failed";
-}
-
 function annotation(checked: CheckedScenario, recording: Recording, fileOf: (file: string) => string): string {
   const file = fileOf(checked.file);
   const title = `gossipsim: ${checked.name} ${titleWord(checked, recording)}`;
@@ -52,7 +47,8 @@ function annotation(checked: CheckedScenario, recording: Recording, fileOf: (fil
 }
 
 function titleWord(checked: CheckedScenario, recording: Recording): string {
-  if (isBroken(checked)) return outcomeOf(checked) === "failed" ? "failed" : "violates an expectation";
+  if (outcomeOf(checked) === "failed") return "failed";
+  if (outcomeOf(checked) === "violated") return "violates an expectation";
   if (recording === "done") return "recorded";
   const state = stateOf(checked, recording);
   return state === "record again" ? "needs a new baseline" : state;

@@ -26,7 +26,7 @@ export function checkedJunit(all: readonly CheckedScenario[], recording: Recordi
     testsuites: {
       "@name": "gossipsim check",
       ...sums(suites.flatMap(({ testcase }) => testcase)),
-      testsuite: suites.map(({ skipped, ...suite }) => ({ ...suite, "@skipped": skipped })),
+      testsuite: suites,
     },
   };
   return new XMLBuilder({
@@ -59,7 +59,7 @@ function suite(checked: CheckedScenario, recording: Recording) {
   const { name, file } = checked;
   const testcase = cases(checked, recording).map((one) => ({ "@classname": name, ...one }));
   const skipped = testcase.filter((one) => one.skipped !== undefined).length;
-  return { "@name": name, "@file": file, ...sums(testcase), skipped, testcase };
+  return { "@name": name, "@file": file, ...sums(testcase), "@skipped": skipped, testcase };
 }
 
 function sums(cases: readonly Case[]) {
