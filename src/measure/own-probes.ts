@@ -2,7 +2,7 @@ import { hasMemberLists, isLibraryCluster } from "../scenario/cockroach/library-
 import { isProgram } from "../scenario/protocol/settings.ts";
 import type { Driver } from "../simulation/driver.ts";
 import type { Probe } from "../simulation/trace.ts";
-import { protocolCountsProbe } from "./counts/protocol-counts.ts";
+import { protocolCountsProbe } from "./counts/counts.ts";
 import type { Measurements } from "./measurements.ts";
 import type { AlarmKind } from "./members/alarms.ts";
 import { detectionProbe } from "./members/detection.ts";

@@ -1,5 +1,5 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
-import { formatGaugeValue } from "../measure/gauges/gauge-words.ts";
+import { formatGaugeValue } from "../measure/gauges/gauge.ts";
 import type { Summary } from "../measure/stats/statistics.ts";
 import { metricByName, traitsOf } from "../scenario/metrics/catalog.ts";
 import { gaugeIn } from "../scenario/metrics/gauge-settings.ts";

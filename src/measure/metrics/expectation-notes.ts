@@ -7,7 +7,7 @@ import { suggestion } from "../../scenario/nearest-name.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { applicationOf } from "../../scenario/workload/settings.ts";
 import { formatUnsteady } from "../bytes/steady.ts";
-import { formatGaugeEnd, formatGaugeTolerance } from "../gauges/gauge-words.ts";
+import { formatGaugeEnd, formatGaugeTolerance } from "../gauges/gauge.ts";
 import type { DisseminationMeasurement, ExpectedValue, Measurements, Unsteady } from "../measurements.ts";
 import { formatUndecided } from "../updates/account.ts";
 import { everything } from "./part.ts";

@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import { appErrorsProbe } from "../../../src/measure/counts/app-errors.ts";
-import { countsProbe } from "../../../src/measure/counts/counts.ts";
+import { countsProbe, protocolCountsProbe } from "../../../src/measure/counts/counts.ts";
 import { nodesAtEndProbe } from "../../../src/measure/counts/nodes-at-end.ts";
-import { protocolCountsProbe } from "../../../src/measure/counts/protocol-counts.ts";
 import { coverageProbe } from "../../../src/measure/events/coverage.ts";
 import { everything } from "../../../src/measure/metrics/part.ts";
 import { windowedProbes } from "../../../src/measure/metrics/windowed.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Gauge } from "../../../src/measure/gauges/gauge.ts";
+import { Gauge } from "../../../src/measure/gauges/gauges-probe.ts";
 
 test.each([
   [{ target: 8, tolerance: 2 }, 6, 10],

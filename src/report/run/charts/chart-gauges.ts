@@ -1,5 +1,4 @@
-import type { GaugeMeasurement } from "../../../measure/gauges/gauge.ts";
-import { formatGaugeTolerance } from "../../../measure/gauges/gauge-words.ts";
+import { formatGaugeTolerance, type GaugeMeasurement } from "../../../measure/gauges/gauge.ts";
 import { timeBands } from "../../charts/bands.ts";
 import type { Curve, Look, Panel, Picture } from "../../charts/picture.ts";
 import { categoryLooks, colours } from "../../charts/style.ts";

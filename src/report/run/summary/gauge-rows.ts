@@ -1,5 +1,4 @@
-import type { GaugeMeasurement } from "../../../measure/gauges/gauge.ts";
-import { formatGaugeEnd, formatGaugeTolerance } from "../../../measure/gauges/gauge-words.ts";
+import { formatGaugeEnd, formatGaugeTolerance, type GaugeMeasurement } from "../../../measure/gauges/gauge.ts";
 import type { Report, ReportedRun } from "../report.ts";
 
 export function gaugeNamesOf(runs: readonly ReportedRun[]): string[] {
