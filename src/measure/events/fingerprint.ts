@@ -98,7 +98,7 @@ export class Hash {
   #next = nextMark(0);
   #marks = "";
 
-  /** Begins an event. */
+  /** Begins an event by hashing its kind, time and node. Its other fields follow in further calls. */
   add(kind: number, time: Time, node: number): void {
     if (this.#events++ === this.#next) this.#addMark();
     this.#word(kind * 0x1000000 + node);

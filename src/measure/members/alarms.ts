@@ -7,7 +7,7 @@ export const alarmKinds = ["firstSuspicion", "firstDeath", "paused"] as const;
 export type AlarmKind = (typeof alarmKinds)[number];
 
 /** A node, or the key of the member that it left behind when it returned under a new name. */
-export type Member = number | string;
+export type MemberKey = number | string;
 
 /** A period for which a node was down or paused. */
 interface Silence {
@@ -20,16 +20,16 @@ interface Silence {
 /** The times from the start of an outage or a pause to the first alarms about it, as the SWIM papers measure them. */
 export class Alarms {
   readonly waits: Record<AlarmKind, Wait[]> = { firstSuspicion: [], firstDeath: [], paused: [] };
-  readonly #silences = new Map<Member, Silence>();
+  readonly #silences = new Map<MemberKey, Silence>();
 
   /** Starts timing a node's silence. An outage during a pause continues that silence. */
-  begin(time: Time, node: Member, state: "paused" | "down"): void {
+  begin(time: Time, node: MemberKey, state: "paused" | "down"): void {
     const silence = this.#silences.get(node) ?? { since: time, state, took: {} };
     if (state === "down") silence.state = state;
     this.#silences.set(node, silence);
   }
 
-  rename(node: Member, former: Member): void {
+  rename(node: MemberKey, former: MemberKey): void {
     const silence = this.#silences.get(node);
     this.#silences.delete(node);
     if (silence !== undefined) this.#silences.set(former, silence);
@@ -39,22 +39,22 @@ export class Alarms {
     for (const node of this.#silences.keys()) this.end(time, node, "open");
   }
 
-  seen(time: Time, node: Member, state: PeerState): void {
+  seen(time: Time, node: MemberKey, state: PeerState): void {
     if (state === "suspect" || state === "dead") this.raise(time, node, "firstSuspicion");
     if (state === "dead") this.raise(time, node, "firstDeath");
   }
 
-  raise(time: Time, node: Member, kind: AlarmKind): void {
+  raise(time: Time, node: MemberKey, kind: AlarmKind): void {
     const silence = this.#silences.get(node);
     if (silence !== undefined) silence.took[kind] ??= time - silence.since;
   }
 
-  excuse(node: Member): void {
+  excuse(node: MemberKey): void {
     const silence = this.#silences.get(node);
     if (silence !== undefined) silence.state = "settled";
   }
 
-  end(time: Time, node: Member, end: Wait["end"]): void {
+  end(time: Time, node: MemberKey, end: Wait["end"]): void {
     const silence = this.#silences.get(node);
     if (silence === undefined) return;
     this.#silences.delete(node);

@@ -10,7 +10,7 @@ export interface Occurrences {
 
 /** What became of connections under a user's policy, as evidence for why a run did not converge or settle. */
 export interface PolicyConduct {
-  /** Dials of the bootstrap loop. */
+  /** The dials that the bootstrap loop made in search of the cluster. */
   readonly searched: Occurrences;
   /** The dials by a node whose sentinel had expired while a newer one had not. */
   readonly missedSentinel: Occurrences;

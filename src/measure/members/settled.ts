@@ -2,7 +2,7 @@ import type { Duration, Time } from "../../kernel/time.ts";
 import type { PeerState } from "../../protocols/protocol.ts";
 import type { Quiet } from "../faults/faults.ts";
 import { LivenessProbe } from "../world/liveness.ts";
-import type { Member } from "./alarms.ts";
+import type { MemberKey } from "./alarms.ts";
 
 /**
  * Finds the spans in which the cluster was at rest: no connection was opened, closed or refused, no view changed, and
@@ -12,8 +12,8 @@ export class SettledProbe extends LivenessProbe {
   readonly #settle: Duration;
   readonly #quiet: Quiet[] = [];
   /** The members that each observer suspects. */
-  readonly #suspects = new Map<number, Set<Member>>();
-  readonly #downSince = new Map<Member, Time>();
+  readonly #suspects = new Map<number, Set<MemberKey>>();
+  readonly #downSince = new Map<MemberKey, Time>();
   /** The number of suspicions that live observers hold. */
   #pending = 0;
   #lastChange: Time = 0;
@@ -32,12 +32,12 @@ export class SettledProbe extends LivenessProbe {
     this.#changed(time);
   }
 
-  viewChanged(time: Time, node: number, peer: Member, state: PeerState): void {
+  viewChanged(time: Time, node: number, peer: MemberKey, state: PeerState): void {
     // The cluster was not at rest between an outage and its detection either.
     this.#changed(time, state === "alive" ? time : this.#downSince.get(peer));
     const suspects = this.#suspects.get(node);
     if ((suspects?.has(peer) ?? false) === (state === "suspect")) return;
-    if (state === "suspect") this.#suspects.set(node, (suspects ?? new Set<Member>()).add(peer));
+    if (state === "suspect") this.#suspects.set(node, (suspects ?? new Set<MemberKey>()).add(peer));
     else suspects?.delete(peer);
     if (this.isLive(node)) this.#pending += state === "suspect" ? 1 : -1;
   }

@@ -87,7 +87,7 @@ export class StatesProbe implements Probe {
   #compare(time: Time, isAnew: boolean): void {
     const running = [...this.#readers].filter(([node]) => !this.#stopped.has(node)).sort(([a], [b]) => a - b);
     const states = running.map(([node, read]): Held => [node, read?.()]);
-    // Reading every state is costly.
+    // Reading every state is costly, so it is done only about fifty times per deadline.
     this.#nextLook = time + this.#deadline / 50;
     if (states.length !== this.#seen.size || states.some(([node, state]) => this.#seen.get(node) !== state?.text)) {
       this.#seen = new Map(states.map(([node, state]) => [node, state?.text]));

@@ -92,7 +92,7 @@ export class Histogram {
   }
 }
 
-/** Exact powers of two. */
+/** The powers of two up to 2^63, built by doubling so that they are exact on every engine. */
 const powers = [1];
 while (powers.length < 64) powers.push(2 * assertDefined(powers.at(-1)));
 

@@ -26,7 +26,7 @@ export function isSignificant(differences: readonly number[], hypothesis: Hypoth
 
 /** The number of seeds with which a difference like this one would be clear, or null if a thousand would not do. */
 export function seedsToShow(differences: readonly number[], hypothesis: Hypothesis): number | null {
-  // A few seeds overrate an effect as often as not.
+  // The effect is discounted, since a few seeds overrate it as often as not.
   const effect = 0.7 * effectSize(differences);
   const counts = [5, 10, 20, 50, 100, 200, 500, maxSeeds];
   return counts.find((count) => count > differences.length && wouldShow(effect, count, hypothesis)) ?? null;

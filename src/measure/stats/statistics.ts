@@ -98,7 +98,7 @@ export function summarizeTally(tally: ReadonlyMap<number, { readonly count: numb
   return { count, mean: sum / count, min: at(0), p50: at(50), p90: at(90), p99: at(99), max: at(100) };
 }
 
-/** With fewer seeds an interval is too wide to be useful: with two, 18 times as wide as their difference. */
+/** The fewest seeds for a useful confidence interval. With two, it is 13 times as wide as their difference. */
 export const minSeedsForInterval = 5;
 
 /** A metric's statistics over the runs that have a value. */

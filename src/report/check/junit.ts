@@ -189,7 +189,7 @@ const groups = ["protobuf bytes", "on the wire", "time", "overlay", "other metri
 const courseName = "baseline: course";
 const baselineNames = [...groups.map((group) => `baseline: ${group}`), courseName];
 
-/** The one group to which a metric belongs. */
+/** The group whose test case reports a metric. Every metric has exactly one. */
 function groupOf(name: string): (typeof groups)[number] {
   const { layer } = traitsOf(name);
   if (layer !== undefined) return layer === "wire" ? "on the wire" : "protobuf bytes";
