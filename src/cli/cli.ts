@@ -1,10 +1,9 @@
 import { inertOutput } from "../report/safe-text.ts";
 import { readPiped } from "../runner/files/piped.ts";
-import { exitCode } from "../runner/terminal/exit-code.ts";
-import { Interrupt } from "../runner/terminal/interrupt.ts";
+import { shellCommand } from "../runner/terminal/command-lines.ts";
+import { exitCode, Interrupt } from "../runner/terminal/exit-code.ts";
 import type { Io } from "../runner/terminal/io.ts";
 import { reportFailure } from "../runner/terminal/report-failure.ts";
-import { shellCommand } from "../runner/terminal/shell-command.ts";
 import type { Command } from "./command.ts";
 import { check } from "./commands/check/command.ts";
 import { compare } from "./commands/compare/command.ts";

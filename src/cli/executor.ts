@@ -3,7 +3,7 @@ import { queueVariable, readQueueAddress } from "../runner/queue/queue-address.t
 import type { Io } from "../runner/terminal/io.ts";
 import type { ExecutorChoice } from "../studies/sweep/plan/executor.ts";
 import type { Arguments, Command } from "./command.ts";
-import { readJobs } from "./jobs.ts";
+import { readJobs } from "./option-values.ts";
 
 /** The options that say where runs are done. */
 export const executorOptions = {

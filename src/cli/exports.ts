@@ -2,7 +2,7 @@ import { UserError } from "../kernel/user-error.ts";
 import { exportFormatOf, exportFormats, selectable } from "../report/exports/export-format.ts";
 import type { Arguments, Command } from "./command.ts";
 import type { RunRequest } from "./commands/run/run-scenarios.ts";
-import { readTime } from "./read-time.ts";
+import { readTime } from "./option-values.ts";
 import { setHint } from "./scenario-arguments.ts";
 
 export const exportOptions: Command["options"] = {

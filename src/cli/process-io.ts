@@ -5,8 +5,7 @@ import { fileProblem } from "../node/files/file-error.ts";
 import { textWidth } from "../report/text-layout.ts";
 import { processorTime } from "../runner/cost/processor-time.ts";
 import { peakMemory } from "../runner/memory/peak-memory.ts";
-import { exitCode } from "../runner/terminal/exit-code.ts";
-import { Interrupt } from "../runner/terminal/interrupt.ts";
+import { exitCode, Interrupt } from "../runner/terminal/exit-code.ts";
 import type { Io } from "../runner/terminal/io.ts";
 import { createSimulator } from "../runner/threads/create-simulator.ts";
 

@@ -1,7 +1,7 @@
 import type { Options } from "yargs";
 import { wrap } from "../report/text-layout.ts";
+import { shellCommand } from "../runner/terminal/command-lines.ts";
 import type { Io } from "../runner/terminal/io.ts";
-import { shellCommand } from "../runner/terminal/shell-command.ts";
 import { defaultScenarioFile, defaultsNotice } from "../scenario/default-scenario.ts";
 import type { Arguments } from "./command.ts";
 

@@ -1,7 +1,7 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { maxSeed } from "../kernel/max-seed.ts";
-import { localRunner } from "../runner/jobs/local-runner.ts";
+import { localRunner } from "../runner/jobs/sweep-runner.ts";
 import { createSimulator } from "../runner/threads/create-simulator.ts";
 import { metricNameOf } from "../scenario/metrics/row-labels.ts";
 import { planTuning } from "../studies/tune/plan/plan.ts";

@@ -4,7 +4,7 @@ import { formatCount, formatDuration, formatPercent } from "../kernel/units.ts";
 import type { Measurements } from "../measure/measurements.ts";
 import type { MetricValues } from "../measure/metrics/metric-values.ts";
 import { countOf } from "./format.ts";
-import { percentDown } from "./run/verdicts/tally.ts";
+import { percentDown } from "./run/verdicts.ts";
 
 type Runs = readonly { readonly metrics: MetricValues; readonly measurements?: Pick<Measurements, "neverDelivers"> }[];
 

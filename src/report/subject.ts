@@ -1,3 +1,4 @@
+import { formatDuration } from "../kernel/units.ts";
 import { namedPatterns } from "../measure/updates/measured-keys.ts";
 import { shapeOf } from "../scenario/overlay/settings.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
@@ -6,7 +7,6 @@ import type { Scenario } from "../scenario/scenario.ts";
 import { shortList } from "./format.ts";
 import type { ReportedScenario } from "./run/reported-scenario.ts";
 import { visibleLine } from "./safe-text.ts";
-import { formatWindows } from "./window.ts";
 
 type Simulated = Scenario | ReportedScenario;
 
@@ -102,4 +102,19 @@ function overlayOf(scenario: Simulated): string[] {
 /** Whether the protocol is known to use a fixed overlay only for its join lists. */
 export function joinsOnly(scenario: Simulated): boolean {
   return scenario.cluster.overlay !== undefined && !isCockroach(scenario.protocol) && shippedIn(scenario) !== undefined;
+}
+
+type Windowed = Pick<Scenario, "measure" | "duration" | "stop">;
+
+/** `from 5 s to 20 s`: what the rows of a scorecard cover. */
+export function formatSpan({ measure: { from = 0, to }, duration, stop }: Windowed): string {
+  return `from ${formatDuration(from)} to ${to === undefined && stop ? "the end" : formatDuration(to ?? duration)}`;
+}
+
+const maxSpans = 3;
+
+/** For the heading of a scorecard. */
+function formatWindows(scenarios: readonly Windowed[]): string {
+  const spans = [...new Set(scenarios.map(formatSpan))];
+  return `measured ${[...spans.slice(0, maxSpans), ...(spans.length > maxSpans ? ["…"] : [])].join(" / ")}`;
 }

@@ -4,7 +4,7 @@ import { coverageProbe } from "../measure/events/coverage.ts";
 import { measure } from "../measure/measure.ts";
 import { type MetricValues, runMetrics } from "../measure/metrics/metric-values.ts";
 import { allVerdicts } from "../report/run/report.ts";
-import type { BoundVerdict } from "../report/run/verdicts/verdicts.ts";
+import type { BoundVerdict } from "../report/run/verdicts.ts";
 import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { unproven } from "../simulation/convergence.ts";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Interrupt } from "../../src/runner/terminal/interrupt.ts";
+import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
 import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { gossipsim } from "./support.ts";

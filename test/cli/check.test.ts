@@ -2,7 +2,7 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, wr
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { assertScenario } from "../../src/index.ts";
-import { Interrupt } from "../../src/runner/terminal/interrupt.ts";
+import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
 import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";

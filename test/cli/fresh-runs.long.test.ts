@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { Interrupt } from "../../src/runner/terminal/interrupt.ts";
+import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
 import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import { folderWith, gossipsim } from "./support.ts";
 

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFil
 import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
-import { Interrupt } from "../../src/runner/terminal/interrupt.ts";
+import { Interrupt } from "../../src/runner/terminal/exit-code.ts";
 import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../src/runner/threads/simulator.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";

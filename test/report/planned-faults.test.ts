@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { second } from "../../src/kernel/time.ts";
 import { plannedFaults } from "../../src/report/planned-faults.ts";
-import { formatSpan } from "../../src/report/window.ts";
+import { formatSpan } from "../../src/report/subject.ts";
 import { scenarioOf } from "../measure/support.ts";
 
 const cut = (at: number, fields = {}) => ({ at: `${at} s`, partition: [[1], [2, 3]], ...fields });

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { printScenario } from "../../src/scenario/print.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readStudy, type Study } from "../../src/scenario/sweep/study.ts";
-import { formatLevel } from "../../src/studies/sweep/report/level-words.ts";
+import { formatLevel } from "../../src/studies/sweep/report/axis-words.ts";
 import { base, refusal, resolvedValues } from "./support.ts";
 
 function study(sweep: string, { file = "scenarios/x.yaml", files = {} as Record<string, string> } = {}): Study {

@@ -1,6 +1,6 @@
 import { UserError } from "../../kernel/user-error.ts";
-import { chartOptions, readCharts } from "../charts.ts";
 import type { Command } from "../command.ts";
+import { chartOptions, readCharts } from "../report-options.ts";
 import { setOption } from "../scenario-arguments.ts";
 
 /** `view`: redraws a stored result. */

@@ -3,7 +3,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { queueVariable, readQueueAddress } from "../../runner/queue/queue-address.ts";
 import { withSimulator } from "../../runner/threads/with-simulator.ts";
 import type { Arguments, Command } from "../command.ts";
-import { readJobs } from "../jobs.ts";
+import { readJobs } from "../option-values.ts";
 
 /** The options of `worker`. */
 interface WorkerRequest {

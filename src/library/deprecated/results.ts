@@ -6,7 +6,7 @@ import type { MetricValues } from "../../measure/metrics/metric-values.ts";
 import type { BaselineFindings } from "../../report/check/baseline-comparison.ts";
 import type { Change, Comparison } from "../../report/compare/comparison.ts";
 import type { Report, ReportedRun } from "../../report/run/report.ts";
-import type { Verdict } from "../../report/run/verdicts/verdicts.ts";
+import type { Verdict } from "../../report/run/verdicts.ts";
 import type { Scorecard } from "../../report/scorecard/scorecard.ts";
 import type { cockroachKinds } from "../../scenario/cockroach/metrics.ts";
 import type { ProtocolSettings } from "../../scenario/cockroach/settings.ts";

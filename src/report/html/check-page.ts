@@ -13,8 +13,7 @@ import {
 import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
-import { changeTable } from "./change-table.ts";
-import { commandBlock } from "./command-block.ts";
+import { changeTable, commandBlock } from "./blocks.ts";
 import { html, type Markup } from "./markup.ts";
 import type { Page } from "./page.ts";
 import { scorecardBlock } from "./scorecard-table.ts";

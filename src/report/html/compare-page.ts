@@ -9,18 +9,14 @@ import {
   onlyPair,
   shownComparison,
 } from "../compare/comparison-report.ts";
-import { causesOnSides } from "../compare/side-causes.ts";
-import { remarksOnSides } from "../compare/sides.ts";
+import { causesOnSides, remarksOnSides } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
 import { withUnitsTied } from "../text-layout.ts";
-import { changeTable } from "./change-table.ts";
-import { commandBlock } from "./command-block.ts";
+import { changeTable, commandBlock, notice } from "./blocks.ts";
 import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
-import { notice } from "./notice.ts";
 import type { Page } from "./page.ts";
-import { recordingBlocks } from "./recording-blocks.ts";
-import { packRunData } from "./run-data.ts";
+import { packRunData, recordingBlocks } from "./run-data.ts";
 import { scorecardBlock } from "./scorecard-table.ts";
 
 /**

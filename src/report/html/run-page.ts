@@ -9,23 +9,20 @@ import { formatAge } from "../migrations/formats.ts";
 import { runPictures } from "../run/charts/charts.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/faults/fault-lines.ts";
 import { noticeRows } from "../run/faults/incidents.ts";
-import { formatKeys } from "../run/key-kinds.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
-import { formatClock, formatLag } from "../run/real-time.ts";
 import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
+import { formatClock, formatKeys, formatLag } from "../run/run-words.ts";
 import { metricCells, metricHeadings } from "../run/summary/metric-table.ts";
 import { accountRows, formatWindow } from "../run/summary/rows.ts";
 import { runScorecard } from "../run/summary/run-scorecard.ts";
 import { formatSettings } from "../run/summary/settings.ts";
 import type { Scorecard } from "../scorecard/scorecard.ts";
 import { formatSubject, keysClause } from "../subject.ts";
-import { commandBlock } from "./command-block.ts";
+import { codeInText, commandBlock, notice } from "./blocks.ts";
 import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
-import { codeInText, notice } from "./notice.ts";
 import type { Page } from "./page.ts";
-import { recordingBlocks } from "./recording-blocks.ts";
-import { packRunData } from "./run-data.ts";
+import { packRunData, recordingBlocks } from "./run-data.ts";
 import { scorecardBlock } from "./scorecard-table.ts";
 
 export interface RunPageOptions extends PageFigures {

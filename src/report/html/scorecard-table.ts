@@ -1,7 +1,7 @@
 import { type GroupedRow, groupedRows, maxColumns, shownRows } from "../scorecard/layout.ts";
 import type { Scorecard, ScorecardCell } from "../scorecard/scorecard.ts";
+import { codeInText } from "./blocks.ts";
 import { html, type Markup } from "./markup.ts";
-import { codeInText } from "./notice.ts";
 
 /** The table, its footnotes and the verdict, with the other rows behind a click. `name` tells a page's tables apart. */
 export function scorecardBlock(card: Scorecard, name = "scorecard"): Markup {

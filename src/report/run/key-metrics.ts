@@ -2,8 +2,7 @@ import { isOf, metricByName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { crossSiteMetric, spansSites } from "../cross-site.ts";
 import { absentMetric, describeMetric } from "../format.ts";
-import { isPending } from "./interrupted.ts";
-import type { Report } from "./report.ts";
+import { isPending, type Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
 
 /** The metrics whose statistics over the seeds are listed in `--verbose`, `summary.md` and a sweep's files. */

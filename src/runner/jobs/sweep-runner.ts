@@ -1,5 +1,5 @@
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { OnProgress, RunSummary } from "../threads/simulator.ts";
+import type { OnProgress, RunSummary, Simulator } from "../threads/simulator.ts";
 
 /** Does the runs of a sweep, on the threads of this machine or on other machines. */
 export interface SweepRunner {
@@ -18,4 +18,13 @@ export interface SweepJob {
   readonly seed: number;
   /** A stored result counts only if it was requested at this time or later, in milliseconds since the epoch. */
   readonly notBefore?: number;
+}
+
+/** Runs on the threads of this machine, `width` at a time. */
+export function localRunner(simulator: Simulator, width: number): SweepRunner {
+  return {
+    width,
+    run: ({ scenario, seed }, onProgress) => simulator.summarize({ scenario, seed, wire: "counted" }, onProgress),
+    close: () => simulator.close(),
+  };
 }

@@ -1,7 +1,6 @@
 import { captureFormatter } from "../../cockroach/capture/capture-formatter.ts";
 import { contentFormatter } from "../../report/exports/content-notes.ts";
-import { eventLinesFormatter } from "../../report/exports/events-jsonl.ts";
-import { eventTableFormatter } from "../../report/exports/events-parquet.ts";
+import { eventLinesFormatter, eventTableFormatter } from "../../report/exports/event-files.ts";
 import type { Formatter, FormatterOptions } from "../../report/exports/export.ts";
 import type { ExportFormat } from "../../report/exports/export-format.ts";
 import { type NotePage, NoteReader } from "../../report/exports/notes.ts";

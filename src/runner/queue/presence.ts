@@ -1,7 +1,6 @@
 import type { Redis } from "ioredis";
-import { keepQueue } from "./expiry.ts";
 import { type Participant, participant } from "./messages.ts";
-import { prefix } from "./run-queue.ts";
+import { keepQueue, prefix } from "./run-queue.ts";
 
 /** Milliseconds between heartbeats. */
 export const heartbeatInterval = 5000;

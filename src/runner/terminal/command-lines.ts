@@ -1,6 +1,5 @@
 import { defaultScenarioFile } from "../../scenario/default-scenario.ts";
 import type { Io } from "./io.ts";
-import { shellCommand } from "./shell-command.ts";
 
 /** The command that repeats runs of a scenario with these seeds. */
 export function runCommand(
@@ -48,4 +47,13 @@ function seedOptions(seeds: readonly number[] | null): string[] {
 /** The default scenario is run by naming no file. */
 export function fileArguments(files: readonly string[]): string[] {
   return files.filter((file) => file !== defaultScenarioFile);
+}
+
+/** Joins words into a command line, quoted for a POSIX shell. */
+export function shellCommand(words: readonly string[]): string {
+  return words.map(quoted).join(" ");
+}
+
+function quoted(word: string): string {
+  return /^[\w./@+=:,%-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

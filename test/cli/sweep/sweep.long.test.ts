@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { UserError } from "../../../src/kernel/user-error.ts";
 import { nameWithUnit } from "../../../src/report/tables/table.ts";
-import { Interrupt } from "../../../src/runner/terminal/interrupt.ts";
+import { Interrupt } from "../../../src/runner/terminal/exit-code.ts";
 import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../../src/runner/threads/simulator.ts";
 import { metricByName } from "../../../src/scenario/metrics/catalog.ts";

@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { whyUnsettled } from "../../../src/report/run/causes/causes.ts";
-import { faultLines, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
-import { formatImpact } from "../../../src/report/run/faults/impact-words.ts";
+import { faultLines, formatImpact, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
 import { reportOf } from "../support.ts";
 
 const files = {

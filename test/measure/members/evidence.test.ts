@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { withKindMetrics } from "../../../src/measure/metrics/kind-metrics.ts";
 import { defectsOf } from "../../../src/report/health/defect.ts";
 import { closingRows, whyUnconverged } from "../../../src/report/run/causes/causes.ts";
-import { formatImpact } from "../../../src/report/run/faults/impact-words.ts";
+import { formatImpact } from "../../../src/report/run/faults/fault-lines.ts";
 import { allVerdicts } from "../../../src/report/run/report.ts";
 import { modules } from "../modules.ts";
 import { reportOf } from "../support.ts";

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { countWithin, maxExactValues, Sample } from "../../../src/measure/stats/sample.ts";
-import { percentDown } from "../../../src/report/run/verdicts/tally.ts";
-import { verdictsOn } from "../../../src/report/run/verdicts/verdicts.ts";
+import { percentDown, verdictsOn } from "../../../src/report/run/verdicts.ts";
 import { reportOf, scenarioOf } from "../support.ts";
 
 /** Node 1 publishes ten versions, 100 ms from the others; the last two never reach node 3. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/index.ts";
 import { causesOf } from "../../../src/report/run/causes/causes.ts";
-import { briefSummary } from "../../../src/report/run/summary/brief.ts";
+import { briefSummary } from "../../../src/report/run/summary/terminal.ts";
 import { begin, measure, run } from "../../running.ts";
 import { modules } from "../modules.ts";
 import { reportOf, scenarioOf } from "../support.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TapRecorder } from "../../../src/cli/commands/tap/tap-recorder.ts";
+import { TapRecorder } from "../../../src/cli/commands/tap/run-tap.ts";
 import type { Info } from "../../../src/gossip/info.ts";
 import { epoch, never } from "../../../src/gossip/stamp.ts";
 import { encodeValue } from "../../../src/gossip/wire/checksum.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { arrivalScale } from "../../../src/report/charts/arrival-scale.ts";
 import { figureTables } from "../../../src/report/charts/csv.ts";
-import { discPlaces } from "../../../src/report/charts/disc-layout.ts";
 import { withSinglePanels } from "../../../src/report/charts/figures.ts";
 import { workingLinks } from "../../../src/report/charts/graph.ts";
+import { discPlaces } from "../../../src/report/charts/graph-layout.ts";
 import type { Graph, GraphLink, Picture } from "../../../src/report/charts/picture.ts";
 import { renderSvg } from "../../../src/report/charts/render.ts";
 import { withSettings } from "../../../src/report/charts/settings.ts";

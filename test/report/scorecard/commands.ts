@@ -6,8 +6,8 @@ import { defectsOf } from "../../../src/report/health/defect.ts";
 import { recordOf } from "../../../src/report/run/record.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
+import { tuningScorecard } from "../../../src/studies/tune/plan/result.ts";
 import { judgeHealth, judgeKeys, judgeSafeguards } from "../../../src/studies/tune/plan/safeguards.ts";
-import { tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
 import { reportOf } from "../../measure/support.ts";
 
 export const [median, tail, wire, busiest] = [

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { failureIn } from "../../../src/runner/code/loader.ts";
 import { broadcastChannelOf } from "../../../src/runner/programs/builtins/install.ts";
 import { exitProcess, sendSignal } from "../../../src/runner/programs/builtins/process.ts";
-import { blamingAddOn, installedPackages } from "../../../src/runner/programs/installed-packages.ts";
+import { blamingAddOn, installedPackages } from "../../../src/runner/programs/program-code.ts";
 import { bytesOfValue, PublishedValues } from "../../../src/runner/programs/published-values.ts";
 import { receivedError, sendableError } from "../../../src/runner/programs/sent-error.ts";
 import { errorForTest } from "../../../src/runner/stepping/stepped-run.ts";

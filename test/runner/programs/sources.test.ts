@@ -3,7 +3,7 @@ import { relative } from "node:path";
 import { expect, test } from "vitest";
 import { loadScenario } from "../../../src/index.ts";
 import { rewriteModule } from "../../../src/runner/code/rewrite.ts";
-import { installedPackages } from "../../../src/runner/programs/installed-packages.ts";
+import { installedPackages } from "../../../src/runner/programs/program-code.ts";
 import { pathFrom } from "../../../src/scenario/file-path.ts";
 import { programOfNode } from "../../../src/scenario/protocol/group-programs.ts";
 import { folderWith } from "../../cli/support.ts";

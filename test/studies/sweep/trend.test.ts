@@ -1,7 +1,6 @@
 import seedrandom from "seedrandom";
 import { expect, test } from "vitest";
-import { fitPowerLaw } from "../../../src/studies/sweep/report/power-law.ts";
-import { trendOf } from "../../../src/studies/sweep/report/trend.ts";
+import { fitPowerLaw, trendOf } from "../../../src/studies/sweep/report/trend.ts";
 
 function trendOver(xs: number[], valuesAt: (x: number, index: number) => number[]) {
   const levels = xs.map((x, index) => ({ x, values: valuesAt(x, index) }));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
-import { leastShare, versionsToShow } from "../../../src/studies/tune/report/confidence.ts";
+import { leastShare, versionsToShow } from "../../../src/studies/tune/plan/requirements.ts";
 import { decay, GaussianProcess } from "../../../src/studies/tune/search/gaussian-process.ts";
 import type { Levels, Problem, SearchStage } from "../../../src/studies/tune/search/problem.ts";
 import { searchSettings } from "../../../src/studies/tune/search/search.ts";

@@ -1,8 +1,8 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import type { Arguments, Command } from "../../command.ts";
-import { readJobs } from "../../jobs.ts";
-import { pageOptions, readPageChoice } from "../../page-options.ts";
+import { readJobs } from "../../option-values.ts";
+import { pageOptions, readPageChoice } from "../../report-options.ts";
 import { setOption, yesOption } from "../../scenario-arguments.ts";
 import type { CheckRequest } from "./plan.ts";
 import { parseReporters } from "./reporter-choice.ts";

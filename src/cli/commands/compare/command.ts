@@ -1,12 +1,10 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import { metricNamesOfList } from "../../../scenario/metrics/named.ts";
-import { chartOptions, readCharts } from "../../charts.ts";
 import type { Arguments, Command } from "../../command.ts";
-import { readJobs } from "../../jobs.ts";
-import { pageOptions, readPageChoice } from "../../page-options.ts";
+import { readJobs, readSeeds } from "../../option-values.ts";
+import { chartOptions, pageOptions, readCharts, readPageChoice } from "../../report-options.ts";
 import { announceDefaults, filesOrDefault, setOption, yesOption } from "../../scenario-arguments.ts";
-import { readSeeds } from "../../seeds.ts";
 import type { CompareRequest } from "./compare-files.ts";
 
 /** `compare`: two to eight reports or scenarios, seed by seed. */

@@ -6,9 +6,8 @@ import { explainable, isAboutConnections, isExplainable } from "../../../scenari
 import { unknownMetric } from "../../../scenario/metrics/named.ts";
 import { metricNameOf } from "../../../scenario/metrics/row-labels.ts";
 import type { Arguments, Command } from "../../command.ts";
-import { readTime } from "../../read-time.ts";
+import { readSeeds, readTime } from "../../option-values.ts";
 import { announceDefaults, setOption, yesOption } from "../../scenario-arguments.ts";
-import { readSeeds } from "../../seeds.ts";
 import type { ExplainRequest } from "./explain-file.ts";
 
 /** `explain`: why something happened in a run. */

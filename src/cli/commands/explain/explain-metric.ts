@@ -4,10 +4,9 @@ import type { ConnectionHistory } from "../../../measure/explain/connection-hist
 import type { Spread } from "../../../measure/explain/spread.ts";
 import type { ViewHistory } from "../../../measure/explain/view-history.ts";
 import { connectionText } from "../../../report/explain/connection-text.ts";
-import { decidingCaseText } from "../../../report/explain/deciding-case-text.ts";
+import { decidingCaseText, viewText } from "../../../report/explain/metric-text.ts";
 import { nodeLabels, wordsForNodes } from "../../../report/explain/node-label.ts";
 import { arrivalText, spreadText } from "../../../report/explain/spread-text.ts";
-import { viewText } from "../../../report/explain/view-text.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import type { Answer, Question } from "../../../runner/explain.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";

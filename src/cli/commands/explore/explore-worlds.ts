@@ -7,9 +7,8 @@ import { parseScenario } from "../../../scenario/parse.ts";
 import type { ExploredRun } from "../../../studies/explore/found.ts";
 import { kindsOfFault } from "../../../studies/explore/tried-faults.ts";
 import { type ExploreRequest, folderFor } from "./request.ts";
-import type { Trials } from "./run-trials.ts";
 import { shrinkWorst } from "./shrink-worst.ts";
-import { withTrials } from "./with-trials.ts";
+import { type Trials, withTrials } from "./trials.ts";
 import { checkSaveFile, writeExploration } from "./write-exploration.ts";
 
 /** Worlds that are tried before the next look whether one has failed. */

@@ -12,7 +12,7 @@ import { badnessOf, expectationOf, type Goal } from "../../../studies/explore/go
 import { shrink } from "../../../studies/explore/shrink.ts";
 import { formatGoalValue, formatNeeded } from "../../../studies/explore/text.ts";
 import { explainMetric } from "../explain/explain-metric.ts";
-import type { Trials } from "./run-trials.ts";
+import type { Trials } from "./trials.ts";
 import type { Smallest } from "./write-exploration.ts";
 
 export interface WorstRun {

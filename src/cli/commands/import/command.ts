@@ -1,7 +1,7 @@
 import { UserError } from "../../../kernel/user-error.ts";
 import { productNames } from "../../../protocols/configuration.ts";
 import type { Command } from "../../command.ts";
-import { readCount } from "../../count.ts";
+import { readCount } from "../../option-values.ts";
 
 /** `import`: makes a scenario of a real cluster. */
 export const importCommand: Command = {

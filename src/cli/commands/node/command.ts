@@ -5,8 +5,8 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { formatAddress, type HostPort, isAnyHost, isLoopback } from "../../../node/grpc/address.ts";
 import { isWholeOption, type TunedOptions, tuningOf } from "../../../node/process/protocol-options.ts";
 import { nearestName } from "../../../scenario/nearest-name.ts";
-import { readAddress } from "../../addresses.ts";
 import type { Arguments, Command } from "../../command.ts";
+import { readAddress } from "../../option-values.ts";
 import type { NodeRequest } from "./node-request.ts";
 
 const defaultRelease: Release = "cockroach-2.1";

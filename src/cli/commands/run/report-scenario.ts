@@ -1,10 +1,8 @@
 import { resolve } from "node:path";
-import { interruptedReport } from "../../../report/run/interrupted.ts";
-import { buildReport, type Report, serializeReport } from "../../../report/run/report.ts";
-import { briefSummary } from "../../../report/run/summary/brief.ts";
+import { buildReport, interruptedReport, type Report, serializeReport } from "../../../report/run/report.ts";
 import { seriesTable } from "../../../report/run/summary/series-table.ts";
 import { summaryMarkdown } from "../../../report/run/summary/summary.ts";
-import { terminalSummary } from "../../../report/run/summary/terminal.ts";
+import { briefSummary, terminalSummary } from "../../../report/run/summary/terminal.ts";
 import { visibleText } from "../../../report/safe-text.ts";
 import { aligned } from "../../../report/text-layout.ts";
 import type { ScenarioResults } from "../../../runner/batch-plan.ts";

@@ -1,8 +1,8 @@
 import { parseDuration, QuantityError } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { formatAddress } from "../../../node/grpc/address.ts";
-import { readAddress } from "../../addresses.ts";
 import type { Arguments, Command } from "../../command.ts";
+import { readAddress } from "../../option-values.ts";
 import type { TapRequest } from "./run-tap.ts";
 
 /** `tap`: listens to a running cluster and makes a scenario of it. */

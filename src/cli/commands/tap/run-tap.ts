@@ -1,15 +1,25 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { clusterSummary } from "../../../cockroach/cluster-report/terminal.ts";
+import { clusterInFull, clusterSummary } from "../../../cockroach/cluster-report/terminal.ts";
+import { ObservationError, type ObservedCluster } from "../../../cockroach/import/cluster.ts";
+import { ClusterObserver } from "../../../cockroach/import/observer.ts";
+import { scenarioText } from "../../../cockroach/import/scenario.ts";
+import type { Info } from "../../../gossip/info.ts";
+import { nanosecondsSince1970 } from "../../../gossip/stamp.ts";
 import type { Duration } from "../../../kernel/time.ts";
-import { exactDuration } from "../../../kernel/units.ts";
+import { exactDuration, formatCount, formatDuration } from "../../../kernel/units.ts";
 import { UserError } from "../../../kernel/user-error.ts";
+import { quantile } from "../../../measure/stats/statistics.ts";
+import { preciseTime } from "../../../node/grpc/environment.ts";
 import { Tap } from "../../../node/grpc/tap.ts";
 import { readClientIdentity } from "../../../node/process/certificates.ts";
+import { writeReportFile } from "../../../runner/files/report-file.ts";
+import { shellCommand } from "../../../runner/terminal/command-lines.ts";
 import { exitCode } from "../../../runner/terminal/exit-code.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
-import { TapRecorder } from "./tap-recorder.ts";
-import { scenarioFile, writeTapped } from "./tapped-files.ts";
+import { scenarioName } from "../../../scenario/scenario-name.ts";
+import { heardInfo } from "../heard-info.ts";
+import { RecordedTrace } from "./recorded-trace.ts";
 
 export interface TapRequest {
   readonly address: string;
@@ -120,3 +130,110 @@ class WatchedPauses {
 /** Milliseconds. */
 const interval = 100;
 const tolerated = 1000;
+
+const scenarioFile = "scenario.yaml";
+
+/**
+ * Writes a scenario of the cluster, the recording of what it published, and all that is known of it. Throws
+ * `UserError`.
+ */
+function writeTapped(
+  tapped: {
+    readonly out: string;
+    /** The address of the node that was tapped. */
+    readonly address: string;
+    readonly cluster: ObservedCluster;
+    readonly trace: RecordedTrace;
+    /** What may be missing; empty for nothing. */
+    readonly warning: string;
+  },
+  io: Pick<Io, "cwd" | "out" | "err">,
+): void {
+  const { out, cluster, trace, warning } = tapped;
+  const { text, leftOut } = trace.csv(cluster);
+  const notes = [...(warning === "" ? [] : [warning]), ...leftOut.map((what) => `not in trace.csv: ${what}`)];
+  const files = {
+    [scenarioFile]: `${scenario(tapped)}\n${replayHint(trace.duration)}${notes.map((note) => `# ${note}\n`).join("")}`,
+    "trace.csv": text,
+    "summary.txt": `${clusterInFull(cluster)}${notes.map((note) => `\n${note}\n`).join("")}`,
+  };
+  for (const [name, content] of Object.entries(files)) {
+    const path = join(out, name);
+    writeReportFile(resolve(io.cwd, path), path, content);
+  }
+  const run = shellCommand(["npx", "gossipsim", "run", join(out, scenarioFile)]);
+  io.err(
+    `\nwrote ${Object.keys(files)
+      .map((name) => join(out, name))
+      .join(", ")}; run the scenario with: ${run}\n`,
+  );
+}
+
+function scenario({ out, address, cluster }: { out: string; address: string; cluster: ObservedCluster }): string {
+  try {
+    return scenarioText(cluster, { name: scenarioName(resolve(out)), source: `the gossip of ${address}`, rtt: null });
+  } catch (error) {
+    if (error instanceof ObservationError) throw new UserError(`${address}: ${error.message}`);
+    throw error;
+  }
+}
+
+/** Once the recording is over nobody publishes the sentinel, and nodes without it look for peers. */
+function replayHint(duration: Duration): string {
+  return [
+    "# trace.csv has all that was published while the tap listened. To replay it, put this in place of duration and workload above:",
+    `# duration: ${exactDuration(duration)}`,
+    "# workload:",
+    "#   - replay: trace.csv",
+    "",
+  ].join("\n");
+}
+
+/** Records the infos received by a tap, each version once. */
+export class TapRecorder {
+  readonly observer = new ClusterObserver({ isContinuous: true });
+  readonly trace = new RecordedTrace();
+  readonly #print: ((text: string) => void) | null;
+  /** Nanoseconds from the publication of each new version to its arrival. */
+  readonly #delays: number[] = [];
+  /** The number of versions received so far. */
+  count = 0;
+
+  /** `print` gets a line of JSON for each version; null: nothing is printed. */
+  constructor(print: ((text: string) => void) | null) {
+    this.#print = print;
+  }
+
+  /** `isFirst`: the infos were there when the tap connected. `arrival`: nanoseconds since 1970. */
+  add(infos: readonly Info[], isFirst: boolean, arrival: bigint = preciseTime()): void {
+    const fresh = infos.filter((info) => this.observer.info(heardInfo(info)));
+    this.count += fresh.length;
+    this.trace.add(fresh, isFirst);
+    if (!isFirst)
+      for (const { originStamp } of fresh) this.#delays.push(Number(arrival - nanosecondsSince1970(originStamp)));
+    this.#print?.(fresh.map((info) => `${JSON.stringify(lineOf(info, arrival))}\n`).join(""));
+  }
+
+  /** How long new versions took to get here, as a line; empty where there was none. */
+  delayText(): string {
+    const delays = Float64Array.from(this.#delays).sort();
+    if (delays.length === 0) return "";
+    const [median, p99] = [50, 99].map((percent) => formatDuration(quantile(delays, percent) ?? 0));
+    const versions = `${formatCount(delays.length)} ${delays.length === 1 ? "update" : "updates"}`;
+    return `\npropagation delay to this tap: median ${median}, p99 ${p99} (${versions}; includes clock offsets)\n`;
+  }
+}
+
+/** With the names that `/_status/gossip/local` has, and the time of arrival. */
+function lineOf({ key, value, originStamp, ttlStamp, nodeId, peerId, hops }: Info, arrival: bigint): object {
+  return {
+    key,
+    nodeId,
+    peerId,
+    hops,
+    origStamp: String(nanosecondsSince1970(originStamp)),
+    ttlStamp: String(nanosecondsSince1970(ttlStamp)),
+    rawBytes: Buffer.from(value.bytes).toString("base64"),
+    arrivalStamp: String(arrival),
+  };
+}

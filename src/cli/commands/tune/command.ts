@@ -1,12 +1,10 @@
 import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import { metricNamesOfList } from "../../../scenario/metrics/named.ts";
-import { chartOptions, readCharts } from "../../charts.ts";
 import type { Command } from "../../command.ts";
-import { readCount } from "../../count.ts";
 import { executorOptions, readExecutor } from "../../executor.ts";
-import { pageOptions, readPageChoice } from "../../page-options.ts";
+import { readCount, readSeeds } from "../../option-values.ts";
+import { chartOptions, pageOptions, readCharts, readPageChoice } from "../../report-options.ts";
 import { announceDefaults, setOption, yesOption } from "../../scenario-arguments.ts";
-import { readSeeds } from "../../seeds.ts";
 
 /** `tune`: searches for the best settings that meet a scenario's expectations. */
 export const tune: Command = {

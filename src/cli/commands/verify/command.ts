@@ -2,8 +2,8 @@ import { UserError } from "../../../kernel/user-error.ts";
 import { withSimulator } from "../../../runner/threads/with-simulator.ts";
 import { defaultScenarioFile } from "../../../scenario/default-scenario.ts";
 import type { Arguments, Command } from "../../command.ts";
+import { readSeeds } from "../../option-values.ts";
 import { announceDefaults, setOption } from "../../scenario-arguments.ts";
-import { readSeeds } from "../../seeds.ts";
 import type { VerifyRequest } from "./verify-file.ts";
 
 /** `verify`: checks that a run is the same on every machine and in every mode. */

@@ -14,11 +14,10 @@ import { parseEvents, type RecordedEvents, readEvents, serializeEvents } from ".
 import { loadScenarios } from "../../../runner/files/load-scenarios.ts";
 import { checkReportFile, writeReportFile } from "../../../runner/files/report-file.ts";
 import { warnIfTooLarge } from "../../../runner/memory/memory-shortfall.ts";
-import { codeOption, fileArguments } from "../../../runner/terminal/command-lines.ts";
+import { codeOption, fileArguments, shellCommand } from "../../../runner/terminal/command-lines.ts";
 import { exitCode } from "../../../runner/terminal/exit-code.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import { createProgress } from "../../../runner/terminal/progress.ts";
-import { shellCommand } from "../../../runner/terminal/shell-command.ts";
 import type { Simulator } from "../../../runner/threads/simulator.ts";
 import { isCockroach, isProgram, protocolModuleOf } from "../../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";

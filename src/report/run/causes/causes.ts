@@ -11,7 +11,6 @@ import { formatShortfall } from "../../delivery.ts";
 import { countOf } from "../../format.ts";
 import type { Report } from "../report.ts";
 import type { ReportedScenario } from "../reported-scenario.ts";
-import { formatQueueOverload } from "./broadcast-queue.ts";
 import {
   actionIn,
   deadLinks,
@@ -28,7 +27,7 @@ import {
 } from "./obstacles.ts";
 import { policyAtWork, searchesForSentinel } from "./policy-causes.ts";
 import { isNearEnd, longerRun } from "./progress.ts";
-import { formatOversized } from "./remarks.ts";
+import { formatOversized, formatQueueOverload } from "./remarks.ts";
 import { formatQueueing } from "./unfinished.ts";
 
 /** Sentences on what never happened, each with its cause and the setting to look at. The gravest comes last. */

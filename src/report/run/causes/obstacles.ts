@@ -18,9 +18,9 @@ import { isProgram } from "../../../scenario/protocol/settings.ts";
 import { formatShare } from "../../delivery.ts";
 import { andList, countOf } from "../../format.ts";
 import type { ReportedScenario } from "../reported-scenario.ts";
-import { counterOf } from "./counter.ts";
 import { policyAtWork, policyStoppedDialling } from "./policy-causes.ts";
 import { isNearEnd, lastProgress, longerRun } from "./progress.ts";
+import { counterOf } from "./remarks.ts";
 import { formatQueueing, nameOfSaturated } from "./unfinished.ts";
 
 /**

@@ -10,9 +10,9 @@ import { meanValueOf } from "../../compare/mean-value.ts";
 import { countOf } from "../../format.ts";
 import { rowLabel } from "../../scorecard/rows.ts";
 import { formatSubject } from "../../subject.ts";
-import { formatClock } from "../real-time.ts";
 import { metricNamed } from "../record.ts";
 import { countSeeds, type Report } from "../report.ts";
+import { formatClock } from "../run-words.ts";
 
 export function measurementsOf({ runs }: Pick<Report, "runs">): readonly Measurements[] {
   return runs.map((run) => run.measurements);

@@ -1,9 +1,14 @@
 import { formatCount, formatDuration } from "../../../kernel/units.ts";
-import { maxTopologyNodes } from "../../../measure/members/topology.ts";
-import type { Graph, Picture } from "../../charts/picture.ts";
+import { linkPairs, maxTopologyNodes, pathOf, type TopologyMeasurement } from "../../../measure/members/topology.ts";
+import { siteLayout } from "../../../measure/recording/site-layout.ts";
+import type { SampleUpdate } from "../../../measure/spread/sample-update.ts";
+import { graphLayout, type UnplacedGraph } from "../../charts/graph-layout.ts";
+import type { DrawnNode, Graph, GraphLink, Picture } from "../../charts/picture.ts";
+import { countOf } from "../../format.ts";
 import { visibleLine } from "../../safe-text.ts";
+import type { Layout } from "../../web/layout.ts";
 import type { Report } from "../report.ts";
-import { topologyGraph } from "./topology-graph.ts";
+import type { ReportedScenario } from "../reported-scenario.ts";
 
 interface Side extends Pick<Report, "scenario" | "runs"> {
   /** "" for a single run. */
@@ -46,3 +51,117 @@ export function topologyPicture(sides: readonly Side[], words: Pick<Picture, "he
 }
 
 const emptyGraph = { width: 1, height: 0, nodeRadius: 1, nodes: [], sites: [], path: [], links: [] };
+
+/** A run's nodes and links, laid out for a frame of this aspect ratio. */
+function topologyGraph(scenario: ReportedScenario, topology: TopologyMeasurement, aspect: number): Graph {
+  const { update } = topology;
+  const [links, path] = [distinct(linkPairs(topology)), distinct(pathOf(update))];
+  const { sites, nodeSite } = sitesOf(scenario, topology);
+  const shape = scenario.cluster.overlay?.shape ?? null;
+  const layout = graphLayout({ sites, nodeSite, shape, links, path }, 420 * aspect, 420);
+  const { moved, ...size } = cropped(layout);
+  const outcomeOf = outcomes(update);
+  const nodes = nodeSite.map((site, index): DrawnNode => {
+    const id = index + 1;
+    const name = scenario.nodeNames?.[index];
+    return {
+      id,
+      ...(name && { name }),
+      site: sites[site]?.name ?? "",
+      ...moved(layout.x[id], layout.y[id]),
+      ...outcomeOf(id),
+    };
+  });
+  const nodeRadius = rounded(layout.nodeRadius);
+  const used = new Set(path.map(pairOf));
+  const others = links.filter((link) => !used.has(pairOf(link)));
+  const cutLinks = topology.cut ? linkPairs({ links: topology.cut }) : [];
+  const cutPairs = new Set(cutLinks.map(pairOf));
+  const oneWay = distinct(cutLinks.filter((_, index) => topology.cut?.oneWay[index]));
+  const cut = [...path, ...others].filter((link) => cutPairs.has(pairOf(link)));
+  const cutCount = links.length > 0 ? formatCount(cut.length) : countOf(cut.length, "hop");
+  return {
+    title: "",
+    name: scenario.name,
+    caption: captionOf(links.length > 0 ? path.length + others.length : 0, formatCut(cutCount, topology), nodes),
+    ...size,
+    nodeRadius,
+    nodes,
+    sites:
+      sites.length === nodes.length
+        ? nodes.map(({ site, name = site, x, y }) => ({ name, x, y, radius: nodeRadius }))
+        : layout.sites.map(({ name, x, y, radius }) => ({ name, ...moved(x, y), radius: rounded(radius) })),
+    path,
+    links: others,
+    ...(cut.length > 0 && { cut }),
+    ...(oneWay.length > 0 && { oneWay }),
+  };
+}
+
+function pairOf([a, b]: GraphLink): string {
+  return a < b ? `${a} ${b}` : `${b} ${a}`;
+}
+
+/** Two nodes may each have dialled the other. */
+function distinct(links: readonly GraphLink[]): GraphLink[] {
+  return [...new Map(links.map((link) => [pairOf(link), link])).values()];
+}
+
+function outcomes(update: SampleUpdate | null): (id: number) => Pick<DrawnNode, "state" | "arrival"> {
+  if (update === null) return () => ({});
+  const { arrivals, publisher } = update;
+  const delays = new Map(arrivals.node.map((id, index) => [id, arrivals.delay[index]]));
+  const [down, restarted] = [new Set(update.down), new Set(update.restarted?.node)];
+  return (id) => {
+    if (id === publisher) return { state: "publisher", arrival: 0 };
+    if (restarted.has(id)) return { state: "restarted" };
+    const arrival = delays.get(id);
+    return arrival === undefined ? { state: down.has(id) ? "down" : "unreached" } : { state: "reached", arrival };
+  };
+}
+
+/** The time tells whether the update met the cut. */
+function formatCut(count: string, { cut }: TopologyMeasurement): string {
+  const [first, ...later] = [...new Set(cut?.since)].sort((a, b) => a - b);
+  return first === undefined ? "" : `${count} cut${later.length > 0 ? ", the first" : ""} at ${formatDuration(first)}`;
+}
+
+function captionOf(links: number, cut: string, nodes: readonly DrawnNode[]): string {
+  const unreached = nodes.filter(({ state }) => state === "unreached").length;
+  const last = Math.max(...nodes.map(({ arrival = 0 }) => arrival));
+  const outcome = unreached > 0 ? `${formatCount(unreached)} unreached` : last > 0 && `done in ${formatDuration(last)}`;
+  return [links > 0 && countOf(links, "link"), cut, outcome].filter(Boolean).join(", ");
+}
+
+/** A report keeps no latencies for very many sites. Without coordinates, those stand in a grid. */
+function sitesOf(
+  { cluster, network }: ReportedScenario,
+  { map }: TopologyMeasurement,
+): Pick<UnplacedGraph, "sites" | "nodeSite"> {
+  const names = [...new Set(cluster.places.map(({ site }) => site))];
+  const indices = names.map((name) => network.sites.indexOf(name));
+  const rows = network.latency.kind === "rows" ? network.latency.rows : null;
+  const latency = rows === null ? [] : indices.flatMap((from) => indices.map((to) => rows[from]?.[to] ?? 0));
+  const places = map ? indices.map((site) => map[site]) : siteLayout({ sites: names, latency });
+  const nodeSite = new Array<number>(cluster.nodes).fill(0);
+  for (const { site, nodes } of cluster.places) for (const id of nodes) nodeSite[id - 1] = names.indexOf(site);
+  return { nodeSite, sites: names.map((name, at) => ({ name, x: 0, y: 0, ...places[at] })) };
+}
+
+/** The layout's bounding box, and the move that puts its corner at the origin. */
+function cropped(layout: Layout) {
+  const range = (axis: "x" | "y") => {
+    const ends = [
+      ...[...layout[axis].slice(1)].flatMap((at) => [at - layout.nodeRadius, at + layout.nodeRadius]),
+      ...layout.sites.flatMap((site) => [site[axis] - site.radius, site[axis] + site.radius]),
+    ];
+    return [Math.min(...ends), Math.max(...ends)] as const;
+  };
+  const [[left, right], [top, bottom]] = [range("x"), range("y")];
+  const moved = (x = 0, y = 0) => ({ x: rounded(x - left), y: rounded(y - top) });
+  return { width: rounded(right - left), height: rounded(bottom - top), moved };
+}
+
+function rounded(value: number): number {
+  return Math.round(10 * value) / 10;
+}

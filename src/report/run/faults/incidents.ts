@@ -3,12 +3,11 @@ import { whyUntimed } from "../../../measure/metrics/expectation-notes.ts";
 import { allowanceAdvice } from "../../health/defect.ts";
 import { closingRows } from "../causes/causes.ts";
 import { formatConflicts, formatDeliveries, rateWarnings, undecidedIn } from "../causes/unfinished.ts";
-import { formatUnpublished } from "../key-kinds.ts";
-import { formatLag } from "../real-time.ts";
 import type { Report } from "../report.ts";
-import { formatMembership } from "../summary/membership-words.ts";
+import { formatLag, formatUnpublished } from "../run-words.ts";
 import {
   faultRows,
+  formatMembership,
   presentRows,
   type Row,
   refusalRows,

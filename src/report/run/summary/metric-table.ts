@@ -3,10 +3,9 @@ import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { labelOf } from "../../../scenario/metrics/wording.ts";
 import { absentMetric, describeMetric, formatMetric } from "../../format.ts";
 import { rowLabel } from "../../scorecard/rows.ts";
-import { isPending } from "../interrupted.ts";
 import { isKeyMetric, keyMetrics } from "../key-metrics.ts";
 import { metricNamed } from "../record.ts";
-import type { Replication, Report } from "../report.ts";
+import { isPending, type Replication, type Report } from "../report.ts";
 
 /** The headings, and a row for each key metric that is not among the `shown`. */
 export function keyMetricTable(report: Report, shown: readonly (string | null)[] = []): string[][] {

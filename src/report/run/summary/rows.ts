@@ -1,19 +1,18 @@
-import { sumBy } from "../../../kernel/sum.ts";
-import { formatCount, formatDuration } from "../../../kernel/units.ts";
-import type { ViewCounts } from "../../../measure/measurements.ts";
+import { assertDefined } from "../../../kernel/assert.ts";
+import { sum, sumBy } from "../../../kernel/sum.ts";
+import { formatCount, formatDuration, formatPercent } from "../../../kernel/units.ts";
+import { isCockroachRun, type Measurements, type ViewCounts } from "../../../measure/measurements.ts";
+import { membershipShare } from "../../../measure/metrics/metric-values.ts";
 import { andMore, countOf, shortList } from "../../format.ts";
 import { formatExpected } from "../../scorecard/sentences.ts";
-import { formatMethod, formatSubject } from "../../subject.ts";
+import { formatMethod, formatSpan, formatSubject } from "../../subject.ts";
 import { hanging } from "../../text-layout.ts";
-import { formatSpan } from "../../window.ts";
 import { whyUnconverged } from "../causes/causes.ts";
 import { runRemarks } from "../causes/remarks.ts";
 import { formatConflicts, formatDeliveries, formatDetections, undecidedIn } from "../causes/unfinished.ts";
 import { faultLines, sentenceOf } from "../faults/fault-lines.ts";
-import { formatInterruption } from "../interrupted.ts";
-import { formatKeys } from "../key-kinds.ts";
-import { formatClock, formatLateRuns } from "../real-time.ts";
-import { countSeeds, type Report } from "../report.ts";
+import { countSeeds, formatInterruption, type Report } from "../report.ts";
+import { formatClock, formatKeys, formatLateRuns } from "../run-words.ts";
 
 /** A line of a summary on the terminal. */
 export type Row = readonly [label: string, text: string];
@@ -143,4 +142,41 @@ export function refusalRows({ runs }: Report): Row[] {
     return `${who} could not publish "${first?.key ?? key}"${when}${seed}: it held a value with a later time stamp${more}`;
   });
   return [...lines, ...andMore(refused, maxRefusals)].map((line) => ["refused", line]);
+}
+
+/** The components of all messages' bytes, which add up to their total. */
+export function byteComponents({ bytes: { byComponent }, protocol }: Measurements): { name: string; bytes: number }[] {
+  const { infos, stamps, identity, envelope } = byComponent;
+  if (protocol?.isOpaque) return [{ name: "payload", bytes: envelope }];
+  const parts = protocol?.parts ?? { stamps, identity };
+  const inEnvelope = sum(Object.values(protocol?.parts ?? {}));
+  return [["infos", infos] as const, ...Object.entries(parts), ["envelope", envelope - inEnvelope] as const].map(
+    ([name, bytes]) => ({ name, bytes }),
+  );
+}
+
+/** Membership, when it was complete and lost, in words. */
+export function formatMembership({ membership, ...rest }: Measurements, isCutShort = false): string {
+  const share = formatPercent(membershipShare({ membership, ...rest }) ?? 0);
+  const { time, complete } = membership;
+  const changes = membership.changes.filter(({ planned }, index, all) => !planned && !all[index - 1]?.planned);
+  if (time === null) {
+    if (isCutShort) return `${share} known so far`;
+    const best = formatPercent(membership.series.reduce((most, point) => Math.max(most, point.share), 0));
+    return `never complete: ${best === share ? "" : `at best ${best}, `}${share} known at the end`;
+  }
+  const down = membership.down === 0 ? "" : `; ${countOf(membership.down, "node")} down at the end`;
+  const end = `${complete ? "" : `; not complete at the end (${share} known)`}${down}`;
+  const start = `complete at ${formatDuration(time)}`;
+  if (changes.length > 4) {
+    const losses = changes.filter((change) => !change.complete).length;
+    return `${start}, then lost ${countOf(losses, "time")}, last change at ${formatDuration(assertDefined(changes.at(-1)).time)}${end}`;
+  }
+  const events = changes.map((change) => `${change.complete ? "regained" : "lost"} at ${formatDuration(change.time)}`);
+  return `${[start, ...events].join(", ")}${end}`;
+}
+
+/** Where membership is not measured. */
+export function noMembership({ protocol }: Measurements): string {
+  return isCockroachRun({ protocol }) ? "is not known: nodes publish no descriptors" : "is not measured";
 }

@@ -11,12 +11,10 @@ import { withSentences } from "../../scorecard/sentences.ts";
 import { formatSetUp } from "../../scorecard/set-up.ts";
 import type { ScoredSide } from "../../scorecard/standing.ts";
 import { formatDeliveries, formatDetections, rateWarnings } from "../causes/unfinished.ts";
-import { isPending } from "../interrupted.ts";
 import { formatTypical, typicalOf } from "../key-metrics.ts";
-import type { Report } from "../report.ts";
+import { isPending, type Report } from "../report.ts";
 import { formatGauge } from "./gauge-rows.ts";
-import { formatMembership } from "./membership-words.ts";
-import { formatAccused } from "./rows.ts";
+import { formatAccused, formatMembership } from "./rows.ts";
 
 /** A report as a nameless side, without the metrics that an interrupt has left open. */
 export function sideOf(report: Report): ScoredSide {

@@ -1,23 +1,23 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatCount, formatDuration } from "../../../kernel/units.ts";
-import type { Measurements } from "../../../measure/measurements.ts";
-import { isCockroachRun } from "../../../measure/measurements.ts";
+import { isCockroachRun, type Measurements } from "../../../measure/measurements.ts";
 import { andMore, countOf, formatMetric, shareOf, shortList } from "../../format.ts";
 import { scorecardLines } from "../../scorecard/layout.ts";
 import { aligned, columns, hanging, wrap } from "../../text-layout.ts";
-import { causesOf } from "../causes/causes.ts";
+import { causesOf, closingRows } from "../causes/causes.ts";
 import { rateWarnings } from "../causes/unfinished.ts";
 import { occurrenceLines, sentenceOf } from "../faults/fault-lines.ts";
-import { formatUnpublished } from "../key-kinds.ts";
-import { formatLag } from "../real-time.ts";
+import { adviceRows, incidentsOf } from "../faults/incidents.ts";
 import type { Report } from "../report.ts";
-import { byteComponents } from "./components.ts";
-import { formatMembership, noMembership } from "./membership-words.ts";
+import { formatLag, formatUnpublished } from "../run-words.ts";
 import { keyMetricTable } from "./metric-table.ts";
 import { formatDiameter } from "./overlay-facts.ts";
 import {
   accountRows,
+  byteComponents,
   faultRows,
+  formatMembership,
+  noMembership,
   presentRows,
   type Row,
   refusalRows,
@@ -129,4 +129,28 @@ function fingerprintRows({ runs }: Report): Row[] {
   });
   const listed = runs.map(({ seed, fingerprint }) => (isAlone ? fingerprint : `${fingerprint} (seed ${seed})`));
   return lags.length > 0 ? lags : [[isAlone ? "fingerprint" : "fingerprints", shortList(listed, 4)]];
+}
+
+/**
+ * What `run` prints by default: the scorecard, a line for each fault and each expectation, and `where` to read
+ * on. If something never happened, its cause and the remedies come last. Wrapped at `width` below the heading; ends with a newline.
+ */
+export function briefSummary(
+  report: Report,
+  width: number,
+  where: readonly Row[],
+  shownRemarks?: readonly string[],
+): string {
+  const lines = [
+    runHeading(report),
+    ...aligned(warningRows(report), width),
+    "",
+    ...scorecardLines(runScorecard(report), width),
+    "",
+    ...aligned([...remarkRows(report, shownRemarks), ...incidentsOf(report)], width),
+    ...verdictLines(report, width),
+    ...where.map(([label, path]) => `  ${label.padEnd(16)}${path}`),
+    ...aligned([...closingRows(report), ...adviceRows(report)], width),
+  ];
+  return `${lines.join("\n").trimEnd()}\n`;
 }

@@ -219,8 +219,7 @@ function virtualizeMachine(): void {
   virtualizeValue(process, "argv", () => ["node", "program"]);
 }
 
-// State in built-in modules that services set, and that must not reach other nodes.
-
+/** Keeps the state that services set in built-in modules from reaching other nodes. */
 export function separateModuleState(): void {
   separateAuthorities();
   separateSubscribers();

@@ -6,7 +6,7 @@ import type { Io } from "../../../runner/terminal/io.ts";
 import type { Simulator } from "../../../runner/threads/simulator.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
-import { sizeAxisOf } from "../report/size-axis.ts";
+import { sizeAxisOf } from "../report/grid.ts";
 import { scenarioOf } from "./plan.ts";
 
 /** Expected durations of the runs of a sweep. */

@@ -1,7 +1,6 @@
 import { countOf } from "../../../report/format.ts";
 import type { RunCache } from "../../../runner/cache/run-cache.ts";
-import { localRunner } from "../../../runner/jobs/local-runner.ts";
-import type { SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
+import { localRunner, type SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
 import { summaryOf } from "../../../runner/output/run-summary.ts";
 import type { QueueAddress } from "../../../runner/queue/queue-address.ts";
 import type { Signer } from "../../../runner/queue/signature.ts";

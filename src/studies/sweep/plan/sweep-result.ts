@@ -11,7 +11,7 @@ import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isGaugeTime } from "../../../scenario/metrics/gauge-settings.ts";
 import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { sizeAxisOf } from "../report/size-axis.ts";
+import { sizeAxisOf } from "../report/grid.ts";
 import type { FailedSweepRun, SweepResult, SweepRun } from "../report/sweep.ts";
 import { judgePoint, pointDefects } from "./judge-point.ts";
 import type { Plan, PlannedRun } from "./plan.ts";

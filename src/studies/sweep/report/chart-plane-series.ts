@@ -6,12 +6,10 @@ import { andList } from "../../../report/format.ts";
 import { valueTitle } from "../../../report/setting-words.ts";
 import { shortened } from "../../../report/text-layout.ts";
 import type { PointLevels } from "../../../scenario/sweep/sweep.ts";
-import { isNamed, looksAlong, type Numbered } from "./chart-layout.ts";
-import { isLogarithmic } from "./chart-levels.ts";
-import { isEnvironment, isGrid, levelAt, linesAlong } from "./grid.ts";
-import { formatLevel } from "./level-words.ts";
+import { formatLevel } from "./axis-words.ts";
+import { isLogarithmic, isNamed, looksAlong, type Numbered } from "./chart-layout.ts";
+import { isEnvironment, isGrid, levelAt, linesAlong, sizeAxisOf } from "./grid.ts";
 import type { Front } from "./pareto.ts";
-import { sizeAxisOf } from "./size-axis.ts";
 import type { SweepResult } from "./sweep.ts";
 import { formatPoint } from "./words.ts";
 

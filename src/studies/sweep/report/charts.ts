@@ -7,18 +7,14 @@ import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { meanAt } from "./chart-bounds.ts";
 import { pointsPictures } from "./chart-convergence.ts";
-import { linesByKind } from "./chart-kinds.ts";
-import { maxPanels } from "./chart-layout.ts";
-import { levelAxis, levelPosition } from "./chart-levels.ts";
-import { linesPicture } from "./chart-lines.ts";
-import { caveatOf } from "./chart-marks.ts";
+import { levelAxis, levelPosition, maxPanels } from "./chart-layout.ts";
+import { linesByKind, linesPicture } from "./chart-lines.ts";
+import { caveatOf, meanAt } from "./chart-marks.ts";
 import { planePicture } from "./chart-plane.ts";
 import { formatAbsent, metricAxis, sweepHeading, sweepNotes } from "./chart-words.ts";
-import { isGrid } from "./grid.ts";
+import { isGrid, sizeAxisOf } from "./grid.ts";
 import { axisHeading } from "./point-names.ts";
-import { sizeAxisOf } from "./size-axis.ts";
 import { featuredMetrics, shownMetrics } from "./sweep.ts";
 
 /**

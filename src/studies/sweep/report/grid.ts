@@ -54,3 +54,22 @@ export function evenlyPicked<Item>(items: readonly Item[], max: number): readonl
 export function isEnvironment({ paths }: Pick<Axis, "paths">): boolean {
   return paths.some(isConditionField);
 }
+
+/** The axis along which the cluster grows. */
+interface SizeAxis {
+  /** The index of the axis. */
+  readonly axis: number;
+  /** The number of nodes at each level. */
+  readonly nodes: readonly number[];
+}
+
+/** Null where all points have as many nodes. */
+export function sizeAxisOf(axes: readonly Axis[]): SizeAxis | null {
+  const axis = axes.findIndex(({ paths }) => paths.includes(sizePath));
+  if (axis < 0) return null;
+  const { paths = [], levels = [] } = axes[axis] ?? {};
+  const nodes = levels.map(({ values }) => Number(values[paths.indexOf(sizePath)]));
+  return new Set(nodes).size === 1 ? null : { axis, nodes };
+}
+
+const sizePath = "cluster.nodes";

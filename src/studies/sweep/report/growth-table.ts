@@ -11,14 +11,12 @@ import { foldedTable, transposed } from "../../../report/text-table.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { levelAt, linesAlong, variedAxes } from "./grid.ts";
+import { levelAt, linesAlong, sizeAxisOf, variedAxes } from "./grid.ts";
 import type { Growth } from "./growth.ts";
 import { axisHeading } from "./point-names.ts";
-import { formatExponent } from "./power-law.ts";
-import { sizeAxisOf } from "./size-axis.ts";
 import { metricAt, type PointStatistics } from "./statistics.ts";
 import { featuredMetrics } from "./sweep.ts";
-import { formatTrend } from "./trend.ts";
+import { formatExponent, formatTrend } from "./trend.ts";
 import { formatSeedsPerPoint } from "./words.ts";
 
 /** A metric with a row for each level of an axis, and a column for each combination of the other axes. */

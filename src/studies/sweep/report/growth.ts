@@ -1,9 +1,8 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import { linesAlong } from "./grid.ts";
-import { fitPowerLaw, type PowerLaw } from "./power-law.ts";
 import { isCensoredAt, type MetricStatistics, metricAt, type SweepStatistics } from "./statistics.ts";
-import { type Trend, trendOf } from "./trend.ts";
+import { fitPowerLaw, type PowerLaw, type Trend, trendOf } from "./trend.ts";
 
 /** How a metric grows along an axis while all other axes stay. */
 export interface Growth {

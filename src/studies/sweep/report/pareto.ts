@@ -2,7 +2,7 @@ import { paretoFront } from "../../../report/charts/pareto-front.ts";
 import { pairsAmong } from "../../../report/scorecard/rule.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Metric } from "../../../scenario/metrics/metric.ts";
-import { choicesIn, withoutLosers } from "./choices.ts";
+import { choicesIn, withoutLosers } from "./contests.ts";
 import { evidenceOn } from "./differences.ts";
 import { exactMean, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 import { rankedMetrics } from "./sweep.ts";

@@ -1,8 +1,8 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { andMore, describeMetric } from "../../../report/format.ts";
-import { markdownTable } from "../../../report/markdown-table.ts";
 import { code, codeBlock, plain, prose, visibleLine } from "../../../report/safe-text.ts";
 import { scorecardMarkdown } from "../../../report/scorecard/layout.ts";
+import { markdownTable } from "../../../report/text-table.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";

@@ -2,8 +2,8 @@ import { countOf } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
+import { formatLevel } from "./axis-words.ts";
 import { isGrid, levelAt, variedAxes } from "./grid.ts";
-import { formatLevel } from "./level-words.ts";
 import type { PointStatistics } from "./statistics.ts";
 import type { SweepResult } from "./sweep.ts";
 

@@ -3,19 +3,20 @@ import { logarithm } from "../../../kernel/distributions.ts";
 import { mean } from "../../../kernel/sum.ts";
 import { exactPercent, formatCount } from "../../../kernel/units.ts";
 import type { ExpectedValue } from "../../../measure/measurements.ts";
-import { percentDown, tallyOf } from "../../../report/run/verdicts/tally.ts";
 import {
   type BoundVerdict,
   type MeasuredRun,
+  percentDown,
+  type Tally,
+  tallyOf,
   type Verdict,
   verdictsOn,
-} from "../../../report/run/verdicts/verdicts.ts";
+} from "../../../report/run/verdicts.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { invariantsVerdict, measuredFor } from "../../sweep/plan/judge-point.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { valuesIn } from "../report/compared.ts";
-import { leastShare, versionsToShow } from "../report/confidence.ts";
 import type { Requirement } from "../report/result.ts";
 
 /** A requirement on some seeds, with what a search needs to know beyond the verdict; see `Assessment`. */
@@ -125,4 +126,38 @@ export function logRatio(amount: number, allowed: number): number {
 export function meanIn(runs: readonly SweepRun[], name: string): number | null {
   const values = valuesIn(runs, name);
   return values === null ? null : mean(values);
+}
+
+/** Up to five finalists are tried, and together they keep 95 % (Bonferroni). */
+const risk = 0.01;
+
+/**
+ * The lower limit of the share at 99 % confidence, one-sided and exact (Clopper and Pearson 1934). Rounded, since
+ * logarithms differ between machines.
+ */
+export function leastShare({ within, count }: Tally): number {
+  let [low, high] = [0, 1];
+  for (let step = 0; step < 40; step++) {
+    const share = (low + high) / 2;
+    if (chanceOfAtMost(count - within, count, share) < risk) low = share;
+    else high = share;
+  }
+  return Number(low.toFixed(9));
+}
+
+/** So many versions, all in time, show a share below 1. */
+export function versionsToShow(share: number): number {
+  return Math.ceil(Math.log(risk) / Math.log(share));
+}
+
+/** That at most `late` of `count` are late, if each is in time with the probability `share`. */
+function chanceOfAtMost(late: number, count: number, share: number): number {
+  const odds = Math.log((1 - share) / share);
+  let logTerm = count * Math.log(share);
+  let sum = 0;
+  for (let k = 0; k <= late; k++) {
+    sum += Math.exp(logTerm);
+    logTerm += Math.log((count - k) / (k + 1)) + odds;
+  }
+  return sum;
 }

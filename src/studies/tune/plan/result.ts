@@ -1,11 +1,26 @@
 import { assertDefined } from "../../../kernel/assert.ts";
+import { formatPercent } from "../../../kernel/units.ts";
+import { usualThreshold } from "../../../measure/stats/significance.ts";
 import { paretoFront } from "../../../report/charts/pareto-front.ts";
-import { formatLoss } from "../../../report/compare/delivery-gap.ts";
+import { formatDeliveryGap, formatLoss, gapOf } from "../../../report/compare/delivery-gap.ts";
+import { lapsesOf } from "../../../report/compare/duties.ts";
+import { isConditionField, isTaskField } from "../../../report/compare/task.ts";
+import { countOf } from "../../../report/format.ts";
+import { defectsOf } from "../../../report/health/defect.ts";
+import { rowsFor } from "../../../report/scorecard/rows.ts";
+import { isUnsteady, pairsAmong, significantChange } from "../../../report/scorecard/rule.ts";
+import { type Scorecard, scorecardOf, textRow } from "../../../report/scorecard/scorecard.ts";
+import { formatDominance, formatLosses, withSentences } from "../../../report/scorecard/sentences.ts";
+import { isWorking, lossOf, standingOf } from "../../../report/scorecard/standing.ts";
 import { formatSubject } from "../../../report/subject.ts";
+import { isOf } from "../../../scenario/metrics/catalog.ts";
+import { shippedIn } from "../../../scenario/protocol/registry.ts";
+import type { Objective } from "../../../scenario/tune/tuning.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import { comparedMetrics } from "../report/compared.ts";
 import type { SkippedCandidate, TunedSettings, TuningResult } from "../report/result.ts";
 import { withOutcome } from "../report/verdict.ts";
+import { notSteady, shortPath } from "../report/words.ts";
 import type { Levels, SearchStage } from "../search/problem.ts";
 import type { Candidate } from "../search/race.ts";
 import type { Searched } from "../search/search.ts";
@@ -14,8 +29,7 @@ import { finishedAmong } from "./candidate-runs.ts";
 import { configurationFor } from "./declared.ts";
 import { judgeCandidate, type RunsOf } from "./judge.ts";
 import type { TuningPlan } from "./plan.ts";
-import { isGain, tuningScorecard } from "./tuning-scorecard.ts";
-import { warningsOn } from "./warnings.ts";
+import { meanIn } from "./requirements.ts";
 
 /** A candidate that was skipped before its first run. */
 export interface Unrun extends Omit<SkippedCandidate, "settings"> {
@@ -141,4 +155,124 @@ function failureOf(levels: Levels, { space }: TuningPlan, runsOf: RunsOf): Skipp
   if (run === undefined) return [];
   const kind = run.isAbandoned ? "abandoned" : "failed";
   return [{ settings: space.settingsAt(levels), kind, reason: `${run.failure} (seed ${run.seed})` }];
+}
+
+/** Settings whose worth shows only when something fails, and the metrics that would show it. */
+const insurances = [
+  {
+    settings: /probe|suspicion|indirect|tcpPings|awareness|keepalive|heartbeat|failureTimeout|lease/i,
+    family: "detection",
+    purpose: "failure detection",
+    test: "a `powerOff` fault and a limit on `detection`",
+  },
+  {
+    settings: /pushPull|rejoin|reconnect|toTheDead|stall|bootstrap|sentinel|linkTimeout/i,
+    family: "recovery",
+    purpose: "the repair of membership",
+    test: "a `partition` that ends and a limit on `recovery`",
+  },
+] as const;
+
+/** What a user must know before taking these settings. `usual` are the runs of the present ones. */
+export function warningsOn(
+  { scenario, objectives }: Pick<TuningPlan, "scenario" | "objectives">,
+  settings: readonly string[],
+  runs: readonly SweepRun[],
+  usual: readonly SweepRun[],
+): string[] {
+  const judged = [...objectives.map(({ metric }) => metric.name), ...scenario.expect.map(({ metric }) => metric)];
+  // A lasting split rules a candidate out, and the present settings show that this scenario can cause one.
+  if (meanIn(usual, "recovery.split") && meanIn(runs, "recovery.split") === 0) judged.push("recovery.split");
+  // Nothing says which options of a user's membership protocol its failure detection depends on.
+  const isOpaque = scenario.cluster.descriptors && shippedIn(scenario) === undefined;
+  const untested = insurances.flatMap(({ settings: names, family, purpose, test }, index) => {
+    const changed = settings.filter((setting) => (isOpaque && index === 0) || names.test(setting.split("=")[0] ?? ""));
+    if (changed.length === 0 || (scenario.faults.length > 0 && judged.some((name) => isOf(name, family)))) return [];
+    const gap = scenario.faults.length === 0 ? "no fault tests" : "nothing in `expect` limits";
+    return `${changed.join(", ")} may break ${purpose}, which ${gap}; add ${test}`;
+  });
+  return [
+    ...lapsesOf(runs, usual).map(
+      (lapse) => `compared with the present settings, the cluster ${formatDeliveryGap(gapOf(lapse))}`,
+    ),
+    ...uncountedBytes(runs, usual),
+    ...untested,
+    ...(objectives.some(({ metric }) => isUnsteady(runs, metric.name) || isUnsteady(usual, metric.name))
+      ? [notSteady]
+      : []),
+    ...(scenario.cluster.descriptors ? lostMembers(runs, usual) : []),
+  ];
+}
+
+/** Totals and rates end with the run, so mere slowness looks like a saving. */
+function uncountedBytes(runs: readonly SweepRun[], usual: readonly SweepRun[]): string[] {
+  const [late = 0, before = 0] = [runs, usual].map((side) => 1 - (meanIn(side, "dissemination.beforeEnd") ?? 1));
+  return late > before + usualThreshold
+    ? [`${formatPercent(late)} of its deliveries came after the end, and totals and rates leave out their bytes`]
+    : [];
+}
+
+function lostMembers(runs: readonly SweepRun[], usual: readonly SweepRun[]): string[] {
+  const incomplete = (some: readonly SweepRun[]) =>
+    some.filter(({ metrics }) => metrics["membership.time"] === null || (metrics["membership.share"] ?? 1) < 1).length;
+  const seeds = `${incomplete(runs)} of ${countOf(runs.length, "seed")} (${incomplete(usual)} with the present settings)`;
+  return incomplete(runs) > 0 ? [`membership is incomplete at the end of ${seeds}`] : [];
+}
+
+interface TunedSide extends Pick<TunedSettings, "settings" | "values" | "meets"> {
+  readonly name: string;
+  readonly runs: readonly SweepRun[];
+}
+
+/** That of the 95 % intervals which `tune` prints. */
+const level = 0.05;
+
+/** Whether `runs` are clearly nearer to the objective than `usual`, by however little. */
+export function isGain(
+  { metric, direction }: Objective,
+  runs: readonly SweepRun[],
+  usual: readonly SweepRun[],
+): boolean {
+  const worse = direction === "minimize" ? "higher" : "lower";
+  const strictness = { threshold: 0, tests: 1, level, enoughSeeds: 2, worse } as const;
+  return significantChange(metric.name, usual, runs, strictness) === "better";
+}
+
+/** The settings of each side above its results. Only those that meet the requirements are ranked. */
+export function tuningScorecard(
+  { scenario, space, objectives }: Pick<TuningPlan, "scenario" | "space" | "objectives">,
+  tuned: readonly TunedSide[],
+): Scorecard {
+  const sides = tuned.map(({ name, runs, settings, meets }) => ({
+    name,
+    runs: runs.map((run) => ({ ...run, task: settings.filter(isTaskField).join() })),
+    defects: defectsOf(runs, scenario),
+    pricePerGB: scenario.network.pricePerGB,
+    ...(scenario.expect.length > 0 && { meets }),
+  }));
+  const rows = rowsFor(
+    sides.flatMap(({ runs }) => runs),
+    [...objectives.map(({ metric }) => metric.name), ...(scenario.scorecard ?? [])],
+  );
+  const ranked = sides.filter((_, index) => tuned[index]?.meets);
+  // Only the objectives were chosen in advance. At their level, one of the many other rows would often win by chance.
+  const judged = rows.map((row) =>
+    objectives.some(({ metric }) => metric.name === row.metric) ? { ...row, level } : row,
+  );
+  const standing = standingOf(ranked, judged, { threshold: usualThreshold, tests: pairsAmong(ranked.length) });
+  const standings = tuned.some(({ settings }) => settings.some(isConditionField)) ? [] : [standing];
+  const table = scorecardOf(sides, rows, { standings, assumed: scenario.assumed });
+  const card = withSentences(table, [
+    formatLosses(ranked, (side) => lossOf(standing, side)),
+    ...standings.flatMap((one) => formatDominance(table, sides, one)),
+  ]);
+  const settings = space.axes.map(({ path }, axis) =>
+    textRow(
+      shortPath(path),
+      tuned.map(({ values }) => values[axis] ?? "–"),
+    ),
+  );
+  const health = sides.map((side) => (isWorking(side) ? "working" : "broken"));
+  const heads = health.includes("broken") ? [textRow("cluster", health)] : [];
+  return { ...card, rows: [...settings, ...heads, ...card.rows] };
 }

@@ -1,7 +1,7 @@
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { formatMean } from "../../../report/format.ts";
 import { allowanceAdvice, defectsOf } from "../../../report/health/defect.ts";
-import { percentDown } from "../../../report/run/verdicts/tally.ts";
+import { percentDown } from "../../../report/run/verdicts.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { isOf } from "../../../scenario/metrics/catalog.ts";

@@ -2,9 +2,8 @@ import { describe, expect, test } from "vitest";
 import { millisecond, second } from "../../../../src/kernel/time.ts";
 import { runPage } from "../../../../src/report/html/run-page.ts";
 import { faultLines, occurrenceLines, sentenceOf } from "../../../../src/report/run/faults/fault-lines.ts";
-import { briefSummary } from "../../../../src/report/run/summary/brief.ts";
 import { summaryMarkdown } from "../../../../src/report/run/summary/summary.ts";
-import { terminalSummary } from "../../../../src/report/run/summary/terminal.ts";
+import { briefSummary, terminalSummary } from "../../../../src/report/run/summary/terminal.ts";
 import { reportOf } from "../../simulated-report.ts";
 
 /** A line of four nodes, 10 ms apart, with a version from node 1 twice a second. */

@@ -1,8 +1,11 @@
-import { describe, expect, it } from "vitest";
-import { formatMembership } from "../../../../src/report/run/summary/membership-words.ts";
-import { terminalSummary } from "../../../../src/report/run/summary/terminal.ts";
+import { describe, expect, it, test } from "vitest";
+import { undecidedText } from "../../../../src/report/explain/undecided-text.ts";
+import { formatMembership } from "../../../../src/report/run/summary/rows.ts";
+import { briefSummary, terminalSummary } from "../../../../src/report/run/summary/terminal.ts";
+import { wrap } from "../../../../src/report/text-layout.ts";
 import { madeReport, madeReports } from "../../made-reports.ts";
 import { makeMeasurements } from "../../make-measurements.ts";
+import { reportOf } from "../../simulated-report.ts";
 
 describe("terminalSummary", () => {
   it.each(Object.keys(madeReports))("reads well: %s", { tags: "slow" }, async (name) => {
@@ -35,4 +38,140 @@ describe("formatMembership", () => {
       "complete at 310 ms, then lost 5 times, last change at 900 ms; not complete at the end (98 % known)",
     );
   });
+});
+
+const isNoAdvice = (line: string) => !line.startsWith("  advice");
+const network = "network: { sites: { latency: 5 ms } }";
+const quiet = `duration: 12 s\n${network}`;
+
+test("a healthy run answers in a few lines", { tags: "slow" }, () => {
+  const expectations = "expect: { membership.time: { max: 5 s }, bytes.total: { max: 1 KiB } }";
+  const text = briefSummary(reportOf(`${quiet}\ncluster: { nodes: 4 }\n${expectations}`), 100, [["report", "a.html"]]);
+  expect(text.trimEnd().split("\n")).toEqual([
+    "small: 4 nodes, seed 1, 12 s of virtual time; cockroach-2.1, no fixed topology",
+    "",
+    expect.stringMatching(/^ {2}delivery +delivered +100 %$/),
+    expect.stringMatching(/^ {2}time +median update +[\d.]+ ms {2}to 99 % of the nodes$/),
+    expect.stringMatching(/^ {12}start-up +[\d.]+ m?s$/),
+    expect.stringMatching(/^ {2}traffic +cold-start bytes +[\d.]+ KiB$/),
+    expect.stringMatching(/^ {12}all nodes, steady +[\d.]+ KiB\/s$/),
+    expect.stringMatching(/^ {12}busiest node, steady +node 1: [\d.]+ (Ki)?B\/s$/),
+    "",
+    expect.stringMatching(/^ {2}✓ start-up: /),
+    expect.stringMatching(/^ {2}✗ payload: /),
+    "  report          a.html",
+  ]);
+});
+
+test("`scorecard` adds a row, keeps the others, and changes no event", { tags: "slow" }, () => {
+  const [usual, added] = ["", "scorecard: hops.max"].map((more) =>
+    reportOf(`${quiet}\ncluster: { nodes: 4, overlay: line }\n${more}`),
+  );
+  const [before, after] = [usual, added].map((report) => briefSummary(report, 100, []));
+  expect(after).toMatch(/\n {2}other +hops at arrival, max +3\n/);
+  expect(after.replace(/.*hops at arrival.*\n/, "")).toBe(before);
+  expect(added.runs[0].fingerprint).toBe(usual.runs[0].fingerprint);
+});
+
+test("a number is never parted from its unit", () => {
+  const quantities = [
+    "> 55 s",
+    "2 min 5 s",
+    "3.71 KiB/s",
+    "99 %",
+    "4.43 ×",
+    "60 µs",
+    "node 3",
+    "a: { b: c, d: e }",
+    "b ::error::",
+  ];
+  for (let room = 1; room < 60; room++) {
+    const text = wrap(quantities.join(", and "), room).join("\n");
+    for (const quantity of quantities) expect(text).toContain(quantity);
+  }
+});
+
+test("a client without an id that only listens has a connection", () => {
+  const report = reportOf(
+    `${quiet}\ncluster: { nodes: 2, descriptors: false }\nworkload: [{ key: x, from: 1, at: 5 s, size: 9 B }]`,
+  );
+  expect(terminalSummary(report, 100)).toContain("1 opened; 1 open at the end, diameter 1");
+});
+
+test("a refused value is named with its key and node", { tags: "slow" }, () => {
+  const report = reportOf(`${quiet}
+cluster: { nodes: 3 }
+workload:
+  - { use: cockroach-25.4 }
+  - { key: "setting:a", from: 3, at: 4 s, size: 20 B }
+  - { key: "setting:a", from: 1, at: 6 s, size: 30 B }
+faults: [{ at: 3 s, clock: { node: 3, offset: 8 s } }]`);
+  for (const text of [briefSummary(report, 100, []), terminalSummary(report, 100)])
+    expect(text).toMatch(/\n {2}refused +node 1 could not publish "setting:a" at 6 s/);
+});
+
+describe("when membership never completes, the last line and explain name cause and setting", { tags: "slow" }, () => {
+  test.each([
+    ["duration: 3 s\ncluster: { nodes: 16, join: ring }", "`cluster.start: { listen: early, ids: at-start }`"],
+    ["duration: 3 s\ncluster: { nodes: 16, join: ring, start: { ids: at-start } }", "peers that have not started"],
+    ["duration: 20 ms\ncluster: { nodes: 9, start: { within: 0 s, ids: at-start } }", "try a longer `duration`"],
+    [
+      "cluster: { nodes: 4, join: { lists: { 1: [2], 2: [1], 3: [4], 4: [3] } } }",
+      "make 2 groups of nodes that do not know each other (`cluster.join`)",
+    ],
+    [
+      "cluster: { nodes: 5, join: { lists: { 1: [2], 2: [1], 3: [4, 1], 4: [5], 5: [4] } } }",
+      "nodes 4–5 do not lead to the cluster",
+    ],
+    [
+      "cluster: { nodes: 4 }\nfaults: [{ at: 0 s, partition: [[1, 2], [3, 4]] }]",
+      "lasted until the end; `faults.0.for`",
+    ],
+    ["cluster: { nodes: 4 }\nfaults: [{ at: 0 s, crash: [1] }]", "name more nodes in `cluster.join`"],
+    [
+      "cluster: { nodes: 9 }\nnetwork: { loss: 70 %, sites: { latency: 5 ms } }",
+      "of the bytes were retransmissions (`network.loss`)",
+    ],
+    [
+      "cluster: { nodes: 3 }\nnetwork: { connectTimeout: 1 s, sites: { latency: 600 ms } }",
+      "exceed `network.connectTimeout`",
+    ],
+    ["cluster: { nodes: 6 }\nnetwork: { host: { up: 2 kbit/s }, sites: { latency: 5 ms } }", "`network.host.up`"],
+  ])("%j", (fields, cause) => {
+    const defaults = [fields.includes("duration") ? "" : "duration: 12 s", fields.includes("network") ? "" : network];
+    const report = reportOf([...defaults, fields].join("\n"));
+    const last = briefSummary(report, 1000, [["report", "a.html"]])
+      .trimEnd()
+      .split("\n")
+      .findLast(isNoAdvice);
+    expect(last).toMatch(/^ {2}cause +(?:Membership was never complete|The cluster is overloaded): /);
+    expect(last).toContain(cause);
+    expect(undecidedText(report, "membership.time", 1000)).toContain(cause);
+    expect(terminalSummary(report, 1000)).toContain(cause);
+  });
+});
+
+test.each([
+  [
+    "{ at: 6 s, partition: [[1, 2], [3, 4]] }",
+    /updates did not reach every node within .*: the partition .*`faults.0.for`/,
+  ],
+  ["{ at: 6 s, pause: [4] }", /updates did not reach every node within .*: the pause of node 4 lasted/],
+  ["{ at: 6 s, crash: [1, 2, 3] }", /never settled after the last fault: the sentinel expired at .*`rangeReplicas`/],
+  ["{ at: 29 s, crash: [4], restart: 500 ms }", /never settled after the last fault: .*`duration`/],
+])("what %s leaves unfinished has a cause", { tags: "slow" }, (fault, cause) => {
+  const report = reportOf(`duration: 30 s\n${network}\ncluster: { nodes: 4 }\nfaults: [${fault}]`);
+  expect(briefSummary(report, 1000, []).trimEnd().split("\n").findLast(isNoAdvice)).toMatch(cause);
+});
+
+test("nodes without a sentinel never settle", { tags: "slow" }, () => {
+  const report = reportOf(
+    `${quiet}\ncluster: { nodes: 4, autoSentinel: false }\nworkload: [{ key: a, from: 1, size: 10 B }]`,
+  );
+  expect(undecidedText(report, "settled.time", 1000)).toContain("no node publishes the sentinel");
+});
+
+test("updates that arrive after the user's deadline are called late, not lost", { tags: "slow" }, () => {
+  const report = reportOf(`${quiet}\ncluster: { nodes: 2 }\nmeasure: { deadline: 1 ms }`);
+  expect(briefSummary(report, 1000, [])).toMatch(/every node in time\n[\s\S]*cause .* every node in time: /);
 });

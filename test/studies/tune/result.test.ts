@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { isGain, tuningScorecard } from "../../../src/studies/tune/plan/tuning-scorecard.ts";
-import { warningsOn } from "../../../src/studies/tune/plan/warnings.ts";
+import { isGain, tuningScorecard, warningsOn } from "../../../src/studies/tune/plan/result.ts";
 import { scenarioOf } from "../../measure/support.ts";
 
 test.each([

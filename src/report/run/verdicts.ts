@@ -1,16 +1,22 @@
-import { assertDefined, notNull } from "../../../kernel/assert.ts";
-import { meanBy } from "../../../kernel/sum.ts";
-import { exactDuration, exactPercent, formatDuration, formatMonthly, formatPercent } from "../../../kernel/units.ts";
-import type { ExpectedValue, Measurements } from "../../../measure/measurements.ts";
-import { type Observation, observedQuantile, quantile } from "../../../measure/stats/statistics.ts";
-import { formatIds } from "../../../scenario/cluster/node-words.ts";
-import type { Expectation, Scope } from "../../../scenario/expect/settings.ts";
-import { metricByName, traitsOf } from "../../../scenario/metrics/catalog.ts";
-import { gaugeIn } from "../../../scenario/metrics/gauge-settings.ts";
-import type { MetricUnit } from "../../../scenario/metrics/metric.ts";
-import { crossSiteMetric, formatAssumed } from "../../cross-site.ts";
-import { describeMetric, formatMetric } from "../../format.ts";
-import { formatTally, tallyOf } from "./tally.ts";
+import { assertDefined, notNull } from "../../kernel/assert.ts";
+import { meanBy } from "../../kernel/sum.ts";
+import {
+  exactDuration,
+  exactPercent,
+  formatCount,
+  formatDuration,
+  formatMonthly,
+  formatPercent,
+} from "../../kernel/units.ts";
+import type { ExpectedValue, Measurements } from "../../measure/measurements.ts";
+import { type Observation, observedQuantile, quantile } from "../../measure/stats/statistics.ts";
+import { formatIds } from "../../scenario/cluster/node-words.ts";
+import type { Expectation, Scope } from "../../scenario/expect/settings.ts";
+import { metricByName, traitsOf } from "../../scenario/metrics/catalog.ts";
+import { gaugeIn } from "../../scenario/metrics/gauge-settings.ts";
+import type { MetricUnit } from "../../scenario/metrics/metric.ts";
+import { crossSiteMetric, formatAssumed } from "../cross-site.ts";
+import { countOf, describeMetric, formatMetric } from "../format.ts";
 
 /** Whether an expectation of the scenario was met. Values in the metric's unit. */
 export interface Verdict {
@@ -31,7 +37,7 @@ export interface Verdict {
 }
 
 /** The value of a metric. */
-export interface MetricReading {
+interface MetricReading {
   readonly value: number | null;
   /** The value is only a lower bound. */
   readonly censored?: boolean;
@@ -114,7 +120,7 @@ function boundsOf({ max, min }: Expectation): [Bound, number][] {
 }
 
 /** A limit is met only where the run shows it: never without a value, and an upper one never by a lower bound. */
-export function meetsLimit(bound: Bound, limit: number, { value, censored }: MetricReading): boolean {
+function meetsLimit(bound: Bound, limit: number, { value, censored }: MetricReading): boolean {
   if (value === null) return false;
   return bound === "max" ? !censored && value <= limit : value >= limit;
 }
@@ -226,4 +232,33 @@ function formatAbsence(metric: string, scope: Scope, { expected, endTime }: Foun
   if (why === "ended") return `the run ended at ${formatDuration(endTime)}, before ${formatDuration(scope.from)}`;
   const { never = "never", nothing = "nothing was measured" } = traitsOf(metric);
   return why === "never" ? never : nothing;
+}
+
+/** How many versions were in time, of how many. */
+export interface Tally {
+  readonly within: number;
+  readonly count: number;
+}
+
+/** The sum over runs, from their values for an expectation with a `share`. */
+export function tallyOf(values: readonly ExpectedValue[]): Tally {
+  let [within, count] = [0, 0];
+  for (const found of values) {
+    if (found.value === null || found.count === undefined) continue;
+    within += Math.round(found.value * found.count);
+    count += found.count;
+  }
+  return { within, count };
+}
+
+/** `2,999 of 3,000 versions (99.96 %)`. */
+function formatTally({ within, count }: Tally): string {
+  return `${formatCount(within)} of ${countOf(count, "update")} (${percentDown(within / count)})`;
+}
+
+/** Rounded down, to as many digits as tell it from 100 %: a share below a limit must not read as the limit. */
+export function percentDown(share: number): string {
+  let scale = 100;
+  while (share < 1 && (1 - share) * 100 * scale < 1) scale *= 10;
+  return `${Math.floor(share * 100 * scale + 1e-7) / scale} %`;
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { ExpectedValue } from "../../../../src/measure/measurements.ts";
-import { verdictsOn } from "../../../../src/report/run/verdicts/verdicts.ts";
-import type { Expectation } from "../../../../src/scenario/expect/settings.ts";
-import { metrics } from "../../../../src/scenario/metrics/catalog.ts";
-import { makeMeasurements, noCourse } from "../../make-measurements.ts";
+import type { ExpectedValue } from "../../../src/measure/measurements.ts";
+import { verdictsOn } from "../../../src/report/run/verdicts.ts";
+import type { Expectation } from "../../../src/scenario/expect/settings.ts";
+import { metrics } from "../../../src/scenario/metrics/catalog.ts";
+import { makeMeasurements, noCourse } from "../make-measurements.ts";
 
 const second = 1e9;
 const whole = { keys: null, nodes: null, from: 0, to: Number.POSITIVE_INFINITY };
