@@ -23,7 +23,6 @@ export const exportOptions: Command["options"] = {
   },
 };
 
-/** Parses the options above. */
 export function readExports(given: Arguments): RunRequest["exports"] {
   const files = given.list("export");
   for (const file of files) {

@@ -9,7 +9,6 @@ import { exitCode, Interrupt } from "../runner/terminal/exit-code.ts";
 import type { Io } from "../runner/terminal/io.ts";
 import { createSimulator } from "../runner/threads/create-simulator.ts";
 
-/** Connects the program to its process. */
 export function processIo(cwd: string): Io {
   const { stderr, stdout, env } = process;
   // https://no-color.org

@@ -39,16 +39,13 @@ function readFormats(given: Arguments, known: readonly string[]): readonly strin
   throw new UserError(`--format: expected ${names}, found ${JSON.stringify(unknown)}`);
 }
 
-/** The options of every command that writes a page. */
 export const pageOptions: Command["options"] = {
   "no-html": { type: "boolean", describe: "Do not write the interactive report (report.html)" },
   open: { type: "boolean", describe: "Open the interactive report in the browser" },
 };
 
 export interface PageChoice {
-  /** Whether to write the interactive report. */
   readonly html: boolean;
-  /** Whether to open it once it is written. */
   readonly open: boolean;
 }
 

@@ -101,27 +101,25 @@ function counted(title: string, values: string): string | null {
 }
 
 /**
- * How a sentence names one or more values of a field: "ring", "16 children", "an uplink of 10 Mbit/s", "no faults".
+ * How a sentence names a value of a field: "ring", "16 children", "an uplink of 10 Mbit/s", "no faults".
  * A number or a switch means nothing without its field.
  */
-export function settingName(path: string, yamls: readonly string[]): string {
+export function settingName(path: string, yaml: string): string {
   const title = fieldTitle(path);
-  const values = yamls.map(valueTitle);
-  const list = andList(values);
-  if (values.every((value) => /^-?\d[\d.,]*(?: \S+)?$/.test(value)) && !yamls.some((yaml) => yaml.startsWith("{"))) {
+  const value = valueTitle(yaml);
+  if (/^-?\d[\d.,]*(?: \S+)?$/.test(value) && !yaml.startsWith("{")) {
     const phrase = fields.find(([pattern]) => pattern.test(path))?.[2];
     const article = /^(?!one|us[ae]|uni|udp)[aeiou]/.test(title) ? "an" : "a";
-    if (phrase !== undefined) return phrase.replace("#", () => list);
-    if (/\b(?:at|for|from|to|within|after|until)$/.test(title)) return `${title} ${list}`;
-    return counted(title, list) ?? `${article} ${title} of ${list}`;
+    if (phrase !== undefined) return phrase.replace("#", () => value);
+    if (/\b(?:at|for|from|to|within|after|until)$/.test(title)) return `${title} ${value}`;
+    return counted(title, value) ?? `${article} ${title} of ${value}`;
   }
-  if (values.length > 1) return andList(yamls.map((yaml) => settingName(path, [yaml])));
-  if (list === "none" && title === "topology") return "no fixed topology";
+  if (value === "none" && title === "topology") return "no fixed topology";
   // A field that is removed takes its default.
-  if (yamls[0] === "" && path.includes(".") && title !== "packet loss") return `the default ${title}`;
-  if (list === "none") return `no ${title}`;
-  if (list === "true" || list === "false") return `${title} ${list === "true" ? "on" : "off"}`;
-  return /^(?:on|off|all|auto|\d[\d +-]*)$/.test(list) ? `${title} ${list}` : list;
+  if (yaml === "" && path.includes(".") && title !== "packet loss") return `the default ${title}`;
+  if (value === "none") return `no ${title}`;
+  if (value === "true" || value === "false") return `${title} ${value === "true" ? "on" : "off"}`;
+  return /^(?:on|off|all|auto|\d[\d +-]*)$/.test(value) ? `${title} ${value}` : value;
 }
 
 /** One name for several settings. Joined by "and", they would read as several sides. */

@@ -28,8 +28,8 @@ test.each([
   expect(namesOf({ name: "mine" }, set(setting))).toEqual(["mine", name]);
 });
 
-test("several values name their field once, and several settings stay one name", () => {
-  expect(settingName("faults.0.crash.random", ["20 %", "40 %"])).toBe("20 % and 40 % of the nodes crashed");
+test("a number takes its field's phrase, and several settings stay one name", () => {
+  expect(settingName("faults.0.crash.random", "20 %")).toBe("20 % of the nodes crashed");
   const { field, names } = readableNames(
     ["ring", "star"].map((kind) => set(`cluster.overlay=${kind}`, "network.loss=5%")),
   );

@@ -52,13 +52,13 @@ export async function drawCharts(
 export async function withReplayPictures(
   pictures: readonly Picture[],
   sides: readonly RecordedReport[],
-  settings: ChartSettings = {},
+  settings: ChartSettings,
 ): Promise<readonly Picture[]> {
   if ([...chosenFigures(settings).keys()].every((name) => pictures.some(({ file }) => file === name))) return pictures;
   return [...pictures, ...(await import("../../report/web/replay-pictures.ts")).replayPictures(sides)];
 }
 
-export async function allRunPictures({ report, recording }: Omit<RecordedReport, "name">, settings?: ChartSettings) {
+export async function allRunPictures({ report, recording }: Omit<RecordedReport, "name">, settings: ChartSettings) {
   const { runPictures } = await import("../../report/run/charts/charts.ts");
   return withReplayPictures(runPictures(report, recording !== null), [{ name: "", report, recording }], settings);
 }

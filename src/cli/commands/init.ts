@@ -8,7 +8,6 @@ import { suggestion } from "../../scenario/nearest-name.ts";
 import type { Command } from "../command.ts";
 import { schemaFile } from "./schema.ts";
 
-/** The template that `init` uses by default. */
 const usualTemplate = "starter";
 
 /** `init`: writes a starter scenario. */

@@ -22,7 +22,6 @@ import { allRunPictures, type ChartFormat, drawCharts } from "./draw-charts.ts";
 import { openFile } from "./open-file.ts";
 import { readRecording } from "./read-recording.ts";
 
-/** The options of `view`. */
 export interface ViewRequest extends SettingsRequest {
   /** Empty: write only the page. */
   readonly charts: ChartFormat;

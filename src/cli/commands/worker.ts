@@ -5,7 +5,6 @@ import { withSimulator } from "../../runner/threads/with-simulator.ts";
 import type { Arguments, Command } from "../command.ts";
 import { readJobs } from "../option-values.ts";
 
-/** The options of `worker`. */
 interface WorkerRequest {
   /** Undefined: taken from the environment. */
   readonly queue: string | undefined;

@@ -13,7 +13,6 @@ import { packData } from "./page.ts";
 /** What the page's script needs of a report beside the recording. */
 export interface RunData {
   readonly name: string;
-  readonly seed: number;
   readonly endTime: Time;
   /** Until when deliveries were followed, which may be after the end. */
   readonly closedAt: Time;
@@ -22,7 +21,6 @@ export interface RunData {
   /** The report's own series, so that the page shows the numbers of series.csv. */
   readonly membership: ReportedRun["measurements"]["membership"]["series"];
   readonly settledTime: Time | null;
-  /** The bin width of the series of bytes. */
   readonly bin: Duration;
   /** What the bytes by node cover, in words. */
   readonly measuredSpan: string;
@@ -41,7 +39,6 @@ export function packRunData(name: string, { seed, measurements }: ReportedRun, r
   const { bin, infos, stamps, identity, envelope, wire } = bytes.perSecond;
   const header: RunData = {
     name,
-    seed,
     endTime,
     closedAt: measurements.dissemination.account?.closedAt ?? endTime,
     membershipTime: membership.time,

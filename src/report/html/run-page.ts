@@ -34,7 +34,6 @@ export interface RunPageOptions extends PageFigures {
   readonly sweep?: { readonly name: string; readonly point: string; readonly address: string };
 }
 
-/** The report of a scenario as a page. */
 export function runPage(report: Report, options: RunPageOptions): Page {
   const {
     recording,

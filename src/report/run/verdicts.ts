@@ -22,7 +22,6 @@ import { countOf, describeMetric, formatMetric } from "../format.ts";
 export interface Verdict {
   /** What was expected, in words: the metric's name and the part of the run. */
   readonly subject: string;
-  /** Name of the metric. */
   readonly metric: string;
   readonly unit: MetricUnit;
   readonly label: string;
@@ -36,7 +35,6 @@ export interface Verdict {
   readonly values: readonly (MetricReading & { readonly seed: number })[];
 }
 
-/** The value of a metric. */
 interface MetricReading {
   readonly value: number | null;
   /** The value is only a lower bound. */

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { sumBy } from "../../kernel/sum.ts";
+import { orNull } from "../or-null.ts";
 
 /** A smaller file counts as this, which bounds the number of files too. */
 const minEntryBytes = 32 * 1024;
@@ -28,9 +29,9 @@ export class EntryStore {
 
   read<Value>(key: string): Value | null {
     const file = this.#fileOf(key);
-    const entry = attempt(() => deserialize(gunzipSync(readFileSync(file), { maxOutputLength: 2 ** 30 })));
+    const entry = orNull(() => deserialize(gunzipSync(readFileSync(file), { maxOutputLength: 2 ** 30 })));
     if (entry?.key !== key) return null;
-    attempt(() => utimesSync(file, new Date(), new Date()));
+    orNull(() => utimesSync(file, new Date(), new Date()));
     return entry.value;
   }
 
@@ -46,7 +47,7 @@ export class EntryStore {
       renameSync(temporary, this.#fileOf(key));
       return null;
     } catch (error) {
-      attempt(() => rmSync(temporary));
+      orNull(() => rmSync(temporary));
       return error as Error;
     }
   }
@@ -57,26 +58,18 @@ export class EntryStore {
     this.#allowance = this.#maxBytes / 16;
     const files = readdirSync(this.folder).flatMap((name) => {
       const path = join(this.folder, name);
-      const stat = ownFile.test(name) ? attempt(() => statSync(path)) : undefined;
-      return stat === undefined ? [] : { path, size: Math.max(stat.size, minEntryBytes), usedAt: stat.mtimeMs };
+      const stat = ownFile.test(name) ? orNull(() => statSync(path)) : null;
+      return stat === null ? [] : { path, size: Math.max(stat.size, minEntryBytes), usedAt: stat.mtimeMs };
     });
     let excess = sumBy(files, ({ size }) => size) + bytes + this.#allowance - this.#maxBytes;
     for (const { path, size } of files.sort((a, b) => a.usedAt - b.usedAt)) {
       if (excess <= 0) return;
-      attempt(() => rmSync(path));
+      orNull(() => rmSync(path));
       excess -= size;
     }
   }
 
   #fileOf(key: string): string {
     return join(this.folder, `${key}.run`);
-  }
-}
-
-function attempt<Result>(action: () => Result): Result | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
   }
 }

@@ -3,6 +3,7 @@ import { SystemError, UserError } from "../../kernel/user-error.ts";
 import type { EventMarks } from "../../measure/events/event-marks.ts";
 import { readTextFile } from "../../node/files/read-file.ts";
 import { newerFormat } from "../../report/migrations/formats.ts";
+import { orNull } from "../or-null.ts";
 
 /** A run's marks as a file, which another machine compares with its own. */
 export interface RecordedEvents extends EventMarks {
@@ -49,7 +50,7 @@ export function readEvents(path: string, shown: string): RecordedEvents {
 
 /** Throws `UserError`; `shown` names the text in messages. */
 export function parseEvents(text: string, shown: string): RecordedEvents {
-  const value = parsed(text);
+  const value: unknown = orNull(() => JSON.parse(text.replace(/^\ufeff/, "")));
   const newer = newerFormat(Object(value).format, format);
   if (newer !== null) throw new UserError(`${shown}: ${newer}`);
   const { success, data } = schema.safeParse(value);
@@ -62,12 +63,4 @@ export function parseEvents(text: string, shown: string): RecordedEvents {
     ...fields,
     marks: Uint32Array.from({ length: bytes.length / 4 }, (_, index) => bytes.readUInt32LE(index * 4)),
   };
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text.replace(/^\ufeff/, ""));
-  } catch {
-    return null;
-  }
 }

@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { readTextFile } from "../../node/files/read-file.ts";
+import { orNull } from "../or-null.ts";
 import { isAlive, temporaryName } from "./temporary-names.ts";
 
 /** Milliseconds between signs of life, and after which a silent owner counts as dead, on whatever machine it was. */
@@ -95,9 +96,5 @@ function touch(path: string): void {
 }
 
 function readText(path: string): string | null {
-  try {
-    return readTextFile(path, 1000);
-  } catch {
-    return null;
-  }
+  return orNull(() => readTextFile(path, 1000));
 }

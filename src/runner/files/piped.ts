@@ -2,6 +2,7 @@ import { fstatSync } from "node:fs";
 import { Socket } from "node:net";
 import { UserError } from "../../kernel/user-error.ts";
 import { sizeLimit } from "../../node/files/read-file.ts";
+import { orNull } from "../or-null.ts";
 
 /** Texts of standard input and pipes, by the name under which the user gave them: they can be read only once. */
 export type Piped = ReadonlyMap<string, string>;
@@ -36,11 +37,7 @@ function descriptorOf(file: string): number | null {
   const [, digits] = /^\/dev\/fd\/(\d{1,6})$/.exec(file) ?? [];
   const descriptor = file === "/dev/stdin" ? 0 : digits === undefined ? null : Number(digits);
   if (descriptor === null || descriptor === 0) return descriptor;
-  try {
-    return fstatSync(descriptor).isFIFO() ? descriptor : null;
-  } catch {
-    return null;
-  }
+  return orNull(() => fstatSync(descriptor))?.isFIFO() ? descriptor : null;
 }
 
 async function readStream(descriptor: number, shown: string, interrupted: AbortSignal): Promise<string> {

@@ -1,5 +1,6 @@
 import { basename, join } from "node:path";
 import { readRegularFile } from "../../node/files/read-file.ts";
+import { orNull } from "../or-null.ts";
 
 /** Name of the file in which a report keeps what its interactive page shows. */
 export const recordingFile = "recording.bin";
@@ -10,16 +11,9 @@ export const statusFile = "status.zip";
 /** Larger files are not from a report. */
 const maxSize = 64 * 1024 * 1024;
 
-/** A picture that a summary.md in `folder` names; null when it is not there. */
+/** A picture that a summary.md in `folder` names; null if it cannot be read, since a page is useful without it. */
 export function readPicture(folder: string, name: string): Uint8Array | null {
-  return basename(name) === name && name.endsWith(".png") ? readPart(join(folder, name)) : null;
-}
-
-/** A page without it is still useful, so a file that cannot be read counts as missing. */
-function readPart(path: string): Uint8Array | null {
-  try {
-    return readRegularFile(path, maxSize);
-  } catch {
-    return null;
-  }
+  return basename(name) === name && name.endsWith(".png")
+    ? orNull(() => readRegularFile(join(folder, name), maxSize))
+    : null;
 }

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import * as z from "zod";
 import { readTextFile } from "../../node/files/read-file.ts";
 import { writeReportFile } from "../files/report-file.ts";
+import { orNull } from "../or-null.ts";
 import type { SweepRunner } from "./sweep-runner.ts";
 
 /** Where a command began to ignore earlier runs: the journal's length in bytes, and the time since the epoch in ms. */
@@ -61,12 +62,10 @@ export class FreshStart {
 
 /** The mark of an unfinished command; null without one, or if it is damaged or has outlived its journal. */
 export function unfinishedMark(journal: string): Mark | null {
-  try {
+  return orNull(() => {
     const mark = markSchema.parse(JSON.parse(readTextFile(`${journal}.resume`, 1000)));
     return mark.offset <= statSync(journal).size ? mark : null;
-  } catch {
-    return null;
-  }
+  });
 }
 
 /** 0 for a journal that cannot be read, which opening it reports. */

@@ -8,6 +8,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { openRegularFile } from "../../node/files/read-file.ts";
 import { newerFormat } from "../../report/migrations/formats.ts";
+import { orNull } from "../or-null.ts";
 
 // A journal is a file with a line for each finished run, each with a checksum. Whatever ends the program, earlier lines
 // stay readable, and a torn last line is detected.
@@ -289,15 +290,7 @@ async function lastByte(file: FileHandle, size: number): Promise<number> {
 function entryOf<Entry extends Keyed>(line: string, format: JournalFormat<Entry>): Entry | null {
   // A transfer may have changed the line ends.
   const json = line.slice(checksumLength + 1).trimEnd();
-  return checksum(json) === line.slice(0, checksumLength) ? format.read(parsed(json)) : null;
-}
-
-function parsed(json: string): unknown {
-  try {
-    return JSON.parse(json);
-  } catch {
-    return null;
-  }
+  return checksum(json) === line.slice(0, checksumLength) ? format.read(orNull(() => JSON.parse(json))) : null;
 }
 
 const checksumLength = 8;

@@ -1,4 +1,5 @@
 import type { Redis } from "ioredis";
+import { orNull } from "../or-null.ts";
 import { type Participant, participant } from "./messages.ts";
 import { keepQueue, prefix } from "./run-queue.ts";
 
@@ -30,7 +31,7 @@ export async function listActive(redis: Redis, role: Role): Promise<Participant[
   const now = await serverTime(redis);
   const found = await redis.zrangebyscore(keyOf(role), now - timeoutSeconds, "+inf", "LIMIT", 0, maxShown);
   return found.flatMap((text) => {
-    const read = participant.safeParse(parsed(text));
+    const read = participant.safeParse(orNull(() => JSON.parse(text)));
     return read.success ? [read.data] : [];
   });
 }
@@ -41,14 +42,6 @@ const maxShown = 10_000;
 async function serverTime(redis: Redis): Promise<number> {
   const [seconds] = await redis.time();
   return Number(seconds);
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }
 
 function keyOf(role: Role): string {

@@ -130,7 +130,6 @@ const renewal = 3_600_000;
 /** Consecutive checks that may fail. */
 const maxFailures = 10;
 
-/** A run that this sweep waits for. */
 interface WaitingRun {
   readonly job: SweepJob;
   /** When this sweep last requested it, or joined or renewed a request; null: not yet. */

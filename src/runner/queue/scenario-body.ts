@@ -5,6 +5,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { runSettings, shownInResults } from "../../scenario/run-settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { measuredExpectations } from "../jobs/run-expectations.ts";
+import { orNull } from "../or-null.ts";
 
 /** A serialized scenario: only the fields that determine its runs, so that equal runs have equal bodies. */
 export interface ScenarioBody {
@@ -36,7 +37,8 @@ export function encodeScenario(scenario: Scenario): ScenarioBody {
 export function readScenario({ hash, bytes }: ScenarioBody): Scenario {
   const text = unpacked(bytes);
   if (hashOf(text) !== hash) throw new UserError("the scenario in the queue does not match its hash");
-  const value = parsed(text);
+  // Deep nesting overflows the stack, and counts as invalid JSON.
+  const value: unknown = orNull(() => JSON.parse(text, (_, value) => numberIn(value) ?? value));
   if (isDeeperThan(value, maxDepth) || !outline.safeParse(value).success)
     throw new UserError("the scenario in the queue is malformed");
   // Not the parsed copy: the key of a run depends on the order of the members.
@@ -57,15 +59,6 @@ function unpacked(bytes: Buffer): string {
   } catch (error) {
     const isTooLarge = (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE";
     throw new UserError(`the scenario in the queue is ${isTooLarge ? "too large" : "damaged"}`);
-  }
-}
-
-/** Null for what is no JSON, or nested so deep that reading it overflows the stack. */
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text, (_, value) => numberIn(value) ?? value);
-  } catch {
-    return null;
   }
 }
 

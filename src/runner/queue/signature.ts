@@ -1,6 +1,7 @@
 import { createHmac, timingSafeEqual } from "node:crypto";
 import * as z from "zod";
 import { UserError } from "../../kernel/user-error.ts";
+import { orNull } from "../or-null.ts";
 
 /** Environment variable with the secret that a sweep shares with its workers. */
 export const keyVariable = "GOSSIPSIM_QUEUE_KEY";
@@ -38,11 +39,7 @@ export class Signer {
     if (!success) return null;
     const expected = this.#signatureOf(role, jobId, data.text);
     if (expected !== null && !isSame(expected, data.signature ?? "")) return null;
-    try {
-      return JSON.parse(data.text);
-    } catch {
-      return null;
-    }
+    return orNull(() => JSON.parse(data.text));
   }
 
   #signatureOf(role: string, jobId: string, text: string): string | null {

@@ -25,7 +25,6 @@ export interface Progress {
   clear(): void;
 }
 
-/** A run in the progress line. */
 export interface ShownRun {
   readonly onProgress: OnProgress;
   /** The run is over. A long command prints the `answer` as a line that stays. */

@@ -38,3 +38,18 @@ function onDemand(create: () => Promise<Simulator>): Simulator {
     },
   };
 }
+
+/** Closes a simulator or a runner if `interrupted` aborts during `action`, which ends the runs that are under way. */
+export async function closingOnAbort<Result>(
+  interrupted: AbortSignal,
+  runner: Pick<Simulator, "close">,
+  action: () => Promise<Result>,
+): Promise<Result> {
+  const stop = (): void => void runner.close();
+  interrupted.addEventListener("abort", stop);
+  try {
+    return await action();
+  } finally {
+    interrupted.removeEventListener("abort", stop);
+  }
+}

@@ -16,8 +16,6 @@ import { type ComparedSide, type SidesRequest, scenarioNameOf } from "./compared
 
 export interface ComparisonOutput extends SidesRequest, PageChoice {
   readonly charts: ChartFormat;
-  /** Further rows of the scorecard. */
-  readonly metrics: readonly string[];
 }
 
 /** Comparisons of one scenario with different values get different folders. */

@@ -11,12 +11,12 @@ import type { JournalFormat, JournalReader, JournalWriter } from "../../../runne
 import { withSearchJournal } from "../../../runner/jobs/open-journals.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { Simulator } from "../../../runner/threads/simulator.ts";
+import { closingOnAbort } from "../../../runner/threads/with-simulator.ts";
 import type { Trial } from "../../../runner/trial.ts";
 import { runSettings, shownInResults } from "../../../scenario/run-settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { createSweepProgress } from "../../../studies/sweep/plan/sweep-progress.ts";
 
-/** One run to try. */
 interface TrialJob extends Omit<TrialQuestion, "about"> {
   readonly scenario: Scenario;
   readonly seed: number;
@@ -34,7 +34,6 @@ export function createTrials(options: {
   /** What an earlier process has finished; null for nothing. */
   readonly finished: JournalReader<FinishedTrial> | null;
   readonly journal: JournalWriter<FinishedTrial>;
-  /** Called after each run. */
   readonly onDone: () => void;
 }): Trials {
   const { simulator, width, finished, journal, onDone } = options;
@@ -95,23 +94,20 @@ export async function withTrials<Result>(
   checkReportFolder(resolve(io.cwd, folder), folder);
   return withSearchJournal(journal, { format: trialFormat, hasCode }, io, async ({ reader: finished, writer }) => {
     const progress = createSweepProgress(io, { total, timeLeft: timeLeftByPace(total, io.now), quiet });
-    const stop = () => void simulator.close();
-    io.interrupted.addEventListener("abort", stop);
     try {
       const onDone = () => progress.begin(0).end(0);
-      return await action(createTrials({ simulator, width: jobs, finished, journal: writer, onDone }));
+      const trials = createTrials({ simulator, width: jobs, finished, journal: writer, onDone });
+      return await closingOnAbort(io.interrupted, simulator, () => action(trials));
     } catch (error) {
       progress.clear();
       if (io.interrupted.aborted) io.err(`gossipsim: finished runs are in ${journal}; ${resumeAdvice(io.noCache)}\n`);
       throw error;
     } finally {
       progress.clear();
-      io.interrupted.removeEventListener("abort", stop);
     }
   });
 }
 
-/** A finished run of an exploration. */
 interface FinishedTrial {
   /** Identifies the run: equal keys, equal results. */
   readonly key: string;

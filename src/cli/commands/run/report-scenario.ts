@@ -24,9 +24,7 @@ export interface ReportOptions extends DrawingOptions {
   /** Folder to write to, relative to `cwd`; undefined: write nothing. */
   readonly folder: string | undefined;
   readonly cwd: string;
-  /** Whether to write tables as Parquet, too. */
   readonly parquet: boolean;
-  /** Whether to write the interactive report. */
   readonly html: boolean;
   /** Shell command that repeats the first run. */
   readonly command: string;

@@ -4,7 +4,7 @@ import { writeReportFile } from "../../../runner/files/report-file.ts";
 import { failurePage } from "../../../runner/output/failure-page.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { SimulationJob } from "../../../runner/threads/simulator.ts";
-import { withSimulator } from "../../../runner/threads/with-simulator.ts";
+import { closingOnAbort, withSimulator } from "../../../runner/threads/with-simulator.ts";
 
 /** Writes the page of a run that the user's code has ended, beside the report's folder, and returns its path. */
 export async function writeFailurePage(
@@ -14,11 +14,9 @@ export async function writeFailurePage(
 ): Promise<string | null> {
   // Other failures, such as a lack of memory, would only happen again.
   if (!/: node \d+ at /.test(about.failure) && !saysAbandoned(about.failure)) return null;
-  const page = await withSimulator(io, { min: 1, max: 1 }, (simulator) => {
-    const stop = () => void simulator.close();
-    io.interrupted.addEventListener("abort", stop);
-    return failurePage(simulator, job, about).finally(() => io.interrupted.removeEventListener("abort", stop));
-  });
+  const page = await withSimulator(io, { min: 1, max: 1 }, (simulator) =>
+    closingOnAbort(io.interrupted, simulator, () => failurePage(simulator, job, about)),
+  );
   if (page === null) return null;
   const file = `${folder}-failure.html`;
   writeReportFile(resolve(io.cwd, file), file, page);

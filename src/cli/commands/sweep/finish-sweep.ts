@@ -6,6 +6,7 @@ import type { RunCache } from "../../../runner/cache/run-cache.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { interruptedFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
+import { orNull } from "../../../runner/or-null.ts";
 import { shellCommand } from "../../../runner/terminal/command-lines.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { Plan } from "../../../studies/sweep/plan/plan.ts";
@@ -32,8 +33,8 @@ export interface SweepOutput extends PageChoice {
   readonly pages: number;
   /** Holds the runs that were recorded for these pages. */
   readonly pageRuns?: RunCache;
-  /** Print nothing but errors, and the JSON asked for. */
   readonly verbose: boolean;
+  /** Print nothing but errors, and the JSON asked for. */
   readonly quiet: boolean;
   /** Print sweep.json instead of the summary. */
   readonly json: boolean;
@@ -88,11 +89,7 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
 }
 
 function hasCompleteReport(folder: string): boolean {
-  try {
-    return JSON.parse(readFileSync(resolve(folder, "sweep.json"), "utf8")).runs.missing === 0;
-  } catch {
-    return false;
-  }
+  return orNull(() => JSON.parse(readFileSync(resolve(folder, "sweep.json"), "utf8")).runs.missing) === 0;
 }
 
 function setLine(settings: readonly string[]): string {

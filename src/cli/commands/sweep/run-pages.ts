@@ -7,7 +7,7 @@ import type { Io } from "../../../runner/terminal/io.ts";
 import { createProgress } from "../../../runner/terminal/progress.ts";
 import { firstLine } from "../../../runner/terminal/report-failure.ts";
 import type { SimulationJob, SimulationResult } from "../../../runner/threads/simulator.ts";
-import { withSimulator } from "../../../runner/threads/with-simulator.ts";
+import { closingOnAbort, withSimulator } from "../../../runner/threads/with-simulator.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { expectingScenarioOf, type Plan } from "../../../studies/sweep/plan/plan.ts";
 import type { SweepAnalysis } from "../../../studies/sweep/report/analysis.ts";
@@ -52,8 +52,6 @@ export async function makeRunPages(
   const progress = createProgress(io, { runs: missing.map(({ scenario }) => scenario), jobs, quiet });
   const waiting = runs.values();
   await withSimulator(io, { min: 0, max: jobs }, async (simulator) => {
-    const stop = () => void simulator.close();
-    io.interrupted.addEventListener("abort", stop);
     const lane = async () => {
       for (const run of waiting) {
         const { point, seed, scenario } = run;
@@ -76,12 +74,8 @@ export async function makeRunPages(
         }
       }
     };
-    try {
-      await Promise.all(Array.from({ length: jobs }, lane));
-    } finally {
-      io.interrupted.removeEventListener("abort", stop);
-      progress.clear();
-    }
+    const runLanes = () => Promise.all(Array.from({ length: jobs }, lane));
+    await closingOnAbort(io.interrupted, simulator, runLanes).finally(() => progress.clear());
   });
   return pages;
 }

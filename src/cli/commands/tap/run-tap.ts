@@ -140,7 +140,6 @@ const scenarioFile = "scenario.yaml";
 function writeTapped(
   tapped: {
     readonly out: string;
-    /** The address of the node that was tapped. */
     readonly address: string;
     readonly cluster: ObservedCluster;
     readonly trace: RecordedTrace;

@@ -24,7 +24,6 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { mapApplication } from "../../../scenario/workload/settings.ts";
 import { Remarks } from "../../remarks.ts";
 
-/** The options of `verify`. */
 export interface VerifyRequest {
   readonly file: string;
   readonly overrides: readonly string[];

@@ -12,7 +12,6 @@ import type { ReportedScenario } from "../reported-scenario.ts";
 // Remarks on settings that do not do what they seem to. Unlike `scenario.remarks`, they are no part of the digest that
 // baselines hold.
 
-/** The remarks on a scenario and its runs. */
 export function runRemarks({ scenario, runs }: Pick<Report, "scenario" | "runs">): string[] {
   const all = runs.map(({ measurements }) => measurements);
   const isIgnored = !joinsOnly(scenario) && all.some(({ leftOverlay }) => leftOverlay);

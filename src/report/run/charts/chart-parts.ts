@@ -3,7 +3,7 @@ import { formatDuration } from "../../../kernel/units.ts";
 import type { Measurements } from "../../../measure/measurements.ts";
 import { median, quantile } from "../../../measure/stats/statistics.ts";
 import type { CurvePoint } from "../../../measure/updates/convergence-curves.ts";
-import type { Curve, Look, Mark, Point } from "../../charts/picture.ts";
+import type { Curve, Mark, Point } from "../../charts/picture.ts";
 import { colours } from "../../charts/style.ts";
 import { endApart, overSeeds } from "../../compare/curve-panels.ts";
 import { meanValueOf } from "../../compare/mean-value.ts";
@@ -102,12 +102,12 @@ export function medianCurve(curves: readonly (readonly Point[])[]): Point[] {
 }
 
 /** When runs reached something, if half of them did: the median, with a word on those that did not. */
-export function markAt(times: readonly (number | null)[], what: string, look: Partial<Look> = {}): Mark[] {
+export function markAt(times: readonly (number | null)[], what: string): Mark[] {
   const never = times.filter((time) => time === null).length;
   const time = median(times.map((time) => time ?? Number.POSITIVE_INFINITY));
   if (time === null || time === Number.POSITIVE_INFINITY) return [];
   const among = times.length > 1 ? ` (median${never > 0 ? `, ${never} never` : ""})` : "";
-  return [{ x: time, label: `${what} ${formatDuration(time)}${among}`, kind: "line", ...look }];
+  return [{ x: time, label: `${what} ${formatDuration(time)}${among}`, kind: "line" }];
 }
 
 /** "busiest node 4.61 KiB/s": rows of the scorecard, for a figure's notes. */

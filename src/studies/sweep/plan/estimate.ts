@@ -4,16 +4,15 @@ import { untriedCost } from "../../../runner/cost/run-cost.ts";
 import { workOf } from "../../../runner/cost/work.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { Simulator } from "../../../runner/threads/simulator.ts";
+import { closingOnAbort } from "../../../runner/threads/with-simulator.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Study } from "../../../scenario/sweep/study.ts";
 import { sizeAxisOf } from "../report/grid.ts";
 import { scenarioOf } from "./plan.ts";
 
-/** Expected durations of the runs of a sweep. */
 export interface SweepEstimate {
   /** Milliseconds of one thread for a run of a point. */
   readonly perRun: (point: number) => number;
-  /** The scenarios that were sampled. */
   readonly scenarios: readonly Scenario[];
 }
 
@@ -49,19 +48,13 @@ export async function estimateRuns(
     .filter(({ scenario }) => untriedCost(scenario) === null)
     .sort((a, b) => b.work - a.work)
     .slice(0, width);
-  const stop = (): void => void simulator.close();
-  io.interrupted.addEventListener("abort", stop);
-  try {
-    const trials = await Promise.all(
-      tried.map(({ scenario }) => simulator.estimate({ scenario, seed, wire: "counted" }, timeoutMs)),
-    );
-    const pace =
-      tried.length === 0 ? 1 : sumBy(trials, ({ milliseconds }) => milliseconds) / sumBy(tried, ({ work }) => work);
-    const workAt = likeNearestSample(study, samples);
-    return { perRun: (point) => pace * workAt(point), scenarios: samples.map(({ scenario }) => scenario) };
-  } finally {
-    io.interrupted.removeEventListener("abort", stop);
-  }
+  const trials = await closingOnAbort(io.interrupted, simulator, () =>
+    Promise.all(tried.map(({ scenario }) => simulator.estimate({ scenario, seed, wire: "counted" }, timeoutMs))),
+  );
+  const pace =
+    tried.length === 0 ? 1 : sumBy(trials, ({ milliseconds }) => milliseconds) / sumBy(tried, ({ work }) => work);
+  const workAt = likeNearestSample(study, samples);
+  return { perRun: (point) => pace * workAt(point), scenarios: samples.map(({ scenario }) => scenario) };
 }
 
 /** The work of a point, from the most similar sample: closest in size, then in the other settings. */

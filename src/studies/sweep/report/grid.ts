@@ -3,7 +3,6 @@ import { isConditionField } from "../../../report/compare/task.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import type { SweepResult } from "./sweep.ts";
 
-/** The level of a point on one of the axes, by number. */
 export function levelAt(axes: readonly Axis[], levels: PointLevels, axis: number): Axis["levels"][number] {
   return assertDefined(axes[axis]?.levels[levels[axis] ?? 0]);
 }

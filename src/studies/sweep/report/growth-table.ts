@@ -21,7 +21,6 @@ import { formatSeedsPerPoint } from "./words.ts";
 
 /** A metric with a row for each level of an axis, and a column for each combination of the other axes. */
 export interface GrowthTable {
-  readonly metric: MetricName;
   /** Whether the axis is the size of the cluster. */
   readonly isOverSizes: boolean;
   readonly title: string;
@@ -58,7 +57,6 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
       ...lines.map((line) => cellOf(assertDefined(points[line[level] ?? 0]), metric)),
     ]);
     return {
-      metric,
       isOverSizes,
       title: `${rowLabel(metric) === metric ? wordingOf(metricNamed(metric)) : rowLabel(metric, runs)} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
       head: [

@@ -139,7 +139,6 @@ export function formatTrend({ shape, direction }: Pick<Trend, "shape" | "directi
  * machine's logarithm may differ in its last bit: the factor to six significant digits, all else to six decimals.
  */
 export interface PowerLaw {
-  /** The number of runs. */
   readonly count: number;
   readonly factor: number;
   readonly exponent: number;

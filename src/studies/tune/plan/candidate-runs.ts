@@ -4,6 +4,7 @@ import type { JournalReader, JournalWriter } from "../../../runner/jobs/journal.
 import { runKeys } from "../../../runner/jobs/run-key.ts";
 import type { SweepJob, SweepRunner } from "../../../runner/jobs/sweep-runner.ts";
 import { firstLine } from "../../../runner/terminal/report-failure.ts";
+import { closingOnAbort } from "../../../runner/threads/with-simulator.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { SweepRun } from "../../sweep/report/sweep.ts";
 import type { Levels, SearchStage, SeedRequest } from "../search/problem.ts";
@@ -75,13 +76,11 @@ export class CandidateRuns {
         keep(await this.#result(stage, job, levels));
       }
     };
-    const stop = (): void => void runner.close();
-    interrupted.addEventListener("abort", stop);
     try {
-      await Promise.all(Array.from({ length: Math.min(runner.width, jobs.length) }, lane));
+      const length = Math.min(runner.width, jobs.length);
+      await closingOnAbort(interrupted, runner, () => Promise.all(Array.from({ length }, lane)));
     } finally {
       isStopped = true;
-      interrupted.removeEventListener("abort", stop);
     }
   }
 

@@ -36,7 +36,6 @@ export interface Unrun extends Omit<SkippedCandidate, "settings"> {
   readonly levels: Levels;
 }
 
-/** What a finished search has found. */
 export function tuningResult(
   plan: TuningPlan,
   searched: Searched,
