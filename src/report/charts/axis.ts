@@ -187,7 +187,7 @@ export function isWide(values: readonly number[]): boolean {
 }
 
 /** Round values between the ends of a logarithmic axis: the fewer decades it spans, the more in each. */
-export function logTicks(min: number, max: number): number[] {
+function logTicks(min: number, max: number): number[] {
   const dense = max > 4 * min ? [1, 1.5, 2, 3, 4, 5, 7] : [1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8];
   const digits = max > 3000 * min ? [1] : max > 10 * min ? [1, 2, 5] : dense;
   const first = Math.floor(Math.log10(min));

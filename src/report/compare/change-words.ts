@@ -62,7 +62,7 @@ function give({ metric, difference, interval }: Change): string {
 }
 
 /** A difference with its sign. */
-export function signed(value: number, unit: MetricUnit): string {
+function signed(value: number, unit: MetricUnit): string {
   return `${sign(value)}${magnitude(Math.abs(value), unit)}`;
 }
 

@@ -128,7 +128,7 @@ function followKey(run: RunModel, key: string, { time }: View): Pick<NodeLook, "
   return { fills, tree: run.arrivalsOf(newest).filter(({ from, time: arrived }) => from > 0 && arrived <= time) };
 }
 
-export function scaleFill(share: number): Fill {
+function scaleFill(share: number): Fill {
   const step = Math.round(Math.max(0, Math.min(1, share)) * (scaleSteps - 1));
   const { scale, isDark } = theme();
   // The scale runs from light to dark in the light theme, and the other way in the dark one.

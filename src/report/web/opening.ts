@@ -47,7 +47,7 @@ export function spreadingInAll([first, ...others]: readonly ReportedModel[], aft
 }
 
 /** When a version arrived at each node that was live, up to the next version or the end of a fault that held it back. */
-export function spreadTimes(run: RunModel, version: Version): Time[] {
+function spreadTimes(run: RunModel, version: Version): Time[] {
   const next = run.versionsOf(run.header.keys[version.key] ?? "").find(({ time }) => time > version.time);
   const healed = run.header.faults.find(({ from, to }) => from <= version.time && version.time < (to ?? 0))?.to;
   const end = Math.min(next?.time ?? Number.POSITIVE_INFINITY, healed ?? Number.POSITIVE_INFINITY);

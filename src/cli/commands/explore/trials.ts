@@ -28,7 +28,7 @@ export interface Trials {
   run(jobs: readonly TrialJob[]): Promise<Trial[]>;
 }
 
-export function createTrials(options: {
+function createTrials(options: {
   readonly simulator: Simulator;
   readonly width: number;
   /** What an earlier process has finished; null for nothing. */

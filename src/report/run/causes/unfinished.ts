@@ -81,7 +81,7 @@ export function rateWarnings(
   return warnings;
 }
 
-export function formatSaturation(saturation: Saturation, scenario: ReportedScenario): string {
+function formatSaturation(saturation: Saturation, scenario: ReportedScenario): string {
   const { count, busyFor, busyShare, atEnd, queuedBytes } = saturation;
   const others = count > 1 ? ` (the worst of ${formatCount(count)})` : "";
   const queued = atEnd && queuedBytes > 0 ? `; ${formatBytes(queuedBytes)} still queued` : "";

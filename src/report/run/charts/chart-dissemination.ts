@@ -82,7 +82,7 @@ function arrivalTime({ dissemination: { cdf } }: Measurements, share: number): n
 /**
  * From one end of the axis to the other: a logarithmic one has no place for 0, where arrivals are drawn at its edge.
  */
-export function arrivalCurve(run: Measurements, { from, to }: ReturnType<typeof delayAxis>): Point[] {
+function arrivalCurve(run: Measurements, { from, to }: ReturnType<typeof delayAxis>): Point[] {
   const points = run.dissemination.cdf.map(({ time, share }) => ({ x: Math.max(from, time), y: share }));
   return [{ x: from, y: 0 }, ...points, { x: Math.min(to, knownUntil([run])), y: points.at(-1)?.y ?? 0 }];
 }

@@ -6,7 +6,7 @@ import { countOf } from "../../format.ts";
 import { formatQuantity } from "../../format-quantity.ts";
 
 /** What goes wrong, and when, in a clause: `at 10 s a crash of node 3, back 8 s later`. */
-export function formatFault(fault: Fault, names: Names): string {
+function formatFault(fault: Fault, names: Names): string {
   const { at } = fault;
   if (fault.kind === "churn") return churn(fault, names);
   const { within, every, times } = fault;

@@ -46,7 +46,7 @@ export function formatMeasuredSpan(...reports: readonly Pick<Report, "scenario" 
 }
 
 /** "1 min", or "4 s to 9 s" where runs stopped at different times. */
-export function lengthOfRuns({ runs }: Report): string {
+function lengthOfRuns({ runs }: Report): string {
   const ends = runs.map((run) => run.measurements.endTime);
   const shortest = formatDuration(ends.reduce((a, b) => Math.min(a, b)));
   const longest = formatDuration(ends.reduce((a, b) => Math.max(a, b)));
