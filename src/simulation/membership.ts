@@ -28,6 +28,7 @@ export class Membership {
   /** By expiry: the subjects of which a version ends then. */
   readonly #expiries = new Map<Time, Set<number>>();
   #nextExpiry = Number.POSITIVE_INFINITY;
+  /** The pairs of live nodes in which the holder knows the subject. */
   #known = 0;
   /** Nodes that have announced a stop and are not back yet, each with the peers that have dropped it since. */
   readonly #leaving = new Map<number, Set<number>>();
@@ -47,11 +48,6 @@ export class Membership {
   /** Calls back after each change. */
   onChange(listener: (time: Time) => void): void {
     this.#listeners.push(listener);
-  }
-
-  /** Pairs of live nodes in which the holder knows the subject. */
-  get known(): number {
-    return this.#known;
   }
 
   /** Share of the pairs that should be known. */

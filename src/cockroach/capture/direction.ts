@@ -1,5 +1,5 @@
 /** Bytes of a segment besides its payload, and the largest payload. */
-export const segmentHead = 52;
+const segmentHead = 52;
 export const maxPayload = 1448;
 
 /** The data that one side of a connection has sent, with TCP's sequence numbers. */

@@ -10,7 +10,7 @@ const maxFrame = 16_384;
 
 const frameHead = 9;
 
-export function frame(type: number, flags: number, stream: number, payload: Uint8Array): Buffer {
+function frame(type: number, flags: number, stream: number, payload: Uint8Array): Buffer {
   const whole = Buffer.allocUnsafe(frameHead + payload.length);
   writeHead(whole, { type, flags, stream });
   whole.set(payload, frameHead);

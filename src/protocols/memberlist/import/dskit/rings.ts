@@ -8,7 +8,7 @@ import { durationOf, wholeNumberOf } from "../values.ts";
 import type { RingDefaults } from "./products.ts";
 
 /** A heartbeat's size, measured in dskit: it repeats all the instance's tokens, each a random 32-bit varint. */
-export function heartbeatBytes(tokens: number): number {
+function heartbeatBytes(tokens: number): number {
   return Math.round(121 + 4.94 * tokens);
 }
 
