@@ -1,4 +1,4 @@
-import type { CloseCode } from "../gossip/peers/close-reason.ts";
+import type { ConnectionEvent } from "../gossip/environment.ts";
 // What probes see of infos, messages and nodes, whatever the protocol. CockroachDB's own records have these shapes, so
 // they are traced without copies.
 
@@ -101,22 +101,7 @@ export interface TracedStreamEnd {
 }
 
 /** A change of the overlay, in a protocol that keeps connections open. */
-export type OverlayEvent =
-  | {
-      readonly type: "dialled";
-      readonly address: string;
-      readonly cause: "bootstrap" | "forward" | "tighten" | "call" | "policy";
-    }
-  /** A client's connection ended or never came up. */
-  | {
-      readonly type: "hung-up";
-      readonly address: string;
-      readonly peerId: number;
-      readonly reason: string;
-      readonly code: CloseCode;
-    }
-  | { readonly type: "refused"; readonly peerId: number; readonly alternateId: number }
-  | { readonly type: "accepted" | "duplicate" | "left" | "culled"; readonly peerId: number };
+export type OverlayEvent = ConnectionEvent;
 
 /** The types in a probe's events. A protocol's own probes narrow them. */
 export interface Traced {

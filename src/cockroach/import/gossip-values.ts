@@ -2,6 +2,7 @@ import { releases } from "../../gossip/releases/versions.ts";
 import { encodeValue } from "../../gossip/wire/checksum.ts";
 import { encodeNodeDescriptor, encodeStoreDescriptor, type NodeDescriptor } from "../../gossip/wire/descriptors.ts";
 import { lookupMessage, toInt64 } from "../../gossip/wire/proto.ts";
+import { jsonOrNull } from "../../kernel/json.ts";
 import { versionIn } from "./cluster-rows.ts";
 import { tiersIn } from "./localities.ts";
 import type { ClusterObserver, HeardInfo } from "./observer.ts";
@@ -43,19 +44,11 @@ const maxEarly = 10_000;
 
 function infoIn(line: string): HeardInfo | null {
   const [, quoted, text] = /^\s*("(?:[^"\\]|\\.){1,1000}"): ?(.*)$/.exec(line) ?? [];
-  const key = quoted === undefined ? null : keyIn(quoted);
+  const key = quoted === undefined ? null : (jsonOrNull(quoted) as string | null);
   if (key === null || text === undefined) return null;
   const id = Number(/:(\d{1,9})$/.exec(key)?.[1] ?? 0);
   const { data, nodeId } = valueIn(key, id, text);
   return { key, rawBytes: encodeValue(key, data), time: null, originStamp: null, ttlStamp: null, nodeId, hops: 0 };
-}
-
-function keyIn(quoted: string): string | null {
-  try {
-    return JSON.parse(quoted) as string;
-  } catch {
-    return null;
-  }
 }
 
 interface Value {

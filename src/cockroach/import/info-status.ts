@@ -1,5 +1,6 @@
+import { isRecord } from "../../kernel/json.ts";
 import { reportTime } from "./connection-reports.ts";
-import { bytesIn, idIn, isRecord, listIn, numberIn, recordIn, stampIn, textIn } from "./json-values.ts";
+import { bytesIn, idIn, listIn, numberIn, recordIn, stampIn, textIn } from "./json-values.ts";
 import type { ClusterObserver } from "./observer.ts";
 
 /**

@@ -1,10 +1,7 @@
 /**
  * Readers of untrusted plain JSON. Fields can have their JSON name or that of the protobuf file: `nodeId`, `node_id`.
  */
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}
+import { isRecord } from "../../kernel/json.ts";
 
 function field(value: unknown, name: string): unknown {
   if (!isRecord(value)) return undefined;

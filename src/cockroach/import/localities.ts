@@ -1,5 +1,6 @@
 import type { Tier } from "../../gossip/wire/descriptors.ts";
-import { isRecord, listIn, textIn } from "./json-values.ts";
+import { isRecord } from "../../kernel/json.ts";
+import { listIn, textIn } from "./json-values.ts";
 
 /** The tiers of `region=eu,zone=a`, or of the JSON that older releases have in their tables: `{"region": "eu"}`. */
 export function tiersIn(text: string): Tier[] {

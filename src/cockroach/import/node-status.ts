@@ -1,7 +1,8 @@
+import { isRecord } from "../../kernel/json.ts";
 import { sum } from "../../kernel/sum.ts";
 import { second } from "../../kernel/time.ts";
 import type { Absence, ObservedNode } from "./cluster.ts";
-import { idIn, isRecord, listIn, numberIn, recordIn, textIn } from "./json-values.ts";
+import { idIn, listIn, numberIn, recordIn, textIn } from "./json-values.ts";
 import { tierOf } from "./localities.ts";
 import type { ClusterObserver } from "./observer.ts";
 

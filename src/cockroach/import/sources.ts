@@ -1,9 +1,10 @@
+import { isRecord } from "../../kernel/json.ts";
 import { formatCount } from "../../kernel/units.ts";
 import { ObservationError } from "./cluster.ts";
 import { areClusterColumns, columnName, observeRow } from "./cluster-rows.ts";
 import { GossipValues } from "./gossip-values.ts";
 import { observeInfoStatus } from "./info-status.ts";
-import { idIn, isRecord, parseExactJson, recordIn, textIn } from "./json-values.ts";
+import { idIn, parseExactJson, recordIn, textIn } from "./json-values.ts";
 import { observeNodeStatus } from "./node-status.ts";
 import { NodeTable } from "./node-table.ts";
 import type { ClusterObserver } from "./observer.ts";

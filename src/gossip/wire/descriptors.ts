@@ -174,7 +174,7 @@ interface AddressMessage {
   readonly address_field: string;
 }
 
-interface VersionMessage {
+export interface VersionMessage {
   readonly major_val: number;
   readonly minor_val: number;
   readonly patch: number;
@@ -236,7 +236,7 @@ function tierFromMessage(message: Tier | null): Tier {
   return { key: message?.key ?? "", value: message?.value ?? "" };
 }
 
-function versionFromMessage(message: VersionMessage | null): ServerVersion {
+export function versionFromMessage(message: VersionMessage | null): ServerVersion {
   return {
     major: message?.major_val ?? 0,
     minor: message?.minor_val ?? 0,

@@ -2,21 +2,19 @@ import { closeSync, constants, fstatSync, openSync, readSync } from "node:fs";
 import { SystemError } from "../../kernel/user-error.ts";
 import { fileProblem, isMistake, UnsuitableFile } from "./file-error.ts";
 
+const mebibyte = 1024 * 1024;
+
 /**
  * Size limits in bytes for everything that is read from outside: far above what is useful, far below what exhausts the
  * memory.
  */
 export const sizeLimit = {
-  scenario: 64 * mebibytes(1),
-  baseline: 16 * mebibytes(1),
-  report: 256 * mebibytes(1),
+  scenario: 64 * mebibyte,
+  baseline: 16 * mebibyte,
+  report: 256 * mebibyte,
   /** A dump of a node's gossip state. */
-  observation: 128 * mebibytes(1),
+  observation: 128 * mebibyte,
 } as const;
-
-function mebibytes(count: number): number {
-  return count * 1024 * 1024;
-}
 
 /**
  * Reads a text file that may come from anywhere: a regular file of at most `limit` bytes. Never blocks on a pipe or a
@@ -69,7 +67,7 @@ export function openRegularFile(path: string): number {
 
 /** Until the end, whatever size the file claims to have. */
 function readAll(file: number, limit: number): Buffer {
-  const tooLarge = () => new UnsuitableFile(`larger than the limit of ${limit / mebibytes(1)} MiB`);
+  const tooLarge = () => new UnsuitableFile(`larger than the limit of ${limit / mebibyte} MiB`);
   if (fstatSync(file).size > limit) throw tooLarge();
   const chunks: Buffer[] = [];
   let total = 0;

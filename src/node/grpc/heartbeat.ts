@@ -1,5 +1,5 @@
 import protobuf from "protobufjs/light.js";
-import type { ServerVersion } from "../../gossip/wire/descriptors.ts";
+import { type ServerVersion, type VersionMessage, versionFromMessage } from "../../gossip/wire/descriptors.ts";
 import { decodeMessage, fromInt64, type Int64, lookupMessage, toInt64 } from "../../gossip/wire/proto.ts";
 
 /** Sent by a client before it opens a stream, and every few seconds from then on. */
@@ -115,20 +115,13 @@ interface RawPing {
   readonly addr: string;
   readonly max_offset_nanos: Int64;
   readonly cluster_id: Uint8Array;
-  readonly server_version: RawVersion | null;
+  readonly server_version: VersionMessage | null;
 }
 
 interface RawPong {
   readonly pong: string;
   readonly server_time: Int64;
-  readonly server_version: RawVersion | null;
-}
-
-interface RawVersion {
-  readonly major_val: number;
-  readonly minor_val: number;
-  readonly patch: number;
-  readonly unstable: number;
+  readonly server_version: VersionMessage | null;
 }
 
 function versionField(version: ServerVersion | null): object {
@@ -137,9 +130,8 @@ function versionField(version: ServerVersion | null): object {
   return { server_version: { major_val: major, minor_val: minor, patch, unstable } };
 }
 
-function readVersion(raw: RawVersion | null): ServerVersion | null {
-  if (raw === null) return null;
-  return { major: raw.major_val, minor: raw.minor_val, patch: raw.patch, unstable: raw.unstable };
+function readVersion(raw: VersionMessage | null): ServerVersion | null {
+  return raw === null ? null : versionFromMessage(raw);
 }
 
 function encode(name: "cockroach.rpc.PingRequest" | "cockroach.rpc.PingResponse", message: object): Uint8Array {

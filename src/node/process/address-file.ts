@@ -1,5 +1,6 @@
 import { existsSync, renameSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { isRecord, jsonOrNull } from "../../kernel/json.ts";
 import { fileProblem } from "../files/file-error.ts";
 import { readTextFile } from "../files/read-file.ts";
 import { parseAddress } from "../grpc/address.ts";
@@ -62,16 +63,15 @@ export class AddressFile {
 }
 
 function lineageIn(text: string): StoredLineage {
-  const { format: found, foundedAt, joinHashes } = Object(parsed(text)) as StoredLineage & { format?: unknown };
+  const { format: found, foundedAt, joinHashes } = Object(jsonOrNull(text)) as StoredLineage & { format?: unknown };
   const hasTimes = Array.isArray(foundedAt) && foundedAt.every(Number.isFinite);
-  const isMapping = typeof joinHashes === "object" && joinHashes !== null && !Array.isArray(joinHashes);
-  const hasHashes = isMapping && Object.values(joinHashes).every((hash) => typeof hash === "string");
+  const hasHashes = isRecord(joinHashes) && Object.values(joinHashes).every((hash) => typeof hash === "string");
   if (found === lineageFormat && hasTimes && hasHashes) return { foundedAt, joinHashes };
   throw new Error(`expected JSON with "format": "${lineageFormat}", "foundedAt" and "joinHashes"; delete the file`);
 }
 
 function addressesIn(text: string): readonly string[] {
-  const { format: found, addresses } = Object(parsed(text)) as { format?: unknown; addresses?: unknown };
+  const { format: found, addresses } = Object(jsonOrNull(text)) as { format?: unknown; addresses?: unknown };
   if (found !== format && String(found).startsWith("gossipsim-addresses/")) {
     throw new Error(`a newer gossipsim has written it (${found})`);
   }
@@ -81,12 +81,4 @@ function addressesIn(text: string): readonly string[] {
   const wrong = addresses.findIndex((address) => typeof address !== "string" || parseAddress(address) === null);
   if (wrong >= 0) throw new Error(`addresses.${wrong}: expected HOST:PORT, found ${JSON.stringify(addresses[wrong])}`);
   return addresses;
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
-  }
 }

@@ -1,3 +1,5 @@
+import { isRecord } from "../../kernel/json.ts";
+
 /**
  * A member of plain data that had another name in an earlier release: the path to it, such as `runs[].metrics`, and its
  * old name. In a list of them, inner members come before the members that contain them.
@@ -40,15 +42,11 @@ export function under(path: string, renamed: readonly Renamed[]): Renamed[] {
 export function changedAt<Value>(value: Value, path: string, change: (members: Members) => Members): Value {
   const walk = (node: unknown, [step, ...rest]: readonly string[]): unknown => {
     if (step === "[]") return Array.isArray(node) ? node.map((item) => walk(item, rest)) : node;
-    if (!isMembers(node)) return node;
+    if (!isRecord(node)) return node;
     if (step === undefined) return change(node);
     return step in node ? { ...node, [step]: walk(node[step], rest) } : node;
   };
   return walk(value, path.match(/\[\]|\w+/g) ?? []) as Value;
-}
-
-export function isMembers(value: unknown): value is Members {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 function split(path: string): [parent: string, name: string] {

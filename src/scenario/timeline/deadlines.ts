@@ -1,5 +1,5 @@
 import { sumBy } from "../../kernel/sum.ts";
-import { type Duration, second } from "../../kernel/time.ts";
+import { type Duration, roundUp, second } from "../../kernel/time.ts";
 import { doublings, type Timing } from "../../protocols/timing.ts";
 import { libraryNodesOf } from "../cockroach/library-nodes.ts";
 import { longestRoundTrip } from "../cockroach/longest-round-trip.ts";
@@ -78,6 +78,5 @@ function transferTime(scenario: Scenario, hops: number, roundTrip: Duration): Du
 }
 
 function roundedUp(duration: Duration): Duration {
-  const step = second / 10;
-  return Math.ceil(duration / step) * step;
+  return roundUp(duration, second / 10);
 }
