@@ -46,14 +46,12 @@ import type { SystemHost } from "../simulation/system.ts";
 import type { Publication, Workload } from "../simulation/workload/publishers.ts";
 import { CockroachNode, type CockroachNodeOptions } from "./node.ts";
 import { type PolicyCode, policyChooser } from "./policies.ts";
-import type { FirstRange, RangeNodes } from "./range/first-range.ts";
-import { firstRanges } from "./range/ranges.ts";
+import { type FirstRange, firstRanges, type RangeNodes } from "./range/first-range.ts";
 import { Resumptions } from "./resumptions.ts";
 import { AddressStorage, type BootstrapRecord } from "./storage.ts";
 import { type AppCode, Applications, type AppWorld, noAppCode } from "./workload/applications.ts";
-import { startAutoSentinel } from "./workload/auto-sentinel.ts";
 import { Background } from "./workload/background.ts";
-import { renewDescriptor } from "./workload/publishers.ts";
+import { renewDescriptor, startAutoSentinel } from "./workload/publishers.ts";
 
 export interface InspectedNode {
   readonly id: number;

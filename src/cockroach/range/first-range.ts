@@ -1,7 +1,13 @@
+import { backgrounds } from "../../gossip/releases/versions.ts";
 import { assertDefined } from "../../kernel/assert.ts";
 import { type Duration, minute, second, type Time } from "../../kernel/time.ts";
+import { hasSeveralSites } from "../../scenario/cluster/settings.ts";
+import { hasFirstRange } from "../../scenario/cockroach/range-layout.ts";
+import { baseRelease, cockroachSettings } from "../../scenario/cockroach/settings.ts";
+import { isCut } from "../../scenario/faults/kinds.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import type { RangeView } from "../workload/publishers.ts";
-import { neededReplicas, type Position, spreadReplicas } from "./placement.ts";
+import { neededReplicas, nowhere, type Position, positionsOf, spreadReplicas } from "./placement.ts";
 
 /** What a range needs to know of the nodes. */
 export interface RangeNodes {
@@ -170,4 +176,34 @@ export class FirstRange implements RangeView {
     this.#replicas = moved;
     if (!moved.includes(this.#holder)) this.#holder = assertDefined(reached[0]);
   }
+}
+
+/** The first range of each cluster, by the keys of `founders`; none where the workload has its own sentinel. */
+export function firstRanges(
+  scenario: Scenario,
+  founders: ReadonlyMap<number, number>,
+  nodes: RangeNodes,
+): ReadonlyMap<number, FirstRange> {
+  if (!hasFirstRange(scenario)) return new Map();
+  const { nodes: places, initialReplicas = [] } = scenario.cluster;
+  const placeOf = (node: number) => assertDefined(places[node - 1]);
+  const positions = positionsOf(scenario);
+  const background = scenario.workload.find((item) => "use" in item);
+  const { rangeReplicas } = background ?? backgrounds[baseRelease(cockroachSettings(scenario).preset)];
+  const rangeOf = (cluster: number, founder: number) => {
+    const ranked = new Set([...initialReplicas, founder, ...places.map((_, index) => index + 1)]);
+    const members = [...ranked].filter((id) => placeOf(id).cluster === cluster);
+    const isOneSite = !hasSeveralSites(members.map(placeOf));
+    const isSpread = !isOneSite || scenario.faults.some(isCut);
+    const earliest = members.filter((id) => placeOf(id).startDelay <= placeOf(founder).startDelay);
+    return new FirstRange(nodes, {
+      members,
+      initial: isOneSite ? members : earliest,
+      wantedReplicas: rangeReplicas,
+      positionOf: (node) => (isSpread ? assertDefined(positions[node - 1]) : nowhere),
+      isOneSite,
+      anyNodeInherits: background === undefined,
+    });
+  };
+  return new Map([...founders].map(([cluster, founder]) => [cluster, rangeOf(cluster, founder)]));
 }

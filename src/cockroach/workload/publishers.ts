@@ -1,5 +1,6 @@
-import type { Duration } from "../../kernel/time.ts";
-import { hour } from "../../kernel/time.ts";
+import { sentinelKey } from "../../gossip/keys.ts";
+import { backgrounds, type Release } from "../../gossip/releases/versions.ts";
+import { type Duration, hour } from "../../kernel/time.ts";
 import type { BackgroundSettings } from "../../scenario/cockroach/settings.ts";
 import { filledValue } from "../../simulation/workload/filled-value.ts";
 import type { Publication, Publishers } from "../../simulation/workload/publishers.ts";
@@ -63,4 +64,14 @@ export function repeat(
 /** It is CockroachDB's server that renews a node's descriptor, and not its gossip. */
 export function renewDescriptor(publishers: CockroachPublishers, node: number): void {
   repeat(publishers, node, { first: hour, every: hour }, () => publishers.publishDescriptor(node));
+}
+
+/** For a workload that lacks the sentinel: the node publishes it whenever it holds the lease of range 1. */
+export function startAutoSentinel(publishers: CockroachPublishers, node: number, release: Release): void {
+  const { sentinelTtl: ttl } = backgrounds[release];
+  const range = publishers.firstRange(node);
+  repeat(publishers, node, { first: 0, every: ttl / 2 }, () => {
+    if (range.holdsLease(node))
+      publishers.publish(node, [{ key: sentinelKey, data: clusterIdOf(publishers, node), ttl }]);
+  });
 }
