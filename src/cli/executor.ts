@@ -24,7 +24,7 @@ export function readExecutor(command: string, given: Arguments): (io: Io) => Pro
   if (given.text("jobs") !== undefined && queue !== undefined) {
     throw new UserError(`${command}: --jobs does not go with --queue; each worker has its own --jobs`);
   }
-  const jobs = readJobs(given.text("jobs"));
+  const jobs = readJobs(given);
   return async ({ env }) => {
     if (queue === undefined) return { kind: "threads", jobs };
     const address = readQueueAddress(queue === "" ? undefined : queue, env);

@@ -4,27 +4,26 @@ import { UserError } from "../kernel/user-error.ts";
 import { type HostPort, parseAddress } from "../node/grpc/address.ts";
 import type { Arguments } from "./command.ts";
 
-const maxCount = 1_000_000;
-
 /** An option that counts `things`; null if it is not given. */
-export function readCount(given: Arguments, option: string, things: string, least: number): number | null {
+export function readCount(
+  given: Arguments,
+  option: string,
+  things: string,
+  least: number,
+  most = 1_000_000,
+): number | null {
   const text = given.text(option);
   if (text === undefined) return null;
-  const value = /^\d{1,7}$/.test(text) ? Number(text) : -1;
-  if (value >= least && value <= maxCount) return value;
+  const value = text.length <= String(most).length ? wholeNumber(text) : null;
+  if (value !== null && value >= least && value <= most) return value;
   throw new UserError(
-    `--${option}: expected a number of ${things} (${least} to ${maxCount}), found ${JSON.stringify(text)}`,
+    `--${option}: expected a number of ${things} (${least} to ${most}), found ${JSON.stringify(text)}`,
   );
 }
 
-const maxJobs = 1024;
-
 /** The value of `--jobs`; null if it is not given. */
-export function readJobs(text: string | undefined): number | null {
-  if (text === undefined) return null;
-  const jobs = /^\d{1,4}$/.test(text) ? Number(text) : 0;
-  if (jobs >= 1 && jobs <= maxJobs) return jobs;
-  throw new UserError(`--jobs: expected a number of parallel runs (1 to ${maxJobs}), found ${JSON.stringify(text)}`);
+export function readJobs(given: Arguments): number | null {
+  return readCount(given, "jobs", "parallel runs", 1, 1024);
 }
 
 const maxSeeds = 100_000;

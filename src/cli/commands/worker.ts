@@ -65,12 +65,11 @@ export const worker: Command = {
 };
 
 function readRequest(given: Arguments): WorkerRequest {
-  const jobs = given.text("jobs");
   const idle = given.text("idle");
   const maxRunTime = given.text("max-run-time") ?? "24h";
   return {
     queue: given.text("queue"),
-    jobs: readJobs(jobs),
+    jobs: readJobs(given),
     idle: idle === undefined ? null : parseWait("--idle", idle),
     maxRunTime: parseWait("--max-run-time", maxRunTime),
   };

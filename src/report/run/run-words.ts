@@ -39,3 +39,11 @@ export function formatLateRuns({ runs }: Pick<Report, "runs">): string | null {
   const which = runs.length === 1 ? "this run" : `${late.length === 1 ? "seed" : "seeds"} ${late.join(", ")}`;
   return `${which}: the machine was too busy, or is too slow for this cluster`;
 }
+
+/** "1 min", or "4 s to 9 s" where runs stopped at different times. */
+export function lengthOfRuns({ runs }: Report): string {
+  const ends = runs.map((run) => run.measurements.endTime);
+  const shortest = formatDuration(ends.reduce((a, b) => Math.min(a, b)));
+  const longest = formatDuration(ends.reduce((a, b) => Math.max(a, b)));
+  return shortest === longest ? longest : `${shortest} to ${longest}`;
+}

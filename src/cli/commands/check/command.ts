@@ -64,7 +64,6 @@ function readRequest(given: Arguments): CheckRequest {
   const files = given.list("files");
   const baselines = given.text("baselines");
   const without = given.flag("no-baselines");
-  const jobs = given.text("jobs");
   if (update && overrides.length > 0) {
     throw new UserError("check: --update records what the files say; --set would record something else");
   }
@@ -84,6 +83,6 @@ function readRequest(given: Arguments): CheckRequest {
     quiet: given.flag("quiet"),
     yes: given.flag("yes"),
     verbose: given.flag("verbose"),
-    jobs: readJobs(jobs),
+    jobs: readJobs(given),
   };
 }

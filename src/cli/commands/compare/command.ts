@@ -94,7 +94,7 @@ function readRequest(given: Arguments): CompareRequest {
     quiet: given.flag("quiet"),
     verbose: given.flag("verbose"),
     yes: given.flag("yes"),
-    jobs: isReal ? 1 : readJobs(jobs),
+    jobs: isReal ? 1 : readJobs(given),
     isReal,
   };
 }

@@ -12,6 +12,7 @@ import { rowsFor } from "../../../report/scorecard/rows.ts";
 import { scorecardOf } from "../../../report/scorecard/scorecard.ts";
 import { alignedTable } from "../../../report/text-table.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
+import { orNull } from "../../../runner/or-null.ts";
 import { shellCommand } from "../../../runner/terminal/command-lines.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import { reportFailure } from "../../../runner/terminal/report-failure.ts";
@@ -67,12 +68,8 @@ async function nextSave(versions: ReadonlyMap<string, string>, io: Io): Promise<
 }
 
 function versionOf(file: string, { cwd }: Io): string {
-  try {
-    const { ino, size, mtimeMs } = statSync(resolve(cwd, file));
-    return `${ino} ${size} ${mtimeMs}`;
-  } catch {
-    return "missing";
-  }
+  const stats = orNull(() => statSync(resolve(cwd, file)));
+  return stats === null ? "missing" : `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
 }
 
 function formatFiles(files: readonly string[]): string {

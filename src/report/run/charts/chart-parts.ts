@@ -12,7 +12,7 @@ import { rowLabel } from "../../scorecard/rows.ts";
 import { formatSubject } from "../../subject.ts";
 import { metricNamed } from "../record.ts";
 import { countSeeds, type Report } from "../report.ts";
-import { formatClock } from "../run-words.ts";
+import { formatClock, lengthOfRuns } from "../run-words.ts";
 
 export function measurementsOf({ runs }: Pick<Report, "runs">): readonly Measurements[] {
   return runs.map((run) => run.measurements);
@@ -26,10 +26,7 @@ export function headingOf({ scenario: { name } }: Report, shows: string): string
 
 /** "195 nodes · seed 1 · 60 s of virtual time". */
 export function runConditions(report: Report): string {
-  const ends = measurementsOf(report).map(({ endTime }) => endTime);
-  const [shortest, longest] = [Math.min(...ends), Math.max(...ends)].map(formatDuration);
-  const time = shortest === longest ? longest : `${shortest} to ${longest}`;
-  return `${countOf(report.scenario.cluster.nodes, "node")} · ${countSeeds(report)} · ${time} of ${formatClock(report)} · ${formatSubject([report.scenario])}`;
+  return `${countOf(report.scenario.cluster.nodes, "node")} · ${countSeeds(report)} · ${lengthOfRuns(report)} of ${formatClock(report)} · ${formatSubject([report.scenario])}`;
 }
 
 /** The curve of a single run, or those of several runs behind that of the median run. */

@@ -12,7 +12,7 @@ import { runRemarks } from "../causes/remarks.ts";
 import { formatConflicts, formatDeliveries, formatDetections, undecidedIn } from "../causes/unfinished.ts";
 import { faultLines, sentenceOf } from "../faults/fault-lines.ts";
 import { countSeeds, formatInterruption, type Report } from "../report.ts";
-import { formatClock, formatKeys, formatLateRuns } from "../run-words.ts";
+import { formatClock, formatKeys, formatLateRuns, lengthOfRuns } from "../run-words.ts";
 
 /** A line of a summary on the terminal. */
 export type Row = readonly [label: string, text: string];
@@ -43,14 +43,6 @@ export function formatMeasuredSpan(...reports: readonly Pick<Report, "scenario" 
     interrupted?.isCutShort ? "until the interrupt" : (formatWindow(scenario) ?? "whole run"),
   );
   return (new Set(spans).size === 1 ? spans.slice(0, 1) : spans).join(" / ");
-}
-
-/** "1 min", or "4 s to 9 s" where runs stopped at different times. */
-function lengthOfRuns({ runs }: Report): string {
-  const ends = runs.map((run) => run.measurements.endTime);
-  const shortest = formatDuration(ends.reduce((a, b) => Math.min(a, b)));
-  const longest = formatDuration(ends.reduce((a, b) => Math.max(a, b)));
-  return shortest === longest ? longest : `${shortest} to ${longest}`;
 }
 
 /** What a reader must know before trusting the numbers. */
