@@ -148,7 +148,7 @@ describe("the command", { tags: "slow" }, () => {
     writeFileSync(join(folder, "cluster.yaml"), textOf("cluster.yaml").replace("nodes: 30", "nodes: 3") + limit);
     const { out } = await gossipsim(folder, ["run", "cluster.yaml", "--no-charts"]);
     for (const text of [out, textOf("reports/cluster/summary.md")]) {
-      expect(text).toMatch(/across sites a month[ |]+[\d.]+.GB[\s\S]*rests\s+on\s+guesses\s+\\?\(assumed:\s+size/);
+      expect(text).toMatch(/across sites, steady[ |]+[\d.]+.\w*B\/s[\s\S]*rests\s+on\s+guesses\s+\\?\(assumed:\s+size/);
       expect(text).toMatch(/GB\/month\\?\) \\?\(assumed: size/);
     }
   });
