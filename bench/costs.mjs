@@ -1,6 +1,6 @@
 // @ts-check
 // npm run bench -- costs [CASE …] [--rounds 5] [--against CHECKOUT] [--node PROGRAM] [--write]
-// What whole runs cost, beside the C++ model of a message (gossip/model.cpp). `--write` puts the table into docs/performance.md.
+// What whole runs cost, beside the C++ model of a message (gossip/model.cpp). `--write` puts the table into README.md here.
 // `--against` and `--node` run each case of CockroachDB with another checkout or another Node.js too, in turn, and print how that compares.
 import { mkdtempSync, rmSync } from "node:fs";
 import { availableParallelism, cpus, loadavg, tmpdir } from "node:os";

@@ -70,7 +70,7 @@ async function playground(page, out) {
   await page.goto(`${pathToFileURL(join(out, "playground.html"))}`);
   for (const name of ["Pin result", "Partition"]) await page.getByRole("button", { name, exact: true }).click();
   await page.locator("[data-state=done]").waitFor();
-  // The table of a fault pushes the grid below the window.
+  // The table of a fault pushes the timeline below the window.
   await page.evaluate("scrollTo(0, 0)");
-  return page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width: 1440, height: 1205 } });
+  return page.screenshot({ fullPage: true, clip: { x: 0, y: 0, width: 1440, height: 1030 } });
 }

@@ -142,6 +142,7 @@ workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, ev
       await page.locator("#yaml").fill(withCrash(30 - pins));
       expect(await state()).toBe("done");
       expect((await bytes()).slice(0, 2)).toEqual(compared);
+      expect(await page.locator('.pins th:text-is("all nodes, steady")').count()).toBe(1);
       for (const selector of ["html", ".pins"])
         expect(await page.locator(selector).evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
     }

@@ -1,4 +1,4 @@
-/** Exit codes of the program. When several apply, the greatest wins. docs/guide.md lists them. */
+/** Exit codes of the program. When several apply, the greatest wins. docs/commands.md lists them. */
 export const exitCode = {
   ok: 0,
   /** An expectation was violated, or a run differs from its baseline. */

@@ -104,9 +104,11 @@ export class PinBoard {
   }
 }
 
-/** The rows that any of the runs shows, in the groups of the scorecard. */
+/** The rows that any of the runs shows, in the groups of the scorecard. As in `compare`, runs with a fault choose them. */
 function groupsOf(runs: readonly PlayedRun[]): HTMLElement[] {
-  const shown = runs.flatMap(({ result }) => result.figures).filter(({ isDetail }) => !isDetail);
+  const tables = runs.map(({ result }) => result.figures.filter(({ isDetail }) => !isDetail));
+  const ofFaults = tables.filter((rows) => rows.some(({ section }) => section === "fault"));
+  const shown = (ofFaults.length > 0 ? ofFaults : tables).flat();
   const cellsOf = (label: string) => {
     const figures = runs.map(({ result }) => result.figures.find((one) => one.label === label));
     return ratiosOf(figures.map((one) => one?.sample ?? [])).map((ratio, run) =>
