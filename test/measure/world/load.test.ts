@@ -38,9 +38,9 @@ test("utilization is at most 1, and the backlog is the longest of a node's lives
 
 const scenario = instantPair();
 /** The deadline is 5 s. */
-const saturationOf = (duration: number) =>
+const saturationOf = (duration: number, workload = []) =>
   withTable((table) =>
-    saturationProbe({ scenario: { ...scenario, duration }, timing: { hops: 1, round: 4 * s } }, table),
+    saturationProbe({ scenario: { ...scenario, duration, workload }, timing: { hops: 1, round: 4 * s } }, table),
   );
 
 test.for([
@@ -57,6 +57,16 @@ test.for([
     return probe.measurement();
   });
   expect(found).toMatchObject([[], [{ kind: "processor", ends: [2], queuedBytes: 0, atEnd: false }]]);
+});
+
+test.for([
+  ["a recurring key and a backlog at the end", s, { currentBacklog: 5 * s }, true],
+  ["one large update", null, { currentBacklog: 5 * s }, false],
+  ["a backlog that has drained", s, { currentBacklog: 5 * s - 1 }, false],
+])("overload with %s", ([, every, load, isOverloaded]) => {
+  const probe = saturationOf(100 * s, [{ infos: [], from: [1], at: 0, every }]);
+  probe.queues(100 * s, [queue("uplink", 1, { backlog: 50 * s, ...load })]);
+  expect(probe.isOverloaded()).toBe(isOverloaded);
 });
 
 test("the worst of each kind is one that is still behind, or else the first that was busy longest", () => {
