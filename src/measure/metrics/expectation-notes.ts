@@ -119,7 +119,7 @@ export function whyUntimed({ published, account, catchUp }: DisseminationMeasure
   if (published === 0 || account === undefined) return null;
   if (account.underWay > 0) return formatUndecided([account]);
   if (account.outranked > 0)
-    return "several nodes wrote one key at the same instant, so no value won everywhere; use `phase: random`";
+    return "several nodes wrote one key at the same instant, so no value won everywhere; name one node in `from`, or put `{node}` in the key";
   if (catchUp?.max != null && catchUp.censored === undefined)
     return `the data was there ${formatDuration(catchUp.max)} after a later start (limit that with \`catchUp\`)`;
   return account.done > 0 && account.missed === 0

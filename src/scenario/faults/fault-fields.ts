@@ -33,7 +33,9 @@ export const outageKinds = ["crash", "stop", "powerOff", "pause"] as const;
 export function faultFields() {
   const each = positiveDuration()
     .exactOptional()
-    .describe("Delay between nodes, in listed order (by id within a group); by default none.");
+    .describe(
+      "Time from one node's fault to the next node's, in listed order (by id within a group); by default none.",
+    );
   const memory = enumOf("lost", "kept")
     .exactOptional()
     .describe("Whether stored values survive a `restart` (default: `lost`). Connections close either way.");
