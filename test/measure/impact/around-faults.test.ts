@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { AroundFaultsLog } from "../../../src/measure/impact/around-faults.ts";
+import { s } from "../rig.ts";
+
+/** A fault whose figures all follow from its times. `noticed` is in seconds. */
+const fault = (from: number, to: number, noticed: number | null) => ({
+  from: from * s,
+  to: to * s,
+  impact: {
+    spread: { before: from, after: to },
+    traffic: { before: 1 },
+    wire: { before: 10 * from },
+    cutOff: { nodes: to - from },
+    detection: { time: noticed && noticed * s, severs: true, connections: 1 },
+  },
+});
+
+/** `updates` are spans in seconds. The run has bins of 2 s. */
+function around(faults, updates: number[][], wire: number[] = []) {
+  const conditions = { faults: { all: faults }, thresholds: [1] };
+  const log = new AroundFaultsLog({ faults: [], measure: { bin: 2 * s } }, conditions, { from: 0, to: 60 * s });
+  for (const [from, to] of updates)
+    log.finished({ group: 0, publishedAt: from * s, shortfall: null, times: [(to - from) * s], wasAwaited: true });
+  return log.measurement({ faults, phases: { endTime: 60 * s }, wire });
+}
+
+test("before is before the first fault, after is after the last, and between them the worst counts", () => {
+  // The longest update begins after both faults, and the next longest outlasts the first by 3 s.
+  const updates = [
+    [11, 17],
+    [31, 34],
+    [40, 50],
+  ];
+  expect(around([fault(10, 14, 1), fault(30, 32, null)], updates)).toMatchObject({
+    updateTime: { before: 10, after: 32 },
+    wireRateBefore: 100,
+    noticed: { value: 2 * s, censored: true },
+    cutOff: 4,
+    slowestUpdate: { value: 6 * s, censored: false },
+    backlog: { value: 3 * s },
+  });
+});
+
+test("the peak is the rate of the fullest bin from the fault until its backlog has cleared", () => {
+  expect(around([fault(2, 4, 1)], [[3, 7]], [900, 10, 20, 30, 800]).peakWireRate).toBe(15);
+});
