@@ -65,6 +65,12 @@ test("missed updates are counted for the side that missed most, and not for all 
   ]);
 });
 
+test.each([0, 1])("a footnote says if resent keys are missing from the cost of an update: %i", (resendsKeys) => {
+  const costs = { "bytes.wirePerUpdate": 900, "workload.recurs": 1, resendsKeys };
+  const { footnotes } = cardOf({ a: times(2, costs), b: times(2, costs) });
+  expect(footnotes.filter((note) => note.startsWith("keys that are resent"))).toHaveLength(resendsKeys);
+});
+
 test("tune says which side is broken, and which is better", () => {
   const card = tunedCardOf({ split: times(5, { ...split, [tail]: 1 }), a: times(5), b: times(5, { [tail]: 9e8 }) });
   expect(card.rows[0].cells.map(({ text }) => text)).toEqual(["broken", "working", "working"]);
