@@ -134,7 +134,7 @@ describe("check", { tags: "slow" }, () => {
 test("a sweep tells a metric that a protocol lacks from one that was never reached", { tags: "slow" }, async () => {
   const sweep = `sweep: { protocol: [${memberlist}, { module: ./push.mjs, preset: null }] }`;
   const quickly = ["--allow-code", "--no-charts", "--no-html"];
-  const { out } = await gossipsim(folderOf(text(memberlist, sweep)), ["sweep", "five.yaml", ...quickly]);
+  const { out } = await gossipsim(folderOf(text(memberlist, sweep)), ["sweep", "five.yaml", "--verbose", ...quickly]);
   expect(out).toMatch(/push\.mjs[\s\S]* {2}start-up +[\d.]+ m?s +–\n/);
   expect(out).not.toContain("never");
 });

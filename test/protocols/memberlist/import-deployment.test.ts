@@ -190,7 +190,7 @@ test("the scenario gives a steady bill that can be limited, and its comments can
   const rate = metrics["steady.crossSiteWirePerSecond"];
   // Of the 20 ordered pairs among two and three nodes, 12 cross.
   expect(rate / metrics["steady.wirePerSecond"]).toBeCloseTo(0.6, 1);
-  expect(out.replace(/\s+/g, " ")).toContain(`GB monthly bill ${((2 * rate * 86_400 * 30) / 1e9).toFixed(2)} `);
+  expect(out.replace(/\s+/g, " ")).toContain(`B/s monthly bill ${((2 * rate * 86_400 * 30) / 1e9).toFixed(2)} `);
   expect([code, out.replace(/\s+/g, " ")]).toEqual([1, expect.stringContaining("386 B/s (1 GB/month) expected")]);
   writeFileSync(path, text.replace(/^# (faults:| {2}- )/gm, "$1"));
   expect(loadScenario(path).faults.map(({ kind }) => kind)).toEqual(["stop", "powerOff"]);
@@ -204,11 +204,12 @@ test("a comparison says by how much the bill changes", { tags: "slow" }, async (
     "cluster.yaml",
     "--vary",
     "protocol.probeInterval=1s,2s",
+    "--verbose",
     "--no-charts",
     "--no-html",
   ]);
   const [before, after] = /across sites a month +([\d.]+) GB [\d.]+× +([\d.]+) GB/.exec(out).slice(1).map(Number);
-  const [was, is] = /across sites +([\d.]+ \w+)\/s(?: [\d.]+×)? +([\d.]+ \w+)\/s/
+  const [was, is] = /across sites, steady +([\d.]+ \w+)\/s(?: [\d.]+×)? +([\d.]+ \w+)\/s/
     .exec(out)
     .slice(1)
     .map((size) => parseSize(size));
