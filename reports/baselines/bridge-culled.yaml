@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: bridge-culled
 settings: "73e225d2"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b5c63893", stop: "0e7c22ea", network: "ea49705f", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "96732bb5", protocol: "e784642f", workload: "b895d040" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [8120939351, 4204356666, 2044255439, 8036452521, 5712311895, 2723753297, 2144873531, 10483468516]
   dissemination.t99.p99: [23978752739, 18283481526, 14450853883, 23897891762, 21590087168, 9664059195, 13635332687, 28252249279]
   dissemination.t99.max: [24025233246, 18304734799, 14484330696, 23940272957, 21606085685, 9736114360, 13662379478, 28282533165]
+  dissemination.t99.iqm: [148178855.4017094, 171219019.8274525, 188231894.84487426, 153327921.02913752, 208892220.34006995, 193823922.62921348, 155608782.43103448, 144230110.2171561]
   dissemination.t99.9.mean: [2249839721.5415697, 1685914469.5362544, 1149840616.5996132, 2190277506.8702407, 1864024946.0458608, 913647929.1778381, 1077615208.497869, 2705239609.87983]
   dissemination.t99.9.p50: [140104050, 170351769, 183408674, 152190914, 231483413, 189472460, 156672374, 136176463]
   dissemination.t99.9.p90: [8120939351, 4204356666, 2044255439, 8036452521, 5712311895, 2723753297, 2144873531, 10483468516]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [1199229, 408415, 2235093, 703776, 1508121, 595837, 820644, 4018011]
   wire.heartbeat: [6033440, 4671360, 4045280, 6139280, 5349280, 2662720, 3924480, 8904480]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [null, null, null, null, null, null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null, null, null, null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null, null, null, null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null, null, null, null, null, null]
+  bytes.backgroundWireRate: [648586.6291666667, 463561.7833333333, 925771.6541666667, 505946.9583333333, 666283.5208333334, 514471.5916666667, 563729.5875, 1386040.0916666666]
+  steady.backgroundWirePerSecond: [null, null, null, null, null, null, null, 516663.99451303156]
+  workload.perMinute: [null, null, null, null, null, null, null, null]
+  workload.recurs: [null, null, null, null, null, null, null, null]
   warmup.bytes: [null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null]
@@ -135,12 +144,14 @@ metrics:
   coldStart.bytes: [28596519, 10377274, 13060889, 21056545, 25371849, 4516303, 9186651, 82433012]
   coldStart.wire: [34138534, 12985361, 16205787, 25454626, 30429090, 5505439, 11476192, 96524588]
   coldStart.bytesPerNode: [953217.3, 345909.13333333336, 435362.9666666667, 701884.8333333334, 845728.3, 150543.43333333332, 306221.7, 2747767.066666667]
-  steady.bytesPerSecond: [306490.1723076923, 337194.27406568517, 272690.7138643068, 325705.75757575757, 230930.78181818183, 232982.14871016692, 287572.38639455783, 372110.95747599454]
-  steady.wirePerSecond: [415262.3692307692, 439811.4881087203, 358010.3303834808, 438366.8111888112, 321804.8242424242, 299952.3702579666, 373861.8176870748, 516663.99451303156]
-  steady.bytesPerSecondPerNode: [10216.339076923077, 11239.809135522839, 9089.69046214356, 10856.858585858585, 7697.692727272728, 7766.071623672231, 9585.746213151928, 12403.698582533152]
+  steady.bytesPerSecond: [279878.00833333336, 291488.3777777778, 236087.13333333333, 281729.0111111111, 195866.36666666667, 198844.29166666666, 287572.38639455783, 372110.95747599454]
+  steady.wirePerSecond: [384368.61666666664, 386482.43888888886, 315020.69166666665, 387132.65, 281034.3416666667, 260279.45833333334, 373861.8176870748, 516663.99451303156]
+  steady.bytesPerSecondPerNode: [9329.266944444445, 9716.27925925926, 7869.571111111111, 9390.967037037037, 6528.878888888889, 6628.143055555555, 9585.746213151928, 12403.698582533152]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0]
-  steady.messagesPerSecond: [591.396923076923, 647.5968289920725, 529.3805309734513, 634.4848484848485, 445.54545454545456, 446.36115326251894, 555.1619047619048, 721.443072702332]
+  steady.busiestNodeWirePerSecond: [25572.208336231026, 23259.760801953347, 17550.445084518673, 22050.30402827455, 19967.56830634663, 14985.36072353529, 24116.521646506688, 28959.256112671283]
+  steady.busiestNode: [22, 6, 23, 9, 11, 10, 2, 6]
+  steady.messagesPerSecond: [535.9166666666666, 555.1833333333333, 457.06666666666666, 547.2833333333333, 375.28333333333336, 377.68333333333334, 555.1619047619048, 721.443072702332]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null]
   steady.needs: [null, null, null, null, null, null, null, 0]
   infos.sent: [426314, 187797, 838392, 248375, 523236, 299400, 336836, 1408699]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0, 0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0, 0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 0.9993971949471541, 0.9997720201695097, 1, 0.9995188580898666, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [2.5286028176295723, 2.06287115930803, 3.1743431221020093, 2.115652061522554, 2.414337474120083, 2.1358101135190917, 2.3100283578241814, 4.171606844204297]
   infos.perNodeAndUpdate: [5.51006850200336, 2.4244384198295896, 10.798454404945904, 3.210223600878894, 6.770652173913043, 3.862229102167183, 4.341789120907451, 18.12297697156825]
   workload.updates: [0, 0, 0, 0, 0, 0, 0, 0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null, null, null, null, null, null, null, null]
   readable.pending: [null, null, null, null, null, null, null, null]
   readable.growth: [null, null, null, null, null, null, null, null]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null]
+  fault.cutOff: [null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0]
+  running: [30, 30, 30, 30, 30, 30, 30, 30]
   overlay.edges: [35, 37, 38, 31, 31, 32, 31, 42]
   overlay.diameter: [11, 13, 14, 13, 14, 19, 15, 10]
   overlay.degree.max: [5, 4, 4, 4, 3, 4, 4, 5]
@@ -255,4 +278,4 @@ runs:
   - { seed: 6, fingerprint: "725a5a04be28988a", events: 777780, marks: "HnlpLk1qZ-lUFKlHlxcBmtJyaJfCAHwFK199up1RgFkLgs7u0vo9GSK1UUvDXliiQDMnaolI1RmGeVG0SIPm_vZ69TCJj8QiqO6ZuRfACt1qM99mI8xlJXJKvvm2YSei2mqNkp96NPhWA7hbMKsJVCZLnPtOVB7O3zwzK1tLtzz6MO5s4qTW7QOY2UyJn-34vL2AZUEKhAb5upPVoKZ44OkSLF5HCFpj84Y4SwyQ7ZQhVVP8wVwU5z1phieiRV3Z9snlLKmO2lPYUBcAMPvyRxmvyTq7gsi_eU-x5bwZYVwSHymcJ16FnbThoLRP9vnmILx1BOartK3T50GXtS5EBYoltRIBTAzDzG2nn9e3vBnm2EDqazrszWnBboO8FwpGF1flqxCIMl279bS8fqd1GHUa_m7cIZk96nFFxQ6kRnOHCmcTsoskhq0J094_ZHSOlHvncAyegCHgexXe_QBMbGZUhzxeeilw3FS0ZUhVlmKCMpzVwT0V5KwiG9hpCWkvb3x2Vrd5qOzJGyhfIP-HAyi-xmwuR4zpu0GwEV75pualSMb-VbUajbhsnPOD24mO78JAg7s16aVwPEoQbrn81jTrXbFVjqEol" }
   - { seed: 7, fingerprint: "28854e1a89f9e34e", events: 866871, marks: "EqTPOA_CWDGgNF_a4ojO9-JVUs8leXHcHfB2G8hQuCzfRe9zgifn1ZReA7F_TFgzWO0cb-pnJ2X8KsQ5-eT-eRGccksYJvs5ILs0PWn7Kdu41zdx90vmtDiGDVaAq01-gGfUS5pw4JW7Rrny3_WzlWbSTvEKNcUzRsnueOi1qnD-b902lpEjhuq7LnDSM3swJevunbr1bFk_CVFSfpIwvIvlUMH2lIHyE4wkUZ5VobdsYgzF98-mgmAJ4fdNfp8Zll4ivlWvvY-yEfDzdQINaUYZU7zfJnTEaqJdws-ZEA1R1_Se0ESvXzjnHx-UHuqG9mlAko7i6pOy6LKCAJIiyItdUHqWd3kyBaqxcz0bXyn3IgxJ47KfRhUr3DA3wk14ImNlsNMfalsmvDIW8PXPF0gbgCaODuCTO7qNa_zcMIs3GvZweXkTTGTpvLqq4tF1Qi20t8vrXyREwRUjKuQbgnlnkraxbqaX1Acs5aJL5I6-6wkERf6QshyIHX7Fx9yNbHtCz6A68dCQ6irha1rp5JFBNRz9_lVriQ8j2lbQwRHRcuU7XVu6FzAAElzqcPL2Q5FBJJrxd1ZKKsdCchzZG-NmZ2YM9yoxG3fea4U" }
   - { seed: 8, fingerprint: "3ca53b3b9190f828", events: 1716243, marks: "PkL_PJ4amVHcZDljXK-Ov3Q87Ju6Z3_5y6kTM2igiX1FDoSct-pkBkovIS6pFv1N2-xyKj_l4IJXIQ_XnYy6Of66cufAYMHK95ucRh4HPf-15f5gIcdCcYYVzw3RoGZZF4oeWjHjBiZwLqJJV0_OHbuFnq0kvC_PzEaporQfh88XYKO2cDCm_utvTq0GT5N45RGORjzofTEXLaI6JH3Omkhs8RxIu3NreaDDTtncptoL-plagrFX-Yb8Wq2zzjeN1Zf-5gHpg9n2NDJpDMV02_mC9LNnDJbfaIf3FPQQ0Etu8rKGBAg3JP6LC-VYTIBpnOHlomAGXsShR5qiq_EBw2jN37Ek_wQjb_pjyKjZKHzmnnt2gX_5KlrpG0yhcbX_js-7YUyz4lV6502nfb0DMh6TYShoRzs0xn44bX_V_rzCthKeiUezX0eInlEvOXQW1L578B7-pELvrNvpppglcvL2Glsco2E1YiC1ILNxOiJCjkpNVqF2ZySAH2oxD5efH3_9G2pYn76x_SS6V9-bND7-QwXAGrtw1r4CzRxkzeiotSB7E8bCzI6AVIb34nVLTsQhLnW3ArcAqSmkdkebib03mrGQAORR0t-MA4jerB_lRWlVNBqA011a1RntSH0Mcb-II7sT" }
-digest: "ca7d8685"
+digest: "56fa2791"

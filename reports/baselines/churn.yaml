@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: churn
 settings: "d6e91efa"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "b4fac79a", host: "44eab019", faults: "559698d7", measure: "c11d4777", cluster: "04127ffd", protocol: "c12bf2eb", workload: "80d23fd4" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [47356483]
   dissemination.t99.p99: [1359070983]
   dissemination.t99.max: [1920789915]
+  dissemination.t99.iqm: [40334114.464210525]
   dissemination.t99.9.mean: [70841739.10105263]
   dissemination.t99.9.p50: [40170214]
   dissemination.t99.9.p90: [47356483]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [148476]
   wire.heartbeat: [1243840]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [112499.4757968777]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [4632.967029562063]
+  bytes.busiestNodeOfUpdates: [40]
+  bytes.backgroundWireRate: [4886693.066666666]
+  steady.backgroundWirePerSecond: [4829080.76]
+  workload.perMinute: [237.6]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [117227.63662185194]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [212529.9448104278]
+  steady.busiestNode: [8]
   steady.messagesPerSecond: [7219.62]
   beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [46.07942105263158]
   infos.perNodeAndUpdate: [34.681]
   workload.updates: [475]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [38.458339948978576]
   readable.pending: [1.5414356207469075]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [89186755]
   recovery.connections: [null]
   recovery.dissemination: [1269936741]
   recovery.bytes: [0.9265491641229422]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [40]
   overlay.edges: [90]
   overlay.diameter: [5]
   overlay.degree.max: [7]
@@ -252,4 +275,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "876b7e010c0c3298", events: 3170102, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwx8swRefwQ3KfTXn7neVO8gMLIW_u6RmTbWYpx_tLuMEKdyKZQp6anPy7XrHzDbINqrv-bI5iCEzwg_MgEsl-oD_j3zkJMhmKoYshiRHWKZSVmFINPnuFWOgoM4nEY0ZbUhfHMMVxgJ098doRJJDc3ssj2hUVQwBuXDVw3VAqUEevmabF4UUVK3jNz0XcyXB43" }
-digest: "09a29fea"
+digest: "e461d37b"

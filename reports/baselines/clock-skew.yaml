@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: clock-skew
 settings: "1ada39f4"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "9a8d631a", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "b2df4daf", measure: "c11d4777", cluster: "a9503e0d", protocol: "c12bf2eb", workload: "9ff52cb5" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [20824000]
   dissemination.t99.p99: [249289355]
   dissemination.t99.max: [249289355]
+  dissemination.t99.iqm: [10470400]
   dissemination.t99.9.mean: [16176755.916666666]
   dissemination.t99.9.p50: [10444000]
   dissemination.t99.9.p90: [20824000]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [17105]
   wire.heartbeat: [84000]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [5899.128402092882]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [2005.1999999999996]
+  bytes.busiestNodeOfUpdates: [2]
+  bytes.backgroundWireRate: [62934.333333333336]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [57.27272727272727]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,9 +149,11 @@ metrics:
   steady.bytesPerSecondPerNode: [6434.368686868687]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [22665.27602106798]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [279.3636363636364]
   beforeFaults.crossSiteWirePerSecond: [null]
-  steady.needs: [0]
+  steady.needs: [195000000000]
   infos.sent: [15055]
   infos.received: [15044]
   infos.refused: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [34.90925925925926]
   infos.perNodeAndUpdate: [27.87962962962963]
   workload.updates: [60]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [0.9910100373126145]
   readable.pending: [0.008989962687385484]
   readable.growth: [0]
+  beforeFaults.updateTime: [20824000]
+  beforeFaults.wirePerSecond: [30919.375]
+  fault.noticed: [null]
+  fault.cutOff: [0]
+  fault.slowestUpdate: [20824000]
+  fault.peakWirePerSecond: [116265]
+  afterFaults.backlog: [0]
+  afterFaults.updateTime: [10576000]
   recovery.membership: [0]
   recovery.connections: [26907955546]
   recovery.dissemination: [800730057]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [14]
   overlay.diameter: [2]
   overlay.degree.max: [7]
@@ -252,4 +275,4 @@ metrics:
   infos.sent.system-db: [8]
 runs:
   - { seed: 1, fingerprint: "95dec063200065e3", events: 79476, marks: "Y2gjcQNVWHDQjRNijhurQaiDmzA-GbnEbhKkh0Ch3t-KftM3GOUrkSYOBE3vyFMKG20HgL9rlo6X85ggh0fxURZOrX1D3DkPhnokFBffPg5yp56ibX9h9LKDlfzTNCqJOvWO9p7oT5ZOjAy7iIdYj2haVg8kH8ZbIv1P4PnkJg7Fw-enyix3kKli-gSDydLraxbOw5BHLBi4VtTj1i9gECO7Np2DeHKsN48Gyc5Bd7kmfPc8SDk_QFlukQaHZuzrmviAD-v0ENlATeIVJWqhQzJ2Kmx95B8KyuG7QEWkzLKLyTXPnnkLV9TBUrCW47rT-jcZj7oRF00KHLeofZKgctZ-lRqqsIckxXocp8mgRCDMtGy8LY_pmW752gjXpCenmkekqULhJV_j08R8a2_ykcUZnzw9XIAiZEn7zuAEC-N2NEianzp6nNPWUPGBePHLo8RtLUhJMBLGpSzwSweC4YUuSEh4rq-SnHFV6U0gLz2MjBs" }
-digest: "d8c559f2"
+digest: "23aa8961"

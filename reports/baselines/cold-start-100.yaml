@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: cold-start-100
 settings: "1f58e406"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c610252b", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [1032127448]
   dissemination.t99.p99: [1049205392]
   dissemination.t99.max: [1049205392]
+  dissemination.t99.iqm: [844222723.864896]
   dissemination.t99.9.mean: [688879339.7771362]
   dissemination.t99.9.p50: [964793185]
   dissemination.t99.9.p90: [1032127448]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [156709]
   wire.heartbeat: [0]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [13922577.844044004]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [null]
   steady.crossSiteBytesPerSecond: [null]
   steady.crossSiteWirePerSecond: [null]
+  steady.busiestNodeWirePerSecond: [null]
+  steady.busiestNode: [null]
   steady.messagesPerSecond: [null]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.06571593533487298]
   infos.perNodeAndUpdate: [0.9233140877598153]
   workload.updates: [null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [100]
   overlay.edges: [99]
   overlay.diameter: [7]
   overlay.degree.max: [6]
@@ -250,4 +273,4 @@ metrics:
   infos.sent.system-db: [99]
 runs:
   - { seed: 1, fingerprint: "1046d3e2ea48594c", events: 85721, marks: "BxpsG7LdHfzW61ROaET9_UIg_12I1QGNZgYTTK69_eYqIalG2U0YAEehqEBUdkyScnQqzAFPnpSsadSbOwjU7gLJ9Gq_vYDO7MnGi4M3NrtaFJEJ3ImPvprweLnZMS4kHIXGTEJwHhyFKJUSFLq8bxmQSLWvMTVvVcq4xmTuPU5NzWsF5xDXgYU4XYbbftNgGc33R4E_z7SGKBucStni1q8CMoPTvf3E7mrOknWGSJi8vrQq0bb8Qn132N2p9yWTZsLI3S-bBeku2uBK301FBCMkYIc2pvcBQa-76URsYREIS1bSwrp_1S99CG6NxHWajXZ6fzEIQkv18fkomm_f5Zd14JyLhkxA_yMiL-up4pl5IKwU42BpEPvPfWaMIH9BSB-AZDOYADQCSuNj-KYIyt9msIWPDUztjbn6msh4ub4S9fTK5kf8c-Wupdm4Dq3oU1ryvsZxFOFt7yDJQKy7WIF6kggR8OQs6wQXKXBz6n0QHwWj2biPt" }
-digest: "2c3a2a3c"
+digest: "eef22653"

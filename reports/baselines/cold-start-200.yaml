@@ -1,5 +1,5 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update
+# Recorded by: npx gossipsim check scenarios/cold-start-200.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: cold-start-200
 settings: "37777ed4"
@@ -134,6 +134,7 @@ metrics:
   bytes.busiestNodeOfUpdates: [null]
   bytes.backgroundWireRate: [1138239762.8735602]
   steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
   workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
@@ -149,6 +150,7 @@ metrics:
   steady.crossSiteBytesPerSecond: [null]
   steady.crossSiteWirePerSecond: [null]
   steady.busiestNodeWirePerSecond: [null]
+  steady.busiestNode: [null]
   steady.messagesPerSecond: [null]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
@@ -221,6 +223,14 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -263,4 +273,4 @@ metrics:
   infos.sent.system-db: [199]
 runs:
   - { seed: 1, fingerprint: "f92c2cd0435ec559", events: 2675524, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99yNPCrooSU8T1GZb8j-nNVhi9GFYSYMBhsqNWk9ue6XuYLKX3DzXLQxwq6gk1SfpLFAx8giNNkIZlIMg5k-uiEtBiLw4WSrBfFN7cTC-3ORtoS_9oxAtY9L1-8Kcq3-g2aF0u191zr15onhh45SXWFUxIsUKKMAFKCKHRvn0PLlY2agO_YksW3m66L2hiUIR-D-At9EShBuUSNg-BPcUvJqB1uBn1UIS8rIHSL87s0DRjpyyjAbuJZx5mTrzyj_E44PD6hK4S4OjbfaeFziZkFKje5JguSW_4f1pHf_7ilAX4PsaNtsiyq49jPGJvViXOmhRAWg_fKosPekxb020bfIJi75bBHY5AVTRpsAxLcweHS79q7P8EZM1KA5d8WhmjoI6ZVVHOHuboTK5XpVk-uL2-L6cBOFpEZvGUIPwAxAL-1kyMPHPuJ15cwKChjzecDPbTyk2UmrYrz8RCvBODJLqDYnhb0P-sWeh08A7gIRPTFUqkexBVfQ4SDwNtzz7df348kh_seN_-HVEJjCEpY4yckf9CMjngdd1G5v9Dll6rv72ds9uSsI53hK7Z-KfCeUa0-IIUq9h8jixG1lKye-2tZ6AfaOIqyYkom9WNN_Cb9VrGWuoS8GWuvQzC" }
-digest: "6c3831df"
+digest: "b34ba470"

@@ -1,5 +1,5 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update
+# Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: cold-start-400
 settings: "f6fd5db8"
@@ -134,6 +134,7 @@ metrics:
   bytes.busiestNodeOfUpdates: [null]
   bytes.backgroundWireRate: [4809965860.307928]
   steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
   workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
@@ -148,7 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [17653190.155]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
-  steady.busiestNodeWirePerSecond: [30289305.68006574]
+  steady.busiestNodeWirePerSecond: [28205193.05105755]
+  steady.busiestNode: [240]
   steady.messagesPerSecond: [1488778]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [null]
@@ -221,6 +223,14 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -263,4 +273,4 @@ metrics:
   infos.sent.system-db: [399]
 runs:
   - { seed: 1, fingerprint: "73e1d1853af68a2c", events: 15639376, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99jmNv2KmRLOg_f3bTykPbqlvJy5SKBxpl7sZ2Ixr8sKlZeGslYMl5K6WFrnqccn08aRPnFYfyDdFohkq64Cf-24h25AMY-iY8QEMir9fPPygpAxyV3Hck-OH8kWPe58e-ZSj4yvx2jOfoKTFvu7plq7xcdlalSJxwQLPsESxPy0cOQEr6krhKYzM7Tc2eo-7mhDgU-fvN1z5mMTIhNZbCarxIlesuo7uvy_AnmLXK_nUHA9suc9Fe7te9uWhSTMI38X2qLhbL-o3kyC1o0xHbutpGHwhXpep2N8W1IaZlNVKxa4R81bWNEnG39JNCPrjkWYg9dMsdy8raKaA-1PJIm5Zgg1H4bJ9LVnXUWYh5MZjIQkbCiYMeNZGgOzo4-gAQrx2P0AhljqY66hO-tRlbPptvQRwoGVIbq7NNkoZrQ9UzP3FYg63cPUpkBJ5SQUNSQv-gEbxlrv4_oQYOJY6zUOVI-PkGG64TkEktqYeezvOWCIJsQUeW7TGzEmKGkh1Gdx4m0dKRcy1U_IwTK2cveGb4vSNYfcILjTnyRCDQ2HNQarCVGSAcGbc8GL8XQVdZcoom62MbU0i2zsQYPq6uuBCfTnmJLXvrBW1N3a7mjhwtLG9p0B5_WQIIvGu5jN8ed2Q3YYJDTIrC6RPGbNH9ZNp9O9E1VyrrZU7ZZ7iiaug4IPCnCCE-R64eijtUwtNS67IJSewmUdfOwG-_FGd" }
-digest: "4cf0cedf"
+digest: "0c3ae7b9"

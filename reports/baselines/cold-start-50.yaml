@@ -1,5 +1,5 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update
+# Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: cold-start-50
 settings: "a53cf507"
@@ -134,6 +134,7 @@ metrics:
   bytes.busiestNodeOfUpdates: [null]
   bytes.backgroundWireRate: [4003466.169698088]
   steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
   workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
@@ -149,6 +150,7 @@ metrics:
   steady.crossSiteBytesPerSecond: [null]
   steady.crossSiteWirePerSecond: [null]
   steady.busiestNodeWirePerSecond: [null]
+  steady.busiestNode: [null]
   steady.messagesPerSecond: [null]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
@@ -221,6 +223,14 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
@@ -263,4 +273,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "b8fc7da1053db162", events: 27623, marks: "BxpsG7LdHfzW61RaWRoyzdpfL-B7ovwx4ZDVzdBt21wu6SPJOHKtlpR_BQ1mvQnT07RUoJ3PdrBZYYpUtvBQncadAfeKMlnbCjR_fhqnnY9E_-0Rb7xRdLzacawe_yT1voHt_38K_obUoVZ-LElnBeeEFFd2phKB9j_Glr6iDgj8gArJW5N6Vqcxrz4AQSYi_C1URG0NNoCq6KI_uCWbfNzyZ2L_Wvb0UaSEp4lRMbynQNSmNei5OggfN4E2RVnBvrTNuJzHqqGjsDoWNw0lENDhvEF_gN6TEJn-o59k6lV91NEmb-KcSPhlOo3jiROrwi4vJ0gZdE-pCvgIrEmOoyk9GIuwbiu6iWynxpfHCtoZ7hJaxgnBBjv9SMT8yXeR_eaKixc_pmdzCis2-BZWvUnnwKLI-PCN1t6gaoruuN7_Kat-hYwE22jtVh2H" }
-digest: "d0c1ac59"
+digest: "68013f6c"

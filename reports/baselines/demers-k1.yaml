@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: demers-k1
 settings: "cd979e1e"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "0f98da95", workload: "b484d435" }
   modules:
     rumour.mjs: "66578182"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.p99: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.max: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
+  dissemination.t99.iqm: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.9.mean: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.9.p50: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.9.p90: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [83950, 86700, 88000, 85650, 87700, 89050, 85100, 88750, 86200, 88000, 86300, 84550, 87500, 87650, 88400, 84550, 89000, 87450, 85250, 88300]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [500, 600, 650, 650, 550, 600, 500, 500, 450, 550, 500, 600, 600, 600, 550, 650, 550, 600, 500, 550]
+  bytes.busiestNodeOfUpdates: [675, 1, 245, 1, 1, 779, 392, 174, 1, 659, 1, 1, 1, 1, 1, 1, 1, 1, 564, 1]
+  bytes.backgroundWireRate: [2070.766666666667, 2138.6, 2170.6666666666665, 2112.7, 2163.266666666667, 2196.5666666666666, 2099.133333333333, 2189.1666666666665, 2126.266666666667, 2170.6666666666665, 2128.733333333333, 2085.5666666666666, 2158.3333333333335, 2162.0333333333333, 2180.5333333333333, 2085.5666666666666, 2195.3333333333335, 2157.1, 2102.8333333333335, 2178.0666666666666]
+  steady.backgroundWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  workload.perMinute: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.recurs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNode: [173, 128, 31, 937, 428, 59, 570, 530, 3, 71, 124, 868, 238, 821, 481, 637, 2, 807, 519, 181]
   steady.messagesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [372000, 372000, 372000, 372000, 372000, 372000, 248000, 248000, 372000, 248000, 372000, 372000, 372000, 372000, 372000, 372000, 372000, 372000, 372000, 372000]
   processor.backlog.max: [372000, 372000, 496000, 372000, 496000, 372000, 496000, 372000, 372000, 372000, 620000, 496000, 496000, 496000, 496000, 496000, 496000, 372000, 372000, 372000]
   dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [3.358, 3.468, 3.52, 3.426, 3.508, 3.562, 3.404, 3.55, 3.448, 3.52, 3.452, 3.382, 3.5, 3.506, 3.536, 3.382, 3.56, 3.498, 3.41, 3.532]
   infos.perNodeAndUpdate: [1.679, 1.734, 1.76, 1.713, 1.754, 1.781, 1.702, 1.775, 1.724, 1.76, 1.726, 1.691, 1.75, 1.753, 1.768, 1.691, 1.78, 1.749, 1.705, 1.766]
   workload.updates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [0.5414697362666666, 0.5361023928, 0.5575355381333333, 0.5461695106666666, 0.5599687586666666, 0.5661351997333334, 0.5443031448, 0.5574686834666667, 0.5442029192, 0.556301904, 0.5502026184, 0.5424364781333333, 0.5598357637333333, 0.5642687586666667, 0.5602353877333334, 0.5347700370666667, 0.567801716, 0.5629686834666666, 0.5438698114666667, 0.5632018664]
   readable.pending: [0.26353676373333335, 0.2869035072, 0.2704701952, 0.2648367893333333, 0.27103687466666665, 0.2708702336, 0.25870342186666667, 0.2755368832, 0.2648034474666667, 0.2797035626666667, 0.2668034816, 0.26057008853333335, 0.2621701696, 0.2667368746666667, 0.27177021226666664, 0.2622367296, 0.273203584, 0.2700368832, 0.2591367552, 0.27380356693333335]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  running: [1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000]
   overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.stretch.mean: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
@@ -192,4 +214,4 @@ runs:
   - { seed: 18, fingerprint: "c70ab60d885b7667", events: 12328, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfymbWv9gPyFHxMwftoqXq_64Pgj3DBoPbQd0_RGHz1tLvzMx90dOQ_RYZPe-7VoAXjmSP4he3hoGt_kUdMEUVGRn-svnBUZUTa-cQ3WOOxyL9FNYr" }
   - { seed: 19, fingerprint: "a09fa8b50d199393", events: 12034, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTb7BGdsqRHHxYXH4_zJSOJThZN-QpvEJFsImRK1FS6AXWDCAyJoymXj0-R3Ixz1JuKFFG1zvYchjaiNp2TIbTgobzj7A1i6" }
   - { seed: 20, fingerprint: "ae2de5b2f681636d", events: 12434, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2UBETxLTOOgPwYGpkExlZVIc1py291DL6kp4ohkMZwnOdczpt9zHmqAlBYY0QIHQWsgPiJ3HVhJ_SnB8_1Df6TCJFQkTMufobp84yPHW193yWe" }
-digest: "2a220316"
+digest: "c3b88e6f"

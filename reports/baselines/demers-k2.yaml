@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: demers-k2
 settings: "9fc2c8d7"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "317f4280", workload: "b484d435" }
   modules:
     rumour.mjs: "66578182"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.p99: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.max: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
+  dissemination.t99.iqm: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.9.mean: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.9.p50: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.9.p90: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [163350, 163450, 165250, 163300, 166600, 164750, 165300, 162250, 165700, 166150, 164250, 163250, 165150, 165750, 165950, 165000, 166500, 166600, 167650, 165550]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [650, 600, 650, 650, 650, 650, 600, 650, 750, 600, 600, 650, 650, 650, 800, 700, 700, 600, 650, 600]
+  bytes.busiestNodeOfUpdates: [366, 1, 1, 1, 913, 779, 1, 1, 1, 1, 560, 1, 1, 1, 845, 1, 462, 1, 277, 1]
+  bytes.backgroundWireRate: [4029.3, 4031.766666666667, 4076.1666666666665, 4028.0666666666666, 4109.466666666666, 4063.8333333333335, 4077.4, 4002.1666666666665, 4087.266666666667, 4098.366666666667, 4051.5, 4026.8333333333335, 4073.7, 4088.5, 4093.4333333333334, 4070, 4107, 4109.466666666666, 4135.366666666667, 4083.5666666666666]
+  steady.backgroundWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  workload.perMinute: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.recurs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNode: [14, 244, 150, 160, 294, 290, 6, 169, 63, 50, 996, 147, 100, 678, 212, 16, 451, 367, 171, 30]
   steady.messagesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [496000, 372000, 496000, 496000, 496000, 496000, 372000, 496000, 496000, 372000, 372000, 496000, 372000, 496000, 372000, 496000, 496000, 372000, 496000, 372000]
   processor.backlog.max: [620000, 620000, 620000, 496000, 744000, 620000, 620000, 496000, 496000, 620000, 868000, 744000, 620000, 620000, 496000, 620000, 620000, 496000, 620000, 620000]
   dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [6.534, 6.538, 6.61, 6.532, 6.664, 6.59, 6.612, 6.49, 6.628, 6.646, 6.57, 6.53, 6.606, 6.63, 6.638, 6.6, 6.66, 6.664, 6.706, 6.622]
   infos.perNodeAndUpdate: [3.267, 3.269, 3.305, 3.266, 3.332, 3.295, 3.306, 3.245, 3.314, 3.323, 3.285, 3.265, 3.303, 3.315, 3.319, 3.3, 3.33, 3.332, 3.353, 3.311]
   workload.updates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [0.6393972416, 0.6256306125333333, 0.6431304245333334, 0.6359640586666667, 0.6470635698666667, 0.6410307629333334, 0.6445637202666666, 0.6334976552, 0.6458969784, 0.6379304997333334, 0.6403307629333334, 0.6358308757333333, 0.6441973168, 0.6472970912, 0.6445636826666666, 0.6361972792, 0.6471970536, 0.6486636074666666, 0.645597016, 0.6496301613333333]
   readable.pending: [0.3206040917333333, 0.33337075413333334, 0.32087077546666665, 0.320037408, 0.3219374634666667, 0.31397073706666667, 0.3204374464, 0.3155040448, 0.3211041216, 0.3240707669333333, 0.31467073706666665, 0.31617072426666665, 0.3138040832, 0.3167041088, 0.3214374506666667, 0.32280408746666667, 0.31780411306666667, 0.3193374592, 0.32040411733333335, 0.32137080533333334]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  running: [1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000]
   overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.stretch.mean: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
@@ -192,4 +214,4 @@ runs:
   - { seed: 18, fingerprint: "7a65e2ca7a869be7", events: 21961, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfyiwIXp5QJNe5hmSOh8PBr4vciJOfyHBJa77STqe5pI2Cdom4qE1aUTUr_6TflcP0Z1a6cmDcTYqOWDFc5U_vFerjJ5AJ0KhULmTY3PAnndxAyJD69LvVddh92OXufHivoQ_yXL_wKLe" }
   - { seed: 19, fingerprint: "e33e8f6f91009321", events: 22085, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTbW3cjQjT6LsXpZiFLn8BVcPCX1ehHot9kp503JxEoUKjFPpcDl1Mn0NirgMOoCNc7zIFv9ItO0jE2RcV24bEgHlUTPcrvZvlA4jDzdZwuVFu94lPeHIaOkO92v9o" }
   - { seed: 20, fingerprint: "3ce507a3459bf3a3", events: 21838, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2Ue1nOPm88Pdt5gXbB8ZHyROH-XTQI6m3fqOFFH5laD8wLDB5n9m_50AUCUhVd3DjBpBLnd4w3nA_A9wwDsiURPo0_CqBq7W_iZxVwsxwDgCJDPzg9AGkn7YncPn5CShSQWYI6jeQ" }
-digest: "f385efdf"
+digest: "df01a06a"

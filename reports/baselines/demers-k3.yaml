@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: demers-k3
 settings: "c7435854"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "2b1b9d37", workload: "b484d435" }
   modules:
     rumour.mjs: "66578182"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [18000128000, ">29999000000", ">29999000000", ">29999000000", 17000128000, ">29999000000", 18000128000, ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", 17000128000, ">29999000000", 17000128000, 16000128000, ">29999000000", 17000128000, 17000128000]
   dissemination.t99.p99: [18000128000, ">29999000000", ">29999000000", ">29999000000", 17000128000, ">29999000000", 18000128000, ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", 17000128000, ">29999000000", 17000128000, 16000128000, ">29999000000", 17000128000, 17000128000]
   dissemination.t99.max: [18000128000, ">29999000000", ">29999000000", ">29999000000", 17000128000, ">29999000000", 18000128000, ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", 17000128000, ">29999000000", 17000128000, 16000128000, ">29999000000", 17000128000, 17000128000]
+  dissemination.t99.iqm: [18000128000, ">29999000000", ">29999000000", ">29999000000", 17000128000, ">29999000000", 18000128000, ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", 17000128000, ">29999000000", 17000128000, 16000128000, ">29999000000", 17000128000, 17000128000]
   dissemination.t99.9.mean: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.9.p50: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
   dissemination.t99.9.p90: [">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000", ">29999000000"]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [225900, 223900, 225350, 226500, 228000, 228050, 227050, 225350, 225950, 228650, 226250, 226900, 226650, 227800, 224250, 227850, 227500, 225050, 229000, 226650]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [700, 800, 850, 700, 700, 750, 650, 750, 800, 750, 700, 700, 700, 700, 700, 750, 750, 700, 750, 650]
+  bytes.busiestNodeOfUpdates: [366, 491, 1, 1, 393, 1, 1, 528, 1, 548, 541, 1, 1, 1, 311, 1, 85, 519, 564, 1]
+  bytes.backgroundWireRate: [5572.2, 5522.866666666667, 5558.633333333333, 5587, 5624, 5625.233333333334, 5600.566666666667, 5558.633333333333, 5573.433333333333, 5640.033333333334, 5580.833333333333, 5596.866666666667, 5590.7, 5619.066666666667, 5531.5, 5620.3, 5611.666666666667, 5551.233333333334, 5648.666666666667, 5590.7]
+  steady.backgroundWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  workload.perMinute: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.recurs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNode: [14, 71, 497, 160, 349, 51, 260, 330, 38, 317, 113, 69, 42, 448, 42, 16, 43, 678, 86, 59]
   steady.messagesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000, 496000]
   processor.backlog.max: [620000, 620000, 744000, 620000, 744000, 620000, 620000, 620000, 620000, 620000, 868000, 744000, 620000, 744000, 620000, 620000, 744000, 620000, 868000, 744000]
   dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [9.036, 8.956, 9.014, 9.06, 9.12, 9.122, 9.082, 9.014, 9.038, 9.146, 9.05, 9.076, 9.066, 9.112, 8.97, 9.114, 9.1, 9.002, 9.16, 9.066]
   infos.perNodeAndUpdate: [4.518, 4.478, 4.507, 4.53, 4.56, 4.561, 4.541, 4.507, 4.519, 4.573, 4.525, 4.538, 4.533, 4.556, 4.485, 4.557, 4.55, 4.501, 4.58, 4.533]
   workload.updates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [0.6569294469333333, 0.6401296349333333, 0.6562295973333333, 0.6541962264, 0.6590627802666666, 0.6602628178666666, 0.6587961136, 0.6529629682666667, 0.6577628930666667, 0.6512295973333333, 0.6579629306666667, 0.6570628178666666, 0.6611628178666666, 0.6624627802666667, 0.6558295973333333, 0.6543627802666667, 0.6620293717333333, 0.6593629306666666, 0.660396076, 0.6609294469333333]
   readable.pending: [0.3330708864, 0.34487086506666664, 0.3297708693333333, 0.33280420693333335, 0.33093755306666667, 0.3287375488, 0.33120421973333336, 0.33203753173333334, 0.3292375402666667, 0.33477086933333333, 0.328037536, 0.3319375488, 0.3278375488, 0.32753755306666665, 0.33017086933333334, 0.33563755306666665, 0.3299708949333333, 0.326637536, 0.330604224, 0.3290708864]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  running: [1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000, 1000]
   overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.stretch.mean: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
@@ -192,4 +214,4 @@ runs:
   - { seed: 18, fingerprint: "1c96b06ba4b3e656", events: 28993, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfyiwIXp5QJNe5hmSOh8PBr4vciJOfyHBJa77STqe5pI2Cdom4qE1aUTUI6WEgAaO3FcPZ7cCYXHuddTgy2CGG7cp2pI9hPm7P5AD2xWiT1sHIG27ocoZwqQ4rcFnEpdc-aFUfJ0c4c33VUjad7L66MUVrBr" }
   - { seed: 19, fingerprint: "c32b4b9597f9a634", events: 29472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTbW3cjQjT6LsXpZiFLn8GwKk6Dw3c_Ws5QuzzQEDERw13hyG3uD7fyGROS4MVWG1VQAZaQFmdmRQ9ilWQVbBd-zXVV5YEdkG3lM9om32akLvnxM9J0h_CXL43gBnh61nA_PbK3M7aVu0" }
   - { seed: 20, fingerprint: "3b9b12a0f12b22b8", events: 29189, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2Ue1nOPm88Pdt5gXbB8ZHyROH-XTQKvBx5VZ6JXGyWqD4MKo9m5Zaukv3zsIj_KMMpEREBHOjVgo0S5dXVjDLO3DJL5PyuxpBvhirjQ_Xae2-ydoHGQ1lohzmTAIhNCiVUJG8pdMX6xaJ5BBSrTbcgKx" }
-digest: "22a3ee5e"
+digest: "127e4fd5"

@@ -2,13 +2,13 @@
 # Recorded by: npx gossipsim check scenarios/gossipsub-delays.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: gossipsub-delays
-settings: "479f48bd"
+settings: "1c7d3d46"
 inputs:
-  gossipsim: "0.7.0"
+  gossipsim: "0.8.0"
   settings: { duration: "2ee85e62", warmup: "ad84661e", stop: "0e7c22ea", network: "07f13acc", host: "44eab019", faults: "6dfb3b7d", measure: "55e0a352", cluster: "75061004", protocol: "16fd0de9", workload: "00d1e25a" }
   auto: { warmup: 5000000000, duration: 29000000000 }
   modules:
-    gossipsub.mjs: "4de78340"
+    gossipsub.mjs: "dabbbda6"
 seeds: [1]
 metrics:
   dissemination.published: [3]
@@ -116,6 +116,7 @@ metrics:
   bytes.busiestNodeOfUpdates: [1]
   bytes.backgroundWireRate: [877423.5833333334]
   steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
   workload.recurs: [0]
   warmup.bytes: [2236021]
   warmup.wire: [12214317]
@@ -128,6 +129,7 @@ metrics:
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
   steady.busiestNodeWirePerSecond: [0]
+  steady.busiestNode: [489]
   steady.messagesPerSecond: [0]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [35000000000]
@@ -163,10 +165,18 @@ metrics:
   readable.keys: [1.8960553493894583]
   readable.pending: [0.10394465061054167]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   recovery.split: [0]
   connected: [1]
+  overloaded: [0]
   running: [1000]
   overlay.cutOff: [null]
   bound.time: [100128000]
@@ -199,4 +209,4 @@ metrics:
   infos.sent.message: [13422]
 runs:
   - { seed: 1, fingerprint: "ad0f0305e67f9503", events: 1245431, marks: "81zqtIPPJ1mi_QljDBaOBxCIKXLAc0EPC-Aobh766TG64lAtw1xZrRaQUigSIZFTsDRrmuBfKXpO1DNjpegl0yZwpQTU0vxi1u1TcyK0bTNMv-yZ--mHJvXJaeRq_rgfv74Ay2ajPmHKWKdpRbUryxDVQapYMBuqWo2WuMO8FPw7BdtaH0y7vPrXO91S4Zq5YAHitI1ynTc_9SCz33z3FeSM3O10XF5ieAIZvr5fzq2CFgOg4xqJSgJ4fSwjYA2VG2FOEmES-TVntlh0eP2fLNQnGE5dlQ6KoxpE82j0spWeAkT5N0ADe89NB1B4P2eceRMVo0JSRynhjEB20tTcWMx5CtXHIBOxmzDXqj5klf3LruoXhYn32KUdcmAvGClDtfo2so-yRcSosv2Mof1O3tGUREMMVZY1jj2lPmaI6XzRwwCwyhVNnIP1FIekeOh3uTIvHUpKCeoltGz9vzNFUeSqxHeVLbzGBKgZWrqSQhFr7TvpjC_7NHP6WfBI2td_Evg7E181-y0W8WKGDFj3stktFkzXrQTHaK_AF91vr0KvurNN5xRVdQOh41SynN6bGvz8iyTsSCVHXHXLTxd0AHKJd9CA0zt2hVOBEwIHa-mvrKuDaK8cT4FMw" }
-digest: "27d2518c"
+digest: "b3a68f17"

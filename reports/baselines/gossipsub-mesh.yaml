@@ -2,13 +2,13 @@
 # Recorded by: npx gossipsim check scenarios/gossipsub-mesh.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: gossipsub-mesh
-settings: "7fde1716"
+settings: "6b4af315"
 inputs:
-  gossipsim: "0.7.0"
+  gossipsim: "0.8.0"
   settings: { duration: "247136ba", warmup: "6ee940c3", stop: "0e7c22ea", network: "13f6cdd1", host: "44eab019", faults: "6dfb3b7d", measure: "9ee47faf", cluster: "f2aa1850", protocol: "db667f0c", workload: "269e24e7" }
   auto: { warmup: 6000000000, duration: 18000000000 }
   modules:
-    gossipsub.mjs: "4de78340"
+    gossipsub.mjs: "dabbbda6"
 seeds: [1, 2, 3, 4, 5]
 metrics:
   dissemination.published: [4, 4, 4, 4, 4]
@@ -116,6 +116,7 @@ metrics:
   bytes.busiestNodeOfUpdates: [49, 1, 15, 81, 21]
   bytes.backgroundWireRate: [145477, 143606.66666666666, 145221, 142092.58333333334, 145439.16666666666]
   steady.backgroundWirePerSecond: [151509.22222222222, 149698.44444444444, 151378.22222222222, 147552.66666666666, 150787]
+  workload.perMinute: [20, 20, 20, 20, 20]
   workload.recurs: [1, 1, 1, 1, 1]
   warmup.bytes: [104388, 104878, 104359, 105798, 105124]
   warmup.wire: [528583, 531435, 530451, 532885, 530115]
@@ -128,6 +129,7 @@ metrics:
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.busiestNodeWirePerSecond: [415725.7041755199, 323303.2685250479, 376914.344816636, 313627.9051645614, 302888.0731532908]
+  steady.busiestNode: [49, 1, 15, null, null]
   steady.messagesPerSecond: [947.2222222222222, 923.5555555555555, 938.7777777777778, 910.2222222222222, 939.2222222222222]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0]
@@ -163,10 +165,18 @@ metrics:
   readable.keys: [2.2991792021016666, 2.3014453568766666, 2.3040122126875, 2.3045028886616667, 2.3021823530891665]
   readable.pending: [0.20082079789833332, 0.19855464312333335, 0.1959877873125, 0.19549711133833333, 0.19781764691083334]
   readable.growth: [20, 20, 20, 20, 20]
+  beforeFaults.updateTime: [null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
   recovery.split: [0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0]
   running: [100, 100, 100, 100, 100]
   overlay.cutOff: [null, null, null, null, null]
   bound.time: [25128000, 25128000, 25128000, 25128000, 25128000]
@@ -203,4 +213,4 @@ runs:
   - { seed: 3, fingerprint: "94873fea38449f73", events: 130270, marks: "xaiBo1vS-1vEFxzNMmuv-scrLbV-itc9SnriTDiVxBEKbcOCpLmEE9-CNf34pM45QfV46a_8WsssUmu_wfdy-lxKgwRr68AZGw6YFDxOqjQ_5RJCdEXOAlFcVbOSjRY4zTOJOfKoXMuSu6U4ZcoOoIPKWBlB065Mme5_1yUE75qPiPuU3o5XEDnhPTEo-hPY4iRdnSioB45OrUT4Ih4m_Fe7qZe9u2dVbXTXQIQ_bcDGyupKVkLAbQiEiwfUp1J4JyDMBBNSMNipYLxIewWQAdUgKgumIC4Zl5mszDL1_2salnyw4PHUN7eoTjZweZJqVMbYSziNZrbKSnomZcge0UHoHg0lxGeJzG0XNpBa6GBlwhBHxaEEwt8sQrtOU0I6P8Q6X-so-cJGUdgP5a2N5ILbDpqy79K9foCpfxMWx4kE0SBdOTv1b8-TGZ_Iz0_75EEyVB0uagTa-DPiPflAA7BXPNEOxbWjfOgEZb30E4saUP8AgwcIWzjs2uYFktXJ4hQovdQq_z" }
   - { seed: 4, fingerprint: "1a8da0dc2998ff4a", events: 123728, marks: "Jw9Pdid1qYlxefyzcRcO-YaROmPhm_MRLT_tkCa6SerKW_4B4ml-A5dh33NQWc4YW3Ywzv4pQb3zIakV-kNxsYCGt5WxYKCscCd1gB9goL1DzsZ8mK-sz6FFwpkRVrNfpYuZUs3C02DCG6szD5pF06HsDuef5OHxgZXHVLZUPNtrRxcWxGFOJtH6HNqEXtSu4RD9jiZK5GoO__8cEj4hz1RL3IFtOnGWri8lB-EFqV_v8ehOBvZao2Pv-Qry_QBClVt6qukwoS-k88HhqgWR719IBv-i-S6wzbL6L4vt5gIWgnVKjo4zG0iIirYTlJgQHE7JQyMdl7iiEOVG1nViAX_6EfRpWVQ4rNOM9idmFdn0qRAoWLeReCDOIMADUfF7ykCcNTChxpOccaojP0kz4umLU-TKe3eMMkAw8wNpRrMnfWyFDO-Bp9kl60tlUufg63t_3Kz44z3xRV86h1C-rjOD0st6Zvo1vC1d_Ufvs924yZbplZZCvy1InvVPoDk--5iQcDa" }
   - { seed: 5, fingerprint: "3f412ba98fcfffd8", events: 133518, marks: "By4_bmxU5Uekkq_ZxdZ4mGLh27ryMYLPBQj_YmwYgx1-Rz-7tFRuVDIibvdCk_hYRxUoa9scEQE0hdkAaVEpbN2NxLFpBb_UnkjuoafQeMjhKOmwYtDV5Q3637CUkpYQL3wT5348Z8J9qIuDk7Pc3_7xZoRhm54yW8OALHPWInSDUaqgUgFhlRKja3oHT3B_rJQ-TNt-6SB11HEA77NkiyNejSElcNk-eSF75JEzjslBuk3W2MVn7EuTSa7tMUHNe4Y3zjWFkxwYRuvnWydCde0JAZ0S95CJgZUQ1D8c4mQXuqw8vWLjfOjAkNZnBlFQCjO3BEQpSN4-uWarSWdlBJPXuZfJDohWJwSuER52T6eBWaMC211UKaBv0_BR2qN7DIVQ785C5IdEh4EtsemX1UzL3stGhuP9bWPgne2KWMrRzLCwoJ45qA-Al_-FM4vCC-_oOBsdlGIKT5VJ8AQ_tXjnE7WC96OAdoOmhfwk7j1Cj0ztgQHHD_TDrNkHZiIwIbANtKgpuS" }
-digest: "9c1c865b"
+digest: "8ddff1b1"

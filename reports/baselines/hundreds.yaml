@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: hundreds
 settings: "60061c07"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "a302766c", network: "7150f86c", host: "44eab019", faults: "6dfb3b7d", measure: "d70badab", cluster: "fdab066f", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [1151207197]
   dissemination.t99.p99: [1397499201]
   dissemination.t99.max: [1417804687]
+  dissemination.t99.iqm: [523574305.81691897]
   dissemination.t99.9.mean: [572689479.0141585]
   dissemination.t99.9.p50: [519301550]
   dissemination.t99.9.p90: [1165866451]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [3206540]
   wire.heartbeat: [322400]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [2878047943.432416]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [8680968.643243242]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [10750096.693956805]
+  steady.busiestNode: [143]
   steady.messagesPerSecond: [573816.7567567568]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [15000000000]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.6661769070940932]
   infos.perNodeAndUpdate: [4.276024636390621]
   workload.updates: [null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [300]
   overlay.edges: [1859]
   overlay.diameter: [6]
   overlay.degree.max: [14]
@@ -250,4 +273,4 @@ metrics:
   infos.sent.system-db: [299]
 runs:
   - { seed: 1, fingerprint: "1b145ac5f47c4a19", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNZ5vKLhw0Eam3CHLh3Veagen7LLELyrH5OizpmxpKabg0z4xOSz6RCsLFt7M05-xX-BXWLLuW2MD9IYoB8PQI6pwFzzLoWACPdBx4LdmhRT_IfIbzl6svgTEwTwhTHXVFHjEGViDDKa5Yj6jSmmPxzSCE8MdcmBI3OcIjy5yQyPTuyjUWMEc7MsgqsV5wsRQLrPOxhI3OGbQFiwIXr5FrF" }
-digest: "84b4d7fb"
+digest: "d211add3"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: kermarrec-4
 settings: "44a7d1b4"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "00aa47b4", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
   dissemination.t99.p99: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
   dissemination.t99.max: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
+  dissemination.t99.iqm: [">4595148648.648648", ">4662594594.594595", ">4662635135.135135", ">4865067567.567568"]
   dissemination.t99.9.mean: [">4460114864.864865", ">4561337837.837838", ">4696324324.324325", ">4730067567.567568"]
   dissemination.t99.9.p50: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
   dissemination.t99.9.p90: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0]
+  bytes.wirePerUpdate: [20911.135135135133, 20931.567567567567, 20940.324324324323, 20929.62162162162]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [143.99999999999997, 144, 144, 143.99999999999997]
+  bytes.busiestNodeOfUpdates: [10, 14, 6, 9]
+  bytes.backgroundWireRate: [0, 0, 0, 0]
+  steady.backgroundWirePerSecond: [0, 0, 0, 0]
+  workload.perMinute: [null, null, null, null]
+  workload.recurs: [0, 0, 0, 0]
   warmup.bytes: [null, null, null, null]
   warmup.wire: [null, null, null, null]
   warmup.updates: [null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNode: [10, 14, 6, 9]
   steady.messagesPerSecond: [0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [0, 0, 0, 0]
   processor.backlog.max: [0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0]
   messages.perNodeAndUpdate: [3.9247626004382763, 3.9285975164353544, 3.9302410518626734, 3.9282322863403945]
   infos.perNodeAndUpdate: [3.9247626004382763, 3.9285975164353544, 3.9302410518626734, 3.9282322863403945]
   workload.updates: [148, 148, 148, 148]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [120.92733445945946, 121.04569031531531, 121.09610472972973, 121.03412387387388]
   readable.pending: [24.75284572072072, 24.752733108108107, 24.752994369369368, 24.753038288288288]
   readable.growth: [0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null]
+  fault.noticed: [null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null]
+  afterFaults.backlog: [null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  recovery.split: [0, 0, 0, 0]
   connected: [1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0]
+  running: [148, 148, 148, 148]
   overlay.cutOff: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">4460.114864864865", ">4561.3378378378375", ">4696.324324324324", ">4730.0675675675675"]
@@ -173,4 +195,4 @@ runs:
   - { seed: 2, fingerprint: "e58f43c2b3a73608", events: 279818, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZBVGapgxi8hJTtPl7RHFVH38LvljCafkIyJZ7pvxCbHSttbQ_Qh-GzuK_hTj7ptrFm9mDHAqpYdVPjUeIsCFUA8oJxqlUydA7LprD-qudveR2v_oeEMHxZdZ4b8ZNWu9EObawOlgNkrDxiD65wW0qdVzaTEpCFjbfiTTt-0805ajBzAAyoaq24YFfZ8Yss3jXb1v4hadIMdWoud5cl0XHogt-4Pq0aKgzkM0BpyGIH-g6USe7SSU-eiCiNMC117_XSYCP0" }
   - { seed: 3, fingerprint: "22c2b4a5cb14fc89", events: 279935, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZAozVDfPPEumxVLVe-f0RpDoSdBImNIKfmarLLZLQORYk5H81ciBnPTuj7BcoZgD-AsfMYaEDQbcolapC_s5Is3bJZQFkAaxHHIeaoqU0XA1rx0r7aWUByn2dzxYyfFadC-1RK3mPErTje-9FOX9oBeG0ZkmEHvtKVZfQ1-RCm91tqFZDPbs92Rsh1NegOb-8WLMOYuvbniOXRjhmgTSCAuLvpG6GwTseTJlfNE2L0OyzampWDMDc3fXfF1FDgVLCVRlSr" }
   - { seed: 4, fingerprint: "3a085c6437c2a694", events: 279792, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZX5lxTIEEYeMsIY6lBMZOQnu2BELPLUZWATajufE07x_mKMnBZ7MzsfPaXliGiMV6bI3jkym1a1Vp3PnXQuPYeDOkhab6q1BJStGik_Dy0nesj2M1Ukz8oGH42cvBTi8fokVEye8SVpmHZBlqn6qUpmnm7Z9KSjYQ-U5VHPtaufAWJQ6bVtIR_nxO2oudsI6mwW_Ya1IR7QmZypfbWTBdmuHJ9lk1quYnnXxlH8wePwSMJAkYXKASZ2K_doERS4bu06kxF" }
-digest: "9950d9a0"
+digest: "02c486ed"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: kermarrec-5
 settings: "c871db81"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "2b1d3ffb", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
   dissemination.t99.p99: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
   dissemination.t99.max: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
+  dissemination.t99.iqm: [5054054.054054054, ">72662162.16216215", ">410108108.1081081", ">72581081.08108108"]
   dissemination.t99.9.mean: [">3177587837.8378377", ">3211270270.2702703", ">3312547297.2972975", ">3346351351.3513513"]
   dissemination.t99.9.p50: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
   dissemination.t99.9.p90: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0]
+  bytes.wirePerUpdate: [26477.027027027027, 26457.567567567567, 26452.7027027027, 26452.702702702703]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [180, 180, 179.99999999999997, 180]
+  bytes.busiestNodeOfUpdates: [2, 2, 1, 5]
+  bytes.backgroundWireRate: [0, 0, 0, 0]
+  steady.backgroundWirePerSecond: [0, 0, 0, 0]
+  workload.perMinute: [null, null, null, null]
+  workload.recurs: [0, 0, 0, 0]
   warmup.bytes: [null, null, null, null]
   warmup.wire: [null, null, null, null]
   warmup.updates: [null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNode: [2, 2, 1, 5]
   steady.messagesPerSecond: [0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [0, 0, 0, 0]
   processor.backlog.max: [0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0]
   messages.perNodeAndUpdate: [4.9694119795471146, 4.965759678597516, 4.964846603360117, 4.964846603360117]
   infos.perNodeAndUpdate: [4.9694119795471146, 4.965759678597516, 4.964846603360117, 4.964846603360117]
   workload.updates: [148, 148, 148, 148]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [122.50127027027027, 122.41125900900902, 122.3890259009009, 122.38884797297297]
   readable.pending: [24.744225225225225, 24.744146396396395, 24.74385698198198, 24.74403490990991]
   readable.growth: [0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null]
+  fault.noticed: [null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null]
+  afterFaults.backlog: [null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  recovery.split: [0, 0, 0, 0]
   connected: [1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0]
+  running: [148, 148, 148, 148]
   overlay.cutOff: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">3177.587837837838", ">3211.2702702702704", ">3312.5472972972975", ">3346.3513513513512"]
@@ -173,4 +195,4 @@ runs:
   - { seed: 2, fingerprint: "609b2f0703d99aeb", events: 348213, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1fJLRDLT4wATJmeknZX6vglP6sqLnGle6EMox4ggy4E7PS-OEV78ecwK99SeNy1fBmR5-q3pufWa7ut611Y7IdnvFbJ5E7AJp2L30hOw-uFenZNzmOzQMOoQny_WSawyGLGOVQfpkKZ3MaQBNRXcQ0BJJVlyUth2xYyP7vK9Pqj9nYrnwletTCwK187iqN9xn24m41lonRIa3V0iVIFkXAIYmQbfiFLCp8hgHEtyEsNCoiGYgyHcvpdYneTCtnjDbGL-JYH8y" }
   - { seed: 3, fingerprint: "0ed8848b637beec5", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1dlgwW6bZf0Yy7JqHe5upCYS1o8cy6UcWFtMlBXfP94UUFRZ3VjS1wrO8xgHamX6zCClXfFRPqovSaeM7E7heMvsaCqJLOgGogpTh2oHA6FFhYMpqshxGJKBQZZCXRlEhai5H_epQTQnOF3WCiYeD88zitFv706er1Gt8Yo-lclxdlTNcoKrOt40Z7FEd6WTyW5k-cPELLZ_70RXQEy7c4NEQiQ-i4KuAiEdGuXvrhKnkXlWh7p7Qae_mDb5cOzMnyZ5yTLSI" }
   - { seed: 4, fingerprint: "f6d693302801d415", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1hKY5V8CZ2rmPuMliJcnCaOXpm7fY6KqpDrYBq5hyOp9oR14rUTwygVT8rU3i5ytxbJPkswh3NeDTP1I37MMpEkNpbDVwroN0cdAs9Dp_cVBwu14YIpzj8qG83R5BTe0DMAoVAYhDslw8MXgrRPFtW3JpP-G-6HSH4EjzweNDY1fmhdAaPcnujFpcztw9jFAYVW3GLvBiOOXJHglShNSV5HPt3vVDv6u2cBJtsUb9LyzddHee6l8HGTXE1-H1xshawFvc8wMp" }
-digest: "c82e1150"
+digest: "23288ce8"

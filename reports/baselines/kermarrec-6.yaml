@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: kermarrec-6
 settings: "79742ca6"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "fbf46aca", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [5000000, 5000000, 5000000, 5000000]
   dissemination.t99.p99: [">5000000000", ">5000000000", 5000000, ">5000000000"]
   dissemination.t99.max: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
+  dissemination.t99.iqm: [4081081.081081081, 4121621.621621622, 4121621.621621622, 4000000]
   dissemination.t99.9.mean: [">1253425675.6756756", ">1658425675.6756756", ">1287162162.162162", ">1084601351.3513513"]
   dissemination.t99.9.p50: [5000000, 5000000, 5000000, 5000000]
   dissemination.t99.9.p90: [">5000000000", ">5000000000", ">5000000000", ">5000000000"]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0]
+  bytes.wirePerUpdate: [31905.243243243243, 31889.189189189186, 31911.08108108108, 31914]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [216, 215.99999999999997, 216, 216]
+  bytes.busiestNodeOfUpdates: [1, 2, 1, 1]
+  bytes.backgroundWireRate: [0, 0, 0, 0]
+  steady.backgroundWirePerSecond: [0, 0, 0, 0]
+  workload.perMinute: [null, null, null, null]
+  workload.recurs: [0, 0, 0, 0]
   warmup.bytes: [null, null, null, null]
   warmup.wire: [null, null, null, null]
   warmup.updates: [null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNode: [1, 2, 1, 1]
   steady.messagesPerSecond: [0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [0, 0, 0, 0]
   processor.backlog.max: [0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0]
   messages.perNodeAndUpdate: [5.988221329437546, 5.985208181154127, 5.989317019722425, 5.989864864864865]
   infos.perNodeAndUpdate: [5.988221329437546, 5.985208181154127, 5.989317019722425, 5.989864864864865]
   workload.updates: [148, 148, 148, 148]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [123.01990878378379, 122.95799324324324, 123.04253716216216, 123.05375225225225]
   readable.pending: [24.737974099099098, 24.737952702702703, 24.737868243243245, 24.737914414414416]
   readable.growth: [0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null]
+  fault.noticed: [null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null]
+  afterFaults.backlog: [null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  recovery.split: [0, 0, 0, 0]
   connected: [1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0]
+  running: [148, 148, 148, 148]
   overlay.cutOff: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">1253.4256756756756", ">1658.4256756756756", ">1287.162162162162", ">1084.6013513513512"]
@@ -173,4 +195,4 @@ runs:
   - { seed: 2, fingerprint: "11b03a73447ed490", events: 415299, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbGvSaZV_BZ2dVuPzs74fEbYBnptNPsse83jSsCHZ1swONLsnYvj4IuoM5EITZEzkh_dDki5-NPv-XJcjDnOfKfzfMI4NI2SacqwDbMwI9ULgGjUKFRjk7TQWc58VWJlcrmQbIs4SoNapxFn6ZCmp8g3rlHlm0f6B4d1_zwZb9Unap2SzKOJflfMen10Y4G59Gxxq4i9SLvq9FfnaOuL45D-wTeJoI84GjUqVaqHRFUepckUxek4X87zg0iHOsB2DNvahCo5HXzpD" }
   - { seed: 3, fingerprint: "b8e5ec0cd17dbf30", events: 415584, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbcDV0z-Bk_BRvzLMGUyqmugxy87P5MqJTc2VNVQr4Rdz_3d4BeyoUs5HmZn994T9ZnndMDTP8Q3co9qzjGef_Vo1IDrW6DzZ_Xhfl5-439Eft7tpqu7_vvJtOdQV1wVMVTig2V8IOH9pioMjmJFVARwaBN0kc5aoWYP_dHOuuovBq-TPLebqUcBeV_iEnkDZekh3kFMHr9ny9rGHEv89mb14AutduRL6mNV506Fa-aLWCOXBqGQ2kUOUj2d-A0sBgQ6rsqhFnMwe" }
   - { seed: 4, fingerprint: "1b570429d72c81b9", events: 415622, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbJoM4uKM6d40t2qU2D5cYxWnfCc3nTrgkX1T6mI_NapHpK82vj7D4nFKIBIdFrDEL8jD9e5zk1HscpQt6Z3iB0W0nXXeP8yJTvOpLG-lV2x9NBSu2euhUZVMN86FcRzYsOrwP3yIgiItLwq696Eaj6_8S2WYHQXaQCn8OIEeTzTTUPOAK8GYJIBqhyUZAbssghJyqhdtWUQmdtIAuazXMN39KQsd8pn2EnCM4kt5jHp3lldXHmIZiR77I_oCAjobQNHpbxkTVpQw" }
-digest: "83982e2e"
+digest: "31c4f969"

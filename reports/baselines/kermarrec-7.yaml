@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: kermarrec-7
 settings: "b2555d03"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "29fc2f29", workload: "ed9dfed6" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [4000000, 4000000, 4000000, 4000000]
   dissemination.t99.p99: [">5000000000", 4000000, 5000000, 5000000]
   dissemination.t99.max: [">5000000000", 5000000, 5000000, 5000000]
+  dissemination.t99.iqm: [4000000, 4000000, 4000000, 4000000]
   dissemination.t99.9.mean: [">645472972.972973", ">307918918.9189189", ">577925675.6756756", ">442912162.1621622"]
   dissemination.t99.9.p50: [4000000, 4000000, 4000000, 4000000]
   dissemination.t99.9.p90: [">5000000000", 5000000, ">5000000000", 5000000]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0]
+  bytes.wirePerUpdate: [37260.24324324324, 37280.67567567567, 37267.05405405405, 37273.86486486487]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [251.99999999999994, 252, 252, 252]
+  bytes.busiestNodeOfUpdates: [1, 1, 1, 1]
+  bytes.backgroundWireRate: [0, 0, 0, 0]
+  steady.backgroundWirePerSecond: [0, 0, 0, 0]
+  workload.perMinute: [null, null, null, null]
+  workload.recurs: [0, 0, 0, 0]
   warmup.bytes: [null, null, null, null]
   warmup.wire: [null, null, null, null]
   warmup.updates: [null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNode: [1, 1, 1, 1]
   steady.messagesPerSecond: [0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [0, 0, 0, 0]
   processor.backlog.max: [0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0]
   messages.perNodeAndUpdate: [6.9932888970051135, 6.997123813002191, 6.994567202337473, 6.995845507669832]
   infos.perNodeAndUpdate: [6.9932888970051135, 6.997123813002191, 6.994567202337473, 6.995845507669832]
   workload.updates: [148, 148, 148, 148]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [123.14851463963964, 123.21586824324325, 123.17100675675675, 123.19346621621622]
   readable.pending: [24.73324211711712, 24.73345608108108, 24.733272522522523, 24.733335585585586]
   readable.growth: [0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null]
+  fault.noticed: [null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null]
+  afterFaults.backlog: [null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  recovery.split: [0, 0, 0, 0]
   connected: [1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0]
+  running: [148, 148, 148, 148]
   overlay.cutOff: [null, null, null, null]
   bound.time: [1000000, 1000000, 1000000, 1000000]
   bound.stretch.mean: [">645.472972972973", ">307.9189189189189", ">577.9256756756756", ">442.9121621621622"]
@@ -173,4 +195,4 @@ runs:
   - { seed: 2, fingerprint: "ca716c637c1ff27f", events: 481839, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtufVXxj0h3l8du7_g9UreufAyoHeOy6E0UiJlcHqicCPvpnOzdCHTeBXlRe_hkYHFLl8nLM_X0jd9lBJmFULqkGZdZ4voGXYFMMU2PbhMHlv5i8N5CGqyKMk04rDeNV59nmMzFDp09SZ0awjBHddN8CMzYSHde2JlUhI2B3niODGz1CrIB1Af9ZeCQF50S5t66ID_Vm6m6dsjvrpfq096IFUpTKO2xLCVc7crbtuUPvF_xGDydjcUxpULaNGnlwT40rCLS7qGjxW" }
   - { seed: 3, fingerprint: "1fea7301a2444ec2", events: 481663, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtNw8bxifWhGVYIsE0MpMiueEP0rJ_8cKaAl-1Wp5sxCQH8LThapRhImHGT1JotuZCGL23WFikftA-8_gy8fKjLbDgsZuW7LFXqNk_uX1S6sJ92KKDsKz3u1O4J_xN5gzH9SWO_-gGSMSqLH1Ktx4xNv83pgveZUTveuJy-gwzPKQMbl8jzAtqQh3uWyhr-VvUFTIdDtpkpuly6bI79R3y5dPK8H3-sJBTLsJsVdLM67L1Yt9jNv7vxHA_Duur8PlSuAxMu73GBMn" }
   - { seed: 4, fingerprint: "d9ca640a118d1e0d", events: 481751, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLthH8KUFOY7oYc-5Pm_VR_5hOuboEvaWl2b4uDmJHwaLgyi9EZS8id4a55IRS66sA25czaOxockPYjthQoyY2OBQVpNINeQec2-YlYdydQ-vB2HP-HAlmzKrtUNZNqcJOvjd2QmSgIfF71i1nx2SmnV8QFmhyoz9RZd_CVvB1eDiTLJKl8ofsNPL4s865Sy4GTZeWR1uoCLg121sgcBBdg9btna4GtvzrBmUaqm0U3CbzO9BRemwGgZwnGTcu7oGSAMlvpXgL3KQm" }
-digest: "cab14589"
+digest: "899963c0"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check scenarios/late-node.yaml --update
+# Recorded by: npx gossipsim check scenarios/late-node.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: late-node
 settings: "d69f9a6d"
 inputs:
-  gossipsim: "0.7.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3734522e", protocol: "c12bf2eb", workload: "b895d040", startDelay: "3514e9fd" }
 seeds: [1]
 metrics:
@@ -134,6 +134,7 @@ metrics:
   bytes.busiestNodeOfUpdates: [null]
   bytes.backgroundWireRate: [189407.53333333333]
   steady.backgroundWirePerSecond: [192237.5]
+  workload.perMinute: [null]
   workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
@@ -148,7 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [7034.952380952381]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
-  steady.busiestNodeWirePerSecond: [31225.158635469932]
+  steady.busiestNodeWirePerSecond: [27309.01649574977]
+  steady.busiestNode: [9]
   steady.messagesPerSecond: [385]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -221,12 +223,21 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   recovery.split: [0]
   connected: [1]
+  overloaded: [0]
   running: [21]
   overlay.edges: [20]
   overlay.diameter: [6]
@@ -262,4 +273,4 @@ metrics:
   infos.sent.system-db: [20]
 runs:
   - { seed: 1, fingerprint: "2c1b3e08bdc5e5e2", events: 56370, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxizaPAcsfr5_GH-XKYeBBnABgwvVq-nLmxzKEvOOFprNvIFJxVl9I3YNyoW5erbdRgWzho6OWhzFLdLodoZ-rm-zzUVj1lARQ9fw7HIiVu3-xlM32tPgY4Yf0JeHs_9-9wOltlYkxLQf3UmCC7omXyIugxB5beEDvFXG9ypXLcV_yf7-fmzeiPTdcObOIJR9haOkJrBItiScvk2Pol2Zn6YwytUZXMuRiVkZ6TzFqyhENkdFcd1VDfrkJ3_szexUqaLwQP0mZ2_Tkx1f8NBMO1Z2IFPU42pzenegMimSoc2p7b2gaazCTCRw2ffR-YGnBCbQkHYdkUsNlsezf2OwsbpoM4MwPASRw_Kytzg9IuiellTpigQ1-OxBXhLLrjF4LI4z" }
-digest: "17d4b888"
+digest: "ac2b23d1"

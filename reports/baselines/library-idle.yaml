@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: library-idle
 settings: "08ac5c0e"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "6dfb3b7d", measure: "c11d4777", cluster: "544f2c52", protocol: "672a3a6b", workload: "6dfb3b7d" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [953054524]
   dissemination.t99.p99: [954342524]
   dissemination.t99.max: [954342524]
+  dissemination.t99.iqm: [461539406.46428573]
   dissemination.t99.9.mean: [469732422.53571427]
   dissemination.t99.9.p50: [30466899]
   dissemination.t99.9.p90: [953054524]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [26708]
   wire.heartbeat: [28594]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [10514.516666666666]
+  steady.backgroundWirePerSecond: [6665.229166666667]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [54.296527777777776]
   steady.crossSiteBytesPerSecond: [952.4791666666666]
   steady.crossSiteWirePerSecond: [3904.8125]
+  steady.busiestNodeWirePerSecond: [1172.007508920845]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [19.333333333333332]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.5089285714285714]
   infos.perNodeAndUpdate: [0.8696428571428572]
   workload.updates: [0]
@@ -211,12 +223,21 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   recovery.split: [0]
   connected: [1]
+  overloaded: [0]
   running: [30]
   overlay.edges: [29]
   overlay.diameter: [5]
@@ -260,4 +281,4 @@ metrics:
   infos.sent.sentinel: [1160]
 runs:
   - { seed: 1, fingerprint: "e86c36af298000b6", events: 14392, marks: "BxpsG7LdH8U3HUCdZa-qmJtzuOb7v9Tb7B-3R-1hm1dD3TrRfxAccJlP0WkMwWKekaDQ62LsKPVeK1WyCkrLHwdxGkTy7z0OEd7FmczcIL4QDAkYulEtSzFPLasz4zLE8COcgqkRyP-9xJTlPpLe0Fu6BNM6fuMbi5C3O6xhIEO_WxthD8N1NdL2XzC-QT6rcuXjfcmTF_orMDyLWPIxQXQBrGdPrvjLGV5H7yMQeVll7tMICC__Z8RJufDqCsSvJpyEJHGLSxKYxjEtCjSDMVk5wbi1G8RIVlTRNivqOlp8U0E24k4IlButPtK41QYy4EBHoO644rX4yDswT7A9nna6vM19L7r0xmzMnxrtsvoCtwItDm2V22YNiHGzpEQLqeDVUJdXtzQNTJgNmZbtiqPhvaD" }
-digest: "f605bf73"
+digest: "990c4524"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: library-rolling-restart
 settings: "6509fb65"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "1351eb4b", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "60e78924", measure: "c11d4777", cluster: "5e809feb", protocol: "672a3a6b", workload: "f9707a54" }
 seeds: [1]
 metrics:
@@ -15,7 +15,7 @@ metrics:
   dissemination.published: [24]
   dissemination.complete: [24]
   dissemination.incomplete: [0]
-  dissemination.deliveries: [1104]
+  dissemination.deliveries: [552]
   dissemination.overtaken: [0]
   dissemination.delivered: [1]
   dissemination.t50.mean: [14337166.666666666]
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [19848000]
   dissemination.t99.p99: [19848000]
   dissemination.t99.max: [19848000]
+  dissemination.t99.iqm: [18740000]
   dissemination.t99.9.mean: [17518500]
   dissemination.t99.9.p50: [19680000]
   dissemination.t99.9.p90: [19848000]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [77685]
   wire.heartbeat: [56712]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [3722.083333333334]
+  bytes.crossSiteWirePerUpdate: [2753.6250000000005]
+  bytes.busiestNodeWirePerUpdate: [1052.1250000000002]
+  bytes.busiestNodeOfUpdates: [2]
+  bytes.backgroundWireRate: [13981.833333333334]
+  steady.backgroundWirePerSecond: [5750.583333333333]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [65.20833333333333]
   steady.crossSiteBytesPerSecond: [1030.1666666666667]
   steady.crossSiteWirePerSecond: [3905.3333333333335]
+  steady.busiestNodeWirePerSecond: [1020.5931458153468]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [17.333333333333332]
   beforeFaults.crossSiteWirePerSecond: [4510.527777777777]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [11.121527777777779]
   infos.perNodeAndUpdate: [17.52951388888889]
   workload.updates: [24]
@@ -211,12 +223,21 @@ metrics:
   readable.keys: [23.20031538712472]
   readable.pending: [0.7996846128752774]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [6104.138888888889]
+  fault.noticed: [1000000]
+  fault.cutOff: [1]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [114719]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [24984000]
   recovery.connections: [69005572000]
   recovery.dissemination: [null]
   recovery.bytes: [0.8965484317563375]
   recovery.split: [0]
   connected: [1]
+  overloaded: [0]
   running: [24]
   overlay.edges: [23]
   overlay.diameter: [4]
@@ -270,4 +291,4 @@ metrics:
   infos.sent.sentinel: [2344]
 runs:
   - { seed: 1, fingerprint: "43d6e3b95d882b3d", events: 43702, marks: "BxpsG7LdH8U3HUCo2v-SXnOrXJ8S2IqWKtAkHJQAzXX1iS3fB542XGccBpr2hNHTHONhBBQIlotHalIdld7QUk7bUXGpbsBPB98ecJW5zD7A84dYG44nsL332pS-WoQ8iqEyoTWgLmnrTyL1GkR0QRu6R7kvYJsRf4t5vo7ZNr0fDYn_-DfykImGVxK8bnffkmrJXTRIkZYvL2P0SuORAQ30EN7tQSOe2p4k0wxnSBsedXTfy6F9ypsJsMHF6m2irJO7HV-2X3arTa3DCDFqOk9Z8oQzg4tmYWw_qZHKvVipmenH0a-thtJa5CX4SqZme8yJPCbhD2Y9quGXBRx1kZv24vMRVnzFcDTgiqitkWF_YWtB1CrTx5CGCmxg43smFKU52UWzYJTjbSQs8t3luVtcM5JZrvXrghIBQvYOQIvawFUGUfa-tALpu0F-pOo6hu9jukTXWMxbJu5Ou" }
-digest: "37082a4c"
+digest: "e291c9a6"

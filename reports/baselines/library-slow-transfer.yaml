@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: library-slow-transfer
 settings: "b9e9a8a0"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "f82f1885", host: "55519c26", faults: "f6b149bd", measure: "c11d4777", cluster: "7ab9d092", protocol: "672a3a6b", workload: "c2d83386" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [18026884000]
   dissemination.t99.p99: [18026884000]
   dissemination.t99.max: [18026884000]
+  dissemination.t99.iqm: [18026884000]
   dissemination.t99.9.mean: [18026884000]
   dissemination.t99.9.p50: [18026884000]
   dissemination.t99.9.p90: [18026884000]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [4160]
   wire.heartbeat: [4080]
   wire.retransmitted: [9600]
+  bytes.wirePerUpdate: [4595721]
+  bytes.crossSiteWirePerUpdate: [3531404]
+  bytes.busiestNodeWirePerUpdate: [3473937]
+  bytes.busiestNodeOfUpdates: [2]
+  bytes.backgroundWireRate: [2337.116666666667]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [65.4]
   steady.crossSiteBytesPerSecond: [240.41666666666666]
   steady.crossSiteWirePerSecond: [852.75]
+  steady.busiestNodeWirePerSecond: [418.75]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [3.5416666666666665]
   beforeFaults.crossSiteWirePerSecond: [196841]
   steady.needs: [145000000000]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [163.66666666666666]
   infos.perNodeAndUpdate: [89.16666666666667]
   workload.updates: [1]
@@ -211,12 +223,21 @@ metrics:
   readable.keys: [0.6952442462158919]
   readable.pending: [0.28861551604629604]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [5034560352]
+  fault.cutOff: [0]
+  fault.slowestUpdate: [18026884000]
+  fault.peakWirePerSecond: [306800]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   recovery.split: [0]
   connected: [1]
+  overloaded: [0]
   running: [5]
   overlay.edges: [4]
   overlay.diameter: [3]
@@ -270,4 +291,4 @@ metrics:
   infos.sent.sentinel: [170]
 runs:
   - { seed: 1, fingerprint: "4103dd9a7be9a383", events: 5786, marks: "BxpsG7LdH3Wdr9A1aeMTTlq0S7U2GWxoNH7K6q5A-FhhZ1RMR2IGs3f-tXUsNwKfJ6prJmuDF8rHstLRh_MSXA6sMk-ChBfGlkHolzUTNVf99XuUq_BgcUswT776lPPEdaoV6NpeWSMlh9OWsgXWHKjm6b-Zf8vKwMBDT24bWq84WwlnQpVWnxC52dmUfK555Bv3OwiW6_Lh-RZ_VU_SoZ8UZKGRx756opZpyESjbIafOYrt1TwUo6Aw_3d2JhKPM27Bqnc0BAA4rd0V0Pp1vfxciU2D3WJxZUhRuLzLFICg8H0er-P7B4FtfXp-HNj97inqhKZDsjkVaod3mTzW6bQbuLmK9Ml3KYE3_ooh1hGa29" }
-digest: "c50459c1"
+digest: "45deacb5"

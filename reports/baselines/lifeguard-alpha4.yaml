@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: lifeguard-alpha4
 settings: "d1c5b130"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "18c65dab", workload: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [null, null, null, null, null]
   dissemination.t99.p99: [null, null, null, null, null]
   dissemination.t99.max: [null, null, null, null, null]
+  dissemination.t99.iqm: [null, null, null, null, null]
   dissemination.t99.9.mean: [null, null, null, null, null]
   dissemination.t99.9.p50: [null, null, null, null, null]
   dissemination.t99.9.p90: [null, null, null, null, null]
@@ -110,6 +111,14 @@ metrics:
   wire.acknowledgements: [43004, 46384, 48360, 50700, 44304]
   wire.handshake: [39048, 72096, 53544, 71112, 53960]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [null, null, null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null, null, null]
+  bytes.backgroundWireRate: [368141.6909090909, 383279.4727272727, 385168.56363636366, 388015.65454545454, 384697.87272727274]
+  steady.backgroundWirePerSecond: [null, null, null, null, null]
+  workload.perMinute: [null, null, null, null, null]
+  workload.recurs: [null, null, null, null, null]
   warmup.bytes: [null, null, null, null, null]
   warmup.wire: [null, null, null, null, null]
   warmup.updates: [null, null, null, null, null]
@@ -123,6 +132,8 @@ metrics:
   steady.bytesPerSecondPerNode: [94.16145833333333, 93.43229166666667, 91, 91.61067708333333, 91.08984375]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [150.453125, 158.62034003942486, 147, 150.19806877357465, 159.77250866757927]
+  steady.busiestNode: [null, null, null, null, null]
   steady.messagesPerSecond: [257.3333333333333, 256.6666666666667, 256, 256.1666666666667, 256.1666666666667]
   beforeFaults.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.needs: [140000000000, 140000000000, 140000000000, 140000000000, 140000000000]
@@ -154,6 +165,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0, 0]
   dissemination.beforeEnd: [null, null, null, null, null]
+  dissemination.undecided: [0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [null, null, null, null, null]
   infos.perNodeAndUpdate: [null, null, null, null, null]
   workload.updates: [0, 0, 0, 0, 0]
@@ -164,11 +176,21 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  beforeFaults.updateTime: [null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null]
+  fault.noticed: [13834499697, 12624411618, 15395395270, 13736715767, 14234568253]
+  fault.slowestUpdate: [null, null, null, null, null]
+  fault.peakWirePerSecond: [1433689, 1443072, 1446536, 1445256, 1457082]
+  afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null]
   recovery.membership: [632283603, 569174561, 463852062, 521820450, 460895805]
   recovery.connections: [632283603, 569174561, 463852062, 521820450, 460895805]
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0]
+  running: [128, 128, 128, 128, 128]
   overlay.cutOff: [null, null, null, null, null]
   bound.time: [null, null, null, null, null]
   bound.stretch.mean: [null, null, null, null, null]
@@ -238,4 +260,4 @@ runs:
   - { seed: 3, fingerprint: "3b425177b228e272", events: 155235, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxRsicQllwX3_3388DwmZg_E1mJXzo8QHpRYBLMEEgL1sJGjDKRyE3Fl" }
   - { seed: 4, fingerprint: "da6d6b393e643f8b", events: 157327, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvXAKw7GkmhiDwkm5sR5ZY3SD0js00gwGa5BUj26ziu2hWJZ9Sv-2qxB15sW" }
   - { seed: 5, fingerprint: "29e7a22622fb92fd", events: 149161, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhdvsOxcwuJuUtUd5iCZGhiOhXud1qNoziEFjdu-axNm6wWd4yQr-8mI6" }
-digest: "0369fcc0"
+digest: "df607d0f"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: lifeguard-alpha5
 settings: "e4cd7f1b"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "c46becbc", workload: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [null, null, null, null, null]
   dissemination.t99.p99: [null, null, null, null, null]
   dissemination.t99.max: [null, null, null, null, null]
+  dissemination.t99.iqm: [null, null, null, null, null]
   dissemination.t99.9.mean: [null, null, null, null, null]
   dissemination.t99.9.p50: [null, null, null, null, null]
   dissemination.t99.9.p90: [null, null, null, null, null]
@@ -110,6 +111,14 @@ metrics:
   wire.acknowledgements: [45708, 49816, 51272, 53924, 47944]
   wire.handshake: [42168, 76056, 56904, 74832, 58160]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [null, null, null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null, null, null]
+  bytes.backgroundWireRate: [385010.67272727273, 400254.5090909091, 401385.56363636366, 404456.1818181818, 401929.10909090907]
+  steady.backgroundWirePerSecond: [null, null, null, null, null]
+  workload.perMinute: [null, null, null, null, null]
+  workload.recurs: [null, null, null, null, null]
   warmup.bytes: [null, null, null, null, null]
   warmup.wire: [null, null, null, null, null]
   warmup.updates: [null, null, null, null, null]
@@ -123,6 +132,8 @@ metrics:
   steady.bytesPerSecondPerNode: [91.62760416666667, 91.26692708333333, 91, 91.71354166666667, 91]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [161.67531302473523, 147.30338541666666, 147, 152.9571125876232, 163.53354632587858]
+  steady.busiestNode: [null, null, null, null, null]
   steady.messagesPerSecond: [256.6666666666667, 256.1666666666667, 256, 256.6666666666667, 256]
   beforeFaults.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
   steady.needs: [140000000000, 140000000000, 140000000000, 140000000000, 140000000000]
@@ -154,6 +165,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0, 0]
   dissemination.beforeEnd: [null, null, null, null, null]
+  dissemination.undecided: [0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [null, null, null, null, null]
   infos.perNodeAndUpdate: [null, null, null, null, null]
   workload.updates: [0, 0, 0, 0, 0]
@@ -164,11 +176,21 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  beforeFaults.updateTime: [null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null]
+  fault.noticed: [16052312383, 14718950211, 17439853192, 15943935166, 16446974480]
+  fault.slowestUpdate: [null, null, null, null, null]
+  fault.peakWirePerSecond: [1440652, 1442710, 1411126, 1457179, 1468181]
+  afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null]
   recovery.membership: [698711761, 545603495, 526231379, 580472758, 525540264]
   recovery.connections: [698711761, 545603495, 526231379, 580472758, 525540264]
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0]
+  running: [128, 128, 128, 128, 128]
   overlay.cutOff: [null, null, null, null, null]
   bound.time: [null, null, null, null, null]
   bound.stretch.mean: [null, null, null, null, null]
@@ -238,4 +260,4 @@ runs:
   - { seed: 3, fingerprint: "3f1656ae8279a39f", events: 162491, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxRsicQlUpYmYNGvrS6CwiDyxUYBFtZ-e-GWrERzGQOE8bO8HT_vlS_Kual" }
   - { seed: 4, fingerprint: "928641eb9e955aad", events: 167264, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvXAKw7Gkv3XecVrM8Bk5CujePVur8Etigw9EWW7esSYe2Mr8_E_g7yBAJeNrHk" }
   - { seed: 5, fingerprint: "99c5579b79ba3b85", events: 156733, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhdvsOxcwuJutRP5GKt0221Iv1pNcTjYHdVdLdWBRSL8vqAPxND1AdEdYbeV" }
-digest: "56140960"
+digest: "a11bdce1"

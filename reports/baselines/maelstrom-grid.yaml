@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: maelstrom-grid
 settings: "56256c05"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c68ab5d", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [800000000]
   dissemination.t99.p99: [800000000]
   dissemination.t99.max: [800000000]
+  dissemination.t99.iqm: [646000000]
   dissemination.t99.9.mean: [640000000]
   dissemination.t99.9.p50: [600000000]
   dissemination.t99.9.p90: [800000000]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0]
   wire.handshake: [0]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2016]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [109.44]
+  bytes.busiestNodeOfUpdates: [7]
+  bytes.backgroundWireRate: [0]
+  steady.backgroundWirePerSecond: [0]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [0]
+  steady.busiestNode: [7]
   steady.messagesPerSecond: [0]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [0]
   processor.backlog.max: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.24]
   infos.perNodeAndUpdate: [2.24]
   workload.updates: [25]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [20.875]
   readable.pending: [4.125]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [25]
   overlay.cutOff: [0]
   bound.time: [600000000]
   bound.stretch.mean: [1]
@@ -170,4 +192,4 @@ metrics:
   infos.sent.m: [1400]
 runs:
   - { seed: 1, fingerprint: "0e9c3dac13863803", events: 4851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrKZlDj3dmr4Rc2hXseb-F2H_BTgMAPpiyqbbbf7PAIxqVcd5chMbUsISRFgH1my0uqGhDEnYOF2lXzWfk08Vgr0WlBs6VErY3Yn3yukVQ_5WlJZtYzl1oyU7ujPXyavsLbLi1MIoWCqRC2da5wiRmdi1OarGuHEw0k307zay5brAO3hLFcSIHmKpwLokem6r5alBAwmIT8Qw75V9z1WGWdPBID6ot-XHqXogZVmQ1Pg9ceN7LwgvJF1BTI9kVqDdo_UroK4TXm_XE8gs2D" }
-digest: "0f818954"
+digest: "aa76561b"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: maelstrom-line
 settings: "d7c44853"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3765e739", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [2300000000]
   dissemination.t99.p99: [2400000000]
   dissemination.t99.max: [2400000000]
+  dissemination.t99.iqm: [1824000000]
   dissemination.t99.9.mean: [1824000000]
   dissemination.t99.9.p50: [1800000000]
   dissemination.t99.9.p90: [2300000000]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0]
   wire.handshake: [0]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [863.9999999999998]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [37.43999999999999]
+  bytes.busiestNodeOfUpdates: [2]
+  bytes.backgroundWireRate: [0]
+  steady.backgroundWirePerSecond: [0]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [0]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [0]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [0]
   processor.backlog.max: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.96]
   infos.perNodeAndUpdate: [0.96]
   workload.updates: [25]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [19.275]
   readable.pending: [5.725]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [25]
   overlay.cutOff: [12]
   bound.time: [1800000000]
   bound.stretch.mean: [1]
@@ -170,4 +192,4 @@ metrics:
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "27f20d3b8c402aa6", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LkqEQyGfz0Sfx1lKVPLsuPRh04-tfwLlxPy4dgyq3oMwbq-0mEfImtL7o8ADHbMYOZdwWR61dBQifjG7pl_CE5hFIYyx497B-e_OXMnTDA1BMghAO5cUO8T7QiWJhiDw4vK-BzLFS6c0_xroF4l0kB5NMoPQOM-OrY7XYoZ6UhzIydIHR5IH4vpNLZ07Dlhz3Qw66rLz9wO5IlCXhpndWRJPF-Xq8f8YPv-K9kIEI6Z6q0Zxk70g" }
-digest: "335404ca"
+digest: "9adf1a3b"

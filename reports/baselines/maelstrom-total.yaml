@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: maelstrom-total
 settings: "621f91b6"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "7fe086d4", protocol: "b62a94f5", workload: "f8427f9e" }
   modules:
     forward-once.mjs: "f49086a8"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [100000000]
   dissemination.t99.p99: [100000000]
   dissemination.t99.max: [100000000]
+  dissemination.t99.iqm: [100000000]
   dissemination.t99.9.mean: [100000000]
   dissemination.t99.9.p50: [100000000]
   dissemination.t99.9.p90: [100000000]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0]
   wire.handshake: [0]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [20736]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [829.44]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [0]
+  steady.backgroundWirePerSecond: [0]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [0]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [0]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [0]
   processor.backlog.max: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [23.04]
   infos.perNodeAndUpdate: [23.04]
   workload.updates: [25]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [21.575]
   readable.pending: [3.425]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [25]
   overlay.cutOff: [0]
   bound.time: [100000000]
   bound.stretch.mean: [1]
@@ -170,4 +192,4 @@ metrics:
   infos.sent.m: [14400]
 runs:
   - { seed: 1, fingerprint: "4a015e6f22b3c37d", events: 43851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0OMywn4E4_04NvzZmpVA9mVAdvTWZA8JqDhpXo4o4-Lm7aeTHamNVo-V1WUT0GP19WpqAihx9nC8PuXip6juzCsHYBfBFC4jHAOOZaQDm48PMssg-lSnAxI5i0ms0uTgKOtTsvxqQaLZqU4YHHQYmmuNgErceFAJ1mHjoGXO-UYpaUQC1FWWOTaPL9pplQnw5Xguk29POLRT1mduE6jyUodpK_fOT69RmUvEL76C25vkkVIvox7bFJprHmogABjxMFM4pMcpnee7iXwBJbJafzHFdBNAuxQU2i0ZnxycUb7Kng4pzH32A1KHk5xF2ePccLOjevxTPlWodT1X-4TN0MUDXhhykbIRhJ0nnD37f0i4Kz-Zc9YLeDZLv5V" }
-digest: "4d43f686"
+digest: "cc6d4ff4"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: memberlist
 settings: "b32e460d"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "609f3651", stop: "0e7c22ea", network: "80482d25", host: "44eab019", faults: "234e95a1", measure: "c11d4777", cluster: "b1cb29c7", protocol: "0664f548", workload: "42a7e340" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [808494524]
   dissemination.t99.p99: [60271848987]
   dissemination.t99.max: [60368992214]
+  dissemination.t99.iqm: [541524680.6359223]
   dissemination.t99.9.mean: [3195017870.3689322]
   dissemination.t99.9.p50: [542064277]
   dissemination.t99.9.p90: [808494524]
@@ -110,6 +111,14 @@ metrics:
   wire.acknowledgements: [142740]
   wire.handshake: [86532]
   wire.retransmitted: [7686]
+  bytes.wirePerUpdate: [49771.39253755019]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [1007.2716300146685]
+  bytes.busiestNodeOfUpdates: [32]
+  bytes.backgroundWireRate: [14388.053846153845]
+  steady.backgroundWirePerSecond: [11528.5]
+  workload.perMinute: [49]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -123,6 +132,8 @@ metrics:
   steady.bytesPerSecondPerNode: [929.8816326530612]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [1094.9851137503038]
+  steady.busiestNode: [15]
   steady.messagesPerSecond: [325.18333333333334]
   beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
@@ -154,6 +165,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [8.39980582524272]
   infos.perNodeAndUpdate: [7.930388349514563]
   workload.updates: [206]
@@ -164,11 +176,21 @@ metrics:
   readable.keys: [42.145870298276265]
   readable.pending: [7.854129701723735]
   readable.growth: [0]
+  beforeFaults.updateTime: [600001709]
+  beforeFaults.wirePerSecond: [53197.11666666667]
+  fault.noticed: [9631938692]
+  fault.slowestUpdate: [60368992214]
+  fault.peakWirePerSecond: [232679]
+  afterFaults.backlog: [12647776573]
+  afterFaults.updateTime: [576450339]
   recovery.membership: [354263197]
   recovery.connections: [354263197]
   recovery.dissemination: [617483164]
   recovery.bytes: [0.9695679620947205]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [49]
   overlay.cutOff: [null]
   bound.time: [1128000]
   bound.stretch.mean: [2832.462651036288]
@@ -236,4 +258,4 @@ metrics:
   infos.sent.update: [81683]
 runs:
   - { seed: 1, fingerprint: "096e9b785cd3362b", events: 276345, marks: "vUYbti4TAgIjL-ONi0b9DS0NmxqmlQ6edIxe-DXVuBI4ZACW-AlpR_cbE_GIWHN6L6e3XpVeqimoa1MHpDCiZWeAFXTqGGLCb7v0x5dbGvwA8Joqbz5B6yn3sIlHkoPalHm2nyhrviVmFaXlhzLhZpKGY8-LgnkzyYC8LvzfaGew6CvL4k6MdBekbXtUGJGo3wLj0fbvqSAH8LpLQeZ8POQDW-Kc49JwIb8XHUPMDSNkWmXC7OvQyuwZaAddz7QiW-u76dYTlMvCSU-6O138wq5hwuKObqpB7vjbVkhQ2gSC-2xeEvlaFwhwZt3-gYmy_oQT8c8SfY4t_7A1nI8ih15wC3DobkDklsnCVvHbvOSDZ0rzvpHnB8ei6bJPDT9VmPrIT3P6691poPO78e454fKY4foSVbvdE0UJieqqR153BGLdv5z0MzjqLZl4ym9Bxionx12eyfbSoGyFBHpy1GToozqROOd3WWOu9b4DYaM0hx7nUOnXxqbIBIy-gCbhhJsVZhNartZFFWzeFFjjxxW435ktepbv2u7qrddOKE_4tp" }
-digest: "10c22583"
+digest: "9fb9e95f"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: ocean-loss
 settings: "27565350"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "d846b1ea", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3dd99a32", protocol: "c12bf2eb", workload: "69ccdc12" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [452893065]
   dissemination.t99.p99: [627038195]
   dissemination.t99.max: [717158198]
+  dissemination.t99.iqm: [156858984.48]
   dissemination.t99.9.mean: [206235163.755]
   dissemination.t99.9.p50: [148337587]
   dissemination.t99.9.p90: [452893065]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [53826]
   wire.heartbeat: [282720]
   wire.retransmitted: [239037]
+  bytes.wirePerUpdate: [31080.503724124002]
+  bytes.crossSiteWirePerUpdate: [11353.70990824717]
+  bytes.busiestNodeWirePerUpdate: [3136.8466280188495]
+  bytes.busiestNodeOfUpdates: [7]
+  bytes.backgroundWireRate: [956045.6]
+  steady.backgroundWirePerSecond: [930141.9791666666]
+  workload.perMinute: [240]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [22533.357]
   steady.crossSiteBytesPerSecond: [324441.3]
   steady.crossSiteWirePerSecond: [384916.74]
+  steady.busiestNodeWirePerSecond: [108982.02467952472]
+  steady.busiestNode: [9]
   steady.messagesPerSecond: [1368.1]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [0.9993589743589744]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [10.10325]
   infos.perNodeAndUpdate: [11.887375]
   workload.updates: [200]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [30.64118563353405]
   readable.pending: [9.358814366465948]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [40]
   overlay.edges: [39]
   overlay.diameter: [6]
   overlay.degree.max: [5]
@@ -252,4 +275,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "f14c6aaf3f161b97", events: 406062, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvxu_ykO9o9MdZkVTyAtkIoezPekCFo7MHmFlchKdwpabCiVud_5WefALLnjAi7XE7DsFX00BfAk08y72a74br44gBHw0j0DG8-GFX8x5-3XXdl181NmRdFU7qbs5O2tCERC0PPk9Bg82QEBHFcEmo34A3jvBawMCP4VJHUiXFxdOMJkuqO6YLzc72oH3k5Va2kCsc-GSZmwh-kRHRjQZ6M65y3ApZ8CWukrl4dkPYJyS9M9azvqG" }
-digest: "7f6e07ac"
+digest: "e5d87aab"

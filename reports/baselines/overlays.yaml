@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: overlays
 settings: "161f3679"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "a17b0096", stop: "0e7c22ea", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "548f9440", protocol: "d7b4caf7", workload: "7c8390e3" }
   auto: { warmup: 0, duration: 14000000000 }
 seeds: [1, 2, 3, 4]
@@ -34,6 +34,7 @@ metrics:
   dissemination.t99.p90: [106216000, 106216000, 106216000, 106280000]
   dissemination.t99.p99: [106216000, 106216000, 106216000, 106280000]
   dissemination.t99.max: [106216000, 106216000, 106216000, 106280000]
+  dissemination.t99.iqm: [106216000, 106216000, 106216000, 106280000]
   dissemination.t99.9.mean: [106280000, 106280000, 106280000, 106344000]
   dissemination.t99.9.p50: [106280000, 106280000, 106280000, 106344000]
   dissemination.t99.9.p90: [106280000, 106280000, 106280000, 106344000]
@@ -128,6 +129,14 @@ metrics:
   wire.handshake: [112236, 112236, 112236, 112236]
   wire.heartbeat: [413920, 413920, 413920, 413920]
   wire.retransmitted: [0, 0, 0, 0]
+  bytes.wirePerUpdate: [244165, 244165, 244165, 244165]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [2402, 2402, 2402, 2402]
+  bytes.busiestNodeOfUpdates: [2, 2, 2, 2]
+  bytes.backgroundWireRate: [74516.5, 74516.5, 74516.5, 74516.5]
+  steady.backgroundWirePerSecond: [62884, 62884, 62884, 62884]
+  workload.perMinute: [null, null, null, null]
+  workload.recurs: [0, 0, 0, 0]
   warmup.bytes: [null, null, null, null]
   warmup.wire: [null, null, null, null]
   warmup.updates: [null, null, null, null]
@@ -141,6 +150,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [452.83930263122437, 452.1483845602489, 452.30022158561883, 452.8075241227277]
+  steady.busiestNode: [6, 2, 2, 10]
   steady.messagesPerSecond: [0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
@@ -202,6 +213,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0]
   messages.perNodeAndUpdate: [3.98, 3.98, 3.98, 3.98]
   infos.perNodeAndUpdate: [0.995, 0.995, 0.995, 0.995]
   workload.updates: [1, 1, 1, 1]
@@ -212,11 +224,22 @@ metrics:
   readable.keys: [0.5651868257142857, 0.56518662, 0.56518646, 0.5651852028571429]
   readable.pending: [0.4348131742857143, 0.43481338, 0.43481354, 0.43481479714285715]
   readable.growth: [0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null]
+  fault.noticed: [null, null, null, null]
+  fault.cutOff: [null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null]
+  afterFaults.backlog: [null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null]
   recovery.membership: [null, null, null, null]
   recovery.connections: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  recovery.split: [0, 0, 0, 0]
   connected: [1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0]
+  running: [200, 200, 200, 200]
   overlay.edges: [199, 199, 199, 199]
   overlay.diameter: [14, 14, 14, 14]
   overlay.degree.max: [3, 3, 3, 3]
@@ -236,4 +259,4 @@ runs:
   - { seed: 2, fingerprint: "12a06a8da079c7dd", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVYdmInNBNlmID5lS_6EU1Dj-2upBTIInmI540BtjZejcGTt1yx9b0h588YwzocwgHvUPxGOioRfOrf19Ytd4URydnlfPMiD8EMyaoGolmVRtmx15SyXSola4AZ12x9kj-WT7GYduwBMB6OUEJ1AzFHxRJ9mGyXVJQj3v2DOHLYjv01Z0-ABdcSi5QZUcvQiHpPZl5cqP1ktc_UFtM0LrQz5zdbzSo4-Cr6NqG" }
   - { seed: 3, fingerprint: "073045693532c3c2", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVjy7duZecPVLfFgSV_T1KXQvsX9N2fGYDoaU8-cXk3aE5YT8kS89Gmzx7OU7QdYc4b-HoXHyR7EHqX0dyzxVlM3QriYFRmYEM2sCK07JaIhEDpkxq0E-DCIt1vvOZcy2gNAi-4AXAHsMA2-PncacfD1Ti5wddQvKuBu9_6WX-tnjbI8HYUTePkf9wQqco11nN2tB9hGM2PLDFY7f02qbSEEL-sne2RdmhNpVE" }
   - { seed: 4, fingerprint: "6cf9b7a0023ca3af", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVxxPIKWoqnwk5cMfB-PBEpcDMVkgQigMUctQGIQ3eT7AuxGeq8aU37dYUPOSI5oRoz8M5qyjpwYeRicvQDzEgcDPU8En-EYLIfJdSaaqQt_vaTkadtB-nE9R0cKs-1MX_fk1D-JkMPsgHKGuUsUope4w3Gi2WbxU56iEnVJJNzpxO6x67BReG1DKudU00oAuKUUlIHL77SI2NAvyQ9pkTUEaVWofDLl5Ongeb" }
-digest: "4bdef5c0"
+digest: "e18236cb"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: partition
 settings: "7c275e17"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "6c275a88", host: "44eab019", faults: "c074fc88", measure: "c11d4777", cluster: "859c084c", protocol: "c12bf2eb", workload: "4e9dda4e" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [15135904132]
   dissemination.t99.p99: [15135904132]
   dissemination.t99.max: [15135904132]
+  dissemination.t99.iqm: [15135904132]
   dissemination.t99.9.mean: [15135904132]
   dissemination.t99.9.p50: [15135904132]
   dissemination.t99.9.p90: [15135904132]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [190088]
   wire.heartbeat: [550960]
   wire.retransmitted: [195172]
+  bytes.wirePerUpdate: [191897.95361884875]
+  bytes.crossSiteWirePerUpdate: [8364.156491704916]
+  bytes.busiestNodeWirePerUpdate: [12429.729377713482]
+  bytes.busiestNodeOfUpdates: [32]
+  bytes.backgroundWireRate: [4948247.616666666]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,9 +149,11 @@ metrics:
   steady.bytesPerSecondPerNode: [163384.03482142856]
   steady.crossSiteBytesPerSecond: [2375437.6428571427]
   steady.crossSiteWirePerSecond: [2697473.1785714286]
+  steady.busiestNodeWirePerSecond: [315041.08451120084]
+  steady.busiestNode: [32]
   steady.messagesPerSecond: [10195.32142857143]
   beforeFaults.crossSiteWirePerSecond: [393811]
-  steady.needs: [0]
+  steady.needs: [160000000000]
   infos.sent: [328680]
   infos.received: [323936]
   infos.refused: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [10103.625]
   infos.perNodeAndUpdate: [8217]
   workload.updates: [1]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [0.6233401537599734]
   readable.pending: [0.3766598462400266]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [957638.375]
+  fault.noticed: [8483532485]
+  fault.cutOff: [22]
+  fault.slowestUpdate: [15135904132]
+  fault.peakWirePerSecond: [28912035]
+  afterFaults.backlog: [135904132]
+  afterFaults.updateTime: [null]
   recovery.membership: [0]
   recovery.connections: [1045288727]
   recovery.dissemination: [null]
-  recovery.bytes: [8.013618588307345]
+  recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [40]
   overlay.edges: [131]
   overlay.diameter: [5]
   overlay.degree.max: [12]
@@ -252,4 +275,4 @@ metrics:
   infos.sent.system-db: [43]
 runs:
   - { seed: 1, fingerprint: "4eda6eed3f9bf9c0", events: 1479517, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3nartUBJ05PN4MAv9rQ4Nlp0koSURPS0DsVRWpImsMQKmCX3iUvyruLzTq-LrOwM4KrOK1I__zPhU9KGNdOQKLOu5uZkkPyYV0M7BD57cz_IiTHDyovidgC7gq3g96NAtxvRSJv5fpcdRwHmCexzUHN08OstClKEx0aRP5bq5LamaZ_ukdwUuC70yKspqZv77olg6vE7fm-_RUfaqY_0IpiO5LUNdMwdcHAAFL4bSoiRdt1GzM6E53z1VsDJkiNq2Hc9c-Ld59Qu7bWJ3RLRt7m" }
-digest: "9f559010"
+digest: "559f50a6"

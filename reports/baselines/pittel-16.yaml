@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: pittel-16
 settings: "62599d00"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "03b2c3ff", protocol: "9aad346f", workload: "b484d435" }
   modules:
     push.mjs: "53ba7e9b"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [7000128000, 9000128000, 10000128000, 7000128000, 7000128000, 10000128000, 8000128000, 6000128000, 7000128000, 8000128000, 8000128000, 5000128000, 10000128000, 7000128000, 7000128000, 7000128000, 7000128000, 7000128000, 8000128000, 6000128000]
   dissemination.t99.p99: [7000128000, 9000128000, 10000128000, 7000128000, 7000128000, 10000128000, 8000128000, 6000128000, 7000128000, 8000128000, 8000128000, 5000128000, 10000128000, 7000128000, 7000128000, 7000128000, 7000128000, 7000128000, 8000128000, 6000128000]
   dissemination.t99.max: [7000128000, 9000128000, 10000128000, 7000128000, 7000128000, 10000128000, 8000128000, 6000128000, 7000128000, 8000128000, 8000128000, 5000128000, 10000128000, 7000128000, 7000128000, 7000128000, 7000128000, 7000128000, 8000128000, 6000128000]
+  dissemination.t99.iqm: [7000128000, 9000128000, 10000128000, 7000128000, 7000128000, 10000128000, 8000128000, 6000128000, 7000128000, 8000128000, 8000128000, 5000128000, 10000128000, 7000128000, 7000128000, 7000128000, 7000128000, 7000128000, 8000128000, 6000128000]
   dissemination.t99.9.mean: [7000128000, 9000128000, 10000128000, 7000128000, 7000128000, 10000128000, 8000128000, 6000128000, 7000128000, 8000128000, 8000128000, 5000128000, 10000128000, 7000128000, 7000128000, 7000128000, 7000128000, 7000128000, 8000128000, 6000128000]
   dissemination.t99.9.p50: [7000128000, 9000128000, 10000128000, 7000128000, 7000128000, 10000128000, 8000128000, 6000128000, 7000128000, 8000128000, 8000128000, 5000128000, 10000128000, 7000128000, 7000128000, 7000128000, 7000128000, 7000128000, 8000128000, 6000128000]
   dissemination.t99.9.p90: [7000128000, 9000128000, 10000128000, 7000128000, 7000128000, 10000128000, 8000128000, 6000128000, 7000128000, 8000128000, 8000128000, 5000128000, 10000128000, 7000128000, 7000128000, 7000128000, 7000128000, 7000128000, 8000128000, 6000128000]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [6250, 8150, 8600, 6700, 6850, 8350, 7300, 5900, 6700, 7300, 7000, 5250, 8600, 6650, 6200, 6050, 6000, 6600, 7300, 6000]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [600, 700, 750, 600, 600, 750, 650, 550, 600, 650, 650, 500, 750, 600, 600, 600, 600, 600, 650, 550]
+  bytes.busiestNodeOfUpdates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  bytes.backgroundWireRate: [366.6666666666667, 300, 266.6666666666667, 366.6666666666667, 366.6666666666667, 266.6666666666667, 333.3333333333333, 400, 366.6666666666667, 333.3333333333333, 333.3333333333333, 433.3333333333333, 266.6666666666667, 366.6666666666667, 366.6666666666667, 366.6666666666667, 366.6666666666667, 366.6666666666667, 333.3333333333333, 400]
+  steady.backgroundWirePerSecond: [800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800, 800]
+  workload.perMinute: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.recurs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50]
+  steady.busiestNode: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   steady.messagesPerSecond: [16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [256000, 320000, 256000, 256000, 256000, 256000, 256000, 320000, 384000, 256000, 320000, 256000, 256000, 384000, 320000, 320000, 256000, 256000, 256000, 256000]
   processor.backlog.max: [256000, 320000, 256000, 256000, 256000, 256000, 256000, 320000, 384000, 256000, 320000, 256000, 256000, 384000, 320000, 320000, 256000, 256000, 256000, 256000]
   dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [19.8125, 20.1875, 19.75, 20.375, 20.5625, 19.4375, 20.125, 20.375, 20.375, 20.125, 19.75, 20.5625, 19.75, 20.3125, 19.75, 19.5625, 19.5, 20.25, 20.125, 20.5]
   infos.perNodeAndUpdate: [19.8125, 20.1875, 19.75, 20.375, 20.5625, 19.4375, 20.125, 20.375, 20.375, 20.125, 19.75, 20.5625, 19.75, 20.3125, 19.75, 19.5625, 19.5, 20.25, 20.125, 20.5]
   workload.updates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [0.8254741666666666, 0.8410991666666666, 0.82287, 0.8489116666666666, 0.8567241666666666, 0.8098491666666666, 0.838495, 0.8489116666666666, 0.8489116666666666, 0.838495, 0.82287, 0.8567241666666666, 0.82287, 0.8463075, 0.82287, 0.8150575, 0.8124533333333334, 0.8437033333333334, 0.838495, 0.85412]
   readable.pending: [0.17452583333333332, 0.15890083333333332, 0.17713, 0.15108833333333332, 0.14327583333333332, 0.19015083333333332, 0.161505, 0.15108833333333332, 0.15108833333333332, 0.161505, 0.17713, 0.14327583333333332, 0.17713, 0.1536925, 0.17713, 0.1849425, 0.18754666666666667, 0.15629666666666667, 0.161505, 0.14588]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  running: [16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16, 16]
   overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000]
   bound.stretch.mean: [6205.787234042553, 7978.836879432624, 8865.36170212766, 6205.787234042553, 6205.787234042553, 8865.36170212766, 7092.312056737589, 5319.262411347518, 6205.787234042553, 7092.312056737589, 7092.312056737589, 4432.737588652482, 8865.36170212766, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 7092.312056737589, 5319.262411347518]
@@ -189,4 +211,4 @@ runs:
   - { seed: 18, fingerprint: "5a47a78bb54bd0a3", events: 973, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIuS7DEW7T_KnK0TilKl7Gi4XGLw4c5xSCbrL3n6qj_LlYJ1ATlkTjxIfTt5d5SgSnEcNSCtDtsNyE2hsYrI6vEAXpghq-Qz-FSbmczGyCRMFu4TopSwYxnQ4NJ1vJepOZNRG9Yclo1EcxkCAHBL0tY1Tg1OxK38KpGh111dgMeF_4ZgfwUjIym_coPvV6tTcoD9eDP6jR5qCOPua542z0yxYMwAvLe6" }
   - { seed: 19, fingerprint: "b7ee00236e97285b", events: 967, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIdq_W6Rtc5Dcuzc8nyfsRRUIpRbx33EsNqr7LKO14gb9Uit2Myud_1mloXsWBwOLJVxg06FVheCKghfCiNipS0s8whlvOhRbAME7vBnKC8-3UaaNvSBhLjK_7k5UgVJsTvE_Kfw8TnewZiZv5a12ORdJRDzNO4NZKnZoyqTCYwFaahJx2dknVGbgpIY8fCSP8iqltkLV3Dxi_0o42z4dTgJe1jAg" }
   - { seed: 20, fingerprint: "da826da020f8cbf1", events: 985, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIuS7DEW7T_KnK0TilKlDTcD73omUriHp6L0owwuU6OrxnBeCuhClA0DYKCNUZgHulBApxniIvuhy1BrCCNXT2aa6yoaQOEPTc6hGTgD_XH2rIvx67Kw_H6daFjp4lbeN53bzAip-KC1DEzQYk4mmGPNh9IlNbghNtxadSS_btM_0EP-MUYT-sYYPxeoJ3SLAmbHohpyhrP2-l4XQntOd3l7jDczjg2m" }
-digest: "bed75842"
+digest: "1324d3bd"

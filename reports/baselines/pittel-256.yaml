@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: pittel-256
 settings: "b9441f52"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "15e13575", protocol: "9aad346f", workload: "b484d435" }
   modules:
     push.mjs: "53ba7e9b"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [14000128000, 13000128000, 13000128000, 14000128000, 14000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 12000128000, 13000128000, 13000128000, 14000128000, 13000128000, 13000128000, 12000128000]
   dissemination.t99.p99: [14000128000, 13000128000, 13000128000, 14000128000, 14000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 12000128000, 13000128000, 13000128000, 14000128000, 13000128000, 13000128000, 12000128000]
   dissemination.t99.max: [14000128000, 13000128000, 13000128000, 14000128000, 14000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 12000128000, 13000128000, 13000128000, 14000128000, 13000128000, 13000128000, 12000128000]
+  dissemination.t99.iqm: [14000128000, 13000128000, 13000128000, 14000128000, 14000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 13000128000, 12000128000, 13000128000, 13000128000, 14000128000, 13000128000, 13000128000, 12000128000]
   dissemination.t99.9.mean: [14000128000, 15000128000, 15000128000, 15000128000, 16000128000, 16000128000, 14000128000, 13000128000, 14000128000, 15000128000, 15000128000, 15000128000, 15000128000, 13000128000, 13000128000, 14000128000, 15000128000, 13000128000, 15000128000, 13000128000]
   dissemination.t99.9.p50: [14000128000, 15000128000, 15000128000, 15000128000, 16000128000, 16000128000, 14000128000, 13000128000, 14000128000, 15000128000, 15000128000, 15000128000, 15000128000, 13000128000, 13000128000, 14000128000, 15000128000, 13000128000, 15000128000, 13000128000]
   dissemination.t99.9.p90: [14000128000, 15000128000, 15000128000, 15000128000, 16000128000, 16000128000, 14000128000, 13000128000, 14000128000, 15000128000, 15000128000, 15000128000, 15000128000, 13000128000, 13000128000, 14000128000, 15000128000, 13000128000, 15000128000, 13000128000]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [139850, ">153750", ">152650", ">150650", ">164300", ">162850", 141450, 126650, 141450, ">151200", ">153250", ">154550", ">154450", 129450, 128800, 142150, ">153200", 126150, ">153200", 128550]
+  bytes.crossSiteWirePerUpdate: [0, ">0", ">0", ">0", ">0", ">0", 0, 0, 0, ">0", ">0", ">0", ">0", 0, 0, 0, ">0", 0, ">0", 0]
+  bytes.busiestNodeWirePerUpdate: [950, ">1000", ">1000", ">1000", ">1050", ">1050", 950, 900, 950, ">1000", ">1000", ">1000", ">1000", 900, 900, 950, ">1000", 900, ">1000", 900]
+  bytes.busiestNodeOfUpdates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  bytes.backgroundWireRate: [2133.3333333333335, 1600, 1600, 1600, 1066.6666666666667, 1066.6666666666667, 2133.3333333333335, 2666.6666666666665, 2133.3333333333335, 1600, 1600, 1600, 1600, 2666.6666666666665, 2666.6666666666665, 2133.3333333333335, 1600, 2666.6666666666665, 1600, 2666.6666666666665]
+  steady.backgroundWirePerSecond: [12800, null, null, null, null, null, 12800, 12800, 12800, null, null, null, null, 12800, 12800, 12800, null, 12800, null, 12800]
+  workload.perMinute: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.recurs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50]
+  steady.busiestNode: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   steady.messagesPerSecond: [256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [320000, 320000, 320000, 320000, 320000, 384000, 320000, 320000, 320000, 320000, 320000, 384000, 384000, 320000, 384000, 320000, 320000, 384000, 320000, 320000]
   processor.backlog.max: [448000, 384000, 384000, 320000, 384000, 384000, 384000, 384000, 384000, 384000, 384000, 448000, 384000, 384000, 448000, 320000, 384000, 448000, 384000, 384000]
   dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [15.92578125, 16.01171875, 15.92578125, 15.76953125, 15.8359375, 15.72265625, 16.05078125, 15.89453125, 16.05078125, 15.8125, 15.97265625, 16.07421875, 16.06640625, 16.11328125, 16.0625, 16.10546875, 15.96875, 15.85546875, 15.96875, 16.04296875]
   infos.perNodeAndUpdate: [15.92578125, 16.01171875, 15.92578125, 15.76953125, 15.8359375, 15.72265625, 16.05078125, 15.89453125, 16.05078125, 15.8125, 15.97265625, 16.07421875, 16.06640625, 16.11328125, 16.0625, 16.10546875, 15.96875, 15.85546875, 15.96875, 16.04296875]
   workload.updates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [0.6635272395833334, 0.66710796875, 0.6635272395833334, 0.6570168229166666, 0.65978375, 0.6550636979166666, 0.6687355729166666, 0.66222515625, 0.6687355729166666, 0.6588071875, 0.6654803645833334, 0.6697121354166666, 0.6693866145833334, 0.6713397395833334, 0.6692238541666666, 0.67101421875, 0.6653176041666666, 0.6605975520833334, 0.6653176041666666, 0.6684100520833334]
   readable.pending: [0.3364727604166667, 0.33289203125, 0.3364727604166667, 0.3429831770833333, 0.34021625, 0.3449363020833333, 0.3312644270833333, 0.33777484375, 0.3312644270833333, 0.3411928125, 0.3345196354166667, 0.3302878645833333, 0.3306133854166667, 0.3286602604166667, 0.3307761458333333, 0.32898578125, 0.3346823958333333, 0.3394024479166667, 0.3346823958333333, 0.3315899479166667]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  running: [256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256, 256]
   overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000]
   bound.stretch.mean: [12411.460992907801, 13297.985815602837, 13297.985815602837, 13297.985815602837, 14184.510638297872, 14184.510638297872, 12411.460992907801, 11524.936170212766, 12411.460992907801, 13297.985815602837, 13297.985815602837, 13297.985815602837, 13297.985815602837, 11524.936170212766, 11524.936170212766, 12411.460992907801, 13297.985815602837, 11524.936170212766, 13297.985815602837, 11524.936170212766]
@@ -189,4 +211,4 @@ runs:
   - { seed: 18, fingerprint: "1a7bb5892ab2d5b5", events: 12178, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPpaH5aQ78IaIouvGY0bhLkq4qkskn_DNPUMXFukREifqg_QBnJ2g88LRZaQPdHIJ6KLGLO-GroYjEnUCwTrbOlvC-WXvNFXNZzkEsU9hs21GC0AkjNwKQIrRTTsKF0P-EH-6M0gtu2zpLetMZrX7tH5OzoDoTOYQck2kgsKvwd67X546frpvtwkCrpcnkw_7MJW7" }
   - { seed: 19, fingerprint: "16a5a292a9ba3176", events: 12265, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPN7yIb5pIX3ymChaa4rVJ8iohxSgGuRqHs930aA3z4kjqjuaGXDTNh-izAafnnJHPu-fQa8D0sTuitb3iH0BhN9AjHd1sgj1mtzgqVHOo_QnkAyv-zS4bj9VlWBXfJclzqFebfaxkcRropVK9s2l1Q16xo-I4_SqjS6tncgNiCBm-frNLZbTGegYGV5akWCTqhKESKa" }
   - { seed: 20, fingerprint: "cf8d2e6f193f5e77", events: 12322, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPMVGTebMEYrtlt3pvBeVNKE3ttFcYO4MiT0saQ9hoUpJ-erMYks6j07PrJGtUrdQBDWMeQgyLrFIy9uWEzlIwGYK9oT-UIHRAGe6UO4u43TF4mdII7dzhq_2bjUM820ArWiTMSE8XQ3Ydp6u8s4M9LODJJgwUvI_ceIFIIOegs-4OKims7uuD9vLOaFSYayMVaZNv5S" }
-digest: "07d23b8c"
+digest: "6b2c8a19"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: pittel-64
 settings: "277bced6"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3b75e969", protocol: "9aad346f", workload: "b484d435" }
   modules:
     push.mjs: "53ba7e9b"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [12000128000, 13000128000, 10000128000, 12000128000, 11000128000, 10000128000, 11000128000, 11000128000, 10000128000, 11000128000, 12000128000, 11000128000, 9000128000, 11000128000, 11000128000, 11000128000, 12000128000, 10000128000, 10000128000, 10000128000]
   dissemination.t99.p99: [12000128000, 13000128000, 10000128000, 12000128000, 11000128000, 10000128000, 11000128000, 11000128000, 10000128000, 11000128000, 12000128000, 11000128000, 9000128000, 11000128000, 11000128000, 11000128000, 12000128000, 10000128000, 10000128000, 10000128000]
   dissemination.t99.max: [12000128000, 13000128000, 10000128000, 12000128000, 11000128000, 10000128000, 11000128000, 11000128000, 10000128000, 11000128000, 12000128000, 11000128000, 9000128000, 11000128000, 11000128000, 11000128000, 12000128000, 10000128000, 10000128000, 10000128000]
+  dissemination.t99.iqm: [12000128000, 13000128000, 10000128000, 12000128000, 11000128000, 10000128000, 11000128000, 11000128000, 10000128000, 11000128000, 12000128000, 11000128000, 9000128000, 11000128000, 11000128000, 11000128000, 12000128000, 10000128000, 10000128000, 10000128000]
   dissemination.t99.9.mean: [12000128000, 13000128000, 10000128000, 12000128000, 11000128000, 10000128000, 11000128000, 11000128000, 10000128000, 11000128000, 12000128000, 11000128000, 9000128000, 11000128000, 11000128000, 11000128000, 12000128000, 10000128000, 10000128000, 10000128000]
   dissemination.t99.9.p50: [12000128000, 13000128000, 10000128000, 12000128000, 11000128000, 10000128000, 11000128000, 11000128000, 10000128000, 11000128000, 12000128000, 11000128000, 9000128000, 11000128000, 11000128000, 11000128000, 12000128000, 10000128000, 10000128000, 10000128000]
   dissemination.t99.9.p90: [12000128000, 13000128000, 10000128000, 12000128000, 11000128000, 10000128000, 11000128000, 11000128000, 10000128000, 11000128000, 12000128000, 11000128000, 9000128000, 11000128000, 11000128000, 11000128000, 12000128000, 10000128000, 10000128000, 10000128000]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [33650, 37550, 29500, 35650, 32600, 28800, 31800, 32350, 29400, 32400, 35450, 32400, 26400, 31350, 31650, 32550, 35300, 29550, 27500, 29800]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [850, 900, 750, 850, 800, 750, 800, 800, 750, 800, 850, 800, 700, 800, 800, 800, 850, 750, 750, 750]
+  bytes.busiestNodeOfUpdates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  bytes.backgroundWireRate: [800, 666.6666666666666, 1066.6666666666667, 800, 933.3333333333334, 1066.6666666666667, 933.3333333333334, 933.3333333333334, 1066.6666666666667, 933.3333333333334, 800, 933.3333333333334, 1200, 933.3333333333334, 933.3333333333334, 933.3333333333334, 800, 1066.6666666666667, 1066.6666666666667, 1066.6666666666667]
+  steady.backgroundWirePerSecond: [3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200, 3200]
+  workload.perMinute: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.recurs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22, 22]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50, 50]
+  steady.busiestNode: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
   steady.messagesPerSecond: [64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [320000, 384000, 320000, 320000, 448000, 320000, 384000, 320000, 384000, 320000, 384000, 320000, 320000, 384000, 384000, 384000, 320000, 320000, 384000, 384000]
   processor.backlog.max: [320000, 384000, 320000, 320000, 448000, 320000, 384000, 320000, 384000, 320000, 384000, 320000, 320000, 384000, 384000, 384000, 320000, 320000, 384000, 384000]
   dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [17.515625, 17.734375, 18.21875, 18.140625, 18.1875, 18, 17.9375, 18.109375, 18.1875, 18.125, 18.078125, 18.125, 18.25, 17.796875, 17.890625, 18.171875, 18.03125, 18.234375, 17.59375, 18.3125]
   infos.perNodeAndUpdate: [17.515625, 17.734375, 18.21875, 18.140625, 18.1875, 18, 17.9375, 18.109375, 18.1875, 18.125, 18.078125, 18.125, 18.25, 17.796875, 17.890625, 18.171875, 18.03125, 18.234375, 17.59375, 18.3125]
   workload.updates: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [0.7297707916666667, 0.738885375, 0.7590676666666667, 0.7558124583333333, 0.7577655833333333, 0.7499530833333333, 0.7473489166666667, 0.754510375, 0.7577655833333333, 0.7551614166666667, 0.7532082916666667, 0.7551614166666667, 0.76036975, 0.7414895416666667, 0.7453957916666667, 0.7571145416666667, 0.7512551666666667, 0.7597187083333333, 0.733026, 0.7629739166666667]
   readable.pending: [0.27022920833333336, 0.261114625, 0.24093233333333333, 0.24418754166666667, 0.24223441666666667, 0.2500469166666667, 0.25265108333333336, 0.245489625, 0.24223441666666667, 0.24483858333333333, 0.24679170833333333, 0.24483858333333333, 0.23963025, 0.25851045833333336, 0.25460420833333336, 0.24288545833333333, 0.24874483333333333, 0.24028129166666667, 0.266974, 0.23702608333333333]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  running: [64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64, 64]
   overlay.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   bound.time: [1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000, 1128000]
   bound.stretch.mean: [10638.411347517731, 11524.936170212766, 8865.36170212766, 10638.411347517731, 9751.886524822696, 8865.36170212766, 9751.886524822696, 9751.886524822696, 8865.36170212766, 9751.886524822696, 10638.411347517731, 9751.886524822696, 7978.836879432624, 9751.886524822696, 9751.886524822696, 9751.886524822696, 10638.411347517731, 8865.36170212766, 8865.36170212766, 8865.36170212766]
@@ -189,4 +211,4 @@ runs:
   - { seed: 18, fingerprint: "ce24eb62ec3e01f9", events: 3502, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMGpL3qtn2HyHIRQ0d4hmDE6Sgj81ltt5AimidH35g8yok5UP6IslpiQTbUKkh8hBmBv2s_gNI9CdDAV00zAdTsZb8BbKRwM8ETdfWiMZAc2TVCXD9uFlbrFJGew3Yws3zZMvqF512v3vSk4P8ap6LkkXYbcA3Xqo3fCzpsg0i7YfOykHoK8xc_q8dgxRbcfF2HQ5QbIZmeitO" }
   - { seed: 19, fingerprint: "0dd27346df9e72a7", events: 3379, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMi4AmnlBLiU6K3kOwPAYbjPny6-0hqWIKooJc93QbC2ZX1YWanuKUDBl0hKx7eNAYXFE3BbdF_9vEFoA3KDzlpzGsjMlWz8ida-LkS_K_8BlsO6PDtSC5o0ebVVSOYfcIsOygZF15l_0lFaqCF1SQ1M3VGVWusuqATvuwy9mb6r9E2MZhIdw2f2rslcuD8tfdikr1CMGNn" }
   - { seed: 20, fingerprint: "7f771fffe705da52", events: 3517, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMGpL16Guc6CFH0TR1zbXV-Bu6gKpfJwH2g0e3ciOeDX9IYQMkA8z8auV4ZfMr2b2xj96zjmO11JJiAI5vlfMxRZMsd9BV9GlbgSBSTCl1ea2Yy9NhvmX1heV-DYbkajCtWSTJt_zelGSPlfY7srLNKFuppYzhKFd23ZQOBJHF1lkbuD4BhjEpwavJWWxObgTk58SUFw1JK__x" }
-digest: "af024c97"
+digest: "5ad79b35"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: protocols
 settings: "35127bf9"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "63fb5f3c", host: "44eab019", faults: "32fe3f0c", measure: "c11d4777", cluster: "a4079640", protocol: "c12bf2eb", workload: "d4483fd3" }
 seeds: [1, 2, 3]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [121396000, 121396000, 141712000]
   dissemination.t99.p99: [4022233740, 3473506134, 1539892025]
   dissemination.t99.max: [4171714450, 4918639664, 2278291035]
+  dissemination.t99.iqm: [90770571.42857143, 105691846.2909091, 110389216.3539823]
   dissemination.t99.9.mean: [232436479.4642857, 270407411.8454546, 150798052.98230088]
   dissemination.t99.9.p50: [81524000, 101272000, 101396000]
   dissemination.t99.9.p90: [121396000, 121396000, 141712000]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [88492, 104546, 51566]
   wire.heartbeat: [756160, 747920, 441440]
   wire.retransmitted: [181072, 250101, 116934]
+  bytes.wirePerUpdate: [64606.7941489933, 58809.192992304444, 39456.32190234896]
+  bytes.crossSiteWirePerUpdate: [39438.50576137281, 33834.21360246754, 23216.39980093837]
+  bytes.busiestNodeWirePerUpdate: [4587.352197359981, 3999.1664399350298, 3067.4548676472436]
+  bytes.busiestNodeOfUpdates: [12, 9, 5]
+  bytes.backgroundWireRate: [1095317.825, 1075162.9, 562555.4916666667]
+  steady.backgroundWirePerSecond: [1053971.0571428572, 835727.6714285715, null]
+  workload.perMinute: [60, 59.142857142857146, 63.42857142857143]
+  workload.recurs: [1, 1, 1]
   warmup.bytes: [null, null, null]
   warmup.wire: [null, null, null]
   warmup.updates: [null, null, null]
@@ -140,9 +149,11 @@ metrics:
   steady.bytesPerSecondPerNode: [31566.58761904762, 24946.001904761903, 21137.75]
   steady.crossSiteBytesPerSecond: [541085.6571428571, 364132.0857142857, 360866.1857142857]
   steady.crossSiteWirePerSecond: [639181.1285714286, 430197.17142857146, 427846.9285714286]
+  steady.busiestNodeWirePerSecond: [78308.0494967664, 67393.88750339462, 62942.532365167055]
+  steady.busiestNode: [12, 9, 30]
   steady.messagesPerSecond: [1900.6, 1505.357142857143, 1266.3857142857144]
   beforeFaults.crossSiteWirePerSecond: [814244.3, 1098027.7666666666, 240292.23333333334]
-  steady.needs: [0, 0, 0]
+  steady.needs: [0, 0, 200000000000]
   infos.sent: [176806, 174767, 99319]
   infos.received: [172469, 165278, 97515]
   infos.refused: [0, 0, 0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0, 0, 0]
   detection.excused: [0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1]
+  dissemination.undecided: [0, 0, 0]
   messages.perNodeAndUpdate: [70.4720238095238, 71.58363636363636, 35.51858407079646]
   infos.perNodeAndUpdate: [52.62083333333333, 52.95969696969697, 29.2976401179941]
   workload.updates: [112, 110, 113]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [24.069943999656285, 23.803351879399738, 23.900882763204105]
   readable.pending: [5.930056000343716, 6.196648120600263, 6.099117236795895]
   readable.growth: [0, 0, 0]
+  beforeFaults.updateTime: [121276000, 101136000, 121524000]
+  beforeFaults.wirePerSecond: [1201666.1, 1548786, 342971.76666666666]
+  fault.noticed: [">5000000000", ">5000000000", ">5000000000"]
+  fault.cutOff: [12, 11, 20]
+  fault.slowestUpdate: [4171714450, 4918639664, 2278291035]
+  fault.peakWirePerSecond: [3947288, 3479276, 2740664]
+  afterFaults.backlog: [465095648, 324230996, 502475375]
+  afterFaults.updateTime: [100956000, 121080000, 121272000]
   recovery.membership: [0, 0, 0]
   recovery.connections: [3851673194, 3144966869, 3105474224]
   recovery.dissemination: [1578339728, 5672486057, 3241339717]
-  recovery.bytes: [0.931993496340296, 0.5698157545180323, 2.2566984851606815]
+  recovery.bytes: [0.931993496340296, 0.5698157545180323, null]
+  recovery.split: [0, 0, 0]
   connected: [1, 1, 1]
+  overloaded: [0, 0, 0]
+  running: [30, 30, 30]
   overlay.edges: [57, 47, 44]
   overlay.diameter: [5, 6, 7]
   overlay.degree.max: [7, 6, 6]
@@ -242,4 +265,4 @@ runs:
   - { seed: 1, fingerprint: "d44aeed44ac971a5", events: 875812, marks: "BxpsG7LdHSZLaRexu6mHN_sLc_TSOa2ZzDton_wAxvXXmJxdr35pwgF0_okR57YScjBOt9JS_TsLuuBHA_ZPVn5nV-DfRp5-vwsmVbhzVUOOtxwzK2E5cHcJPLmUZ_vZkR9DzjKD_Myx6DeUNK94JAVKympcmnxu0USFiHA7EZvx9m9GlgCjT5J-X9xm44vt07Szr2gfL5cyYWagpr1MPZEHTVXqxscw0Ya4yRSzrH_rQgq-bWKXvlT_seXTh6hqYnjNkWJSOcfSucfu8_pCnWwmGwmnEhkPwEeEQTa6clxEeBWZlXLCaDK_Y2X7CyIhWYVeo00Uau4ymPv4ZaNN9A5oIT4BZuY6g5CJz7fNtXenm5IeiUc1tWVgz7stqJyVPvXBFseN6WQY5RlrzBxYkEnIjZmsWVRykC0_mkH4UxC7doHUUu1EJnlg1PQ0JNNU7IFDzJw80eEz1hQ1dbZ8ec2Bwi5hilQRawyJaSFV0DaqWHqMoCxxEzGEDDvUcdYw2zM3zueOhlrn1vGAxOhvu8toNS6Ln3duhISP3f1s0-Ecq1C9tDJPcFolzgvORXTvHBPNQepaNj3z0Xrh1YMcWDb8QKDS5jwTkGBQU7u" }
   - { seed: 2, fingerprint: "8f32b888dd1e104f", events: 861386, marks: "EGPyipBIngt2uENfswfYeCgWt9r-edFZX7aZy11SXHE-hqoD75QUZmk9BjgkZKfcsCADg-BQlAoGqphDPxBhVjaaVpfVSTnjhxpBX9ZG7oMuHcqi7O_XwfXsh-8wyGRlafQEOh02C3BGD10VPzgJv25Bhc5K9PrYiAh4nyo7oTLx0gkWKYAUU2fSXiEgaj8SGYErMjnn9Cg-aDE4nMmh5CJEVfVpivtn4FolWsatkWjl94-Y-X-0izHChRdUjMGw1nlyWtZpCfJS1ESdkLBkKUhDgqkgjPYRK1SQuZkv-sK3B0t9fVZ2wIYZTe4xUqts4_dKv5l1FJix6bHnc2RVsLITFkx_NGXG0qNzQ5JyHOmvs_av4VMdjd19Fl9Ls94OOLrp-_cL_W0V4RpLr3OQ5aqb1kXbKgXWRfrx89ljtWQhZO6hTJ7EWw1FmMvdPou92JROmr4lFhhTDf6oL1c9LceWjVgF_7PyE9cl0F-aYR7HGtJ0vAYnK9Dxzu-Po9goldS4htDFTEHUgmpr2L1z3vRXt9idNU77rzdxqEsOC-yVQ5VinIIt2LWKywYRLe3naGhY-jb5f9LowbpWzNbdVX_ex7eS-mhlT11wIir" }
   - { seed: 3, fingerprint: "fb59ce473fad5c4c", events: 488182, marks: "ACxqP4DCAE2noPw6TvO0RK6GkcZS8JjOSqoK7-KND75JcnuYR2WnS2ZXY3izovUfmG9_5LNOpfaY3EQ5Iq04XHO7ColtWmYeVqKJRHrAZfRMf-B7Q6D25cyTZM-hkGY-2nH75rtNCdEDa_-f-wDAmrrOIeXzV4XSBJeSI-djvAw82GmPDOLuvyn_tGkt9f8MkA6mtVHH062fDW50JkJayeHWympqZdw53WcKFzdlSSertL5Znu4_i7tTQSyOOYP7Ju7gGkPRO903Moy8lfdsvsN_-j5HT7CDxCoXOQAu4moNT390EUDhYocOZwcNTgAbIHYDoNNFT-tkcJLpCCZ78_o6B2FDDQ5ikjMw9m9WgnGmxTd41QUyKhZ7uV9v0tdkNH0NmaEli5yxKonlXtL_C7yzRsvnSPrUL96xKbg0Jv_5h6WJocRxx7NBSvEn6K_PElpxy4BRA_Zx_8YOAqku8tEkVsTBklMD3hNZfFehQQ0nFSFQ_XWHCfo22Lt4GgZSFTJSRjECr1-nusgQowZAcG8ttRD5Gur93cMGx0Eg1qdhdzmZKMx2SSs8E2kbaP_KeGHKIyH5c" }
-digest: "a057727e"
+digest: "8476b8f6"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: push-sum
 settings: "9cbaf58f"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "c39c4339", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "a763bbd7", cluster: "7fe086d4", protocol: "51752896", workload: "6dfb3b7d" }
   modules:
     push-sum.mjs: "69646204"
@@ -31,6 +31,7 @@ metrics:
   dissemination.t99.p90: [null, null, null, null, null]
   dissemination.t99.p99: [null, null, null, null, null]
   dissemination.t99.max: [null, null, null, null, null]
+  dissemination.t99.iqm: [null, null, null, null, null]
   dissemination.t99.9.mean: [null, null, null, null, null]
   dissemination.t99.9.p50: [null, null, null, null, null]
   dissemination.t99.9.p90: [null, null, null, null, null]
@@ -108,6 +109,14 @@ metrics:
   wire.acknowledgements: [0, 0, 0, 0, 0]
   wire.handshake: [0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [null, null, null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null, null, null]
+  bytes.backgroundWireRate: [1097.7083333333333, 1097.7083333333333, 1097.7083333333333, 1097.7083333333333, 1097.7083333333333]
+  steady.backgroundWirePerSecond: [1100, 1100, 1100, 1100, 1100]
+  workload.perMinute: [null, null, null, null, null]
+  workload.recurs: [null, null, null, null, null]
   warmup.bytes: [null, null, null, null, null]
   warmup.wire: [null, null, null, null, null]
   warmup.updates: [null, null, null, null, null]
@@ -118,6 +127,8 @@ metrics:
   steady.bytesPerSecondPerNode: [16, 16, 16, 16, 16]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [44, 44, 44, 44, 44]
+  steady.busiestNode: [1, 1, 1, 1, 1]
   steady.messagesPerSecond: [25, 25, 25, 25, 25]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0]
@@ -142,6 +153,7 @@ metrics:
   processor.backlog.p99: [420000, 420000, 360000, 420000, 420000]
   processor.backlog.max: [420000, 420000, 360000, 420000, 420000]
   dissemination.beforeEnd: [null, null, null, null, null]
+  dissemination.undecided: [0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [null, null, null, null, null]
   infos.perNodeAndUpdate: [null, null, null, null, null]
   workload.updates: [0, 0, 0, 0, 0]
@@ -152,9 +164,19 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  beforeFaults.updateTime: [null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0]
+  running: [25, 25, 25, 25, 25]
   overlay.cutOff: [0, 0, 0, 0, 0]
   bound.time: [null, null, null, null, null]
   bound.stretch.mean: [null, null, null, null, null]
@@ -177,4 +199,4 @@ runs:
   - { seed: 3, fingerprint: "0a432ea9a884c9e8", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2XI5x8-hk7Tt1R1r78R67gGEZFD0w4bF5kTmrJZ7J3AgTIFJNACqpEk0ptZUqwGhAouI9tscog8IoJlZWw9rqx22p6rNXwlPlHHTzftgegKuz8Oi_M8bDDg_Qkob4hBuDlzF2qXnj3zLPf1IJZHTv9pfDts6xC_kLB4pvRP3KvLpT47pn4qiW7wajM5TdSrUZG_pq-tJ3rwXk1PiXV5mngZ2UljirGBbmvyObTl4lmvSzuaag2XbFtGFXzlI6hS9kpzAMoRf5sKCSvK8MHOhyjqmAyPjCbpAT8z5Ke0aAdom5XgAmdc89j6p6y" }
   - { seed: 4, fingerprint: "e24b3bec33fce14e", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2Xjllj0J1XJKE73o1OAqbSo1OH93s2QKwYkbzqHwoleB2viM6veZ9pbyJR5i4Eq9Mmu3DvH_2wGtLDz4s-8QuaopkE-tXchD3255d1z6qiIGqBK2WKxfzHChBBUny2fK9-_FLngK6Jvj00fCE4k3xpDK-kCAz9ocuZI5_85F4Gt5kZQZsablRlQqH5EqbGXOOie-vjj0t3Xu6afXdoIb_c89g4yHPb2ltVAsSAoVbzQT12DIe7PjQH_WHxy52fyali_hjobZEkYvFzKa7hIzy5t3Xs71k4M0yR9vPCcUfIFXAda_fMH1b6nsvz" }
   - { seed: 5, fingerprint: "b85235269601aa07", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2X42K9PegY7lLQaLincLGFAYLEcGC_yTOtP43PujBdVf7QFDQuvBTJIOoUv7Ue5FWhCCpwysGnBRNuDuGGGssImWkePdsE-9OFdzsiL311TYTDTTSMqmtTYV23XHmXtq3u2aylw9lJfSUJpAEvs9z4zVdd_eX2acSPf1DtFdFwH2Y43Zr70vmr723XxnSc3NjGdJPHTRCovtO55GpMJefTmRp3XTETMV6y0S97VSArhgo_DWaNRLWbfvm2tf738VyUCQmdkj9xDlKZ8UR1oI_0D_gMcZFbutcDYrp0wxGsOn_Hln1xj72jxmUj" }
-digest: "ef46b1d6"
+digest: "ff66f6b7"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: quickstart
 settings: "b8411428"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "37cd2691", stop: "3170c1f1", network: "3c90e0a7", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "64dbc32a", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [978757533]
   dissemination.t99.p99: [999818524]
   dissemination.t99.max: [999818524]
+  dissemination.t99.iqm: [61333854.30508474]
   dissemination.t99.9.mean: [273547898.3954802]
   dissemination.t99.9.p50: [2074000]
   dissemination.t99.9.p90: [978757533]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [9451]
   wire.heartbeat: [7680]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [44491.407266278606]
+  steady.backgroundWirePerSecond: [34097.625]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [2203.8125]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [10111.024845929891]
+  steady.busiestNode: [9]
   steady.messagesPerSecond: [98.25]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.6576271186440678]
   infos.perNodeAndUpdate: [0.9231638418079096]
   workload.updates: [null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [10]
   overlay.edges: [9]
   overlay.diameter: [5]
   overlay.degree.max: [4]
@@ -250,4 +273,4 @@ metrics:
   infos.sent.system-db: [9]
 runs:
   - { seed: 1, fingerprint: "fd94b4c569bf1392", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxxaUUDodFc-9lSwzDQkYJa28HAgPLYjO5PSTAKuuR8WfkaXjYN0d_lUqWViVgdXx8GW4yqX8oY5pHELgJobbwW_F0mS6NXiPqqE1KG8FTL" }
-digest: "f9e45068"
+digest: "2dabea51"

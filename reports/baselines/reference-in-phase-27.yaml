@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-in-phase-27
 settings: "e1bb4eed"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a0874c1f", protocol: "c12bf2eb", workload: "cd03ae16" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [4315000]
   dissemination.t99.p99: [29351000]
   dissemination.t99.max: [36191584]
+  dissemination.t99.iqm: [2326808.2474226803]
   dissemination.t99.9.mean: [3985957.550515464]
   dissemination.t99.9.p50: [2313000]
   dissemination.t99.9.p90: [4315000]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [68551]
   wire.heartbeat: [441440]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [38811.676968026135]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [3149.1111912671086]
+  bytes.busiestNodeOfUpdates: [13]
+  bytes.backgroundWireRate: [504872.6285714286]
+  steady.backgroundWirePerSecond: [484975.23529411765]
+  workload.perMinute: [415.5882352941176]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [23173.984749455336]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [54946.55783748382]
+  steady.busiestNode: [7]
   steady.messagesPerSecond: [1254.8382352941176]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [6.85360824742268]
   infos.perNodeAndUpdate: [8.684765177548682]
   workload.updates: [485]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [42.15993100479365]
   readable.pending: [12.051099002763491]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [27]
   overlay.edges: [53]
   overlay.diameter: [5]
   overlay.degree.max: [7]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [2453]
 runs:
   - { seed: 1, fingerprint: "8cc6830dca6fa554", events: 376079, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-Gwn1Tt1yNvuMcg1MzrBYVDQwjRq5_EbBjBR4cWwznI8HvfC8OA3gvCMFKSG391g3llqaIHA3v4NW1xTZNzv-R615y374D3PtPPfC6vtPEJ-dN8McudzDx_yfkJCaSOE3PNN4g9ud83EQJb6_Sv2HBf4vjpeEiG6JtYWgS9ScnByWK1yd-sr7kPwzUdXmWYmp14D3eKouiHG_HWXpEqv47RS2YLezbaVWzyG1lfgAwWMe7EnrzSTd9UUQl7ZrVMvHFIO4sauNGbtmMqerg3ExWH-IGp0ewW5cQxjnh0yMPK3V8DYWN4N6AZRGGUQXt9u0ytaLkazDwOHiTIRU4-C26ECzdcSgtgQFgHtf5uchJ7GMyAwMzOXbA-Kmk04INLf1VuYS7s2V6Det74RJ78H4N6K9D3IN9ukJbh25NDlhaNWuMg07n_9iLg81R1Ou-QREkGLZ2tke2Gwg0nGr1n1Zb--jlXz5iwDdjysQ5tI3UNMo" }
-digest: "a17869e3"
+digest: "95350808"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-in-phase-3
 settings: "c2b04ffb"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "b7915f39", protocol: "c12bf2eb", workload: "dab42ef2" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [257000]
   dissemination.t99.p99: [3866700]
   dissemination.t99.max: [3866700]
+  dissemination.t99.iqm: [248951.21951219512]
   dissemination.t99.9.mean: [298801.2195121951]
   dissemination.t99.9.p50: [245000]
   dissemination.t99.9.p90: [257000]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [2282]
   wire.heartbeat: [14560]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [434.33150612271027]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [386.59326913404124]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [1786.0857142857142]
+  steady.backgroundWirePerSecond: [1695.82]
+  workload.perMinute: [69.70588235294117]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [351.7647058823529]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [1498.0803794652231]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [7.985294117647059]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.3292682926829267]
   infos.perNodeAndUpdate: [2.1260162601626016]
   workload.updates: [82]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [5.822015766680953]
   readable.pending: [1.1133842333190476]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [3]
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "c1952fb386fd6b46", events: 3280, marks: "7RnJzt1gmUdNMXTToLOke4sFYyqe3M6MosRQmCmrbJplK3vr8jp03JcP709YkfVI0Z6J4je-U7-C-dAbsRl1Z3Sq5_j2-lPMU_y-PCPjTjDlQrMuqEgCs7BwBHcTG0zwv7kuB6whfcoEZB1VC9NFe1teY-_3kjcaElCgqshxzq7KN4Jqhwdpqta36ma8lvP6JBL0OWQMMm7ftQD248qj6kV8TCLN670wgU1cTM2sYBtAQuiMd-bpA_0FDoRwPUvhJyK7Z9WDF3fZWSYrtNey69tODyr6LgcR7QytSujx_rBSYX0OzqPCWhTS3ETyi6lD4dx4fwLP1ShNvgcrz-S" }
-digest: "3cc3bd9a"
+digest: "d699aee6"

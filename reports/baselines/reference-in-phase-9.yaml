@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-in-phase-9
 settings: "9059ef3e"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6d0441c8", protocol: "c12bf2eb", workload: "add118ba" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [648000]
   dissemination.t99.p99: [5963878]
   dissemination.t99.max: [11951639]
+  dissemination.t99.iqm: [608000]
   dissemination.t99.9.mean: [729379.8743169399]
   dissemination.t99.9.p50: [608000]
   dissemination.t99.9.p90: [648000]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2560.4970128149484]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [832.3735209789794]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [15674.257142857143]
+  steady.backgroundWirePerSecond: [15278.318181818182]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1566.6568627450981]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6360.927744040016]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [63.98529411764706]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.732847601700061]
   infos.perNodeAndUpdate: [2.8269581056466304]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.567374337534922]
   readable.pending: [3.1959685196079364]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [3]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7597971fb2907d83", events: 23466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e0dKcDW2aLWH16jlzXrVZrZimUP50LFvPv1ubPVfQNp69AWW-ORYBdJgsbwluP8LOFVewP2EuzgszWYdc1Wom8LoZbJlOB4E64wGhTrjGSmj8si32TvsTEdjt0abHIpozcQv53JwEO4c8nFfSMqdfIAE6B3q-MXq9WNi2DrMZI1M-F4I7cHNnNL79eBuO2wzCJTthjahfDHf9RSNcRxXmMn4Hm0bLT_rqFF-NVKWuk3bNYa4WKXfEnDlAFszKn_8XKudxxWk3dsWemopo7NGvecnYibQd0uv4VKAzRHus-FeBaNpvJVMTOu22e6A_LioMfdlrBqPWGBroou6YSU7aR0rvw4eoHPoo_KWyeQEdXYDn3Cm0aJZT45a87Nrt4hgtQWFFHWd1Cy-C-kUBRKRx5fc5" }
-digest: "c807d673"
+digest: "5bb7a712"

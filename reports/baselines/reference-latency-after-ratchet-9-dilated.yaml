@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-after-ratchet-9-dilated
 settings: "cdd45d37"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "b53132a9", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [20100998]
   dissemination.t99.p99: [60270429]
   dissemination.t99.max: [60280698]
+  dissemination.t99.iqm: [20084145.043715846]
   dissemination.t99.9.mean: [21401307.032786883]
   dissemination.t99.9.p50: [20084483]
   dissemination.t99.9.p90: [20100998]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2436.2584265805094]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [830.0660139667058]
+  bytes.busiestNodeOfUpdates: [6]
+  bytes.backgroundWireRate: [15941.57142857143]
+  steady.backgroundWirePerSecond: [15043.757575757576]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1508.9836601307188]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6628.47832048964]
+  steady.busiestNode: [6]
   steady.messagesPerSecond: [60.19117647058823]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.636308439587128]
   infos.perNodeAndUpdate: [2.9538554948391016]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.563120083096823]
   readable.pending: [3.1868783755460317]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "9949a9baa4bd78ac", events: 23325, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutYJWt0fHZrqchK3fip9iZv2zwO7p2PLjYmwMnfHytgmMXH2ZuaWDqQg5wdd_kjmLBsO_U0YXmDxocKUIJEscqJ8bwEse4bliKiWWO8k5mNEGQUmrxg1BSeo5yVGxJSdoSppqo5-lpoq9a-ZJZOletmU_jxhtmTOtYlvZnZ69K__CYsyPUxwVzrD61CRCsDQqqU_4fzyVdCerev7wPyor_JtlHhe3K-v97-NILgSDx9vhlSmzkiNDelSehxmPpYkwvkAAHK_KBld-kd919HzTiaFuDVD4lXvsgQgIBC7NVc6ma" }
-digest: "ac7351f6"
+digest: "efed7698"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-after-ratchet-9
 settings: "47bad4a4"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "b53132a9", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [21050227]
   dissemination.t99.p99: [62664056]
   dissemination.t99.max: [62766746]
+  dissemination.t99.iqm: [20858283.901639346]
   dissemination.t99.9.mean: [22220599.80327869]
   dissemination.t99.9.p50: [20860319]
   dissemination.t99.9.p90: [21050227]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2430.8273785737156]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [829.8143312511451]
+  bytes.busiestNodeOfUpdates: [6]
+  bytes.backgroundWireRate: [15146.4]
+  steady.backgroundWirePerSecond: [14125.969696969696]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1451.826797385621]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6283.22338931826]
+  steady.busiestNode: [6]
   steady.messagesPerSecond: [56.5735294117647]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.493624772313297]
   infos.perNodeAndUpdate: [2.9611414693381906]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.562892352874602]
   readable.pending: [3.2013774953968253]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fce8dddcbfc2c508", events: 22466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgunsd0bb_Vcx-ikLpXwCgVT8hpKD1p8UL3Bv2RTeFNYR8Tx10apYTLfa4I1al4XPJ2MWQFjEggwLN2jAkJ0IzYDi2Z17i_3hZfaOkSZbI7BuLOozWOMPOypYAtmoaCszaGz9aH7mVa8S_RQb2Xfk0RbCNglZEvIUm_VssBhG6v4tqChQ9LcDY45Hkd9jA8paPbs4Soe7FC4RZs2VuJvzEGSfmKnckfxOa59gWAECQ5agcKubXOrfdu8wHj0JKl99_ishbQpAQkM2FPt9LNJ_guqX3BNuEt-ALSm3APJAVyc3N" }
-digest: "41ff5478"
+digest: "432d74a2"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-before-ratchet-9-dilated
 settings: "a856f22c"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "f7091ac8", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [20118769]
   dissemination.t99.p99: [60282522]
   dissemination.t99.max: [60292791]
+  dissemination.t99.iqm: [20099139.079234973]
   dissemination.t99.9.mean: [21360267.19672131]
   dissemination.t99.9.p50: [20098861]
   dissemination.t99.9.p90: [20118769]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [9115]
   wire.heartbeat: [58560]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [5787.293764010621]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [2356.197534345262]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [45879.25714285715]
+  steady.backgroundWirePerSecond: [44017.34848484849]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [5248.665032679739]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [19090.49271674089]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [110.6029411764706]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [4.828172434729812]
   infos.perNodeAndUpdate: [17.917425622343654]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.563373987584125]
   readable.pending: [3.2009106257301587]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [9]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "682fa5c27b2c5f59", events: 34984, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDODToQpgAf2cfyeXtR-ebvjeLGs-aL3Qh1Vt6vDtfigl-JZjQN2UJtK9BIhvB-rVoQy1wlP_ahyeWAE7AiwDn96w6rqZV0VImYhAxMEmku-GW3WWD9KYlWMQGndnMzrWpJv_-kpDealmGAkGzcCTHtRLIooVZK5ox2yF0Cs0dZuN4k-av_Roapj5EjcrwP1_bIULr6rBUGlII8MTEjUr4VYNZHaCLjCx3rarJzAFMjuwpbxrt6sxEed3jPux5U3JRo1Gdj2xC8rW5qvE_F7WnFCWLFIFIlJqhogodKUeM9lRT61R267ACIrN1LQnWmv0JNbCX6" }
-digest: "c7babc6a"
+digest: "867603c7"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-before-ratchet-9
 settings: "96b5e477"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "f7091ac8", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [21176936]
   dissemination.t99.p99: [62774989]
   dissemination.t99.max: [62877679]
+  dissemination.t99.iqm: [20989087.893442623]
   dissemination.t99.9.mean: [22289252.169398908]
   dissemination.t99.9.p50: [20983894]
   dissemination.t99.9.p90: [21176936]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [9115]
   wire.heartbeat: [58560]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [5863.846784877565]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [2435.3773141794545]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [45925.45714285714]
+  steady.backgroundWirePerSecond: [44400.34848484849]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [5267.305555555556]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [18789.988851486283]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [115.52941176470588]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [5.020643594414087]
   infos.perNodeAndUpdate: [17.41651487553127]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.563079974122221]
   readable.pending: [3.2011922035349207]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [9]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "62b694bca08a15ff", events: 36013, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0_-5l6ZVzPYUctmehwxV_Q952q5GVEUH1wKWrIAgFv1b_-7Kat3EzH8jomJiqepwYPdxwc8S3vcTIUXB29dDogP4fBAXNLd1lan3Hmu463g7Z1ROYBT_JS5zzVVHOXrMBrFDywRdP-AvnGygfqno3BYS-ZiwCUDcP7glatPPjoOaL0-JXOVaWNVuHEgc7aa51Jm0Rcvktkou_nM_bR4lOwq9Tgnk-loNbxNNAwNRRgq8bw_o8EXvOlpCzoxkrsKNbVKXXFNihRFPCLKGk-cYoquWi0WXEQKnjRRAzc4lhUR51iAOSGlSav_qfwia6l3y2R8Sp" }
-digest: "b4da2495"
+digest: "f08fdfa3"

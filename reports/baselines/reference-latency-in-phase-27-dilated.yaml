@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-in-phase-27-dilated
 settings: "70ee7462"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c058e782", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [30146995]
   dissemination.t99.p99: [40153429]
   dissemination.t99.max: [120493757]
+  dissemination.t99.iqm: [30129522.67628866]
   dissemination.t99.9.mean: [30796523.2371134]
   dissemination.t99.9.p50: [30129329]
   dissemination.t99.9.p90: [30146995]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [80821]
   wire.heartbeat: [518720]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [54249.50096885631]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [3662.358556917678]
+  bytes.busiestNodeOfUpdates: [2]
+  bytes.backgroundWireRate: [914997.3]
+  steady.backgroundWirePerSecond: [870227.9264705882]
+  workload.perMinute: [415.5882352941176]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [38492.867647058825]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [80260.67066067058]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [2181.794117647059]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [12.025200458190149]
   infos.perNodeAndUpdate: [11.848415425735013]
   workload.updates: [485]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [42.147928398568254]
   readable.pending: [12.066339621374604]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [27]
   overlay.edges: [60]
   overlay.diameter: [4]
   overlay.degree.max: [7]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [3182]
 runs:
   - { seed: 1, fingerprint: "ed8fff48ce07fb33", events: 602472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a57uWbub8JdLbg7JPDDL_JMAbEzTuk-TlsT_yFNGaxFIUK9xmuQKOW-tcxbjke0DcVoBwz-TjsO2TDK2S_tQGbRmp_Le4_BnCfhmhGgF2WKmOnQjnIfha2cDEXO--fd-NlufBj2bzoEgO1fg3M-DSTRFrHUD5CM81fuMdaXFWHXGQDGOciMlpUZVhUwj3HQmLN2B0zCAj7lo_Q5fA9s9x8kDgFHxmwGU0eLbECS8Dl1yIeCMY11XAh7fbgrWZ3bEXyD9ZX8zPMBiwEBAkLgO-guuUXmoA3tgBAin56DedsvCHwB8uj5uRAxzJTQSoT9BJuvljpAAoKZzY5VAM2dROaFtkJaHXpKayg1tsMvKNhZUc4hcj66hny5h7AcPzlwezxY7XU-c23U-Ub5Nnhl1bo2hgiI9_" }
-digest: "a55a28d4"
+digest: "c8d6d41a"

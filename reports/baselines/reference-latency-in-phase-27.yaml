@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-in-phase-27
 settings: "aadd88ce"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "547ded94", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [41459094]
   dissemination.t99.p99: [41681023]
   dissemination.t99.max: [124983856]
+  dissemination.t99.iqm: [32464873.169072166]
   dissemination.t99.9.mean: [34828444.67216495]
   dissemination.t99.9.p50: [31352912]
   dissemination.t99.9.p90: [41459094]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [75519]
   wire.heartbeat: [485600]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [54852.61193441459]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [3279.6521149192854]
+  bytes.busiestNodeOfUpdates: [13]
+  bytes.backgroundWireRate: [852885.5428571429]
+  steady.backgroundWirePerSecond: [813239.1029411765]
+  workload.perMinute: [415.5882352941176]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [36873.72222222222]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [76080.79327405061]
+  steady.busiestNode: [21]
   steady.messagesPerSecond: [2074.073529411765]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [11.40610920198549]
   infos.perNodeAndUpdate: [11.71004200076365]
   workload.updates: [485]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [42.14669100839524]
   readable.pending: [12.067488280061903]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [27]
   overlay.edges: [59]
   overlay.diameter: [4]
   overlay.degree.max: [7]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [3098]
 runs:
   - { seed: 1, fingerprint: "944f8090f67c60e1", events: 574954, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-5yot8UXpjxOGdcgbe7kx2ywMSTSYOj6rdXzslz6iH3Ak_sy5-9Awev2oVy7d8pQ_ewn67iHKje2pD1zoMluJ70YuWMFzsG1051deOCi2acpqKJq1UsQTdBd6Il9kjNyBNv0HHTSKneRtOxz89sPkKdJ6NVwmViTs-LkkwQcmxAToeHVQpaB4UzCDfirQDdstiXCxvQ7KaFSQzEcJaC2DbuVnVYA0J1QW2jJi77PIX_FY-p9JO-r03EcRsQqTQjkl4vBbGc7H2PtRgMBD4VXEOrgmA373cq9TaoN1POZzyLbMO-692QpaML5N6mCCLF205eHUImQ8Q4L-Q1mAonTTTzwyTInikgGK861lTbTHhP0khVOWOvLGlOIFPCEt1lltaW28f6wi3RrqHPWddESd2p6b2UmKBIgrYDeRwbGOGwGnRraMvILjvMf4PBmk0GsAXfX1a6kDrN5mpn07w7OT9XDO5Em3cLuXdn17ysaiurJuKxSXZ7lHMxCi_MBYGQQC4" }
-digest: "0328f011"
+digest: "2c87d19b"

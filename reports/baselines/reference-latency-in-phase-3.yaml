@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-in-phase-3
 settings: "38396cf1"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "bd3f90fb", protocol: "c12bf2eb", workload: "8490364e" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [10474441]
   dissemination.t99.p99: [61709552]
   dissemination.t99.max: [61709552]
+  dissemination.t99.iqm: [10393793.670731707]
   dissemination.t99.9.mean: [11894704.378048781]
   dissemination.t99.9.p50: [10389401]
   dissemination.t99.9.p90: [10474441]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [2282]
   wire.heartbeat: [14560]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [386.5619458822421]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [344.62246913523103]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [1789.8714285714286]
+  steady.backgroundWirePerSecond: [1698.36]
+  workload.perMinute: [69.70588235294117]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [339]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [1422.02033552637]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [7.367647058823529]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.1504065040650406]
   infos.perNodeAndUpdate: [2.130081300813008]
   workload.updates: [82]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [5.820768288128571]
   readable.pending: [1.1149401404857142]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [3]
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "eefa3380e7e00b09", events: 3184, marks: "7RnJzt1gmnxwl84UnU759gbTPADUjSRYdQVXjaCxW_l6fzBSLLV8qFA-Ylfb_pROXYYThn7zvLf6BbCwO4B-EkN7gFSI4UWeKo6A9U7Wcejr2XQqPHYhaEH74c-dz8yn3vb5MGccj6XpKRvn2zf2_6C55wbvLKi6mVghfnG4fkoVToIQI_IowW67FUFioa_eZl23sgC3sGNGXA8-IDkAYY33LSGv6zTSq4J4fk2__izQ1l9jU4X_SQrBlSB60fpINtvfJww81GcAB555f32wDmn3BwML1Y7L_qga3ioFTXQCaoUzEILuXBXl5zFWHSqZegL5Sp2VAJj2dAOj" }
-digest: "ec57d512"
+digest: "f788a132"

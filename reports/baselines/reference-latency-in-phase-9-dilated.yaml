@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-in-phase-9-dilated
 settings: "f8b9cd5d"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [20098838]
   dissemination.t99.p99: [60202393]
   dissemination.t99.max: [60212662]
+  dissemination.t99.iqm: [20086781.38251366]
   dissemination.t99.9.mean: [21402002.278688524]
   dissemination.t99.9.p50: [20086262]
   dissemination.t99.9.p90: [20098838]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2426.850732846559]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [832.5562800074897]
+  bytes.busiestNodeOfUpdates: [5]
+  bytes.backgroundWireRate: [14879.514285714286]
+  steady.backgroundWirePerSecond: [14545.121212121212]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1473.6993464052289]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6414.759107360855]
+  steady.busiestNode: [5]
   steady.messagesPerSecond: [58.05882352941177]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.490588949605343]
   infos.perNodeAndUpdate: [2.8263509411050394]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.563058152344443]
   readable.pending: [3.201226547769841]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "1d1d4685e729bfff", events: 22366, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlJfxviCUmcyZg9nXrDCb9uRHNDRcLi0qMpIcOEMC0DhfLclsrC5L_C7AZKVf55YgQCmViVLsL9rZcWPzJNhMBKthCI_pFnBfG3mQiU54S1l497_PH8ni7urrD1Mfwlh7ey236V-0eDM7DVNF7hI9TMrwWxdaaWvWukT3A2yymgkDLwjOuj9FGQ5DfwcNZK2IraW2yEDKIoY4ILE1m0xK9OTS8PS7E77sM1xG69CImUX8lDsdrE5z0qTc_74mwU4NTp1jbqsQg-kIx-xKyBjRvIDwY_QErHR13-fjnIWyLFaU" }
-digest: "c587ab83"
+digest: "6e59d212"

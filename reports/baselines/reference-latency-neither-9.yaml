@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-neither-9
 settings: "6cb13b33"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "3c8037d4", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [21012432]
   dissemination.t99.p99: [62664056]
   dissemination.t99.max: [62766746]
+  dissemination.t99.iqm: [20846344.890710384]
   dissemination.t99.9.mean: [22203688.010928962]
   dissemination.t99.9.p50: [20841813]
   dissemination.t99.9.p90: [21012432]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2436.7321910509086]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [829.8294620402726]
+  bytes.busiestNodeOfUpdates: [6]
+  bytes.backgroundWireRate: [15582.171428571428]
+  steady.backgroundWirePerSecond: [14584.954545454546]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1482.797385620915]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6400.523843717962]
+  steady.busiestNode: [6]
   steady.messagesPerSecond: [58.55882352941177]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.5768063145112325]
   infos.perNodeAndUpdate: [2.9611414693381906]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.562901048944445]
   readable.pending: [3.2013687031412696]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "195b56b201bc26e4", events: 22941, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgKoKXVcq9mQWSuwPAP40Yvn7KSRhKgujtI0okC8RDIFWbOm_PAhKMwpbAVX4fIXWY73aewhiYH9rpfsFmQqjKmouyshaT27o4ZwSSuHXpW6rDeIzCmKvGJg_H9bS5nUdgkh3yhoHJ-74MtR2c-OekGrFWc34_L4XHD4OKoUHnF13pSydzp_RVfrwwYiJSeee8hruyD_bDnkKbzzw3I7SG_CuxiP9Ho0ImLzQ-X4W10SqZr1AyQSzRoSr3sNF1W5C6k1xkDKRtlRDIxGz78IukayMEcLEC5qLft8BKdLHpCya1" }
-digest: "0f93a3b1"
+digest: "08d1a888"

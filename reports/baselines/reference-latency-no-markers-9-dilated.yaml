@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-no-markers-9-dilated
 settings: "dea5adb8"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "58063782", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [20105069]
   dissemination.t99.p99: [60206193]
   dissemination.t99.max: [60216462]
+  dissemination.t99.iqm: [20085420.967213117]
   dissemination.t99.9.mean: [21401228.092896175]
   dissemination.t99.9.p50: [20084724]
   dissemination.t99.9.p90: [20105069]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2430.3169748964638]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [831.4354627947944]
+  bytes.busiestNodeOfUpdates: [6]
+  bytes.backgroundWireRate: [14848.957142857143]
+  steady.backgroundWirePerSecond: [14533.121212121212]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1476.388888888889]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6366.609187926366]
+  steady.busiestNode: [6]
   steady.messagesPerSecond: [58.13235294117647]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.493624772313297]
   infos.perNodeAndUpdate: [2.79538554948391]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.56312175161746]
   readable.pending: [3.201162769153968]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "67e76c9abc389d0d", events: 22394, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOdUM36OAkriZ7IwEI0PFlt5bpb__0K359z26YWvMblzdVPP6OjEX-Lw57YwZg2RlFSGL3QJYf094WK5vkHrwP19xEISipd9r6iN-HXQI6jsTDK7ptJOJDQ5aQqOq215XsxmpG_VptjNLq_5gA2cUl-A3ebHKuPrcjprXLxbxuocQrsaY2n-Cidf1Phcjv4Uv4gU4Gw3I72PFVvkp6QdGhMYyTiZLovh0x_kR6RUX8QdIb2wrm1gibDOXA6z_WqT0fynQRErEYZPxBCyOhqZL9aCbJEWsrsk2yfu0yb8zGVay2" }
-digest: "1e0c39a0"
+digest: "33323d09"

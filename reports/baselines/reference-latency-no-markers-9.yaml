@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-no-markers-9
 settings: "b93b1749"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "58063782", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [21010054]
   dissemination.t99.p99: [62038056]
   dissemination.t99.max: [62140746]
+  dissemination.t99.iqm: [20844564.524590164]
   dissemination.t99.9.mean: [22194457.80327869]
   dissemination.t99.9.p50: [20845400]
   dissemination.t99.9.p90: [21010054]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2437.126965613768]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [830.9313546195041]
+  bytes.busiestNodeOfUpdates: [6]
+  bytes.backgroundWireRate: [14441.657142857142]
+  steady.backgroundWirePerSecond: [14058.60606060606]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1450.049019607843]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6140.435347673137]
+  steady.busiestNode: [6]
   steady.messagesPerSecond: [56.4264705882353]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.4262295081967213]
   infos.perNodeAndUpdate: [2.7947783849423193]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.562910156166668]
   readable.pending: [3.187071463504762]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f729220517b8a2ac", events: 21980, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0hJ8xEuI4bKCNepGZN40O3BAcvDvG4Swt__qY2MEAh4PGMs2M_HvfY-vq6ReS8CIps_iuszoKu4lIDOi26XG2ahM_jvzPZkVEvhsAENuSouPVga1lm3HDmLMXIWQCPhymScA69N0MFKKBSjpgtLZGeEi2PY2guCR4YQCszwJjijAbeL7NnLT9YxwOT_lw0MJKXjKmTJwY2HskYavqVgCOwAVj5eIemaOhXjRq3bdJaiQPP7kKrnNHVfViIXeGpSX7f14FCUyNM_A1MTq35LGSzpDgJX2kOe_miHg6Sk2fzFIS" }
-digest: "b6f4bb67"
+digest: "ee066a6f"

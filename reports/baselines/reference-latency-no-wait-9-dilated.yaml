@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-no-wait-9-dilated
 settings: "5954450f"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "4ffaeb75", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [20101676]
   dissemination.t99.p99: [60258829]
   dissemination.t99.max: [60269098]
+  dissemination.t99.iqm: [20085185.513661202]
   dissemination.t99.9.mean: [21401705.284153007]
   dissemination.t99.9.p50: [20084584]
   dissemination.t99.9.p90: [20101676]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2449.024427306239]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [797.2114854208231]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [15205.242857142857]
+  steady.backgroundWirePerSecond: [14148.59090909091]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1454.4150326797385]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [5780.925338618821]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [56.89705882352941]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.5021250758955675]
   infos.perNodeAndUpdate: [2.979356405585914]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.562993603609524]
   readable.pending: [3.201291030647619]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [3]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fac876fa4f62a274", events: 22539, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutiuq0AN8XchqST7LvT4QYRoH0xtJW7mjF4jEZl_Fak3CWpClr1i3aWc0H_ZysxAGNr7bPhV2Hdi6sWxHDoi1yGQoGF76FKUEYRdTIUdUr4meMHFl9wa-faJ0LuUFas9VxKFKzCYRLxYCarR5UDHyn-nEzw0tT8JmRl7lu_wZjuISIYepz5nRJMOimAkhm5idxwlxJ2JJoAD8WYSjz7vEOovfNtTlLrJafRUwZwYBL2zXhsBcCkZW3Aob3shQVSzSPFSuqzjViDtqnxMdGvK0RC8f4yBO3ysjPcS2eIYgj16bH" }
-digest: "d0625974"
+digest: "e81ad5dc"

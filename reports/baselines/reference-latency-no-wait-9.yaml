@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-no-wait-9
 settings: "ca7d5dc8"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "4ffaeb75", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [21039680]
   dissemination.t99.p99: [62635719]
   dissemination.t99.max: [62738409]
+  dissemination.t99.iqm: [20838472.901639346]
   dissemination.t99.9.mean: [22205833.153005466]
   dissemination.t99.9.p50: [20838361]
   dissemination.t99.9.p90: [21039680]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2421.559757169829]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [789.104366823325]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [15508.614285714286]
+  steady.backgroundWirePerSecond: [14516.439393939394]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1470.281045751634]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [5842.849392022707]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [57.970588235294116]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.5446265938069215]
   infos.perNodeAndUpdate: [2.978749241044323]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.562771950168255]
   readable.pending: [3.2014998294174606]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [3]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7b424cc06b49eecd", events: 22797, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgg8ahOQkWo52xrYxTWJFW5LJ_pe0wjjP_hLd_NcDFN9lIA8RFHLutLsr6YDpRSA5opTPq5fuLyaQ9kicCuG90eYKP5GZNn0Jz6icMwCib5a4BqxA-Q4FShnFWpQp5_YSHqPyZd1W_O6JVqj8fWRBRWEyC0sl3_bVlsm7e_kbIwO3ZLSqP_ZnTVmYiyU0tsrjXD9va32gg4CV1UFXyflHuvGL0x1fWCFCkxB6sUE_IZRqO_7BwyfnC-ZHyCSSz29VAdanhe8sGZ-m0wfa8QJBZTuVgPKVC8nuNBhRPv60MhAzk" }
-digest: "3e6820db"
+digest: "4f602762"

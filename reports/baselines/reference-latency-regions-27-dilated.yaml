@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-regions-27-dilated
 settings: "77c2afac"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "c78536a3", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a4b4675f", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [60935227]
   dissemination.t99.p99: [387142514]
   dissemination.t99.max: [720341666]
+  dissemination.t99.iqm: [60910937.61134021]
   dissemination.t99.9.mean: [68648417.75051546]
   dissemination.t99.9.p50: [60910943]
   dissemination.t99.9.p90: [60935227]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [51935]
   wire.heartbeat: [330480]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [33040.78976765532]
+  bytes.crossSiteWirePerUpdate: [13124.72324869931]
+  bytes.busiestNodeWirePerUpdate: [2705.9623117981523]
+  bytes.busiestNodeOfUpdates: [6]
+  bytes.backgroundWireRate: [650085.6142857143]
+  steady.backgroundWirePerSecond: [642925.9411764706]
+  workload.perMinute: [415.5882352941176]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [26753.748910675382]
   steady.crossSiteBytesPerSecond: [310200.8823529412]
   steady.crossSiteWirePerSecond: [376893.17647058825]
+  steady.busiestNodeWirePerSecond: [65985.26793013117]
+  steady.busiestNode: [6]
   steady.messagesPerSecond: [1563.764705882353]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [8.379152348224514]
   infos.perNodeAndUpdate: [7.031004200076365]
   workload.updates: [485]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [42.126541329203704]
   readable.pending: [12.08772708808201]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [27]
   overlay.edges: [44]
   overlay.diameter: [5]
   overlay.degree.max: [6]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [1961]
 runs:
   - { seed: 1, fingerprint: "9c3b6945ab937327", events: 440593, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a5Fd2WKWbtSoG9hFiJqNQA29FGGRKxEJ5FXz-uHDgMTBAZzi5PmmEOFiokfoUlr7xInSym9DXD3-inqh0vVMrqW4D5XAwVWXU-m--ZvIHntdDYGrslgZThaPuV7KhrN56yVmv8FyWqQzQAGuNY6CynNt3ASROjEu2EqOerARv-CIDoQDA9r7GaInkKnXUWzB6X74pzP5z1yy6ROzpPh3Wt-D0KHgyEBdvBSc_tRsvPcrQUZCKQ7sRz3lCPGDD0gpJ_7sDtJoK5CRARUEgaO1LM-r7M4TZUoB---5oT1xmF6Cr83_MHlDF7dySqftWFaR3JOrdji_sEzBSXbyubzW2h4eFl_JUAjEhcpYsjbnPJztHXCjkVkxwrF8RUejPz8_HesAHvELZpGFl2" }
-digest: "b0c8fa07"
+digest: "97927ec7"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-regions-27
 settings: "2e62e298"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "19bb2294", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [63100569]
   dissemination.t99.p99: [391589661]
   dissemination.t99.max: [723418106]
+  dissemination.t99.iqm: [62876804.826804124]
   dissemination.t99.9.mean: [70505879.46391752]
   dissemination.t99.9.p50: [62872243]
   dissemination.t99.9.p90: [63100569]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [53614]
   wire.heartbeat: [341040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [39508.12954674481]
+  bytes.crossSiteWirePerUpdate: [19853.92212553604]
+  bytes.busiestNodeWirePerUpdate: [2370.2827741372953]
+  bytes.busiestNodeOfUpdates: [2]
+  bytes.backgroundWireRate: [724773.4714285714]
+  steady.backgroundWirePerSecond: [717234.8636363636]
+  workload.perMinute: [413.6363636363636]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [30518.00448933782]
   steady.crossSiteBytesPerSecond: [431127.3181818182]
   steady.crossSiteWirePerSecond: [521382.4090909091]
+  steady.busiestNodeWirePerSecond: [65778.7554981649]
+  steady.busiestNode: [21]
   steady.messagesPerSecond: [1761.3636363636363]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [9.435051546391753]
   infos.perNodeAndUpdate: [8.476441389843451]
   workload.updates: [485]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [42.12492753883915]
   readable.pending: [12.089164331346561]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [27]
   overlay.edges: [48]
   overlay.diameter: [5]
   overlay.degree.max: [5]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [2354]
 runs:
   - { seed: 1, fingerprint: "7f389ad355ec928e", events: 489036, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-2a4-_xX9Ah8pM11vzGmUwFCfr4Z3UIPeX9fc-qdcrekgbWhoUIEqRbSWLFSpp5XwMmh67pb5E0XOsykwXHvhdkILzwbvRY4oeJW00BwljszI0GPL-pg2JnxsSHpc1qbkbPFL0T3R5eq3stNqsTk9UiQ9GoeDPQyoLac12TumSTBFA1rjF_l5zLzGw1XzVgL0AzARAdbJJo2U-TJ5SmgR1NOXqHTq-7EOz7Sv_R3hRzUxqrET-l7xPTd2eYtlRCujUr6FQZTuYMzxjqn--K74Q5RIVCRwJNIdHLeP_W-R7w236sn4U-JG8mCuVsY4q17KPHn0vbrV-Sx89qISfoMx-R7stMUSck6fqAbO--gfJSnwbyk1TIeETTlyv3FNUvqTEbqMrea9Gu5hEW_7gDNzDZugjKo3eZEhMVzCenKhmKp2mmZcMsCUpW6P3WE2_wUiSnq62v9eHkqz_iLDUvtrZFFY49y3uaWOsWoH7FMK3MEAbbszHpngjTrJ" }
-digest: "ebbc8ecb"
+digest: "aa5037a9"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-regions-9
 settings: "ca884c7f"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "538e7937", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [110979636]
   dissemination.t99.p99: [361713328]
   dissemination.t99.max: [361816018]
+  dissemination.t99.iqm: [110812650.60109289]
   dissemination.t99.9.mean: [115679949.1420765]
   dissemination.t99.9.p50: [110811384]
   dissemination.t99.9.p90: [110979636]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2414.7915580813683]
+  bytes.crossSiteWirePerUpdate: [1517.986463946457]
+  bytes.busiestNodeWirePerUpdate: [829.2489715882433]
+  bytes.busiestNodeOfUpdates: [5]
+  bytes.backgroundWireRate: [16389.571428571428]
+  steady.backgroundWirePerSecond: [16009.833333333334]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1563.8562091503268]
   steady.crossSiteBytesPerSecond: [8399.470588235294]
   steady.crossSiteWirePerSecond: [13671.85294117647]
+  steady.busiestNodeWirePerSecond: [6976.568174981585]
+  steady.busiestNode: [5]
   steady.messagesPerSecond: [64.05882352941177]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.7304189435336976]
   infos.perNodeAndUpdate: [2.8330297510625377]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.549671125549205]
   readable.pending: [3.214600842422222]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "3abf1d423390a825", events: 23952, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLD1mbab8P6k4pyNPF5pQcM-_CKS_HIU3Oz94_YP7Vfa4rFvXszo0sUIAWedODXZB_WQJf-ybuIz2spYfSN5PLoVW81UmhRUIO8WHKQfwFe1jQul_fPWQAgXxVejOrTywIqwW5jY7BYPQjz0N4wZXEM6OhZ3cT5Up3CF2G2Xf6Ew3keQTX_UW7e5KlXLxg19KgZqVNz28GuqBO2JRwjPeVfOO2ReyS3Ejx6N8oCtAG4IySUTpw7U4OgfULGb0Z6WDBT5EgOmbBqvtqyHGkJlgAqe7Ad3af4_PraSFipVha1pqA9STXK8eJFtEX_2qC1x" }
-digest: "fe819e90"
+digest: "8718c4d1"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-regions-staggered-9
 settings: "de32e59b"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "eff31a8d", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [141072610]
   dissemination.t99.p99: [2241403268]
   dissemination.t99.max: [2241505958]
+  dissemination.t99.iqm: [140764243.12568307]
   dissemination.t99.9.mean: [185479805.86885247]
   dissemination.t99.9.p50: [140753550]
   dissemination.t99.9.p90: [141072610]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [7974]
   wire.heartbeat: [50080]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2416.305552469393]
+  bytes.crossSiteWirePerUpdate: [2111.576485135712]
+  bytes.busiestNodeWirePerUpdate: [1057.600225356178]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [17188.97142857143]
+  steady.backgroundWirePerSecond: [16906.560606060608]
+  workload.perMinute: [155.45454545454547]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1616.3720538720538]
   steady.crossSiteBytesPerSecond: [12731.09090909091]
   steady.crossSiteWirePerSecond: [20230.333333333332]
+  steady.busiestNodeWirePerSecond: [8723.076973136618]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [67.46969696969697]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.867030965391621]
   infos.perNodeAndUpdate: [2.830601092896175]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.504753144996824]
   readable.pending: [3.244265114288889]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "34a4b948d1b44a00", events: 24826, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOzVTXg9Q5q-Hop6yLvudbHZWk-h-gC3NZ_vsGqZ-vpcthcPXBmed4hrebDURYYndkHSnux6SMVShaqv7kUbChRZHrtHDm2jXFW2qgJYrfrD0D_dFpyWbtcI9djWd7Z5z8XbBVn60DVRrBWlj5LlFLOvVjZ6rVVwHar5quQgHcNQ9I1tY7m3M-yYopgZDaBwaI4DgCudpynMepjkOamm-JT7RcNxtOJI4tSJ1IhAF4ambNKzTK9MW6PtZq0z-y429EQ_HxXEJpiePuJGcls7yZQ5hL8JM1PAIVPYIA1tLln3lWn6Haq5lkZFC7UKWzc-hIlL" }
-digest: "557e83b6"
+digest: "25de3a67"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-staggered-27-dilated
 settings: "5e8c959f"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "1471f81c", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [30161165]
   dissemination.t99.p99: [1450247349]
   dissemination.t99.max: [1950262131]
+  dissemination.t99.iqm: [30130887.811340205]
   dissemination.t99.9.mean: [60621862.10721649]
   dissemination.t99.9.p50: [30131126]
   dissemination.t99.9.p90: [30161165]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [48621]
   wire.heartbeat: [302240]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [32185.515000130574]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [2609.6086978352487]
+  bytes.busiestNodeOfUpdates: [23]
+  bytes.backgroundWireRate: [676894.6]
+  steady.backgroundWirePerSecond: [672992.1818181818]
+  workload.perMinute: [413.6363636363636]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [27573.955667789]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [80045.13124729451]
+  steady.busiestNode: [23]
   steady.messagesPerSecond: [1628.121212121212]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [8.669492172584956]
   infos.perNodeAndUpdate: [6.74578083237877]
   workload.updates: [485]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [42.047497907174076]
   readable.pending: [12.164002499825925]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [27]
   overlay.edges: [42]
   overlay.diameter: [5]
   overlay.degree.max: [6]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [1810]
 runs:
   - { seed: 1, fingerprint: "2ce1be53e2d87995", events: 445867, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-9TJ4bKlnYpY-4setDFdaAGb-xxNDxd6FkdIF2RNPPMUAf-TgsRWlcji9G7PjpQPKtUCcrNlRLMvh5pJiMvmFcvj13TTAGQxyL_MUyisowxPcyDdGlstze6hiwzvCAFdntteqCb5rIZAdbsOsDPVMzP3E3Yh7w1DCmmhUfrH-r8SfOmX2Zae2VOdtVc0YCWQgT5fIruZpVO7ts12ZSAyIakMgf3WZ43eQrPACLQPzwODf3nEX0KDKvf5jeibUtHMeqwgsuDB8KcqpRXKPwc60_sWvbulKYX8j2zfph9G_uZuuJd9BGnicKJNvjXkNWBW9VuB1MqcLztHxrWQSIzPhvzEy5TNokNyNEy-3dIXkTqjxwNGuUyoxbs6pStcVkbsV21AE0WcrPKFDeR9QIXLMA_rhyC2YARzIyiWI09IIGQEI02SzLAK2iRORqZ-8rlTc6HU9wwQlE4C-_sN4Pmcis25ZFPhOcmoAtW2BAoT5b" }
-digest: "a6c44dc3"
+digest: "1037558b"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-staggered-27
 settings: "f6f5a1f7"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [41557128]
   dissemination.t99.p99: [1451949380]
   dissemination.t99.max: [1952097204]
+  dissemination.t99.iqm: [32339449.193814434]
   dissemination.t99.9.mean: [63959685.90927835]
   dissemination.t99.9.p50: [31357466]
   dissemination.t99.9.p90: [41557128]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [53788]
   wire.heartbeat: [333920]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [35730.575609481566]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [3184.6860741079468]
+  bytes.busiestNodeOfUpdates: [10]
+  bytes.backgroundWireRate: [760276.9142857143]
+  steady.backgroundWirePerSecond: [749342.2272727273]
+  workload.perMinute: [413.6363636363636]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [30678.58810325477]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [89023.56051391154]
+  steady.busiestNode: [10]
   steady.messagesPerSecond: [1810.0454545454545]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [9.697976326842307]
   infos.perNodeAndUpdate: [7.589232531500572]
   workload.updates: [485]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [42.04683103225661]
   readable.pending: [12.164662778786242]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [27]
   overlay.edges: [44]
   overlay.diameter: [6]
   overlay.degree.max: [6]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [1981]
 runs:
   - { seed: 1, fingerprint: "761ceb1f802639da", events: 494150, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-0j9D3rVhhVEJ1XTplb7TOVKNczlNq6WrAD86RtSoWHP0H5_rBy1V99EXYb2F1g6N6cA9uIqm-tVzAPX_laJvENO6fUZU8uyp39V6Tb1DzEtJruOiW9iz7fYEmRq5nXUm4NpvCCcsc0krCq4cSLJOSZBmwrs01g9HhHXf25tbYG8ranhbcKXEn-dY2XAXVNsjgO6nLJD8-2Wezj6Xo0j5szjhNeX8h60y0OUwgYpLDLXlIlg8-Eja7j93q6Y5L29h_7a42ByNWVT2vNPtBag0AKhvvwD3s13u1EoN6Z7DBkUud9TjVF5XOZXanswSfAkI8APFsOezhj96I9YoBJV92rfY0V168FxvFapbeKCc7Uesh2RJjM87V8SP4fHs9nqqJtfVYP_3DiC90MtKEnuoMB-f-jYWmYok-ccx9-A1Biy1PiQjStF_UMGStlXcjFSacrWWkTQj9NfS9X8oODIeOvEF4eaem-SwnDvlFnVIefsO" }
-digest: "f2f281f8"
+digest: "a8df9096"

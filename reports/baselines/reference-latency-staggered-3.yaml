@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-staggered-3
 settings: "89994109"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3f8671cd", protocol: "c12bf2eb", workload: "8490364e" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [10552499]
   dissemination.t99.p99: [1108689322]
   dissemination.t99.max: [1108689322]
+  dissemination.t99.iqm: [10398882.216049382]
   dissemination.t99.9.mean: [37778706.074074075]
   dissemination.t99.9.p50: [10397127]
   dissemination.t99.9.p90: [10552499]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [2404]
   wire.heartbeat: [14240]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [394.6164713723475]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [350.6689215465126]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [1816.9142857142858]
+  steady.backgroundWirePerSecond: [1711.56]
+  workload.perMinute: [69.0909090909091]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [337.6363636363636]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [1446.0474833215437]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [7.409090909090909]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.2016460905349793]
   infos.perNodeAndUpdate: [2.1358024691358026]
   workload.updates: [81]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [5.768771276666667]
   readable.pending: [1.1484732411761904]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [3]
   overlay.edges: [2]
   overlay.diameter: [2]
   overlay.degree.max: [2]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "11496ea974c9657e", events: 3234, marks: "7RnJzt1gmgCujl3RGLEcYZp1YSD3jdqCvpY-899sGJnyg5AfauCuhIAIo9aG7X2jmb9wUTZO2BUDC_B4ZFoAV98zpqBslUf0rHshXwLT435D-e69fVZmaxmJ1j83sSWN1a8nnd3ehbenGQIV0Ro_WB8SYj6iAWXQ29XoBhsJkD06QDOo97TgK5aFVdOnxZBPQbtcQLnWKEjn_eHBprnnTlgGrfTWJmFhyhh2_IKPc05Vi0I2sDtbwgvDgy2C-xFBNkevSTCXYIi54EqFbsJyooiL3LI5FgiarmCaUyNULor5RoPj62d9zMxSanvAB5X1SDAbNHX825U-koapp6W" }
-digest: "5aca2ef1"
+digest: "5f086c5b"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency-staggered-9
 settings: "35543ac2"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [21038682]
   dissemination.t99.p99: [1941359202]
   dissemination.t99.max: [1941461892]
+  dissemination.t99.iqm: [20852112.576502733]
   dissemination.t99.9.mean: [57776114.13114754]
   dissemination.t99.9.p50: [20845456]
   dissemination.t99.9.p90: [21038682]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8096]
   wire.heartbeat: [50240]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2409.6131080412742]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [1048.4907681601042]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [17034.314285714285]
+  steady.backgroundWirePerSecond: [16669.242424242424]
+  workload.perMinute: [155.45454545454547]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1586.0101010101012]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [8564.68334504705]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [65.98484848484848]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.819672131147541]
   infos.perNodeAndUpdate: [2.8372799028536733]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.525268587455557]
   readable.pending: [3.2381789280301585]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f8b852332d2cfa73", events: 24696, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOz4BCbCutPXuZVBtLuOh5Ofqng1lSkLFj3suIcS-byRyAWZrKZbxccWH0mJ2wYF8doYr-aRKPm7h-2STxFLGFBJFW7DgKPBr9xLi-PYjSo9LqX2alKNKp28xVzZelYYOM4XLD3_ryccR4Yyp8Z-MFmJc-uY58pmgFdkIPri8aG5xBtgmxX12zchrsHwhDnqxt2qdFF3u_kDz_VSIrevDLPoJOdv54QBN4tPMcQFijE3xzCQkA-j2Zg3MKVCJRJUDg5rdwD8DGWQDpt0zbNV8V2w4QSDxh9QwT0ocMcyuX96F0zNruoBRYLd5rolDGdkNzIF" }
-digest: "194e720f"
+digest: "b75a16f6"

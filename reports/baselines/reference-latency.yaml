@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-latency
 settings: "4728b316"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "c12bf2eb", workload: "a1f8b754" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [21003891]
   dissemination.t99.p99: [62029056]
   dissemination.t99.max: [62131746]
+  dissemination.t99.iqm: [20846437.05191257]
   dissemination.t99.9.mean: [22201132.62295082]
   dissemination.t99.9.p50: [20844916]
   dissemination.t99.9.p90: [21003891]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8551]
   wire.heartbeat: [55040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2445.335853180911]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [835.6913543520488]
+  bytes.busiestNodeOfUpdates: [5]
+  bytes.backgroundWireRate: [15398.07142857143]
+  steady.backgroundWirePerSecond: [15078.318181818182]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1510.8660130718954]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6570.911388370641]
+  steady.busiestNode: [5]
   steady.messagesPerSecond: [60.39705882352941]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.588949605343048]
   infos.perNodeAndUpdate: [2.8263509411050394]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.562841439949207]
   readable.pending: [3.2014313800222225]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "73f01f87b5f55d53", events: 22958, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0DZA2Uvas-SYNoyexbV_9J4JpvoMrAwcydiW7M2XY8SmZGK8dzQzd98F9PnMmcfrHPB9sCTystVCRsQQTuv7_H9pdJyATs_HZS30Ss405-zb0mJM2mr_uru7185CpmhRPKWCUqU-FM-VPl8604fN3NGCqpjBPDho01GlWfEDPgTmvMEHPXPw9TEhKEsybz7A65wUDBnIh-jJlloAA87cT_CGFmCzyqM8r2h8MdQSDR1UfK2tohWxT8lckU_38JZHk_7uDGZ7F4U8GgNa57PAhnydycl1G9uINhTQLMfvdnf9WH-B" }
-digest: "7afe97e1"
+digest: "ecac4bf0"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: reference-staggered-9
 settings: "0b35d3ea"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "add118ba" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [648000]
   dissemination.t99.p99: [1880246378]
   dissemination.t99.max: [1881558431]
+  dissemination.t99.iqm: [608109.2896174863]
   dissemination.t99.9.mean: [35607236.08743169]
   dissemination.t99.9.p50: [608000]
   dissemination.t99.9.p90: [648000]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8096]
   wire.heartbeat: [50240]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [2545.3817415517083]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [1103.804023817579]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [17359.128571428573]
+  steady.backgroundWirePerSecond: [17021.515151515152]
+  workload.perMinute: [157.05882352941177]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1647.5522875816994]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [8906.083157644589]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [69.25]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.938676381299332]
   infos.perNodeAndUpdate: [2.830601092896175]
   workload.updates: [183]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [15.531857070534919]
   readable.pending: [3.2314857866079367]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "a91c8901817656e5", events: 25387, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWOLYwcxMh3115FVlUf9QrcpG_gVpHaAhRwDGhoA5xylRtw9aQ806oTahsgpfRprGthUBHLeYbftMOELMcQ6QOFb9W29XJ3jd49h-SX-BAAvvrwUodjvw8uf1SiYBB1kxwqs_Qvsx1_V9flZZSBg9cROGWvE1NI2oYsgHBjKqnYYlBkuq4yVK3vHomOZes_awb4R20C4RfugfcigX77MTx5lG206zVqVLvDDNbtSH9Dyq67nCYB0hhc5811SieFMAIX0hWwvK3iX01rvK0XwLcgrPDnrwHU9DQCAxAhxu7yaExkSdUAIHK18DJlkrWbh_GImmg8JXdbuAHui4eTphrCnK0REPQ-OVph2KSeMW3MFpbBbpm8NitWPVbcBa_cNh5iTGHwIFdsseqK_ZRBkI" }
-digest: "e4e59d8b"
+digest: "bc480563"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: region-lost
 settings: "f2e1e68e"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "2ebd860f", stop: "0e7c22ea", network: "9c3d8f7b", host: "44eab019", faults: "19da7045", measure: "c11d4777", cluster: "6c234339", protocol: "c12bf2eb", workload: "6817c76e" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [182816562]
   dissemination.t99.p99: [963501494]
   dissemination.t99.max: [1470978395]
+  dissemination.t99.iqm: [123763696.35384615]
   dissemination.t99.9.mean: [157383099.58461538]
   dissemination.t99.9.p50: [123005885]
   dissemination.t99.9.p90: [182816562]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [89443]
   wire.heartbeat: [345520]
   wire.retransmitted: [75415]
+  bytes.wirePerUpdate: [51864.73422782657]
+  bytes.crossSiteWirePerUpdate: [36621.21398292901]
+  bytes.busiestNodeWirePerUpdate: [5006.464232656191]
+  bytes.busiestNodeOfUpdates: [26]
+  bytes.backgroundWireRate: [973665.8125]
+  steady.backgroundWirePerSecond: [1174827.375]
+  workload.perMinute: [120]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [39899.68518518518]
   steady.crossSiteBytesPerSecond: [818541.1666666666]
   steady.crossSiteWirePerSecond: [980387.25]
+  steady.busiestNodeWirePerSecond: [105420.71937725182]
+  steady.busiestNode: [5]
   steady.messagesPerSecond: [2255.9166666666665]
   beforeFaults.crossSiteWirePerSecond: [1126553]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [42.1965811965812]
   infos.perNodeAndUpdate: [37.616239316239316]
   workload.updates: [130]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [1.9786170248562045]
   readable.pending: [0.0213829751437956]
   readable.growth: [0]
+  beforeFaults.updateTime: [179581615]
+  beforeFaults.wirePerSecond: [1545018.875]
+  fault.noticed: [8876889976]
+  fault.cutOff: [9]
+  fault.slowestUpdate: [133051341]
+  fault.peakWirePerSecond: [2256379]
+  afterFaults.backlog: [0]
+  afterFaults.updateTime: [128463611]
   recovery.membership: [512411055]
   recovery.connections: [4457451814]
   recovery.dissemination: [512411055]
   recovery.bytes: [0.835756915626908]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [27]
   overlay.edges: [49]
   overlay.diameter: [5]
   overlay.degree.max: [7]
@@ -252,4 +275,4 @@ metrics:
   infos.sent.system-db: [36]
 runs:
   - { seed: 1, fingerprint: "ab9f7d49e303ce24", events: 580487, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy0mZ9dcgx6ngtVR6yOuWWe8T-fYMP8qeMU01-OxT-wSrGfwykHBl1buCIMPYnlCQiDvAieNVgn7qjLAfU7uUSMMgVwrFwSqLxbbZBsZrwBQMstBMKZebfpkmcSyfKR_vT3dSS5S9S6l2qvJgdgD_aIrMeZ5mGFlGXDa8YSUcJeI8CuMcwXq693FAKkcGoRrgqphXyeyw9ohAozgZojh991Vo-OT-_kBKfmgwSChc0DMkiP7FDFJXQ84wLa79BnkoLSCUvr5R6eKnPGPs7dsOiRXErwmqIyyGeZk62pGmqyELwwbXJLv7gNZ27VRsx9veNcMATfW6YMLnYQaDtntwUo2jeMT5-tDAXR5Jpo8xqSdGvFcL8WojVDJgUzyBXNYKFxlRV9HPAd5BzGUtdY9-OfqWJzOmjucL3p4dGj0cad6p6BcVhNzVlgQIN7XMgvdV6jMXEF3ixRoZWLZ_Py8LBF9PFMsEKaupfFgmM3S7JDGHvWqYPGTAs1E7dSFGiKx22JrkR82iEbqCffpZ2-jXiJEOidHXDnj1pvlfkyNRWJ13" }
-digest: "32efb70e"
+digest: "28312031"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: regional-policy
 settings: "33d2c96e"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "e75b2d0f", stop: "0e7c22ea", network: "3a003c7d", host: "44eab019", faults: "1a2aaa18", measure: "30c20a65", cluster: "0f29d1a6", protocol: "fec2fa40", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [111882747]
   dissemination.t99.p99: [128616482]
   dissemination.t99.max: [130787205]
+  dissemination.t99.iqm: [82867276.18852459]
   dissemination.t99.9.mean: [84744198.18032786]
   dissemination.t99.9.p50: [82641888]
   dissemination.t99.9.p90: [111882747]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [0]
   wire.heartbeat: [210640]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [179909.2142857143]
+  steady.backgroundWirePerSecond: [181714.66666666666]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [3456.438888888889]
   steady.crossSiteBytesPerSecond: [7417.166666666667]
   steady.crossSiteWirePerSecond: [29793.166666666668]
+  steady.busiestNodeWirePerSecond: [20883.707384160818]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [435.25]
   beforeFaults.crossSiteWirePerSecond: [30026.2]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.819672131147541]
   infos.perNodeAndUpdate: [0.9605191256830601]
   workload.updates: [0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [29]
   overlay.edges: [29]
   overlay.diameter: [5]
   overlay.degree.max: [7]
@@ -240,4 +263,4 @@ metrics:
   infos.sent.store: [1189]
 runs:
   - { seed: 1, fingerprint: "df6b23ef77f3674a", events: 106432, marks: "BxpsG7LdHfzW61RJ1KTyYB8NsdN7tV3PmskD8TS66N1GY9xW9iEL-TdesU5z1bdX-1BcYtX62isMzxV-OcdIXjwmCrqjQ-LuNwPHUXRLWZRpda8hn5hGpREZIGHzn5So9PcEX4Uem0fq6_9Cza-ovzJPDOip0B61D3sRhy1Q_tbaEJAaZIzqdvUclDkVO356SwfF3sLSfCzaa7X_aaz2wDlLOLYhZe5T-4DwdE02N3_tYRT3xz389nMwqoznid2fEWDOGUFX3FG63ZfAbBHMKyzK2UAV0MM6cp_0KZsQmyQUCHs6Ofw5ErDAn9b15vgFIeVpFlF1EeIy8mT4d_pjKZU4z9eGeAoYHxgtbHOfgX0IKq51lZZwqeSF8G2_DVkv5dhmo9z8yLAb9yihaQXxQ_EmhZAxAkZ5mFFUYrBqR6sqqATwlU06VMpfwMdRNLIPhUYusXNAz6dz9Fp-H8A1qLRdWKAghIS2mgix3stfaQ08yK8r6L8k111xYX5vPy" }
-digest: "acbbf03b"
+digest: "35e84596"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: regions
 settings: "353099dd"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "aa80826d", warmup: "773e538f", stop: "0e7c22ea", network: "58e7b0be", host: "44eab019", faults: "6dfb3b7d", measure: "2c02ddc3", cluster: "54add5a6", protocol: "d7b4caf7", workload: "37aa7af5" }
   auto: { warmup: 2000000000, duration: 8000000000 }
 seeds: [1, 2, 3, 4]
@@ -34,6 +34,7 @@ metrics:
   dissemination.t99.p90: [154984000, 90700000, 154984000, 154984000]
   dissemination.t99.p99: [154984000, 90700000, 154984000, 154984000]
   dissemination.t99.max: [154984000, 90700000, 154984000, 154984000]
+  dissemination.t99.iqm: [154984000, 90700000, 154984000, 154984000]
   dissemination.t99.9.mean: [155112000, 90764000, 155112000, 155112000]
   dissemination.t99.9.p50: [155112000, 90764000, 155112000, 155112000]
   dissemination.t99.9.p90: [155112000, 90764000, 155112000, 155112000]
@@ -128,6 +129,14 @@ metrics:
   wire.handshake: [0, 0, 0, 0]
   wire.heartbeat: [191040, 191040, 191040, 191040]
   wire.retransmitted: [0, 0, 0, 0]
+  bytes.wirePerUpdate: [244733, 244218, 244733, 244733]
+  bytes.crossSiteWirePerUpdate: [2445, 2454, 2445, 2445]
+  bytes.busiestNodeWirePerUpdate: [78926, 78725, 78926, 78926]
+  bytes.busiestNodeOfUpdates: [1, 1, 1, 1]
+  bytes.backgroundWireRate: [62931.166666666664, 62907.333333333336, 62931.166666666664, 62931.166666666664]
+  steady.backgroundWirePerSecond: [62884, 62884, 62884, 62884]
+  workload.perMinute: [null, null, null, null]
+  workload.recurs: [0, 0, 0, 0]
   warmup.bytes: [12143, 12143, 12143, 12143]
   warmup.wire: [288753, 288753, 288753, 288753]
   warmup.updates: [0, 0, 0, 0]
@@ -141,6 +150,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0, 0, 0, 0]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [632, 632, 632, 632]
+  steady.busiestNodeWirePerSecond: [8918.476084538375, 8902.384455239417, 8919.941845029645, 8905.305885471229]
+  steady.busiestNode: [1, 1, 1, 1]
   steady.messagesPerSecond: [0, 0, 0, 0]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null]
   steady.needs: [0, 0, 0, 0]
@@ -202,6 +213,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0]
   messages.perNodeAndUpdate: [1.005, 1, 1.005, 1.005]
   infos.perNodeAndUpdate: [0.995, 0.995, 0.995, 0.995]
   workload.updates: [1, 1, 1, 1]
@@ -212,11 +224,22 @@ metrics:
   readable.keys: [0.9852194966666666, 0.9888620933333333, 0.9852194966666666, 0.9852194966666666]
   readable.pending: [0.014780503333333334, 0.011137906666666666, 0.014780503333333334, 0.014780503333333334]
   readable.growth: [0, 0, 0, 0]
+  beforeFaults.updateTime: [null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null]
+  fault.noticed: [null, null, null, null]
+  fault.cutOff: [null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null]
+  afterFaults.backlog: [null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null]
   recovery.membership: [null, null, null, null]
   recovery.connections: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
+  recovery.split: [0, 0, 0, 0]
   connected: [1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0]
+  running: [200, 200, 200, 200]
   overlay.edges: [199, 199, 199, 199]
   overlay.diameter: [4, 4, 4, 4]
   overlay.degree.max: [68, 68, 68, 68]
@@ -236,4 +259,4 @@ runs:
   - { seed: 2, fingerprint: "edf498eae73119dd", events: 12543, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVwRt5TcBZgSfg9h3PRmB5IdnyGdhFYWvlHuKta582Lz_LDzRnIO05n0GpFF1_5xQwghWqqknHr3BfSU6ocTE9Ne0LXHYINS5e5itBrbMEMp6zOz2rBNhvfI5rxgAwq4b3X0kqqFFBUQTiaXf-mahjy54t8SnPipqbPR_NVTfdih7qWVXeNBMwQvOjIQ5j5P6jxgvJ7aeINpCO2wxqjJ" }
   - { seed: 3, fingerprint: "bae3e91ac1841bc8", events: 12546, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzV71GBNpb0KhBCqx4RgPLyA3i8v-av_P3llhSz1nalFvOSQ3P6uhSU_Qh0Yojp7Yf-mx8PYiYV_g65aZ7kd_cL-jnYaFoWuMf8De_18Celon5XS6HZxISOPvB6w2iL9fAbBmhyzha4dZRNMZlIPT43Ik2YTjAo6B8zkD3x_pnp3iIJvdIJQ_VAKG6-5f4wG7HeMj67r34n1bCGvWPak-" }
   - { seed: 4, fingerprint: "b51bbb1aaa1dabf3", events: 12546, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVgwbBMVN0riyrUM6pSF3xO9Ew0gNLRpl7_0AUTTHquE5ZTxRemsj9NuXHFICEv6nZ0NXco-o3nAUquQMMQtwyRiAeDoyDkWFXvsFeZqzUmxPsZSlzZe6cpxU6EzgntMyfHY2FXG5GLReCN2RO_O_pdowWWwpmA001H8EryanG92FOdQ6mDJfOnXIaEBEQxUaxDf49EeeX5k4gFGtas7" }
-digest: "7b317eab"
+digest: "adc5609c"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: releases-relay-crash
 settings: "b477ebf2"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "1da13f9e", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "25c8b89f", measure: "69dae927", cluster: "f0576d91", protocol: "d7b4caf7", workload: "457b7e0a" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [53493722]
   dissemination.t99.p99: [1841653563]
   dissemination.t99.max: [2141653563]
+  dissemination.t99.iqm: [50618946.45625]
   dissemination.t99.9.mean: [120782876.209375]
   dissemination.t99.9.p50: [53259509]
   dissemination.t99.9.p90: [53493722]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [14373]
   wire.heartbeat: [77440]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [1911.4160053461508]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [423.76698306074417]
+  bytes.busiestNodeOfUpdates: [7]
+  bytes.backgroundWireRate: [39999.71875]
+  steady.backgroundWirePerSecond: [31043.70786516854]
+  workload.perMinute: [600]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [2384.923391215526]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [11846.001856323071]
+  steady.busiestNode: [7]
   steady.messagesPerSecond: [186.12359550561797]
   beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [1.61015625]
   infos.perNodeAndUpdate: [1.7484375]
   workload.updates: [320]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [0.997735983195055]
   readable.pending: [0.002264016804945055]
   readable.growth: [0]
+  beforeFaults.updateTime: [42979143]
+  beforeFaults.wirePerSecond: [58760]
+  fault.noticed: [490888]
+  fault.cutOff: [5]
+  fault.slowestUpdate: [2141653563]
+  fault.peakWirePerSecond: [284670]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [53409647]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [0.8703175941297137]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [11]
   overlay.edges: [10]
   overlay.diameter: [6]
   overlay.degree.max: [4]
@@ -246,4 +269,4 @@ metrics:
   infos.sent.store: [509]
 runs:
   - { seed: 1, fingerprint: "c235dc57bc886466", events: 33287, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2ccZETkJMh3uwpN8JqAFRvDSw0QsPX6Y3yepOSWmdzY43xBtZGie9VG8NIZdlzaBeZTwSxReFi1akuJp85G5wq8ziX1gc28nw1lbPb1uAMOA5MrWT82cv76bamTYAMytCMGHes8KB55fbOgt2Naxc0Rbho1dM8_AUHOQw6fMx7_CX380ILeDpjpnynxSyaU__NHmUsuVshLejfFBKDZSbKAcL1vFE3LBryhhc5DLXEGJDvf8UoE-zzCJUgKmqHnBiC4aakDyYL5eiimq0fY9Tn0Jbs0BXpKPRMQQo2fpQg2eVNjQN5UhvRGN5D2A38JCxGakLhh7ElwJtnw1JAF7oxIG0ylpeFWeWwccfrIJ0pL_ZwxCnIuv6aCe8lyVD98oiJjCHIkVa359YbqbqhWxIsxl0kzoIrATuXxd" }
-digest: "984427f4"
+digest: "d4e466ce"

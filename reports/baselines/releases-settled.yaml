@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: releases-settled
 settings: "08f1205b"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1da0cf5", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [1936949539]
   dissemination.t99.p99: [2039975703]
   dissemination.t99.max: [2061401375]
+  dissemination.t99.iqm: [34738226.78315412]
   dissemination.t99.9.mean: [283212174.0967742]
   dissemination.t99.9.p50: [32171528]
   dissemination.t99.9.p90: [1936949539]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [8310]
   wire.heartbeat: [63200]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [24874.033333333333]
+  steady.backgroundWirePerSecond: [21865.333333333332]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1261.8930041152262]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6579.274549645654]
+  steady.busiestNode: [7]
   steady.messagesPerSecond: [57.111111111111114]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.6831566548881036]
   infos.perNodeAndUpdate: [0.8405967805261092]
   workload.updates: [0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [5]
   overlay.degree.max: [4]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [270]
 runs:
   - { seed: 1, fingerprint: "94620b449e53f4f1", events: 11097, marks: "BxpsG7LdHeSICHMRVwTU1ZvrAU7tESg-J5mbIXIxhV5C5Cu9xYs6r-3O8BzdnUT7LeTcdge8ipOnvEZ7FinZLXUSVVizQOJvv-DHI9IpLRXWRUi-Qg2JMdciCffYzVwgAaoipcarf5VOgfGp48Zv6ykDSSTQHqejECzBQiHZsGgf8SF_xIZT4wrcIhcY__WxWdoJZBf0GuGhnvOlMu0fonN3Kh4SAGTNZix2cfBeWdUjb3pmJL09RZ48haTfXevvmawmt4snuNKwasBbPjL2wzysDKwdYbDc64frJHyR8cKcapgrLb63c5GqmPGf0chCKC4xthsTb8ltWaHCL9b_N5jbjtWxDVTaBkLw7Gr4TUnCnZbjn3rpoVzbMXfDfR2NRI8w47rK3E5XEtg" }
-digest: "814c9e0e"
+digest: "3a2afa93"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: releases-slow-callbacks
 settings: "e406fbcd"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "062635a3", stop: "0e7c22ea", network: "843d0e26", host: "613b9df8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "67e3aa29", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [1944162394]
   dissemination.t99.p99: [2049295435]
   dissemination.t99.max: [2071937200]
+  dissemination.t99.iqm: [43091266.79655173]
   dissemination.t99.9.mean: [311204637.8224138]
   dissemination.t99.9.p50: [43021747]
   dissemination.t99.9.p90: [1944162394]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [165608]
   wire.heartbeat: [1758080]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [1606953.1]
+  steady.backgroundWirePerSecond: [1499536.3333333333]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [20437.102777777778]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [57369.97579835788]
+  steady.busiestNode: [40]
   steady.messagesPerSecond: [4651.433333333333]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [0.999125304747548]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [3.2687392611683848]
   infos.perNodeAndUpdate: [3.142271620847652]
   workload.updates: [0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [48]
   overlay.edges: [123]
   overlay.diameter: [5]
   overlay.degree.max: [8]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [32063]
 runs:
   - { seed: 1, fingerprint: "6298d09df6070b3b", events: 755040, marks: "BxpsG7LdHUpH7_anG_dA8427FM-_106sDcm_fAVqnlYLkzpk02MmJ3wQHwgFs_6bXyCN5BLKy-Ow2p3Sd4pNM9AMgDqOoBhOdEMJMpjInWiYn96rc2K2TnVp7jhMvkbwMwrJJ8USttiYd6bZ2SPOvlvClPEGWfhgd1oXfJoyiExTBGEdsQ41pvghx_n9Wuqvd9wjWIJWxMxc8cNFdxok85ljRFvbJ6krMr1Pzye8t2zHK0UQ7CL11D2_FgmHwgrbB1RNZFmJrRqzeYR3quWZkRcpiYB60crYQ1kF4YBdXKu95yA_gvg82K5Yvn7msEkEz75KL_Sid61mvhhjUZOHwZHL57f74_0MSqwbZeBqyNR0w2mmwkqeeI4fduF_-M2Nmg9LAMfrLRHBouiFRf6iBH8a30e-4XmSN24L5NE4j-6I-5Z0KwJHKXZTgkwoHzBRGWgkZTEVzD9K0fVfI-KNw0j5XQVgbYt83ue7PJShWs60uR4Emtk_fwc4lk_Hv7pdsFEX0E1CvtxpEJ9Re3jmdFu3AUJzD79csl_vaKg7jOHcFdHbY4PN8ZFReK6HwssZw1m7ktLmZgfA1XwoA_N4_gQ1VDndCN" }
-digest: "d4dcb4b6"
+digest: "cc81e364"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: replay
 settings: "e381758b"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "f89fb48a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "333cc702", protocol: "c12bf2eb", workload: "2f8a27f1" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [187145684]
   dissemination.t99.p99: [1070722746]
   dissemination.t99.max: [1101880573]
+  dissemination.t99.iqm: [58125371.942307696]
   dissemination.t99.9.mean: [121954178.09615384]
   dissemination.t99.9.p50: [62175820]
   dissemination.t99.9.p90: [187145684]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [11044]
   wire.heartbeat: [57760]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [453768.665295463]
+  bytes.crossSiteWirePerUpdate: [288799.39037824556]
+  bytes.busiestNodeWirePerUpdate: [122225.97267486081]
+  bytes.busiestNodeOfUpdates: [3]
+  bytes.backgroundWireRate: [50969.03333333333]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [131105.53448275864]
   steady.crossSiteBytesPerSecond: [1000844.9655172414]
   steady.crossSiteWirePerSecond: [1066184.551724138]
+  steady.busiestNodeWirePerSecond: [450477.40138845955]
+  steady.busiestNode: [3]
   steady.messagesPerSecond: [171.29310344827587]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [4.116586538461538]
   infos.perNodeAndUpdate: [4.324919871794871]
   workload.updates: [208]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [13.26410322807893]
   readable.pending: [4.294547343610123]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [12]
   overlay.edges: [11]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -254,4 +277,4 @@ metrics:
   infos.sent.table-stat-added: [220]
 runs:
   - { seed: 1, fingerprint: "2d05980383647246", events: 82357, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TG7CRYnFHpsN10fGCHuzfDOimlYXAsaOabszfxlZnNCk90RBQK7lLBfHHemPuLb0UT3QA02qoCQpBvh12izlQYncY-tsbGHsr2RLA6ALNUm_MpwqL7icKy9yO1n-jt-fAwxoRhi3J5wxOgMtbsG3oof2EFOHV0xTM-YMVV79a_GP-YaYejaYsvPXWdl1-spFzQS2f0_vfbVjneGuhfSmczwuyTTVrrevZ6W1pGCJXNCj1RrmlMPuv3V5wnuRGWkwQAYd28RBc_yQ_REOq5K3LiGxj4Q7C7oUtUGSwmQEZGTxtwr1EsNxrWDgZ" }
-digest: "2f8e1ac7"
+digest: "55795eca"

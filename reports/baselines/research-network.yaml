@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: research-network
 settings: "39052e94"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "3170c1f1", network: "f7ef5bbd", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "94699da5", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [1028588330]
   dissemination.t99.p99: [1099946538]
   dissemination.t99.max: [1100138585]
+  dissemination.t99.iqm: [325875403.1370882]
   dissemination.t99.9.mean: [430199569.8597237]
   dissemination.t99.9.p50: [66819574]
   dissemination.t99.9.p90: [1028588330]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [83213]
   wire.heartbeat: [68640]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [3043182.7848411407]
+  steady.backgroundWirePerSecond: [2623134.375]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [40376.45905172414]
   steady.crossSiteBytesPerSecond: [2212420.625]
   steady.crossSiteWirePerSecond: [2479214.375]
+  steady.busiestNodeWirePerSecond: [208655.65433458044]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [2590.375]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.5784931657444391]
   infos.perNodeAndUpdate: [1.03206420169299]
   workload.updates: [null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [58]
   overlay.edges: [58]
   overlay.diameter: [7]
   overlay.degree.max: [5]
@@ -250,4 +273,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "c1faca47c1c99a52", events: 169263, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDlGF-0jiYKLOZleE7eZsZMorRLO56Szb32-zlRI_KFshmaBfRNZHX4F-_rrRiqoC-6ME-XUCoww334mY89XStQmNkds-rMx-G-i6k-eBJaINBREM5YLNlBkeL5T55Kjtp1-FE49FScZAcq7sVr75WUQbWaWUs39BUtVcryfHXqB5AUaWnWPI5IbTXcBOwvzSQuJcqqaA0IqpjB6nKdTWbaGaDJv1ORGXzkKeUa1XSsMGQ1aisjU4ZcXApZAr0VzczDIUhDMEbWTr3DnBwMu9FYLw0RoeyuH7vgWoaDj-4Abq8gt-4MErmTzYfJJQ-xBh7LlxGjGHeWc-whuko713hbzDz0Hps" }
-digest: "d93fb9a2"
+digest: "ed7ea365"

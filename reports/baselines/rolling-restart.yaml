@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: rolling-restart
 settings: "ba4116b8"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "580c88d0", stop: "0e7c22ea", network: "9543045b", host: "44eab019", faults: "a7b1b40f", measure: "c11d4777", cluster: "cc0ea12a", protocol: "c12bf2eb", workload: "13e084aa" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [4998364]
   dissemination.t99.p99: [1004613407]
   dissemination.t99.max: [1004613407]
+  dissemination.t99.iqm: [3226202.3333333335]
   dissemination.t99.9.mean: [62152950.291666664]
   dissemination.t99.9.p50: [3038411]
   dissemination.t99.9.p90: [4998364]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [61970]
   wire.heartbeat: [181760]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [30346.682600366457]
+  bytes.crossSiteWirePerUpdate: [21321.32551654315]
+  bytes.busiestNodeWirePerUpdate: [6203.526361312791]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [169265.79166666666]
+  steady.backgroundWirePerSecond: [152614.9]
+  workload.perMinute: [12]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [6703.85]
   steady.crossSiteBytesPerSecond: [89485.3]
   steady.crossSiteWirePerSecond: [118136.7]
+  steady.busiestNodeWirePerSecond: [20533.223970270916]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [337.3]
   beforeFaults.crossSiteWirePerSecond: [121590.11111111111]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [17]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [101.72222222222223]
   infos.perNodeAndUpdate: [106.38657407407408]
   workload.updates: [24]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [0.9975089977141098]
   readable.pending: [0.0024910022858901856]
   readable.growth: [0]
+  beforeFaults.updateTime: [3834781]
+  beforeFaults.wirePerSecond: [160583.27777777778]
+  fault.noticed: [1325483]
+  fault.cutOff: [9]
+  fault.slowestUpdate: [413241356]
+  fault.peakWirePerSecond: [403052]
+  afterFaults.backlog: [0]
+  afterFaults.updateTime: [3102217]
   recovery.membership: [13067311]
   recovery.connections: [85019021000]
   recovery.dissemination: [1445563184]
   recovery.bytes: [0.9858983303186625]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [18]
   overlay.edges: [19]
   overlay.diameter: [5]
   overlay.degree.max: [4]
@@ -252,4 +275,4 @@ metrics:
   infos.sent.system-db: [52]
 runs:
   - { seed: 1, fingerprint: "3e13b28c0f16b051", events: 205930, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7k-cCTQovwxIsyvBgYOAiN-5KuUzaBj8cVhu5sPi_Bo83NB2ZurMktIuMPEFtOUO6VdS9fRnCv7iHxAyit5kZoDExeN6uVOGP-eXB8M114u-IGFD-qp-MpIwZ_olA239DSQslqJvoR06gu9p01qgovznWQGKAKsOGz8iD6jj2uXPc94TVpXAbibmIap9ENYum9WHHjNiqe6Jmqxt7DQbrCbz8EBSzlIIbIHWH-k8UWEvFFGBPSKd8-4qKvMJqnsZG00MUpGE40qBAU4DoAlUMl3-_u6FT8y-FvzLSvmfExcTDneIqNNZNGy2IlJcIIaNlR_dTYPvNwhSNNGhaTN-MK7" }
-digest: "0ff93e00"
+digest: "8d8900c5"

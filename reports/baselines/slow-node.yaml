@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: slow-node
 settings: "35d3fcb9"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "0e7c22ea", network: "7b8bb5d4", host: "44eab019", faults: "77863271", measure: "c11d4777", cluster: "960f5582", protocol: "c12bf2eb", workload: "1c04c31d" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [17390197]
   dissemination.t99.p99: [629583537]
   dissemination.t99.max: [982621099]
+  dissemination.t99.iqm: [8716822.537777778]
   dissemination.t99.9.mean: [22478982.07222222]
   dissemination.t99.9.p50: [7585086]
   dissemination.t99.9.p90: [17390197]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [39755]
   wire.heartbeat: [206720]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [19089.728909866048]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [2514.0244433738035]
+  bytes.busiestNodeOfUpdates: [27]
+  bytes.backgroundWireRate: [479123.2]
+  steady.backgroundWirePerSecond: [478567.85]
+  workload.perMinute: [900]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [21102.56]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [101270.20000000001]
+  steady.busiestNode: [12]
   steady.messagesPerSecond: [1207.2]
   beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2.6348148148148147]
   infos.perNodeAndUpdate: [2.813925925925926]
   workload.updates: [900]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [29.532791342817102]
   readable.pending: [0.4672086571828978]
   readable.growth: [0]
+  beforeFaults.updateTime: [7512210]
+  beforeFaults.wirePerSecond: [762186.7777777778]
+  fault.noticed: [null]
+  fault.cutOff: [0]
+  fault.slowestUpdate: [87691693]
+  fault.peakWirePerSecond: [1116464]
+  afterFaults.backlog: [0]
+  afterFaults.updateTime: [7598280]
   recovery.membership: [0]
   recovery.connections: [0]
   recovery.dissemination: [60178025]
   recovery.bytes: [1.0074947668614218]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [30]
   overlay.edges: [29]
   overlay.diameter: [6]
   overlay.degree.max: [5]
@@ -252,4 +275,4 @@ metrics:
   infos.sent.system-db: [29]
 runs:
   - { seed: 1, fingerprint: "e276912f564d4b00", events: 352172, marks: "BxpsG7LdHtF_pxEZ3aM5BwZEncqxXuJWVuE75NoHdeWaXke460AbD0Mfhp7kos_p66iU_il6YCbkVR873N1lf05ZCH9IsyZoSQjncaUUqO97ou-NfKywIf6LQgd46mMGwvXZrfAVHZ2uMtug2X68Kt5g2ygjzvPfUeuIVu28XGrRdCsYaXrNqyKSQ7h_ShP1NvhwRbuLeAE-t0KhKXPeigNRx9boFgtoG9cUfXyrx4BHYJL92d2T5glRzu6m6uiHhAU5x0cPvKu5UjhZA8es1Ard2Qh_ECq-08vfbmP_7y4NnJxEMWOeqaN2_cUl7hMm5ttMC2GzTJl0rt-tFXI_-_f8AAa516ouLgWEgIyorBqjL15BiI4EC_PqX49vGmXeKl7uzJG0HMeXKuwUNVQ-tZ07hVq-N2kA6c3ay71TIWYgYRVKAcnMnf3vDjnI6grWpWpZKqJ5XgH07I6x800kHU03KloNLdZU_wQ1HPCAAUexjqa4dOaQqKUUHSTJQamfKPS-v3Ela_teRJk7-fiBameivxAKpwRwagqwzRz_B_ji9c6vuXYybMuvEp" }
-digest: "90e928ef"
+digest: "7f651671"

@@ -1,10 +1,10 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
-# Recorded by: npx gossipsim check small-cluster --update
+# Recorded by: npx gossipsim check scenarios/small-cluster.yaml --update --allow-code
 format: gossipsim-baseline/5
 scenario: small-cluster
 settings: "eab01fa9"
 inputs:
-  gossipsim: "0.7.0"
+  gossipsim: "0.8.0"
   settings: { duration: "37cd2691", warmup: "ad84661e", stop: "0e7c22ea", network: "9f505189", host: "44eab019", faults: "6dfb3b7d", measure: "55e0a352", cluster: "528f7734", protocol: "d7b4caf7", workload: "aeeb4b2c" }
   auto: { warmup: 5000000000, duration: 15000000000, cluster.descriptors: 1 }
 seeds: [1]
@@ -135,6 +135,7 @@ metrics:
   bytes.busiestNodeOfUpdates: [2]
   bytes.backgroundWireRate: [6928.6]
   steady.backgroundWirePerSecond: [6977.125]
+  workload.perMinute: [300]
   workload.recurs: [1]
   warmup.bytes: [47727]
   warmup.wire: [94371]
@@ -149,7 +150,8 @@ metrics:
   steady.bytesPerSecondPerNode: [802.2125]
   steady.crossSiteBytesPerSecond: [3528]
   steady.crossSiteWirePerSecond: [8856.5]
-  steady.busiestNodeWirePerSecond: [4713.09863252905]
+  steady.busiestNodeWirePerSecond: [4714.664083393957]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [58.125]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -222,12 +224,21 @@ metrics:
   readable.keys: [8.9943969352]
   readable.pending: [1.0056030648]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
   recovery.split: [0]
   connected: [1]
+  overloaded: [0]
   running: [10]
   overlay.edges: [9]
   overlay.diameter: [4]
@@ -247,4 +258,4 @@ metrics:
   infos.sent.sentinel: [54]
 runs:
   - { seed: 1, fingerprint: "ff1a91d13c283ba3", events: 4746, marks: "BxpsG7LdHE9BlR7PJpewHphUWflYHoNdrf_tqtQVd6-UZsw-hV-3C9OGTt9wvxtTJxctLNe1trPm9tDngmC_xsev_OIlfDsnyO-3qeguFM9RR4clt3KZlreAGlSkjyIEBQ-qryACHFyr0MmXXn3BCFc_vGDH_wv9tkzEyRopzrLX0eXt8pszbCBj67Vgf_BjzY0Z4yzIDnzgmtBtaqXWDh77pzIbKhredBPYwqWGNNc8f9H96MTMMzBBGo48YF0ymvDqsIG-GLwMM1FcsBcUkb_VNMikGgBboImmpEwpr9Lxz6oQXz8En-9HxW_p_W_rih66d-uFx-gPYL2804oggkzemSlUaAh7QwRHp" }
-digest: "cc5268ed"
+digest: "eb3d55a7"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: small-world
 settings: "0e64a6e1"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "096539c7", network: "5cdefe5a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "85ae2db3", protocol: "c12bf2eb", workload: "af16eb6c" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [71013192]
   dissemination.t99.p99: [71013192]
   dissemination.t99.max: [71013192]
+  dissemination.t99.iqm: [71013192]
   dissemination.t99.9.mean: [71013192]
   dissemination.t99.9.p50: [71013192]
   dissemination.t99.9.p90: [71013192]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [347659]
   wire.heartbeat: [353280]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [722258.7859271787]
+  bytes.crossSiteWirePerUpdate: [722258.7859271787]
+  bytes.busiestNodeWirePerUpdate: [16520.000000000007]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [26472721.664609075]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [349707.80333333334]
   steady.crossSiteBytesPerSecond: [20982468.2]
   steady.crossSiteWirePerSecond: [22921984.4]
+  steady.busiestNodeWirePerSecond: [481883.2152158825]
+  steady.busiestNode: [15]
   steady.messagesPerSecond: [22723.5]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [6907.783333333334]
   infos.perNodeAndUpdate: [6354]
   workload.updates: [null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [0.3469075573721002]
   readable.pending: [0.6530924426278998]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [60]
   overlay.edges: [204]
   overlay.diameter: [5]
   overlay.degree.max: [8]
@@ -252,4 +275,4 @@ metrics:
   infos.sent.system-db: [78]
 runs:
   - { seed: 1, fingerprint: "07f1a132b8a5627b", events: 1488807, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHowtlg05fpPFYEj2rStpKEPGD8RpPWZm1jVsnEY1VNoTDuYVaM_nEwK0sjX7jO2nVyYZatLHP_7ZHdN0D_S8kDI-xJBUnGG1XXMVs0kpYzOGo3X7_CwXso0BvPRr5kmRCekMAGDqdu1wYoLGuq6mx_P8xL_DV0i3NSRxpnSyucvRWmZtmI-jq7fSl9cOm1YZRdgV-tzGtANBh4sJiwQ33mYOrkXRgX2tTO3_2UhJCcTqMsybeY7sms0A562mm11aThyzVvz_DIfk2Ijf36rKzZlkHjBhOrkl75CnKzeWaXyAKn0I6qL-jTFzy0dSAZsY_7II_v2bxO6jILUJroMIfTvX7eOrxkqmWVWDI9xZJW39hDkNluX4kcSEoQ759QemW4sT_bohK5yoeB5jGnsNu67yGMhy0VXDf678NPjazOdVvZZklEtJjHV-qw4PVn89jzFU2_0Ff2eTl8ZmY6AiQnxx1gPmWbgPr_T-JP3GQXjkb9PL4rmjzSTnjA2Oc0_PquCv7dbxNqTwWF5ga4Byi6iq1r5ZR5RYhk5pU7MnfHFe7frQYzTOUzlB9u6sj3jpi-irWqDl988I22aj8qu2XJOW5PSbyEa" }
-digest: "606887f9"
+digest: "448462e2"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: stamps-delta
 settings: "733bce59"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "8b94d578", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [962048928]
   dissemination.t99.p99: [1133692683]
   dissemination.t99.max: [1144705473]
+  dissemination.t99.iqm: [83168193.88079828]
   dissemination.t99.9.mean: [274841312.3899676]
   dissemination.t99.9.p50: [83116616]
   dissemination.t99.9.p90: [962048928]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [89676]
   wire.heartbeat: [223200]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [723218.2]
+  steady.backgroundWirePerSecond: [592055.6428571428]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [5188.57619047619]
   steady.crossSiteBytesPerSecond: [188819]
   steady.crossSiteWirePerSecond: [362048.5]
+  steady.busiestNodeWirePerSecond: [34636.64953924322]
+  steady.busiestNode: [12]
   steady.messagesPerSecond: [2526.1071428571427]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.6882865875584322]
   infos.perNodeAndUpdate: [1.0040812657317513]
   workload.updates: [0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [60]
   overlay.edges: [59]
   overlay.diameter: [8]
   overlay.degree.max: [5]
@@ -250,4 +273,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "03f0cca8a62fa433", events: 398668, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXBzqYgvWB30mEM42X4JCYnOnw1w8sHxk62ND41U-j3eklf_8POeOVnyKeN-0zOywU8UY7Mw4qtetdXVCINMysY5xNIGOFKyMyWQAH81RmjKsucfZwmwVSskoe_E3SKWlb6haBhg2kCjS4ow00_h5SEkj2x701fnNJaq2gtZpzpLxwBvj3O1H1BYeBsZk-n3PdiF_USiikC87O6WdS7mqjVb9t6L4eJIsVrBw3Y4gxvDOnLZfuxdDfo8lia37gZ-9J4Aj-PxWTKJqw9mLbHTTkGKCK8joyM" }
-digest: "67e5de07"
+digest: "b37ffbce"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: stamps-full
 settings: "d261dacc"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [962048920]
   dissemination.t99.p99: [1133692675]
   dissemination.t99.max: [1144705465]
+  dissemination.t99.iqm: [71223737.60344827]
   dissemination.t99.9.mean: [265056072.16810346]
   dissemination.t99.9.p50: [67817875]
   dissemination.t99.9.p90: [962048920]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [90253]
   wire.heartbeat: [224640]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [2763379.933333333]
+  steady.backgroundWirePerSecond: [2649761.0714285714]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [39505.44285714286]
   steady.crossSiteBytesPerSecond: [1472009.4285714286]
   steady.crossSiteWirePerSecond: [1648673.642857143]
+  steady.busiestNodeWirePerSecond: [187141.80224829336]
+  steady.busiestNode: [12]
   steady.messagesPerSecond: [2526.6071428571427]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.6891343390804597]
   infos.perNodeAndUpdate: [1.0029454022988507]
   workload.updates: [0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [60]
   overlay.edges: [59]
   overlay.diameter: [8]
   overlay.degree.max: [5]
@@ -250,4 +273,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "e75e8c8dd8e07a41", events: 398748, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyC0l3pZCttUzFWgzt8u9S8NoIKUpYFCFSe_JMoZKnmDrF5IvMDdyr-HcExzTN3qb251ccGrkmdDvOv-q2woa3tQFitDUCOrENydcRQ8TdM7ZUH5qsWnr6W4pQrgf7wZQZpHK9ya0PJcloWZtOcZhvBrqEdjtFl9uiRR9M2oYfi1fusK76Mpbjyh8NCS-kmg6yrDEwGcagdzojocrs0b7tUMNcx77sSIIdsNLhg4M6SMP1mhq9uNY0S-vEzFf-XNOm6XdguEn8lps8pS8sG5BSNmmnau0Nyo" }
-digest: "2a539415"
+digest: "855b5299"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: store-churn
 settings: "3550c8d1"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "1c5def55", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "7b2af176", protocol: "c12bf2eb", workload: "6e91ba98" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [5214488]
   dissemination.t99.p99: [5598855]
   dissemination.t99.max: [730772211]
+  dissemination.t99.iqm: [4734850]
   dissemination.t99.9.mean: [6910117.127463863]
   dissemination.t99.9.p50: [4705728]
   dissemination.t99.9.p90: [5214488]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [72143]
   wire.heartbeat: [119040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [55678.02217877706]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [4457.544500304785]
+  bytes.busiestNodeOfUpdates: [12]
+  bytes.backgroundWireRate: [1256626.15]
+  steady.backgroundWirePerSecond: [1234879.388888889]
+  workload.perMinute: [2503.3333333333335]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [63977.29222222222]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [287864.28042153333]
+  steady.busiestNode: [12]
   steady.messagesPerSecond: [3437.5555555555557]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [1.7215505913272011]
   infos.perNodeAndUpdate: [1.8557161629434955]
   workload.updates: [761]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [260.2258390749012]
   readable.pending: [12.655374706600185]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [50]
   overlay.edges: [49]
   overlay.diameter: [7]
   overlay.degree.max: [5]
@@ -240,4 +263,4 @@ metrics:
   infos.sent.store: [37290]
 runs:
   - { seed: 1, fingerprint: "7c859a9dd8b08170", events: 314083, marks: "xV7HKo675fTva4tThv4rvJYF6svekiKbvhWHeRbbAtamGjqgJZq8lpQmyDJ38u0q6u8TBMIbD6xuEv6hfTInyRP__rmUkbqVi1Uv2qNsJOoiVPfGFveoKPEHsPN_uC7ajAsVjDVc5AGNAds8Bae1BlnzTjYFk6C7uWYThHiXGyY7wR6EQBHuW4cSeB06-C0U_gQDVVR7sjzm6Sb1U4Ae22J3VB3b-wRP9ALp55rj-8j3VZ-3CE_sYpggO00gYOX9W47FtmQKkGRlsrq79Ud_eLDrX0PoOKnpfdNZu-Ru0tzqhPWlrFFgVrOd4NBHCE6iibfTawtfZn1GfUPHg4_oKrwA6Kzz-YKMwk2RBadWzb5ILQkkNuKEWRa3P4HQbKFbACCz1QG9khEWN5Ntk2kYrkwg77OxYWhsul7eqKUKBYXS-UwYSajszbZopR-tAGbYBZvLRILfSBrymY-koTY7XzXnVeUovo2BChe289HciiimlYQKHsJ1U2M6z1E_gjrvv3KPlua2XR9pXJK0AkJ5EbaErwUMBW1r6ShLABUvVaFwy6XxKdqZ" }
-digest: "477c8d5d"
+digest: "f4117a91"

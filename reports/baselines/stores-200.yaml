@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: stores-200
 settings: "ebd26a33"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "ee6fae49", protocol: "c12bf2eb", workload: "1f434a08" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [6633496]
   dissemination.t99.p99: [7382422]
   dissemination.t99.max: [912365363]
+  dissemination.t99.iqm: [5865274.371690428]
   dissemination.t99.9.mean: [9991209.45078072]
   dissemination.t99.9.p50: [5982088]
   dissemination.t99.9.p90: [6697552]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [333135]
   wire.heartbeat: [273600]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [664808.7901867207]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [19848.101833669905]
+  bytes.busiestNodeOfUpdates: [83]
+  bytes.backgroundWireRate: [57011601.5]
+  steady.backgroundWirePerSecond: [62015828.7]
+  workload.perMinute: [8574]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [732192.786]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [4778751.50522063]
+  steady.busiestNode: [162]
   steady.messagesPerSecond: [47052.1]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [0.9999761030980626]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [1.7043346911065853]
   infos.perNodeAndUpdate: [2.291242362525458]
   workload.updates: [1473]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [525.9261052481198]
   readable.pending: [84.18888614976856]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [200]
   overlay.edges: [199]
   overlay.diameter: [8]
   overlay.degree.max: [7]
@@ -240,4 +263,4 @@ metrics:
   infos.sent.store: [293144]
 runs:
   - { seed: 1, fingerprint: "785157b9866cb2e0", events: 2721968, marks: "xV7HKo675fTvrBcwVvCVo3lGHm4aPN_0TEbwgVUaOZrcwexQVcrYprpAjqRBg6ABCtoo5tiaHy3HYt1r2YSKhqXsg4ngSgSHtEZFEqa9g_i89jaLNKNP2-cpmIoBZ2DoouaFyp5lUlSkeqe3Pn_0XpjZjeiSpVU8ddpjYYnEy_s4e_JXnUgZ5pFhgwU_m225Glz1nUp4nXDWP3Z9tp_Md4KX7yVfBOZwuqkcCO5UwWf_9ymDTcR4CuIs77J6SXyijCe6r7d0mB0ystk3uN289Fi0XFzhPYGhfwCMiNhRzAA_Jb49nEzNJ3eyeMn6T2yM-0Dc4pxZ4gIqP0YxsuWF3uhM3tQTfHzokyYh4r3l6pS_qHt-W1JnuwljRAwqtSil3aDJMgCOJxO5fCplNIm4zR7QtrpJ6RN74diyBsldID3lk0CQGd-V6wQ5EVdagZkiN0nl9WRNjG7rN9E6BvJKekcrkNsaeM9JDgrRY1y0d4-8H_1QRg5KZt36ndGx2Su6rFdP4m1u-E_FA-RD1cfBFrEpBn5U5T0Uk_seDYQOc12fMkUNU-Wa2xTxJ0AQovKvkGTlqIMN-O8zJaj_kTuz09y32OPs2aLIj9gIMWha_qC-lkbSXJ-vQytZkxnH2nJa3iNLa18lW-mnAOpweE9kCH1W1lJco5eV" }
-digest: "bfecda36"
+digest: "827549c7"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: study-batch-delay
 settings: "e4d63561"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "889f2a69", stop: "0e7c22ea", network: "d79b6885", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "16bedc1a", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [982499415, 1004866740, 992561174, 998215941, 1005034595, 990984006, 1004866104, 982002810, 979470906, 986327415, 980335199, 980593352, 977510428, 984603475, 996504587, 6623969, 982465084, 989398907, 1005145309, 1004989770]
   dissemination.t99.p99: [1010647674, 1010372568, 1013116656, 1010160091, 1010178933, 1010147430, 1010304148, 1009082626, 1010268691, 1010444950, 1010237392, 1010338859, 1010162859, 1010255425, 1010443522, 10328535, 1010092680, 1010072728, 1010136888, 1010481267]
   dissemination.t99.max: [1010647674, 1010372568, 1013116656, 1010160091, 1010178933, 1010147430, 1010304148, 1009082626, 1010268691, 1010444950, 1010237392, 1010338859, 1010162859, 1010255425, 1010443522, 10328535, 1010092680, 1010072728, 1010136888, 1010481267]
+  dissemination.t99.iqm: [2450462.3736462095, 2522527.2274368233, 2766206.592857143, 2510976.1981818182, 2619493.661764706, 2418541.981684982, 2512029.963235294, 2306492.602230483, 2342439.0867158673, 2312691.4981684983, 2436942.074074074, 2526973.0719557195, 2327582.9065934066, 2431482.556363636, 2407734.6933085504, 2300531.819391635, 2465236.8018181818, 2462213.536764706, 2555119.2258064514, 2852355.654676259]
   dissemination.t99.9.mean: [213735559.44765344, 192119389.11191335, 189896087.37142858, 196440951.69454545, 195474769.4154412, 197239745.24908423, 185445422.03308824, 225745555.7732342, 208056053.03690037, 204709857.2124542, 209076755.97407407, 201288196.97785977, 214061957.43589744, 189572479.5818182, 197688409.73977694, 3115446.437262357, 202492801.5890909, 189088357.5992647, 188556283.5232975, 193965357.0791367]
   dissemination.t99.9.p50: [2282704, 2651438, 2360878, 2611602, 2737265, 2238431, 2627940, 2173180, 2249702, 2178744, 2547338, 2680636, 2257495, 2612268, 2574355, 2271719, 2499390, 2523588, 2491085, 2730725]
   dissemination.t99.9.p90: [982499415, 1004866740, 992561174, 998215941, 1005034595, 990984006, 1004866104, 982002810, 979470906, 986327415, 980335199, 980593352, 977510428, 984603475, 996504587, 6623969, 982465084, 989398907, 1005145309, 1004989770]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [9573, 9335, 10387, 9787, 9335, 9675, 9335, 9339, 9451, 9563, 9451, 9563, 9339, 9787, 9576, 9115, 9563, 9675, 10476, 9335]
   wire.heartbeat: [17920, 16800, 19040, 17920, 16800, 17920, 16800, 17920, 17920, 17920, 17920, 17920, 17920, 17920, 17920, 17920, 17920, 17920, 19040, 16800]
   wire.retransmitted: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  bytes.backgroundWireRate: [35669.875, 29015.458333333332, 29669.5, 34459.041666666664, 27931.041666666668, 34400.375, 28168.375, 34776.416666666664, 34588.291666666664, 34953.5, 34460.541666666664, 34607.541666666664, 35808.958333333336, 34112.625, 29987.458333333332, 35346.041666666664, 35125.625, 34417.166666666664, 35551.375, 28790.083333333332]
+  steady.backgroundWirePerSecond: [32522.777777777777, null, 25723.555555555555, 30910.444444444445, 24291.333333333332, 31933.833333333332, 25257.555555555555, 31981.88888888889, 31636.88888888889, 32053.333333333332, 31632.277777777777, 32055.777777777777, 32877.77777777778, 31476.333333333332, 26497.555555555555, 32255.61111111111, 31686, 31761.61111111111, 32711.333333333332, 25697.555555555555]
+  workload.perMinute: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.recurs: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [2347.5679012345677, 1887.9876543209878, 1828.851851851852, 2214.777777777778, 1713.7037037037037, 2320.2283950617284, 1793.3086419753085, 2301.0864197530864, 2293.0740740740744, 2325.0493827160494, 2290.401234567901, 2339.9382716049386, 2388.320987654321, 2285.9506172839506, 1877.3086419753085, 2326.5617283950614, 2285.1111111111113, 2290.475308641975, 2380.259259259259, 1837.5308641975307]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [9824.825766423424, 7445.908077234136, 8192.538736578228, 7690.146586746325, 6758.0354304805205, 9042.86679768456, 7114.854301495692, 9722.959863468472, 7140.221036564046, 9783.358047680143, 9022.788055259423, 9205.3950417768, 10022.38462937699, 8061.901156375084, 7616.4513315221775, 7282.471832323477, 7234.485258660801, 8124.195805127369, 9979.144331276982, 8019.245004084132]
+  steady.busiestNode: [1, 1, 4, 8, 1, 4, 1, 1, 1, 1, 3, 6, 1, 4, 7, 1, 1, 8, 1, 5]
   steady.messagesPerSecond: [99.44444444444444, 78.61111111111111, 78.38888888888889, 94.61111111111111, 73, 97.44444444444444, 75.77777777777777, 98.94444444444444, 97.61111111111111, 99.16666666666667, 97.55555555555556, 99.05555555555556, 100.66666666666667, 96.5, 81.77777777777777, 98.61111111111111, 97.77777777777777, 97.66666666666667, 100.05555555555556, 77.33333333333333]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, null, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [0.9385342789598109, 0.7364066193853428, 0.7479674796747967, 0.9067460317460317, 0.7133655394524959, 0.9111111111111111, 0.7216248506571087, 0.9505271695052717, 0.9400161030595813, 0.9448441247002398, 0.9341414141414142, 0.9336530775379697, 0.9592326139088729, 0.901103230890465, 0.7991143317230274, 0.9513381995133819, 0.9337301587301587, 0.921146953405018, 0.9354460093896714, 0.7306635257165293]
   infos.perNodeAndUpdate: [1.0066981875492513, 0.8341213553979512, 0.8362369337979094, 0.9896825396825397, 0.8490338164251208, 0.9912698412698413, 0.8323377140581442, 1.0077047850770477, 1.0072463768115942, 1.0003996802557953, 1.004040404040404, 1.0023980815347722, 1.0147881694644285, 0.954688731284476, 0.8490338164251208, 1.0206812652068127, 0.9892857142857143, 0.991636798088411, 0.9945226917057903, 0.8319591676482135]
   workload.updates: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   readable.pending: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   readable.growth: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  running: [9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9, 9]
   overlay.edges: [9, 8, 8, 9, 8, 9, 8, 9, 9, 9, 9, 9, 9, 9, 8, 9, 9, 9, 9, 8]
   overlay.diameter: [4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 4]
   overlay.degree.max: [4, 3, 4, 4, 3, 4, 3, 4, 3, 4, 4, 4, 4, 4, 4, 3, 3, 4, 4, 4]
@@ -269,4 +292,4 @@ runs:
   - { seed: 18, fingerprint: "150fa09803535dd2", events: 11436, marks: "uVc_bdaaxzHFZptII9kuVYQR34FWTsLmOyxUATrE9AhCLQHPTTUz70ra1-aFkp9kBu-FJIM7GEPd8nVXbAq0wf0ssx5U9hSxL0oNEyxamloqwQyBm7YJesRmRJGnW_Ze9EJ9z-K8GkNzMWEPbzWgr16yqU0DMdUt2Gwq2tG_fsmUNuBdUH_JrDGkhKIVr7kvPyT1T9jykWH_AUAVQKz2JHxBrvyLPzP8z-9kjdxZQE3GqphAq6FZAl_UWUuFT0F28FapLOBuhavCS6v0R5wAKHceJDpatGiaXadieRQmeM_Ose1BorSbn-8kBf_KtK0vHKnSIvvg-5phUcSVZy5fXG_IEYLZxRlcujT5Xh4sfMEthLM_-UJGE-Lmjx43uqx9bWstk6Ane7q3YC6" }
   - { seed: 19, fingerprint: "4a9f98816b1a4fa4", events: 11677, marks: "YzllL4srW1EaY7IyhLx4SRdu2a9MH0uteCnz0kXYDjuB2tg7td0BVw9F0ln7bUmW0zK9hWuM7kfJD_XD0fNYOvy4cGSrEs-M8Q-RgU6B4eYEA7B9AD6tJAtHE5wSjD7EogEfKbsDk8agF1A4GfNMDjvftB1h3Blz_D-fur7MOFNthvGjUxuB7OKSDZILn4FymjxTR4JYX4pIyo4SjXshbDjuMASyoPQ2m5B4pzEhQwXEBXtilhJvle71WWE-K7InHj9-DqaDng4FoZ3JsJqL6UMPd6wJIZ3KmY9k9w7ycE3hEVxvaLSk8Ly1k3Dbxmb_pLA4Y9BQpn4spxd6e6-BOLakrB33mh_hdS1kToNGNI3x3rgyR8RWiJfu4VrFIrzaNTTLEKJafG2ac5wBi5" }
   - { seed: 20, fingerprint: "0491a7eb8dcf7d65", events: 9814, marks: "4t8RV0lYr5rzxfNKuNzvHZQInx_8W8zW1ay-UB4XNXVQW_jKsHPZ3Jp6ioOXhqAvG31ofZJ5HUeiMGOWCn5AT0uWmFx0C97zQfTwxpRnLlM8_9jTBKXVHHzDdYOhWXM9J4gnm9N6sPns0u2xZgmY8WJ1AgHphQchrJfqULKfGhUj6ZeCXn02wJlBMs_0Jf26Qdid7_BXP39HM3-adytc-K9MHGrURFFMAsRNk0LlpTzraOzvPqrfinreKQ1S9qHxYiSZiSsrvGg3XLK_xlf4pNrllXAY2NbLX8vVxOh60zdJb3tqOpjgLUxFW5Pqj4r-4eZyxyUMpxu8p1NSJQ7yzlYh_iC5j2zSyRrzHyXr67vPWtE_eq4oTVmuI_15vyzClZ0q0Xrfa" }
-digest: "b58286df"
+digest: "02c505ba"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: study-clients-keys
 settings: "ce076487"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "aa80826d", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "92e647a9", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [999986851, 1015800538, 1015611621]
   dissemination.t99.p99: [1026200048, 1022188382, 1017215186]
   dissemination.t99.max: [1027153644, 1022188382, 1018183044]
+  dissemination.t99.iqm: [533510044.2900232, 126175283.89440994, 260002504.04545453]
   dissemination.t99.9.mean: [515378958.1740139, 317226956.7412008, 383002981.1263858]
   dissemination.t99.9.p50: [923172806, 21354343, 21754386]
   dissemination.t99.9.p90: [999986851, 1015800538, 1015611621]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [53309, 68437, 58829]
   wire.heartbeat: [29440, 36800, 32000]
   wire.retransmitted: [0, 0, 0]
+  bytes.wirePerUpdate: [null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null]
+  bytes.backgroundWireRate: [1003924.125, 1462556, 1262822.25]
+  steady.backgroundWirePerSecond: [942038, 1393196.5, 1177770.8333333333]
+  workload.perMinute: [null, null, null]
+  workload.recurs: [null, null, null]
   warmup.bytes: [null, null, null]
   warmup.wire: [null, null, null]
   warmup.updates: [null, null, null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [29043.37037037037, 43145.58641975308, 36434.845679012345]
   steady.crossSiteBytesPerSecond: [0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0]
+  steady.busiestNodeWirePerSecond: [83975.52617942309, 83063.84611720248, 91064.41255768886]
+  steady.busiestNode: [13, 27, 23]
   steady.messagesPerSecond: [1711.8333333333333, 2538.5, 2151]
   beforeFaults.crossSiteWirePerSecond: [null, null, null]
   steady.needs: [0, 0, 0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0, 0, 0]
   detection.excused: [0, 0, 0]
   dissemination.beforeEnd: [1, 1, 1]
+  dissemination.undecided: [0, 0, 0]
   messages.perNodeAndUpdate: [1.1424566768603466, 1.5011384335154827, 1.3901072124756335]
   infos.perNodeAndUpdate: [1.3847264695888548, 1.7229811778992108, 1.5958414554905782]
   workload.updates: [0, 0, 0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null, null, null]
   readable.pending: [null, null, null]
   readable.growth: [null, null, null]
+  beforeFaults.updateTime: [null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null]
+  fault.noticed: [null, null, null]
+  fault.cutOff: [null, null, null]
+  fault.slowestUpdate: [null, null, null]
+  fault.peakWirePerSecond: [null, null, null]
+  afterFaults.backlog: [null, null, null]
+  afterFaults.updateTime: [null, null, null]
   recovery.membership: [null, null, null]
   recovery.connections: [null, null, null]
   recovery.dissemination: [null, null, null]
   recovery.bytes: [null, null, null]
+  recovery.split: [0, 0, 0]
   connected: [1, 1, 1]
+  overloaded: [0, 0, 0]
+  running: [27, 27, 27]
   overlay.edges: [43, 56, 51]
   overlay.diameter: [5, 4, 5]
   overlay.degree.max: [6, 6, 7]
@@ -252,4 +275,4 @@ runs:
   - { seed: 1, fingerprint: "124ca02c486f4211", events: 56725, marks: "BxpsG7LdHeSICHMRVwHL28otsK9wfzGSj1DZBMOBqijTtG4dyhtxeHNP3pqEiVzaOZQ9PrXRT35jc2gu7VF_RW1DrmIFqUUcKyDV3mK7OVf5r1vZ4LKxGmPO8M0L23KrPmZYBTureR13Ew4obh1OAFCaWggGGktKGRKOUNHkRunmnhnMRPCvcWkkBqXvQ61BXWIu4NUl6oyNvonyDjgMVNyKPzNAmo0q8tgiBS6r-iber5Goy4a1zQD31krPzhb4g6Lw-LzK5GZI-yVo8olZ-dtIM0KPxwAx5sevXYtgocS2iSlr9NI5ShBzXb8La04r_3cRNfvnS-j2Q4yCz7dFJySd1Op77qL0jxE8MN0ro-FZGMg9ruSGZ8LdrwCL701v5s7UK0qhTiNAPZ2Ic04S67DZ0WAyIp1XXfLAfeXGXogV7oeQHPuoCqF8pHdLsOdRValmhDDnuD6aZCk_ZmOq2d27-e-7psAK" }
   - { seed: 2, fingerprint: "b43684ae403da771", events: 79436, marks: "EGPyipBInD02wEnB6hbDcH0GEpRzf3FUD0ANqquQPv88YN5nzQG5I3S1iXC2uUTBEG6GNhq1GoFAz_mYxFdWaDHskE56ZsL_HLpEASShHSxNRWsfPb8O9C0_dbQGGCfnle6QZKHWduzbu5xqodYrP14apR-gReLH1G3a-Ry4YjPQOrEXwHM1UqmAq0T6IkvdMe309BoWhjavEu38zvDckT0IaO2j6pERzmzmZStQcZakfRkAXHpTGtiR2ErxiMwt307z-u1oOoOnK201kbpnjrhCjdF7Lyl_ib9uGtsV-J0mkndJ0YQQBxHpr7j4aG5UWjXaGg7GRdrFyE-mociHb7eOHrf8bCoGsVGtwU4674pxRtwbtRQ4OSW02vBWAGFUUu0KrpGXzMiCIcECmyJ8MZjdlyT7QhHqPzCOtTjwMMwkuQrnsgAKeB_hOQll-WsNQAkbJWwnn-_iJJcvwC1HOsKA-B5O4LUZiFDjSNqkk4nWuSo" }
   - { seed: 3, fingerprint: "37a5daa6dd9eabad", events: 69813, marks: "knklRl8bvVx9lFcuhU6U5ItYQ-nx3MD1mloZc8IPuicbG3revXivvb32--aim1vszkdsezjJXWLVPqbl0v528Vp9unqT5YgDyjmAqAEDuvxODBXSXqGMAzhO_Iga-YmfRDbZtmMZxAFK6eXT1_ZOcEHhdqZYhuyAivYHYCO2YWj0R2dympOGXAbcaNb9qNzXK7gwj2_KqSFxwCtBdwIOLgWpLeBw7P20jnX0aYaQ0X4DkyVD9HG_8EpJnCe6Qw5TUc0Hp2Zl22E_TR7zx8KqsF9z6oEsFmJaUetTAebO_rHTzbU1Olme0PUblLT3bknQfVjMiO0DMHY0lDWRRlAK78sGYGyXDxXlh7dMlYTd_vwOckJiOar0_TQiu3FMCA0SSHL7VtpIhsdTuMkIz3RIV6iZhKTAEl3yIRW_WSa0DOyzMm7oY2zAwRidUWUcHqSiswtBojGoF-_5bYBX3kIPirIyWo9jXi6v0zAOZgmqd" }
-digest: "b90f2efd"
+digest: "9d18e865"

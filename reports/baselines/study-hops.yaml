@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: study-hops
 settings: "7d989c0c"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "32ac14bd", stop: "0e7c22ea", network: "a370f1a9", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1f97d58", protocol: "abe0fd9a", workload: "90e8110c" }
 seeds: [1, 2, 3]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [57618308, 62154174, 50858327]
   dissemination.t99.p99: [62982542, 65187366, 52467364]
   dissemination.t99.max: [62982542, 65187366, 52467364]
+  dissemination.t99.iqm: [48704945.97619048, 53205406.73809524, 43795973.951219514]
   dissemination.t99.9.mean: [48438460.4047619, 52127612.26190476, 43688198.317073174]
   dissemination.t99.9.p50: [50080714, 52981421, 42640929]
   dissemination.t99.9.p90: [57618308, 62154174, 50858327]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [30015, 29792, 34001]
   wire.heartbeat: [14400, 10080, 13040]
   wire.retransmitted: [0, 0, 0]
+  bytes.wirePerUpdate: [16029.32113821138, 12016.714285714286, 19034.219512195123]
+  bytes.crossSiteWirePerUpdate: [0, 0, 0]
+  bytes.busiestNodeWirePerUpdate: [1517.526009232221, 1505.9523809523812, 2035.219512195122]
+  bytes.busiestNodeOfUpdates: [20, 17, 18]
+  bytes.backgroundWireRate: [81429.71830985915, 61180.140845070426, 97947.32394366198]
+  steady.backgroundWirePerSecond: [null, null, null]
+  workload.perMinute: [600, 600, 600]
+  workload.recurs: [1, 1, 1]
   warmup.bytes: [null, null, null]
   warmup.wire: [null, null, null]
   warmup.updates: [null, null, null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [8481.05, 6011.45, 10476.8]
   steady.crossSiteBytesPerSecond: [0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0]
+  steady.busiestNodeWirePerSecond: [22843.103750384424, 18548.16635082851, 29438.901706615598]
+  steady.busiestNode: [1, 8, 18]
   steady.messagesPerSecond: [439, 307.75, 544.75]
   beforeFaults.crossSiteWirePerSecond: [null, null, null]
   steady.needs: [0, 0, 0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0, 0, 0]
   detection.excused: [0, 0, 0]
   dissemination.beforeEnd: [1, 0.9887218045112782, 1]
+  dissemination.undecided: [0, 0, 0]
   messages.perNodeAndUpdate: [2.807142857142857, 2.0892857142857144, 3.3890243902439026]
   infos.perNodeAndUpdate: [3.2071428571428573, 2.498809523809524, 3.892682926829268]
   workload.updates: [42, 42, 41]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [9.504609824869378, 9.17702058788847, 8.372938628446896]
   readable.pending: [10.495390175130622, 10.82297941211153, 11.627061371553104]
   readable.growth: [0, 0, 0]
+  beforeFaults.updateTime: [null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null]
+  fault.noticed: [null, null, null]
+  fault.cutOff: [null, null, null]
+  fault.slowestUpdate: [null, null, null]
+  fault.peakWirePerSecond: [null, null, null]
+  afterFaults.backlog: [null, null, null]
+  afterFaults.updateTime: [null, null, null]
   recovery.membership: [null, null, null]
   recovery.connections: [null, null, null]
   recovery.dissemination: [null, null, null]
   recovery.bytes: [null, null, null]
+  recovery.split: [0, 0, 0]
   connected: [1, 1, 1]
+  overloaded: [0, 0, 0]
+  running: [20, 20, 20]
   overlay.edges: [25, 21, 28]
   overlay.diameter: [6, 6, 5]
   overlay.degree.max: [4, 4, 5]
@@ -238,4 +261,4 @@ runs:
   - { seed: 1, fingerprint: "2617e5b5227a7566", events: 11009, marks: "BxpsG7LdHeSIgKolsngrWPP4Bi-o1nwse3cH8jBv8Rv_gUp8WWrP8ybxNHqAo0KKqqf4WhOvarawfgxu7dvVoHQK3JavM48yRlKElT3xz3Dpj3ptqjaPSdVwq_fAE-tfcU4euC7nZqXVj8mLiG1cAdU38yt_oMQXIsIXIdzVnqQxs6lXx3Z7L4sUXqXSlfLqjzT0RS9m9c3QksMDVShQkL_LLP2ory-0ABouVRpSoAV78c3Bky8Hllzr1k7Ktyl58zwbWA7S8VIL0CukNSS7vMrLX8CmrpUdknoZ_moAO8GsAKcMPBRKjUe31JU3txDQOKhfbM6mD-dj4syUGpzVorM1q3y0zU10_QjqwgCH2lGK1ml5MmHHAbcfYmHkxw7H_DCLiqach3CI1W-" }
   - { seed: 2, fingerprint: "c14e79d1d8097531", events: 8777, marks: "EGPyipBInD02nf1_X98AzxkKgatK8vreQMJQbhQmhpcFI1G78hDfiu2j8JsepYjxpIRWEheZXgbxGpwhdoHTn4bQzVTzycvYm9XXCGey4vdtnVg7lFW82IUKGZjvmJp_2QaPDyg55_bF_J6xi3Rn3AhS5mm8uxThF0JcToQ1aS21UBuvDGehIBGK2paj0r7ZqEhmii5Jx7P_-DHf-i9_9AgKNXtrPO2cOqubVD8iesOElWigas5yqGHu0w30Ylg_GKmbdctpzi8HubTJv7YM4dQ_E8rMH_Ww7_SB3L9WjzuBBRYh8KTz5XiGLaFrLCbUswp7sJxd8e5iT-5l23HllZ8_-SjA-yCddh-Q4TGqeWKIYWJ59s5B9OdCiyymr-X0Rnn" }
   - { seed: 3, fingerprint: "999d029946914ec8", events: 12527, marks: "8tihjJv-Z22K3C_67ncDIyps0QLz5Im83mJfYHIh4JTjnEe7Li3nXGdleWM3jvYMTNWbY_J8q6br2VF98kE7RpNeOtuCEcNXgo2wpKtomNufNB4mr3Se1Uh8MZMKI0bpUn9b3rfSMHwMNDAT78uNfsuHBApS24uQ70v0l34cqekBMEXb2NW-LpOtPDGOHBdrbBBOORTAaki8SCTM7hgtc9TLELYAmmS-76_-p4VzEiIo25RGCrZXxVpN6zD3vYRvddnGwm-dyFXsxUE4WDJo6ecHxEvzKtZrgQTKi-5rcUtZM5OGwYbw5CEUBQgCKgL5sKAlkgxVipDvyRmNaBz-X7L0_Elk2GKUblQTdU1aiy9CzqefhKVYEtccMTWaeStj991qc9xAnbbaSMUlm5ZKQ" }
-digest: "135f8b3e"
+digest: "cf0a7fa6"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: study-joining
 settings: "3e249155"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e0b8c59a", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [1011913266, 1015033623, 1015383090, 1015594794, 1016082182]
   dissemination.t99.p99: [1020170303, 1021532594, 1016431236, 1017037976, 1020473234]
   dissemination.t99.max: [1020170303, 1021532594, 1016431236, 1017037976, 1020473234]
+  dissemination.t99.iqm: [949718904.6720648, 427742144.46511626, 721669078.0551331, 590287852.4485294, 567440495.6014493]
   dissemination.t99.9.mean: [784219186.3036437, 469578162.1395349, 617518552.4144486, 551483151.6727941, 539747428.5507246]
   dissemination.t99.9.p50: [946285469, 66074535, 975492668, 988380853, 973335502]
   dissemination.t99.9.p90: [1011913266, 1015033623, 1015383090, 1015594794, 1016082182]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [40648, 57848, 43534, 47682, 51531]
   wire.heartbeat: [0, 0, 0, 0, 0]
   wire.retransmitted: [0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [null, null, null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null, null, null]
+  bytes.backgroundWireRate: [1207912.562173997, 1737534.7851066655, 1215403.090271876, 1419613.9674248658, 1608839.7292548588]
+  steady.backgroundWirePerSecond: [null, null, null, null, null]
+  workload.perMinute: [null, null, null, null, null]
+  workload.recurs: [null, null, null, null, null]
   warmup.bytes: [null, null, null, null, null]
   warmup.wire: [null, null, null, null, null]
   warmup.updates: [null, null, null, null, null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [null, null, null, null, null]
   steady.crossSiteBytesPerSecond: [null, null, null, null, null]
   steady.crossSiteWirePerSecond: [null, null, null, null, null]
+  steady.busiestNodeWirePerSecond: [null, null, null, null, null]
+  steady.busiestNode: [null, null, null, null, null]
   steady.messagesPerSecond: [null, null, null, null, null]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null]
   steady.needs: [15000000000, 15000000000, 15000000000, 15000000000, 15000000000]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0, 0]
   dissemination.beforeEnd: [null, null, null, null, null]
+  dissemination.undecided: [0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [0.23015873015873015, 0.32130718954248366, 0.21752808988764044, 0.27783393501805054, 0.303202846975089]
   infos.perNodeAndUpdate: [0.8674603174603175, 0.9976470588235294, 0.8659176029962546, 0.9389169675090253, 1.0348754448398576]
   workload.updates: [null, null, null, null, null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  beforeFaults.updateTime: [null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null]
+  fault.cutOff: [null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null]
   recovery.membership: [null, null, null, null, null]
   recovery.connections: [null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0]
+  running: [25, 25, 25, 25, 25]
   overlay.edges: [33, 44, 35, 37, 44]
   overlay.diameter: [6, 5, 6, 5, 5]
   overlay.degree.max: [5, 6, 5, 6, 6]
@@ -254,4 +277,4 @@ runs:
   - { seed: 3, fingerprint: "6ad73e0902104c23", events: 10322, marks: "8tihjJv-Z22K7hgZljLHWiuDsmgMcZ5kbA8GSVYdaxawt-o9KnXyA476LNbFZ70oJNxIbdcVKsHA9tCGK4BC0dNoDst9bYJXaL7NiIJkVPQH3SOzHbZP_kkWv-8IkeLjlKESCOgtZxeLA6CRuOjPiHmGZS1JD-PkjAF7vfbuummgjM_k47KKx_4Xo-73Q0D2MAmHZ1MNu8eumFj2gAnB7q4hob7ZJKfoGoGjePuOFHrQbpYkeGUyHVoki1mSaDX_VV5xrvHw3OZzxy6w2LfFsUA8pc4bPs91rkMvEX91sHHsn0x8iPI2SFZ_oVBUtjQXdkKA1TnqoWD_ZhQgjrCUYV7xTcZm3-H-GYIe93JPUn7arid7PEd5q38MgmJVLXvTs2XYPuB41J4z" }
   - { seed: 4, fingerprint: "350dfdfa0b3ac33b", events: 11997, marks: "Jw9rwOoyR8tx6cR1MOoMcyZfe7U6PUJ3bf01-laAu7LmHosyxYefT7pifpmNrMoiAZ-ho7pvC5F2mV34DlaYX6EeujwlvuoYkS1Jj9p2e_EGs40rYgcbgUVVBZ17Ah9umBkHBf419qeh-5zqEnGL7E95VKV8cyT9T2GK5hKyXIcjYur1YbEPWIbvobvhDpy70wGshzCzFEfqyzCcydQFnMzNEx0N5f22E8quLcmqh85RaiXMyqz-Dj3BY_RjtLp4uZ56YTusMnOSWbrhqB7s0Nie_9BV2uzAeWZQr7YujnEdAvuVrdWqMYK0CkWF1CG3WyShV4rm7IoFS5j24hqK1agtJe_XYy0FIg_PzH-V6Kzo1NJXWPLooTr3DJC7hyErmajwxWG6O2zG1We63f" }
   - { seed: 5, fingerprint: "591c12584a354568", events: 12804, marks: "lyD42db7KeQCVxNnuppWkMZE_EMeeBZLrOeu05uAt8bCCDkiWtCdf4mJIFPJWgNiZ5TkoDw_0C9GsFy_QtDgXOdOLV6y85D8mHhqXXvnfKiBuVmh-6q_ui4ImgUgIoSpBU5jYJsxzYKvwqMwjzjQcBDG9kT9SaSN_ctCXvQYn_DTURZvJL_lS3T73ur1M0p3G-sqV9e9ps0iw8erziv-4PvIwk9YVnu0L6QzJWLLUN-OMXzoCT3kKSkn6gwDc92yP7caE_GmitmZVdA7ydoa3Fi9b0DfiXuPuqLg0piRns7LAGxAQbdeoAVf8gOtjk_ikF5F72TEaR9xyj4MlOqqmjf1-g3BKxmskQKtJZ9-U1DXmQUWbeOCCpL1RrY_6ztotJR2pAafTe_qQhBB9cYJB" }
-digest: "9eb61ca4"
+digest: "a125ba8a"

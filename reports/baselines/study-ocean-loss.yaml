@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: study-ocean-loss
 settings: "33c45714"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "062635a3", stop: "0e7c22ea", network: "0e67c4cf", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "62e250f3", protocol: "c12bf2eb", workload: "46e3916a" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [946339196, 1255792354, 974342198, 1197231259, 1175371590, 972885252, 1189076782, 945308570, 1199328360, 1253981379, 1164912515, 1198102482, 988065264, 1234407611, 1224987316]
   dissemination.t99.p99: [1237169201, 2194101953, 1403513930, 1782986460, 1476212318, 1388423793, 1556807002, 1003793001, 1481871082, 1649624801, 1474055998, 1774797219, 1625881208, 2480242157, 2235987060]
   dissemination.t99.max: [1351134165, 2607108620, 1424199327, 1905372545, 1533084003, 1399278206, 1677237785, 1371316251, 1487750214, 1780293802, 1608064603, 2801433012, 1896466495, 2571220408, 2371208002]
+  dissemination.t99.iqm: [73659833.26201642, 85570595.33723654, 138682969.382283, 61486580.49318182, 83463942.48364486, 66698935.254813135, 143812526.38388625, 76976945.77068558, 66037813.79881657, 70871309.02693209, 98886447.87677725, 120710082.39928058, 96525547.07710281, 118875077.78199053, 91718993.82977462]
   dissemination.t99.9.mean: [225511072.47831184, 329303969.62880564, 278534292.0214031, 256105349.47045454, 273580847.0630841, 218312120.07248017, 311332547.221564, 224706601.21867612, 288369502.10295856, 294137126.2517564, 286189180.8353081, 358632854.1235012, 311694201.48247665, 385946663.7594787, 346835628.2241993]
   dissemination.t99.9.p50: [81899587, 81963436, 129998199, 45948353, 80909088, 79089195, 132532684, 82359209, 79812122, 79925867, 84239690, 119209782, 83142918, 119891897, 82469897]
   dissemination.t99.9.p90: [946339196, 1255792354, 974342198, 1197231259, 1175371590, 972885252, 1189076782, 945308570, 1199328360, 1253981379, 1164912515, 1198102482, 988065264, 1234407611, 1224987316]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [35156, 34532, 29210, 42443, 34859, 44864, 31363, 33313, 34088, 35100, 32620, 29533, 37300, 30545, 31354]
   wire.heartbeat: [122480, 112960, 100320, 140480, 115680, 152000, 104160, 117920, 118240, 118400, 111520, 99040, 130720, 99520, 107840]
   wire.retransmitted: [92039, 49797, 74560, 83762, 110754, 133940, 96994, 72089, 89504, 66653, 92481, 90166, 130409, 53202, 97064]
+  bytes.wirePerUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  bytes.backgroundWireRate: [397354.25, 397138.725, 274507.775, 520208.225, 462454.8, 570994.85, 329244.6, 400175.525, 434812.75, 451611, 370564.2, 289236.55, 475305.225, 320287.375, 369242]
+  steady.backgroundWirePerSecond: [386976, 396639.3611111111, 266418.7894736842, 509258.52777777775, 457474.5789473684, 549669.6111111111, 324870.05263157893, 390917, 425622.05263157893, 442158.25, 363487.7631578947, 285126.55555555556, 468455.27777777775, 318344.30555555556, 367197.97222222225]
+  workload.perMinute: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  workload.recurs: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [15116.915789473685, 15592.241666666665, 10290.186842105262, 20073.266666666666, 17964.152631578945, 21580.48888888889, 12649.269736842105, 15284.672222222222, 16680.44210526316, 17422.031944444443, 14184.442105263157, 10985.047222222222, 18284.19861111111, 12432.75, 14316.366666666665]
   steady.crossSiteBytesPerSecond: [186584.63157894736, 106746.97222222222, 132868, 157796.55555555556, 238522.97368421053, 242881.63888888888, 187407.52631578947, 146133.02777777778, 165036.2105263158, 127059.55555555556, 166613.86842105264, 158898.88888888888, 268164.6111111111, 103508.27777777778, 206778.91666666666]
   steady.crossSiteWirePerSecond: [240667.05263157896, 138196.94444444444, 172481.52631578947, 202589.47222222222, 304090.55263157893, 311701.97222222225, 240936.3947368421, 188959.86111111112, 213251.15789473685, 164265.44444444444, 215007.26315789475, 206390.05555555556, 343607.3611111111, 134032.30555555556, 265083.94444444444]
+  steady.busiestNodeWirePerSecond: [39595.015090333945, 35925.609972810315, 33588.748202760835, 47517.85987264413, 44064.754886112925, 50483.514374534796, 34526.77962324729, 43386.15486066131, 41052.297809238895, 40200.25218145883, 39908.295073432375, 31547.455825653436, 46961.36991959789, 31543.76790342757, 49020.3410509071]
+  steady.busiestNode: [4, 14, 5, 2, 2, 4, 19, 18, 5, 2, 7, 10, 5, 2, 10]
   steady.messagesPerSecond: [837.3421052631579, 867.0555555555555, 566.3157894736842, 1116.8055555555557, 999.8421052631579, 1200.0833333333333, 700.1578947368421, 849.0277777777778, 929.421052631579, 968.0277777777778, 788.0263157894736, 609.4722222222222, 1016.3333333333334, 689.25, 793.3611111111111]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   dissemination.beforeEnd: [1, 0.9994355597365946, 1, 1, 0.9984963348161143, 1, 0.9996835843564106, 0.9993636247931781, 1, 1, 0.9996836243988864, 1, 1, 0.9992414185473165, 0.9990467717336045]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [1.9514568764568765, 1.9713869463869464, 1.3349704142011833, 2.5196610169491525, 2.2961627906976743, 2.7482545045045046, 1.6213278495887191, 1.9857814336075206, 2.180859835100118, 2.2455762514551805, 1.8424028268551236, 1.429653937947494, 2.341744186046512, 1.5847826086956522, 1.8338252656434475]
   infos.perNodeAndUpdate: [1.7107226107226108, 1.6914918414918414, 1.2727810650887574, 2.0817514124293783, 1.8771511627906976, 2.219650900900901, 1.4206815511163338, 1.7074618096357226, 1.8378680800942284, 1.870314318975553, 1.5865135453474677, 1.3223150357995226, 1.967093023255814, 1.4131609870740305, 1.5900826446280991]
   workload.updates: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   readable.pending: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   readable.growth: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  running: [20, 20, 20, 20, 20, 20, 20, 20, 20, 20, 20, 20, 20, 20, 20]
   overlay.edges: [29, 30, 24, 35, 32, 37, 26, 29, 31, 32, 28, 25, 33, 26, 28]
   overlay.diameter: [5, 5, 5, 5, 5, 4, 5, 5, 5, 5, 5, 5, 5, 5, 5]
   overlay.degree.max: [5, 5, 4, 6, 5, 6, 4, 5, 5, 5, 5, 4, 6, 4, 6]
@@ -264,4 +287,4 @@ runs:
   - { seed: 13, fingerprint: "73e25f708a9d2a87", events: 164687, marks: "65KbFPfuEewnvVijUWUYbYdc4IuRTkdu91aNVthK2WHfxLu_ueLNedRd3A0cHYmAdG0gY686s4KmPzHjwdRe3ergtwCzmci6t92LdhZbu0O2UMOVp0TsXj_kP0knKfLiNx4Cdx1d-I-W-wSmfaVPkrQPI2kVFDTlagoo9asqE0u5TU5JrjLdmVV1slVZQ5T3IUqYs1oKrUdKRbRd5wWAziglVoqnk2V1Fa-Q-57p94rNmYxcEjz3az-wkY0Kl4c8uRElkr-Y26MKHVDrIPQ7j5HyG30Fmfq1-qL04oUM16pfkb1MgWUvo9vamdBTzfxAlJRMDCT-RMv3A4n3YfEbly8yMz5IkpBJFB2WuCMA4yyTv0a1eylyno25w7Ux-F4roDuoPpnFn92ZO5IrMoPlc8u_jI53PC0bGRZFyz-e5HQJMo8R_kInGpuGlOXDYgmR7xD6A7rrX7r0hutSBaiKgaK0laDHVIPFdxOn4VMu03jdEMRNsGvQ6grvqBS4gphqfj3IG-bdDTTABEVMw9l" }
   - { seed: 14, fingerprint: "e520ffae0125ad00", events: 114880, marks: "p89Ik6SNWWnHFqRYErNQ4Fb4e9zlF1qL-7X8lJp2tGO1BJKHrL5IbJMEsolM3faPZLcDmsgaGxno8rec_-nKgQzZVeSXHlT_s9erGsxSQkMPtXQdGGiaTMxWbJJ8h5YBPzbMrj1g6g6wYWMhs_6tyo5S-rkeu1bHycy5y4BgV9iLVPLmzYEp1Grpz8aRUZaHwoahUoexcLkGTWNcCBJnQteWtwoQ0eblP4k-XApR_kc61HKiyz_-hxYdTSCA-m-OihhIdhMoq4p2C5u-JCfZjU_Ntnm5KabhV1Ol2e_pJPYCVj0lMRGAhavCSQi-QtrqcBaeGOaYffEBqY-lU0is0KOd3Mx08ZDoFqS6aSFy4VQh7I1Xede_CeBnIdtiHNbMz_G9fBTtghExo3aFchzUf7tfUh2Y-EIVRbz54GwET0sjHtbpWrbnkR0mQbtXEXO6W48tFuWLsAuzxKp6SOJHsTBSomeXOeTlGaaZRt8QFGvKOz0_Czqw4Zdy7W-RE1u-P" }
   - { seed: 15, fingerprint: "72264ce5bdc6eb0f", events: 130321, marks: "qF6I85ZW0VNU9erSRVDefo1Ygtd87U4KPUm98LNe5CsLabJZyT7fvY8qAB7Lxdetk7jppiXeRWnKHZVcbItcikWy2DY-FGu73ev8z8oYNBdZQIvwYeakEbdw_kYhN_lHenEFndkghg2vwiNitqr8ZvE1P6pU8VcFPDGnSCwM_8JX4SmgXBt9AYZEQ_Krl12pBCA29AQ27079iQp51poBu5F-csWI9sCbhJco-2dgkWpYlZSsvkPUcaqzOUyfnv_tAnNDbtAUywhNULeZsCkm19vyvwrDOYPBSV9Qha7-OOCMJrlaH-duTWJs5h-pEU7WN7uhMvaFQxUGOsLmr3sxtzNJ3_Ew9QkrhCiJetxdG5sliz4OcdeI_4QbsFEt1lTN5P6UEBQxCiJkY8SSaDUgsLUIPy3z0PvlRCUbrsonypogN8N_AbTJC-Cjbecj1KYfU2-tcnW3dkSd55qNopSqfInE5GR874hE8jOwCnGLs3ZpH7To5Zzt2w98YJ6VxX-DvDWq8ZLlzk" }
-digest: "461caca4"
+digest: "bd856146"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: ten-thousand
 settings: "dd7bc4be"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "1c5def55", stop: "0e7c22ea", network: "acd4d050", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6008d8ac", protocol: "abe0fd9a", workload: "02b9e91b" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [70850976]
   dissemination.t99.p99: [70850976]
   dissemination.t99.max: [70850976]
+  dissemination.t99.iqm: [70850976]
   dissemination.t99.9.mean: [75316182]
   dissemination.t99.9.p50: [75316182]
   dissemination.t99.9.p90: [75316182]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [10136088]
   wire.heartbeat: [16373760]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [6173595]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [1172]
+  bytes.busiestNodeOfUpdates: [128]
+  bytes.backgroundWireRate: [2968689.5]
+  steady.backgroundWirePerSecond: [1796565.3333333333]
+  workload.perMinute: [null]
+  workload.recurs: [0]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [0]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [683.7165453827495]
+  steady.busiestNode: [8021]
   steady.messagesPerSecond: [0]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [11.2753]
   infos.perNodeAndUpdate: [4.1981]
   workload.updates: [1]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [0.39820153856545126]
   readable.pending: [0.6017984614345487]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [10000]
   overlay.edges: [15560]
   overlay.diameter: [17]
   overlay.degree.max: [5]
@@ -234,4 +257,4 @@ metrics:
   infos.sent.sentinel: [20946]
 runs:
   - { seed: 1, fingerprint: "8f128d6c9b6dab0a", events: 1163288, marks: "ulZiwk349Z6NdUr-CKi7BwDxY6Bkypz8BVd0NNjvOv-3Ra-EGfYvWVrMOF29MrgfFvKyQzz8xQFIvCCuIZrDnSZ_dpOjNU05VQxeUQHLALpfK-WWrZJ4wMQyTogO8xWjlazwY5BvrWO59ikYDOkZpkG5zZcQZS84ZYRzA9IJKumZCS7pJoars6qz1_sdDjk_LIys3YcVx8houGzADrkF9crlHYDFPg-AbupnAL8jZ8mPpoJi2Li2Wi3tOL8sVYAtkNlAi5MmYw6rYU5hkWcsNX3_TCM4jXSmge8kHo0a73RBJ4p9fBkKo_9TS3Vt69wuCn1y8YjdV5sBjIj7zqthuliR_hWX93SiJDviW4KStwGTmm4ORG062GU36XFvTYzRgqJ5maaYfLdtXHL8p-xY6FNXpAB_FwxMNJwW3B5UHtWIFrJ1Qp6-HbnmGE20Okt3GvPl9WAYeeeozo-RH9moTVRlur4_SxYyeAPWUrLAHXAOmDASXnWvdkH02_4xckrNAlPFJu9bPtSCI0-BWAeYYVp1LZO0OoC7hfd-joWVx9mdmMi33FEOrYKSH8i9I5AtIjZWtzGRyTM9MDHoaDek5MOc4DC04dMKwYGTT_z43NAwOe6iISIs1o" }
-digest: "b0afd90d"
+digest: "5f1b548d"

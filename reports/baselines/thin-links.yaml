@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: thin-links
 settings: "ff228b71"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "f046132c", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "8409e9f6", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [3739508777]
   dissemination.t99.p99: [5734464106]
   dissemination.t99.max: [7078881893]
+  dissemination.t99.iqm: [2352293805.957167]
   dissemination.t99.9.mean: [2397268170.140797]
   dissemination.t99.9.p50: [2032544570]
   dissemination.t99.9.p90: [3739508777]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [88666]
   wire.heartbeat: [102377]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [2738954.4447420784]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [42649.333333333336]
   steady.crossSiteBytesPerSecond: [1493501.375]
   steady.crossSiteWirePerSecond: [1601123.375]
+  steady.busiestNodeWirePerSecond: [191079.1416336769]
+  steady.busiestNode: [50]
   steady.messagesPerSecond: [2747.5]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [null]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.5516256714729997]
   infos.perNodeAndUpdate: [1.0214305908962398]
   workload.updates: [null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [60]
   overlay.edges: [59]
   overlay.diameter: [8]
   overlay.degree.max: [5]
@@ -250,4 +273,4 @@ metrics:
   infos.sent.system-db: [65]
 runs:
   - { seed: 1, fingerprint: "ffa116e41795091b", events: 206546, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIWnGjoGTp0f_4cdHWA8r_pBQPwJ6XM--1aaM7OqkIOwjDs1Jpxf1QF_j302Exz_CYocf5-h8DzwvXGvMB1Vi2ljkBYCxzvhZoRkSNaZ2pQmeYE4WDkDTz27ukarePSsuSDZzXTZiZz1ps4gQSCtrzUDzij-BXcnduNE2NHmCeHediuC-iSvRVdw4AETtLwg9MDoRp-6zcEWJS_-jbe1F3-eETToP2A4q9B3VrxE3tKspw4pzIHc-Ils8W0M92kbR" }
-digest: "01eb0349"
+digest: "8aa18d76"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: thirteen-regions-2-1
 settings: "629b88ad"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "61c96ef7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [2189488453]
   dissemination.t99.p99: [3422386545]
   dissemination.t99.max: [5696139415]
+  dissemination.t99.iqm: [1063171789.0701854]
   dissemination.t99.9.mean: [1293253852.8952925]
   dissemination.t99.9.p50: [1301008369]
   dissemination.t99.9.p90: [2381413904]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [316189]
   wire.heartbeat: [331040]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [56298527.19712409]
+  steady.backgroundWirePerSecond: [58197545.5]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [277455.6217948718]
   steady.crossSiteBytesPerSecond: [46936038.625]
   steady.crossSiteWirePerSecond: [50511118.375]
+  steady.busiestNodeWirePerSecond: [2332533.353107836]
+  steady.busiestNode: [9]
   steady.messagesPerSecond: [18449.625]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.3514744504188156]
   infos.perNodeAndUpdate: [0.999833205311094]
   workload.updates: [null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [195]
   overlay.edges: [194]
   overlay.diameter: [8]
   overlay.degree.max: [7]
@@ -250,4 +273,4 @@ metrics:
   infos.sent.system-db: [197]
 runs:
   - { seed: 1, fingerprint: "ffd1ba40a6e154dc", events: 1594968, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myKmvZ8YQ4Fdn600DgNI7tWzvd8PqFaM8_D5Nibf59l8LnjnhEjTPugpobNwxqWGLnQH7x2GQjNafQDJNY4N1q1fzaoL-VfRBM6NB-QhBSbn2cVsR9KQRAoA7F16ITOlSbMwbegqh2109jzM7XKrdNGHIq9ObrLHo-DLFZxRTiRzsyrQiOO0curRDW8usyUNOjS6agSQ_RYhyh3OgjT4_smkQEXOU6_vk0JBFhGhxugbuTMSjNR8wVOPrDUWGeAcuEA-tuELeuzdkqlprJ9N_l5W76HfeUmZqekktvALjVUc-VIZh_TAVB72swVWO5caW3I3-k9rkVTwNOOcKwL_4wsekt1fUg-AZ65o2L9cZGukI895-qCDJ8bc20mcu03KqdApb" }
-digest: "0c036ede"
+digest: "3d80b681"

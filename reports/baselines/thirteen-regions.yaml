@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: thirteen-regions
 settings: "5ff8358e"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "42717161", stop: "3170c1f1", network: "a3da9aa7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "d7b4caf7", workload: "379cfb19" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [1878928931]
   dissemination.t99.p99: [2161472968]
   dissemination.t99.max: [4698226497]
+  dissemination.t99.iqm: [835273887.5099375]
   dissemination.t99.9.mean: [1099173540.2197616]
   dissemination.t99.9.p50: [902764725]
   dissemination.t99.9.p90: [2158185598]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [315599]
   wire.heartbeat: [1068880]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [null]
+  bytes.crossSiteWirePerUpdate: [null]
+  bytes.busiestNodeWirePerUpdate: [null]
+  bytes.busiestNodeOfUpdates: [null]
+  bytes.backgroundWireRate: [9826891.616761316]
+  steady.backgroundWirePerSecond: [null]
+  workload.perMinute: [null]
+  workload.recurs: [null]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [22926.444245676805]
   steady.crossSiteBytesPerSecond: [3972512.7906976743]
   steady.crossSiteWirePerSecond: [4950103.837209302]
+  steady.busiestNodeWirePerSecond: [162808.23105996696]
+  steady.busiestNode: [12]
   steady.messagesPerSecond: [8252.32558139535]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [20000000000]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [null]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [0.31405524250498695]
   infos.perNodeAndUpdate: [1.3236506064444735]
   workload.updates: [null]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [195]
   overlay.edges: [195]
   overlay.diameter: [8]
   overlay.degree.max: [7]
@@ -244,4 +267,4 @@ metrics:
   infos.sent.store: [94983]
 runs:
   - { seed: 1, fingerprint: "0f030fad70040fb3", events: 805102, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDG44rrv_cviXzJvI5Sm_n0f6XDkoTdSb8tfrZXZG-ODMa_5WVbYJcsppMiCjCU7yudO4xeb2sQgbEx1WdLONM-m8KFpH-c6AhMwyjBS4XU8uneHT3hnmSmbbQHIoeUqSJOQi35j1qoDPxWPT_rRUOIa2gc2k9Tm3vgIM7qAcqyTcX3_vu7gNJA1krbFtDb4E1U_dtt235cFzGjtwjrHggvvL5PLbEvh_3f5ZhCwmUwH8wrqCTEVQB_RCEG-1X03ZVckYsmXi4kgxgRL7YRYe6nf61d0fW0vWJRpx4qIHOJ8eJUw1HSe2QFJNu8nthmJXS0arOQHfsHzMPGDr_dLjnRtTg1o4Dq-xC2YFDiWlIdt-w" }
-digest: "908cf8d7"
+digest: "8243784a"

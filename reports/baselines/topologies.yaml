@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: topologies
 settings: "72fbbfd1"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "13c600f9", protocol: "c12bf2eb", workload: "b895d040" }
 seeds: [1, 2, 3, 4, 5, 6]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [145741349, 140033158, 141874017, 141133792, 137837261, 136478174]
   dissemination.t99.p99: [184189237, 182560990, 157596133, 191697449, 175005383, 165079432]
   dissemination.t99.max: [184189237, 184102547, 159124849, 191697449, 185135806, 172944050]
+  dissemination.t99.iqm: [81327372.0043573, 80732788.09051724, 81159378.52591793, 80783526.36956522, 81136436.49563318, 82089993.5654102]
   dissemination.t99.9.mean: [95558148.28540304, 94270169.87715517, 93966516.92440605, 94658967.07826087, 93430626.41484717, 93981954.66075388]
   dissemination.t99.9.p50: [77557105, 77460000, 77540000, 77524000, 77524000, 77520000]
   dissemination.t99.9.p90: [145741349, 140033158, 141874017, 141133792, 137837261, 136478174]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [16920, 16920, 16920, 16920, 16920, 16920]
   wire.heartbeat: [14400, 14400, 14400, 14400, 14400, 14400]
   wire.retransmitted: [0, 0, 0, 0, 0, 0]
+  bytes.wirePerUpdate: [null, null, null, null, null, null]
+  bytes.crossSiteWirePerUpdate: [null, null, null, null, null, null]
+  bytes.busiestNodeWirePerUpdate: [null, null, null, null, null, null]
+  bytes.busiestNodeOfUpdates: [null, null, null, null, null, null]
+  bytes.backgroundWireRate: [614775.3333333334, 625093.1666666666, 626480.3333333334, 611159.75, 588947.5833333334, 594544.25]
+  steady.backgroundWirePerSecond: [592300.6, 593868.8, 592050.4, 579143.2, 571352.5, 582211.1]
+  workload.perMinute: [null, null, null, null, null, null]
+  workload.recurs: [null, null, null, null, null, null]
   warmup.bytes: [null, null, null, null, null, null]
   warmup.wire: [null, null, null, null, null, null]
   warmup.updates: [null, null, null, null, null, null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [16665.946666666667, 16700.873333333333, 16630.926666666666, 16253.233333333334, 16053.976666666666, 16360.163333333334]
   steady.crossSiteBytesPerSecond: [0, 0, 0, 0, 0, 0]
   steady.crossSiteWirePerSecond: [0, 0, 0, 0, 0, 0]
+  steady.busiestNodeWirePerSecond: [27293.760633886726, 27316.314255614125, 26805.673606514283, 26689.076419828994, 26473.945174961507, 26967.34470859376]
+  steady.busiestNode: [1, 1, 1, 1, 1, 1]
   steady.messagesPerSecond: [998.9, 999.3, 998.5, 979.5, 964.4, 985.1]
   beforeFaults.crossSiteWirePerSecond: [null, null, null, null, null, null]
   steady.needs: [0, 0, 0, 0, 0, 0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0, 0, 0, 0, 0, 0]
   detection.excused: [0, 0, 0, 0, 0, 0]
   dissemination.beforeEnd: [1, 0.9985879904875149, 0.9999255231995233, 0.9981259370314842, 1, 1]
+  dissemination.undecided: [0, 0, 0, 0, 0, 0]
   messages.perNodeAndUpdate: [0.8457516339869281, 0.8487068965517242, 0.8518358531317495, 0.842463768115942, 0.8101892285298399, 0.830820399113082]
   infos.perNodeAndUpdate: [0.9604212055192447, 0.9474137931034483, 0.9579553635709144, 0.9542753623188406, 0.9371906841339156, 0.9545454545454546]
   workload.updates: [0, 0, 0, 0, 0, 0]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [null, null, null, null, null, null]
   readable.pending: [null, null, null, null, null, null]
   readable.growth: [null, null, null, null, null, null]
+  beforeFaults.updateTime: [null, null, null, null, null, null]
+  beforeFaults.wirePerSecond: [null, null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null, null]
+  fault.cutOff: [null, null, null, null, null, null]
+  fault.slowestUpdate: [null, null, null, null, null, null]
+  fault.peakWirePerSecond: [null, null, null, null, null, null]
+  afterFaults.backlog: [null, null, null, null, null, null]
+  afterFaults.updateTime: [null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null]
+  recovery.split: [0, 0, 0, 0, 0, 0]
   connected: [1, 1, 1, 1, 1, 1]
+  overloaded: [0, 0, 0, 0, 0, 0]
+  running: [30, 30, 30, 30, 30, 30]
   overlay.edges: [30, 30, 30, 30, 30, 30]
   overlay.diameter: [15, 15, 15, 15, 15, 15]
   overlay.degree.max: [2, 2, 2, 2, 2, 2]
@@ -255,4 +278,4 @@ runs:
   - { seed: 4, fingerprint: "2d36121807c7709a", events: 54160, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wly-WZ1cYKpRBwmvQ2nIQE9ApprTMToYf5W5pLgz1ACEa64SMP-g85G0ICgXEBbmKArkQNs_MjJzmrxKtLyj4hfJ81wzP-sR4Xfwu1xndQ2DmLlDo7aOOVGXd4XJf3hNYlw_W0iDX1vpd7iIp7RYHojXMT9GjveuV8OPr6DFgE4Yf7GTRCNR6V5tO5xa9xLmRSizAHryWhdSFo4wBYzMZTZfGY0t-iVZt17KvuL1YMynA_rYDWXSuZgEK4DHUB9F6Rk9hCDuAg8LBNpPcA7vZBVMjXD48kg2yU_1gH_ci9WM3J8qIsXCIE5SI45qGut8CeKoy9oUwlN8b24Oc9rbeKeB2-QpjRZPRV8tuZUGGKEY_aPbPQh1Y42QbOEQimBFHdQYIh" }
   - { seed: 5, fingerprint: "2f36918554dec605", events: 52113, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyelFZinXDK9h5IAZIfjq6bZ9TX7n3Q3lQU6M7KxKygZyAbBXBkCZPi83zK-UH_iqKl8wjZuKE5u7QMiZjMeiPPtK5fkm7JlzscpQo3fRmN7NkJHFO6qT7ZfuyTUpP-Z8hl6wKAtpWfbFTu9QgE2TY6HNB9Wd_9IoEnz5826fd0XsCI19GXDN368_YMp4UaTXaXpfIpBZIQt-knt1g-7PNexl0-ynXwdOGr8f33vqSommC67pA9Zvdcv_xiRk0B2tRQOYQQNGNrB0imzjaZUvG5gHT2_YGQC4ZLkPcRee5iGLmYIfkhr4B-N5qXJ5_3p6z2Aqnmnivw1Yw6Uq41PP41KXKqpVka_Tlfpl2um7cuuTKNnCcuacGBQRPaJGAMFGp" }
   - { seed: 6, fingerprint: "7ce9a081bcefa4e0", events: 52364, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyu8jBtMAIq7r234rFczMaOXN0piIPO2hqLtj7DOu4amqrmRbnl_5FjtoLLSASKa-YwnCsipKk6PffjNTqIIE3MCwAneqokr8q18GjavvbmtCA0dvINUzC1ND9YjBwdgSGnT048P7-kX5dCIaqhuLGPN_mmF4sbKttJTnycIJWDEMYUmpCueIDW_BKCV_cQereBHVDdogzMX0RXpcAhexairvD5pjPsTzOSE7O6XasPTTYS7QPq6UUQDpJKP5zQF-HskUneKvGryw3PMjnUYawmh6IqbSXXrlK8D79wkELALSX1Z2HwZxMc33o2fRTa6yqTAPTGFDOcupSTu0Ru6O4SPV2W_j-NzayK1QCQq_WiHnSXOZ6w-NwDi8cOpwmTBCa" }
-digest: "3361ad62"
+digest: "338fac9f"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: two-clusters
 settings: "45b901d8"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "5bb6961a", protocol: "c12bf2eb", workload: "697d589d" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [3168973]
   dissemination.t99.p99: [1978180562]
   dissemination.t99.max: [2001388251]
+  dissemination.t99.iqm: [2593317.47]
   dissemination.t99.9.mean: [77924972.565]
   dissemination.t99.9.p50: [2696959]
   dissemination.t99.9.p90: [3168973]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [23752]
   wire.heartbeat: [57600]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [3128.087915970119]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [525.7056004725332]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [79166.53333333334]
+  steady.backgroundWirePerSecond: [73048.875]
+  workload.perMinute: [400]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [3213.2625]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [15894.573278311807]
+  steady.busiestNode: [1]
   steady.messagesPerSecond: [270.7083333333333]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [2]
   infos.perNodeAndUpdate: [2.137]
   workload.updates: [200]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [9.66163280055867]
   readable.pending: [0.5917470869583576]
   readable.growth: [0]
+  beforeFaults.updateTime: [null]
+  beforeFaults.wirePerSecond: [null]
+  fault.noticed: [null]
+  fault.cutOff: [null]
+  fault.slowestUpdate: [null]
+  fault.peakWirePerSecond: [null]
+  afterFaults.backlog: [null]
+  afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [20]
   overlay.edges: [18]
   overlay.diameter: [null]
   overlay.degree.max: [4]
@@ -254,4 +277,4 @@ metrics:
   infos.sent.system-db: [18]
 runs:
   - { seed: 1, fingerprint: "287ba0e74e6873d2", events: 40566, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxVjvED8NeukPPi__luGWszkBM0OPnboFpzfH6djnOCi0cfrfXDThrB8Il67JPvxubup1OUzfo4x0057mSUTywdrLAq2-bV8TIsDQH-OsN618x6Hgo9msXE9Mly2S1Wo8RmA1W9UB_mJZ1yadl1qLkA459DFkgsl9wsy4A0JdPzIGtlUClEE0ezyNXzbc_EEgqlOLH2GNJbw9M5P7ttupwXEKYV8BTccUItms-O9FIc9w6AGEbA59uN5H2ITtUs_ZCuBJNBGwISGgUdfInoNSnAd96kLIRAcKIYw-DzYmiUXsvGdClpHeslxG09O58pyiyNsSKzsFTVeWjJ7n3-FRuMzGVzXRJVrj95nqRuhdCNE2pRPnD6" }
-digest: "42ce09a6"
+digest: "2d952745"

@@ -4,7 +4,7 @@ format: gossipsim-baseline/5
 scenario: upgrade
 settings: "2206da44"
 inputs:
-  gossipsim: "0.6.0"
+  gossipsim: "0.8.0"
   settings: { duration: "9fadf0e1", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "e717c438", measure: "c11d4777", cluster: "be43982e", protocol: "f7ee21c4", workload: "a18b9cda" }
 seeds: [1]
 metrics:
@@ -33,6 +33,7 @@ metrics:
   dissemination.t99.p90: [32116225]
   dissemination.t99.p99: [2722402424]
   dissemination.t99.max: [2722402424]
+  dissemination.t99.iqm: [21399641.337349396]
   dissemination.t99.9.mean: [65124139.06024096]
   dissemination.t99.9.p50: [21520149]
   dissemination.t99.9.p90: [32116225]
@@ -127,6 +128,14 @@ metrics:
   wire.handshake: [28553]
   wire.heartbeat: [1748800]
   wire.retransmitted: [0]
+  bytes.wirePerUpdate: [14607.343638140665]
+  bytes.crossSiteWirePerUpdate: [0]
+  bytes.busiestNodeWirePerUpdate: [3313.0100189779137]
+  bytes.busiestNodeOfUpdates: [1]
+  bytes.backgroundWireRate: [35228.76904761905]
+  steady.backgroundWirePerSecond: [19774.933333333334]
+  workload.perMinute: [6]
+  workload.recurs: [1]
   warmup.bytes: [null]
   warmup.wire: [null]
   warmup.updates: [null]
@@ -140,6 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [1271.7481481481482]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
+  steady.busiestNodeWirePerSecond: [6316.468837848417]
+  steady.busiestNode: [2]
   steady.messagesPerSecond: [46.6]
   beforeFaults.crossSiteWirePerSecond: [0]
   steady.needs: [0]
@@ -201,6 +212,7 @@ metrics:
   detection.undetected: [0]
   detection.excused: [0]
   dissemination.beforeEnd: [1]
+  dissemination.undecided: [0]
   messages.perNodeAndUpdate: [95.29451137884872]
   infos.perNodeAndUpdate: [90.99732262382865]
   workload.updates: [83]
@@ -211,11 +223,22 @@ metrics:
   readable.keys: [0.9989170920490716]
   readable.pending: [0.001082907950928384]
   readable.growth: [0]
+  beforeFaults.updateTime: [2081044]
+  beforeFaults.wirePerSecond: [34836.566666666666]
+  fault.noticed: [644773]
+  fault.cutOff: [3]
+  fault.slowestUpdate: [2722402424]
+  fault.peakWirePerSecond: [195729]
+  afterFaults.backlog: [0]
+  afterFaults.updateTime: [21525584]
   recovery.membership: [3712502]
   recovery.connections: [607059784]
   recovery.dissemination: [5064391252]
   recovery.bytes: [0.4987276614533709]
+  recovery.split: [0]
   connected: [1]
+  overloaded: [0]
+  running: [9]
   overlay.edges: [8]
   overlay.diameter: [4]
   overlay.degree.max: [4]
@@ -248,4 +271,4 @@ metrics:
   infos.sent.store: [8901]
 runs:
   - { seed: 1, fingerprint: "d0d54727b920e35e", events: 367435, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecVyyNvrCr4qt3kBFMn_k_q44A5na5Gcmxk3ajL6giWI50rVG3S5scW0xuceSPrpQcECLiXJO1pn6ChdAxf_VK53qNsbBRUDrttQyDB0wmgAWOwXtc-mZxkDi87lRW6iCyRG2Yif_MbZvX4xwvXjhl9j0glDnitTTRF83rfsGGWeP7VTJ8s4BvCookom7RMRqFya1g-1WOQHxtHf9-9o8nYNzBkJ2ic7qgle3CpeZPrqHEqHMNUGYmIMi1erRRbLTGmo-wNm0fQttPp2qdjqagYNtE6-Qg5AIVolSuytMiFlWTP8TJmgc_9_xoatQuO1-zcMxc_VqYQrDjyOzNrzpjGw-GOsA0o2htKxNki_W21j3vt4t5JZkK3c0afwOdih36UA7gPZveYaBOMIwiY6rf2WG9KicWXOm3mKgYSge3japbXi52o2od3Kj3EZgCoI58Ep6VMvdbn-CR1dycrSCLQodFxMYp6f-NODpbdA3ZAMqPirWlhnZwQQ7qkyphS9uzsHwudMQdiKVDCC67fNBtmGiPkVtQncU" }
-digest: "f82f1b10"
+digest: "bec93d0e"
