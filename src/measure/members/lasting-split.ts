@@ -90,23 +90,27 @@ export function lastingSplitProbe(
   };
 }
 
-/** Whether a split at the end has lasted, and for how long. No figure depends on the length of the extra time. */
+/**
+ * Whether a split at the end has lasted, and for how long. No figure depends on the length of the extra time.
+ * `timeSplit` may search all pairs of nodes, so it is not called for a cluster that is whole.
+ */
 export function splitVerdict(
   { deadlines, faults, paths: { barriers }, reach }: Conditions,
   end: Time,
-  faultFree: Duration,
+  timeSplit: () => Duration,
   outcome: SplitOutcome,
 ): Pick<Measurements, "lastingSplit" | "splitHealed" | "splitBy" | "splitOnlyByFaults"> {
-  const deadline = deadlines.join + deadlines.detection;
-  const isOverdue = faultFree > deadline;
   const since = barriers.at(-1)?.from;
+  if (since === undefined && outcome === "healed")
+    return { lastingSplit: 0, ...(reach.isSplit() && { splitHealed: true }) };
+  const [faultFree, deadline] = [timeSplit(), deadlines.join + deadlines.detection];
+  const isOverdue = faultFree > deadline;
   if (since !== undefined)
     return {
       lastingSplit: Math.max(1, isOverdue ? faultFree : 0, end - since),
       splitBy: barriers.map((fault) => faults.all.indexOf(fault)),
       ...(!isOverdue && { splitOnlyByFaults: true }),
     };
-  if (outcome === "healed") return { lastingSplit: 0, ...(reach.isSplit() && { splitHealed: true }) };
   if (outcome === "unknown") return { lastingSplit: isOverdue ? faultFree : 0 };
   // Like a missed delivery, a lasting split is timed until the end of the run or its deadline.
   return { lastingSplit: Math.max(faultFree, deadline) };

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { lastingSplitProbe, splitVerdict } from "../../../src/measure/members/lasting-split.ts";
 import { ids, partition, start } from "../rig.ts";
 
@@ -37,7 +37,9 @@ test.for([
 ])("with a deadline of 50, the outcome %j of a split of %i gives %j", ([outcome, faultFree, verdict]) => {
   const deadlines = { join: 10, detection: 40 };
   const conditions = { deadlines, paths: { barriers: [] }, reach: { isSplit: () => true } };
-  expect(splitVerdict(conditions, 200, faultFree, outcome)).toEqual(verdict);
+  const timeSplit = vi.fn(() => faultFree);
+  expect(splitVerdict(conditions, 200, timeSplit, outcome)).toEqual(verdict);
+  expect(timeSplit).toHaveBeenCalledTimes(outcome === "healed" ? 0 : 1);
 });
 
 test("a split is timed from the last connection", () => {
