@@ -134,13 +134,15 @@ describe.each(Object.entries(protocols))("with %s", (name, protocol) => {
       { rate: between(4, 15), duration: between(15, 30) },
       ({ rate, duration, ...size }) => {
         const network = { sites: { latency: "1 ms" }, host: { up: `${rate} kbit/s` } };
-        const { looksHealthy, bytes, saturated } = delivered(
+        const { looksHealthy, bytes, saturated, membership } = delivered(
           world(size, { every: "200 ms", size: "400 B" }, { duration: `${duration} s`, network }),
         );
         const capacity = size.nodes * rate * 125;
         expect([looksHealthy, saturated[0]?.kind]).toEqual([false, "uplink"]);
         expect(bytes.wire.total).toBeLessThanOrEqual(capacity * duration);
-        expect(bytes.steady.wireBytesPerSecond).toBeLessThanOrEqual(capacity);
+        // A start-up that ends in the last second leaves no time for a rate.
+        if (bytes.steady === null) expect(membership.time).toBeGreaterThan((duration - 1) * 1e9);
+        else expect(bytes.steady.wireBytesPerSecond).toBeLessThanOrEqual(capacity);
       },
       15,
       2,
