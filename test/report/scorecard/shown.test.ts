@@ -42,10 +42,12 @@ test.for([
     const card = runScorecard(report);
     const rows = shownRows(card);
     const text = scorecardLines(card, 100).join("\n");
+    // This module gossips no membership, so without keys it has nothing to time.
+    const time = protocol.module && workload.length === 0 ? "" : "(time )+";
     const sections =
       faults.length > 0
         ? /^(delivery )+(before )*(fault )+(after ?)+( ?traffic)?$/
-        : /^(delivery )+(time )+(traffic ?)+$/;
+        : new RegExp(`^(delivery )+${time}(traffic ?)+$`);
     expect(rows.map(({ section }) => section).join(" "), text).toMatch(sections);
     for (const { metric, label } of card.rows) if (metric !== null) expect(metricNameOf(label), text).toBe(metric);
     for (const { label, cells } of rows) if (cells[0].text.endsWith("/s")) expect(label).toMatch(/steady|peak/);
