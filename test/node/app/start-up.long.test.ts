@@ -333,6 +333,9 @@ describe.each(["join", "addressFile"])("an address in %s", (option) => {
 
   test.each(["founder", "member"])("that another cluster's %s has taken is left alone", async (role) => {
     const join = role === "member" ? [(await start(quick)).address] : [];
+    // Unnamed clusters are told apart by the millisecond of their founding, and a fast machine founds two in one.
+    const founded = Date.now();
+    await until(() => Date.now() > founded + 1);
     const { node, log } = await afterReplacing((listen) => start({ ...quick, listen, join }));
     await node.ready();
     await until(() => node.members().length > 1 || JSON.stringify(log.mock.calls).includes("does not gossip there"));
