@@ -2,6 +2,7 @@
 
 import { meanBy } from "../../kernel/sum.ts";
 import type { RunMetrics } from "../../measure/metrics/metric-values.ts";
+import { metricByName } from "../../scenario/metrics/catalog.ts";
 
 export const updateCostMetric = "bytes.wirePerUpdate";
 export const backgroundMetric = "bytes.backgroundWireRate";
@@ -22,8 +23,22 @@ export function trafficViews(runs: readonly RunMetrics[]): TrafficView[] {
   if (costed.length > 0)
     views.push(meanBy(costed, ({ metrics }) => metrics["workload.recurs"] ?? 0) > 0.5 ? "recurring" : "once");
   if (costed.length < runs.length) views.push("rates");
-  if (runs.some(({ metrics }) => metrics["workload.updates"] === null)) views.push("total");
+  if (endByStop(runs)) views.push("total");
   return views;
+}
+
+/** Whether some run ends by `stop`, and so counts no updates. */
+export function endByStop(runs: readonly RunMetrics[]): boolean {
+  return runs.some(({ metrics }) => metrics["workload.updates"] === null);
+}
+
+/**
+ * Whether the metric is a rate in runs that end by `stop`, other than a steady one that they all reached. Such a rate
+ * rises when start-up gets faster, so no check judges it.
+ */
+export function isRateUntilStop(name: string, runs: readonly RunMetrics[]): boolean {
+  if (metricByName.get(name)?.unit !== "B/s" || !endByStop(runs)) return false;
+  return !name.startsWith("steady.") || runs.some(({ metrics }) => metrics[name] == null);
 }
 
 /** Whether the long-term rate of the background is known, and the window's mean is not that rate. */

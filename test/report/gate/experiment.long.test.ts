@@ -166,3 +166,15 @@ workload: [{ key: "deploy:{seq}", from: 1, every: 5 s, size: 200 B }]`);
   expect(recording).toMatchObject(outcome(0, /only if clearly worse: dissemination.t99.iqm/));
   expect(parseBaseline(readFileSync(baseline, "utf8")).runs.length).toBeLessThanOrEqual(200 / 3);
 });
+
+test.each(["membership", "{ when: membership, settle: 0 s }"])(
+  "a cold start with `stop: %s` is judged by its time and its bytes, not by their rate",
+  async (stop) => {
+    const scenario = `cluster: { nodes: 12, overlay: tree }\nnetwork: { latency: 20 ms }\nstop: ${stop}`;
+    const { check, recording } = await recorded(scenario);
+    expect(recording.out).not.toMatch(/B\/s|no final value/);
+    expect(await check([["20 ms", "10 ms"]], "--strict")).toMatchObject(outcome(0, /^improved.*start-up/s));
+    expect(await check([["20 ms", "40 ms"]])).toMatchObject(outcome(1, /^FAILED.*worse/s));
+    expect(await check([["nodes: 12", "nodes: 15"]])).toMatchObject(outcome(1, /than 5 %: wire bytes \+/));
+  },
+);
