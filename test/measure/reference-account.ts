@@ -20,7 +20,16 @@ function enter(account, { doneAt, closedAt, due, survives }, isStrict) {
   else account[closedAt > due ? "missed" : survives ? "underWay" : "excused"]++;
 }
 
-export function referenceDeliveries(events, { delivery, join, isStrict }) {
+/** With `measure.deadline` no update is awaited past it, even if the run goes on for a split. */
+export function referenceDeliveries(events, deadlines) {
+  for (const [at, { event }] of deadlines.isStrict ? events.entries() : []) {
+    const account = event === "waited" ? deliveriesIn(events.slice(0, at + 1), deadlines) : null;
+    if (account?.underWay === 0) return account;
+  }
+  return deliveriesIn(events, deadlines);
+}
+
+function deliveriesIn(events, { delivery, join, isStrict }) {
   const account = emptyAccount();
   const lives = livesIn(events);
   const stores = events.map((line, at) => ({ ...line, at })).filter(({ hops }) => hops !== undefined);
