@@ -2,7 +2,7 @@
 
 import { meanBy } from "../../kernel/sum.ts";
 import type { RunMetrics } from "../../measure/metrics/metric-values.ts";
-import { metricByName } from "../../scenario/metrics/catalog.ts";
+import { isOf, metricByName } from "../../scenario/metrics/catalog.ts";
 
 export const updateCostMetric = "bytes.wirePerUpdate";
 export const backgroundMetric = "bytes.backgroundWireRate";
@@ -38,7 +38,9 @@ export function endByStop(runs: readonly RunMetrics[]): boolean {
  */
 export function isRateUntilStop(name: string, runs: readonly RunMetrics[]): boolean {
   if (metricByName.get(name)?.unit !== "B/s" || !endByStop(runs)) return false;
-  return !name.startsWith("steady.") || runs.some(({ metrics }) => metrics[name] == null);
+  return (
+    !(isOf(name, "steady") || name === steadyBackgroundMetric) || runs.some(({ metrics }) => metrics[name] == null)
+  );
 }
 
 /** Whether the long-term rate of the background is known, and the window's mean is not that rate. */
