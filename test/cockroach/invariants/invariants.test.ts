@@ -118,6 +118,12 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
       b.pass(20);
       b.end();
     },
+    (b) => {
+      for (const end of opened(b)) end.isOpen = false;
+      b.send(b.stream(1, 2)[0], "request-first");
+      b.pass(20);
+      b.end();
+    },
   ],
   "first Request": [(b) => b.send(b.stream(1, 2)[0], "request-delta", { delta: [b.publish(1, "a")] })],
   "no empty delta": [
@@ -584,6 +590,16 @@ describe("exceptions from the prefix property", () => {
     b.pass(1);
     hears(b, old, b.publish(2, "b"));
   });
+});
+
+it("a first Request may wait behind what the previous stream left in the connection", () => {
+  const b = new Bench();
+  const ends = b.stream(1, 2);
+  b.send(ends[0], "request-first");
+  for (const end of ends) end.isOpen = false;
+  b.send(b.stream(1, 2)[0], "request-first");
+  b.pass(20);
+  expect(() => b.end()).not.toThrow();
 });
 
 it.each([
