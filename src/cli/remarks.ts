@@ -2,7 +2,7 @@ import { formatBytes } from "../kernel/units.ts";
 import { guessRemarks, settingRemarks } from "../report/run/causes/remarks.ts";
 import type { ReportedScenario } from "../report/run/reported-scenario.ts";
 import { visibleLine } from "../report/safe-text.ts";
-import { hanging } from "../report/text-layout.ts";
+import { hanging, shortened } from "../report/text-layout.ts";
 import type { Io } from "../runner/terminal/io.ts";
 import { defaults } from "../scenario/defaults.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
@@ -40,6 +40,8 @@ function defaultPresetCost(scenario: Scenario | ReportedScenario): string[] {
 
 const maxRemarks = 20;
 const maxNames = 3;
+/** Wrapping keeps words whole, and one from a stored report can have any length. */
+const maxLine = 400;
 
 /** The remarks on all scenarios, sides or points of one command. */
 export class Remarks {
@@ -69,7 +71,8 @@ export class Remarks {
       ...shown.map(([remark, names]) => this.#scopeOf(names) + remark),
       ...(more > 0 ? [`and ${more} more; \`validate\` shows all remarks on a scenario`] : []),
     ];
-    for (const text of texts) io.err(`${hanging("remark: ", visibleLine(text), io.textWidth()).join("\n")}\n`);
+    for (const line of texts.flatMap((text) => hanging("remark: ", visibleLine(text), io.textWidth())))
+      io.err(`${shortened(line, maxLine)}\n`);
     return shown.map(([remark]) => remark);
   }
 

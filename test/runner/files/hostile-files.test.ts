@@ -76,6 +76,13 @@ describe("hostile files", () => {
     );
   });
 
+  test("a remark shortens a long name from a report", async () => {
+    const folder = await project(["run", "tiny.yaml", ...plain]);
+    const text = readFileSync(join(folder, "reports/tiny/report.json"), "utf8");
+    writeFileSync(join(folder, "bad.json"), text.replace(/"use": ?"/, `$&${"x".repeat(20_000)}`));
+    await survives(folder, ["compare", "reports/tiny", "bad.json", ...plain], [0]);
+  });
+
   test.for([
     { workload: [null] },
     { remarks: "x" },
