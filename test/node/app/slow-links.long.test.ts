@@ -108,7 +108,20 @@ test("full links neither delay the detection of a failure nor cause a false one"
     const held = (given.fault === "powerOff" ? others : ids).map((id) => nodes.get(id)!.getInfos("k").size);
     expect(new Set(held)).toEqual(new Set([writer === victim && given.fault !== "partition" ? held[0] : values]));
   });
-  fc.assert(property, { numRuns: Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)) });
+  // The restarted root relays whole values, so its links to the watchers are idle between two of them.
+  const links = { megabits: 5, direction: "up", latency: "40 ms", policy: "regional", incomingSlack: 16 };
+  const relayed = {
+    ...links,
+    seed: 1,
+    nodes: 5,
+    size: 1 << 20,
+    spread: 0,
+    writer: 1,
+    victim: 0,
+    fault: "restart",
+    at: 24,
+  };
+  fc.assert(property, { numRuns: 1 + Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)), examples: [[relayed]] });
 });
 
 test("under more writes than a link carries, every key still advances, and a node can join and leave", () => {
