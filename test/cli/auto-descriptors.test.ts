@@ -1,3 +1,5 @@
+import { readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { expect, test } from "vitest";
 import { parseScenario, simulate } from "../../src/index.ts";
 import { shortcutsFor } from "../../src/runner/cost/shortcuts.ts";
@@ -125,6 +127,16 @@ test("--verbose says that descriptors are left out, and on which sides", async (
   expect((await run("compare", "--set", "cluster.descriptors=true")).out).toMatch(
     /adds to the bytes only with membership gossip on/,
   );
+});
+
+test("comparison.json keeps the start-up bytes that tables leave out, and says that they are partial", async () => {
+  const folder = folderWith({ "a.yaml": `${text}\nwarmup: 3 s` });
+  const options = ["--set", "cluster.descriptors=true", "--verbose", "--no-charts"];
+  const { out } = await gossipsim(folder, ["compare", "a.yaml", ...options]);
+  const stored = (name: string) => readFileSync(`${folder}/${dirname(out.match(/report +(\S+)/)[1])}/${name}`, "utf8");
+  const { cells } = JSON.parse(stored("comparison.json")).scorecard.rows.find(({ metric }) => metric === "warmup.wire");
+  expect(cells.map(({ text }) => text.replace(/^[\d.]+ \w+/, ""))).toEqual([" without descriptors", ""]);
+  expect(out + stored("summary.md") + stored("report.html")).not.toContain("B without descriptors");
 });
 
 test("a star whose hub dies after the last update is not the cheaper one", async () => {
