@@ -8,31 +8,38 @@ interface BusiestNode {
   readonly node: number | null;
 }
 
-const maxSnapshots = 32;
+interface Snapshot {
+  readonly time: Time;
+  readonly sent: Float64Array;
+}
 
-/** Each node's wire bytes at evenly spaced times, kept because only a run's end shows when its steady state began. */
+/** The gap between two snapshots may grow to this share of their age. */
+const maxGap = 1 / 8;
+
+/**
+ * Each node's wire bytes at earlier times, kept because only a run's end shows when its steady state began. Old
+ * snapshots are thinned out, so a long run takes little room, and a short span at its end still has two halves.
+ */
 export class SenderHistory {
   next: Time;
-  readonly #start: Time;
-  #step: Duration;
-  #snapshots: Float64Array[] = [];
+  readonly #bin: Duration;
+  readonly #snapshots: Snapshot[] = [];
 
   constructor(start: Time, bin: Duration) {
     this.next = start;
-    this.#start = start;
-    this.#step = bin;
+    this.#bin = bin;
   }
 
-  /** Takes the snapshots that are due by `time`. The steps widen, so that a long run takes no more room. */
-  record(time: Time, sent: Float64Array): void {
-    const snapshot = sent.slice();
-    while (this.next <= time) {
-      if (this.#snapshots.push(snapshot) > maxSnapshots) {
-        this.#snapshots = this.#snapshots.filter((_, index) => index % 2 === 0);
-        this.#step *= 2;
-      }
-      this.next = this.#start + this.#snapshots.length * this.#step;
+  /** Takes a snapshot for the bin of `now`, before its first message. */
+  record(now: Time, sent: Float64Array): void {
+    const time = now - ((now - this.next) % this.#bin);
+    const all = this.#snapshots;
+    for (let index = all.length - 2; index > 0; index--) {
+      const [earlier, later] = [assertDefined(all[index - 1]).time, assertDefined(all[index + 1]).time];
+      if (later - earlier <= maxGap * (time - later)) all.splice(index, 1);
     }
+    all.push({ time, sent: sent.slice() });
+    this.next = time + this.#bin;
   }
 
   /**
@@ -40,13 +47,12 @@ export class SenderHistory {
    * the bytes that each node queued, and `sent` the part of them that its links carried.
    */
   busiestSince(from: Time, queued: Float64Array, sent: Float64Array): BusiestNode | null {
-    const count = this.#snapshots.length;
-    if (count === 0) return null;
-    const first = Math.min(Math.max(0, Math.ceil((from - this.#start) / this.#step)), count - 1);
-    const before = assertDefined(this.#snapshots[first]);
+    const firstFrom = (start: Time): Snapshot | undefined => this.#snapshots.find(({ time }) => time >= start);
+    const first = firstFrom(from) ?? this.#snapshots.at(-1);
+    if (first === undefined) return null;
     const since = (totals: Float64Array): Float64Array =>
-      totals.map((bytes, node) => ((bytes - (before[node] ?? 0)) * (sent[node] ?? 0)) / (queued[node] || 1));
-    return busiestNode(since(this.#snapshots[Math.ceil((first + count) / 2)] ?? queued), since(queued));
+      totals.map((bytes, node) => ((bytes - (first.sent[node] ?? 0)) * (sent[node] ?? 0)) / (queued[node] || 1));
+    return busiestNode(since(firstFrom((first.time + this.next) / 2)?.sent ?? queued), since(queued));
   }
 }
 

@@ -30,7 +30,7 @@ export interface SteadyState {
   /** The rates of the traffic, or null if no whole bin follows the start or the last fault. */
   readonly traffic: SteadyTraffic | null;
   readonly unsteady?: Unsteady;
-  /** When start-up, faults and one-off updates were over. Recurring updates may have taken longer to become steady. */
+  /** When start-up, faults and one-off updates were over. Recurring traffic may have taken longer to become steady. */
   readonly calmFrom?: Time;
 }
 
@@ -93,7 +93,7 @@ export class SteadyRates {
     const { sources } = this.#rhythm;
     const until = Math.min(this.#run.phases.endTime, window.to);
     const to = Math.floor(until / bin) * bin;
-    const { rest, regular: ofCluster, isSettled } = this.#startIn(window.from, until);
+    const { rest, calm, regular: ofCluster, isSettled } = this.#startIn(window.from, until);
     const workload = this.#workloadBefore(until, to);
     const regular = Math.max(ofCluster, workload.over);
     // Where connections or views never come to rest, the later half of the time stands for the rest of time.
@@ -102,7 +102,7 @@ export class SteadyRates {
     if (length !== null && to - from >= minSteadyLength) {
       const { span, change } = this.#windowAfterStartUp({ from, to }, length);
       const reason = this.#whySaturated(until) ?? this.#whyIncomplete(until) ?? change;
-      const calmFrom = Math.max(ofCluster, workload.oneOffsOver);
+      const calmFrom = Math.max(calm, workload.oneOffsOver);
       return {
         traffic: this.#overWholePeriods(span),
         calmFrom,
@@ -151,8 +151,8 @@ export class SteadyRates {
     };
   }
 
-  /** Finds when the cluster's last change was over (`rest`), and when its after-effects were too (`regular`). */
-  #startIn(from: Time, until: Time): { rest: Time; regular: Time; isSettled: boolean } {
+  /** Finds when the last change was over (`rest`), then its after-effects (`calm`), then the protocol's warm-up. */
+  #startIn(from: Time, until: Time): { rest: Time; calm: Time; regular: Time; isSettled: boolean } {
     const { phases, uptime } = this.#run;
     const { join, delivery, detection } = this.#deadlines;
     const settled = settledAt(phases, until);
@@ -160,16 +160,15 @@ export class SteadyRates {
     const fault = lastBefore(phases.regimeChanges, until);
     const rest = Math.max(settled ?? 0, known, fault ?? 0, from);
     const started = uptime.mostUpSince(fault === null ? until : fault + 1);
-    const regular = Math.max(
+    const calm = Math.max(
       rest,
-      started + this.#timing.warmUp,
       fault === null ? 0 : this.#repairedAt(settled ?? fault, until),
       // Connections that outlast a fault look settled at once, but still have to retransmit what it held up.
       fault === null ? 0 : this.#run.backlogClearedAt(fault, until),
       (settled ?? fault ?? 0) + (this.#culling(until)?.period ?? 0),
       settled !== null ? 0 : fault === null ? started + join + delivery : fault + detection,
     );
-    return { rest, regular, isSettled: settled !== null };
+    return { rest, calm, regular: Math.max(calm, started + this.#timing.warmUp), isSettled: settled !== null };
   }
 
   /** When the last part of the workload had `begun`, and when its first or only updates were `over`. */

@@ -25,6 +25,24 @@ test.for([20, 33, 1000])("a burst before the time that is asked for does not cou
   expect(history.busiestSince(5, sent, sent)).toEqual({ node: 2, share: expect.closeTo(0.75, 9) });
 });
 
+test.for([2, 10, 60, 400])("luck is discounted in the last %i bins of a long run", (span) => {
+  const history = new SenderHistory(0, 1);
+  const sent = new Float64Array(2);
+  for (let time = 0; time < 1200; time++) {
+    history.record(time, sent);
+    // The first node leads early in the span, and the second one later.
+    sent[time < 1200 - span / 2 ? 0 : 1] += time < 1200 - span / 2 ? 3 : 1;
+  }
+  expect(history.busiestSince(1200 - span, sent, sent).share).toBeLessThan(0.6);
+});
+
+test("Consul's peers are alike, although its rate is steady only once the event buffer is full", { tags: "slow" }, () => {
+  const workload = [{ key: "e:{seq}", every: "2 s", size: "100 B" }];
+  const { metrics } = reportOf({ version: 2, nodes: 30, protocol: "consul-lan", workload });
+  // Even undiscounted, chance gives no node a third more than the mean in 40 rounds of push/pull.
+  expect(metrics["steady.busiestNodeWirePerSecond"]).toBeLessThan((1.35 * metrics["steady.wirePerSecond"]) / 30);
+});
+
 test("the steady rate of the busiest node is the same with the cold start in the window", { tags: "slow" }, () => {
   const [bare, warm] = [{}, { warmup: "4 s" }].map(
     (fields) => reportOf({ version: 2, duration: "24 s", cluster: { nodes: 40 }, ...fields }).metrics,
