@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [54.296527777777776]
   steady.crossSiteBytesPerSecond: [952.4791666666666]
   steady.crossSiteWirePerSecond: [3904.8125]
-  steady.busiestNodeWirePerSecond: [1172.007508920845]
+  steady.busiestNodeWirePerSecond: [1176.3130040354256]
   steady.busiestNode: [2]
   steady.messagesPerSecond: [19.333333333333332]
   beforeFaults.crossSiteWirePerSecond: [null]
@@ -281,4 +281,4 @@ metrics:
   infos.sent.sentinel: [1160]
 runs:
   - { seed: 1, fingerprint: "e86c36af298000b6", events: 14392, marks: "BxpsG7LdH8U3HUCdZa-qmJtzuOb7v9Tb7B-3R-1hm1dD3TrRfxAccJlP0WkMwWKekaDQ62LsKPVeK1WyCkrLHwdxGkTy7z0OEd7FmczcIL4QDAkYulEtSzFPLasz4zLE8COcgqkRyP-9xJTlPpLe0Fu6BNM6fuMbi5C3O6xhIEO_WxthD8N1NdL2XzC-QT6rcuXjfcmTF_orMDyLWPIxQXQBrGdPrvjLGV5H7yMQeVll7tMICC__Z8RJufDqCsSvJpyEJHGLSxKYxjEtCjSDMVk5wbi1G8RIVlTRNivqOlp8U0E24k4IlButPtK41QYy4EBHoO644rX4yDswT7A9nna6vM19L7r0xmzMnxrtsvoCtwItDm2V22YNiHGzpEQLqeDVUJdXtzQNTJgNmZbtiqPhvaD" }
-digest: "990c4524"
+digest: "11076064"

@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [65.20833333333333]
   steady.crossSiteBytesPerSecond: [1030.1666666666667]
   steady.crossSiteWirePerSecond: [3905.3333333333335]
-  steady.busiestNodeWirePerSecond: [1020.5931458153468]
+  steady.busiestNodeWirePerSecond: [1061.73043823436]
   steady.busiestNode: [1]
   steady.messagesPerSecond: [17.333333333333332]
   beforeFaults.crossSiteWirePerSecond: [4510.527777777777]
@@ -291,4 +291,4 @@ metrics:
   infos.sent.sentinel: [2344]
 runs:
   - { seed: 1, fingerprint: "43d6e3b95d882b3d", events: 43702, marks: "BxpsG7LdH8U3HUCo2v-SXnOrXJ8S2IqWKtAkHJQAzXX1iS3fB542XGccBpr2hNHTHONhBBQIlotHalIdld7QUk7bUXGpbsBPB98ecJW5zD7A84dYG44nsL332pS-WoQ8iqEyoTWgLmnrTyL1GkR0QRu6R7kvYJsRf4t5vo7ZNr0fDYn_-DfykImGVxK8bnffkmrJXTRIkZYvL2P0SuORAQ30EN7tQSOe2p4k0wxnSBsedXTfy6F9ypsJsMHF6m2irJO7HV-2X3arTa3DCDFqOk9Z8oQzg4tmYWw_qZHKvVipmenH0a-thtJa5CX4SqZme8yJPCbhD2Y9quGXBRx1kZv24vMRVnzFcDTgiqitkWF_YWtB1CrTx5CGCmxg43smFKU52UWzYJTjbSQs8t3luVtcM5JZrvXrghIBQvYOQIvawFUGUfa-tALpu0F-pOo6hu9jukTXWMxbJu5Ou" }
-digest: "e291c9a6"
+digest: "f09247a2"

@@ -132,7 +132,7 @@ metrics:
   steady.bytesPerSecondPerNode: [929.8816326530612]
   steady.crossSiteBytesPerSecond: [0]
   steady.crossSiteWirePerSecond: [0]
-  steady.busiestNodeWirePerSecond: [1094.9851137503038]
+  steady.busiestNodeWirePerSecond: [1095.2343345905583]
   steady.busiestNode: [15]
   steady.messagesPerSecond: [325.18333333333334]
   beforeFaults.crossSiteWirePerSecond: [0]
@@ -258,4 +258,4 @@ metrics:
   infos.sent.update: [81683]
 runs:
   - { seed: 1, fingerprint: "096e9b785cd3362b", events: 276345, marks: "vUYbti4TAgIjL-ONi0b9DS0NmxqmlQ6edIxe-DXVuBI4ZACW-AlpR_cbE_GIWHN6L6e3XpVeqimoa1MHpDCiZWeAFXTqGGLCb7v0x5dbGvwA8Joqbz5B6yn3sIlHkoPalHm2nyhrviVmFaXlhzLhZpKGY8-LgnkzyYC8LvzfaGew6CvL4k6MdBekbXtUGJGo3wLj0fbvqSAH8LpLQeZ8POQDW-Kc49JwIb8XHUPMDSNkWmXC7OvQyuwZaAddz7QiW-u76dYTlMvCSU-6O138wq5hwuKObqpB7vjbVkhQ2gSC-2xeEvlaFwhwZt3-gYmy_oQT8c8SfY4t_7A1nI8ih15wC3DobkDklsnCVvHbvOSDZ0rzvpHnB8ei6bJPDT9VmPrIT3P6691poPO78e454fKY4foSVbvdE0UJieqqR153BGLdv5z0MzjqLZl4ym9Bxionx12eyfbSoGyFBHpy1GToozqROOd3WWOu9b4DYaM0hx7nUOnXxqbIBIy-gCbhhJsVZhNartZFFWzeFFjjxxW435ktepbv2u7qrddOKE_4tp" }
-digest: "9fb9e95f"
+digest: "001e1613"

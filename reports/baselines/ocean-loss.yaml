@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [22533.357]
   steady.crossSiteBytesPerSecond: [324441.3]
   steady.crossSiteWirePerSecond: [384916.74]
-  steady.busiestNodeWirePerSecond: [108982.02467952472]
+  steady.busiestNodeWirePerSecond: [108979.06759037]
   steady.busiestNode: [9]
   steady.messagesPerSecond: [1368.1]
   beforeFaults.crossSiteWirePerSecond: [null]
@@ -275,4 +275,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "f14c6aaf3f161b97", events: 406062, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvxu_ykO9o9MdZkVTyAtkIoezPekCFo7MHmFlchKdwpabCiVud_5WefALLnjAi7XE7DsFX00BfAk08y72a74br44gBHw0j0DG8-GFX8x5-3XXdl181NmRdFU7qbs5O2tCERC0PPk9Bg82QEBHFcEmo34A3jvBawMCP4VJHUiXFxdOMJkuqO6YLzc72oH3k5Va2kCsc-GSZmwh-kRHRjQZ6M65y3ApZ8CWukrl4dkPYJyS9M9azvqG" }
-digest: "e5d87aab"
+digest: "c530d460"

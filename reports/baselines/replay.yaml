@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [131105.53448275864]
   steady.crossSiteBytesPerSecond: [1000844.9655172414]
   steady.crossSiteWirePerSecond: [1066184.551724138]
-  steady.busiestNodeWirePerSecond: [450477.40138845955]
+  steady.busiestNodeWirePerSecond: [450524.36836521537]
   steady.busiestNode: [3]
   steady.messagesPerSecond: [171.29310344827587]
   beforeFaults.crossSiteWirePerSecond: [null]
@@ -277,4 +277,4 @@ metrics:
   infos.sent.table-stat-added: [220]
 runs:
   - { seed: 1, fingerprint: "2d05980383647246", events: 82357, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TG7CRYnFHpsN10fGCHuzfDOimlYXAsaOabszfxlZnNCk90RBQK7lLBfHHemPuLb0UT3QA02qoCQpBvh12izlQYncY-tsbGHsr2RLA6ALNUm_MpwqL7icKy9yO1n-jt-fAwxoRhi3J5wxOgMtbsG3oof2EFOHV0xTM-YMVV79a_GP-YaYejaYsvPXWdl1-spFzQS2f0_vfbVjneGuhfSmczwuyTTVrrevZ6W1pGCJXNCj1RrmlMPuv3V5wnuRGWkwQAYd28RBc_yQ_REOq5K3LiGxj4Q7C7oUtUGSwmQEZGTxtwr1EsNxrWDgZ" }
-digest: "55795eca"
+digest: "0bd91f38"

@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [40376.45905172414]
   steady.crossSiteBytesPerSecond: [2212420.625]
   steady.crossSiteWirePerSecond: [2479214.375]
-  steady.busiestNodeWirePerSecond: [208655.65433458044]
+  steady.busiestNodeWirePerSecond: [208614.642369462]
   steady.busiestNode: [1]
   steady.messagesPerSecond: [2590.375]
   beforeFaults.crossSiteWirePerSecond: [null]
@@ -273,4 +273,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "c1faca47c1c99a52", events: 169263, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDlGF-0jiYKLOZleE7eZsZMorRLO56Szb32-zlRI_KFshmaBfRNZHX4F-_rrRiqoC-6ME-XUCoww334mY89XStQmNkds-rMx-G-i6k-eBJaINBREM5YLNlBkeL5T55Kjtp1-FE49FScZAcq7sVr75WUQbWaWUs39BUtVcryfHXqB5AUaWnWPI5IbTXcBOwvzSQuJcqqaA0IqpjB6nKdTWbaGaDJv1ORGXzkKeUa1XSsMGQ1aisjU4ZcXApZAr0VzczDIUhDMEbWTr3DnBwMu9FYLw0RoeyuH7vgWoaDj-4Abq8gt-4MErmTzYfJJQ-xBh7LlxGjGHeWc-whuko713hbzDz0Hps" }
-digest: "ed7ea365"
+digest: "48beb28e"

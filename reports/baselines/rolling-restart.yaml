@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [6703.85]
   steady.crossSiteBytesPerSecond: [89485.3]
   steady.crossSiteWirePerSecond: [118136.7]
-  steady.busiestNodeWirePerSecond: [20533.223970270916]
+  steady.busiestNodeWirePerSecond: [20584.702630549553]
   steady.busiestNode: [2]
   steady.messagesPerSecond: [337.3]
   beforeFaults.crossSiteWirePerSecond: [121590.11111111111]
@@ -275,4 +275,4 @@ metrics:
   infos.sent.system-db: [52]
 runs:
   - { seed: 1, fingerprint: "3e13b28c0f16b051", events: 205930, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7k-cCTQovwxIsyvBgYOAiN-5KuUzaBj8cVhu5sPi_Bo83NB2ZurMktIuMPEFtOUO6VdS9fRnCv7iHxAyit5kZoDExeN6uVOGP-eXB8M114u-IGFD-qp-MpIwZ_olA239DSQslqJvoR06gu9p01qgovznWQGKAKsOGz8iD6jj2uXPc94TVpXAbibmIap9ENYum9WHHjNiqe6Jmqxt7DQbrCbz8EBSzlIIbIHWH-k8UWEvFFGBPSKd8-4qKvMJqnsZG00MUpGE40qBAU4DoAlUMl3-_u6FT8y-FvzLSvmfExcTDneIqNNZNGy2IlJcIIaNlR_dTYPvNwhSNNGhaTN-MK7" }
-digest: "8d8900c5"
+digest: "0cfc2dcc"

@@ -149,8 +149,8 @@ metrics:
   steady.bytesPerSecondPerNode: [42649.333333333336]
   steady.crossSiteBytesPerSecond: [1493501.375]
   steady.crossSiteWirePerSecond: [1601123.375]
-  steady.busiestNodeWirePerSecond: [191079.1416336769]
-  steady.busiestNode: [50]
+  steady.busiestNodeWirePerSecond: [192234.33868705574]
+  steady.busiestNode: [9]
   steady.messagesPerSecond: [2747.5]
   beforeFaults.crossSiteWirePerSecond: [null]
   steady.needs: [null]
@@ -273,4 +273,4 @@ metrics:
   infos.sent.system-db: [65]
 runs:
   - { seed: 1, fingerprint: "ffa116e41795091b", events: 206546, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIWnGjoGTp0f_4cdHWA8r_pBQPwJ6XM--1aaM7OqkIOwjDs1Jpxf1QF_j302Exz_CYocf5-h8DzwvXGvMB1Vi2ljkBYCxzvhZoRkSNaZ2pQmeYE4WDkDTz27ukarePSsuSDZzXTZiZz1ps4gQSCtrzUDzij-BXcnduNE2NHmCeHediuC-iSvRVdw4AETtLwg9MDoRp-6zcEWJS_-jbe1F3-eETToP2A4q9B3VrxE3tKspw4pzIHc-Ils8W0M92kbR" }
-digest: "8aa18d76"
+digest: "d53bbe24"

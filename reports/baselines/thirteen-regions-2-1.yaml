@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [277455.6217948718]
   steady.crossSiteBytesPerSecond: [46936038.625]
   steady.crossSiteWirePerSecond: [50511118.375]
-  steady.busiestNodeWirePerSecond: [2332533.353107836]
+  steady.busiestNodeWirePerSecond: [2355088.921574866]
   steady.busiestNode: [9]
   steady.messagesPerSecond: [18449.625]
   beforeFaults.crossSiteWirePerSecond: [null]
@@ -273,4 +273,4 @@ metrics:
   infos.sent.system-db: [197]
 runs:
   - { seed: 1, fingerprint: "ffd1ba40a6e154dc", events: 1594968, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myKmvZ8YQ4Fdn600DgNI7tWzvd8PqFaM8_D5Nibf59l8LnjnhEjTPugpobNwxqWGLnQH7x2GQjNafQDJNY4N1q1fzaoL-VfRBM6NB-QhBSbn2cVsR9KQRAoA7F16ITOlSbMwbegqh2109jzM7XKrdNGHIq9ObrLHo-DLFZxRTiRzsyrQiOO0curRDW8usyUNOjS6agSQ_RYhyh3OgjT4_smkQEXOU6_vk0JBFhGhxugbuTMSjNR8wVOPrDUWGeAcuEA-tuELeuzdkqlprJ9N_l5W76HfeUmZqekktvALjVUc-VIZh_TAVB72swVWO5caW3I3-k9rkVTwNOOcKwL_4wsekt1fUg-AZ65o2L9cZGukI895-qCDJ8bc20mcu03KqdApb" }
-digest: "3d80b681"
+digest: "1458da19"

@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [22926.444245676805]
   steady.crossSiteBytesPerSecond: [3972512.7906976743]
   steady.crossSiteWirePerSecond: [4950103.837209302]
-  steady.busiestNodeWirePerSecond: [162808.23105996696]
+  steady.busiestNodeWirePerSecond: [162853.66176881662]
   steady.busiestNode: [12]
   steady.messagesPerSecond: [8252.32558139535]
   beforeFaults.crossSiteWirePerSecond: [null]
@@ -267,4 +267,4 @@ metrics:
   infos.sent.store: [94983]
 runs:
   - { seed: 1, fingerprint: "0f030fad70040fb3", events: 805102, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDG44rrv_cviXzJvI5Sm_n0f6XDkoTdSb8tfrZXZG-ODMa_5WVbYJcsppMiCjCU7yudO4xeb2sQgbEx1WdLONM-m8KFpH-c6AhMwyjBS4XU8uneHT3hnmSmbbQHIoeUqSJOQi35j1qoDPxWPT_rRUOIa2gc2k9Tm3vgIM7qAcqyTcX3_vu7gNJA1krbFtDb4E1U_dtt235cFzGjtwjrHggvvL5PLbEvh_3f5ZhCwmUwH8wrqCTEVQB_RCEG-1X03ZVckYsmXi4kgxgRL7YRYe6nf61d0fW0vWJRpx4qIHOJ8eJUw1HSe2QFJNu8nthmJXS0arOQHfsHzMPGDr_dLjnRtTg1o4Dq-xC2YFDiWlIdt-w" }
-digest: "8243784a"
+digest: "c58e9fff"

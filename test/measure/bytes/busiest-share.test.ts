@@ -36,7 +36,7 @@ test.for([2, 10, 60, 400])("luck is discounted in the last %i bins of a long run
   expect(history.busiestSince(1200 - span, sent, sent).share).toBeLessThan(0.6);
 });
 
-test("Consul's peers are alike, although its rate is steady only once the event buffer is full", { tags: "slow" }, () => {
+test("Consul's peers are alike, although its event buffer fills slowly", { tags: "slow" }, () => {
   const workload = [{ key: "e:{seq}", every: "2 s", size: "100 B" }];
   const { metrics } = reportOf({ version: 2, nodes: 30, protocol: "consul-lan", workload });
   // Even undiscounted, chance gives no node a third more than the mean in 40 rounds of push/pull.
