@@ -32,7 +32,7 @@ export function formatSubject(scenarios: readonly Simulated[], except = ""): str
   );
 }
 
-/** What a heading leaves to `--verbose`: the window, the measured `keys`, and choices that the simulator made. */
+/** What a heading leaves to `--verbose`, as plain text: the window, the measured `keys` and the simulator's choices. */
 export function formatMethod(scenarios: readonly Simulated[], keys: string | null): string {
   return [
     formatWindows(scenarios),
@@ -40,7 +40,7 @@ export function formatMethod(scenarios: readonly Simulated[], keys: string | nul
     scenarios.some(({ cluster }) => cluster.overlay?.perSeed) && "a random graph per seed",
     scenarios.length > 0 &&
       scenarios.every(lacksDescriptors) &&
-      "no membership gossip (`cluster.descriptors`), so no start-up time or bytes",
+      "no membership gossip (cluster.descriptors), so no start-up time or bytes",
   ]
     .filter(Boolean)
     .join("; ");

@@ -123,6 +123,7 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
       "5",
     );
     expect(await page.locator(".scorecard tr:has-text('update time') .ratio").count()).toBe(3);
+    expect(await page.locator("main").innerText()).toMatch(/^[^`]*no membership gossip[^`]*$/);
     expect((await page.locator(".alternative > summary").allTextContents()).join()).not.toMatch(/best|better/);
     expect(await page.locator(".curve-legend li").allTextContents()).toEqual([
       "batch delay:",
