@@ -4,6 +4,7 @@ import type { ReportedScenario } from "../report/run/reported-scenario.ts";
 import { visibleLine } from "../report/safe-text.ts";
 import { hanging, shortened } from "../report/text-layout.ts";
 import type { Io } from "../runner/terminal/io.ts";
+import { maxMessageLine } from "../runner/terminal/report-failure.ts";
 import { defaults } from "../scenario/defaults.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -40,8 +41,6 @@ function defaultPresetCost(scenario: Scenario | ReportedScenario): string[] {
 
 const maxRemarks = 20;
 const maxNames = 3;
-/** Wrapping keeps words whole, and one from a stored report can have any length. */
-const maxLine = 400;
 
 /** The remarks on all scenarios, sides or points of one command. */
 export class Remarks {
@@ -72,7 +71,7 @@ export class Remarks {
       ...(more > 0 ? [`and ${more} more; \`validate\` shows all remarks on a scenario`] : []),
     ];
     for (const line of texts.flatMap((text) => hanging("remark: ", visibleLine(text), io.textWidth())))
-      io.err(`${shortened(line, maxLine)}\n`);
+      io.err(`${shortened(line, maxMessageLine)}\n`);
     return shown.map(([remark]) => remark);
   }
 

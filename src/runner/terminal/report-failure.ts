@@ -31,11 +31,9 @@ export function reportFailure(error: unknown, { what, command }: Failed, { err }
   return exitCode.internalError;
 }
 
-/**
- * Messages quote files, names and values that may come from anywhere: this many characters, with their beginning and
- * end.
- */
-const maxLine = 400 - "gossipsim: ".length;
+/** Messages quote files, names and values of any length, so a longer line is cut in the middle. */
+export const maxMessageLine = 400;
+const maxLine = maxMessageLine - "gossipsim: ".length;
 
 /** The first line of an error, as reports show it. */
 export function firstLine(error: unknown): string {
