@@ -339,8 +339,11 @@ test("making a partition permanent never turns a violated limit on time into a m
         // Without a value, or with a lower bound, no limit is met.
         if (is === null || permanent.censored?.includes(name)) continue;
         expect(was, name).not.toBeNull();
-        // No split can outlast a partition that never ends, so there it must show in the final state.
-        if (name === "recovery.split" && is < was) expect(permanent.metrics.connected).toBe(0);
+        // No split can outlast a partition that never ends, and while the only cut-off node is down, all live nodes can
+        // know each other. There the partition must show in the final state.
+        const isOtherSideDown = cut === nodes - 1 && Math.floor(is / 1e9) === restartAt;
+        const isExempt = name === "recovery.split" || (name === "membership.time" && isOtherSideDown);
+        if (isExempt && is < was) expect(permanent.metrics.connected).toBe(0);
         else expect(is, name).toBeGreaterThanOrEqual(was);
       }
     }),
