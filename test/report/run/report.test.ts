@@ -71,6 +71,17 @@ describe("report.json", () => {
   });
 });
 
+it("an application's unhandled errors in any seed violate a verdict, which names the first and the worst seed", () => {
+  const runs = [0, 2, 5].map((count, index) => {
+    const measurements = makeMeasurements({ appErrors: { count, first: count ? [{ text: "boom" }] : [] } });
+    return { seed: index + 1, fingerprint: "", course: noCourse, measurements };
+  });
+  const finding = "boom (2 unhandled errors in seed 2; 2 of 3 seeds affected)";
+  const bounds = [{ met: false, value: 5, worstSeed: 3 }];
+  expect(buildReport(makeScenario(), runs).verdicts).toMatchObject([{ met: false, finding, bounds }]);
+  expect(buildReport(makeScenario(), runs.slice(0, 1)).verdicts).toEqual([]);
+});
+
 describe("replications", () => {
   const replication = (name: string) =>
     madeReport("several-seeds").replications.find((candidate) => candidate.name === name)!;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { faultsClause } from "../../../../src/report/planned-faults.ts";
-import { causesInRun } from "../../../../src/report/run/causes/causes.ts";
+import { causesInRun, closingRows } from "../../../../src/report/run/causes/causes.ts";
 import { lastProgress } from "../../../../src/report/run/causes/progress.ts";
 import { withUnitsTied, wrap } from "../../../../src/report/text-layout.ts";
 import { parseScenario } from "../../../../src/scenario/parse.ts";
@@ -58,4 +58,15 @@ test.for([
     `duration: 30 s\nnetwork: { sites: { names: [a, b], latency: 20 ms } }\n${fields}`,
   );
   expect(causesInRun(runs[0].measurements, scenario)).toContainEqual(expect.stringMatching(cause));
+});
+
+test("a hub that is offered 40 KiB/s for an uplink of 12 is overloaded, which is a cause and no mere remark", () => {
+  const [slow, fast] = ["100 kbit/s", "1 Mbit/s"].map((up) =>
+    reportOf(`version: 2\nseeds: 1\nduration: 20 s\ncluster: { nodes: 5, overlay: star }
+network: { sites: { latency: 5 ms }, host: { up: ${up} } }
+workload: [{ key: "k:{seq}", from: 1, every: 1 s, size: 10 KiB }]`),
+  );
+  const cause = "the uplink of node 1 (`network.host.up`) cannot keep up with the workload";
+  expect(closingRows(slow)).toContainEqual(["cause", `The cluster is overloaded: ${cause}.`]);
+  expect([slow, fast].map(({ runs, scenario }) => causesInRun(runs[0].measurements, scenario))).toEqual([[cause], []]);
 });
