@@ -77,3 +77,12 @@ test("the advice for several sides suits the one that lost most", () => {
   const defects = [0.875, 0.75, 0.9375].flatMap((share) => defectsIn([{ [delivered]: share }]));
   expect(allowanceAdvice(defects)).toContain(`{ ${delivered}: { min: 68 % } }`);
 });
+
+test.each([
+  [{ "dissemination.undecided": 1 }, /^try a longer `duration`$/],
+  [{ [delivered]: 0.9, gaveUpWaiting: 1 }, /add `expect.*try a longer `duration`$/],
+  [{ [delivered]: 0.9 }, /add `expect[^;]*$/],
+])("a longer run is advised only where it may help: %j", (metrics, advice) => {
+  expect(allowanceAdvice(defectsIn([metrics]))).toMatch(advice);
+  expect(allowanceAdvice(defectsIn([metrics, { overloaded: 1 }]))).not.toContain("longer");
+});

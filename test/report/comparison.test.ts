@@ -89,6 +89,7 @@ describe("two records", () => {
       ).verdict;
     expect(verdict({ "bytes.total": 101, "bytes.infos": 50 }, ["*", 0.01])).toBe("tolerated");
     expect(verdict({ "bytes.total": 102, "bytes.infos": 50 }, ["*", 0.01])).toBe("changed");
+    expect(verdict({ "bytes.total": 98, "bytes.infos": 50 }, ["*", 0.01])).toBe("changed");
     expect(verdict({ "bytes.total": 99, "bytes.infos": 49 }, ["bytes.total", 0.01])).toBe("changed");
     // The last entry that fits holds.
     expect(verdict({ "bytes.total": 102, "bytes.infos": 50 }, ["bytes.*", 0.5], ["bytes.total", 0.01])).toBe("changed");

@@ -51,6 +51,26 @@ test.each([
   expect([lapses(0.99).length, lapses(1.01).length]).toEqual([0, 1]);
 });
 
+const spelled = { "load:1": [1, 10], "load:2": [1, 10] };
+const template = { "load:*": [2, 20] };
+
+test.each([
+  [template, spelled, []],
+  [spelled, template, []],
+  [template, { ...spelled, "load:2": [1, 6] }, ["the updates of load:* fell from 20 to 16"]],
+  [template, { "load:*": [2, 16], "load:total": [1, 4] }, ["the updates of load:* fell from 20 to 16"]],
+])("keys that are spelled out count for the template that had them: [keys, updates] %j to %j", (was, is, words) => {
+  const side = (kinds: object) => {
+    const all = Object.entries({ ...kinds, config: [1, 1] });
+    const counts = all.flatMap(([kind, [keys, updates]]) => [
+      [`readable.keys.${kind}`, keys],
+      [`workload.updates.${kind}`, updates],
+    ]);
+    return runsOf("workload.kinds", [all.length], Object.fromEntries(counts));
+  };
+  expect(lapsesOf(side(is), side(was)).map(({ words }) => words)).toEqual(words);
+});
+
 test("fewer updates are a loss only against a side with the same task", () => {
   const side = (updates: number, task: string) => ({ runs: [{ metrics: { "workload.updates": updates }, task }] });
   expect(deliveryGapOf(side(10, "small"), side(40, "large"))).toMatchObject({ isLoss: false, isLighter: true });

@@ -60,6 +60,28 @@ test.for<[string, number, number, number, string[]]>([
   expect(findings(side(100, 100, 0), side(warmUp, coldStart, needs))).toEqual(expected);
 });
 
+test("a slower start-up fails, although it ends within the warm-up", () => {
+  const run = { ...columns(5, 110, usual), "warmup.wire": seeds(5, 100), "membership.share": seeds(5, 1) };
+  const [before, after] = [1e9, 1.2e9].map((time) => ({ ...run, "membership.time": seeds(5, time) }));
+  expect(findings(before, after)).toEqual(["membership.time worse"]);
+});
+
+test.for<[number, number, string[]]>([
+  [2, 100, ["membership.time worse"]],
+  [1, 120, ["bytes.wire worse"]],
+  [0.5, 100, ["membership.time better"]],
+])("a cold start with `stop` is judged by its time and bytes, not their rate: %d s, %i B", ([time, wire, expected]) => {
+  const side = (seconds: number, bytes: number) => ({
+    ...{ "workload.updates": [null, null], "membership.time": seeds(2, seconds * 1e9), "bytes.wire": seeds(2, bytes) },
+    ...{
+      "bytes.total": [50, 50],
+      "membership.share": [1, 1],
+      "bytes.wirePerSecondPerNode.max": seeds(2, bytes / seconds),
+    },
+  });
+  expect(findings(side(1, 100), side(time, wire))).toEqual(expected);
+});
+
 test.for<[string, string, number, string]>([
   ["its own bytes rose most", `${cost}.a:*`, 10_001, "; most in infos (a)"],
   ["another key's rose more", `${cost}.a:*`, 10_200, ""],

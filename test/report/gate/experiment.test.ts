@@ -169,6 +169,17 @@ describe("the table of a failure", () => {
     expect(checkedText([edited([], slower, { recorded })], "none", true).match(/worse \(/g)).toHaveLength(4);
   });
 
+  test("has the row of a lapse, however much more the others grew", () => {
+    const slower = Object.fromEntries(times.map((name) => [name, 200]));
+    expect(others({ ...slower, "workload.updates": 80 })).toContain("workload.updates");
+  });
+
+  test("gives way to the usual table if the baseline was broken, which leaves every row undecided", () => {
+    const health = { before: [{ metric: "app.errors", words: "", seeds: [1] }], after: [] };
+    const { rows } = checkScorecard(edited([], { ...recorded, [cost]: 501 }, { recorded, health }).comparison);
+    expect(rows.flatMap(({ metric, isDetail }) => (isDetail ? [] : metric))).toEqual(expect.arrayContaining(times));
+  });
+
   test.each([
     [130, []],
     [150, ["bytes.perNode.max"]],

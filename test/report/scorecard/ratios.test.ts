@@ -65,6 +65,18 @@ test("missed updates are counted for the side that missed most, and not for all 
   ]);
 });
 
+test("code that reports no delivery is blamed on every side only if it is on every side", () => {
+  const silent = times(2, { neverDelivers: 1 });
+  const sentencesBeside = (b) => cardOf({ a: silent, b }).sentences.join();
+  expect(sentencesBeside(silent)).toContain("On every side, no delivery was reported");
+  expect(sentencesBeside(times(2))).not.toContain("every side");
+});
+
+test("a seed that one of three sides lacks counts for none", () => {
+  const card = cardOf({ a: timed(100, 900), b: timed(200, 900), c: timed(300) });
+  expect(cellsIn(card, median).map(({ text }) => text)).toEqual(["100 ms", "200 ms", "300 ms"]);
+});
+
 test.each([0, 1])("a footnote says if resent keys are missing from the cost of an update: %i", (resendsKeys) => {
   const costs = { "bytes.wirePerUpdate": 900, "workload.recurs": 1, resendsKeys };
   const { footnotes } = cardOf({ a: times(2, costs), b: times(2, costs) });
@@ -238,6 +250,13 @@ test("the monthly volume has the ratio of its rate", () => {
   const side = (rate) => times(2, { "steady.crossSiteWirePerSecond": rate });
   const { cells } = cardOf({ a: side(3000), b: side(1000) }).rows.find(({ label }) => label === "across sites a month");
   expect(cells.map(({ ratio }) => ratio)).toEqual(["3.0×", undefined]);
+});
+
+test("only a steady rate is projected to a month", () => {
+  const side = (needs) => times(2, { "steady.crossSiteWirePerSecond": 1e6, "steady.needs": needs });
+  const { cells } = cardOf({ a: side(0), b: side(9e9) }).rows.find(({ label }) => label === "across sites a month");
+  // 1 MB/s for 30 days.
+  expect(cells.map(({ text }) => text)).toEqual(["2,592 GB", "–"]);
 });
 
 test.each([
