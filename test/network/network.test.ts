@@ -160,6 +160,15 @@ describe("bandwidth", () => {
       }),
     );
   });
+
+  test.each([
+    [2, 8],
+    [6, 0],
+  ])("after a drop at 5, a sender that has waited since %i makes a backlog of %i at 10", (waitingSince, backlog) => {
+    const queue = new HostQueue(8e6);
+    queue.heldBack(5, { waitingSince });
+    expect(queue.loadAt(10)).toMatchObject({ backlog, currentBacklog: backlog });
+  });
 });
 
 describe("handshakes", () => {

@@ -25,6 +25,13 @@ test.for([20, 33, 1000])("a burst before the time that is asked for does not cou
   expect(history.busiestSince(5, sent, sent)).toEqual({ node: 2, share: expect.closeTo(0.75, 9) });
 });
 
+test("a node is only as busy as its link lets it be", () => {
+  const history = new SenderHistory(0, 1);
+  for (const time of [0, 1]) history.record(time, Float64Array.of(50 * time, 15 * time));
+  const [queued, sent] = [Float64Array.of(100, 30), Float64Array.of(10, 30)];
+  expect(history.busiestSince(0, queued, sent)).toEqual({ node: 2, share: 30 / 40 });
+});
+
 test.for([2, 10, 60, 400])("luck is discounted in the last %i bins of a long run", (span) => {
   const history = new SenderHistory(0, 1);
   const sent = new Float64Array(2);

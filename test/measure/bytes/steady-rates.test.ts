@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatUnsteady, SteadyRates, steadyRate } from "../../../src/measure/bytes/steady.ts";
+import { calmSince, formatUnsteady, SteadyRates, steadyRate } from "../../../src/measure/bytes/steady.ts";
 import { everything } from "../../../src/measure/metrics/part.ts";
 import { Uptime } from "../../../src/measure/world/uptime.ts";
 import { steadyDuration } from "../../../src/scenario/timeline/duration.ts";
@@ -117,6 +117,11 @@ test.for([
   expect(steady({ scenario, disturbances, timing: { round: 10 * s } }).unsteady.needs).toBe(needs * s);
 });
 
+test("the busiest node is sought from when the cluster settled, even if the steady rate begins later", () => {
+  const state = steady({ timing: { warmUp: 10 * s } });
+  expect([calmSince(state), state.traffic.from]).toEqual([5 * s, 11 * s]);
+});
+
 test("a run that ends before surplus connections were culled says so", () => {
   expect(steady({ phases: fault, timing: { culling: 70 * s }, linkGrowth: 2 }).unsteady).toEqual({
     reason: "the run is too short for a long-term rate, given the culling of surplus connections (1 min 10 s)",
@@ -198,8 +203,8 @@ test("nodes that restart as a fault ends warm up again, but not those that start
 
 const rounds = (at: number, times: number) => ({ kind: "crash", at: at * s, every: 30 * s, times });
 const churn = (until: number) => ({ kind: "churn", at: 10 * s, every: 30 * s, until: until * s });
-const underFaults = (faults: object[], { window = {}, ...fields } = {}) =>
-  ratesOf({ scenario: { ...base, warmup: 5 * s, faults, ...fields } }).underRecurringFaults({
+const underFaults = (faults: object[], { window = {}, disturbances = [], ...fields } = {}) =>
+  ratesOf({ scenario: { ...base, warmup: 5 * s, faults, ...fields }, disturbances }).underRecurringFaults({
     ...everything,
     ...window,
   });
@@ -214,6 +219,7 @@ test.for([
   ["one of two begins later", [rounds(10, 3), rounds(11, 3)], {}, 40],
   ["the warm-up cuts the first round", [rounds(10, 3)], { warmup: 11 * s }, 40],
   ["the window cuts it", [rounds(10, 3)], { window: { from: 11 * s } }, 40],
+  ["a single update falls into the second", [rounds(10, 3)], delivered, 70],
   ["there is no warm-up", [rounds(10, 3)], { warmup: undefined }, undefined],
 ])("the rate under faults every 30 s has whole rounds, or is absent, where %s", ([, faults, options, from]) => {
   const state = underFaults(faults, options);

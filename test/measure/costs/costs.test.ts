@@ -79,6 +79,7 @@ describe("an update that crosses each link of a tree once", () => {
     // A third of the copies come after the end.
     expect(metrics["bytes.wire"] / metrics["workload.updates"]).toBeLessThan(0.7 * 20 * copy);
     expect(metrics["bytes.wirePerUpdate"]).toBeCloseTo(20 * copy, 6);
+    expect(metrics["workload.perMinute"]).toBe(600);
     expect(metrics["workload.recurs"]).toBe(1);
   });
 

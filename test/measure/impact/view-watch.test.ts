@@ -7,15 +7,16 @@ import { clusterOf, crash, partition, startAcquainted } from "../rig.ts";
 
 const scenario = clusterOf(3);
 
-function watched() {
+function watched(deadline = 0) {
   const views = new ViewsProbe(3);
-  const watch = new ViewWatch(views, 3, 0);
+  const watch = new ViewWatch(views, 3, deadline);
   const trace = fanOut([views, watch.probe]);
   startAcquainted(trace, 3);
   const begin = (time: number, effect) => {
     const fault = activeFaultOf(time, effect, 0, scenario);
     watch.began(fault);
-    return { end: (to: number) => watch.ended(to, fault), detection: () => watch.of(fault).detection };
+    const end = (to: number) => watch.ended(to, Object.assign(fault, { to }));
+    return { end, detection: () => watch.of(fault).detection };
   };
   return { trace, begin };
 }
@@ -53,6 +54,16 @@ test.for(["suspect", "dead"])("a slow node is noticed when a live node across th
   trace.viewChanged(14, 2, 1, "alive");
   for (const time of [15, 16]) trace.viewChanged(time, 2, 1, state);
   expect(detection()).toMatchObject({ severs: false, time: 5 });
+});
+
+test("a suspicion is put down to a partition, not a slow node, until a deadline after the partition", () => {
+  const { trace, begin } = watched(5);
+  const [slow, cut] = [{ kind: "slow", nodes: [1] }, partition([1], [2, 3])].map((effect) => begin(10, effect));
+  trace.viewChanged(11, 2, 1, "suspect");
+  cut.end(12);
+  trace.viewChanged(17, 3, 1, "suspect");
+  trace.viewChanged(18, 1, 2, "suspect");
+  expect(slow.detection().time).toBe(8);
 });
 
 test("a stop that all have heard of is noticed at once, and other faults of that node show in no view", () => {

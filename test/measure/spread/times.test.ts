@@ -70,6 +70,17 @@ test.for(["stays", "goes down", "starts later"])(
   },
 );
 
+test("a holder that goes down in the extra time, after the deadline, still counts as reached", () => {
+  const { publish, probe } = tracking(10);
+  const deliver = publish(10);
+  for (const node of ids(8)) deliver(15, node);
+  probe.ended(50);
+  probe.nodeDown(111, 2);
+  deliver(120, 9);
+  deliver(130, 10);
+  expect(probe.measurement().t90).toEqual(summarize([110]));
+});
+
 test("an update that is under way has only a least time", () => {
   const { publish, end, probe } = tracking(2);
   publish(10);

@@ -63,9 +63,10 @@ test.for([
   ["a recurring key and a backlog at the end", s, { currentBacklog: 5 * s }, true],
   ["one large update", null, { currentBacklog: 5 * s }, false],
   ["a backlog that has drained", s, { currentBacklog: 5 * s - 1 }, false],
-])("overload with %s", ([, every, load, isOverloaded]) => {
+  ["a run that `stop` ends early", s, { currentBacklog: 5 * s }, false, 60],
+])("overload with %s", ([, every, load, isOverloaded, end = 100]) => {
   const probe = saturationOf(100 * s, [{ infos: [], from: [1], at: 0, every }]);
-  probe.queues(100 * s, [queue("uplink", 1, { backlog: 50 * s, ...load })]);
+  probe.queues(end * s, [queue("uplink", 1, { backlog: 50 * s, ...load })]);
   expect(probe.isOverloaded()).toBe(isOverloaded);
 });
 
