@@ -67,7 +67,7 @@ test.each([
   ["a pause that never ends", { ...forgotten, faults: [{ at: "10 s", pause: 4 }] }, "recovery.split"],
   ["a star that has just lost its hub", { ...hubless, faults: [{ at: "59 s", powerOff: 1 }] }, "recovery.split"],
   ["nodes that never met", stranded, "recovery.split"],
-])("%s is broken, until the advised line is pasted", { tags: "slow" }, (_, fields, metric) => {
+])("%s is broken, until the advised line is pasted", (_, fields, metric) => {
   const defects = defectsIn(reportOf(fields));
   expect(defects.map(({ metric }) => metric)).toContain(metric);
   const allowed = reportOf({ ...fields, ...parse(allowanceAdvice(defects).split("`")[1]) });
@@ -82,7 +82,7 @@ test("a limit is advised only for the duration that will be recorded", () => {
   expect(allowanceAdvice(defects, { hasOldDuration: true })).toMatch(/^[^%]*record the baseline again[^%]*$/);
 });
 
-test("a node that is awaited in vain is broken, and the advice is more time", { tags: "slow" }, () => {
+test("a node that is awaited in vain is broken, and the advice is more time", () => {
   const fields = {
     ...line,
     faults: [{ at: "4 s", degrade: { nodes: 4, loss: "99.9 %" } }],
@@ -99,9 +99,7 @@ test.each([
   ["it heals after the end", { duration: "81 s", protocol: { preset: "memberlist-lan", rejoinInterval: "50 s" } }],
   ["a node has only just returned", { faults: [{ at: "10 s", crash: 4, restart: "109999 ms" }] }],
   ["the hub has only just returned", { ...hubless, faults: [{ at: "6 s", crash: 1, restart: "53999 ms" }] }],
-])("a split is no defect if %s", { tags: "slow" }, (_, fields) =>
-  expect(metricsOf({ ...forgotten, ...fields })).toEqual([]),
-);
+])("a split is no defect if %s", (_, fields) => expect(metricsOf({ ...forgotten, ...fields })).toEqual([]));
 
 test.each([
   [[], 40],
@@ -117,14 +115,14 @@ test.each([
     38.5,
   ],
   [[{ at: "119 s", crash: 4 }], 40],
-])("with the further faults %j, a split has lasted for %d fault-free seconds", { tags: "slow" }, (more, seconds) =>
+])("with the further faults %j, a split has lasted for %d fault-free seconds", (more, seconds) =>
   expect(reportOf({ ...forgotten, faults: [...forgotten.faults, ...more] }).runs[0].metrics).toMatchObject({
     "recovery.split": seconds * 1e9,
     connected: 0,
   }),
 );
 
-test.each(["cockroach-25.4", "gossipsim"])("a late fault hides no split of %s", { tags: "slow" }, (preset) => {
+test.each(["cockroach-25.4", "gossipsim"])("a late fault hides no split of %s", (preset) => {
   const faults = [...hubless.faults, { at: "88 s", crash: 2, restart: "1 s" }];
   const [{ metrics }] = reportOf({ ...hubless, duration: "90 s", protocol: { preset }, faults }).runs;
   expect(metrics["recovery.split"]).toBe(84e9);
@@ -303,7 +301,7 @@ test.each([{ pause: 3 }, { partition: halves }])(
   },
 );
 
-test("a protocol without connections or views is split by a late fault that never ends", { tags: "slow" }, async () => {
+test("a protocol without connections or views is split by a late fault that never ends", async () => {
   const protocol = { name: "mute", start: () => ({ publish() {}, receive() {} }) };
   const fields = { name: "x", duration: "60 s", cluster: { nodes: 4 }, network: { sites: { latency: "1 ms" } } };
   const { metrics } = await simulate(defineScenario({ ...fields, faults: [{ at: "59 s", pause: 3 }] }), { protocol });
@@ -331,7 +329,7 @@ test.each([
   expect(judgeKeys(usual.scenario, late.runs, usual.runs).length === 0).toBe(isAllowed);
 });
 
-test.for([1e9, 3600e9])("a slow protocol with a timer of %d ns has its losses", { tags: "slow" }, async (delay) => {
+test.for([1e9, 3600e9])("a slow protocol with a timer of %d ns has its losses", async (delay) => {
   const start = (host) => {
     const tick = () => host.after(delay, tick);
     tick();

@@ -31,7 +31,7 @@ describe("placement", () => {
     expect(sitesOf("{ nodes: 5, placement: round-robin }")).toEqual([0, 1, 2, 0, 1]);
   });
 
-  test("there can be at most 200,000 nodes", { tags: "slow" }, () => {
+  test("there can be at most 200,000 nodes", () => {
     expect(sitesOf("{ nodes: 200000 }")).toHaveLength(200_000);
   });
 

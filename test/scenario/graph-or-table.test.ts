@@ -26,7 +26,7 @@ test.each([
   ["Austin,+TX1 Boston,+MA2 10\nBoston,+MA2 Denver,+CO3 10\nDenver,+CO3 Austin,+TX1 30", "", 40],
   [speeds, "", 220],
   [distances, "unit: km", 22],
-])("over %j with %j, the last node has the update after %i ms", { tags: "slow" }, (g, settings, ms) => {
+])("over %j with %j, the last node has the update after %i ms", (g, settings, ms) => {
   const scenario = asGraph(g, settings);
   const { probes, measurements } = measure(scenario);
   run(scenario, { seed: 1, probes });

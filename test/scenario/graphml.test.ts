@@ -25,7 +25,7 @@ const edge = (source: number, target: number, speed = "", more = "") =>
 const degree = 556_000;
 
 describe("interpretation of a graph", () => {
-  test("latencies follow from distances along the shortest path", { tags: "slow" }, () => {
+  test("latencies follow from distances along the shortest path", () => {
     const text = graphml(node(0), node(1), node(2), edge(0, 1), edge(1, 2));
     expect(network(text)).toMatchObject({
       sites: ["n0", "n1", "n2"],
@@ -348,7 +348,7 @@ describe("mistakes", () => {
     expect(refused(text)).toBe(`${path}:${message}`);
   });
 
-  test("malicious files", { tags: "slow" }, () => {
+  test("malicious files", () => {
     expect(refused("<__proto__/>")).toMatch(/^scenarios\/n\.graphml:1:1: not XML that can be read: /);
     expect(refused("<graphml><graph><node>".repeat(1000))).toBe(
       `${path}:1:1: not valid XML: the file ends before all of its elements do.`,
@@ -426,7 +426,7 @@ describe("the bundled research network", () => {
     );
   });
 
-  test("and after truncation at any place", { tags: "slow" }, () => {
+  test("and after truncation at any place", () => {
     fc.assert(
       fc.property(fc.nat(text.length), fields, (length, options) => expectSense(text.slice(0, length), options)),
       { numRuns: cases(100) },

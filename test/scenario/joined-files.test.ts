@@ -266,7 +266,7 @@ test.each([
   expect(faults.map(({ nodes }) => nodes)).toEqual([centre, centre]);
 });
 
-test("a later copy over fewer hops is a duplicate", { tags: "slow" }, async () => {
+test("a later copy over fewer hops is a duplicate", async () => {
   const folder = folderWith({
     "g.csv": table("a,b,5 b,c,5 a,c,100", "source,target,latency_ms"),
     "x.yaml": "version: 2\ncluster: { overlay: { file: g.csv } }\nworkload: [{ key: news, from: a, size: 100 B }]",

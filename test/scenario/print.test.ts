@@ -72,9 +72,7 @@ expect:
   );
 });
 
-test("layers and overrides are applied, and paths are relative to the working directory", {
-  tags: "slow",
-}, async () => {
+test("layers and overrides are applied, and paths are relative to the working directory", async () => {
   const folder = folderWith({ "base.yaml": tiny, "over.yaml": "extends: base.yaml\nname: over\n" });
   const { out, code } = await gossipsim(folder, ["validate", "over.yaml", "--print", "--set", "cluster.nodes=7"]);
   expect(code).toBe(0);

@@ -149,7 +149,7 @@ describe("a random sample", () => {
   const sampled = (sample: string) =>
     study(`sweep: { sample: ${sample}, network.loss: { from: 0 %, to: 5 % }, protocol.maxHops: [4, 5, 6] }\n`);
 
-  test("depends only on its seed", { tags: "slow" }, () => {
+  test("depends only on its seed", () => {
     const settings = (sample: string) => {
       const { sweep, settingsAt } = sampled(sample);
       return sweep.points.map((_, point) => settingsAt(point).join(" "));

@@ -17,7 +17,6 @@ test("the background traffic of a release, with its defaults", () => {
 
 test.each(["use: 25.4", 'use: "25.4"', "use: { version: 25.4 }", 'use: { version: "25.4" }'])(
   "a release by its number: %s",
-  { tags: "slow" },
   (use) => {
     const named = parse(`${base}workload:\n  - use: cockroach-25.4\nprotocol: { preset: cockroach-24.3 }\n`);
     const text = `${base}workload:\n  - ${use}\nprotocol: { preset: 24.3 }\n`;

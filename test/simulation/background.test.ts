@@ -170,9 +170,7 @@ describe("options of background traffic", () => {
     return recorder.infos.filter(({ info }) => info.key.startsWith("store:")).length;
   };
 
-  test("storeQueries: a store descriptor is published when the load has changed by more than 100 queries per second", {
-    tags: "slow",
-  }, () => {
+  test("storeQueries: a store descriptor is published when the load has changed by more than 100 queries per second", () => {
     // At the start, and once in the minute.
     expect(stores("storeQueries: 0")).toBe(40);
     expect(stores("storeQueries: 90, storeQueriesSpread: 0")).toBe(40);

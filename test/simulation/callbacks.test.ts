@@ -17,7 +17,7 @@ const measured = (host: string, protocol = "", faults: string[] = []) => {
 };
 
 describe("host.callbacks", () => {
-  test("do not change messages if each has its own worker", { tags: "slow" }, () => {
+  test("do not change messages if each has its own worker", () => {
     const [without, slow] = ["", '{ keys: "load:*", duration: 1 s }'].map((callback) => {
       const recorder = new Recorder();
       const protocol = "callbackWorkers: per-registration";

@@ -36,7 +36,7 @@ const worlds: Record<string, Scenario> = {
 };
 
 describe("the predicted keys of a scenario are those that a run publishes", () => {
-  it.each(Object.entries(worlds))("%s", { tags: "slow" }, (_, scenario) => {
+  it.each(Object.entries(worlds))("%s", (_, scenario) => {
     const published = new Set<string>();
     run(scenario, { seed: 1, probes: [{ stored: (_time, _node, { key }) => void published.add(key) }] });
     const forms = publishedKeys(scenario);

@@ -76,7 +76,7 @@ test.each([
   expect(drawPublishers(machines, machines.length, new Random("draw")).sort()).toEqual(eligible);
 });
 
-describe("from: random", { tags: "slow" }, () => {
+describe("from: random", () => {
   test("draws one publisher for each update, uniformly", () => {
     const drawn = publishersOf({ every: undefined, burst: { count: 1000, spacing: "1 ms" } });
     expect(drawn).toHaveLength(1000);

@@ -59,7 +59,7 @@ describe("two and three nodes", () => {
     ]);
   });
 
-  test("D.3 32: a second client from one node to another is closed as a duplicate", { tags: "slow" }, () => {
+  test("D.3 32: a second client from one node to another is closed as a duplicate", () => {
     // Without a sentinel all dial on, also whom a forward has led them to already (T3).
     const recorder = record({ nodes: 6, duration: "5 s" });
     const duplicates = recorder.events("duplicate");
@@ -105,7 +105,7 @@ describe("more nodes", () => {
 });
 
 describe("faults", () => {
-  test("a crashed node returns without memory, and knows all nodes again within seconds", { tags: "slow" }, () => {
+  test("a crashed node returns without memory, and knows all nodes again within seconds", () => {
     const recorder = record({
       nodes: 5,
       workload: background,

@@ -14,15 +14,13 @@ const complete = (text: string, more = "") => {
   return time === null ? null : time / second;
 };
 
-test("a new cluster is complete one to two seconds after a late first node", { tags: "slow" }, () => {
+test("a new cluster is complete one to two seconds after a late first node", () => {
   const late = "{ groups: [{ name: first, nodes: 1, startDelay: 12 s }, { name: rest, nodes: 4 }] }";
   expect(complete(late)).toBeGreaterThan(12);
   expect(complete(late)).toBeLessThan(14.2);
 });
 
-test("a joining node publishes nothing before it has an id, which takes a round trip to the first range", {
-  tags: "slow",
-}, () => {
+test("a joining node publishes nothing before it has an id, which takes a round trip to the first range", () => {
   const starts = (ids: string) => {
     const { recorded } = measured(cluster(`{ nodes: 2, start: { within: 0 s, listen: early, ids: ${ids} } }`));
     const own = recorded.stored.filter(({ node, info }) => node === 2 && info.hops === 0);
@@ -34,7 +32,7 @@ test("a joining node publishes nothing before it has an id, which takes a round 
   expect(Math.abs(starts("round-trip") - starts("0 ms") - 1e6)).toBeLessThan(0.2e6);
 });
 
-test("restarting nodes know each other's addresses, whatever their join list", { tags: "slow" }, () => {
+test("restarting nodes know each other's addresses, whatever their join list", () => {
   const lists = "join: { lists: { 1: [2], 2: [1], 3: [1], 4: [3], 5: [4] } }";
   const late = "groups: [{ name: first, nodes: 1, startDelay: 12 s }, { name: rest, nodes: 4 }]";
   // Without node 1 the others cannot be a new cluster, but they can go on being one.

@@ -23,7 +23,7 @@ describe("intervals", () => {
     expect(deviation / mean(between)).toBeLessThan(1.1);
   });
 
-  test("uniform: between its bounds", { tags: "slow" }, () => {
+  test("uniform: between its bounds", () => {
     const between = gaps(published("{ key: k, from: 1, size: 8 B, every: { kind: uniform, min: 1 s, max: 3 s } }"));
     expect(Math.min(...between)).toBeGreaterThanOrEqual(second);
     expect(Math.max(...between)).toBeLessThanOrEqual(3 * second);

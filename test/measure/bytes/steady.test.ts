@@ -94,7 +94,7 @@ describe("an application's own period", { tags: "slow" }, () => {
   });
 });
 
-test.each(["2 s", "5 s"])("a rate after a late fault is not steady, with updates from %s", { tags: "slow" }, (at) => {
+test.each(["2 s", "5 s"])("a rate after a late fault is not steady, with updates from %s", (at) => {
   const fields = {
     cluster,
     protocol: { preset: "gossipsim" },

@@ -26,7 +26,7 @@ test.each([
   expect(worstCrash(nodes, links)).toEqual(worst);
 });
 
-describe("the worst single crash", { tags: "slow" }, () => {
+describe("the worst single crash", () => {
   test("is what removing each node in turn finds, in any graph", () => {
     const pairs = fc.array(fc.tuple(fc.nat(), fc.nat()), { maxLength: 24, size: "max" });
     const property = fc.property(fc.integer({ min: 1, max: 12 }), pairs, (nodes, drawn) => {
@@ -71,7 +71,7 @@ describe("the worst single crash", { tags: "slow" }, () => {
   });
 });
 
-describe("copies", { tags: "slow" }, () => {
+describe("copies", () => {
   const copiesIn = (fields: object) => reportOf(fields).metrics["infos.copies"];
 
   test("a flood sends one over each direction of each link, except back to the first sender", () => {

@@ -573,7 +573,7 @@ test.for([
   expect(defectsOf(runs, scenario).map(({ metric }) => metric)).toEqual(defects);
 });
 
-test("a rumour whose rounds wait for a slow processor spreads as in a longer run", { tags: "slow" }, () => {
+test("a rumour whose rounds wait for a slow processor spreads as in a longer run", () => {
   const deliveredIn = (duration: string) =>
     floodReport({
       duration,

@@ -28,7 +28,7 @@ describe("a late node's join", () => {
     expect(membershipPicture(report)?.panels[0]?.marks?.[0]).toMatchObject({ x: moment, label: /^complete at 4/ });
   });
 
-  test("is explained by the last node to know", { tags: "slow" }, () => {
+  test("is explained by the last node to know", () => {
     const text = joining("40 s", "2 s");
     const [scenario, { runs }] = [scenarioOf(text), reportOf(text)];
     const explaining = decidingCaseProbe(scenario, "membership.time");

@@ -51,7 +51,7 @@ test.each([
   { preset: "gossipsim" },
   { preset: "memberlist-lan" },
   { module: "./flood.mjs" },
-])("keys expire and pile up with %j", { tags: "slow" }, (protocol) => {
+])("keys expire and pile up with %j", (protocol) => {
   const workload = [item("a", { ttl: "4 s" }), item("b:{seq}", { at: "4.5 s", every: "1 s" })];
   const { readable, dissemination } = reportOf({ duration: "20 s", cluster, protocol, workload }, modules).measurements;
   expect(readable.map(({ pattern }) => pattern)).toEqual(dissemination.byKey.map(({ pattern }) => pattern));

@@ -46,7 +46,7 @@ test.each([undefined, Promise.resolve(1), new WeakMap(), new (class Opaque {})()
   },
 );
 
-describe("invariants: converge", { tags: "slow" }, () => {
+describe("invariants: converge", () => {
   const fields = {
     name: "s",
     duration: "60 s",

@@ -43,7 +43,7 @@ it.each([1, 2, 3, 5, 10, 29, 30, 31, 32, 40, 99, 1000, 99_998])("Student's t for
   expect(quantileOf(t + 0.0006)).toBeGreaterThan(0.975);
 });
 
-it("bins values within 1/32, and keeps quantiles in order", { tags: "slow" }, () => {
+it("bins values within 1/32, and keeps quantiles in order", () => {
   const histogram = new Histogram();
   const values = Array.from({ length: 2000 }, (_, index) => Math.floor(1.013 ** index % 9e15));
   for (const value of values) histogram.add(value);

@@ -61,9 +61,7 @@ describe("the user's keys", () => {
     ]);
   });
 
-  test("give way to housekeeping in a stepped run only if the test brings no application", {
-    tags: "slow",
-  }, async () => {
+  test("give way to housekeeping in a stepped run only if the test brings no application", async () => {
     const published = async (options: object) => {
       const simulation = await Simulation.start(
         { cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } } },
@@ -160,7 +158,7 @@ describe("the headline", () => {
     expect(card.best).toEqual([]);
   });
 
-  test("does not say that one protocol had less to deliver than another", { tags: "slow" }, () => {
+  test("does not say that one protocol had less to deliver than another", () => {
     const side = (preset: string) => ({
       duration: "10 s",
       protocol: { preset },

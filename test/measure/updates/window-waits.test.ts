@@ -15,7 +15,7 @@ const run = (workload: object[], network = {}) =>
     workload,
   });
 
-describe("waits for TCP's window", { tags: "slow" }, () => {
+describe("waits for TCP's window", () => {
   test.each([
     [large, {}],
     [{ ...large, size: "20 kB" }, {}],

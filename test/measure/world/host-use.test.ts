@@ -19,7 +19,7 @@ function measured(publish: string, more = "") {
   return simulate(parseScenario(text(more), { read }), { allowCode: true }).measurements;
 }
 
-describe("a module is judged by what it does", { tags: "slow" }, () => {
+describe("a module is judged by what it does", () => {
   test("a timer earns it rounds in its deadline, and a comment does not", () => {
     const [plain, commented, delayed] = ["send()", "send() /* host.after() */", 'host["after"](5e9, send)'].map(
       (code) => measured(code).dissemination.account,
@@ -37,7 +37,7 @@ describe("a module is judged by what it does", { tags: "slow" }, () => {
   });
 });
 
-test("memberlist has no worst crash, even if it happens to keep to its overlay", { tags: "slow" }, () => {
+test("memberlist has no worst crash, even if it happens to keep to its overlay", () => {
   const scenario = parseScenario(text("").replace("module: p.mjs", "preset: consul-lan"), {
     set: ["cluster.overlay=line"],
   });

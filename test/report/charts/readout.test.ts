@@ -60,7 +60,7 @@ test("an optional curve is left to the CSV unless a setting names it", () => {
 test.for([
   ["", ["deliveries made", "update time", "mine"]],
   ["warmup: 2 s", ["mine", "update time"]],
-])("the axes of a run's convergence are those of one panel: %s", { tags: "slow" }, ([warmup, titles]) => {
+])("the axes of a run's convergence are those of one panel: %s", ([warmup, titles]) => {
   const report = reportOf(`duration: 6 s\nnetwork: { sites: { latency: 1 ms } }\n${warmup}\ncluster: { nodes: 3 }
 workload: [{ key: k, from: 1, at: 3 s, size: 9 B }]\nfaults: [{ at: 2.5 s, for: 1 s, partition: [[1], [2, 3]] }]`);
   const [{ panels }] = withSettings(runPictures(report), { figures: { convergence: { y: { title: "mine" } } } }).files;

@@ -8,7 +8,7 @@ test.each([
   ["500 ms", 1],
   ["2 s", 2],
   ["10 s", 1],
-])("in a minute with an update every %s, a step of `bandwidth` is %d s wide", { tags: "slow" }, (every, width) => {
+])("in a minute with an update every %s, a step of `bandwidth` is %d s wide", (every, width) => {
   const report = reportOf(`version: 2
 duration: 1 min
 cluster: { nodes: 3, overlay: line }

@@ -29,7 +29,7 @@ describe("metrics", () => {
 });
 
 describe("report.json", () => {
-  it.each(Object.keys(madeReports))("is the same to the byte each time, and JSON: %s", { tags: "slow" }, (name) => {
+  it.each(Object.keys(madeReports))("is the same to the byte each time, and JSON: %s", (name) => {
     const text = serializeReport(madeReport(name));
     expect(serializeReport(madeReport(name))).toBe(text);
     const parsed = JSON.parse(text);

@@ -195,7 +195,7 @@ test.each([
     true,
   ]),
   ["duration", { duration: "2 s" }, true],
-])("sides that differ in %s can have a winner: %s", { tags: "slow" }, (_, changed, hasWinner) => {
+])("sides that differ in %s can have a winner: %s", (_, changed, hasWinner) => {
   const sides = [{}, changed].map((fields, side) => ({
     name: `s${side}`,
     report: {
@@ -208,7 +208,7 @@ test.each([
   expect(ratiosIn(card, median)).toEqual([undefined, "2.0×"]);
 });
 
-test("`setByPresets` lists exactly the conditions in which shipped presets differ", { tags: "slow" }, () => {
+test("`setByPresets` lists exactly the conditions in which shipped presets differ", () => {
   const [first, ...others] = shippedProtocols
     .flatMap(({ presets }) => Object.keys(presets))
     .map((preset) => reportedScenario(scenarioOf({ ...base, protocol: { preset } })));
@@ -219,7 +219,7 @@ test("`setByPresets` lists exactly the conditions in which shipped presets diffe
   expect(new Set(fields)).toEqual(new Set(setByPresets));
 });
 
-test.each([true, false])("with descriptors %s, start-up has a value or a reason", { tags: "slow" }, (descriptors) => {
+test.each([true, false])("with descriptors %s, start-up has a value or a reason", (descriptors) => {
   const report = reportOf({ ...base, cluster: { nodes: 2, overlay: "line", descriptors } });
   const card = sideBySide(
     ["a", "b"].map((name) => ({ name, report })),

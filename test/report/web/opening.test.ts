@@ -8,22 +8,18 @@ import { recordedRun } from "./support.ts";
 const scenario = (preset: string, workload: string) => `name: s\nduration: 4 s\nprotocol: { preset: ${preset} }
 cluster: { nodes: 12 }\nnetwork: { sites: { latency: 2 ms } }\nworkload: [${workload}]\n`;
 
-test.each(["memberlist-lan", "cockroach-25.4"])(
-  "a page of %s opens on an update under way",
-  { tags: "slow" },
-  (preset) => {
-    const { model: run, measurements } = recordedRun(scenario(preset, "{ key: k, size: 9 B, from: 3, at: 3 s }"));
-    const { key, time } = spreadingUpdate({ run, data: { header: { membershipTime: measurements.membership.time } } })!;
-    const paths = run
-      .arrivalsOf(run.versionAt(key!, time)!)
-      .filter((arrival) => arrival.from > 0 && arrival.time <= time);
-    expect(key).toBe("k");
-    expect(paths.length).toBeGreaterThan(6);
-    expect(paths.length).toBeLessThan(11);
-  },
-);
+test.each(["memberlist-lan", "cockroach-25.4"])("a page of %s opens on an update under way", (preset) => {
+  const { model: run, measurements } = recordedRun(scenario(preset, "{ key: k, size: 9 B, from: 3, at: 3 s }"));
+  const { key, time } = spreadingUpdate({ run, data: { header: { membershipTime: measurements.membership.time } } })!;
+  const paths = run
+    .arrivalsOf(run.versionAt(key!, time)!)
+    .filter((arrival) => arrival.from > 0 && arrival.time <= time);
+  expect(key).toBe("k");
+  expect(paths.length).toBeGreaterThan(6);
+  expect(paths.length).toBeLessThan(11);
+});
 
-test("without updates, a page has messages to show", { tags: "slow" }, () => {
+test("without updates, a page has messages to show", () => {
   const { model } = recordedRun(scenario("memberlist-lan", ""));
   // Every node probes once a second.
   expect(new Set(model.pairsAt(4e9, 1e9).map(({ client }) => client)).size).toBe(12);
@@ -41,7 +37,7 @@ test("a lattice from a file is laid out as one, however it is numbered", () => {
 test.each([
   ["published before the protocol's own", "at: 0 s", ""],
   ["that never leaves its node", "at: 3 s", "faults: [{ at: 2 s, partition: [[3], [rest]] }]"],
-])("a page opens on a key of the user's %s", { tags: "slow" }, (_, at, faults) => {
+])("a page opens on a key of the user's %s", (_, at, faults) => {
   const text = scenario("cockroach-25.4", `use: cockroach-25.4, { key: k, size: 9 B, from: 3, ${at} }`) + faults;
   const { model: run, measurements } = recordedRun(text);
   const header = { membershipTime: measurements.membership.time, keys: measurements.dissemination.keys };

@@ -18,7 +18,7 @@ faults: [${faults}]`);
 const sentences = (report: ReturnType<typeof reportOf>) => faultLines(report).map(sentenceOf);
 const impactOf = (report: ReturnType<typeof reportOf>) => report.runs[0]!.measurements.faults[0]!.impact!;
 
-describe("what a fault did", { tags: "slow" }, () => {
+describe("what a fault did", () => {
   test("a crash is noticed one latency later, and cuts off the end of a line for good", () => {
     const report = line("{ at: 10 s, crash: [3] }");
     const { detection, cutOff } = impactOf(report);

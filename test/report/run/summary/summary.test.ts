@@ -10,7 +10,7 @@ const options = {
 };
 
 describe("summaryMarkdown", () => {
-  it.each(Object.keys(madeReports))("reads well: %s", { tags: "slow" }, async (name) => {
+  it.each(Object.keys(madeReports))("reads well: %s", async (name) => {
     const text = summaryMarkdown(madeReport(name), options);
     expect(text).not.toMatch(/NaN|undefined|null|Infinity/);
     // The others are the same page with other numbers.

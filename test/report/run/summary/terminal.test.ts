@@ -8,7 +8,7 @@ import { makeMeasurements } from "../../make-measurements.ts";
 import { reportOf } from "../../simulated-report.ts";
 
 describe("terminalSummary", () => {
-  it.each(Object.keys(madeReports))("reads well: %s", { tags: "slow" }, async (name) => {
+  it.each(Object.keys(madeReports))("reads well: %s", async (name) => {
     const text = terminalSummary(madeReport(name), 100);
     for (const line of text.split("\n").slice(1)) expect(line.length).toBeLessThanOrEqual(100);
     expect(text).not.toMatch(/NaN|undefined|null|Infinity| $/m);
@@ -44,7 +44,7 @@ const isNoAdvice = (line: string) => !line.startsWith("  advice");
 const network = "network: { sites: { latency: 5 ms } }";
 const quiet = `duration: 12 s\n${network}`;
 
-test("a healthy run answers in a few lines", { tags: "slow" }, () => {
+test("a healthy run answers in a few lines", () => {
   const expectations = "expect: { membership.time: { max: 5 s }, bytes.total: { max: 1 KiB } }";
   const text = briefSummary(reportOf(`${quiet}\ncluster: { nodes: 4 }\n${expectations}`), 100, [["report", "a.html"]]);
   expect(text.trimEnd().split("\n")).toEqual([
@@ -98,7 +98,7 @@ test("a client without an id that only listens has a connection", () => {
   expect(terminalSummary(report, 100)).toContain("1 opened; 1 open at the end, diameter 1");
 });
 
-test("a refused value is named with its key and node", { tags: "slow" }, () => {
+test("a refused value is named with its key and node", () => {
   const report = reportOf(`${quiet}
 cluster: { nodes: 3 }
 workload:
@@ -110,7 +110,7 @@ faults: [{ at: 3 s, clock: { node: 3, offset: 8 s } }]`);
     expect(text).toMatch(/\n {2}refused +node 1 could not publish "setting:a" at 6 s/);
 });
 
-describe("when membership never completes, the last line and explain name cause and setting", { tags: "slow" }, () => {
+describe("when membership never completes, the last line and explain name cause and setting", () => {
   test.each([
     ["duration: 3 s\ncluster: { nodes: 16, join: ring }", "`cluster.start: { listen: early, ids: at-start }`"],
     ["duration: 3 s\ncluster: { nodes: 16, join: ring, start: { ids: at-start } }", "peers that have not started"],
@@ -159,19 +159,19 @@ test.each([
   ["{ at: 6 s, pause: [4] }", /updates did not reach every node within .*: the pause of node 4 lasted/],
   ["{ at: 6 s, crash: [1, 2, 3] }", /never settled after the last fault: the sentinel expired at .*`rangeReplicas`/],
   ["{ at: 29 s, crash: [4], restart: 500 ms }", /never settled after the last fault: .*`duration`/],
-])("what %s leaves unfinished has a cause", { tags: "slow" }, (fault, cause) => {
+])("what %s leaves unfinished has a cause", (fault, cause) => {
   const report = reportOf(`duration: 30 s\n${network}\ncluster: { nodes: 4 }\nfaults: [${fault}]`);
   expect(briefSummary(report, 1000, []).trimEnd().split("\n").findLast(isNoAdvice)).toMatch(cause);
 });
 
-test("nodes without a sentinel never settle", { tags: "slow" }, () => {
+test("nodes without a sentinel never settle", () => {
   const report = reportOf(
     `${quiet}\ncluster: { nodes: 4, autoSentinel: false }\nworkload: [{ key: a, from: 1, size: 10 B }]`,
   );
   expect(undecidedText(report, "settled.time", 1000)).toContain("no node publishes the sentinel");
 });
 
-test("updates that arrive after the user's deadline are called late, not lost", { tags: "slow" }, () => {
+test("updates that arrive after the user's deadline are called late, not lost", () => {
   const report = reportOf(`${quiet}\ncluster: { nodes: 2 }\nmeasure: { deadline: 1 ms }`);
   expect(briefSummary(report, 1000, [])).toMatch(/every node in time\n[\s\S]*cause .* every node in time: /);
 });
