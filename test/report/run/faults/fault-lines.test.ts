@@ -1,7 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { millisecond, second } from "../../../../src/kernel/time.ts";
 import { runPage } from "../../../../src/report/html/run-page.ts";
-import { faultLines, occurrenceLines, sentenceOf } from "../../../../src/report/run/faults/fault-lines.ts";
+import {
+  faultLines,
+  formatImpact,
+  occurrenceLines,
+  sentenceOf,
+} from "../../../../src/report/run/faults/fault-lines.ts";
 import { summaryMarkdown } from "../../../../src/report/run/summary/summary.ts";
 import { briefSummary, terminalSummary } from "../../../../src/report/run/summary/terminal.ts";
 import { reportOf } from "../../simulated-report.ts";
@@ -85,6 +90,17 @@ describe("what a fault did", () => {
       "at 18 s",
     ]);
     expect(sentences(line(fault, "duration: 30 s\nseeds: 3"))[0]).toContain("(seed 1); worst of 3 seeds: ");
+  });
+
+  test("of several seeds, the latest notice and the highest traffic count, which is a lasting effect", () => {
+    const [fault] = line("{ at: 10 s, crash: [4], restart: 1 s }").runs[0]!.measurements.faults;
+    const seeds = [1, 3, 2].map((factor) => {
+      const detection = { ...fault.impact.detection, time: factor * second };
+      return [{ ...fault, impact: { ...fault.impact, detection, wire: { before: 100, after: 100 * factor } } }];
+    });
+    const { effects, isLasting } = formatImpact(seeds);
+    expect(effects.join("; ")).toMatch(/^noticed within 3 s; .*traffic stayed higher \(3\.00\s×\)$/);
+    expect(isLasting).toBe(true);
   });
 
   test("a later fault is not charged to an earlier one", () => {
