@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { refuseIfTooLarge } from "../../src/runner/memory/memory-shortfall.ts";
-import { workClock } from "../../src/runner/terminal/progress.ts";
-import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
-import { parseScenario } from "../../src/scenario/parse.ts";
-import { folderWith, gossipsim } from "./support.ts";
+import { refuseIfTooLarge } from "../../../src/runner/memory/memory-shortfall.ts";
+import { workClock } from "../../../src/runner/terminal/progress.ts";
+import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
+import { parseScenario } from "../../../src/scenario/parse.ts";
+import { folderWith, gossipsim } from "../../cli/support.ts";
 
 const text = (nodes: number, duration = "5 s") =>
   `name: small\nduration: ${duration}\ncluster: { nodes: ${nodes} }\nnetwork: { sites: { latency: 1 ms } }\n`;

@@ -1,11 +1,11 @@
 import { getHeapStatistics } from "node:v8";
 import { expect, test } from "vitest";
-import { Arena } from "../../src/gossip/store/records/arena.ts";
-import { SystemError } from "../../src/kernel/user-error.ts";
-import { fullArenaAsOutOfMemory, withinHeapLimit } from "../../src/runner/memory/out-of-memory.ts";
-import { fromThread, toThread } from "../../src/runner/threads/thread-error.ts";
-import { parseScenario } from "../../src/scenario/parse.ts";
-import { tiny } from "./support.ts";
+import { Arena } from "../../../src/gossip/store/records/arena.ts";
+import { SystemError } from "../../../src/kernel/user-error.ts";
+import { fullArenaAsOutOfMemory, withinHeapLimit } from "../../../src/runner/memory/out-of-memory.ts";
+import { fromThread, toThread } from "../../../src/runner/threads/thread-error.ts";
+import { parseScenario } from "../../../src/scenario/parse.ts";
+import { tiny } from "../../cli/support.ts";
 
 const scenario = parseScenario({ file: "tiny.yaml", text: tiny, read: () => "" });
 
