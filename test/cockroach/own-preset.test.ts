@@ -19,6 +19,14 @@ describe("preset: gossipsim", () => {
     expect(simulate(own({ protocol: { preset: "gossipsim", ...options } })).fingerprint).toBe(empty.fingerprint);
   });
 
+  test("compresses a message only if that shortens it", () => {
+    const network = { ...plain.network, transport: { kind: "grpc", compression: "snappy" } };
+    const added: number[] = [];
+    const probe = { wireMessage: (_time, _node, { compression }) => void added.push(compression) };
+    run(shippedDriver(own({ duration: "1 s", network })), { seed: 1, probes: [probe] });
+    expect(Math.max(...added)).toBe(0);
+  });
+
   test("needs no code loader, which the playground lacks", () => {
     const recorder = new Recorder();
     run(shippedDriver(own({ workload: [{ key: "k", from: 2, size: "9 B" }] })), { seed: 1, probes: [recorder] });

@@ -169,6 +169,12 @@ describe("bandwidth", () => {
     queue.heldBack(5, { waitingSince });
     expect(queue.loadAt(10)).toMatchObject({ backlog, currentBacklog: backlog });
   });
+
+  test("the busy time is that of all work so far, without the pauses", () => {
+    const queue = new HostQueue(8e9);
+    for (const time of [0, 100, 200]) queue.send(time, 10);
+    expect(queue.loadAt(205).busy).toBe(10 + 10 + 5);
+  });
 });
 
 describe("handshakes", () => {

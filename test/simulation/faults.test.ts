@@ -245,6 +245,11 @@ describe("crashes and stops", () => {
   });
 });
 
+test("churn leaves `keep` of its nodes up", () => {
+  const faults = ["{ at: 100 ms, churn: { every: 10 ms, down: 9 s, nodes: [1, 2, 3], keep: 2 } }"];
+  expect(logOf({ nodes: 4, duration: "1 s", faults }).downs).toHaveLength(1);
+});
+
 test("a slow node takes longer by the given factor until the fault ends", () => {
   const faults = ["{ at: 3 s, for: 3 s, slow: { node: 2, factor: x100 } }"];
   const host = "{ processing: { message: 1 ms, info: 0 us } }";

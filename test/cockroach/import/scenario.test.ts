@@ -43,6 +43,13 @@ describe("a scenario of an observed cluster", () => {
     expect(text).toContain("# assumed: round trips of 0.2 ms in one place");
   });
 
+  test("takes half a measured round trip as the latency of both directions", () => {
+    const nodes = ["eu", "us"].map((name, index) => descriptorOf(index + 1, { locality: region(name, "a") }));
+    const cluster = observed(nodes.flatMap((node) => infosOfNode(node))).cluster();
+    const { network } = parsed(textOf({ ...cluster, roundTrips: [{ from: 2, to: 1, duration: 34e6 }] }));
+    expect(network.latency.slice(1, 3)).toEqual([17e6, 17e6]);
+  });
+
   test("publishes additional infos with their observed intervals and sizes", () => {
     const observer = observed(
       [

@@ -6,6 +6,7 @@ import {
   suspicionBounds,
   suspicionTimeout,
 } from "../../../src/protocols/memberlist/scaling.ts";
+import { memberlistTiming } from "../../../src/protocols/memberlist/timing.ts";
 
 test("transmissions grow with the digits of the cluster's size", () => {
   expect([1, 9, 10, 99, 100, 999, 1000].map((n) => retransmitLimit(4, n))).toEqual([4, 4, 8, 8, 12, 12, 16]);
@@ -25,4 +26,11 @@ test.each([
 ] as const)("a suspicion of %s among %i members lasts %j ms with 0, 1 and 2 confirmations", (preset, members, ms) => {
   const bounds = suspicionBounds(memberlistPresets[preset].options, members);
   expect([0, 1, 2].map((confirmations) => suspicionTimeout(bounds, confirmations) / 1e6)).toEqual(ms);
+});
+
+test("the warm-up lasts until the news of all joins is sent", () => {
+  const options = { ...memberlistPresets["memberlist-lan"].options, pushPullInterval: 0, metaSize: 512 };
+  // A node sends each member's metadata 12 times, in three packets of 1,400 B every 200 ms.
+  const rounds = (100 * 512 * 12) / (3 * 1400);
+  expect(memberlistTiming(options, { nodes: 100, updates: [] }).warmUp).toBeGreaterThan(rounds * 200e6);
 });

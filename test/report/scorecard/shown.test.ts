@@ -94,6 +94,17 @@ test("a job that falls short on any side adds its row", () => {
   expect(shown.toSorted()).toEqual([...metricsIn(doubled([])), ...Object.keys(short)].sort());
 });
 
+test("of four kinds of key, the three slowest are shown", () => {
+  const kinds = { [`${median}.a`]: 2e8, [`${median}.b`]: 1e8, [`${median}.c`]: 4e8, [`${median}.d`]: 3e8 };
+  const shown = metricsIn(cardOf({ a: times(1, kinds), b: times(1, kinds) }));
+  expect(shown.filter((name) => name in kinds)).toEqual(["a", "c", "d"].map((kind) => `${median}.${kind}`));
+});
+
+test("the footnote on unsteady rates names the longest run that any seed needs", () => {
+  const seeds = [60e9, 90e9, 0].map((needs) => ({ "steady.needs": needs }));
+  expect(cardOf({ a: seeds, b: seeds }).footnotes).toContain("~ not steady: it needs a run of 90 s");
+});
+
 test("a single update has one time", () => {
   const side = (time) => times(6, { "workload.updates": 1, [median]: time, [tail]: time });
   expect(timesIn(cardOf({ a: side(1e8), b: side(3e8) }))).toEqual(["update time", "catch-up", "detection"]);

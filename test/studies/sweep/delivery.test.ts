@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { readStudy } from "../../../src/scenario/sweep/study.ts";
-import { pointDefects } from "../../../src/studies/sweep/plan/judge-point.ts";
+import { judgePoint, pointDefects } from "../../../src/studies/sweep/plan/judge-point.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { sweepMarkdown } from "../../../src/studies/sweep/report/summary.ts";
@@ -111,4 +111,11 @@ test("each point is judged by its own scenario, so only a single node may reach 
     [],
     [{ words: "nothing reached another node" }],
   ]);
+});
+
+test("a point misses a limit by a share of it, so that limits in different units compare", () => {
+  const text = `{ name: s, duration: 5 s, cluster: { nodes: 2 }, network: { sites: { latency: 1 ms } },
+    sweep: { cluster.nodes: [2, 3] }, expect: { bytes.total: { max: 1000 B } } }`;
+  const runs = [{ seed: 1, metrics: { "bytes.total": 1500 } }];
+  expect(judgePoint(readStudy({ file: "s.yaml", text }), 0, runs)).toMatchObject([{ met: false, miss: 0.5 }]);
 });

@@ -179,13 +179,17 @@ it("findings and charts repeat an import's guesses wherever they show traffic be
 });
 
 it("says how many seeds might decide a tie, unless no number would", () => {
-  const bestWith = (differences: number[]) => {
+  const bestWith = (...differences: number[][]) => {
+    const axes = [names("stamps", ["full", "delta", "none"].slice(0, 1 + differences.length))];
     const met = { limits: [], judge: () => [{ subject: "limit", met: true, finding: "", miss: 0 }] };
-    const sweep = makeSweep({ axes: [stamps], metrics, expect: met }, ([level], seed) => ({
-      "bytes.total": 1000 + level * differences[seed - 1],
+    const sweep = makeSweep({ axes, metrics, expect: met }, ([level], seed) => ({
+      "bytes.total": 1000 + (differences[level - 1]?.[seed - 1] ?? 0),
     }));
     return analyseSweep(sweep).best.groups[0];
   };
   expect(bestWith([0, 0, 0, 0, 0])).toMatchObject({ ties: [1], seedsToDecide: null });
   expect(bestWith([30, -10, 20, -5, 25]).seedsToDecide).toBeGreaterThan(5);
+  // Of two ties, the closer one decides.
+  const [wide, close] = [20, 8].map((mean) => [-20, 20, -20, 20, 0].map((noise) => mean + noise));
+  expect(bestWith(wide, close).seedsToDecide).toBeGreaterThan(bestWith(wide, wide).seedsToDecide);
 });

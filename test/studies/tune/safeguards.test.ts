@@ -6,8 +6,8 @@ import { runsOf } from "../../report/gate/support.ts";
 const falseDeaths = "membership.falseDeaths";
 const workload = [{ key: "k", from: 1, at: "1 s", size: "1 B" }];
 
-function judged(metric: string, values: number[], usual: number[]) {
-  const scenario = scenarioOf({ duration: "5 s", cluster: { nodes: 2 }, workload });
+function judged(metric: string, values: number[], usual: number[], fields = {}) {
+  const scenario = scenarioOf({ duration: "5 s", cluster: { nodes: 2 }, workload, ...fields });
   return judgeSafeguards(scenario, runsOf({ [metric]: values }), runsOf({ [metric]: usual }));
 }
 
@@ -28,4 +28,10 @@ test.each([
   [45, { met: false, isRefuted: true }],
 ])("%i false deaths are held against the first seed's 10, and refute only beyond all seeds' 40", (count, verdict) => {
   expect(judged(falseDeaths, [count], [10, 30])).toMatchObject([verdict]);
+});
+
+test("a limit on false deaths replaces the safeguard, unless it covers only some nodes", () => {
+  const under = (limit) =>
+    judged(falseDeaths, [5], [0], { protocol: { preset: "memberlist-lan" }, expect: { [falseDeaths]: limit } });
+  expect([under({ max: 9 }), under({ max: 9, nodes: [1] })]).toMatchObject([[], [{ met: false }]]);
 });
