@@ -1,4 +1,3 @@
-import { codeSpans } from "./safe-text.ts";
 import { padCells } from "./text-table.ts";
 
 /** The width of texts if that of the terminal is unknown. */
@@ -62,12 +61,12 @@ export function wrap(text: string, room: number): string[] {
   return [...lines, line];
 }
 
-/** For a browser: a number and its unit are tied by a no-break space, except in code, which people paste. */
+/** For a browser: a number and its unit are tied by a no-break space. */
 export function withUnitsTied(text: string): string {
-  const tied = (prose: string) => prose.split(breaks).map((word) => word.replaceAll(" ", "\u00A0"));
-  return codeSpans(text)
-    .map((part, index) => (index % 2 === 0 ? tied(part).join(" ") : `\`${part}\``))
-    .join("");
+  return text
+    .split(breaks)
+    .map((word) => word.replaceAll(" ", "\u00A0"))
+    .join(" ");
 }
 
 /** A cut in the middle, since names of a kind often begin or end alike. */

@@ -12,8 +12,7 @@ import {
 } from "../check/overview.ts";
 import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
-import { withUnitsTied } from "../text-layout.ts";
-import { changeTable, commandBlock } from "./blocks.ts";
+import { changeTable, codeInText, commandBlock } from "./blocks.ts";
 import { html, type Markup } from "./markup.ts";
 import type { Page } from "./page.ts";
 import { scorecardBlock } from "./scorecard-table.ts";
@@ -41,14 +40,14 @@ export function checkPage(
 <header class="intro"><h1>${title}</h1></header>
 <p class="note">Upper bar: the baseline; lower bar: now.</p>
 <div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, leading.includes(row), recording, commandOf))}</div>
-${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${withUnitsTied(bandwidth)}</p></div>`}`,
+${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${codeInText(bandwidth)}</p></div>`}`,
   };
 }
 
 function entry(row: OverviewRow, id: string, isOpen: boolean, recording: Recording, commandOf: CommandOf): Markup {
   const { checked, state, fails, cells, note } = row;
   return html`<details class="checked" data-name="${checked.name} ${checked.file}" data-tags="${tagsOf(row).join()}"${isOpen ? html` open` : null}>
-<summary><span class="scenario"><span class="state is-${fails ? "failed" : state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${fails || deliveryCaveat(checked) ? "worse" : ""}">${withUnitsTied(note)}</span>`}</span>
+<summary><span class="scenario"><span class="state is-${fails ? "failed" : state.replace(" ", "-")}">${state}</span> <strong id="${id}">${checked.name}</strong>${note === "" ? null : html`<span class="note ${fails || deliveryCaveat(checked) ? "worse" : ""}">${codeInText(note)}</span>`}</span>
 ${cells.map((cell) => bars(cell.title, cell))}</summary>
 ${checked.subject === undefined ? null : html`<p class="note">${[checked.subject, checked.method].filter(Boolean).join("; ")}</p>`}${details(checked, id, recording, commandOf)}
 </details>\n`;
@@ -80,7 +79,7 @@ function details(checked: CheckedScenario, id: string, recording: Recording, com
   const met = expectations.flatMap(({ met, label, words }) => (met ? `meets ${label}: ${words}` : []));
   const lines = [...met, ...more, ...commands.filter((line) => !line.startsWith("replay:"))];
   return html`${scorecard && scorecardBlock(scorecard, `scorecard of ${checked.name}`)}
-<div class="verdict${failsCheck(checked, recording) ? " is-worse" : ""}">${verdict.map((sentence) => html`<p>${withUnitsTied(sentence)}</p>`)}</div>
+<div class="verdict${failsCheck(checked, recording) ? " is-worse" : ""}">${verdict.map((sentence) => html`<p>${codeInText(sentence)}</p>`)}</div>
 ${changeTable(id, changes)}
 <h2>Look into <code>${file}</code></h2>
 ${lines.length === 0 ? null : html`<pre tabindex="0">${lines.join("\n")}</pre>`}

@@ -11,7 +11,6 @@ import {
 } from "../compare/comparison-report.ts";
 import { causesOnSides, remarksOnSides } from "../compare/sides.ts";
 import { countOf } from "../format.ts";
-import { withUnitsTied } from "../text-layout.ts";
 import { changeTable, commandBlock, notice } from "./blocks.ts";
 import { figuresBlock, type PageFigures } from "./figures-block.ts";
 import { html, type Markup } from "./markup.ts";
@@ -74,7 +73,7 @@ function alternative(pair: ComparedPair, name: string): Markup {
   // A verdict on each pair would name several winners.
   const words =
     comparison.verdict === "same" ? "nothing differs" : countOf(comparison.changes.length, "changed metric");
-  return html`<details class="alternative"><summary><strong>${name}</strong>: ${withUnitsTied(words)}</summary>
+  return html`<details class="alternative"><summary><strong>${name}</strong>: ${words}</summary>
 ${settingsChanged(pair)}${changeTable("changes", comparison.changes)}</details>`;
 }
 

@@ -56,6 +56,16 @@ describe("an overloaded hub", () => {
     expect(found.text).not.toMatch(/longer/);
   });
 
+  test.for([
+    ["check --no-baselines", "report.html"],
+    ["tune --minimize bytes.wire --no-charts", "a-tune/report.html"],
+  ])("has its setting as code on the page of %s", async ([command, page]) => {
+    const folder = folderWith();
+    await said({ ...hub, tune: { "protocol.batchDelay": ["20 ms"] } }, command, folder);
+    const text = readFileSync(join(folder, "reports", page), "utf8");
+    expect([text.includes("(<code>network.host.up</code>)"), text.includes(uplink)]).toEqual([true, false]);
+  });
+
   test("is not likened to a point of a sweep whose link is only busy", async () => {
     const { text } = await said(
       { ...hub, sweep: { "network.host.up": ["3.8 Mbit/s", "2 Mbit/s"] } },

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { codeInText } from "../../../../src/report/html/blocks.ts";
 import { faultsClause } from "../../../../src/report/planned-faults.ts";
 import { causesInRun, closingRows } from "../../../../src/report/run/causes/causes.ts";
 import { lastProgress } from "../../../../src/report/run/causes/progress.ts";
@@ -13,7 +14,8 @@ test("a line to paste stays as it is, in a terminal of any width and on a page",
     expect(wrap(text, width).join("\n")).toContain(line);
     expect(wrap(text, width).join(" ")).toBe(text);
   }
-  expect(withUnitsTied(text)).toBe(text.replace("5 s", "5\u00A0s"));
+  expect(codeInText(text).text).toContain(`<code>${line.slice(1, -1)}</code>`);
+  expect(withUnitsTied("after 5 s")).toBe("after 5\u00A0s");
 });
 
 test.each([
