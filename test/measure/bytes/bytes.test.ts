@@ -86,6 +86,14 @@ test.for([true, false])(
   },
 );
 
+test("bytes that wait for a link within a site never count across sites", () => {
+  const probe = probeOf();
+  probe.networkCreated({ hasOnlyHostLimits: () => false, limitsBetween: () => [limit(1000)] });
+  probe.wireMessage(0, 1, bare(1500), 2);
+  probe.ended(2 * s);
+  expect(probe.between(s, 2 * s)).toMatchObject({ wire: 500, crossSiteWire: 0 });
+});
+
 test.for([
   [1, undefined],
   [2, { bytes: 1 }],

@@ -150,6 +150,17 @@ describe("with anti-entropy", () => {
     const { metrics, censored } = runOf({ ...pair, duration: "9.1 s", workload }, resending);
     expect(metrics["bytes.wirePerUpdate"]).toBe(5 * copy);
     expect(censored).toContain("bytes.wirePerUpdate");
+    expect(censored).toContain("bytes.wirePerUpdate.news");
+  });
+
+  test("a later update of another size does not hide that lower bound", () => {
+    const fields = { ...pair, duration: "9.1 s", workload: [...workload, { ...once, at: "8.5 s", size: "50 B" }] };
+    expect(runOf(fields, resending).censored).toContain("bytes.wirePerUpdate");
+  });
+
+  test("the background is steady once the copies of the last single update no longer count", () => {
+    const fields = { ...pair, duration: "40 s", workload: [...workload, { ...once, at: "15.5 s" }] };
+    expect(runOf(fields, resending).metrics["steady.backgroundWirePerSecond"]).toBe(copy + 100);
   });
 
   test("a message with other infos too is shared by length", () => {
@@ -251,11 +262,12 @@ describe("on a saturated link", () => {
     ["8 kbit/s", 250],
     ["16 kbit/s", 500],
   ])("of %s, updates and background share what it carries as they share what is offered", ([up, carried]) => {
-    const { metrics, measurements } = runWith(up, { every: "100 ms", size: `${300 - 20 - udp} B` });
+    const { metrics, measurements, censored } = runWith(up, { every: "100 ms", size: `${300 - 20 - udp} B` });
     const { costs, perSecond } = measurements.bytes;
     expect(metrics["bytes.backgroundWireRate"] / (carried + 100)).toBeCloseTo(1, 1);
     expect(costs.updates / (40 * 3 * carried)).toBeCloseTo(1, 1);
     expect(perSecond.updates[30] / (3 * carried)).toBeCloseTo(1, 1);
+    expect(censored).toContain("bytes.wirePerUpdate");
   });
 
   test("a queue that has emptied takes nothing off the background", () => {

@@ -238,12 +238,14 @@ test("each censored statistic is listed by its metric's name", () => {
     spread({}, { t999: open }),
     changed("bound", { stretch: open }),
     changed("detection", { dead: open, alarms: { paused: open } }),
+    { run: { aroundFaults: { updateTime: {}, noticed: { value: 1 }, backlog: { value: 1, censored: true } } } },
   ];
   expect(runMetrics(Object.assign({ ...measured }, ...parts.map(({ run }) => run))).censored).toEqual([
     "dissemination.t99.9.max",
     "bound.stretch.max",
     "detection.dead.max",
     "detection.paused.max",
+    "afterFaults.backlog",
   ]);
   expect(runMetrics(measured)).not.toHaveProperty("censored");
 });

@@ -44,7 +44,7 @@ test("a newer version delivers the older ones, but adds neither hops nor bytes f
   expect(probe.samples().workload()).toEqual({ updates: 2, kinds: 1, sources: 1, overtaken: 0.25 });
 });
 
-test.for(["stays", "goes down", "starts later"])(
+test.for(["stays", "goes down", "goes down after the expiry", "starts later"])(
   "one node in ten that %s and misses an update censors the times above t90",
   (kind) => {
     const [lacking, spreads] = [[], []];
@@ -53,10 +53,10 @@ test.for(["stays", "goes down", "starts later"])(
       onReached: (share, { what }) => what.isLacking && lacking.push(`${share} ${what.node}`),
       onSpread: (time) => spreads.push(time),
     });
-    const deliver = publish(10);
+    const deliver = publish(10, kind.endsWith("expiry") ? { ttlStamp: 150 } : {});
     for (const node of ids(9)) deliver(15, node);
     if (kind === "starts later") probe.nodeUp(20, 10);
-    if (kind === "goes down") probe.nodeDown(190, 10);
+    if (kind.startsWith("goes down")) probe.nodeDown(190, 10);
     const { t90, ...rest } = end(kind === "stays" ? 190 : 200);
     expect(t90).toEqual(summarize([5]));
     expect(rest).toMatchObject({

@@ -100,6 +100,7 @@ test.each([
   ["faults=[{ at: 100 s, for: 50 s, partition: [[eu], [us]] }]", 150],
   ["faults=[{ at: 100 s, partition: [[eu], [us]] }]", 100],
   ["faults=[{ at: 10 s, every: 50 s, crash: 2, restart: 1 s }]", 111],
+  ["faults=[{ at: 10 s, pause: 1-11, each: 10 s, for: 1 s }]", 111],
   ["faults=[{ churn: { every: 10 s, down: 1 s } }]", 100],
   ["workload.0.every=1 min", 120],
   ["workload=[{ key: a, from: 1, size: 1 B, burst: { count: 11, spacing: 10 s } }]", 100],
