@@ -216,9 +216,7 @@ network: { sites: { latency: 5 ms } }
       "overlay={ kind: tree, children: 2 }",
     ]);
     const startUp = varied.scorecard.rows.find(({ metric }) => metric === "membership.time");
-    expect(startUp.cells.map(({ isBest }) => isBest)).toEqual([false, true, false]);
     expect(startUp.cells.map(({ ratio = "" }) => ratio.endsWith("×"))).toEqual([true, false, true]);
-    expect(varied.ranking).toEqual(varied.scorecard.sentences);
     expect((await figures("swept.yaml")).sides).toEqual(varied.sides);
   });
 });

@@ -53,7 +53,6 @@ test.for([1, 2, 3, 9, 10])("a comparison ranks nothing after Ctrl-C in run %i", 
   expect(JSON.parse(read(report, "comparison.json"))).toMatchObject({
     format: "gossipsim-partial-comparison/1",
     interrupted: true,
-    ranking: [],
     comparisons: [],
   });
   expect(readdirSync(report)).toEqual(expect.arrayContaining(["convergence.png", "report.html"]));
@@ -65,7 +64,7 @@ test("an interrupted report does not beat a complete one", { tags: "slow" }, asy
   const folder = folderWith({ "a.yaml": small });
   await cached(folder, run, 1);
   const { out } = await cached(folder, ["compare", "a.yaml", "reports/a.interrupted", "--json"]);
-  expect(JSON.parse(out)).toMatchObject({ interrupted: true, ranking: [] });
+  expect(JSON.parse(out)).toMatchObject({ interrupted: true, comparisons: [] });
 });
 
 test("check records no baseline, and programs get no partial JSON", { tags: "slow" }, async () => {

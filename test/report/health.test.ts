@@ -9,7 +9,7 @@ import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { judgeHealth, judgeKeys } from "../../src/studies/tune/plan/safeguards.ts";
 import { reportOf, scenarioOf } from "../measure/support.ts";
-import { cardOf, reportWith, times, verdictsOn, wire } from "./scorecard/commands.ts";
+import { bestIn, reportWith, standingAmong, times, verdictsOn, winnersIn, wire } from "./scorecard/commands.ts";
 
 const defectsIn = ({ runs, scenario }) => defectsOf(runs.map(withKindMetrics), scenario);
 const metricsOf = (fields) => defectsIn(reportOf(fields)).map(({ metric }) => metric);
@@ -264,8 +264,8 @@ test.each([
   [[101, 99, 100, 100, 99], true],
 ])("a cheaper side that publishes %j of 100 updates is best: %s", (counts, isBest) => {
   const cheaper = counts.map((count) => ({ "workload.updates": count, [wire]: 5e5 }));
-  const { compare, sweep, check, tune } = verdictsOn(times(5), cheaper);
-  expect([compare.best.includes(1), sweep.recommended === 1, check.result === "better"]).toEqual(times(3, isBest));
+  const { best, sweep, check, tune } = verdictsOn(times(5), cheaper);
+  expect([best.includes(1), sweep.recommended === 1, check.result === "better"]).toEqual(times(3, isBest));
   expect(tune.best.includes(1)).toBe(isBest);
 });
 
@@ -282,12 +282,12 @@ test.each([
   [5, [0]],
 ])("beside a cheaper side that is split in %i of 5 seeds, the best are %j", (count, best) => {
   const split = times(5).map((_, seed) => ({ [wire]: 5e5, ...(seed < count && { "recovery.split": 4e10 }) }));
-  expect(cardOf({ whole: times(5), split }).best).toEqual(best);
+  expect(bestIn(standingAmong({ whole: times(5), split }))).toEqual(best);
 });
 
 test("a working side does not fall short of a broken one", () => {
   const broken = { "dissemination.delivered": 0.7, "readable.keys": 3 };
-  expect(verdictsOn(times(5, { "readable.growth": 120 }), times(5, broken)).compare.best).toEqual([0]);
+  expect(verdictsOn(times(5, { "readable.growth": 120 }), times(5, broken)).best).toEqual([0]);
 });
 
 test.each([{ pause: 3 }, { partition: halves }])(
@@ -310,11 +310,11 @@ test("a protocol without connections or views is split by a late fault that neve
 
 test("a side that breaks an invariant wins nothing", () => {
   const verdicts = [{ subject: "invariants", met: false, finding: "the nodes differ" }];
-  const { scorecard } = sideBySide([
+  const { standing } = sideBySide([
     { name: "right", report: reportWith(times(5)) },
     { name: "wrong", report: { ...reportWith(times(5, { [wire]: 5e5 })), verdicts } },
   ]);
-  expect([scorecard.best, scorecard.rows.some(({ cells }) => cells[1].isBest)]).toEqual([[0], false]);
+  expect([bestIn(standing), winnersIn(standing, wire)]).toEqual([[0], []]);
 });
 
 test.each([

@@ -5,10 +5,9 @@ import { analyseSweep } from "../../src/studies/sweep/report/analysis.ts";
 import { sweepScorecard } from "../../src/studies/sweep/report/sweep-scorecard.ts";
 import { reportOf } from "../measure/support.ts";
 import { isRelease } from "../tier.ts";
+import { bestIn, bestPointsIn, winnersIn } from "./scorecard/commands.ts";
 
 const cardOf = (sides) => sideBySide(sides).scorecard;
-const winnersIn = ({ rows, sides }, label) =>
-  rows.find((row) => row.label === label).cells.flatMap(({ isBest }, side) => (isBest ? sides[side] : []));
 
 const ratiosIn = ({ rows }, label) => rows.find((row) => row.label === label).cells.map(({ ratio }) => ratio);
 
@@ -28,8 +27,10 @@ test("too few seeds for a ranking still show a plain difference", () => {
       return { name, report: { ...report, runs } };
     },
   );
-  for (const card of [cardOf(sides), sweepScorecard(sweepOf(sides))])
-    expect([card.best, ratiosIn(card, "median update")]).toEqual([[], ["7.7×", undefined, "≈"]]);
+  const [{ scorecard, standing }, sweep] = [sideBySide(sides), sweepOf(sides)];
+  expect([standing.best, bestPointsIn(sweep)]).toEqual([[], []]);
+  for (const card of [scorecard, sweepScorecard(sweep)])
+    expect(ratiosIn(card, "median update")).toEqual(["7.7×", undefined, "≈"]);
 });
 
 test("compare shows where the costs of two kinds disagree", () => {
@@ -56,13 +57,13 @@ test("a large saving across sites makes a side best, unless that side delivered 
     const runs = report.runs.map((run) => ({ ...run, metrics: { ...run.metrics, ...changed } }));
     return { name, report: { ...report, runs } };
   };
-  const against = (other) => cardOf([side("flat", 900), other]);
-  const { best, footnotes } = against(side("zoned", 300));
-  expect(best).toEqual([1]);
-  expect(footnotes.join()).toContain("(assumed: size)");
-  expect(against(side("zoned", 860)).best).toEqual([]);
-  const split = against(side("split", 0, 0.5));
-  expect([split.best, winnersIn(split, "across sites, steady")]).toEqual([[0], []]);
+  const against = (other) => sideBySide([side("flat", 900), other]);
+  const { standing, scorecard } = against(side("zoned", 300));
+  expect(bestIn(standing)).toEqual([1]);
+  expect(scorecard.footnotes.join()).toContain("(assumed: size)");
+  expect(against(side("zoned", 860)).standing.best).toEqual([]);
+  const split = against(side("split", 0, 0.5)).standing;
+  expect([bestIn(split), winnersIn(split, "steady.crossSiteWirePerSecond")]).toEqual([[0], []]);
 });
 
 test("sides that deliver nothing win nothing", () => {
@@ -74,12 +75,12 @@ test("sides that deliver nothing win nothing", () => {
     });
     // A workload has no winner, so both sides claim to have run the same one.
     sides[1].report = { ...sides[1].report, scenario: sides[0].report.scenario };
-    return cardOf(sides);
+    return sideBySide(sides);
   };
-  expect(winnersIn(verdict("1 min"), "wire bytes")).toEqual(["1 kB"]);
+  expect(winnersIn(verdict("1 min").standing, "bytes.wire")).toEqual([0]);
   const expired = verdict("30 ms");
-  expect(expired.sentences[0]).toMatch(/^With .* did not reach every node/);
-  expect([expired.best, winnersIn(expired, "wire bytes")]).toEqual([[], []]);
+  expect(expired.scorecard.sentences[0]).toMatch(/^With .* did not reach every node/);
+  expect([expired.standing.best, winnersIn(expired.standing, "bytes.wire")]).toEqual([[], []]);
 });
 
 // Membership times have two modes a redial apart, and the lossy sides miss a delivery now and then.
@@ -122,7 +123,10 @@ test.each(equalSides.slice(0, isRelease ? undefined : 2))(
           report: { ...report, runs: drawn.slice(index * seeds, (index + 1) * seeds) },
         });
         const sides = Array.from({ length: count }, side);
-        return { compare: hasWinner(cardOf(sides)), sweep: hasWinner(sweepScorecard(sweepOf(sides))) };
+        return {
+          compare: hasWinner(sideBySide(sides).standing),
+          sweep: hasWinner(sweepOf(sides).contests[0].standing),
+        };
       });
       for (const command of ["compare", "sweep"]) {
         const share = verdicts.filter((won) => won[command]).length / trials;
@@ -132,12 +136,12 @@ test.each(equalSides.slice(0, isRelease ? undefined : 2))(
   },
 );
 
-function hasWinner({ best, rows, sentences }): boolean {
-  return (
-    best.length > 0 ||
-    rows.some(({ cells }) => cells.some(({ isBest }) => isBest)) ||
-    /is better than/.test(sentences.join())
-  );
+/** A side that is best, or clearly better in some row than each other side. */
+function hasWinner({ best, sides, regressions }): boolean {
+  const clear = regressions.filter(({ row, isClear }) => row && isClear);
+  const beatsAll = ({ winner, row }) =>
+    clear.filter((other) => other.winner === winner && other.row === row).length === sides.length - 1;
+  return best.length > 0 || clear.some(beatsAll);
 }
 
 function sweepOf(sides) {

@@ -11,10 +11,12 @@ import { reportOf, scenarioOf } from "../support.ts";
 const item = (key: string, more = {}) => ({ key, from: 1, at: "3 s", size: "8 B", ...more });
 const small = { duration: "5 s", cluster: { nodes: 3 } };
 const summaryOf = (fields) => terminalSummary(reportOf(fields), 1000);
-const compared = (sides) =>
-  sideBySide(Object.entries(sides).map(([name, fields]) => ({ name, report: reportOf(fields) }))).scorecard;
-const winnerIn = ({ sides, rows }, row: string) =>
-  sides[rows.find(({ label, isDetail }) => label === row && !isDetail).cells.findIndex(({ isBest }) => isBest)];
+const sidesOf = (sides) =>
+  sideBySide(Object.entries(sides).map(([name, fields]) => ({ name, report: reportOf(fields) })));
+const winnerIn = ({ scorecard, standing }, row: string) => {
+  const { metric } = scorecard.rows.find(({ label, isDetail }) => label === row && !isDetail);
+  return standing.regressions.find(({ row, isClear }) => row?.metric === metric && isClear)?.winner.name;
+};
 
 describe("the user's keys", () => {
   test("are those of the workload's forms, and never the protocol's", () => {
@@ -144,7 +146,7 @@ describe("the headline", () => {
   const frequent = item("app:load:{node}", { at: "2 s", every: "200 ms" });
 
   test("ranks a tree above a star whose hub must send 15 copies", { tags: "slow" }, () => {
-    expect(winnerIn(compared({ star: push("star"), tree: push("tree") }), "update time")).toBe("tree");
+    expect(winnerIn(sidesOf({ star: push("star"), tree: push("tree") }), "update time")).toBe("tree");
   });
 
   test("has a row for each kind, so that a frequent one cannot hide a slow one", { tags: "slow" }, () => {
@@ -152,10 +154,10 @@ describe("the headline", () => {
     expect(summaryOf(push("star", frequent))).toMatch(
       /update time, app:config +1\.[23]\d s.*\n +median update, app:load:\* +[\d.]+ ms\n/,
     );
-    const card = compared({ star: push("star", frequent), tree: push("tree", frequent) });
-    expect(winnerIn(card, "update time, app:config")).toBe("tree");
-    expect(winnerIn(card, "median update, app:load:*")).toBe("star");
-    expect(card.best).toEqual([]);
+    const sides = sidesOf({ star: push("star", frequent), tree: push("tree", frequent) });
+    expect(winnerIn(sides, "update time, app:config")).toBe("tree");
+    expect(winnerIn(sides, "median update, app:load:*")).toBe("star");
+    expect(sides.standing.best).toEqual([]);
   });
 
   test("does not say that one protocol had less to deliver than another", () => {

@@ -6,7 +6,7 @@ import { defectsOf } from "../../../src/report/health/defect.ts";
 import { recordOf } from "../../../src/report/run/record.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
-import { tuningScorecard } from "../../../src/studies/tune/plan/result.ts";
+import { tuningScorecard, tuningStanding } from "../../../src/studies/tune/plan/result.ts";
 import { judgeHealth, judgeKeys, judgeSafeguards } from "../../../src/studies/tune/plan/safeguards.ts";
 import { reportOf } from "../../measure/support.ts";
 
@@ -45,24 +45,32 @@ export function reportWith(seeds) {
 
 export const times = (count, changed = {}) => Array(count).fill(changed);
 
-export function cardOf(sides, asked = []) {
-  return sideBySide(
-    Object.entries(sides).map(([name, seeds]) => ({ name, report: reportWith(seeds) })),
-    asked,
-  ).scorecard;
-}
+const namedReports = (sides) => Object.entries(sides).map(([name, seeds]) => ({ name, report: reportWith(seeds) }));
+
+export const cardOf = (sides, asked = []) => sideBySide(namedReports(sides), asked).scorecard;
+
+/** What `standingOf`, the rule by which `sweep` and `tune` rank, makes of the sides. */
+export const standingAmong = (sides, asked = []) => sideBySide(namedReports(sides), asked).standing;
+
+/** The indices of the best sides. */
+export const bestIn = ({ sides, best }) => best.map((side) => sides.indexOf(side));
+
+/** The indices of the sides that are clearly better in a metric than some other side. */
+export const winnersIn = ({ sides, regressions }, metric) =>
+  sides.flatMap((side, index) =>
+    regressions.some(({ winner, row, isClear }) => winner === side && row?.metric === metric && isClear) ? index : [],
+  );
+
+/** The numbers of a sweep's best points, in all its environments. */
+export const bestPointsIn = ({ contests }) =>
+  contests.flatMap(({ standing }) => standing.best.map(({ point }) => point));
+
+const tuningPlan = { scenario: template.scenario, space: { axes: [] }, objectives: [] };
+const tunedSides = (sides) =>
+  namedReports(sides).map(({ name, report }) => ({ name, runs: report.runs, settings: [], values: [], meets: true }));
 
 /** The table of `tune`, the only one that ranks its sides in words. */
-export function tunedCardOf(sides) {
-  const tuned = Object.entries(sides).map(([name, seeds]) => ({
-    name,
-    runs: reportWith(seeds).runs,
-    settings: [],
-    values: [],
-    meets: true,
-  }));
-  return tuningScorecard({ scenario: template.scenario, space: { axes: [] }, objectives: [] }, tuned);
-}
+export const tunedCardOf = (sides) => tuningScorecard(tuningPlan, tunedSides(sides));
 
 /** What each command makes of the same two sides. */
 export function verdictsOn(old, changed) {
@@ -82,16 +90,26 @@ export function verdictsOn(old, changed) {
     expect: { limits: [], judge: () => [{ met: true, miss: 0 }] },
   });
   const guards = [judgeHealth, judgeSafeguards, judgeKeys].flatMap((judge) => judge(scenario, after.runs, before.runs));
+  const sides = { before: old, after: changed };
+  const { scorecard, standing } = sideBySide(namedReports(sides));
   return {
-    compare: cardOf({ before: old, after: changed }),
+    standing,
+    best: bestIn(standing),
+    compare: scorecard,
     library: compareReports(before, after),
     check: compareToBaseline(recordOf(before), recordOf(after), {
       ...scenario,
       health: healthOf(recordOf(before), after.runs, scenario),
     }).gate,
-    sweep: { ...sweepScorecard(sweep), front: sweep.front.points, recommended: sweep.best.groups[0].point },
+    sweep: {
+      ...sweepScorecard(sweep),
+      best: bestPointsIn(sweep),
+      front: sweep.front.points,
+      recommended: sweep.best.groups[0].point,
+    },
     tune: {
-      ...tunedCardOf({ before: old, after: changed }),
+      ...tunedCardOf(sides),
+      best: bestIn(tuningStanding(tuningPlan, tunedSides(sides)).standing),
       isAllowed: guards.every(({ met }) => met),
     },
   };

@@ -13,10 +13,10 @@ async function asked(text, line) {
     ...[command, "s.yaml", ...options],
     ...["--json", "--no-charts", "--no-html"],
   ]);
-  const { rows, sentences, best } = JSON.parse(out).scorecard;
+  const { rows, sentences } = JSON.parse(out).scorecard;
   const cells = (name) => rows.find(({ label, isDetail }) => label === name && !isDetail).cells;
   const ratios = (name) => cells(name).map(({ ratio }) => ratio);
-  return { rows, sentences, best, cells, ratios };
+  return { rows, sentences, cells, ratios };
 }
 
 test("a ring takes half the time of a line, for about the same bytes", async () => {
@@ -31,10 +31,10 @@ test("a ring takes half the time of a line, for about the same bytes", async () 
 
 test("a size is no choice", async () => {
   const line = "compare --set-both cluster.overlay=tree --vary cluster.nodes=8,16,32 --seeds 4";
-  const { rows, ratios, sentences, best } = await asked(scenario(8, "10 ms"), line);
+  const { ratios, sentences } = await asked(scenario(8, "10 ms"), line);
   // Three, four and five hops.
   expect(ratios("median update")).toEqual([undefined, "1.3×", "1.7×"]);
-  expect([sentences, best, rows.filter(({ cells }) => cells.some(({ isBest }) => isBest))]).toEqual([[], [], []]);
+  expect(sentences).toEqual([]);
 });
 
 test("a sweep marks a large difference in time as it does a smaller one in bytes", async () => {

@@ -2,10 +2,23 @@ import { describe, expect, test } from "vitest";
 import { Random } from "../../../src/kernel/random.ts";
 import { gapLabel } from "../../../src/report/compare/delivery-gap.ts";
 import { scorecardLines } from "../../../src/report/scorecard/layout.ts";
-import { tuningScorecard } from "../../../src/studies/tune/plan/result.ts";
+import { tuningStanding } from "../../../src/studies/tune/plan/result.ts";
 import { judgeKeys } from "../../../src/studies/tune/plan/safeguards.ts";
 import fc from "../../property.ts";
-import { busiest, cardOf, healthy, median, reportWith, tail, times, verdictsOn, wire } from "./commands.ts";
+import {
+  bestIn,
+  busiest,
+  cardOf,
+  healthy,
+  median,
+  reportWith,
+  standingAmong,
+  tail,
+  times,
+  verdictsOn,
+  winnersIn,
+  wire,
+} from "./commands.ts";
 
 const directionIn = ({ changes }, name) => changes.find(({ metric }) => metric.name === name)?.direction;
 const rowIn = ({ rows }, name) => rows.find(({ metric }) => metric === name);
@@ -29,18 +42,15 @@ test("no command contradicts another, or the factors that made the sides", { tag
         ),
       }));
     const [before, after] = [side(() => 1, {}), side((row) => factors[row], lapse)];
-    const { compare, library, check, sweep, tune } = verdictsOn(before, after);
-    const { best } = compare;
-    expect([library.scorecard.best, sweep.best, tune.best]).toEqual([best, best, best]);
-    expect(cardOf({ after, before }).best.map((index) => 1 - index)).toEqual(best);
+    const { standing, best, library, check, sweep, tune } = verdictsOn(before, after);
+    expect([sweep.best, tune.best]).toEqual([best, best]);
+    expect(bestIn(standingAmong({ after, before })).map((index) => 1 - index)).toEqual(best);
     if (best.length > 0) expect([sweep.recommended]).toEqual(best);
     if (best.includes(1)) expect(check.result).not.toBe("worse");
     if (check.result === "better") expect(tune.sentences.join()).not.toMatch(/before is better/);
     for (const name of rows) {
-      const [first, second] = rowIn(compare, name).cells;
       const said = [
-        first.isBest && "worse",
-        second.isBest && "better",
+        ...winnersIn(standing, name).map((side) => (side === 0 ? "worse" : "better")),
         directionIn(library, name),
         check.metrics.find(({ metric }) => metric.name === name).result,
       ];
@@ -64,7 +74,7 @@ test.each([
   const reports = [times(10), [...times(5), ...times(5, { [wire]: 8e5 })]].map(reportWith);
   const sides = reports.map(({ runs }, index) => ({ name: `${index}`, runs, settings: [], values: [], meets: true }));
   const plan = { scenario: reports[0].scenario, space: { axes: [] }, objectives: [{ metric: { name } }] };
-  expect(tuningScorecard(plan, sides).best).toEqual(best);
+  expect(bestIn(tuningStanding(plan, sides).standing)).toEqual(best);
 });
 
 // Batching skips updates on purpose, a short outage may be ridden out, and `tune` may be tuning the rate: those are the exceptions.
@@ -98,9 +108,9 @@ test.each([
   [{ "workload.updates": 50 }, "published less", { savings: false, tune: true }],
   [{ "workload.overtaken": 0.4 }, "skipped updates", { savings: true, tune: true }],
 ])("half the bytes with %j: it %s", (lapse, label, allowed) => {
-  const { compare, library, check, sweep, tune } = verdictsOn(times(5), times(5, { ...lapse, [wire]: 5e5 }));
+  const { standing, compare, library, check, sweep, tune } = verdictsOn(times(5), times(5, { ...lapse, [wire]: 5e5 }));
   expect([check.result, gapLabel(library.shortfall)]).toEqual(["worse", label]);
-  for (const { best } of [compare, library.scorecard, sweep, tune]) expect(best).toEqual(allowed.savings ? [] : [0]);
+  for (const best of [bestIn(standing), sweep.best, tune.best]) expect(best).toEqual(allowed.savings ? [] : [0]);
   for (const { sentences } of [compare, library.scorecard, sweep])
     expect(sentences.filter((sentence) => !/^With .* did not reach every node|meet expect\.$/.test(sentence))).toEqual(
       [],
@@ -108,7 +118,7 @@ test.each([
   if (allowed.savings) expect([tune.sentences, rowIn(compare, Object.keys(lapse)[0]).isDetail]).toEqual([[], false]);
   else expect(tune.sentences[0]).toMatch(new RegExp(`^after (?:is broken|${label}): `));
   const savings = [
-    rowIn(compare, wire).cells[1].isBest,
+    winnersIn(standing, wire).includes(1),
     directionIn(library, wire) === "better",
     !library.shortfall.isLoss,
     sweep.front.includes(1),
@@ -174,18 +184,18 @@ describe("the rule", () => {
       "ok",
     ],
   ])("judges %s", (_, both, changed, best, result) => {
-    const { compare, check } = verdictsOn(times(5, both), times(5, { ...both, ...changed }));
-    expect([compare.best, check.result]).toEqual([best, result]);
+    const { standing, check } = verdictsOn(times(5, both), times(5, { ...both, ...changed }));
+    expect([bestIn(standing), check.result]).toEqual([best, result]);
   });
 
-  test("holds no skipped updates against the side that healed, and marks as best no value above a broken side's", () => {
+  test("holds no skipped updates against the side that healed", () => {
     const split = { "dissemination.delivered": 0.5, "dissemination.incomplete": 60, [wire]: 1 };
-    const card = cardOf({
+    const standing = standingAmong({
       split: times(5, split),
       healed: times(5, { "workload.overtaken": 0.3 }),
       dear: times(5, { "workload.overtaken": 0.3, [wire]: 9e6 }),
     });
-    expect([card.best, rowIn(card, wire).cells.some(({ isBest }) => isBest)]).toEqual([[1], false]);
+    expect(bestIn(standing)).toEqual([1]);
   });
 
   test.each([
@@ -193,7 +203,7 @@ describe("the rule", () => {
     [3, [1]],
   ])("with a far slower tail in %i of 5 seeds, the cheaper side is best: %j", (slow, best) => {
     const cheap = times(5).map((_, seed) => ({ [wire]: 5e5, ...(seed < slow && { [tail]: 9e9 }) }));
-    expect(cardOf({ usual: times(5), cheap }).best).toEqual(best);
+    expect(bestIn(standingAmong({ usual: times(5), cheap }))).toEqual(best);
   });
 
   test.each([
@@ -211,7 +221,9 @@ describe("the rule", () => {
   });
 
   test("lets start-up decide once the user asks for it", () => {
-    expect(cardOf({ a: times(5), b: times(5, { "membership.time": 9e9 }) }, ["membership.time"]).best).toEqual([0]);
+    expect(
+      bestIn(standingAmong({ a: times(5), b: times(5, { "membership.time": 9e9 }) }, ["membership.time"])),
+    ).toEqual([0]);
   });
 
   test("leaves a check undecided for a noisy tail, whatever it saves", () => {
@@ -223,27 +235,20 @@ describe("the rule", () => {
     ).toBe("undecided");
   });
 
-  test.each([2, 3, 4, 5, 8])("among %i sides, a time and a cost are marked as best from the same seed on", (count) => {
-    const starred = [2, 3, 4, 5].map((seeds) => {
+  test.each([2, 3, 4, 5, 8])("among %i sides, a time and a cost are clearly better from the same seed on", (count) => {
+    const wins = [2, 3, 4, 5].map((seeds) => {
       const sides = times(count).map((_, side) => [side, times(seeds, side ? {} : { [wire]: 1e5, [median]: 1e7 })]);
-      const card = cardOf(Object.fromEntries(sides));
-      return [wire, median].map((name) => rowIn(card, name).cells[0].isBest);
+      const standing = standingAmong(Object.fromEntries(sides));
+      return [wire, median].map((name) => winnersIn(standing, name).includes(0));
     });
-    expect(starred.every(([cost, time]) => cost === time)).toBe(true);
-    expect([starred[0][0], starred[3][0]]).toEqual([false, true]);
+    expect(wins.every(([cost, time]) => cost === time)).toBe(true);
+    expect([wins[0][0], wins[3][0]]).toEqual([false, true]);
   });
 
   test("names no winner among broken sides, and a check of them passes nothing", () => {
     const broken = { "dissemination.delivered": 0.999 };
-    const { compare, check, sweep, tune } = verdictsOn(times(5, broken), times(5, { ...broken, [wire]: 5e5 }));
-    expect([compare.best, sweep.best, sweep.front, tune.isAllowed, check.result]).toEqual([
-      [],
-      [],
-      [],
-      false,
-      "undecided",
-    ]);
-    expect(compare.rows.some(({ cells }) => cells.some(({ isBest }) => isBest))).toBe(false);
+    const { best, check, sweep, tune } = verdictsOn(times(5, broken), times(5, { ...broken, [wire]: 5e5 }));
+    expect([best, sweep.best, sweep.front, tune.isAllowed, check.result]).toEqual([[], [], [], false, "undecided"]);
   });
 
   test.each([
@@ -269,13 +274,13 @@ describe("the rule", () => {
     ["the rare kind", { [`${median}.b`]: 4e8 }, [0], "worse"],
   ])("judges a doubled pooled median where %s is slower", (_, slower, best, result) => {
     const both = { ...rare, [`${median}.a`]: 1e8, [`${median}.b`]: 2e8 };
-    const { compare, check } = verdictsOn(times(5, both), times(5, { ...both, [median]: 2e8, ...slower }));
-    expect([compare.best, check.result]).toEqual([best, result]);
+    const { standing, check } = verdictsOn(times(5, both), times(5, { ...both, [median]: 2e8, ...slower }));
+    expect([bestIn(standing), check.result]).toEqual([best, result]);
   });
 
   test("calls no side best for its bytes where the seeds are too few to rank its time", () => {
-    const { best, sentences } = cardOf({ a: times(3), b: times(3), c: times(3, { [wire]: 5e5, [median]: 4e8 }) });
-    expect([best, sentences]).toEqual([[], []]);
+    const sides = { a: times(3), b: times(3), c: times(3, { [wire]: 5e5, [median]: 4e8 }) };
+    expect([standingAmong(sides).best, cardOf(sides).sentences]).toEqual([[], []]);
   });
 });
 
@@ -303,5 +308,5 @@ test.each([
 ])("three times the bytes, at a rate of %d against 1e5 and with %j, make %j best", (rate, both, best) => {
   const short = { ...both, "bytes.wireRate": 1e5 };
   const long = { ...both, [wire]: 3e6, "bytes.wireRate": rate };
-  expect(verdictsOn(times(5, short), times(5, long)).compare.best).toEqual(best);
+  expect(verdictsOn(times(5, short), times(5, long)).best).toEqual(best);
 });

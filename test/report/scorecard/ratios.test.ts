@@ -104,7 +104,6 @@ test("finished and unfinished seeds are not averaged, and a lower bound has no r
 
 test("every format has the ratios, and no stars", () => {
   const card = cardOf({ a: times(5), b: times(5, { [median]: 2.6e8 }) });
-  expect(cellsIn(card, median)[0].isBest).toBe(true);
   expect(scorecardLines(card, 100).join("\n")).toMatch(/^[^*]*median update +100 ms +260 ms 2\.6×\n[^*]*$/);
   expect(scorecardMarkdown(card)[0]).toMatch(/median update +\| +100 ms \| +260 ms \(2\.6×\) \|/);
   expect(scorecardBlock(card).text).toMatch(/^[^*]*260 ms<span class="ratio"> 2\.6×[^*]*$/);
@@ -195,7 +194,7 @@ test.each([
     true,
   ]),
   ["duration", { duration: "2 s" }, true],
-])("sides that differ in %s can have a winner: %s", (_, changed, hasWinner) => {
+])("sides that differ in %s have ratios, and the same conditions: %s", (_, changed, isSame) => {
   const sides = [{}, changed].map((fields, side) => ({
     name: `s${side}`,
     report: {
@@ -204,7 +203,7 @@ test.each([
     },
   }));
   const card = sideBySide(sides).scorecard;
-  expect([card.best.length > 0, cellsIn(card, median)[0].isBest]).toEqual(times(2, hasWinner));
+  expect(hasSameConditions(sides[0].report.scenario, sides[1].report.scenario)).toBe(isSame);
   expect(ratiosIn(card, median)).toEqual([undefined, "2.0×"]);
 });
 
@@ -239,7 +238,7 @@ test("a narrow table puts the node and the count of seeds below the value", () =
 test("the bill has the ratio of rate times price, and none without a price", () => {
   const { runs } = reportWith(times(2, { "steady.crossSiteWirePerSecond": 1e6 }));
   const sides = [0.01, 0.03, undefined].map((pricePerGB) => ({ name: "", runs, pricePerGB }));
-  const { cells } = scorecardOf(sides, rowsFor(runs), { standings: [] }).rows.find(
+  const { cells } = scorecardOf(sides, rowsFor(runs), { isCompared: true }).rows.find(
     ({ label }) => label === "monthly bill",
   );
   expect(cells.map(({ ratio }) => ratio)).toEqual([undefined, "3.0×", undefined]);
@@ -271,7 +270,7 @@ test.each([
     meets: true,
   }));
   const card = tuningScorecard({ scenario: reports[0].scenario, space: { axes: [] }, objectives: [] }, sides);
-  expect([card.best.length, card.sentences.length]).toEqual(times(2, Number(isBetter)));
+  expect(card.sentences).toHaveLength(Number(isBetter));
   expect(ratiosIn(card, median)).toEqual(["2.0×", undefined]);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { rowsFor } from "../../../src/report/scorecard/rows.ts";
 import { formatLosses } from "../../../src/report/scorecard/sentences.ts";
-import { standingOf, winsRow } from "../../../src/report/scorecard/standing.ts";
+import { standingOf } from "../../../src/report/scorecard/standing.ts";
 import { bytes, delivered, runsOf, seeds } from "../gate/support.ts";
 
 /** Each side has one cost in all its ten seeds. */
@@ -22,14 +22,6 @@ test.each([
 ] as const)("who is best where %s", (_, cheap, dear, expected) => {
   const { best } = standing({ cheap: { cost: 100, ...cheap }, dear: { cost: 200, ...dear } });
   expect(best.map(({ name }) => name)).toEqual(expected);
-});
-
-test.each([
-  [100, [false, false, false]],
-  [150, [true, false, false]],
-])("a side wins a row only by beating every other: of 100, %i and 300 bytes", (cost, wins) => {
-  const found = standing({ a: { cost: 100 }, b: { cost }, c: { cost: 300 } });
-  expect(found.sides.map((side) => winsRow(found, side, bytes))).toEqual(wins);
 });
 
 test("the side that delivered least is named first", () => {

@@ -8,6 +8,7 @@ import type { SweepResult } from "../../../src/studies/sweep/report/sweep.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
+import { bestPointsIn } from "../../report/scorecard/commands.ts";
 import { makeSweep, names } from "./support.ts";
 
 const second = 1e9;
@@ -98,8 +99,8 @@ test("a point that is cheaper because it published less has not delivered less",
       "dissemination.delivered": 1,
     }),
   );
-  const { sentences, best } = sweepScorecard(analyseSweep(lighter));
-  expect([sentences, best]).toEqual([[], []]);
+  const analysis = analyseSweep(lighter);
+  expect([sweepScorecard(analysis).sentences, bestPointsIn(analysis)]).toEqual([[], []]);
 });
 
 test("each point is judged by its own scenario, so only a single node may reach nobody", () => {

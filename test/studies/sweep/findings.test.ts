@@ -5,6 +5,7 @@ import { sweepPictures } from "../../../src/studies/sweep/report/charts.ts";
 import { growthTables } from "../../../src/studies/sweep/report/growth-table.ts";
 import { sweepScorecard } from "../../../src/studies/sweep/report/sweep-scorecard.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
+import { bestPointsIn } from "../../report/scorecard/commands.ts";
 import { type MadeRun, makeSweep, names, numbers } from "./support.ts";
 
 const nodes = numbers("cluster.nodes", [10, 20, 40]);
@@ -81,7 +82,8 @@ describe("ratios", () => {
 describe("the scorecard", () => {
   const loss = names("network.loss", ["0 %", "1 %", "5 %"]);
 
-  const cardOf = (...made: Parameters<typeof makeSweep>) => sweepScorecard(analyseSweep(makeSweep(...made)));
+  const analysisOf = (...made: Parameters<typeof makeSweep>) => analyseSweep(makeSweep(...made));
+  const cardOf = (...made: Parameters<typeof makeSweep>) => sweepScorecard(analysisOf(...made));
 
   it("counts the seeds that never finished", () => {
     const { rows } = cardOf({ axes: [stamps] }, ([level], seed) => ({
@@ -103,11 +105,11 @@ describe("the scorecard", () => {
       [1, 3, 4],
     ],
     [[50, 100, 100], [1]],
-  ])("finds the best of every environment for programs, and says nothing: %j against 100", (bytes, best) => {
-    const card = cardOf({ axes: [loss, stamps] }, ([at, kind]) => ({
+  ])("finds the best of every environment, and the table says nothing: %j against 100", (bytes, best) => {
+    const analysis = analysisOf({ axes: [loss, stamps] }, ([at, kind]) => ({
       "bytes.wirePerUpdate": kind === 0 ? 100 : bytes[at!]!,
     }));
-    expect([card.best, card.sentences]).toEqual([best, []]);
+    expect([bestPointsIn(analysis), sweepScorecard(analysis).sentences]).toEqual([best, []]);
   });
 
   it("gives ratios among the points of the same size", () => {
@@ -122,8 +124,8 @@ describe("the scorecard", () => {
 
   it("names no winner along an axis that changes the size too", () => {
     const axis = names("design", ["small", "large"], { paths: ["protocol.maxPeers", "cluster.nodes"] });
-    const card = cardOf({ axes: [axis] }, ([at]) => ({ "bytes.wirePerUpdate": 100 * (1 + at!) }));
-    expect([card.best, card.sentences, card.rows.filter(({ cells }) => cells[0].isBest)]).toEqual([[], [], []]);
+    const analysis = analysisOf({ axes: [axis] }, ([at]) => ({ "bytes.wirePerUpdate": 100 * (1 + at!) }));
+    expect([bestPointsIn(analysis), sweepScorecard(analysis).sentences]).toEqual([[], []]);
   });
 
   it("shows the whole range of a long axis", () => {
@@ -146,10 +148,11 @@ describe("the scorecard", () => {
     const judge = (point: number) => [
       { subject: "bytes.wire", met: point === 0, finding: `${point} B over`, miss: point },
     ];
-    const card = cardOf({ axes: [loss], expect: { limits: [], judge } }, ([at]) => ({
+    const analysis = analysisOf({ axes: [loss], expect: { limits: [], judge } }, ([at]) => ({
       "bytes.wirePerUpdate": 100 * (1 + at!),
     }));
-    expect(card.best).toEqual([]);
+    const card = sweepScorecard(analysis);
+    expect(bestPointsIn(analysis)).toEqual([]);
     expect(card.sentences).toEqual([
       "1 of 3 points meets expect; 1 % packet loss violates wire bytes: 1 B over; 5 % packet loss violates wire bytes: 2 B over.",
     ]);
