@@ -1,22 +1,12 @@
-import type {
-  Cancel,
-  FullGossipNode,
-  GossipNode,
-  InfoValue,
-  NodeEvents,
-  ValueCodec,
-  WriteOptions,
-} from "../node/app/interface.ts";
-import type { ScenarioLayer, Shortened, WholeScenario } from "../scenario/definition.ts";
+import type { Cancel, GossipNode, InfoValue, NodeEvents, ValueCodec, WriteOptions } from "../node/app/interface.ts";
+import type { ScenarioLayer, WholeScenario, WithShortForms } from "../scenario/definition.ts";
 
 type Optional<Fields, Key extends keyof Fields> = Fields extends unknown
   ? Omit<Fields, Key> & Partial<Pick<Fields, Key>>
   : never;
 
 /** The fields of a scenario file, of which `name` and `duration` may be left out. */
-export type SimulationDefinition = Optional<WholeScenario, "name" | "duration"> | ScenarioLayer;
-
-export type SimulationInput = SimulationDefinition | Shortened<SimulationDefinition>;
+export type SimulationDefinition = WithShortForms<Optional<WholeScenario, "name" | "duration"> | ScenarioLayer>;
 
 /** An entry of a scenario's `faults`. Without `at` it begins now. */
 export type FaultDefinition = Optional<NonNullable<WholeScenario["faults"]>[number], "at">;
@@ -56,16 +46,10 @@ interface GenericMethods {
     options?: Decoding<Read>,
   ): Promise<Cancel>;
   on<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Promise<Cancel>;
+  once<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Promise<Cancel>;
 }
 
 /** The methods of a node, each returning a promise. */
 export type SimulatedNode<Node = GossipNode> = { readonly id: number } & (Node extends GossipNode
   ? Promised<Omit<Node, keyof GenericMethods>> & GenericMethods & { readonly address: string }
   : Promised<Node>);
-
-interface AddedMethods extends Promised<Omit<FullGossipNode, keyof GossipNode | "once">> {
-  once<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Promise<Cancel>;
-}
-
-/** A simulation's library nodes have all of `FullGossipNode`, which a test double of `SimulatedNode` need not. */
-export type FullSimulatedNode<Node> = (Node extends GossipNode ? AddedMethods : unknown) & SimulatedNode<Node>;

@@ -3,7 +3,7 @@
  * `gossipsim/gossip`: a real gossip node, without the simulator. Only what is exported here is public. docs/library.md
  * has the contract.
  */
-import type { App, AppOptions, FullApp, FullGossipNode, GossipNode, ReadyOptions } from "./app/interface.ts";
+import type { App, AppOptions, GossipNode, ReadyOptions } from "./app/interface.ts";
 import { RealNode } from "./process/real-node.ts";
 import { settingsFrom } from "./process/settings.ts";
 import type { StartOptions } from "./process/start-options.ts";
@@ -13,7 +13,7 @@ export * from "./app/public.ts";
 export type { ProtocolTuning } from "./process/protocol-options.ts";
 export type { StartOptions };
 
-/** A node on a real network. Test doubles implement it, so new methods go to `FullGossip`. */
+/** A node on a real network. */
 export interface Gossip extends GossipNode {
   ready(options?: ReadyOptions): Promise<void>;
   /**
@@ -35,12 +35,6 @@ export interface Gossip extends GossipNode {
    */
   run(app: App): void;
   run<Options = AppOptions>(app: App<Options>, options: Options): void;
-}
-
-/** What `Gossip.start` makes. It may gain methods in any release. */
-export interface FullGossip extends Gossip, Omit<FullGossipNode, keyof GossipNode> {
-  run(app: FullApp): void;
-  run<Options = AppOptions>(app: FullApp<Options>, options: Options): void;
   /**
    * As in `EventTarget`, which is how the types of `once` and `on` of `node:events` accept a node. The listener gets a
    * `CustomEvent`, whose `detail` lists the arguments that `on` passes.
@@ -53,6 +47,9 @@ export interface FullGossip extends Gossip, Omit<FullGossipNode, keyof GossipNod
   [Symbol.asyncDispose](): Promise<void>;
 }
 
+/** Another name for `Gossip`. */
+export type FullGossip = Gossip;
+
 export const Gossip: {
   /**
    * Resolves when the node listens; `ready` tells when it has joined. Rejects for a wrong option, or when it cannot
@@ -62,15 +59,9 @@ export const Gossip: {
    * const node = await Gossip.start({ listen: "127.0.0.1:7947", join: ["127.0.0.1:7946"] });
    * await node.ready();
    */
-  start<Node extends FullGossip = FullGossip>(options?: StartOptions): Promise<FullGossip & Node>;
-  /**
-   * The signature for mocks, which may return a plain `Gossip`. Mocking libraries read the last overload, and an
-   * assignment ignores the first one's result because it has a type parameter. Both need that, or a mock's `options`
-   * would get no type.
-   */
-  start<_Node extends FullGossip = FullGossip>(options?: StartOptions): Promise<Gossip>;
+  start(options?: StartOptions): Promise<Gossip>;
 } = {
-  async start(options: StartOptions = {}): Promise<FullGossip> {
+  async start(options = {}) {
     return RealNode.start(settingsFrom(options));
   },
 };

@@ -131,9 +131,9 @@ export const offset = once(() => {
   return input.transform((written, context) => quantity(parseOffset, written, context));
 });
 
-/** Its type admits only text, as released; `Shortened` adds the bare 0, which `quantity` reads. */
+/** A quantity is text with its unit; only 0 needs none. */
 function textOrZero(what: string, kind: QuantityKind) {
-  return z.union([z.string(), z.literal(0)], expected(what, kind)) as z.ZodType as z.ZodString;
+  return z.union([z.string(), z.literal(0)], expected(what, kind));
 }
 
 /** A ratio in parts per million, between `-max` and `max`. */
@@ -177,7 +177,7 @@ export const shareRate = once(() =>
 export function size(min: number, max: number, adviceOnRate?: string) {
   const input = textOrZero('a size with its unit such as "64 KiB"', "size");
   return noted(input, "size", { name: "size", write: exactSize }, ["64 B", "4 KiB"]).transform((written, context) => {
-    if (adviceOnRate !== undefined && /\/|ps$/.test(written)) {
+    if (adviceOnRate !== undefined && /\/|ps$/.test(String(written))) {
       context.addIssue({
         code: "custom",
         message: `expected a size, found the rate ${show(written)}; ${adviceOnRate}`,

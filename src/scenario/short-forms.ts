@@ -11,7 +11,7 @@ interface ShortForm {
   readonly implies?: Readonly<Record<string, string | boolean>>;
 }
 
-/** `Shortened` in definition.ts has their types. */
+/** `WithShortForms` in definition.ts has their types. */
 export const shortForms: readonly ShortForm[] = [
   { short: "nodes", long: ["cluster.nodes"] },
   { short: "protocol", long: ["protocol.preset"] },

@@ -13,14 +13,14 @@ const pnpm = ["npx", "--yes", "pnpm@10.34.9"];
 const npm = ["npm", "install", "--prefer-offline", "--no-audit", "--no-fund"];
 
 const program = `
-  import { defineScenario, figureOf, metricOf, type Run, simulate } from "gossipsim";
+  import { defineScenario, metricOf, type Run, simulate } from "gossipsim";
   const run: Run = simulate(
     defineScenario({
       name: "two", duration: "1 s", cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } },
       workload: [{ use: "cockroach-2.1", storesPerNode: 2 }], sweep: { "cluster.nodes": [2, 3], figures: ["bytes.total"] },
     }),
   );
-  if (metricOf(run, "bytes.total") !== figureOf(run, "bytes.total")) throw new Error("the two differ");
+  if (metricOf(run, "bytes.total") !== run.metrics["bytes.total"]) throw new Error("the two differ");
   // @ts-expect-error: the types are there, and none of them is any
   export const nodes: string = run.measurements.nodes;
   // @ts-expect-error: nor are those that zod derives

@@ -114,7 +114,7 @@ export interface NodeMetrics {
 /** Ends a subscription, a listener or a timer. */
 export type Cancel = () => void;
 
-/** What an application needs of a node. Test doubles implement it, so new methods go to `FullGossipNode`. */
+/** A node as an application sees it, real or simulated. */
 export interface GossipNode {
   readonly id: number;
   /** Where other nodes find it: `HOST:PORT`. */
@@ -189,6 +189,17 @@ export interface GossipNode {
    * node.on("leave", ({ address }, reason) => console.log(address, reason));
    */
   on<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Cancel;
+  /**
+   * Listens for the next such event only. With `removeListener`, this is what `once` and `on` of `node:events` need.
+   *
+   * The functions of `node:events` reject on any `error` event, and `stop` does not end them.
+   *
+   * @example
+   * node.once("join", ({ address }) => console.log(address));
+   */
+  once<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Cancel;
+  /** Cancels the latest `on` or `once` with that listener. */
+  removeListener<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): void;
 
   /**
    * Resolves when the node has founded a cluster, or has a peer's values and has been accepted by one. Rejects when it
@@ -207,6 +218,13 @@ export interface GossipNode {
    */
   status(): InfoStatus;
   /**
+   * Counters and gauges for monitoring. It does not walk the store, and also works after `stop`.
+   *
+   * @example
+   * const { counters, gauges } = node.metrics();
+   */
+  metrics(): NodeMetrics;
+  /**
    * Tells the others that the node leaves, and ends its timers and connections. What it knew can still be read.
    *
    * If its neighbours are silent for a second, it tries other members. It gives up after 5 s, or 5 min during a large
@@ -216,28 +234,6 @@ export interface GossipNode {
    * process.once("SIGTERM", () => node.stop());
    */
   stop(): PromiseLike<void>;
-}
-
-/** A node that the library has made, real or simulated. It may gain methods in any release. */
-export interface FullGossipNode extends GossipNode {
-  /**
-   * Listens for the next such event only. With `removeListener`, this is what `once` and `on` of `node:events` need.
-   *
-   * The functions of `node:events` reject on any `error` event, and `stop` does not end them.
-   *
-   * @example
-   * node.once("join", ({ address }) => console.log(address));
-   */
-  once<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): Cancel;
-  /** Cancels the latest `on` or `once` with that listener. */
-  removeListener<Event extends keyof NodeEvents>(event: Event, listener: NodeEvents[Event]): void;
-  /**
-   * Counters and gauges for monitoring. It does not walk the store, and also works after `stop`.
-   *
-   * @example
-   * const { counters, gauges } = node.metrics();
-   */
-  metrics(): NodeMetrics;
 }
 
 /**
@@ -255,9 +251,6 @@ export interface FullGossipNode extends GossipNode {
  */
 // biome-ignore lint/suspicious/noConfusingVoidType: a function without a result has to fit.
 export type App<Options = AppOptions> = (node: GossipNode, host: AppHost<Options>) => void | (() => void);
-
-/** An application that uses methods beyond `GossipNode`, such as `metrics`. */
-export type FullApp<Options = AppOptions> = (node: FullGossipNode, host: AppHost<Options>) => ReturnType<App>;
 
 export type AppOptions = Readonly<Record<string, string | number | boolean>>;
 

@@ -5,8 +5,6 @@ export type {
   AppHost,
   AppOptions,
   Cancel,
-  FullApp,
-  FullGossipNode,
   GossipNode,
   InfoStatus,
   InfoValue,

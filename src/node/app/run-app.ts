@@ -1,13 +1,13 @@
 import { checkGauge } from "../../kernel/gauge.ts";
 import { checkStateReader } from "../../kernel/state.ts";
 import type { AppNode } from "./app-node.ts";
-import type { AppHost, Cancel, FullApp } from "./interface.ts";
+import type { App, AppHost, Cancel } from "./interface.ts";
 import { mustBeFunction } from "./listeners.ts";
 import type { Platform } from "./platform.ts";
 import { durationOfSpan, unixTimeOf } from "./time.ts";
 
 export interface AppStart<Options> {
-  readonly app: FullApp<Options>;
+  readonly app: App<Options>;
   readonly options: Options;
   /** Uniform in [0, 1). */
   readonly random: () => number;

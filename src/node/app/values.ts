@@ -11,7 +11,7 @@ import { limits } from "./limits.ts";
  */
 const tags = { bytes: 4, text: 6, json: 7 } as const;
 
-/** Is told of a part that JSON converts. Released versions accept these, so they are no error. */
+/** Is told of a part that JSON converts, which is no error. */
 type OnConversion = (what: string) => void;
 
 /** @throws TypeError or RangeError if the value would not be read back as it is, or is too long */

@@ -2,11 +2,11 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { onTestFinished } from "vitest";
-import { type FullGossip, Gossip, type StartOptions } from "../../../src/node/index.ts";
+import { Gossip, type StartOptions } from "../../../src/node/index.ts";
 import type { RealNode } from "../../../src/node/process/real-node.ts";
 
 /** Starts a node for one test. By default no member fails, however busy the machine is. */
-export async function start(options: StartOptions = {}): Promise<FullGossip> {
+export async function start(options: StartOptions = {}): Promise<Gossip> {
   const node = await Gossip.start({ failureTimeout: "2 min", ...options });
   onTestFinished(async () => void ((node as RealNode).hasStopped || (await node.stop())));
   return node;
@@ -54,7 +54,7 @@ export async function throttlingProxy({
       if (isCut) for (const socket of sockets) socket.destroy();
     },
     /** Starts the node that others reach through this proxy. */
-    async start(options: StartOptions = {}): Promise<FullGossip> {
+    async start(options: StartOptions = {}): Promise<Gossip> {
       const node = await start({ ...options, advertise: proxy.address });
       port = (node as RealNode).listensAt.port;
       return node;

@@ -1,5 +1,5 @@
 import { defineScenario, type ScenarioDefinition, simulate } from "../../../src/index.ts";
-import type { FullApp, FullGossipNode } from "../../../src/node/app/interface.ts";
+import type { App, GossipNode } from "../../../src/node/app/interface.ts";
 
 /** Without compression, so that a value of zeros takes its full size on the wire. */
 export function cluster(more: object = {}) {
@@ -15,11 +15,11 @@ export function cluster(more: object = {}) {
 }
 
 /** Runs an application, and gives the last process of each node with all events that any has seen. */
-export function watch(more: object, app: FullApp = () => {}, seed = 1) {
-  const nodes = new Map<number, FullGossipNode>();
+export function watch(more: object, app: App = () => {}, seed = 1) {
+  const nodes = new Map<number, GossipNode>();
   const events: { second: number; node: number; what: string; member: number }[] = [];
   let epoch = 0;
-  const watched: FullApp = (node, host) => {
+  const watched: App = (node, host) => {
     epoch ||= host.now();
     const note = (what: string, member: number) =>
       events.push({ second: (host.now() - epoch) / 1000, node: node.id, what, member });

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { nanosecondsSince1970 } from "../../../../src/gossip/stamp.ts";
 import { Simulation } from "../../../../src/index.ts";
-import type { FullApp } from "../../../../src/node/app/interface.ts";
+import type { App } from "../../../../src/node/app/interface.ts";
 import { Ephemerals } from "../../../../src/node/app/store/ephemerals.ts";
 import { encodeOwnership, ownerOf, parseOwnership } from "../../../../src/node/app/store/ownership.ts";
 import fc from "../../../property.ts";
@@ -11,12 +11,12 @@ import { cluster, watch } from "../watch.ts";
 
 const ephemeral = { ephemeral: true };
 const ids = [1, 2, 3, 4, 5];
-const register: FullApp = (node) => node.addInfo(`service:${node.id}`, { port: 8080 }, ephemeral);
+const register: App = (node) => node.addInfo(`service:${node.id}`, { port: 8080 }, ephemeral);
 
 /** Five nodes, of which the last has written "mine" under `k`. `told` has what each node's subscriber has heard. */
 async function written(options: { ttl?: string } = {}, more: object = {}) {
   const told = ids.map((): unknown[] => []);
-  const app: FullApp = (node) => void node.subscribe("k", (_, value) => told[node.id - 1]!.push(value));
+  const app: App = (node) => void node.subscribe("k", (_, value) => told[node.id - 1]!.push(value));
   const sim = await Simulation.start(cluster({ duration: "100 h", ...more }), { seed: 1, app });
   onTestFinished(async () => void (await sim.stop()));
   await sim.advance("10 s");
@@ -117,7 +117,7 @@ describe("an ephemeral value", { tags: "slow" }, () => {
   });
 
   test("costs no more than a lasting one while nothing changes", () => {
-    const bytes = (app: FullApp) => watch({ duration: "5 min" }, app).run.measurements.bytes.perSecond.wire;
+    const bytes = (app: App) => watch({ duration: "5 min" }, app).run.measurements.bytes.perSecond.wire;
     expect(bytes(register)).toEqual(bytes((node) => node.addInfo(`service:${node.id}`, { port: 8080 })));
   });
 });
