@@ -31,7 +31,7 @@ export interface ShapeInput extends NodePlacement {
 export interface ShapeFields {
   /** A number of nodes or connections, by default at least 1. */
   count(least?: number): z.ZodType<number, number>;
-  share(): z.ZodType<number, string>;
+  share(): z.ZodType<number, string | 0>;
   shape<Written>(table: ShapeTable): z.ZodType<DeclaredShape, Written>;
 }
 
