@@ -151,7 +151,7 @@ class Reader {
   }
 }
 
-/** Throws a `ScenarioError` at the first character that no text holds. */
+/** Throws a `ScenarioError` at the first character that no text holds, or that stands for undecodable bytes. */
 export function refuseBinary(text: string, placeAt: (line: number, column: number) => SourcePosition): void {
   let line = 1;
   let lineStart = 0;
@@ -161,8 +161,15 @@ export function refuseBinary(text: string, placeAt: (line: number, column: numbe
       line++;
       lineStart = index + 1;
     } else if ((code < 32 && code !== 9 && code !== 13) || code === 127 || code === 0xfffd) {
-      const name = `U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
-      throw new ScenarioError(placeAt(line, index - lineStart + 1), `expected UTF-8 text, found the character ${name}`);
+      throw new ScenarioError(placeAt(line, index - lineStart + 1), notText(code));
     }
   }
+}
+
+function notText(code: number): string {
+  const advice = 'save the file as UTF-8 ("CSV UTF-8" in Excel)';
+  if (code === 0xfffd) return `this character is not UTF-8; ${advice}`;
+  const found = `expected UTF-8 text, found the character U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
+  // Every other byte of UTF-16 without a byte order mark is zero.
+  return code === 0 ? `${found}; ${advice}` : found;
 }

@@ -67,7 +67,7 @@ const mistakes: readonly (readonly [string, string])[] = [
   ...(process.platform === "win32" ? [] : ([["run /dev/null", "/dev/null: not a regular file (device)"]] as const)),
   ["run tiny.yaml/x", "tiny.yaml/x: a part of the path is a file, not a folder"],
   ["run empty.yaml", "empty.yaml:1:1: expected a scenario, found an empty file"],
-  ["run binary.yaml", "binary.yaml:1:1: expected UTF-8 text, found the character U+FFFD"],
+  ["run binary.yaml", 'binary.yaml:1:1: this character is not UTF-8; save the file as UTF-8 ("CSV UTF-8" in Excel)'],
   ["run wrong.yaml", 'wrong.yaml:2:1: unknown key "duratoin"; did you mean "duration"?'],
   ["run nomatrix.yaml", "nomatrix.yaml:5:26: cannot read gone.csv: no such file or folder"],
   [

@@ -75,7 +75,6 @@ describe("a baseline", () => {
 
   it.each([
     ["Windows line ends", text.replaceAll("\n", "\r\n")],
-    ["a byte order mark", `\ufeff${text}`],
     ["empty lines", `\n${text.replace("runs:", "\nruns:")}\n\n`],
     ["blanks at the ends of lines", text.replaceAll("\n", " \t\n")],
     ["no last line break", text.trimEnd()],

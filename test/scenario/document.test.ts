@@ -11,9 +11,9 @@ test.each([
   ["---\n", '1:4: expected a scenario, a mapping with keys such as "name", found nothing'],
   ["- a\n", '1:1: expected a scenario, a mapping with keys such as "name", found a list'],
   ["\n\nhello\n", '3:1: expected a scenario, a mapping with keys such as "name", found a text'],
-  ["name: \0", "1:7: expected UTF-8 text, found the character U+0000"],
+  ["name: \0", '1:7: expected UTF-8 text, found the character U+0000; save the file as UTF-8 ("CSV UTF-8" in Excel)'],
   ["a: 1\nb: \u001b[0m", "2:4: expected UTF-8 text, found the character U+001B"],
-  ["\ufffd\ufffd\ufffd", "1:1: expected UTF-8 text, found the character U+FFFD"],
+  ["\ufffd\ufffd\ufffd", '1:1: this character is not UTF-8; save the file as UTF-8 ("CSV UTF-8" in Excel)'],
   ["name: x\n\tfoo: 1", "2:1: indented with a tab; YAML takes spaces"],
   [
     "name: a: b",

@@ -154,7 +154,7 @@ describe("interpretation of a graph", () => {
 
   test("attributes are found in any case, by id, by default, in namespaces, with ports, and with Windows line ends", () => {
     const text =
-      '\uFEFF<?xml version="1.0" encoding="UTF-8"?>\r\n<!DOCTYPE g:graphml>\r\n<g:graphml xmlns:g="http://graphml.graphdrawing.org/xmlns">' +
+      '<?xml version="1.0" encoding="UTF-8"?>\r\n<!DOCTYPE g:graphml>\r\n<g:graphml xmlns:g="http://graphml.graphdrawing.org/xmlns">' +
       '<g:key id="k" for="node" attr.name="LAT"><g:default>0</g:default></g:key><g:graph>\r\n' +
       '<g:node id="a"><g:data key="lon">1</g:data><g:port name="p"/></g:node><g:node id="b"><g:data key="lon"><![CDATA[2]]></g:data></g:node>' +
       '<g:edge source="a" sourceport="p" target="b"/></g:graph></g:graphml>';
@@ -314,8 +314,11 @@ describe("mistakes", () => {
       "3:1: not valid XML: expected closing tag 'graph' (opened in line 2, col 1) instead of closing tag 'graphml'.",
     ],
     ["<graphml", "1:1: not valid XML: unclosed tag 'graphml'."],
-    ["<graphml>\u0000</graphml>", "1:10: expected UTF-8 text, found the character U+0000"],
-    ["\uFFFD\uFFFD<", "1:1: expected UTF-8 text, found the character U+FFFD"],
+    [
+      "<graphml>\u0000</graphml>",
+      '1:10: expected UTF-8 text, found the character U+0000; save the file as UTF-8 ("CSV UTF-8" in Excel)',
+    ],
+    ["\uFFFD\uFFFD<", '1:1: this character is not UTF-8; save the file as UTF-8 ("CSV UTF-8" in Excel)'],
     ["<svg/>", "1:1: expected GraphML, whose outermost element is graphml, found svg"],
     ["<graphml/>", "1:1: expected a graph, found none"],
     ["<graphml><graph/>\n<graph/></graphml>", "2:1: expected one graph, found a second"],

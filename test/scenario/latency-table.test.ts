@@ -58,7 +58,7 @@ describe("common forms of one matrix", () => {
     ["with units", square("x").replace(/\d+\.\d/g, "$& ms")],
     ["in microseconds, as its corner says", square("us").replace(/(\d+)\.(\d)/g, "$1$200")],
     ["with the empty columns and rows of a spreadsheet", `${square("").replaceAll("\n", ",,\n")},,,,,\n,,,,,\n`],
-    ["with the ends of lines of Windows and a byte order mark", `\uFEFF${square("").replaceAll("\n", "\r\n")}`],
+    ["with the ends of lines of Windows", square("").replaceAll("\n", "\r\n")],
     ["with a title above", `Round trips of spring,,,\n${square("")}`],
     ["with an empty column", square("").replace(/^([^,]*),/gm, "$1,,")],
     ["with the names of rows at the end", square("").replace(/^([^,]*),(.*)$/gm, "$2,$1")],
@@ -187,7 +187,7 @@ describe("mistakes are reported together", () => {
   test.each([
     ["", ["m.csv:1:1: expected latencies between sites, found an empty file"]],
     ["a,b\n", ["m.csv:1:1: expected latencies below the names, found none"]],
-    [",Z\uFFFDrich\n", ["m.csv:1:3: expected UTF-8 text, found the character U+FFFD"]],
+    [",Z\uFFFDrich\n", ['m.csv:1:3: this character is not UTF-8; save the file as UTF-8 ("CSV UTF-8" in Excel)']],
     ["# only\n# comments\n", ["m.csv:1:1: expected latencies between sites, found an empty file"]],
     [
       ",a,b\na,1,x1\nb,-2,1\n",

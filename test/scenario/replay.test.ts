@@ -108,7 +108,10 @@ describe("a mistake in it", () => {
       `${header}61 s,1,k,1 B,\n60 s,1,k,1 B,\n`,
       '2:1: all rows are past the end of the run: expected a time before 1 min, found "61 s"',
     ],
-    [`${header}1 s,1,k\0,1 B,\n`, "2:8: expected UTF-8 text, found the character U+0000"],
+    [
+      `${header}1 s,1,k\0,1 B,\n`,
+      '2:8: expected UTF-8 text, found the character U+0000; save the file as UTF-8 ("CSV UTF-8" in Excel)',
+    ],
   ])("%j", (csv, message) => {
     expect(refusal(text(), files(csv))).toBe(`scenarios/m.csv:${message}`);
   });

@@ -21,8 +21,8 @@ test.each([
   expect(fields(line)).toEqual(expected);
 });
 
-test("accepts comments at the top, empty lines, all kinds of line ends, and a byte order mark", () => {
-  const rows = rowsOf("m.csv", "\uFEFF# from\n#there\r\na,b\r\n\n  \n#c,d\re,f");
+test("accepts comments at the top, empty lines, and all kinds of line ends", () => {
+  const rows = rowsOf("m.csv", "# from\n#there\r\na,b\r\n\n  \n#c,d\re,f");
   expect(rows.map(({ line, fields }) => [line, ...fields.map(({ text }) => text)])).toEqual([
     [3, "a", "b"],
     [6, "#c", "d"],

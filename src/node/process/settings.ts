@@ -11,6 +11,7 @@ import { quoted } from "../app/keys.ts";
 import { mustBeFunction } from "../app/listeners.ts";
 import { defaultFailureTimeout, leastFailureTimeout, type Timing, timingOf } from "../app/platform.ts";
 import { durationOfSpan } from "../app/time.ts";
+import { decodedText } from "../files/read-file.ts";
 import { formatAddress, type HostPort, isAnyHost, isLoopback, parseAddress } from "../grpc/address.ts";
 import type { Credentials } from "../grpc/credentials.ts";
 import type { Log } from "../grpc/log.ts";
@@ -163,7 +164,7 @@ function serverNameOf(name: string | undefined, hasTls: boolean): string | undef
 export function credentialsFrom(tls: NonNullable<StartOptions["tls"]>): Credentials {
   const pem = (name: "ca" | "cert" | "key") => {
     const given = optionsOf("tls", tls, ["ca", "cert", "key"])[name];
-    return textOf(`tls.${name}`, given instanceof Uint8Array ? Buffer.from(given).toString() : given);
+    return textOf(`tls.${name}`, given instanceof Uint8Array ? decodedText(given) : given);
   };
   const identity = { ca: pem("ca"), cert: pem("cert"), key: pem("key") };
   const problem = identityProblem(identity);
