@@ -10,9 +10,18 @@ const packagesOf: Record<string, readonly string[]> = {
   kernel: ["seedrandom"],
   network: [],
   gossip: ["protobufjs", "crc-32", "long"],
-  node: ["protobufjs", "crc-32", "snappy"],
+  node: ["protobufjs", "crc-32", "snappy", "@exodus/bytes", "write-file-atomic"],
   protocols: ["yaml"],
-  scenario: ["yaml", "zod", "fast-xml-parser", "@ts-graphviz/ast", "papaparse", "graphology", "graphology-components"],
+  scenario: [
+    "yaml",
+    "zod",
+    "fast-xml-parser",
+    "@ts-graphviz/ast",
+    "papaparse",
+    "graphology",
+    "graphology-components",
+    "damerau-levenshtein",
+  ],
   simulation: [],
   measure: [],
   report: [
@@ -30,7 +39,7 @@ const packagesOf: Record<string, readonly string[]> = {
   runner: ["sucrase", "import-meta-resolve", "piscina", "crc-32", "yauzl", "zod", "bullmq", "ioredis"],
   studies: ["zod"],
   library: [],
-  cli: ["fflate", "yaml", "yargs", "zod"],
+  cli: ["fflate", "yaml", "yargs", "zod", "open"],
 };
 const rooms = Object.keys(packagesOf);
 
@@ -163,7 +172,7 @@ function loadedBy(entry: string): string[] {
 test("gossipsim/gossip loads no simulator, chart or scenario code", () => {
   const parts = loadedBy("node/index.ts").map((name) => name.split(/[/:]/)[0]);
   const own = ["gossip", "kernel", "node"];
-  expect(new Set(parts)).toEqual(new Set([...own, "crc-32", "protobufjs"]));
+  expect(new Set(parts)).toEqual(new Set([...own, "crc-32", "protobufjs", "@exodus", "write-file-atomic"]));
 });
 
 test.each(["index.ts", "node/app/public.ts"])("every function that %s exports has an example", (entry) => {
@@ -178,7 +187,7 @@ test.each(["index.ts", "node/app/public.ts"])("every function that %s exports ha
       .filter(({ name }) => names!.split(/\W+/).includes(name)),
   );
   expect(comments).not.toEqual([]);
-  expect(comments.filter(({ comment }) => !/@example|@deprecated/.test(comment)).map(({ name }) => name)).toEqual([]);
+  expect(comments.filter(({ comment }) => !comment.includes("@example")).map(({ name }) => name)).toEqual([]);
 });
 
 test("no comment hides a merge conflict, which the compiler would not notice", () => {

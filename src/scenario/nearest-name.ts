@@ -1,5 +1,6 @@
-import { assertDefined } from "../kernel/assert.ts";
+import damerauLevenshtein from "damerau-levenshtein";
 import { messageMarks } from "./message-marks.ts";
+
 /**
  * For the end of a message about an unknown name: `; did you mean "nodes"?`, or `; known: nodes, groups` when none is
  * near. `otherwise` stands in place of a list of unrelated names.
@@ -39,7 +40,9 @@ function slips(name: string, other: string, isSlip: typeof isSureSlip): number {
   while (a.length > 0 && a[0] === b[0]) for (const words of [a, b]) words.shift();
   while (a.length > 0 && a.at(-1) === b.at(-1)) for (const words of [a, b]) words.pop();
   const [written, meant] = [a.join(""), b.join("")];
-  const edits = editDistance(written, meant);
+  // No slip is more than two edits, and the library's memory grows with the square of the longer text.
+  if (Math.abs(written.length - meant.length) > 2) return Number.POSITIVE_INFINITY;
+  const edits = damerauLevenshtein(written, meant).steps;
   return edits === 0 || isSlip(edits, written, meant) ? edits : Number.POSITIVE_INFINITY;
 }
 
@@ -63,29 +66,4 @@ function wordsOf(name: string): string[] {
     .replace(/(\p{Ll})(\p{Lu})/gu, "$1 $2")
     .toLowerCase()
     .split(/[ .*_-]+/);
-}
-
-/**
- * Insertions, deletions, substitutions and swaps of neighbours (optimal string alignment) that turn `from` into `to`.
- */
-export function editDistance(from: string, to: string): number {
-  let before: number[] = [];
-  let previous = Array.from({ length: to.length + 1 }, (_, column) => column);
-  for (let row = 1; row <= from.length; row++) {
-    const current = [row];
-    for (let column = 1; column <= to.length; column++) {
-      const same = from[row - 1] === to[column - 1];
-      let edits = Math.min(
-        assertDefined(previous[column]) + 1,
-        assertDefined(current[column - 1]) + 1,
-        assertDefined(previous[column - 1]) + (same ? 0 : 1),
-      );
-      const swapped = row > 1 && column > 1 && from[row - 1] === to[column - 2] && from[row - 2] === to[column - 1];
-      if (swapped) edits = Math.min(edits, assertDefined(before[column - 2]) + 1);
-      current.push(edits);
-    }
-    before = previous;
-    previous = current;
-  }
-  return assertDefined(previous[to.length]);
 }

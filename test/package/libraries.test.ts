@@ -13,6 +13,10 @@ test.each([
   ["protobufjs", "src/gossip/wire/proto.ts"],
   ["seedrandom", "src/kernel/random.ts"],
   ["yargs", "src/cli/read-arguments.ts"],
+  ["@exodus/bytes", "src/node/files/read-file.ts"],
+  ["write-file-atomic", "src/node/files/write-file.ts"],
+  ["damerau-levenshtein", "src/scenario/nearest-name.ts"],
+  ["open", "src/cli/commands/open-file.ts"],
   ["chart.js", "src/report/web/charts.ts"],
   ["chartjs-node-canvas", "src/report/charts/render.ts"],
 ])("%s is used by %s, and is in the bundle", (name, file) => {

@@ -1,8 +1,9 @@
-import { existsSync, renameSync, writeFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { isRecord, jsonOrNull } from "../../kernel/json.ts";
 import { fileProblem } from "../files/file-error.ts";
 import { readTextFile } from "../files/read-file.ts";
+import { writeWholeFile } from "../files/write-file.ts";
 import { parseAddress } from "../grpc/address.ts";
 import type { StoredLineage } from "./lineage.ts";
 
@@ -41,10 +42,8 @@ export class AddressFile {
   }
 
   #replace(suffix: string, content: object): void {
-    const temporary = `${this.#path}.tmp`;
     try {
-      writeFileSync(temporary, `${JSON.stringify(content, null, 2)}\n`);
-      renameSync(temporary, this.#path + suffix);
+      writeWholeFile(this.#path + suffix, `${JSON.stringify(content, null, 2)}\n`);
     } catch (cause) {
       throw new Error(`addressFile: cannot write ${this.#name}${suffix}: ${fileProblem(cause)}`, { cause });
     }

@@ -1,16 +1,16 @@
-import { randomBytes } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { deserialize, serialize } from "node:v8";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { sumBy } from "../../kernel/sum.ts";
+import { writeWholeFile } from "../../node/files/write-file.ts";
 import { orNull } from "../or-null.ts";
 
 /** A smaller file counts as this, which bounds the number of files too. */
 const minEntryBytes = 32 * 1024;
 
 /** Entries, and the temporary files of killed writers. The folder may hold the user's own files too. */
-const ownFile = /^[\da-f]{64}\.run(?:\.[\da-f]{12})?$/;
+const ownFile = /^[\da-f]{64}\.run(?:\.[\da-f]{1,12})?$/;
 
 /**
  * Values in files, by a SHA-256 digest, with least-recently-used eviction. It never throws, and needs no lock: a file
@@ -37,17 +37,14 @@ export class EntryStore {
 
   /** Returns why the value was not stored; null if it was. */
   write(key: string, value: unknown): Error | null {
-    const temporary = `${this.#fileOf(key)}.${randomBytes(6).toString("hex")}`;
     try {
       const bytes = gzipSync(serialize({ key, value }), { level: 1 });
       if (bytes.length > this.#maxBytes / 2) return new Error("a run is too large for it");
       mkdirSync(this.folder, { recursive: true, mode: 0o700 });
       this.#reserve(Math.max(bytes.length, minEntryBytes));
-      writeFileSync(temporary, bytes, { flag: "wx" });
-      renameSync(temporary, this.#fileOf(key));
+      writeWholeFile(this.#fileOf(key), bytes);
       return null;
     } catch (error) {
-      orNull(() => rmSync(temporary));
       return error as Error;
     }
   }

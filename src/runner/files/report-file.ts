@@ -4,7 +4,6 @@ import {
   constants,
   mkdirSync,
   realpathSync,
-  renameSync,
   rmSync,
   statSync,
   writeFileSync,
@@ -12,11 +11,12 @@ import {
 import { basename, dirname, join } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
+import { writeWholeFile } from "../../node/files/write-file.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
 
 /**
- * Throws `UserError` unless the file can be written and its folders created. Removes what a killed process has left
- * there. `shown` names it in messages.
+ * Throws `UserError` unless the file can be written and its folders created. Removes the probes that killed
+ * processes have left there. `shown` names it in messages.
  */
 export function checkReportFile(path: string, shown: string): void {
   attempt(shown, () => {
@@ -43,16 +43,8 @@ export function writeReportFile(path: string, shown: string, content: string | U
   attempt(shown, () => {
     const found = statSync(path, { throwIfNoEntry: false });
     if (found !== undefined && !found.isFile()) return writeFileSync(path, content);
-    const file = target(path);
-    mkdirSync(dirname(file), { recursive: true });
-    const temporary = temporaryName(file, "new");
-    try {
-      writeFileSync(temporary, content, { flag: "wx" });
-      renameSync(temporary, file);
-    } catch (error) {
-      rmSync(temporary, { force: true });
-      throw error;
-    }
+    mkdirSync(dirname(path), { recursive: true });
+    writeWholeFile(path, content);
   });
 }
 

@@ -1,21 +1,12 @@
 // Loads the command's CommonJS bundle with the bytecode that V8 compiled for earlier commands. Node's own compile cache
 // needs version 22, and is not written by a thread that is terminated.
 
-import {
-  accessSync,
-  constants,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  statSync,
-  unlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { accessSync, constants, mkdirSync, readFileSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { Script } from "node:vm";
-import { threadId } from "node:worker_threads";
 import zlib from "node:zlib";
+import { writeWholeFile } from "../../node/files/write-file.ts";
 
 /** Under this name, the main thread passes its cache's folder to the others. */
 export const codeCacheKey = "gossipsim.codeCache";
@@ -115,13 +106,7 @@ function writeEntry(path: string, { script, sourceChecksum, uses }: CompiledFile
   const line = Buffer.from(`${JSON.stringify(uses)}\n`);
   const entry = Buffer.concat([Buffer.alloc(checksumLength), line, script.createCachedData()]);
   entry.writeUInt32LE(zlib.crc32(entry.subarray(checksumLength), sourceChecksum));
-  const temporary = `${path}.${process.pid}-${threadId}`;
-  try {
-    writeFileSync(temporary, entry, { mode: 0o644 });
-    renameSync(temporary, path);
-  } catch {
-    unlinkSync(temporary);
-  }
+  writeWholeFile(path, entry, 0o644);
 }
 
 /** The cache only saves time: it may be missing, and its disk read-only or full. */
