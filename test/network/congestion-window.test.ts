@@ -28,8 +28,6 @@ function flights(count: number, events: readonly Event[], first = 10_000): numbe
       senderId: 1,
       slowStartAfterIdle: true,
       roundTrip: () => roundTrip,
-      queueingDelay: () => 0,
-      windowWaited: () => {},
       isThin: false,
       isLossy: () => false,
       launch: (packet) => leave(packet.bytes),

@@ -4,7 +4,7 @@ import { isCensored } from "../../measure/metrics/metric-values.ts";
 import type { MetricName } from "../../scenario/metrics/catalog.ts";
 import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
-import { whyUnconverged, whyUnsettled } from "../run/causes/causes.ts";
+import { formatUnsettled, whyUnconverged } from "../run/causes/causes.ts";
 import { faultLines, sentenceOf } from "../run/faults/fault-lines.ts";
 import { formatTypical } from "../run/key-metrics.ts";
 import type { Report } from "../run/report.ts";
@@ -35,7 +35,7 @@ function causesFor(report: Report, metric: MetricName): string[] {
     return ["Nodes publish no descriptors, so there is no membership (`cluster.descriptors`)."];
   if (cases === "arrivals" && dissemination.published === 0) return ["Nothing was published (`workload`)."];
   const unconverged = whyUnconverged(report);
-  const causes = [cases === "settling" ? whyUnsettled(report) : null, unconverged].filter((cause) => cause !== null);
+  const causes = [cases === "settling" ? formatUnsettled(report) : null, unconverged].filter((cause) => cause !== null);
   if (!isOf(metric, "recovery", "detection"))
     return causes.length > 0
       ? causes
