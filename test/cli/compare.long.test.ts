@@ -39,7 +39,7 @@ describe("compare", () => {
     expect(page).toContain("](comparison.png)");
     expect(page).toContain("npx gossipsim compare tiny.yaml three.yaml");
     expect(JSON.parse(read(written, "comparison.json"))).toMatchObject({
-      format: "gossipsim-comparison/1",
+      format: "gossipsim-comparison/2",
       before: { name: "tiny" },
       after: { name: "three" },
       verdict: "changed",
@@ -197,7 +197,7 @@ network: { sites: { latency: 5 ms } }
       "topology.png",
     ]);
     const { format, sides, comparisons } = JSON.parse(read(written, "comparison.json"));
-    expect(format).toBe("gossipsim-comparisons/1");
+    expect(format).toBe("gossipsim-comparisons/2");
     expect(sides[2].figures["bytes.total"]).toBe(
       comparisons[1].changes.find(({ metric }: { metric: string }) => metric === "bytes.total").after,
     );

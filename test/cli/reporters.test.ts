@@ -95,7 +95,7 @@ describe("destinations", () => {
       writeFileSync(join(folder, "real.json"), "earlier");
       symlinkSync("real.json", join(folder, "link.json"));
       await gossipsim(folder, [...changed, "--reporter", "json=link.json", "--reporter", "markdown=/dev/null"]);
-      expect(read(folder, "real.json")).toContain("gossipsim-check/1");
+      expect(read(folder, "real.json")).toContain("gossipsim-check/2");
       expect(existsSync("/dev/null") && read("/", "dev/null")).toBe("");
     },
   );

@@ -7,7 +7,7 @@ import { parse } from "yaml";
 import { AddressFile } from "../../src/node/process/address-file.ts";
 import { folderWith, gossipsim } from "../cli/support.ts";
 
-/** Three scenarios, and a folder for each release with the files that it stored of them. */
+/** Four scenarios, and a folder for each release with the files that it stored of them. */
 export const samples = fileURLToPath(new URL("samples/", import.meta.url));
 
 export const releases = readdirSync(samples, { withFileTypes: true })
@@ -17,7 +17,8 @@ export const releases = readdirSync(samples, { withFileTypes: true })
 /** A project with the scenarios and, in `stored`, the files of a release. */
 export function projectWith(release?: string): string {
   const folder = folderWith();
-  for (const name of ["crash.yaml", "sizes.yaml", "tuned.yaml"]) cpSync(join(samples, name), join(folder, name));
+  for (const name of ["crash.yaml", "sizes.yaml", "tuned.yaml", "gate.yaml"])
+    cpSync(join(samples, name), join(folder, name));
   if (release !== undefined) cpSync(join(samples, release), join(folder, "stored"), { recursive: true });
   return folder;
 }
@@ -72,7 +73,7 @@ function contentOf(name: string, text: string): unknown {
 }
 
 /** The path of each member, such as `runs[].seed`. The metrics in a map of them count as one member, `*`. */
-export function keysOf(value: unknown, path = ""): string[] {
+function keysOf(value: unknown, path = ""): string[] {
   if (Array.isArray(value)) return [...new Set(value.flatMap((item) => keysOf(item, `${path}[]`)))];
   if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return [];
   const members = Object.entries(value).flatMap(([key, member]) => {

@@ -4,6 +4,7 @@ import { deflateSync, inflateSync } from "node:zlib";
 import crc32 from "crc-32";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { readBaseline } from "../../src/library/comparisons.ts";
 import { AddressFile } from "../../src/node/process/address-file.ts";
 import { parseBaseline, serializeBaseline } from "../../src/report/check/baseline.ts";
 import { fnv1a } from "../../src/report/fnv.ts";
@@ -20,7 +21,10 @@ const textOf = (...path: string[]) => readFileSync(join(...path), "utf8");
 function projectWithBaseline(release: string, name: string): string {
   const folder = projectWith(release);
   mkdirSync(join(folder, "reports/baselines"), { recursive: true });
-  cpSync(join(samples, release, name), join(folder, "reports/baselines", name.replace("baseline", "crash")));
+  cpSync(
+    join(samples, release, name),
+    join(folder, "reports/baselines", name.replace("baseline", "crash").replace("threshold", "gate")),
+  );
   return folder;
 }
 
@@ -43,6 +47,16 @@ describe.each(releases)("what %s stored", (release) => {
     const change = baseline.changes.find(({ metric }: { metric: string }) => metric === "bytes.total");
     expect(change.seeds.map(({ before }: { before: number }) => before)).toEqual(values["bytes.total"]);
     expect(baseline.fingerprintsCompared).toBe(!isFirst);
+  });
+
+  test.runIf(has("threshold.yaml"))("a threshold's baseline still gates", { tags: "slow" }, async () => {
+    const folder = projectWithBaseline(release, "threshold.yaml");
+    const check = (edits: string) => gossipsim(folder, `check gate.yaml --no-html ${edits}`.trim().split(" "));
+    const outcome = (code: number, start: RegExp) => ({ code, out: expect.stringMatching(start) });
+    expect(await check("")).toMatchObject({ code: 0 });
+    expect(await check("--set workload.0.size=1KiB")).toMatchObject(outcome(1, /^FAILED/));
+    // Another duration must not hide four times the updates.
+    expect(await check("--set duration=40s --set workload.0.every=250ms")).toMatchObject(outcome(1, /^RECORD AGAIN/));
   });
 
   test.runIf(has("table.txt"))("a table of short baselines is compared", async () => {
@@ -137,6 +151,19 @@ test("an old baseline does not fail for the metrics that it lacks, nor for its f
     .replace("\nmetrics:", "\nfigures:");
   writeFileSync(path, `${body}digest: "${fnv1a(body)}"\n`);
   expect(await output(folder, "check crash.yaml --no-html")).toMatch(/^ok .*fingerprints cannot be compared/s);
+});
+
+test("a baseline that an editor saved with a byte order mark opens", () => {
+  const path = join(projectWith("2ff8eddb"), "stored/baseline.yaml");
+  const expected = readBaseline(path);
+  writeFileSync(path, `\ufeff${textOf(path)}`);
+  expect(readBaseline(path)).toEqual(expected);
+});
+
+test("start delays are unknown only in the baselines that could not record them", () => {
+  const delaysOf = (release: string) =>
+    readBaseline(join(samples, release, "baseline.yaml")).inputs?.settings.startDelay;
+  expect(["29c10463", "dae9e19a"].map(delaysOf)).toEqual([null, undefined]);
 });
 
 describe("a journal", () => {

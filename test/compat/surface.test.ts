@@ -9,13 +9,13 @@ import { publicSurface } from "./surface.ts";
 const isUpdating = process.env.UPDATE_SURFACE === "1";
 const list = new URL("surface.txt", import.meta.url);
 
-test("nothing leaves the public surface, and a stored format changes its shape only with its version", async () => {
+test("no documented name is lost, and a stored format changes its shape only with its version", async () => {
   const folder = projectWith();
   const files = await storeAll(folder);
   const present = await publicSurface(folder);
   const listed = readFileSync(list, "utf8").trim().split("\n");
   const gone = listed.filter((line) => !present.includes(line));
-  expect(gone, "keep these working: src/library/deprecated has the deprecated names").toEqual([]);
+  expect(gone, "keep these, or give the upgrade step in the changelog and remove them from surface.txt").toEqual([]);
 
   if (isUpdating) {
     writeFileSync(list, `${present.join("\n")}\n`);

@@ -1,15 +1,14 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { compareReports, loadScenario, metrics, simulate } from "../../src/index.ts";
+import { metrics } from "../../src/index.ts";
 import { repository } from "../cli/support.ts";
-import { keysOf, output } from "./samples.ts";
+import { output } from "./samples.ts";
 
-/** A line for everything that a program can rely on. `folder` is a project in which `storeAll` has run. */
+/** A line for each name that the manual promises. The commands run in `folder`. */
 export async function publicSurface(folder: string): Promise<string[]> {
   const kinds = {
     ...(await exported()),
     ...(await commandLine(folder)),
-    ...(await results(folder)),
     metric: metrics.map(({ name, unit }) => `${name} ${unit}`),
     field: fieldsOf(JSON.parse(readFileSync(join(repository, "schema/scenario.schema.json"), "utf8"))),
   };
@@ -18,17 +17,20 @@ export async function publicSurface(folder: string): Promise<string[]> {
 
 type Names = Record<string, readonly string[]>;
 
-/** Of each entry point in package.json. */
+/** The exports of each entry point in package.json that the manual names. */
 async function exported(): Promise<Names> {
   const { exports } = JSON.parse(readFileSync(join(repository, "package.json"), "utf8"));
+  const pages = readdirSync(join(repository, "docs")).flatMap((name) => (name.endsWith(".md") ? `docs/${name}` : []));
+  const words = ["README.md", ...pages].flatMap((page) => readFileSync(join(repository, page), "utf8").split(/\W+/));
+  const isDocumented = (name: string) => words.includes(name);
   const names: Names = {};
   for (const [entry, { types }] of Object.entries<{ types?: string }>(exports)) {
     if (types === undefined) continue;
     const source = join(repository, types.replace("dist/types", "src").replace(".d.ts", ".ts"));
     const values = Object.keys(await import(source));
     const suffix = entry === "." ? "" : ` ${entry}`;
-    names[`export${suffix}`] = values;
-    names[`type${suffix}`] = declaredIn(source).filter((name) => !values.includes(name));
+    names[`export${suffix}`] = values.filter(isDocumented);
+    names[`type${suffix}`] = declaredIn(source).filter((name) => !values.includes(name) && isDocumented(name));
   }
   return names;
 }
@@ -55,29 +57,6 @@ async function commandLine(folder: string): Promise<Names> {
     names[`flag ${command}`] = rows.flatMap((row) => row.split(", "));
   }
   return names;
-}
-
-async function results(folder: string): Promise<Names> {
-  const text = (path: string) => readFileSync(join(folder, path), "utf8");
-  const printed = async (command: string) => JSON.parse(await output(folder, command, 1));
-  const change = "crash.yaml --set protocol.highWaterStamps=delta";
-  const report = JSON.parse(text("reports/crash/report.json"));
-  const other = await printed(`run ${change} --json`);
-  const scenario = loadScenario(join(folder, "crash.yaml"));
-  const header = (path: string) => text(path).split("\n", 1)[0]!.split(",");
-  return {
-    "report.json": keysOf(report),
-    "sweep.json": keysOf(JSON.parse(text("reports/sizes-sweep/sweep.json"))),
-    "comparison.json": keysOf(await printed(`compare ${change} --json`)),
-    "check.json": keysOf(await printed(`check ${change} --no-html --reporter json`)),
-    "list.json": keysOf(await printed("list --json")),
-    "sweep.csv": header("reports/sizes-sweep/sweep.csv"),
-    "series.csv": header("reports/crash/series.csv"),
-    Scenario: keysOf(scenario),
-    // Measurements are listed in full under report.json.
-    Run: keysOf(simulate(scenario)).filter((key) => !/^\.measurements\.\w+[.[]/.test(key)),
-    Comparison: keysOf(compareReports(report, other)),
-  };
 }
 
 interface Schema {

@@ -6,7 +6,7 @@ import { lapsesOf } from "../../src/report/compare/duties.ts";
 import { recordOf } from "../../src/report/run/record.ts";
 import { headlineMetrics } from "../../src/scenario/expect/threshold.ts";
 import { modules } from "../measure/modules.ts";
-import { reportOf, scenarioOf } from "../measure/support.ts";
+import { reportOf } from "../measure/support.ts";
 import { makeRecord, makeRun } from "./make-records.ts";
 
 const runsOf = (name: string, values, more = {}) =>
@@ -120,28 +120,8 @@ describe("a further metric", () => {
   test("is not judged beside `metrics`, or against a baseline that lacks it", () => {
     const [before, after] = [100, 500].map((bytes) => runsOf(name, times(3, bytes), { "workload.kinds": 1 }));
     expect(check(before, after, { gate: { ...gate, isDefault: undefined } }).gate.result).toBe("ok");
-    expect(check(runsOf("bytes.wire", times(3, 9)), after).gate).toMatchObject({ result: "ok", isOutdated: true });
+    expect(check(runsOf("bytes.wire", times(3, 9)), after).gate.result).toBe("ok");
   });
-});
-
-test("an old baseline gets the reason why the same events give other values, and passes", () => {
-  const record = (gossipsim: string, time: number) => ({
-    ...makeRecord(makeRun(1, { "dissemination.t99.p50": time }, "same")),
-    inputs: { gossipsim, settings: {} },
-  });
-  const reasonsFor = (more: object) => {
-    const scenario = scenarioOf({
-      duration: "5 s",
-      cluster: { nodes: 2 },
-      workload: [{ key: "x", from: 1, size: "1 B" }],
-      ...more,
-    });
-    const { verdict, corrections } = compareToBaseline(record("0.3.0", 1), record("0.4.0", 9), scenario, scenario);
-    expect(verdict).toBe("same");
-    return corrections.join();
-  };
-  expect(reasonsFor({})).toContain('`measure.keys: "*"`');
-  expect(reasonsFor({ measure: { keys: "*" } })).toMatch(/^since 0.4.0, a run goes on[^`]*$/);
 });
 
 describe("the default gate fails", { tags: "slow" }, () => {

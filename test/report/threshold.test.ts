@@ -181,14 +181,14 @@ describe.each([{ tolerances: [] }, { tolerances: [], gate: gateOn(...headlineMet
       ...makeRecord(makeRun(1, { [bytes]: 9, [delivered]: share }, fingerprint)),
       inputs: { gossipsim, settings: {} },
     });
-    const old = { ...record(1, "a"), inputs: undefined, isBefore03: true } as Baseline;
+    const old = { ...record(1, "a"), inputs: undefined } as Baseline;
 
     test("passes with a note where the events are identical", () => {
-      for (const baseline of [old, { ...old, settings: "other" }, record(1, "a", "0.2.9")]) {
+      for (const baseline of [old, record(1, "a", "0.2.9")]) {
         const comparison = compareToBaseline(baseline, record(0.5, "a"), rules);
         expect(comparison).toMatchObject({ verdict: "same", shortfall: null });
         const { verdict, more } = detailsOf({ comparison, failed: [], expectations: [] }, "none");
-        expect([...verdict.slice(1), ...more].filter((note) => !note.startsWith("since "))).toEqual([
+        expect([...verdict.slice(1), ...more]).toEqual([
           `definition changed since the baseline (not compared): ${delivered}`,
         ]);
       }
@@ -197,7 +197,7 @@ describe.each([{ tolerances: [] }, { tolerances: [], gate: gateOn(...headlineMet
     test("does not excuse other events, or a difference within one version", () => {
       expect(compareToBaseline(old, record(0.5, "b"), rules)).toMatchObject({
         verdict: "changed",
-        redefined: [delivered],
+        redefined: [],
       });
       expect(compareToBaseline(record(1, "a"), record(0.5, "a"), rules)).toMatchObject({
         verdict: "changed",

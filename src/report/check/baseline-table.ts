@@ -55,7 +55,7 @@ export function serializeBaselineTable({ metrics, records }: BaselineTable): str
     runs.length === 0
       ? [[scenario, ...[...fixed.slice(1), ...metrics].map(() => "")]]
       : runs.map((run) => [
-          ...[scenario, `${run.seed}`, settings, run.fingerprint, `${run.course.events}`],
+          ...[scenario, `${run.seed}`, settings, `${run.fingerprint}`, `${run.course.events}`],
           ...metrics.map((name) => `${isCensored(run, name) ? ">" : ""}${run.metrics[name] ?? "-"}`),
         ]),
   );

@@ -30,7 +30,7 @@ export function exactLines(runs: readonly RecordedRun[]): string[] {
     "runs:",
     ...runs.map(
       ({ seed, fingerprint, course }) =>
-        `  - { seed: ${seed}, fingerprint: "${fingerprint}", events: ${course.events}, marks: "${course.marks}" }`,
+        `  - { seed: ${seed}, fingerprint: ${JSON.stringify(fingerprint)}, events: ${course.events}, marks: "${course.marks}" }`,
     ),
   ];
 }
@@ -41,7 +41,7 @@ export function thresholdLines(runs: readonly RecordedRun[], means: MetricValues
   const head = ["seed", "fingerprint", "events", ...names.map(quoted)];
   const rows = runs.map((run) => [
     `${run.seed}`,
-    `"${run.fingerprint}"`,
+    JSON.stringify(run.fingerprint),
     `${run.course.events}`,
     ...names.map((name) => written(run, name)),
   ]);

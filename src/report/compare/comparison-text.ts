@@ -19,7 +19,7 @@ export interface ShownDivergence {
   readonly lines: readonly string[];
 }
 
-export const uncomparedFingerprints = "fingerprints cannot be compared with those of an older gossipsim, only metrics";
+export const uncomparedFingerprints = "fingerprints cannot be compared, only metrics";
 
 /** Shortens a list of names, since an upgrade may add dozens. */
 export function someNames(names: readonly string[]): string {

@@ -2,8 +2,6 @@ import { describe, expect, test } from "vitest";
 import { second } from "../../../src/kernel/time.ts";
 import { membershipProbe } from "../../../src/measure/members/convergence.ts";
 import { runMetrics } from "../../../src/measure/metrics/metric-values.ts";
-import type { Baseline } from "../../../src/report/check/baseline.ts";
-import { correctionsSince } from "../../../src/report/check/corrections.ts";
 import { membershipPicture } from "../../../src/report/run/charts/chart-membership.ts";
 import { reportOf } from "../../report/simulated-report.ts";
 import { decidingCaseProbe, run } from "../../running.ts";
@@ -34,13 +32,6 @@ describe("a late node's join", () => {
     const explaining = decidingCaseProbe(scenario, "membership.time");
     run(scenario, { seed: 1, probes: explaining.probes });
     expect(explaining.decidingCase()?.case.time).toBe(runs[0]!.measurements.membership.time);
-  });
-
-  test("is a corrected result only with a delay", () => {
-    const old = { inputs: { gossipsim: "0.6.0" }, runs: [] } as unknown as Baseline;
-    const isCorrected = (delay: string) =>
-      correctionsSince(old, scenarioOf(joining(delay))).some(({ reason }) => reason.includes("late group"));
-    expect([isCorrected("40 s"), isCorrected("0 s")]).toEqual([true, false]);
   });
 });
 

@@ -2,7 +2,6 @@ import { describe, expect, test } from "vitest";
 import { compareToBaseline, misfitOf, seedsToCheck } from "../../../src/report/check/baseline-comparison.ts";
 import { parseBaselineTable, serializeBaselineTable, shortRecord } from "../../../src/report/check/baseline-table.ts";
 import { inputLines, thresholdLines } from "../../../src/report/check/baseline-text.ts";
-import { correctionsSince } from "../../../src/report/check/corrections.ts";
 import { changedInputs, changedKeys, sectionDigests } from "../../../src/report/check/inputs.ts";
 import { gateRecord } from "../../../src/report/check/threshold/gate.ts";
 import { reportedScenario } from "../../../src/report/run/reported-scenario.ts";
@@ -135,11 +134,16 @@ describe("changed inputs", () => {
     ["a module", { inputs: withCode }, { inputs, settings: "x" }],
     ["settings or their defaults", { inputs }, { settings: "x" }],
     ["settings, their defaults, or a module", {}, { inputs: withCode, settings: "x" }],
-    ["gossipsim (recorded before 0.3.0)", { isBefore03: true }, { inputs }],
   ])("fall back on %s", (cause, before, after) => {
     const [baseline, current] = [recordOf({ [bytes]: [1] }, before), recordOf({ [bytes]: [2] }, after)];
     expect(compareToBaseline(baseline, current, { tolerances: [] }).changedInputs).toEqual([cause]);
     expect(compareToBaseline(current, current, { tolerances: [] }).changedInputs).toEqual([]);
+  });
+
+  test("leave out a digest that one side does not know", () => {
+    const [unknown, none, some] = [{ startDelay: null }, {}, { startDelay: "1" }];
+    expect([changedKeys(unknown, some), changedKeys(some, unknown), changedKeys(unknown, none)].flat()).toEqual([]);
+    expect(changedKeys(none, some)).toEqual(["startDelay"]);
   });
 
   test("blame only the section that was edited", () => {
@@ -148,107 +152,17 @@ describe("changed inputs", () => {
   });
 });
 
-describe("corrections", () => {
-  const since = (gossipsim, scenario = undefined) => correctionsSince({ inputs: { gossipsim }, runs: [] }, scenario);
-
-  test.each([
-    ["0.2.9", ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]],
-    ["0.3.0", ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]],
-    ["0.3.12", ["0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]],
-    ["0.4.0", ["0.5.0", "0.6.0", "0.7.0", "0.8.0"]],
-    ["0.5.0", ["0.6.0", "0.7.0", "0.8.0"]],
-    ["0.6.0", ["0.7.0", "0.8.0"]],
-    ["0.7.0", ["0.8.0"]],
-    ["0.10.0", []],
-  ])("after %s are those of %j", (version, releases) =>
-    expect([...new Set(since(version).map(({ since }) => since))]).toEqual(releases),
-  );
-
-  const workload = [{ key: "a", from: 1, size: "1 B", every: "1 s" }];
-  const faults = [{ at: "1 s", crash: [1] }];
-  const application = { workload: [{ module: "app.mjs" }] };
-  const preset = (preset) => ({ protocol: { preset } });
-  const listedAt = (rtt) => ({ network: { sites: { table: `from,to,rtt\na,b,${rtt}\na,c,80\nb,c,80\n` } } });
-  const flapping = { at: "1 s", for: "100 ms", every: "1 s", pause: 1 };
-  const tree = (children, descriptors = "auto") => ({
-    ...preset("cockroach-25.4"),
-    cluster: { nodes: 300, overlay: { kind: "tree", children }, descriptors },
-    network: { sites: { latency: "0.2 ms" } },
-  });
-  const degraded = (fields) => ({ faults: [...faults, { at: "2 s", degrade: { between: [1, 2], ...fields } }] });
-
-  test.each([
-    ["your own keys", { workload }, { workload, measure: { keys: "*" } }],
-    ["the sentinel", { workload }, { workload, cluster: { nodes: 3, autoSentinel: false } }],
-    ["TCP retransmits", { faults }, {}],
-    ["TCP retransmits", { network: { ...network, loss: "1 %" } }, {}],
-    ["busy node", preset("memberlist-lan"), {}],
-    ["held back", degraded({ rate: "1 Mbit/s" }), degraded({ loss: "1 %" })],
-    ["dskit", { ...preset("dskit"), faults }, preset("dskit")],
-    ["dskit", { ...preset("dskit"), faults }, { faults }],
-    ["wide tree", tree(100), tree(3)],
-    ["wide tree", tree(100), tree(100, false)],
-    ["wide tree", tree(100), { ...tree(100), ...preset("cockroach-23.1") }],
-    ["send less", application, { workload }],
-    ["forgets its peers", application, { ...application, host: { persistAddresses: true } }],
-    ["members()", application, { workload }],
-    ["library's repairs", { ...application, faults }, application],
-    ["library's repairs", { ...application, faults }, { faults }],
-    ["lists at 0", listedAt(0), listedAt(-1)],
-    ["endless faults", { faults: [flapping] }, { faults: [{ ...flapping, times: 2 }] }],
-    ["two roots", { ...application, faults }, application],
-    ["never fired", { ...application, version: 2, warmup: "1 s" }, application],
-    ["read alike", { network: { sites: { table: "from,to,rtt,loss\na,b,10,0.01\n" } } }, listedAt(10)],
-    ["Consul", preset("consul-lan"), preset("memberlist-lan")],
-  ])("about %s apply only to scenarios like %j", (words, affected, other) => {
-    const applies = (fields) => since("0.3.0", scenarioOf(fields)).some(({ reason }) => reason.includes(words));
-    expect([affected, other, {}].map(applies)).toEqual([true, false, false]);
-  });
-
+describe("with the same events", () => {
   const old = { inputs: { gossipsim: "0.3.0", settings: {} } };
 
   test.each([
-    ["any metric of the same run in another version", bytes, old, "same"],
-    ["no uncorrected metric after a change of settings", "bytes.total", { ...old, settings: "x" }, "changed"],
-    ["a corrected metric of the same run in a table", time, {}, "same"],
-    ["no other metric in a table", "bytes.total", {}, "changed"],
-    ["nothing in a table with other settings", time, { settings: "x" }, "changed"],
-  ])("excuse %s", (_, name, fields, verdict) => {
-    const record = (value) => makeRecord(makeRun(1, { [name]: value }), makeRun(2, { [name]: 2 * value }));
+    ["another version", old, "same"],
+    ["the same version", { inputs: { gossipsim: "0.4.0", settings: {} } }, "changed"],
+    ["a table", {}, "same"],
+    ["a table with other settings", { settings: "x" }, "changed"],
+  ])("a metric that differs from that of %s", (_, fields, verdict) => {
+    const record = (value) => makeRecord(makeRun(1, { [bytes]: value }), makeRun(2, { [bytes]: 2 * value }));
     const current = { ...record(2), inputs: { gossipsim: "0.4.0", settings: {} } };
-    expect(compareToBaseline({ ...record(1), ...fields }, current, { tolerances: [] }, scenarioOf({})).verdict).toBe(
-      verdict,
-    );
+    expect(compareToBaseline({ ...record(1), ...fields }, current, { tolerances: [] }).verdict).toBe(verdict);
   });
-
-  test.for([
-    [{ "dissemination.delivered": 1 }, 0],
-    [{ "dissemination.delivered": 0.9 }, 3],
-    [{ "dissemination.delivered": 1, "dissemination.undecided": 3 }, 3],
-  ])("of missed deliveries need a baseline with one: %j", ([metrics, count]) => {
-    const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics }] };
-    expect(correctionsSince(baseline, scenarioOf({ faults }))).toHaveLength(count);
-  });
-
-  test.for([0, 40e9])("of permanent splits apply where a baseline missed or shortened one: %d", (split) => {
-    const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics: { connected: 0, "recovery.split": split } }] };
-    expect(correctionsSince(baseline, scenarioOf({ faults })).map(({ since }) => since)).toEqual(["0.7.0", "0.8.0"]);
-  });
-
-  test.for([
-    [{ faults }, true],
-    [{ faults, cluster: { nodes: 3, overlay: "ring" } }, false],
-    [{ faults, ...preset("memberlist-lan") }, false],
-    [{}, false],
-  ])("of culling need faults, and nodes that choose their own peers: %j", ([fields, applies]) => {
-    const baseline = { inputs: { gossipsim: "0.6.0" }, runs: [{ metrics: { "steady.needs": 0 } }] };
-    expect(correctionsSince(baseline, scenarioOf(fields)).some(({ reason }) => reason.includes("cull"))).toBe(applies);
-  });
-
-  test("excuse no event of the default scenario", () =>
-    expect(since("0.3.0", scenarioOf({}))).toMatchObject([
-      { reason: expect.stringContaining("open deliveries") },
-      { changes: /^age\./ },
-      { changes: /^(?:steady\.|recovery\.bytes)/ },
-    ]));
 });

@@ -46,17 +46,16 @@ test("a median in baseline.metrics is judged as written", async () => {
   expect(await check(...oneFewer)).toMatchObject(outcome(1, /5 %: median update \+99.5 %/));
 });
 
-test("an old baseline is judged by its median, and told once what a new one adds", async () => {
+test("an old baseline is judged by its median, since it has no interquartile mean", async () => {
   const { check } = oldProject("jump");
   expect(await check(...oneFewer)).toMatchObject(outcome(1, /5 %: median update \+99.5 %/));
-  const { code, out } = await check("--strict");
-  expect([code, out.match(/.*--update.*/g)]).toEqual([0, [expect.stringContaining("a time that does not jump")]]);
+  expect(await check("--strict")).toMatchObject({ code: 0 });
 });
 
 test("a rare update that grows fails with three seeds, but not against an old baseline", async () => {
   const larger = ["--strict", "--set", "workload.0.size=400B"];
   const { check } = oldProject("rare");
-  expect(await check(...larger)).toMatchObject(outcome(0, /--update.* bytes per update, background traffic/));
+  expect(await check(...larger)).toMatchObject(outcome(0, /not compared \(missing on one side\)/));
   expect(await check("--update")).toMatchObject(
     outcome(0, /detects .* bytes.wirePerUpdate.* bytes.backgroundWireRate/),
   );

@@ -207,13 +207,13 @@ test.for([
   expect(primaryMetrics(gate, runs).filter((name) => name.includes("t99"))).toEqual([`dissemination.t99.iqm.${kind}`]);
 });
 
-test("a baseline from before the costs passes, and the check names what it lacks", () => {
+test("a baseline without the costs passes, and the check names what it lacks", () => {
   const today = columns(3, 100, { a: 100 });
   const old = Object.fromEntries(
     Object.entries(today).filter(([name]) => !/iqm|PerUpdate|background|costed/.test(name)),
   );
-  expect(gated(old, today, gate).gate).toMatchObject({
-    result: "ok",
-    unrecorded: ["dissemination.t99.iqm", cost, background],
+  expect(gated(old, today, gate)).toMatchObject({
+    gate: { result: "ok" },
+    unpaired: expect.arrayContaining(["dissemination.t99.iqm", cost, background]),
   });
 });

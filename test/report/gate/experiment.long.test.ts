@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { assertScenario, BaselineError, compareWithBaseline, loadScenario, simulateAll } from "../../../src/index.ts";
-import { parseBaseline, serializeBaseline } from "../../../src/report/check/baseline.ts";
+import { parseBaseline } from "../../../src/report/check/baseline.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
 
 type Edits = readonly (readonly [from: string, to: string])[];
@@ -62,17 +62,6 @@ test("a run of another length must be recorded again, and its table shows the pa
   await cli("--update");
   expect(await check([longer, ["cpu:", "use:"]])).toMatchObject(outcome(0, /^ok/));
   expect(await check([longer, ["after(2500", "after(2000"]])).toMatchObject(outcome(1, /^FAILED/));
-});
-
-test("against a baseline of 0.7.0 a longer run is undecided, unless its updates are dearer", async () => {
-  const { check, baseline } = await presence();
-  const record = parseBaseline(readFileSync(baseline, "utf8"));
-  writeFileSync(baseline, serializeBaseline({ ...record, inputs: { ...record.inputs, gossipsim: "0.7.0" } }, "0.7.0"));
-  expect(await check([longer])).toMatchObject(outcome(0, /^UNDECIDED.*record again.*before 0\.8\.0/s));
-  expect(await check([longer], "--strict")).toMatchObject({ code: 1 });
-  expect(await check([longer, ["cpu:", "list: Array.from({ length: 9 }, () => host.random()), cpu:"]])).toMatchObject(
-    outcome(1, /5 %: bytes per update \+/),
-  );
 });
 
 const disk = '{ key: "disk:{node}", from: all, every: 10 s, size: 230 B }';

@@ -79,23 +79,17 @@ test("if only the keys differ, a row that fails is reported first", () => {
 });
 
 test.each([
-  ["a total that grew with the window", longer, "undecided"],
-  ["fewer updates", { "workload.updates": 50 }, "undecided"],
-  ["dearer background", { [background]: 120 }, "undecided"],
-  ["dearer updates", { ...longer, ...dearer }, "failed"],
-  ["a lower share delivered", { ...longer, [delivered]: 0.9 }, "failed"],
-])("with another duration, %s is %s against an old baseline, and judged against no new one", (_, values, state) => {
-  expect(stateOf(edited(["duration"], values, { recordedBy: "0.7.0" }), "none")).toBe(state);
-  for (const recordedBy of ["0.8.0", "0.10.0", "1.0.0"])
+  ["a total that grew with the window", longer],
+  ["fewer updates", { "workload.updates": 50 }],
+  ["dearer background", { [background]: 120 }],
+  ["dearer updates", { ...longer, ...dearer }],
+  ["a lower share delivered", { ...longer, [delivered]: 0.9 }],
+])("with another duration, %s asks for a new baseline, whichever version recorded it", (_, values) => {
+  for (const recordedBy of ["0.7.0", "0.8.0", "1.0.0"])
     expect(stateOf(edited(["duration"], values, { recordedBy }), "none")).toBe("record again");
 });
 
-test("against an old baseline, only the row that suits every experiment is blamed", () =>
-  expect(headline(edited(["duration"], { ...longer, ...dearer }, { recordedBy: "0.7.0" }))).toMatch(
-    /^worse by more than 5 %: bytes per update \+20 %; the experiment changed/,
-  ));
-
-test("keys that an older release did not record are no change", () => {
+test("keys that a baseline does not list are no change", () => {
   const recorded = { "dissemination.t99.iqm": undefined, [cost]: undefined, [`${cost}.a`]: undefined };
   expect(stateOf(edited([], {}, { recordedBy: "0.6.0", recorded }), "none")).toBe("ok");
 });
@@ -118,19 +112,15 @@ describe("every output", () => {
     JSON.stringify(checkPage(all, { recording, commandOf: () => "" }).body),
   ];
   const marks = [/^RECORD AGAIN/m, /check failed/, /<failure/, /^::error/, /"outcome": "changed"/, /is-failed/];
-  const old = edited(["duration"], longer, { recordedBy: "0.7.0" });
 
-  test.each([
-    ["a new baseline", edited(["duration"], longer), marks.map(() => true)],
-    ["an old baseline", old, marks.map(() => false)],
-    ["an old baseline, with --strict", { ...old, isStrict: true }, [false, true, true, true, false, true]],
-  ])("says record again, and agrees with the exit code: %s", (_, checked, fails) => {
+  test("says record again, and agrees with the exit code", () => {
+    const checked = edited(["duration"], longer);
     for (const all of [[checked], [checks.same, checked]]) {
       const texts = outputs(all, "none");
       for (const text of texts) expect(text).toMatch(/changed in its times \(duration\); record again/);
-      expect(texts.map((text, index) => marks[index].test(text))).toEqual(fails);
+      for (const [index, text] of texts.entries()) expect(text).toMatch(marks[index]);
     }
-    expect(failsCheck(checked, "none")).toBe(fails[1]);
+    expect(failsCheck(checked, "none")).toBe(true);
   });
 
   test("asks for nothing once the baseline is recorded", () => {
@@ -138,7 +128,7 @@ describe("every output", () => {
       expect(text).not.toMatch(/record again|<failure|::error/i);
   });
 
-  test("keeps the JSON's unions, and adds what changed", () =>
+  test("says in JSON what changed", () =>
     expect(JSON.parse(checkedJson([edited(["duration"], renamed)], "none")).scenarios[0].baseline).toMatchObject({
       ...{ verdict: "changed", gate: { result: "undecided", lapses: [] } },
       experiment: { times: ["duration"], faults: [], newKeys: ["b"], missingKeys: ["a"] },

@@ -66,13 +66,9 @@ test.each([
   expect(rowOf(checkedWith(gated(columns(100), columns(size), gateOn(bytes)))).note).toMatch(note);
 });
 
-test("a baseline is called older only until it is recorded again", () => {
-  for (const checked of [checks.redefined, checkedWith({ ...payload(100), fingerprintsCompared: false })])
-    expect(["none", "withheld", "done"].map((mode) => rowOf(checked, mode).note.includes("older"))).toEqual([
-      true,
-      true,
-      false,
-    ]);
+test("redefined metrics are noted only until the baseline is recorded again", () => {
+  const isNoted = (mode) => rowOf(checks.redefined, mode).note.includes("redefined");
+  expect(["none", "withheld", "done"].map(isNoted)).toEqual([true, true, false]);
 });
 
 test("the bandwidth is that on the wire, and needs a baseline", () => {

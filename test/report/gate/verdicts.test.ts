@@ -56,16 +56,14 @@ function adviceOf(checked, recording) {
 
 test.each(Object.keys(checks))("%s has its table first, and at most three sentences after it", (name) => {
   const { comparison } = checks[name];
-  const older = comparison && { ...comparison, corrections: ["a", "b", "c", "the last"], unpaired: ["hops.max"] };
+  const partial = comparison && { ...comparison, unpaired: ["hops.max"] };
   for (const mode of ["none", "done"])
-    for (const checked of [checks[name], { ...checks[name], comparison: older }]) {
+    for (const checked of [checks[name], { ...checks[name], comparison: partial }]) {
       const below = checkedText([checked], mode).split("\n\n").at(-1).trim().split("\n");
-      expect(below.filter((line) => !/^ +(?:replay|accept|all corrections): /.test(line)).length).toBeLessThan(4);
+      expect(below.filter((line) => !/^ +(?:replay|accept): /.test(line)).length).toBeLessThan(4);
       const [comment] = checkedMarkdown([checked], mode).split("<details>");
       expect((comment.match(/^- /gm) ?? []).length).toBeLessThan(4);
       expect(comment).not.toMatch(/^- .*^\|/ms);
-      if (checked.comparison?.corrections?.length && name !== "failed")
-        expect(checkedText([checked], mode, true)).toContain(checked.comparison.corrections.at(-1));
     }
 });
 
@@ -73,7 +71,6 @@ describe("advice", () => {
   const withInputs = (value, network) => recordOf({ [bytes]: [value] }, { inputs: { settings: { network } } });
   const afterEdit = (network) =>
     checkedWith(compareToBaseline(withInputs(100, "a"), withInputs(101, network), { tolerances: [] }));
-  const outdated = { ...fromHundred(100), gate: { ...fromHundred(100).gate, isOutdated: true } };
   const withOutlier = gated(
     { [time]: seeds(20, 100), [bytes]: seeds(20, 100) },
     { [time]: seeds(20, 120), [bytes]: seeds(20, 100, 100, 100, 900) },
@@ -90,7 +87,6 @@ describe("advice", () => {
     ["twenty noisy seeds", checkedWith(fromHundred(100, 140, 140, 140)), ["REPLAY 1", "record more seeds"]],
     ["unfinished seeds", checkedWith(gated({ [time]: [">5"] }, { [time]: [">4"] })), ["final value"]],
     ["a redefinition", checks.redefined, ["accept: RECORD"]],
-    ["an old baseline", checkedWith(outdated), ["lacks rows.*--update"]],
     ["a small change", afterEdit("a"), ["only noise"]],
     ["a small change that the settings explain", afterEdit("b"), ["^this check is exact; .*threshold"]],
     ["a large change", checkedWith(payload(130)), []],
@@ -213,7 +209,7 @@ describe("the overview", () => {
   test.each([
     ["strict", "fails with --strict"],
     ["undecided", ""],
-    ["redefined", "older baseline: definitions changed"],
+    ["redefined", "same events, redefined metrics"],
     ["worse", ""],
   ])("explains %s where its columns do not", (name, note) =>
     expect(overviewOf([checks[name]], "none")[0].note).toBe(note),
@@ -342,7 +338,7 @@ test("a repair is named beside the bytes that it costs, before any larger gain",
   expect(headline(checkedWith(comparison))).toBe("different: wire bytes +50 %, delivered +60 %");
 });
 
-test("a baseline without today's rows passes, asks to be recorded again, and is then updated", () => {
+test("a baseline that lacks a row passes, and recording it again updates it", () => {
   const before = recordOf({ [bytes]: [1] });
   const runs = before.runs.map((run) => ({ ...run, metrics: { ...run.metrics, "bytes.wirePerSecondPerNode.max": 1 } }));
   const checked = checkedWith(compareToBaseline(before, { ...before, runs }, { gate: gateOn(bytes) }));
@@ -351,7 +347,7 @@ test("a baseline without today's rows passes, asks to be recorded again, and is 
     "ok",
     "updated",
   ]);
-  expect(checkedText([checks.same, checked], "none")).toMatch(/lacks rows.*--update/);
+  expect(checked.comparison.unpaired).toEqual(["bytes.wirePerSecondPerNode.max"]);
 });
 
 test("the short table has the row that the headline names", () =>

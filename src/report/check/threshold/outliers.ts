@@ -2,8 +2,8 @@ import { isCensored } from "../../../measure/metrics/metric-values.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import type { RecordedMetric, RecordedRun } from "../../run/record.ts";
-import { iqmMetric } from "../../scorecard/median-jump.ts";
 import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
+import { iqmMetric } from "../../scorecard/typical-time.ts";
 
 /** A seed far outside everything that the baseline saw. */
 export interface Outlier {
