@@ -17,7 +17,7 @@ const program = `
   const run: Run = simulate(
     defineScenario({
       name: "two", duration: "1 s", cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } },
-      workload: [{ use: "cockroach-2.1", storesPerNode: 2 }], sweep: { "cluster.nodes": [2, 3], figures: ["bytes.total"] },
+      workload: [{ use: { version: "cockroach-2.1", storesPerNode: 2 } }], sweep: { "cluster.nodes": [2, 3], metrics: ["bytes.total"] },
     }),
   );
   if (metricOf(run, "bytes.total") !== run.metrics["bytes.total"]) throw new Error("the two differ");
