@@ -11,9 +11,7 @@ const expectedValue = z.union([
   z.object({ value: z.null(), why: z.enum(["ended", "nothing", "never"]) }),
 ]);
 
-/**
- * What a summary holds beside its metrics, as it is read from a journal or a queue. Older versions wrote none of it.
- */
+/** What a summary holds beside its metrics, as it is read from a journal or a queue. */
 export const runDetails = {
   censored: z.array(z.string().max(100)).readonly().exactOptional(),
   causes: z.array(z.string()).max(10).readonly().exactOptional(),

@@ -75,7 +75,7 @@ export interface SimulationResult {
 
 /** A run without its series and tables. */
 export interface RunSummary extends RunMetrics {
-  /** Absent from runs of older versions, as is `expected`. */
+  /** Absent where a journal did not record them, as is `expected`. */
   readonly curves?: ConvergenceCurves;
   /** The values of the scenario's expectations, by `expectationId`. */
   readonly expected?: Readonly<Record<string, ExpectedValue>>;
