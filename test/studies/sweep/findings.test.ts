@@ -138,7 +138,7 @@ describe("the scorecard", () => {
     const judge = (point: number) => [{ subject: "bytes.wire", met, finding: "", miss: met ? 0 : 1 + point }];
     for (const axes of [[loss], [loss, nodes], [loss, names("stamps", ["full"])]]) {
       const analysis = analyseSweep(makeSweep({ axes, expect: { limits: [], judge } }, () => ({})));
-      expect(analysis.best.groups).toMatchObject([{ isBest: false, meets: met }]);
+      expect(analysis.best.groups).toEqual([]);
       expect(analysis.best.meeting).toHaveLength(met ? analysis.points.length : 0);
       expect(sweepTerminal(analysis, 100, () => "--set")).not.toMatch(/closest|best|--set/);
     }

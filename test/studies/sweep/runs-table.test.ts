@@ -22,9 +22,9 @@ it("has a column for each swept field, those of labels, the seed, every metric a
   const rows = [...sweepCsv(sweep)].map((line) => line.slice(0, -1));
   const all = metrics.map(({ name, unit }) => nameWithUnit(name, unit)).join(",");
   const first = "cluster.nodes,protocol.preset,protocol.highWaterStamps,version,seed";
-  expect(rows[0]!.split(",membership.time,")[0]).toBe(`${first},${all},fingerprint,censored`);
-  expect(rows[1]).toMatch(/^65,cockroach-2\.1,full,"v2\.1, full",7,,0\.125,0,.*,,00000007,,,/);
-  expect(rows[4]).toMatch(/^130,cockroach-2\.1,delta,"the ""new""",7,1250000000,0\.125,0,.*,,00000bbf,,1250000000,/);
+  expect(rows[0]).toBe(`${first},${all},fingerprint,censored`);
+  expect(rows[1]).toMatch(/^65,cockroach-2\.1,full,"v2\.1, full",7,,0\.125,0,.*,,00000007,$/);
+  expect(rows[4]).toMatch(/^130,cockroach-2\.1,delta,"the ""new""",7,1250000000,0\.125,0,.*,,00000bbf,$/);
   expect(rows).toHaveLength(5);
 });
 
@@ -66,9 +66,6 @@ it("has numbers for quantities, and words beside them", () => {
   );
   expect(rows[1]).toMatch(/^0,unlimited,,500000,line,1,/);
   expect(rows[2]).toMatch(/^0\.02,,1000000,10000000,3,1,/);
-  // The deprecated columns have the values as they were written.
-  expect(rows[0]).toContain(",censored,network.loss,network.sites.latency,membership.time,");
-  expect(rows[2]).toContain(",,2 %,10 ms,");
 });
 
 it("has no rows for unfinished runs", () => {

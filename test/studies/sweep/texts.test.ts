@@ -51,7 +51,7 @@ describe.each(cases)("$name", ({ name, make }) => {
   it("has byte-identical JSON each time", { tags: "slow" }, () => {
     const text = sweepJson(analyseSweep(make()));
     expect(sweepJson(analyseSweep(make()))).toBe(text);
-    expect(JSON.parse(text).format).toBe("gossipsim-sweep/6");
+    expect(JSON.parse(text).format).toBe("gossipsim-sweep/7");
   });
 
   it("has a row for each finished run, with as many cells as the header", () => {

@@ -38,7 +38,7 @@ describe("tune", () => {
     expect(shellWords(line)).toEqual(["cluster.start.within=1 ms", ...best].flatMap((one) => ["--set", one]));
     const result = JSON.parse(readFileSync(join(folder, "reports/star-tune/tuning.json"), "utf8"));
     expect(result).toMatchObject({
-      format: "gossipsim-tuning/1",
+      format: "gossipsim-tuning/2",
       seeds: { search: [1, 2], confirmation: [1001, 1002, 1003] },
     });
     const again = await gossipsim(folder, [

@@ -16,7 +16,7 @@ export interface Best {
   readonly meeting: readonly number[];
   /** What is to be as good as possible within it; null where the sweep draws only metrics without a direction. */
   readonly objective: MetricName | null;
-  /** One for each environment with a choice, or else one for the whole sweep. */
+  /** One for each environment with a choice, or else one for the whole sweep. None where only conditions vary. */
   readonly groups: readonly BestOfGroup[];
 }
 
@@ -26,7 +26,7 @@ export interface BestOfGroup {
   /** The best that meets `expect`; where none does, the one that misses it by least. */
   readonly point: number;
   readonly meets: boolean;
-  /** Whether the scorecard calls it best. Otherwise it leads in the objective, and may be worse in other rows. */
+  /** Whether it is clearly better than another point, and worse than none. Otherwise it leads in the objective, and may be worse in other rows. */
   readonly isBest: boolean;
   /** Other points that meet `expect`, and that the seeds do not show to be worse. */
   readonly ties: readonly number[];
@@ -43,7 +43,8 @@ export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Co
   const objectives = objectivesOf(sweep);
   const winners = new Set(contests.flatMap(({ standing }) => standing.best));
   const choices = choicesIn(sweep.axes, judged);
-  const groups = choices.length > 0 ? choices : [{ levels: sweep.axes.map(() => null), points: judged }];
+  const whole = hasChoice(sweep) ? [{ levels: sweep.axes.map(() => null), points: judged }] : [];
+  const groups = choices.length > 0 ? choices : whole;
   return {
     meeting: judged.filter(({ meets }) => meets).map(({ point }) => point),
     objective: objectives[0] ?? null,
@@ -62,8 +63,7 @@ export function bestOf({ sweep, points }: SweepStatistics, contests: readonly Co
   };
 }
 
-/** False where only conditions vary. Programs still find a group then, but people are told of no winner. */
-export function hasChoice({ axes }: SweepResult): boolean {
+function hasChoice({ axes }: SweepResult): boolean {
   return variedAxes(axes).some((axis) => !isEnvironment(assertDefined(axes[axis])));
 }
 
@@ -122,10 +122,10 @@ const maxGroups = 6;
 
 /** The `--set` options of each recommended point, and what it is recommended for. */
 export function recommendations(
-  { sweep, points, best }: SweepStatistics & { readonly best: Best | null },
+  { points, best }: SweepStatistics & { readonly best: Best | null },
   setLine: SetLine,
 ): { label: string; line: string }[] {
-  if (best === null || !hasChoice(sweep)) return [];
+  if (best === null) return [];
   const { objective, groups } = best;
   const lead =
     objective === null

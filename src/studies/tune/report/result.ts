@@ -4,7 +4,7 @@ import type { MetricUnit } from "../../../scenario/metrics/metric.ts";
 
 /** What `tune` has found, as `tuning.json` holds it. Values are in base units. */
 export interface TuningResult {
-  readonly format: "gossipsim-tuning/1";
+  readonly format: "gossipsim-tuning/2";
   /** The name of the scenario. */
   readonly name: string;
   /** Its protocol, policy and overlay. */
