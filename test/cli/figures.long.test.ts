@@ -94,7 +94,7 @@ export default (node) => { if (node.id === 1) appendFileSync(${JSON.stringify(jo
   for (const [text, problem] of [
     [stored.replace('"file":"', '"file":"../'), "damaged"],
     [stored.slice(0, 100), "damaged"],
-    [stored.replace("figures/4", "figures/99"), "newer"],
+    [stored.replace("figures/5", "figures/99"), "newer"],
   ]) {
     writeFileSync(join(out, "figures.json"), text);
     expect(await view("--format", "svg")).toMatchObject({ code: 2, err: expect.stringContaining(problem) });

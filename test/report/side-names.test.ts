@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readableNames, releasedSeriesNames } from "../../src/report/compare/side-names.ts";
+import { readableNames, seriesNames } from "../../src/report/compare/side-names.ts";
 import { settingName } from "../../src/report/setting-words.ts";
 import fc from "../property.ts";
 
@@ -54,7 +54,7 @@ test("any distinct values give distinct names", () => {
   );
 });
 
-test("figures keep the names that CSV files and `charts` know", () => {
-  expect(releasedSeriesNames([{ name: "loss=5%" }, { name: "loss=9%" }])[0]).toEqual({ label: "loss 5%", name: "5%" });
-  expect(releasedSeriesNames([{ name: "a" }, { name: "overlay=ring, loss=5%" }])[1].name).toBe("ring, loss 5%");
+test("CSV files call sides by their values if one field varies, and else by their settings", () => {
+  expect(seriesNames([{ name: "loss=5%" }, { name: "loss=9%" }])).toEqual(["5%", "9%"]);
+  expect(seriesNames([{ name: "a" }, { name: "overlay=ring, loss=5%" }])).toEqual(["a", "overlay=ring, loss=5%"]);
 });

@@ -79,11 +79,12 @@ export function extentOf(axis: ChartAxis, values: readonly number[]): Extent {
 }
 
 function titleOf({ title, ownTitle, logarithmic }: ChartAxis, unit: string): string {
-  const hasUnit = ownTitle === "" || ownTitle?.endsWith(`(${unit})`) || ownTitle?.endsWith(`[${unit}]`);
-  const saysLog = /\blog(?:arithmic|[ -]scale|\))/i.test(ownTitle ?? "");
+  const shown = ownTitle ?? title;
+  const hasUnit = ownTitle === "" || shown.endsWith(`(${unit})`) || shown.endsWith(`[${unit}]`);
+  const saysLog = /\blog(?:arithmic|[ -]scale|\))/i.test(shown);
   const notes = [!hasUnit && unit, logarithmic && !saysLog && "log scale"].filter(Boolean).join(", ");
-  if (hasUnit) return [ownTitle, notes].filter(Boolean).join(", ");
-  return `${ownTitle ?? title}${notes && ` (${notes})`}`;
+  if (hasUnit) return [shown, notes].filter(Boolean).join(", ");
+  return `${shown}${notes && ` (${notes})`}`;
 }
 
 export function formatTick(value: number): string {

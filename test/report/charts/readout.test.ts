@@ -19,7 +19,7 @@ function panelOf(y: Panel["y"], top: number): Panel {
 
 function styled(panels: Panel[], settings: FigureSettings) {
   const warnings: string[] = [];
-  const picture = { file: "f", title: "", heading: "", notes: [], panels, aliases: [["new", "old"] as const] };
+  const picture = { file: "f", title: "", heading: "", notes: [], panels };
   const [figure] = withSettings([picture], { figures: { f: settings } }, (warning) => warnings.push(warning)).files;
   return { figure: figure!, warnings };
 }
@@ -34,7 +34,7 @@ test("a log axis says so under any title, and a linear share ends at 100 %", { t
   expect(Math.max(...ticks)).toBe(100);
 });
 
-test("settings for a figure's former panel or label still apply", () => {
+test("settings that fit only a spare panel draw it", () => {
   const panels = [
     panelOf({ title: "wire", quantity: "B/s" }, 500),
     { ...panelOf({ title: "payload", quantity: "B" }, 500), isSpare: true },
@@ -43,7 +43,7 @@ test("settings for a figure's former panel or label still apply", () => {
     ["1 KiB", "payload"],
     ["1 KiB/s", "wire"],
   ]) {
-    const { figure, warnings } = styled(panels, { y: { max }, labels: { old: "mine" } });
+    const { figure, warnings } = styled(panels, { y: { max }, labels: { new: "mine" } });
     expect(warnings).toEqual([]);
     expect(figure.panels).toMatchObject([{ y: { title, max: 1024 }, curves: [{ label: "mine" }] }]);
   }
@@ -54,17 +54,14 @@ test("an optional curve is left to the CSV unless a setting names it", () => {
   const panel = panelOf({ title: "y", quantity: "count" }, 5);
   const panels = [{ ...panel, curves: [{ ...panel.curves[0], isOptional: true }] }];
   expect(styled(panels, {}).figure.panels).toMatchObject([{ curves: [], undrawn: [{ label: "new" }] }]);
-  expect(styled(panels, { labels: { old: "mine" } }).figure.panels).toMatchObject([{ curves: [{ label: "mine" }] }]);
+  expect(styled(panels, { labels: { new: "mine" } }).figure.panels).toMatchObject([{ curves: [{ label: "mine" }] }]);
 });
 
-test.for([
-  ["", ["deliveries made", "update time", "mine"]],
-  ["warmup: 2 s", ["mine", "update time"]],
-])("the axes of a run's convergence are those of one panel: %s", ([warmup, titles]) => {
+test.for(["", "warmup: 2 s"])("the axes of a run's convergence are those of its deliveries: %s", (warmup) => {
   const report = reportOf(`duration: 6 s\nnetwork: { sites: { latency: 1 ms } }\n${warmup}\ncluster: { nodes: 3 }
 workload: [{ key: k, from: 1, at: 3 s, size: 9 B }]\nfaults: [{ at: 2.5 s, for: 1 s, partition: [[1], [2, 3]] }]`);
   const [{ panels }] = withSettings(runPictures(report), { figures: { convergence: { y: { title: "mine" } } } }).files;
-  expect(panels.map(({ y }) => y.ownTitle ?? y.title)).toEqual(titles);
+  expect(panels.map(({ y }) => y.ownTitle ?? y.title)).toEqual(["mine", "update time"]);
   expect(panels[1].bands.at(-1).label).toMatch(/^partition/);
 });
 

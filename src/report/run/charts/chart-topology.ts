@@ -32,7 +32,7 @@ export function topologyPicture(sides: readonly Side[], words: Pick<Picture, "he
   const graphs = sides.map((side, index): Graph => {
     const [topology, names] = [measured[index], { title: side.label, name: side.name }];
     if (topology === undefined) {
-      const why = isTooLarge(side) ? `more than ${formatCount(maxTopologyNodes)} nodes` : "the report is too old";
+      const why = isTooLarge(side) ? `more than ${formatCount(maxTopologyNodes)} nodes` : "not recorded";
       return { ...emptyGraph, ...names, caption: `not drawn: ${why}` };
     }
     const graph = topologyGraph(side.scenario, topology, sides.length === 1 ? 1.6 : 1);

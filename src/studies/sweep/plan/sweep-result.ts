@@ -43,11 +43,9 @@ export function sweepResult(
   });
   const measured = firstRuns.flatMap((metrics) => dueMetrics(metrics));
   const kinds = kindsOfPoints(study, ofSubject);
-  const { metrics, unranked } = sweep.metrics
-    ? { metrics: sweep.metrics, unranked: [] }
-    : usualMetrics(kinds, measured, firstRuns);
+  const metrics = sweep.metrics ?? usualMetrics(kinds, measured, firstRuns);
   const ofFaults = sweep.metrics ? [] : faultMetrics.filter((name) => firstRuns.some((run) => run[name] != null));
-  const isOfStartUp = metrics.includes("membership.time") && !unranked.some((name) => name === "membership.time");
+  const isOfStartUp = metrics.includes("membership.time");
   return {
     name: scenario.name,
     subject: formatSubject(kinds) + faultsClause(kindsOfPoints(study, /^faults\b/)),
@@ -62,7 +60,6 @@ export function sweepResult(
     scenarioAt: study.scenarioAt,
     seeds,
     metrics: [...metrics, ...ofFaults],
-    unranked: [...unranked, ...ofFaults],
     ofFaults,
     asked: sweep.metrics ?? undefined,
     added: scenario.scorecard,
@@ -70,7 +67,7 @@ export function sweepResult(
     runsOf: (point) =>
       seeds.flatMap((seed, index) => {
         const run = finished(assertDefined(runs[index * points.length + point]));
-        return run === null ? [] : [{ ...run, seed, metrics: { ...unrecorded(run), ...run.metrics } }];
+        return run === null ? [] : [{ ...run, seed }];
       }),
     measured: [...new Set(measured)],
     failed,
@@ -104,11 +101,6 @@ function remarksOn(scenario: Scenario, { axes }: Plan["study"]["sweep"], isOfSta
   ];
 }
 
-/** A run of an older version has no value for newer metrics. */
-function unrecorded({ metrics }: FinishedSweepRun): Record<string, null> {
-  return Object.fromEntries(dueMetrics(metrics).map((name) => [name, null]));
-}
-
 /**
  * Most studies ask for time against bytes: what an update of the user's keys takes and costs, if there are any. Unless
  * every point has that cost, the total rate stands in, or the total of runs that stop by themselves.
@@ -117,7 +109,7 @@ function usualMetrics(
   kinds: readonly Scenario[],
   measured: readonly string[],
   runs: readonly MetricValues[],
-): { metrics: MetricName[]; unranked: MetricName[] } {
+): MetricName[] {
   const hasMembership = kinds.some(({ cluster }) => cluster.descriptors);
   // Protocols differ in what they add to their payload.
   const isOneProtocol = new Set(kinds.map(({ protocol }) => protocol.preset)).size === 1;
@@ -127,13 +119,11 @@ function usualMetrics(
     ...(gauges.length > 0 ? gauges : [time]),
     bytes,
   ];
-  const general = plane(time, isOneProtocol ? "bytes.total" : "bytes.wire");
-  if (!runs.some((metrics) => metrics["workload.kinds"])) return { metrics: general, unranked: [] };
+  if (!runs.some((metrics) => metrics["workload.kinds"]))
+    return plane(time, isOneProtocol ? "bytes.total" : "bytes.wire");
   const views = trafficViews(runs.map((metrics) => ({ metrics })));
   const cost = !views.includes("rates") ? updateCostMetric : views.includes("total") ? "bytes.wire" : "bytes.wireRate";
-  const ranked = plane("dissemination.t99.p50", cost);
-  const unranked = [...new Set<MetricName>(["bytes.wire", ...general])].filter((name) => !ranked.includes(name));
-  return { metrics: [...ranked, ...unranked], unranked };
+  return plane("dissemination.t99.p50", cost);
 }
 
 /** The settings that choose a protocol, a policy or an overlay, and those that move the window. */

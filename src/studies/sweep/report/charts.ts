@@ -27,7 +27,6 @@ export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   const axes = analysis.sweep.axes.map((axis) => ({ ...axis, name: axisHeading(axis) }));
   const ofMetrics = shown.map((name) => {
     const picture = draw(analysis, name);
-    // Scripts may rely on the files of all metrics, but the page keeps to those of the scorecard.
     return picture && { ...picture, isOffPage: !featuredMetrics(analysis.sweep).includes(name) };
   });
   const [overview = null, ...curves] = pointsPictures(analysis);

@@ -38,9 +38,7 @@ export interface SweepResult {
    * time against bytes.
    */
   readonly metrics: readonly MetricName[];
-  /** Those of `metrics` that only get a chart and their keys in sweep.json, on which scripts may rely. */
-  readonly unranked?: readonly MetricName[];
-  /** With faults, those of `unranked` that describe them. The ranked metrics then depend on the duration. */
+  /** Those of `metrics` that describe the faults. They choose no point. */
   readonly ofFaults?: readonly MetricName[];
   /** The scenario's `sweep.metrics`, and the rows that its `scorecard` adds. */
   readonly asked?: readonly string[] | undefined;
@@ -87,11 +85,11 @@ export function shownMetrics(sweep: SweepResult): MetricName[] {
 }
 
 /** The metrics that choose a point, and of which the texts speak. */
-export function rankedMetrics({ metrics, unranked = [] }: SweepResult): MetricName[] {
-  return metrics.filter((name) => !unranked.includes(name));
+export function rankedMetrics({ metrics, ofFaults = [] }: SweepResult): MetricName[] {
+  return metrics.filter((name) => !ofFaults.includes(name));
 }
 
-/** The metrics of the page's charts, and of the tables of growth. */
+/** The metrics of the page's charts, and of the tables of growth. With faults, the ranked ones depend on the duration. */
 export function featuredMetrics(sweep: SweepResult): MetricName[] {
   return [...new Set([...(sweep.ofFaults?.length ? sweep.ofFaults : rankedMetrics(sweep)), ...limitedMetrics(sweep)])];
 }
@@ -101,7 +99,7 @@ export interface SweepRun extends RunMetrics {
   readonly seed: number;
   /** Digest of everything that happened. */
   readonly fingerprint: string;
-  /** Absent from runs of older versions, as is `expected`. */
+  /** Absent where they were not recorded. */
   readonly curves?: ConvergenceCurves;
   /** The values of the expectations that are not among the metrics, for `judge`. */
   readonly expected?: Readonly<Record<string, ExpectedValue>>;

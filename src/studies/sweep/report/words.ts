@@ -1,9 +1,10 @@
+import { assertDefined } from "../../../kernel/assert.ts";
 import { countOf } from "../../../report/format.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { formatLevel } from "./axis-words.ts";
-import { isGrid, levelAt, variedAxes } from "./grid.ts";
+import { isGrid, variedAxes } from "./grid.ts";
+import { levelTitle } from "./point-names.ts";
 import type { PointStatistics } from "./statistics.ts";
 import type { SweepResult } from "./sweep.ts";
 
@@ -18,7 +19,7 @@ export function formatPoint({ axes }: Pick<SweepResult, "axes">, levels: readonl
 /** `195 · v2.1, delta`: the same without the names of the axes, for a legend that has them. */
 export function levelsLabel({ axes }: Pick<SweepResult, "axes">, levels: PointLevels): string {
   return variedAxes(axes)
-    .map((axis) => formatLevel(levelAt(axes, levels, axis).label))
+    .map((axis) => levelTitle(assertDefined(axes[axis]), levels[axis]))
     .join(" · ");
 }
 

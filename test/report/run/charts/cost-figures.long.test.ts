@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import Papa from "papaparse";
 import { describe, expect, test } from "vitest";
@@ -38,8 +38,6 @@ async function written(text: string, command: "run" | "compare" | "sweep") {
   const read = (file: string) => texts.get(file)!;
   const json = (file: string) => JSON.parse(read(`${file}.json`));
   return {
-    cwd,
-    folder,
     json,
     pictures: (): Picture[] => (command === "run" ? runPictures(json("report")) : json("figures").pictures),
     csv: (figure: string) => Papa.parse(read(`${figure}.csv`).trim(), { header: true, dynamicTyping: true }),
@@ -91,13 +89,15 @@ describe("a run", async () => {
     expect(drawn(run.pictures(), "bandwidth", { y: { scale: "log" } }).panels[0]!.y.max).toBeUndefined();
   });
 
-  test("`bandwidth` keeps the components in its CSV, and draws them for settings that name one", () => {
+  test("the CSV of `bandwidth` has the curves that are drawn", () => {
     const { data, meta } = run.csv("bandwidth");
     expect(meta.fields).toEqual(["figure", "series", "virtual_time_ns", "sent_bytes_per_second"]);
-    expect(data.map(({ series }) => series)).toEqual(expect.arrayContaining(["infos", "high-water stamps"]));
-    const { panels } = drawn(run.pictures(), "bandwidth", { colours: { infos: "red" } });
-    expect(panels[1]!.curves[0]).toMatchObject({ name: "infos", area: "red" });
-    expect(drawn(run.pictures(), "bandwidth", { hide: ["identity"] }).panels).toHaveLength(1);
+    expect([...new Set(data.map(({ series }) => series))]).toEqual([
+      "background",
+      "updates",
+      "start-up",
+      "total on the wire",
+    ]);
   });
 
   test("`bandwidth` of a report without the bytes of updates shows the components", () => {
@@ -107,13 +107,13 @@ describe("a run", async () => {
     expect(names).toEqual(["infos", "high-water stamps", "identity", "envelope", "total on the wire"]);
   });
 
-  test("`bytes` counts the warm-up, and keeps the columns of its CSV", () => {
+  test("`bytes` counts the warm-up", () => {
     const { points } = drawn(run.pictures(), "bytes").panels[0]!.curves[0]!;
     expect(points.find(({ x }) => x === 4e9)!.y).toBe(metric("warmup.wire"));
     expect(points.at(-1)!.y).toBe(metric("warmup.wire") + metric("bytes.wire"));
     const { data, meta } = run.csv("bytes");
-    expect(meta.fields).toEqual(["figure", "series", "virtual_time_ns", "wire_bytes", "measured_wire_bytes"]);
-    expect(data.at(-1).measured_wire_bytes).toBe(metric("bytes.wire"));
+    expect(meta.fields).toEqual(["figure", "series", "virtual_time_ns", "wire_bytes"]);
+    expect(data.at(-1).wire_bytes).toBe(points.at(-1)!.y);
   });
 });
 
@@ -127,13 +127,6 @@ describe("one kind of key", async () => {
     expect(heights(panels[1]!)).toEqual(
       near([...means("bytes.wirePerUpdate"), ...means("bytes.crossSiteWirePerUpdate")]),
     );
-  });
-
-  test("`overview` draws the busiest node for an axis that was written for it", () => {
-    const { panels } = drawn(compared.pictures(), "overview", { y: { max: "1 MiB/s" } });
-    expect(panels.map(({ name }) => name)).toEqual(["dissemination", "bytes-per-update", "busiest-node"]);
-    expect(heights(panels[2]!)).toEqual(near(means("bytes.wirePerSecondPerNode.max")));
-    expect(compared.csv("overview").meta.fields.slice(6, 8)).toEqual(["category", "busiest_node_bytes_per_second"]);
   });
 
   test("`busiest-node` is per update where updates do not recur", () => {
@@ -150,27 +143,11 @@ describe("one kind of key", async () => {
     expect(drawn(compared.pictures(), "bandwidth.background").panels).toHaveLength(1);
   });
 
-  test("figures.json of the last format is redrawn", async () => {
-    const { cwd, folder, json } = await written(scenario(news, shapes), "compare");
-    const { pictures, settings } = json("figures");
-    const stored = {
-      format: "gossipsim-figures/2",
-      settings,
-      pictures: pictures.filter(({ file }) => file === "tail"),
-    };
-    writeFileSync(join(folder, "figures.json"), JSON.stringify(stored));
-    const { code, err } = await gossipsim(cwd, ["view", folder, "--set", "charts.figures=tail"]);
-    expect(code, err).toBe(0);
-    expect(readFileSync(join(folder, "tail.csv"), "utf8")).toContain("\ntail,star,");
-  });
-
-  test("`time-and-bytes` plots bytes per update, and keeps the total in its CSV", async () => {
+  test("`time-and-bytes` plots bytes per update", async () => {
     const { data, meta } = (await written(scenario(news, shapes), "sweep")).csv("time-and-bytes");
-    const [, , time = "", total = "", cost = ""] = meta.fields.filter((name) => !/_(?:low|high)_/.test(name));
+    const [, , time = "", cost = ""] = meta.fields.filter((name) => !/_(?:low|high)_/.test(name));
     const column = (name: string) => overlays.map((overlay) => data.find(({ series }) => series === overlay)[name]);
-    expect(total).toBe("bytes_on_the_wire_bytes");
     expect(column(time)).toEqual(near(means("dissemination.t99.p50")));
-    expect(column(total)).toEqual(near(means("bytes.wire")));
     expect(column(cost)).toEqual(near(means("bytes.wirePerUpdate")));
   });
 });
@@ -211,29 +188,18 @@ test("without a cost per update, `overview` has the total rate", async () => {
   expect(compared.pictures().map(({ file }) => file)).not.toContain("bytes-per-update");
 });
 
-test("the legend of `time-and-bytes` names each topology, and still knows its released labels", async () => {
+test("the legend of `time-and-bytes` names each topology", async () => {
   const sweep = "sweep: { network.loss: [0 %, 5 %], cluster.overlay: [star, full-mesh, line] }";
   const pictures = (await written(scenario(news, sweep), "sweep")).pictures();
-  const labels = { "Pareto front, packet loss 5 %": "lossy" };
-  const legend = (settings: FigureSettings) =>
-    drawn(pictures, "time-and-bytes", settings).panels[0]!.curves.map(({ label }) => label);
-  expect(legend({})).toEqual(["star", "full-mesh", "line", "off the Pareto front"]);
-  expect(legend({ colours: { "packet loss 0 %": "red" } })).toEqual([
-    "not on the Pareto front",
-    "packet loss 0 %",
-    "packet loss 5 %",
-  ]);
-  expect(legend({ labels, hide: ["others"] })).toEqual(["packet loss 0 %", "lossy"]);
+  const legend = drawn(pictures, "time-and-bytes").panels[0]!.curves.map(({ label }) => label);
+  expect(legend).toEqual(["star", "full-mesh", "line", "off the Pareto front"]);
 });
 
-test("`comparison` shows components only on request, and keeps their rows", async () => {
-  const compared = await written(scenario(news, shapes), "compare");
-  const names = (settings: FigureSettings) =>
-    drawn(compared.pictures(), "comparison", settings).panels.map(({ name }) => name);
-  expect(names({}).slice(-3)).toEqual(["dissemination", "bandwidth.updates", "bandwidth.background"]);
-  expect(names({ labels: { infos: "values" } })).toContain("components");
-  const figures = [...new Set(compared.csv("comparison").data.map(({ figure }) => figure))];
-  expect(figures.slice(-5, -2)).toEqual(["dissemination", "bandwidth", "components"]);
+test("`comparison` shows updates and background, and leaves the components to a figure of their own", async () => {
+  const pictures = (await written(scenario(news, shapes), "compare")).pictures();
+  const names = drawn(pictures, "comparison").panels.map(({ name }) => name);
+  expect(names.slice(-3)).toEqual(["dissemination", "bandwidth.updates", "bandwidth.background"]);
+  expect(drawn(pictures, "components").panels).toHaveLength(1);
 });
 
 describe("the curves of a sweep over two axes", async () => {
@@ -289,7 +255,7 @@ test("`time-and-bytes` has a line for each topology, and its colours and markers
 describe("a comparison by a setting", () => {
   const delays = "sweep: { protocol.batchDelay: [10 ms, 50 ms] }";
 
-  test("names the setting once, and the sides by their values, which `charts` finds by every name", async () => {
+  test("names the setting once, and the sides by their values, by which `charts` finds them", async () => {
     const compared = await written(scenario(news, delays), "compare");
     const pictures = compared.pictures();
     const curves = drawn(pictures, "dissemination");
@@ -302,11 +268,9 @@ describe("a comparison by a setting", () => {
       drawn(pictures, "busiest-node", settings).panels[0]!.x.ticks!.flatMap(({ label }) => label);
     expect(ticks({})).toEqual(["10 ms", "50 ms"]);
     expect(legendOf(drawn(pictures, "busiest-node"))).toEqual([]);
-    for (const name of ["50 ms", "a batch delay of 50 ms"]) {
-      const labels = { [name]: "slow" };
-      expect(ticks({ labels })).toEqual(["10 ms", "slow"]);
-      expect(legendOf(drawn(pictures, "dissemination", { labels })).at(-1)!.label).toBe("slow");
-    }
+    const labels = { "50 ms": "slow" };
+    expect(ticks({ labels })).toEqual(["10 ms", "slow"]);
+    expect(legendOf(drawn(pictures, "dissemination", { labels })).at(-1)!.label).toBe("slow");
   });
 
   test("leaves a membership that is complete within the warm-up to the CSV", async () => {
