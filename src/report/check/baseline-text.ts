@@ -1,6 +1,7 @@
 import { isCensored, type MetricValues, metricNamesIn } from "../../measure/metrics/metric-values.ts";
 import { formatMetric } from "../format.ts";
-import { metricNamed, type RecordedRun } from "../run/record.ts";
+import { metricNamed } from "../metric-named.ts";
+import type { RecordedRun } from "../run/record.ts";
 import { padCells } from "../text-table.ts";
 import type { Inputs } from "./inputs.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { outliersOf } from "../../../src/report/check/threshold/outliers.ts";
-import { metricNamed } from "../../../src/report/run/record.ts";
+import { metricNamed } from "../../../src/report/metric-named.ts";
 import { bytes, delivered, runsOf, time } from "./support.ts";
 
 const outliers = (name, before, after, threshold = 0.125) =>

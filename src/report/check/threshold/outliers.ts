@@ -1,7 +1,8 @@
 import { isCensored } from "../../../measure/metrics/metric-values.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
-import type { RecordedMetric, RecordedRun } from "../../run/record.ts";
+import type { RecordedMetric } from "../../metric-named.ts";
+import type { RecordedRun } from "../../run/record.ts";
 import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
 import { iqmMetric } from "../../scorecard/typical-time.ts";
 

@@ -8,9 +8,9 @@ import { colours } from "../../charts/style.ts";
 import { endApart, overSeeds } from "../../compare/curve-panels.ts";
 import { meanValueOf } from "../../compare/mean-value.ts";
 import { countOf } from "../../format.ts";
+import { metricNamed } from "../../metric-named.ts";
 import { rowLabel } from "../../scorecard/rows.ts";
 import { formatSubject } from "../../subject.ts";
-import { metricNamed } from "../record.ts";
 import { countSeeds, type Report } from "../report.ts";
 import { formatClock, lengthOfRuns } from "../run-words.ts";
 

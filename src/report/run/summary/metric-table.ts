@@ -2,9 +2,9 @@ import { minSeedsForInterval } from "../../../measure/stats/statistics.ts";
 import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { labelOf } from "../../../scenario/metrics/wording.ts";
 import { absentMetric, describeMetric, formatMetric } from "../../format.ts";
+import { metricNamed } from "../../metric-named.ts";
 import { rowLabel } from "../../scorecard/rows.ts";
 import { isKeyMetric, keyMetrics } from "../key-metrics.ts";
-import { metricNamed } from "../record.ts";
 import { isPending, type Replication, type Report } from "../report.ts";
 
 /** The headings, and a row for each key metric that is not among the `shown`. */

@@ -1,6 +1,6 @@
 import { usualThreshold } from "../../../measure/stats/significance.ts";
 import { lossesAmong, meanOfMetric } from "../../../report/compare/delivery-gap.ts";
-import { metricNamed } from "../../../report/run/record.ts";
+import { metricNamed } from "../../../report/metric-named.ts";
 import { isJudged } from "../../../report/scorecard/rows.ts";
 import { pairsAmong, signOf } from "../../../report/scorecard/rule.ts";
 import { type Standing, standingOf } from "../../../report/scorecard/standing.ts";

@@ -3,7 +3,7 @@ import { minSeedsForInterval } from "../../../measure/stats/statistics.ts";
 import { meanValueOf } from "../../../report/compare/mean-value.ts";
 import { formatAssumedFor } from "../../../report/cross-site.ts";
 import { describeMetric } from "../../../report/format.ts";
-import { metricNamed } from "../../../report/run/record.ts";
+import { metricNamed } from "../../../report/metric-named.ts";
 import { lossMark } from "../../../report/scorecard/ratios.ts";
 import { rowLabel } from "../../../report/scorecard/rows.ts";
 import { valueTitle } from "../../../report/setting-words.ts";
