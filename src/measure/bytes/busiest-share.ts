@@ -30,6 +30,13 @@ export class SenderHistory {
     this.#bin = bin;
   }
 
+  /** The history so far, which later snapshots do not thin out. */
+  copy(): SenderHistory {
+    const copy = new SenderHistory(this.next, this.#bin);
+    copy.#snapshots.push(...this.#snapshots);
+    return copy;
+  }
+
   /** Takes a snapshot for the bin of `now`, before its first message. */
   record(now: Time, sent: Float64Array): void {
     const time = now - ((now - this.next) % this.#bin);

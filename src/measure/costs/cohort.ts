@@ -62,6 +62,16 @@ export class Cohort {
     return all;
   }
 
+  /** The cohort's updates and their bytes so far, in a copy of its `ledger`. */
+  copy(ledger: ByteLedger): Cohort {
+    const copy = new Cohort(ledger);
+    for (const time of this.publications) copy.#add(time);
+    copy.#firstReached = this.#firstReached;
+    copy.bytesByAge.push(...this.bytesByAge);
+    copy.oldestCopy = this.oldestCopy;
+    return copy;
+  }
+
   published({ publishedAt, lastReachedAt, length, origin }: SpreadVersion, isLate: boolean): void {
     if (isLate) this.lateWriters.add(origin);
     if (publishedAt < this.first) this.#firstReached = lastReachedAt;
@@ -177,6 +187,14 @@ export class ByteLedger {
   constructor(frame: LedgerFrame) {
     this.frame = frame;
     this.bySender = new NodeSums(frame.sites.length);
+  }
+
+  /** The ledger's sums so far. Earlier bins do not change, so those are shared. */
+  copy(): ByteLedger {
+    const { total, crossSite, byBin } = this;
+    const copy = Object.assign(new ByteLedger(this.frame), { total, crossSite, byBin });
+    for (const [index, bytes] of this.bySender.sums().entries()) copy.bySender.add(index + 1, bytes);
+    return copy;
   }
 
   add(time: Time, from: number, to: number, bytes: number): void {

@@ -50,6 +50,8 @@ export interface AroundFaults {
   readonly peakWireRate: number | null;
   /** The time from the end of a fault until the updates that were under way then had arrived. */
   readonly backlog: Observation | null;
+  /** The median time to 99 % of the nodes, in the span of the steady rates with which the run ends. */
+  readonly medianAfter: Observation | null;
 }
 
 export interface BeforeAndAfter {

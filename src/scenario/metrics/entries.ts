@@ -402,6 +402,9 @@ const aroundFaults = group({ nothing: "no fault began or ended in the window, or
   metric("afterFaults.backlog", "ns", "delayed updates delivered after a fault, longest", {
     nothing: `no fault ended, or ${unmet}`,
   }),
+  metric("afterFaults.medianUpdate", "ns", "99 % of nodes reached after the faults, median of versions", {
+    nothing: "no update was published after a fault",
+  }),
   metric("afterFaults.updateTime", "ns", "all nodes reached after the faults, p75 of versions", {
     nothing: "too few updates arrived after a fault",
   }),
