@@ -20,22 +20,15 @@ export function lossMark(side: { readonly runs: readonly RunMetrics[] }, loss: D
   return label === "delivered less" && hasRatios(side) ? null : label;
 }
 
-/** Whether there are rivals at several sizes, so that a ratio refers only to those of the same size. */
-export function isBySize(sides: readonly { readonly size?: number | undefined }[]): boolean {
-  const sizes = new Set(sides.map(({ size }) => size)).size;
-  return sizes > 1 && sizes < sides.length;
-}
-
 const meanOf = (sample: RowValues): number => meanBy(sample, ({ value }) => value);
 
-/** For each sample, the ratio of its mean to the lowest: `2.6×` or `≈`. The lowest itself has none. */
+/** For each sample, the ratio of its mean to the lowest: `2.6×` or `≈`. The lowest itself has none, nor has any if that is 0. */
 export function ratiosOf(samples: readonly RowValues[]): (string | undefined)[] {
   const [lowest = []] = samples.filter(({ length }) => length > 0).sort((a, b) => meanOf(a) - meanOf(b));
   return samples.map((sample) => {
-    if (sample.length === 0 || sample === lowest) return undefined;
+    if (sample.length === 0 || sample === lowest || meanOf(lowest) === 0) return undefined;
     const ratio = meanOf(sample) / meanOf(lowest);
     if (!(ratio > 1 + usualThreshold) || (ratio < maxNoise && isNoise(sample, lowest))) return "≈";
-    if (!Number.isFinite(ratio)) return "∞";
     return `${ratio < 9.95 ? ratio.toFixed(ratio < 1.195 ? 2 : 1) : formatCount(ratio)}×`;
   });
 }
@@ -50,7 +43,7 @@ function isNoise(sample: RowValues, lowest: RowValues): boolean {
 }
 
 /** The footnotes of a table with ratios. `moreSeeds` says how its reader gets more than one seed. */
-export function ratioNotes(seeds: number, moreSeeds: string, hasSizes = false): string[] {
-  const key = `× ratio to the metric's lowest value${hasSizes ? " at the same size" : ""}; ≈ within 5 %`;
+export function ratioNotes(seeds: number, moreSeeds: string): string[] {
+  const key = "× ratio to the metric's lowest value; ≈ within 5 %";
   return seeds > 1 ? [`${key} or the seeds' noise`] : [key, `one seed cannot show noise; for more, ${moreSeeds}`];
 }

@@ -12,6 +12,8 @@ import { isFolder } from "../../../runner/files/scenario-files.ts";
 import { whyShareIsMissing, withSharesFor, withSharesOf } from "../../../scenario/metrics/timed-shares.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type AutoValues, commonValues, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
+import { isGrid } from "../../../studies/sweep/report/grid.ts";
+import { placeOf } from "../../../studies/sweep/report/point-names.ts";
 import { levelsLabel } from "../../../studies/sweep/report/words.ts";
 
 /** What is compared, as the user named it. */
@@ -88,11 +90,11 @@ function withCommonShares(
 /** The values become overrides, so that a replay command repeats the side. */
 function withValues(side: ComparedSide, values: AutoValues, source: Source): ComparedSide {
   if (side.kind === "report") return side;
-  const { file, name, settings, loaded, overrides } = side;
+  const { file, name, settings, place, loaded, overrides } = side;
   const pinned = pinnedSettings(loaded.scenario, values);
   return pinned.length === 0
     ? side
-    : { ...readSide(file, [...overrides, ...pinned], loaded.scenario.seeds, source), name, settings };
+    : { ...readSide(file, [...overrides, ...pinned], loaded.scenario.seeds, source), name, settings, place };
 }
 
 export function scenarioNameOf(side: ComparedSide): string {
@@ -124,20 +126,23 @@ function variantsOf(file: string, request: SidesRequest, source: Source): Compar
   if (vary !== null && reportFile(file, source.cwd) !== null) {
     throw new UserError(`${file}: --vary applies to scenarios, and this is a report`);
   }
-  const variants =
+  const variants: Variant[] =
     vary?.values.map((value) => ({
       name: shortSetting(`${vary.path}=${value}`),
       settings: [`${vary.path}=${value}`],
       isPlain: true,
     })) ?? sweepPoints(readSide(file, both, seeds, source));
-  return variants.map(({ name, settings, isPlain }) => ({
+  return variants.map(({ name, settings, isPlain, place }) => ({
     ...readSide(file, [...both, ...settings], seeds, source, vary?.path),
     name,
     settings: isPlain ? settings : [],
+    place,
   }));
 }
 
-function sweepPoints(side: ComparedSide): { name: string; settings: string[]; isPlain: boolean }[] {
+type Variant = GivenName & { readonly settings: readonly string[]; readonly isPlain: boolean };
+
+function sweepPoints(side: ComparedSide): Variant[] {
   const study = side.kind === "scenario" ? side.loaded.study : null;
   if (study === null) {
     throw new UserError(
@@ -157,6 +162,7 @@ function sweepPoints(side: ComparedSide): { name: string; settings: string[]; is
       name: isPlain ? settings.map(shortSetting).join(", ") : levelsLabel(study.sweep, levels),
       settings,
       isPlain,
+      place: isGrid(study.sweep) ? placeOf(study.sweep, levels) : undefined,
     };
   });
 }

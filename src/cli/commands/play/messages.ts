@@ -2,8 +2,7 @@
 
 import type { NamedFault } from "../../../report/charts/bands.ts";
 import type { ConvergenceSeries } from "../../../report/compare/curve-panels.ts";
-import type { RowValues } from "../../../report/scorecard/ratios.ts";
-import type { ScorecardRow } from "../../../report/scorecard/scorecard.ts";
+import type { ScoredSide } from "../../../report/scorecard/standing.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Mistake } from "../../../scenario/scenario-error.ts";
 
@@ -46,12 +45,9 @@ export interface PlayResult {
   readonly heading: string;
   /** The `--set` assignments that make its `auto` values those of the scenarios beside it. */
   readonly overrides: readonly string[];
-  /** The rows of the scorecard. */
-  readonly figures: readonly (Pick<ScorecardRow, "label" | "isDetail"> & {
-    readonly section: string;
-    readonly text: string;
-    readonly sample: RowValues;
-  })[];
+  /** Its column of the scorecard, and the rows that the scenario adds to that. */
+  readonly side: ScoredSide;
+  readonly addedRows: readonly string[];
   /** The rows of the command line's summary. */
   readonly rows: readonly (readonly [string, string])[];
   /** What did not arrive or complete, and why; null if all is well. */

@@ -38,20 +38,21 @@ export function sideOf(report: Report): ScoredSide {
     breaksInvariant: report.verdicts.some(({ subject, met }) => subject === "invariants" && !met),
     defects: defectsOf(runs, report.scenario),
     pricePerGB: report.scenario.network.pricePerGB,
-    size: report.scenario.cluster.nodes,
     hasFaults: report.runs.some(({ measurements }) => measurements.faults.length > 0),
   };
 }
 
 /** The scorecard of one scenario. A row that shows trouble has the particulars beside it. */
 export function runScorecard(report: Report): Scorecard {
-  const { scorecard, assumed } = report.scenario;
+  const { scorecard, assumed, expect } = report.scenario;
   const side = sideOf(report);
   const whyUnsteady = report.interrupted?.isCutShort
     ? "the run was interrupted"
     : new Map(rateWarnings(report)).get("not steady");
   const definitions = rowsFor(side.runs, scorecard);
-  const card = withSentences(scorecardOf([side], definitions, { assumed, whyUnsteady }), [formatSetUp([report])]);
+  const card = withSentences(scorecardOf([side], definitions, { assumed, whyUnsteady, hasLimits: expect.length > 0 }), [
+    formatSetUp([report]),
+  ]);
   const firstTime = card.rows.find(
     (row) => !row.isDetail && definitions.some(({ metric, timesUpdates }) => timesUpdates && metric === row.metric),
   );

@@ -1,7 +1,9 @@
 import { bandsOf } from "../../../../report/charts/bands.ts";
 import { categoryLooks } from "../../../../report/charts/style.ts";
 import { curvePictures } from "../../../../report/compare/chart-convergence.ts";
-import { ratioNotes, ratiosOf } from "../../../../report/scorecard/ratios.ts";
+import { byGroup, shownRows } from "../../../../report/scorecard/layout.ts";
+import { rowsFor } from "../../../../report/scorecard/rows.ts";
+import { type ScorecardRow, scorecardOf } from "../../../../report/scorecard/scorecard.ts";
 import { withUnitsTied } from "../../../../report/text-layout.ts";
 import { button, make } from "../../../../report/web/dom.ts";
 import { showFigures } from "../../../../report/web/figures.ts";
@@ -63,10 +65,15 @@ export class PinBoard {
     const looks = categoryLooks(runs.length);
     const heads = runs.map((run, index) => this.#head(run, labels[index] ?? "", looks[index]?.colour ?? ""));
     const head = make("tr", {}, make("th", { scope: "col", colspan: 2 }, "run"), ...heads);
-    const seeds = Math.max(0, ...runs.flatMap(({ result }) => result.figures.map(({ sample }) => sample.length)));
+    const sides = runs.map(({ result }) => result.side);
+    const rows = rowsFor(
+      sides.flatMap((side) => side.runs),
+      runs.flatMap(({ result }) => result.addedRows),
+    );
+    const card = scorecardOf(sides, rows, { isCompared: runs.length > 1, moreSeeds: "write seeds: 10" });
     this.#table.replaceChildren(
-      make("table", {}, make("thead", {}, head), ...groupsOf(runs)),
-      ...(runs.length > 1 ? [make("p", { class: "note" }, ratioNotes(seeds, "write seeds: 10").join("; "))] : []),
+      make("table", {}, make("thead", {}, head), ...byGroup(shownRows(card)).map(bodyOf)),
+      ...(runs.length > 1 ? [make("p", { class: "note" }, card.footnotes.join("; ").replaceAll("`", ""))] : []),
     );
     this.element.style.setProperty("--runs", `${runs.length}`);
     const timelines = runs.map(({ result }) => result.timeline);
@@ -104,30 +111,24 @@ export class PinBoard {
   }
 }
 
-/** The rows that any of the runs shows, in the groups of the scorecard. As in `compare`, runs with a fault choose them. */
-function groupsOf(runs: readonly PlayedRun[]): HTMLElement[] {
-  const tables = runs.map(({ result }) => result.figures.filter(({ isDetail }) => !isDetail));
-  const ofFaults = tables.filter((rows) => rows.some(({ section }) => section === "fault"));
-  const shown = (ofFaults.length > 0 ? ofFaults : tables).flat();
-  const cellsOf = (label: string) => {
-    const figures = runs.map(({ result }) => result.figures.find((one) => one.label === label));
-    return ratiosOf(figures.map((one) => one?.sample ?? [])).map((ratio, run) =>
-      make(
-        "td",
-        { class: "number" },
-        withUnitsTied(figures[run]?.text ?? "–"),
-        ratio ? make("span", { class: "ratio" }, ` ${ratio}`) : null,
+function bodyOf(rows: readonly ScorecardRow[]): HTMLElement {
+  const lines = rows.map(({ group, label, cells }, index) =>
+    make(
+      "tr",
+      {},
+      index === 0 ? make("th", { scope: "rowgroup", rowspan: rows.length }, group) : null,
+      make("th", { scope: "row" }, label),
+      ...cells.map(({ text, ratio }) =>
+        make(
+          "td",
+          { class: "number" },
+          withUnitsTied(text),
+          ratio ? make("span", { class: "ratio" }, ` ${ratio}`) : null,
+        ),
       ),
-    );
-  };
-  return [...new Set(shown.map(({ section }) => section))].map((section) => {
-    const labels = [...new Set(shown.filter((row) => row.section === section).map(({ label }) => label))];
-    const group = make("th", { scope: "rowgroup", rowspan: labels.length }, section);
-    const rows = labels.map((label, index) =>
-      make("tr", {}, index === 0 ? group : null, make("th", { scope: "row" }, label), ...cellsOf(label)),
-    );
-    return make("tbody", {}, ...rows);
-  });
+    ),
+  );
+  return make("tbody", {}, ...lines);
 }
 
 /** Names each run by what sets it apart from the others. */
