@@ -2,7 +2,6 @@ import { exactDuration } from "../kernel/units.ts";
 import { checkedProtocol } from "../protocols/declarations.ts";
 import type { OptionValue } from "../protocols/options.ts";
 import type { Host, Node, Protocol } from "../protocols/protocol.ts";
-import { withRemarks } from "../scenario/coded-remark.ts";
 import { whyNotApplicable } from "../scenario/metrics/meaning.ts";
 import { remarksOn, rulesOf } from "../scenario/protocol/choice.ts";
 import { cockroachOnlyIn, withHosted } from "../scenario/protocol/hosted.ts";
@@ -45,5 +44,5 @@ export function withProtocol(caller: string, scenario: Scenario, given: Given): 
     }),
   ];
   if (problem !== undefined) throw new Error(`${caller}: ${problem}`);
-  return withRemarks(whole, remarksOn(whole));
+  return { ...whole, remarks: remarksOn(whole) };
 }

@@ -1,6 +1,5 @@
 import { formatDuration } from "../kernel/units.ts";
 import { namedPatterns } from "../measure/updates/measured-keys.ts";
-import { shapeOf } from "../scenario/overlay/settings.ts";
 import { shippedIn } from "../scenario/protocol/registry.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -93,7 +92,7 @@ function policiesOf({ protocol, groupReleases, faults, cluster }: Simulated): st
 }
 
 function overlayOf(scenario: Simulated): string[] {
-  const kind = scenario.cluster.overlay && shapeOf(scenario.cluster.overlay).kind;
+  const kind = scenario.cluster.overlay?.shape.kind;
   if (kind === undefined) return ["no fixed topology"];
   const words = kind === "file" ? "topology from a file" : `${kind === "edges" ? "custom" : kind} topology`;
   return [`${words}${joinsOnly(scenario) ? " for joins" : ""}`];

@@ -1,5 +1,4 @@
 import type { Duration } from "../kernel/time.ts";
-import type { Remark } from "./coded-remark.ts";
 import { defaultsByVersion, type VersionDefaults } from "./defaults.ts";
 import type { Problems } from "./problems.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
@@ -8,7 +7,7 @@ import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.
 export interface Context {
   readonly problems: Problems;
   /** What is accepted and does nothing, for the scenario's remarks. */
-  readonly remarks: Remark[];
+  readonly remarks: string[];
   readonly defaults: VersionDefaults;
   /** The duration of the run. */
   readonly duration: Duration;

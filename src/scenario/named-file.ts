@@ -1,4 +1,3 @@
-import type { Remark } from "./coded-remark.ts";
 import { resolvePath } from "./file-path.ts";
 import { readNamed } from "./layers.ts";
 import { type FieldPath, placeOf, type WrittenMapping, writtenAt } from "./written.ts";
@@ -14,7 +13,7 @@ export interface ScenarioFile extends NamedFile {
   /** Its name without the folder, which is the same wherever the command runs. */
   readonly name: string;
   /** Records how it was read, for `validate`, and what had to be guessed, for every command. */
-  readonly note: (reading: string, doubts?: readonly Remark[]) => void;
+  readonly note: (reading: string, doubts?: readonly string[]) => void;
 }
 
 /**
@@ -28,7 +27,7 @@ export function namedFiles(
   tree: WrittenMapping,
   read: (path: string) => string,
   readings: string[],
-  remarks: Remark[],
+  remarks: string[],
 ): ReadFileAt {
   return (path, beside) => {
     const place = placeOf(tree, path);
@@ -39,9 +38,7 @@ export function namedFiles(
     const file = beside === undefined ? named : resolvePath(named, beside);
     const note: ScenarioFile["note"] = (reading, doubts = []) => {
       readings.push(`${file}: ${reading}`);
-      remarks.push(
-        ...doubts.map(({ code, text }) => ({ code: `file ${code}`, values: [], text: `${beside ?? name}: ${text}` })),
-      );
+      remarks.push(...doubts.map((text) => `${beside ?? name}: ${text}`));
     };
     return { file, name: file.slice(file.lastIndexOf("/") + 1), text: readNamed(read, file, place), note };
   };

@@ -8,7 +8,6 @@ import { type NodeNames, resolveNodeNames } from "./cluster/node-names.ts";
 import type { Join } from "./cluster/settings.ts";
 import { withAutoDescriptors } from "./cockroach/auto-descriptors.ts";
 import { writtenFieldsOf } from "./cockroach/library-defaults.ts";
-import { withRemarks } from "./coded-remark.ts";
 import { type Context, checkBeforeEnd, createContext } from "./context.ts";
 import { defaults } from "./defaults.ts";
 import { resolveExpectations } from "./expect/expectations.ts";
@@ -184,7 +183,9 @@ function resolveTimed(
   const { assumed } = scenario;
   const ofSites = sites.warnings ?? [];
   const whole: Scenario = {
-    ...withRemarks(scenario, [...ofSites, ...context.remarks, ...idleBuffer(scenario), ...rules.remarks(scenario)]),
+    ...scenario,
+    remarks: [...ofSites, ...context.remarks, ...idleBuffer(scenario), ...rules.remarks(scenario)],
+    ...(graph && graph.doubts.length > 0 && { overlayRemarks: graph.doubts }),
     expect: expect.map((one) => (assumed && traitsOf(one.metric).isBilled ? { ...one, assumed } : one)),
     invariants,
     ...gate,

@@ -1,5 +1,3 @@
-import type { WithRemarks } from "./coded-remark.ts";
-import { releasedRemarks } from "./compat/released-remarks.ts";
 import type { Scenario } from "./scenario.ts";
 
 /**
@@ -21,7 +19,7 @@ const inertFields = [
   "endlessFaults",
   "nodeNames",
   "remarks",
-  "remarkCodes",
+  "overlayRemarks",
   "oldDefaults",
   "writtenFields",
 ] as const satisfies readonly (keyof Scenario)[];
@@ -36,14 +34,9 @@ export function runSettings<Whole extends object, Kept extends InertField = neve
   const dropped = new Set<string>(inertFields);
   for (const field of kept) dropped.delete(field);
   const settings = Object.fromEntries(Object.entries(scenario).filter(([field]) => !dropped.has(field)));
-  if (settings.network?.remarkCodes !== undefined) settings.network = asReleased(settings.network);
+  // Rewording a remark must not change a digest.
+  if (settings.network !== undefined) settings.network = { ...settings.network, remarks: [] };
   return settings as Whole;
-}
-
-/** The network's remarks affect no run either, but stored digests cover them. */
-function asReleased(network: WithRemarks): WithRemarks {
-  const { remarkCodes: _, ...rest } = network;
-  return { ...rest, remarks: releasedRemarks(network) };
 }
 
 /**

@@ -2,7 +2,6 @@ import type { Duration, Time } from "../kernel/time.ts";
 import type { NamedNodes } from "./cluster/node-words.ts";
 import type { Cluster } from "./cluster/settings.ts";
 import type { GroupRelease, ProtocolSettings } from "./cockroach/settings.ts";
-import type { WithRemarks } from "./coded-remark.ts";
 import type { Expectation } from "./expect/settings.ts";
 import type { Gate } from "./expect/threshold.ts";
 import type { Fault } from "./faults/settings.ts";
@@ -16,7 +15,7 @@ import type { WorkloadItem } from "./workload/settings.ts";
  * A complete scenario: every default filled in, every name resolved, base units throughout
  * (nanoseconds, bytes, bits per second, fractions of one). A run is a pure function of it and a seed.
  */
-export interface Scenario extends WithRemarks {
+export interface Scenario {
   readonly name: string;
   readonly description: string;
   /** Guesses that every bill repeats; absent without any. */
@@ -79,6 +78,10 @@ export interface Scenario extends WithRemarks {
   readonly scorecard?: readonly string[];
   /** The percentages of the nodes whose times it names beyond the usual five, ascending; absent without any. */
   readonly timedShares?: readonly number[];
+  /** Remarks that matter for the interpretation of the results. */
+  readonly remarks: readonly string[];
+  /** Those of `remarks` that say how an ambiguous overlay's file was read; absent without any. */
+  readonly overlayRemarks?: readonly string[];
   /** What the overlay's file calls each node, by its id - 1. Absent where it only numbers them. */
   readonly nodeNames?: readonly string[];
   /** The settings that are left at a default which version 2 has replaced, where that may mislead; absent: none. */

@@ -269,11 +269,11 @@ describe("mistakes", () => {
     expect(await wrong(folder, "reports/tiny", "cut.json")).toContain("cut.json: the report is damaged at scenario; ");
     writeFileSync(join(folder, "cut.json"), report.replace(/"description": *"[^"]*"/, '"description": []'));
     expect(await wrong(folder, "cut.json", "reports/tiny")).toContain("damaged at scenario.description; ");
-    writeFileSync(join(folder, "cut.json"), report.replace("report/9", "report/10"));
+    writeFileSync(join(folder, "cut.json"), report.replace("report/10", "report/10"));
     expect(await wrong(folder, "cut.json", "tiny.yaml")).toContain("was written by a newer gossipsim; this one reads");
-    writeFileSync(join(folder, "cut.json"), report.replace("report/9", "report/1"));
+    writeFileSync(join(folder, "cut.json"), report.replace("report/10", "report/1"));
     expect(await wrong(folder, "cut.json", "tiny.yaml")).toContain(
-      '"gossipsim run" recreates it as gossipsim-report/9',
+      '"gossipsim run" recreates it as gossipsim-report/10',
     );
     expect(await wrong(folder, "tiny.yaml", "reports/tiny", "--set", "cluster.nodes=3")).toBe(
       "gossipsim: reports/tiny: --set applies to scenarios, and this is a report\n",

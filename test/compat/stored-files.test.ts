@@ -4,11 +4,16 @@ import { deflateSync, inflateSync } from "node:zlib";
 import crc32 from "crc-32";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { loadScenario } from "../../src/index.ts";
 import { readBaseline } from "../../src/library/comparisons.ts";
 import { AddressFile } from "../../src/node/process/address-file.ts";
 import { parseBaseline, serializeBaseline } from "../../src/report/check/baseline.ts";
+import { sectionDigests } from "../../src/report/check/inputs.ts";
 import { fnv1a } from "../../src/report/fnv.ts";
+import { migratedReport } from "../../src/report/migrations/old-reports.ts";
+import { settingsOf } from "../../src/report/run/record.ts";
 import { reportFormat } from "../../src/report/run/report.ts";
+import { reportedScenario } from "../../src/report/run/reported-scenario.ts";
 import { readReport } from "../../src/runner/files/read-report.ts";
 import { JournalReader } from "../../src/runner/jobs/journal.ts";
 import { tuningJournal } from "../../src/studies/tune/plan/journal.ts";
@@ -71,7 +76,25 @@ describe.each(releases)("what %s stored", (release) => {
     expect(read.runs.map(({ metrics }) => metrics)).toEqual(
       runs.map((run: Record<string, unknown>) => run.metrics ?? run.figures),
     );
+    expect(read.format).toBe(reportFormat);
     expect(read.verdicts).toMatchObject([{ metric: "bytes.total", met: true }]);
+  });
+
+  test("a report gets every measurement that all new runs have, and none that it lacked is 0", () => {
+    const [stored] = JSON.parse(textOf(samples, release, "report.json")).runs;
+    const [{ measurements }] = readReport(join(samples, release, "report.json"), "stored").runs;
+    const required = {
+      "": "nodesAtEnd lastingSplit running copies workload saturated",
+      detection: "account",
+      dissemination: "account t99Iqm arrival slowest",
+      bytes: "workload meanRate busiestNode busiestShare steadyBusiestNode wireRatePerNode wireRateByNode",
+    };
+    for (const [part, names] of Object.entries(required))
+      for (const name of names.split(" ")) {
+        const [was, is] = [stored.measurements, measurements].map((all) => (part ? all[part] : all)?.[name]);
+        if (was === undefined) expect([null, [], expect.objectContaining({ mean: null })], name).toContainEqual(is);
+        else expect({ [name]: is }).toMatchObject({ [name]: was });
+      }
   });
 
   test("a report gets a page, and is compared", { tags: "slow" }, async () => {
@@ -81,7 +104,7 @@ describe.each(releases)("what %s stored", (release) => {
     const page = textOf(folder, "stored/report.html").replace(/<(script|style)[\s\S]*?<\/\1>/g, "");
     expect(page.includes('id="viewer"')).toBe(has("recording.bin"));
     expect(page).not.toMatch(/undefined|NaN|never occurred/);
-    expect(page.includes("An older gossipsim wrote this report")).toBe(read.format !== reportFormat);
+    expect(page.includes("An older gossipsim wrote this report")).toBe(read.note !== undefined);
     expect(await output(folder, "compare stored crash.yaml --out compared --no-charts")).not.toMatch(/undefined|NaN/);
   });
 
@@ -164,6 +187,30 @@ test("start delays are unknown only in the baselines that could not record them"
   const delaysOf = (release: string) =>
     readBaseline(join(samples, release, "baseline.yaml")).inputs?.settings.startDelay;
   expect(["29c10463", "dae9e19a"].map(delaysOf)).toEqual([null, undefined]);
+});
+
+test("a stored report's overlay gets its own kind, and its remarks lose their codes", () => {
+  const stored = JSON.parse(textOf(samples, "2ff8eddb/report.json"));
+  const remarks = ["only two columns of the overlay's file were read", "cluster.join is ignored"];
+  const migrated = (shape: object) => {
+    const cluster = { ...stored.scenario.cluster, overlay: { shape, connections: [] } };
+    return migratedReport({ ...stored, scenario: { ...stored.scenario, cluster, remarks, remarkCodes: [] } }).scenario;
+  };
+  const shapes = [{ kind: "file", name: "torus", columns: 2 }, { kind: "file" }, { kind: "tree", children: 2 }];
+  expect(shapes.map((shape) => migrated(shape).cluster.overlay.shape)).toEqual([
+    { kind: "torus", columns: 2 },
+    ...shapes.slice(1),
+  ]);
+  expect(migrated(shapes[0])).toMatchObject({ remarks, overlayRemarks: remarks.slice(0, 1) });
+  expect(migrated(shapes[0])).not.toHaveProperty("remarkCodes");
+});
+
+test("no digest of settings covers a remark", () => {
+  const scenario = loadScenario(join(samples, "crash.yaml"));
+  const remarked = { ...scenario, remarks: ["a"], network: { ...scenario.network, remarks: ["b"] } };
+  const { settings, inputs } = readBaseline(join(samples, "2ff8eddb/baseline.yaml"));
+  expect([settingsOf(scenario), settingsOf(remarked)]).toEqual([settings, settings]);
+  expect(sectionDigests(reportedScenario(remarked))).toEqual(inputs?.settings);
 });
 
 describe("a journal", () => {

@@ -33,6 +33,7 @@ export function faultsProbe(format: (effect: FaultEffect) => string): Probe & {
         to,
         words: format(effect),
         recovery: recoveryFrom(to, { ...record, spreadAgain: watch.recoveredAt(index) }),
+        impact: null,
       })),
   };
 }

@@ -12,10 +12,10 @@ export interface FaultImpact {
   readonly cutOff: CutOff | null;
   /** Steady payload bytes per second before the source first struck and after this fault, or null if not steady. */
   readonly traffic: BeforeAndAfter;
-  /** Traffic before and after the fault, steady or not. Absent from reports before 0.3.0. */
-  readonly observedTraffic?: BeforeAndAfter;
-  /** Wire bytes per second in the spans of `observedTraffic`, and in between. Absent from reports before 0.5.0. */
-  readonly wire?: BeforeAndAfter & {
+  /** Traffic before and after the fault, steady or not. */
+  readonly observedTraffic: BeforeAndAfter;
+  /** Wire bytes per second in the spans of `observedTraffic`, and in between. */
+  readonly wire: BeforeAndAfter & {
     /** The rate over the bins that the fault touches, or null if it touches none. */
     readonly during: number | null;
     /** The rate from the first time that the fault's source struck until this fault's end, as for a rolling restart. */

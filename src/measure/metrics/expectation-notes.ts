@@ -43,7 +43,7 @@ export function noteOn(
   if (isOf(metric, "age") && scope.keys === null && max !== null && (found.value ?? 0) > max)
     return "of all keys, even those that are never renewed; select some with `keys`";
   if (isOf(metric, "detection") && found.value === null) return whyUnnoticed(whole);
-  if (!isOf(metric, "dissemination") || spread?.account === undefined) return null;
+  if (!isOf(metric, "dissemination") || !spread?.account) return null;
   if (found.value === null) return whyUntimed(spread);
   if (traitsOf(metric).distribution === "dissemination.arrival" && spread.undelivered > 0)
     return "of the nodes reached";
@@ -108,7 +108,7 @@ function whyUnconverged(name: string, { gauges = [] }: Evidence["whole"]): strin
 
 /** Why no detection has a time, although none was missed. */
 function whyUnnoticed({ detection: { account }, endTime }: Evidence["whole"]): string | null {
-  if (account === undefined || account.missed > 0) return null;
+  if (account === null || account.missed > 0) return null;
   const enough = Math.floor((endTime + account.deadline) / second) + 1;
   if (account.underWay > 0) return `still under way when the run ended; \`duration: ${enough} s\` would decide it`;
   return account.excused > 0 ? "the outage was over before all live nodes had to notice it" : null;
@@ -116,7 +116,7 @@ function whyUnnoticed({ detection: { account }, endTime }: Evidence["whole"]): s
 
 /** Why updates were published and none of them has a time; null if the account does not tell. */
 export function whyUntimed({ published, account, catchUp }: DisseminationMeasurement): string | null {
-  if (published === 0 || account === undefined) return null;
+  if (published === 0 || account === null) return null;
   if (account.underWay > 0) return formatUndecided([account]);
   if (account.outranked > 0)
     return "several nodes wrote one key at the same instant, so no value won everywhere; name one node in `from`, or put `{node}` in the key";

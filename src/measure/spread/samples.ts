@@ -192,7 +192,7 @@ export class SpreadSamples {
     return assertDefined(this.#shown().times[this.#thresholds.indexOf(percent)]);
   }
 
-  #byThreshold(summaryOf: (sample: Sample) => SpreadTimes["t50"]): SpreadTimes {
+  #byThreshold(summaryOf: (sample: Sample) => SpreadTimes["t50"]): Omit<SpreadTimes, "t99Iqm"> {
     const at = (percent: number) => summaryOf(this.#timesAt(percent));
     const shares = this.#thresholds.flatMap((percent) => (isUsualShare(percent) ? [] : { percent, time: at(percent) }));
     const usual = { t50: at(50), t90: at(90), t99: at(99), t999: at(99.9), t100: at(100) };

@@ -20,13 +20,13 @@ export interface DeliveryAccount extends Account {
   readonly outranked: number;
   /** When the last delivery that is under way is due, or null if none is under way. */
   readonly lastDue: Time | null;
-  /** When the account was closed: after the end of the run, if deliveries were open then. Absent before 0.4.0. */
-  readonly closedAt?: Time;
+  /** When the account was closed: after the end of the run, if deliveries were open then. */
+  readonly closedAt: Time;
   /** The part of `done` that was made after the end of the run, whose bytes are not counted. */
   readonly afterEnd?: number;
   /**
    * How long after the end of the run the missed deliveries were awaited, and whether the extra time ran out then. This
-   * is absent if none could still have counted, as after its expiry, and from reports before 0.8.0.
+   * is absent if none could still have counted, as after its expiry.
    */
   readonly inVain?: { readonly waited: Duration; readonly hasGivenUp: boolean };
   /** Why some deliveries are still under way, although the run was extended for them. */
@@ -47,7 +47,7 @@ export interface Miss {
   readonly node: number;
   /** The number of nodes that wrote the key; absent if only one did. */
   readonly writers?: number;
-  /** The faults on the update's way, as indices into `Measurements.faults`; absent for none, and before 0.7.0. */
+  /** The faults on the update's way, as indices into `Measurements.faults`; absent for none. */
   readonly faults?: readonly number[];
   /** The copies of the update that the network lost, and the sender and receiver of the first; absent for none. */
   readonly lostCopies?: { readonly count: number; readonly from: number; readonly to: number };
@@ -56,7 +56,7 @@ export interface Miss {
 }
 
 /** The deliveries that were still under way when the run had to stop waiting for them. */
-export function undecidedOf(account: DeliveryAccount | undefined): number {
+export function undecidedOf(account: DeliveryAccount | null): number {
   return account?.obstacle ? account.underWay : 0;
 }
 

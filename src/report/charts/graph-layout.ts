@@ -1,5 +1,5 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import { type OverlayShape, shapeOf } from "../../scenario/overlay/settings.ts";
+import type { OverlayShape } from "../../scenario/overlay/settings.ts";
 import { fitPlaces, type Layout, layoutNodes } from "../web/layout.ts";
 import { pathLayout } from "../web/path-layout.ts";
 import { type NodePoint, shapePlaces } from "../web/shape-layout.ts";
@@ -65,7 +65,7 @@ const maxShaped: Readonly<Record<string, number>> = {
 
 function byShape({ nodeSite: { length }, shape, links, path }: UnplacedGraph): NodePoint[] | null {
   const connections = links.length > 0 ? links : path;
-  const kind = shape === null ? "random" : shapeOf({ shape, connections }).kind;
+  const kind = shape?.kind ?? "random";
   if (connections.length === 0 || length > (maxShaped[kind] ?? Infinity)) return null;
   return shapePlaces({ shape: shape ?? { kind: "file" }, connections }, length);
 }

@@ -1,6 +1,5 @@
 import { formatDuration, formatRate } from "../../kernel/units.ts";
 import { formatShape } from "../../scenario/overlay/overlay-words.ts";
-import { shapeOf } from "../../scenario/overlay/settings.ts";
 import { shippedIn } from "../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import { runSettings } from "../../scenario/run-settings.ts";
@@ -87,7 +86,7 @@ function familyOf(scenario: ReportedScenario): string {
 function withOverlayNamed({ cluster }: ReportedScenario): object {
   const { overlay } = cluster;
   if (overlay === undefined) return { ...cluster, overlay: "not fixed" };
-  const digest = ["file", "edges"].includes(shapeOf(overlay).kind) ? ` (${fnv1a(overlay.connections.join())})` : "";
+  const digest = ["file", "edges"].includes(overlay.shape.kind) ? ` (${fnv1a(overlay.connections.join())})` : "";
   return { ...cluster, overlay: formatShape(overlay) + digest };
 }
 

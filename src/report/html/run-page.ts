@@ -5,12 +5,11 @@ import { isApplicable } from "../../scenario/metrics/meaning.ts";
 import { labelOf } from "../../scenario/metrics/wording.ts";
 import { withSettings } from "../charts/settings.ts";
 import { countOf } from "../format.ts";
-import { formatAge } from "../migrations/formats.ts";
 import { runPictures } from "../run/charts/charts.ts";
 import { type FaultLine, faultLines, occurrenceLines } from "../run/faults/fault-lines.ts";
 import { noticeRows } from "../run/faults/incidents.ts";
 import { isKeyMetric } from "../run/key-metrics.ts";
-import { type Report, type ReportedRun, reportFormat } from "../run/report.ts";
+import type { Report, ReportedRun } from "../run/report.ts";
 import { formatClock, formatKeys, formatLag } from "../run/run-words.ts";
 import { metricCells, metricHeadings } from "../run/summary/metric-table.ts";
 import { accountRows, formatWindow } from "../run/summary/rows.ts";
@@ -63,7 +62,7 @@ ${sweep === undefined ? null : html`<p class="origin"><a href="${sweep.address}"
 <div class="run"><div class="intro">
 ${scorecardBlock(withNotesBelow(runScorecard(report)))}
 ${noticeRows(report).map(([label, text]) => notice(label, `${text}.`))}
-${olderNote(report)}
+${report.note === undefined ? null : html`<p class="note">${report.note}</p>`}
 ${faultList(report)}
 ${expectationList(report)}
 ${scenario.description === "" ? null : html`<p class="question">${codeInText(scenario.description.trim())}</p>`}
@@ -100,15 +99,6 @@ function conditions({ runs, scenario }: Report, { seed, measurements }: Reported
   const seeds = runs.length === 1 ? `seed ${seed}` : `means of ${runs.length} seeds, replay of seed ${seed}`;
   const window = formatWindow(scenario);
   return `${nodes}, ${formatDuration(measurements.endTime)} of ${formatClock({ runs })}, ${seeds}${window === null ? "" : `, measured ${window}`}`;
-}
-
-function olderNote({ format, scenario }: Report): Markup | null {
-  if (formatAge(format, reportFormat) !== "older") return null;
-  const faults =
-    scenario.faults.length > 0 && formatAge(format, "gossipsim-report/5") === "older"
-      ? " Its settling time and steady traffic may describe the time before the faults."
-      : "";
-  return html`<p class="note">An older gossipsim wrote this report, and newer metrics are not recorded in it.${faults}</p>`;
 }
 
 function noRecording({ scenario }: Report): Markup {

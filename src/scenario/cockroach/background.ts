@@ -1,6 +1,5 @@
 import type { BackgroundOptions } from "../../gossip/releases/background-options.ts";
 import { backgrounds, type Release, releaseNames } from "../../gossip/releases/versions.ts";
-import { remark } from "../coded-remark.ts";
 import type { Context } from "../context.ts";
 import type { FieldPath } from "../written.ts";
 import type { DeclaredUse } from "./background-schema.ts";
@@ -15,11 +14,7 @@ export function resolveUse(declared: DeclaredUse, path: FieldPath, { problems, r
   const own = { ...written };
   for (const name of Object.keys(own) as (keyof typeof own & keyof BackgroundOptions)[]) {
     if (backgrounds[use][name] !== null) continue;
-    remarks.push(
-      remark(
-        "absentUseOption",
-      )`"${name}" of \`use\` does nothing, since ${use} does not gossip this: ${releasesWith(name)}`,
-    );
+    remarks.push(`"${name}" of \`use\` does nothing, since ${use} does not gossip this: ${releasesWith(name)}`);
     delete own[name];
   }
   const settings = { ...backgrounds[use], ...own, use };

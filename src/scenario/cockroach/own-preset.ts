@@ -2,7 +2,6 @@ import { sentinelKey } from "../../gossip/keys.ts";
 import { formatBytes } from "../../kernel/units.ts";
 import { isReservedKey } from "../../node/app/keys.ts";
 import { limits } from "../../node/app/limits.ts";
-import { remark } from "../coded-remark.ts";
 import type { Context } from "../context.ts";
 import type { ScenarioRules } from "../protocol/rules.ts";
 import { cockroachOnlyRemarks } from "../remarks.ts";
@@ -36,15 +35,11 @@ export const ownPresetRules: ScenarioRules = {
         context.remarks.push(...cockroachOnlyRemarks(declared.preset, ignored));
         if (reserved.length > 0)
           context.remarks.push(
-            remark(
-              "reservedKeys",
-            )`left out of the workload, because the library reserves such keys for itself: ${reserved.slice(0, 3).map(show).join(", ")}${reserved.length > 3 ? ", …" : ""}`,
+            `left out of the workload, because the library reserves such keys for itself: ${reserved.slice(0, 3).map(show).join(", ")}${reserved.length > 3 ? ", …" : ""}`,
           );
         if (faults.some((fault) => fault.kind === "stop" && fault.drain > 0 && fault.memory === "kept"))
           context.remarks.push(
-            remark(
-              "noResume",
-            )`a library node that has said goodbye cannot resume, so it stays out after a \`stop\` with \`drain\` and \`memory: kept\``,
+            `a library node that has said goodbye cannot resume, so it stays out after a \`stop\` with \`drain\` and \`memory: kept\``,
           );
         checkSizes(workload, context);
         return choice.complete({ ...scenario, workload: workload.flatMap(writablePart) });

@@ -3,7 +3,6 @@ import { regionalDefaults } from "../../gossip/policy/regional/settings.ts";
 import { millisecond } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { filledIn, tiersOfGroups } from "../cluster/placeholders.ts";
-import { type Remark, remark } from "../coded-remark.ts";
 import type { Scenario } from "../scenario.ts";
 import { show } from "../written.ts";
 import { longestRoundTrip } from "./longest-round-trip.ts";
@@ -11,11 +10,11 @@ import { policiesOf } from "./policy.ts";
 import { cockroachSettings } from "./settings.ts";
 
 /** Settings without their policy, and clusters that the regional policy does not suit. */
-export function policyRemarks(scenario: Scenario): Remark[] {
+export function policyRemarks(scenario: Scenario): string[] {
   const settings = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
   if (!policiesOf(scenario).has("regional")) {
     const idle = Object.keys(regionalDefaults).filter((name) => settings.some((own) => name in own));
-    return idle.map((name) => remark("idleRegionalOption")`"${name}" does nothing without \`policy: regional\``);
+    return idle.map((name) => `"${name}" does nothing without \`policy: regional\``);
   }
   const regions = sitesOfRegions(scenario);
   const timeout = Math.min(...settings.map(({ linkTimeout = regionalDefaults.linkTimeout }) => linkTimeout));
@@ -23,28 +22,18 @@ export function policyRemarks(scenario: Scenario): Remark[] {
 }
 
 /** What the lack of a sentinel does under the scenario's policies. */
-export function withoutSentinel(scenario: Scenario): Remark {
+export function withoutSentinel(scenario: Scenario): string {
   const policies = policiesOf(scenario);
   const isMixed = policies.size > 1;
-  const saying = (code: string, effect: string): Remark => ({
-    code,
-    values: [],
-    text: `nobody publishes "sentinel", so ${effect}; \`cluster.autoSentinel: true\` publishes it`,
-  });
+  const saying = (effect: string): string =>
+    `nobody publishes "sentinel", so ${effect}; \`cluster.autoSentinel: true\` publishes it`;
   const stall = "assume that they are cut off and never stop dialling";
   const mayStall = `${stall}, unless the policy's \`bootstraps\` decides otherwise`;
   if (policies.has("shipped"))
-    return isMixed
-      ? saying("noSentinelSomeShipped", `nodes with the shipped policy ${stall}`)
-      : saying("noSentinel", `nodes ${stall}`);
+    return isMixed ? saying(`nodes with the shipped policy ${stall}`) : saying(`nodes ${stall}`);
   if (policies.has("custom"))
-    return isMixed
-      ? saying("noSentinelSomeCustom", `nodes with your policy ${mayStall}`)
-      : saying("noSentinelCustom", `nodes ${mayStall}`);
-  return saying(
-    "noSentinelRegional",
-    "the regional policy cannot fall back on searching for it when its overlay fails",
-  );
+    return isMixed ? saying(`nodes with your policy ${mayStall}`) : saying(`nodes ${mayStall}`);
+  return saying("the regional policy cannot fall back on searching for it when its overlay fails");
 }
 
 /** For each region that the policy would see, the sites of its nodes. */
@@ -63,43 +52,35 @@ function sitesOfRegions({ cluster, network }: Scenario): number[][] {
 /** Zones of one region are a few milliseconds apart. */
 const farApart = 20 * millisecond;
 
-function wideRegion({ cluster, network }: Scenario, regions: readonly (readonly number[])[]): Remark[] {
+function wideRegion({ cluster, network }: Scenario, regions: readonly (readonly number[])[]): string[] {
   if (cluster.locality.length === 0 && cluster.groupLocalities === undefined) {
     return new Set(regions.flat()).size < 2
       ? []
       : [
-          remark(
-            "noLocality",
-          )`nodes have no locality, so the regional policy treats all sites as one region; try \`cluster.locality: "region={site}"\``,
+          `nodes have no locality, so the regional policy treats all sites as one region; try \`cluster.locality: "region={site}"\``,
         ];
   }
   const wide = regions.map((sites) => longestRoundTrip(network, sites)).find(({ time }) => time >= farApart);
   if (wide === undefined) return [];
   const [from, to] = [wide.from, wide.to].map((site) => show(network.sites[site]));
   return [
-    remark(
-      "wideRegion",
-    )`the regional policy treats ${from} and ${to} as one region, though a round trip between them takes ${formatDuration(wide.time)}; it reads the locality's tier "region", or else the first, and distinguishes up to ${maxRegions} regions`,
+    `the regional policy treats ${from} and ${to} as one region, though a round trip between them takes ${formatDuration(wide.time)}; it reads the locality's tier "region", or else the first, and distinguishes up to ${maxRegions} regions`,
   ];
 }
 
 /** The heartbeats of the mesh grow with the square of the regions, and all other traffic with that of the nodes. */
-function smallRegions({ cluster: { nodes } }: Scenario, { length }: readonly unknown[]): Remark[] {
+function smallRegions({ cluster: { nodes } }: Scenario, { length }: readonly unknown[]): string[] {
   if (length < 4 || nodes.length > 3 * length) return [];
   return [
-    remark(
-      "smallRegions",
-    )`with ${nodes.length} nodes in ${length} regions, the regional policy's mesh of roots can cost more bytes than it saves`,
+    `with ${nodes.length} nodes in ${length} regions, the regional policy's mesh of roots can cost more bytes than it saves`,
   ];
 }
 
-function shortTimeout({ cluster, network }: Scenario, timeout: number): Remark[] {
+function shortTimeout({ cluster, network }: Scenario, timeout: number): string[] {
   const sites = cluster.nodes.map(({ site }) => site);
   const { time } = longestRoundTrip(network, sites);
   if (timeout >= 1.5 * time) return [];
   return [
-    remark(
-      "shortLinkTimeout",
-    )`"linkTimeout" (${formatDuration(timeout)}) is less than 1.5 times the longest round trip (${formatDuration(time)}), so roots may relay infos that are already on their way`,
+    `"linkTimeout" (${formatDuration(timeout)}) is less than 1.5 times the longest round trip (${formatDuration(time)}), so roots may relay infos that are already on their way`,
   ];
 }

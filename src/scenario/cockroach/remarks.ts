@@ -3,7 +3,6 @@ import { backgrounds } from "../../gossip/releases/versions.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { strandedMembers } from "../cluster/founder.ts";
 import { formatIds } from "../cluster/node-words.ts";
-import { type Remark, remark } from "../coded-remark.ts";
 import { overlayParts } from "../overlay/graph.ts";
 import { lateNodes, lostInfos } from "../remarks.ts";
 import type { Scenario } from "../scenario.ts";
@@ -15,7 +14,7 @@ import { needsSentinel } from "./sentinel.ts";
 import type { BackgroundSettings } from "./settings.ts";
 import { cockroachSettings } from "./settings.ts";
 
-export function cockroachRemarks(scenario: Scenario): Remark[] {
+export function cockroachRemarks(scenario: Scenario): string[] {
   return [
     ...(scenario.cluster.overlay === undefined
       ? [...separateParts(scenario), ...strandedNodes(scenario)]
@@ -26,7 +25,7 @@ export function cockroachRemarks(scenario: Scenario): Remark[] {
     ...lostClients(scenario),
     ...(needsSentinel(scenario) ? [withoutSentinel(scenario)] : []),
     ...(scenario.cluster.initialReplicas && !hasFirstRange(scenario)
-      ? [remark("ignoredReplicas")`cluster.start.replicas is ignored: no leaseholder publishes the sentinel`]
+      ? [`cluster.start.replicas is ignored: no leaseholder publishes the sentinel`]
       : []),
     ...idleBackground(scenario),
     ...policyRemarks(scenario),
@@ -34,14 +33,14 @@ export function cockroachRemarks(scenario: Scenario): Remark[] {
 }
 
 /** Options of what nodes gossip by themselves that do nothing, in the whole cluster or in a group. */
-function idleBackground({ workload, groupReleases }: Scenario): Remark[] {
+function idleBackground({ workload, groupReleases }: Scenario): string[] {
   const all = [...workload, ...groupReleases.map(({ background }) => background)];
   const found = all.flatMap((item) => (item !== null && "use" in item ? idleOptions(item) : []));
-  return [...new Map(found.map((one) => [one.text, one])).values()];
+  return [...new Set(found)];
 }
 
 /** An overlay in several parts, and settings that a fixed overlay ignores or is slow with. */
-function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario): Remark[] {
+function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario): string[] {
   const parts = overlay === undefined ? [] : overlayParts(overlay, nodes.length);
   const shown = parts.slice(0, 3).map((ids) => formatIds(ids, 3));
   const isUsualJoin = join.kind === "nodes" && join.nodes.join() === "1";
@@ -49,23 +48,19 @@ function overlayRemarks({ cluster: { overlay, join, start, nodes } }: Scenario):
     ...(parts.length < 2
       ? []
       : [
-          remark(
-            "splitOverlay",
-          )`the overlay has ${parts.length} parts that cannot reach each other: nodes ${shown.join("; ")}${parts.length > 3 ? "; …" : ""}`,
+          `the overlay has ${parts.length} parts that cannot reach each other: nodes ${shown.join("; ")}${parts.length > 3 ? "; …" : ""}`,
         ]),
-    ...(isUsualJoin ? [] : [remark("ignoredJoin")`cluster.join is ignored: the overlay is fixed`]),
+    ...(isUsualJoin ? [] : [`cluster.join is ignored: the overlay is fixed`]),
     ...(start.ids === "at-start"
       ? []
       : [
-          remark(
-            "slowOverlayJoin",
-          )`nodes without an id relay nothing, so the overlay may take a redial for each hop from node 1; \`cluster.start.ids: at-start\` avoids that`,
+          `nodes without an id relay nothing, so the overlay may take a redial for each hop from node 1; \`cluster.start.ids: at-start\` avoids that`,
         ]),
   ];
 }
 
 /** Join lists with which the nodes can never form one cluster. */
-function separateParts({ cluster: { join, nodes, initialConnections } }: Scenario): Remark[] {
+function separateParts({ cluster: { join, nodes, initialConnections } }: Scenario): string[] {
   if (join.kind !== "lists" || initialConnections !== undefined) return [];
   // Each node is of the part of the lowest id that it is linked to, over others too.
   const part = nodes.map((_, index) => index);
@@ -90,16 +85,14 @@ function separateParts({ cluster: { join, nodes, initialConnections } }: Scenari
   if (members.size < 2) return [];
   const parts = [...members.values()].slice(0, 3).map((ids) => formatIds(ids, 3));
   const shown = `${parts.join("; ")}${members.size > 3 ? "; …" : ""}`;
-  return [
-    remark("splitJoinLists")`the join lists leave ${members.size} parts that cannot reach each other: nodes ${shown}`,
-  ];
+  return [`the join lists leave ${members.size} parts that cannot reach each other: nodes ${shown}`];
 }
 
 /**
  * Nodes whose join lists do not lead to the one that makes the cluster. Parts that never hear of each other are named
  * already.
  */
-function strandedNodes(scenario: Scenario): Remark[] {
+function strandedNodes(scenario: Scenario): string[] {
   const { join, start, nodes } = scenario.cluster;
   if (join.kind !== "lists" || start.ids === "at-start" || separateParts(scenario).length > 0) return [];
   const clusters = [...new Set(nodes.map(({ cluster }) => cluster))];
@@ -109,39 +102,31 @@ function strandedNodes(scenario: Scenario): Remark[] {
   });
   if (stranded.length === 0) return [];
   return [
-    remark(
-      "strandedNodes",
-    )`the join lists of nodes ${formatIds(stranded, 3)} do not lead to the cluster; they join only if it dials them`,
+    `the join lists of nodes ${formatIds(stranded, 3)} do not lead to the cluster; they join only if it dials them`,
   ];
 }
 
 /** Time limits that no packet can keep. */
-function slowPaths({ network, cluster }: Scenario): Remark[] {
+function slowPaths({ network, cluster }: Scenario): string[] {
   const { sites, connectTimeout, keepalive } = network;
   const used = cluster.nodes.map(({ site }) => site);
   const { time, from, to } = longestRoundTrip(network, used);
   const [a, b, trip] = [show(sites[from]), show(sites[to]), formatDuration(time)];
   if (time >= connectTimeout)
     return [
-      remark(
-        "shortConnectTimeout",
-      )`a round trip between ${a} and ${b} takes ${trip}, longer than network.connectTimeout (${formatDuration(connectTimeout)}): no connection comes up`,
+      `a round trip between ${a} and ${b} takes ${trip}, longer than network.connectTimeout (${formatDuration(connectTimeout)}): no connection comes up`,
     ];
   if (time + keepalive.heartbeat <= keepalive.silence) return [];
   return [
-    remark(
-      "shortSilence",
-    )`a round trip between ${a} and ${b} takes ${trip}: together with the heartbeat interval, that is longer than network.keepalive.silence (${formatDuration(keepalive.silence)}), so healthy connections time out`,
+    `a round trip between ${a} and ${b} takes ${trip}: together with the heartbeat interval, that is longer than network.keepalive.silence (${formatDuration(keepalive.silence)}), so healthy connections time out`,
   ];
 }
 
-function lostClients(scenario: Scenario): Remark[] {
+function lostClients(scenario: Scenario): string[] {
   const { clientsInterval, clientsTtl } = cockroachSettings(scenario);
   if (!Number.isFinite(clientsInterval) || clientsTtl >= clientsInterval) return [];
   return [
-    remark(
-      "expiringClients",
-    )`"gossip-clients" infos expire after ${formatDuration(clientsTtl)} and are published every ${formatDuration(clientsInterval)}`,
+    `"gossip-clients" infos expire after ${formatDuration(clientsTtl)} and are published every ${formatDuration(clientsInterval)}`,
   ];
 }
 
@@ -166,23 +151,21 @@ const dependent: readonly {
 ];
 
 /** Options of `use` that are set and do nothing; a sentence each. */
-function idleOptions(background: BackgroundSettings): Remark[] {
+function idleOptions(background: BackgroundSettings): string[] {
   const release = backgrounds[background.use];
   const idle = dependent.flatMap(({ options, isOn, without }) =>
     isOn(background)
       ? []
       : options
           .filter((name) => background[name] !== release[name])
-          .map((name) => remark("idleUseOption")`"${name}" of \`use\` does nothing without ${without}`),
+          .map((name) => `"${name}" of \`use\` does nothing without ${without}`),
   );
   const { storeSpacing, storeInterval } = background;
   if (!publishesEarly(background) || storeSpacing < storeInterval) return idle;
   const [spacing, interval] = [storeSpacing, storeInterval].map(formatDuration);
   return [
     ...idle,
-    remark(
-      "idleStoreSpacing",
-    )`stores never publish early: "storeSpacing" is ${spacing}, and they publish every ${interval} anyway`,
+    `stores never publish early: "storeSpacing" is ${spacing}, and they publish every ${interval} anyway`,
   ];
 }
 

@@ -2,7 +2,6 @@ import { backgrounds, connectionTimers } from "../../gossip/releases/versions.ts
 import { exactDuration, formatDuration } from "../../kernel/units.ts";
 import { defaultFailureTimeout, leastFailureTimeout } from "../../node/app/platform.ts";
 import { withoutInitialConnections } from "../cluster/settings.ts";
-import { remark } from "../coded-remark.ts";
 import type { Context } from "../context.ts";
 import { moduleAt } from "../module-code.ts";
 import type { ReadFileAt } from "../named-file.ts";
@@ -68,9 +67,7 @@ function withUsableConnections(scenario: Scenario, { remarks }: Context): Scenar
   const settings = [cockroachSettings(scenario), ...scenario.groupReleases.map(({ protocol }) => protocol)];
   const isShipped = !cluster.overlay && settings.every(({ policy }) => !policy) && !libraryNodesOf(scenario);
   if (isShipped || cluster.initialConnections === undefined) return scenario;
-  remarks.push(
-    remark("ignoredConnections")`cluster.start.connections is ignored: only CockroachDB's shipped policy uses it`,
-  );
+  remarks.push(`cluster.start.connections is ignored: only CockroachDB's shipped policy uses it`);
   return { ...scenario, cluster: withoutInitialConnections(cluster) };
 }
 

@@ -1,7 +1,6 @@
 import { type Duration, hour, minute, second, type Time } from "../../kernel/time.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
-import { remark } from "../coded-remark.ts";
 import { messageMarks } from "../message-marks.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { mayBeSlip, nearestName } from "../nearest-name.ts";
@@ -49,7 +48,7 @@ export function parseOutages(source: ScenarioFile, options: OutageOptions): Faul
   const hosts = nodesOfHosts(cells, options.names);
   const listed = [...hosts].map(([host, node]) => `${show(host)} is ${node}`);
   const some = listed.slice(0, 5).join(", ") + (listed.length > 5 ? ", … (validate lists all)" : "");
-  if (hosts.size > 0) table.note(remark("hostNames")`hosts are given to nodes: ${some}`);
+  if (hosts.size > 0) table.note(`hosts are given to nodes: ${some}`);
   // The order of rows must not affect the run.
   const all = new OutageReader(table, times, hosts, options)
     .read(rows)
@@ -66,15 +65,15 @@ export function parseOutages(source: ScenarioFile, options: OutageOptions): Faul
     })
     .filter(({ at }) => at < options.duration);
   if (options.maxGap === undefined && gaps.some((gap) => gap > hour))
-    table.note(remark("longGaps")`hours pass between its outages; "maxGap: 1 min" beside "replay" shortens that`);
+    table.note(`hours pass between its outages; "maxGap: 1 min" beside "replay" shortens that`);
   const end = `the end of the run at ${formatDuration(options.duration)}`;
   if (outages.length === 0) fail(`all outages begin after ${end}`);
   if (outages.length > maxTimes) fail(`expected at most ${formatCount(maxTimes)} outages before ${end}`);
   const [empty, late] = [all.length - lasting.length, lasting.length - outages.length];
   source.note([table.describe(), ...(listed.length > 5 ? [listed.join(", ")] : [])].join("; "), [
     ...table.remarks(),
-    ...(empty > 0 ? [remark("emptyOutages")`${empty} of ${all.length} outages left out for lasting 0 s`] : []),
-    ...(late > 0 ? [remark("lateOutages")`${end} leaves out ${late} of ${all.length} outages`] : []),
+    ...(empty > 0 ? [`${empty} of ${all.length} outages left out for lasting 0 s`] : []),
+    ...(late > 0 ? [`${end} leaves out ${late} of ${all.length} outages`] : []),
   ]);
   return outages.map((one) => faultOf(one.at + one.lasts > options.duration ? { ...one, lasts: never } : one));
 }
@@ -210,7 +209,7 @@ class OutageReader {
     // In a list of outages with their present state, "down" only marks those that have not ended.
     if (!downs.some(hasEnd)) return this.#intervals(rows);
     table.use(state.index);
-    table.note(remark("upRows")`${rows.length - downs.length} of ${rows.length} rows say that a node is up: left out`);
+    table.note(`${rows.length - downs.length} of ${rows.length} rows say that a node is up: left out`);
     return this.#intervals(downs);
   }
 
@@ -218,7 +217,7 @@ class OutageReader {
   #betweenEvents(rows: readonly TableRow[], state: StateColumn): Outage[] {
     this.#table.use(state.index);
     if (this.#table.index("duration") >= 0)
-      this.#table.note(remark("upRows")`an outage ends with the next up; its duration counts only without one`);
+      this.#table.note(`an outage ends with the next up; its duration counts only without one`);
     const events = rows.map((row) => ({ row, at: this.#times.moment(row, "start") }));
     // Events of the same time keep their order, also in a log with the newest first.
     if (events.every(({ at }, index) => at <= (events[index - 1]?.at ?? at)) && events[0]?.at !== events.at(-1)?.at)
@@ -235,7 +234,7 @@ class OutageReader {
         const lasts = (this.#times.has(row, "duration") && this.#times.span(row, "duration").length) || never;
         open.set(key, { nodes, at, lasts, kind: kindCalled(cellText(row, state.index)) ?? this.#kind(row) });
       } else if (outage === undefined) {
-        this.#table.note(remark("idleUp")`an up that follows no down does nothing, as in line ${row.line}`);
+        this.#table.note(`an up that follows no down does nothing, as in line ${row.line}`, "idle up");
       } else {
         ended.push({ ...outage, lasts: at - outage.at });
         open.delete(key);
@@ -268,7 +267,7 @@ class OutageReader {
   #checkDuration(row: TableRow, lasts: Duration): void {
     const heading = show(this.#table.heading("duration"));
     if (this.#times.lacksUnit(row, "duration")) {
-      this.#table.note(remark("plainDurations")`${heading} has no unit, so start and end count`);
+      this.#table.note(`${heading} has no unit, so start and end count`);
       return;
     }
     const { length, unit } = this.#times.span(row, "duration");
@@ -278,7 +277,7 @@ class OutageReader {
     const step = this.#times.isDated && lasts % minute === 0 ? minute : second;
     if (error > Math.max(unit, step))
       this.#fail(row, "duration", `${formatDuration(lasts)}, the time from start to end`);
-    this.#table.note(remark("roundedDurations")`${heading} differs by rounding, so start and end count`);
+    this.#table.note(`${heading} differs by rounding, so start and end count`);
   }
 
   #nodes(row: TableRow): readonly number[] {
@@ -305,9 +304,8 @@ class OutageReader {
     if (meant)
       failAt(row, this.#table.index("kind"), `no kind of outage is called ${show(text)}; did you mean "${meant}"?`);
     this.#table.note(
-      remark(
-        "otherKinds",
-      )`words such as ${show(text)} under ${show(heading)} count as ${by}; "by" chooses another kind`,
+      `words such as ${show(text)} under ${show(heading)} count as ${by}; "by" chooses another kind`,
+      "kind",
     );
     return by;
   }

@@ -1,6 +1,5 @@
 import { type Duration, millisecond, second, type Time } from "../../kernel/time.ts";
 import { exactDuration, formatCount, formatDuration } from "../../kernel/units.ts";
-import { type Remark, remark } from "../coded-remark.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
 import { readAll } from "../scenario-error.ts";
@@ -49,7 +48,7 @@ const kind: TableKind<Column> = {
 export function parseLatencyChanges(
   source: ScenarioFile,
   options: LatencyChangeOptions,
-): { readonly changes: LatencyChange[]; readonly remarks: Remark[] } {
+): { readonly changes: LatencyChange[]; readonly remarks: string[] } {
   const table = new HeadedTable(source, kind);
   const rows = table.allRows(maxRows);
   const [first] = rows;
@@ -65,16 +64,11 @@ export function parseLatencyChanges(
   }
   source.note(`${table.describe()}; ${reader.describe()}; ${formatChanges(during, changes.length)}`);
   const silent = written.filter(({ links }) => links.length === 0).length;
-  const leftOut =
-    silent === 0
-      ? []
-      : [remark("emptyChanges")`${kind.what}: ${silent} of ${rows.length} rows without a value: left out`];
+  const leftOut = silent === 0 ? [] : [`${kind.what}: ${silent} of ${rows.length} rows without a value: left out`];
   const heading = table.heading("latency");
   const hasUnit = unitIn(heading) !== undefined || !rows.some((row) => /\d$/.test(table.text(row, "latency")));
   const isStated = hasUnit && directionIn(heading) !== undefined;
-  const assumed = remark(
-    "fileAssumptions",
-  )`${source.name}: read as ${reader.describe()}; a header such as "one_way_ms" or "rtt_us" states both`;
+  const assumed = `${source.name}: read as ${reader.describe()}; a header such as "one_way_ms" or "rtt_us" states both`;
   return {
     changes: during,
     remarks: [...(isStated ? [] : [assumed]), ...table.remarks(), ...leftOut, ...implausibleChange(during)],
@@ -94,15 +88,13 @@ function formatChanges(during: readonly LatencyChange[], count: number): string 
   return `${formatCount(during.length)} of ${formatCount(count)} changes are within the run (${span}), to ${least === most ? least : `between ${least} and ${most}`} one way`;
 }
 
-function implausibleChange(changes: readonly LatencyChange[]): Remark[] {
+function implausibleChange(changes: readonly LatencyChange[]): string[] {
   const [least, most] = rangeOf(changes);
   const odd = most > 5 * second ? most : least < 500 ? least : null;
   return odd === null
     ? []
     : [
-        remark(
-          "implausibleChange",
-        )`${kind.what}: ${formatDuration(odd)} one way is implausible; is the unit right? A header such as "latency_us" states it`,
+        `${kind.what}: ${formatDuration(odd)} one way is implausible; is the unit right? A header such as "latency_us" states it`,
       ];
 }
 

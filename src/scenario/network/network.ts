@@ -1,4 +1,3 @@
-import { remarkFields } from "../coded-remark.ts";
 import type { Context } from "../context.ts";
 import { defaults } from "../defaults.ts";
 import type { ReadFileAt } from "../named-file.ts";
@@ -66,7 +65,7 @@ export function resolveNetwork(
     latency: sites.latency,
     links: sites.links,
     ...(sites.positions === undefined ? {} : { positions: sites.positions }),
-    ...remarkFields([...sites.remarks, ...(changed?.remarks ?? [])]),
+    remarks: [...sites.remarks, ...(changed?.remarks ?? [])],
     ...siteHosts(sites, context),
     limits: withFileLimits(described, sites.limits ?? []),
     ...(changed === null ? {} : { latencyChanges: changed.changes }),

@@ -1,9 +1,8 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
 import { formatCount } from "../../kernel/units.ts";
-import { type Remark, remark } from "../coded-remark.ts";
 import { connectionsOf } from "./graph.ts";
-import { type FixedOverlay, type OverlayShape, shapeOf } from "./settings.ts";
+import type { FixedOverlay, OverlayShape } from "./settings.ts";
 import {
   type DeclaredShape,
   type Fail,
@@ -39,39 +38,39 @@ export function generateOverlay(
     );
   }
   const perSeed = isRandom && wanted === "run";
-  return { shape: asReleased(shape), connections: connectionsOf(edges(), input.count), ...(perSeed && { perSeed }) };
+  return {
+    shape: shape as OverlayShape,
+    connections: connectionsOf(edges(), input.count),
+    ...(perSeed && { perSeed }),
+  };
 }
 
 /** A random overlay with another seed. */
 export function redrawOverlay(overlay: FixedOverlay, seed: number, placement: NodePlacement, fail: Fail): FixedOverlay {
-  const shape = { ...shapeOf(overlay), seed };
+  const shape = { ...overlay.shape, seed };
   const input = inputOf(placement, seed, fail);
   const edges = assertDefined(shapes.get(shape.kind)).edges(shape, input);
-  return { ...overlay, shape: asReleased(shape), connections: connectionsOf(edges, input.count) };
+  return { ...overlay, shape: shape as OverlayShape, connections: connectionsOf(edges, input.count) };
 }
 
 /** Whether drawing the graph of another seed needs the latencies between all sites. */
 export function redrawsByLatency(overlay: FixedOverlay | undefined): boolean {
-  return overlay?.perSeed === true && basicShapes(shapeOf(overlay)).some(({ follows }) => follows === "latencies");
+  return overlay?.perSeed === true && basicShapes(overlay.shape).some(({ follows }) => follows === "latencies");
 }
 
 /** A remark on a shape that follows the network, if the network makes no difference between nodes. */
-export function nothingToFollow({ kind }: DeclaredShape, placement: NodePlacement): Remark[] {
+export function nothingToFollow({ kind }: DeclaredShape, placement: NodePlacement): string[] {
   const follows = shapes.get(kind)?.follows;
   if (follows === undefined) return [];
   const sites = [...nodesBySite(placement).keys()];
   if (sites.length === 1)
     return [
-      remark(
-        "overlayInOneSite",
-      )`the ${kind} overlay follows the network, but all nodes are in one site; list several in \`network.sites\``,
+      `the ${kind} overlay follows the network, but all nodes are in one site; list several in \`network.sites\``,
     ];
   const { roundTrip } = placement;
   return follows === "latencies" && sites.every((a) => sites.every((b) => roundTrip(a, b) === roundTrip(a, a)))
     ? [
-        remark(
-          "overlayOfEqualLatencies",
-        )`the ${kind} overlay follows the latencies, but all are equal; \`network.sites.within\` sets a shorter one within sites`,
+        `the ${kind} overlay follows the latencies, but all are equal; \`network.sites.within\` sets a shorter one within sites`,
       ]
     : [];
 }
@@ -83,13 +82,4 @@ function basicShapes(shape: DeclaredShape): ShapeDefinition[] {
 
 function inputOf(placement: NodePlacement, seed: number, fail: Fail): ShapeInput {
   return { ...placement, count: placement.siteOf.length, random: new Random(`overlay ${seed}`), fail };
-}
-
-/** The members of a released union, so this list never grows. */
-const releasedKinds = ["line", "ring", "star", "full-mesh", "tree", "grid", "random", "small-world", "scale-free"];
-
-function asReleased({ kind, ...settings }: DeclaredShape): OverlayShape {
-  return releasedKinds.includes(kind)
-    ? ({ kind, ...settings } as OverlayShape)
-    : { kind: "file", name: kind, ...settings };
 }

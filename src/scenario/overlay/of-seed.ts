@@ -1,7 +1,7 @@
 import { UserError } from "../../kernel/user-error.ts";
 import { redrawOverlay } from "./generate.ts";
 import { type Placed, placementOf } from "./placement.ts";
-import { type FixedOverlay, shapeOf } from "./settings.ts";
+import type { FixedOverlay } from "./settings.ts";
 
 type WithOverlay = Placed & { readonly cluster: { readonly overlay?: FixedOverlay } };
 
@@ -11,7 +11,8 @@ type WithOverlay = Placed & { readonly cluster: { readonly overlay?: FixedOverla
  */
 export function scenarioOfSeed<Whole extends WithOverlay>(scenario: Whole, seed: number): Whole {
   const { cluster } = scenario;
-  if (!cluster.overlay?.perSeed || shapeOf(cluster.overlay).seed === seed) return scenario;
+  if (!cluster.overlay?.perSeed || ("seed" in cluster.overlay.shape && cluster.overlay.shape.seed === seed))
+    return scenario;
   const overlay = redrawOverlay(cluster.overlay, seed, placementOf(scenario), (setting, problem) => {
     throw new UserError(`${["cluster.overlay", ...setting].join(".")}: with seed ${seed}, ${problem}`);
   });

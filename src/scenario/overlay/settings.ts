@@ -13,21 +13,13 @@ export interface FixedOverlay {
 export type FixedConnection = readonly [from: number, to: number];
 
 export type OverlayShape =
-  | { readonly kind: "line" | "ring" | "star" | "full-mesh" }
+  | { readonly kind: "line" | "ring" | "star" | "full-mesh" | "hypercube" | "spanning-tree" }
   | { readonly kind: "tree"; readonly children: number }
-  | { readonly kind: "grid"; readonly columns: number }
+  | { readonly kind: "grid" | "torus"; readonly columns: number }
   | { readonly kind: "random"; readonly degree: number; readonly seed: number }
   | { readonly kind: "small-world"; readonly degree: number; readonly rewired: number; readonly seed: number }
   | { readonly kind: "scale-free"; readonly links: number; readonly seed: number }
-  /**
-   * Any other graph. This union gains no members, so later shapes have a `name`, such as `two-level`, `torus` or `edges`,
-   * with their settings beside it. Only a graph from a file has none.
-   */
-  | { readonly kind: "file"; readonly name?: string };
-
-/** The shape and its settings, with the kind that a scenario calls it by, or `file` or `edges`. */
-export function shapeOf({ shape }: FixedOverlay): { readonly kind: string; readonly seed?: number } {
-  if (shape.kind !== "file") return shape;
-  const { name = shape.kind, ...settings } = shape;
-  return { ...settings, kind: name };
-}
+  | { readonly kind: "nearest"; readonly neighbours: number; readonly randomLinks: number; readonly seed?: number }
+  | { readonly kind: "two-level"; readonly seed?: number }
+  /** A graph from a file, or from the edges that the scenario lists. */
+  | { readonly kind: "file" | "edges" };

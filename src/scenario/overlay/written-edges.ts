@@ -45,7 +45,7 @@ export function overlayOfEdges(
       fail(at, `at most ${formatCount(maxConnections)} connections are allowed`);
     for (const a of from) for (const b of to) edges.push([a - 1, b - 1]);
   }
-  const overlay: FixedOverlay = { shape: { kind: "file", name: "edges" }, connections: connectionsOf(edges, count) };
+  const overlay: FixedOverlay = { shape: { kind: "edges" }, connections: connectionsOf(edges, count) };
   const apart = overlayParts(overlay, count).slice(1).flat();
   if (apart.length > 0)
     fail(

@@ -1,5 +1,4 @@
 import { assertDefined } from "../../kernel/assert.ts";
-import type { Remark } from "../coded-remark.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Declared } from "../schema.ts";
 import type { KeyForm, Publishing } from "../workload/published-keys.ts";
@@ -27,6 +26,6 @@ export function publishedKeys(scenario: Publishing): KeyForm[] {
 }
 
 /** Warnings about scenarios that run but probably do not do what their author wants. */
-export function remarksOn(scenario: Scenario): Remark[] {
+export function remarksOn(scenario: Scenario): string[] {
   return rulesOf(scenario).remarks(scenario);
 }

@@ -1,7 +1,6 @@
 import type { Duration } from "../../kernel/time.ts";
 import type { Protocol, ProtocolDeclarations, ShippedProtocol } from "../../protocols/protocol.ts";
 import type { DeclaredCluster } from "../cluster/schema.ts";
-import type { Remark } from "../coded-remark.ts";
 import type { Context } from "../context.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { Scenario } from "../scenario.ts";
@@ -33,7 +32,7 @@ export interface ScenarioRules {
   /** All the keys that can be published, by the nodes themselves or as the workload says. */
   keys(scenario: Publishing): KeyForm[];
   /** Warnings about a scenario that runs, but probably does not do what its author wants. */
-  remarks(scenario: Scenario): Remark[];
+  remarks(scenario: Scenario): string[];
   /** Why `invariants: converge` cannot be judged. `end` is the duration as a message quotes it. */
   convergenceProblems(scenario: Scenario, end: string): string[];
 }

@@ -1,5 +1,4 @@
 import { type Duration, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
-import { type Remark, remark } from "../coded-remark.ts";
 import { readLinkSpeed, readLoss, readSpeed, speedUnitIn } from "../network/link-speed.ts";
 import type { Mistake } from "../scenario-error.ts";
 import { directionIn, headingWords, timeUnitOf, unitIn, unitName } from "../table/headings.ts";
@@ -40,7 +39,7 @@ export interface DescribedGraph {
   readonly nodes: readonly DescribedNode[];
   readonly edges: readonly DescribedEdge[];
   /** What is not read, for people. */
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly string[];
   /** Edges have a weight or length, of which nothing says what it is. */
   readonly hasUnknownWeights: boolean;
   /** What is read of edges and hosts, and as what: `"delay" in µs`. */
@@ -113,19 +112,13 @@ export function describeGraph(
   const remarks = [...unread].map(([kind, names]) => {
     const list = [...names].sort().join(", ");
     return names.has("weight") || names.has("distance") || names.has("length")
-      ? remark(
-          "unreadWeights",
-        )`not read of ${kind}: ${list}; "weightUnit: km" reads weight, distance or length as kilometres, and "weightUnit: ms" as a latency`
-      : remark("unreadAttributes")`not read of ${kind}: ${list}`;
+      ? `not read of ${kind}: ${list}; "weightUnit: km" reads weight, distance or length as kilometres, and "weightUnit: ms" as a latency`
+      : `not read of ${kind}: ${list}`;
   });
   if (zeros > 0)
-    remarks.push(
-      remark("zeroEdges")`${zeros} of ${edges.length} edges with a latency of 0: no value, so their lengths count`,
-    );
+    remarks.push(`${zeros} of ${edges.length} edges with a latency of 0: no value, so their lengths count`);
   if (shared.read.has(lossInPercent) && !shared.units.has("loss")) {
-    remarks.push(
-      remark("lossInPercent")`"loss" is taken for percent, as Mininet means it; "packet_loss" is a share of one`,
-    );
+    remarks.push(`"loss" is taken for percent, as Mininet means it; "packet_loss" is a share of one`);
   }
   const unreadOfEdges = unread.get("edges") ?? new Set();
   const hasUnknownWeights = ["weight", "distance", "length", "dist"].some((name) => unreadOfEdges.has(name));

@@ -1,6 +1,5 @@
 import { type Duration, microsecond, second } from "../../kernel/time.ts";
 import { formatDuration, formatPercent } from "../../kernel/units.ts";
-import { type Remark, remark } from "../coded-remark.ts";
 import { timeUnitOf } from "../table/headings.ts";
 import { show } from "../written.ts";
 import type { SiteLimit } from "./settings.ts";
@@ -67,7 +66,7 @@ export function formatLatencies(sites: Latencies): string {
 }
 
 /** Round trips that no network has, which mostly come from a wrong unit. */
-export function implausibleLatencies(sites: Latencies, file: "table" | "graph"): Remark[] {
+export function implausibleLatencies(sites: Latencies, file: "table" | "graph"): string[] {
   const [least, most] = extremesOf(sites);
   const odd = [
     ...(least !== undefined && least.roundTrip < microsecond ? [least] : []),
@@ -75,24 +74,18 @@ export function implausibleLatencies(sites: Latencies, file: "table" | "graph"):
   ];
   return odd.map(({ roundTrip, between }) =>
     file === "table"
-      ? remark(
-          "implausibleTable",
-        )`a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; is the unit right? "unit: us" (or ns, ms, s) states it`
-      : remark(
-          "implausibleGraph",
-        )`a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; is the unit right? A value such as "5 us" states it, or the attribute "delay_unit" of the graph`,
+      ? `a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; is the unit right? "unit: us" (or ns, ms, s) states it`
+      : `a round trip of ${formatDuration(roundTrip)} between ${between} is implausible; is the unit right? A value such as "5 us" states it, or the attribute "delay_unit" of the graph`,
   );
 }
 
 /** A link that loses half of its packets carries no TCP connection; mostly a percentage was written as a share. */
-export function implausibleLoss(limits: readonly SiteLimit[], names: readonly string[]): Remark[] {
+export function implausibleLoss(limits: readonly SiteLimit[], names: readonly string[]): string[] {
   const losses = limits.map((limit) => ({ ...limit, loss: limit.loss ?? 0 }));
   const [worst] = losses.filter(({ loss }) => loss >= 0.5).sort((a, b) => b.loss - a.loss);
   if (worst === undefined) return [];
   const [from, to] = [show(names[worst.from]), show(names[worst.to])];
   return [
-    remark(
-      "implausibleLoss",
-    )`a loss of ${formatPercent(worst.loss)} from ${from} to ${to} is implausible; if a bare number in the file means percent, add the sign: "${worst.loss} %"`,
+    `a loss of ${formatPercent(worst.loss)} from ${from} to ${to} is implausible; if a bare number in the file means percent, add the sign: "${worst.loss} %"`,
   ];
 }

@@ -1,6 +1,5 @@
 import type { Coordinates } from "../../kernel/sphere.ts";
 import type { Duration } from "../../kernel/time.ts";
-import type { Remark } from "../coded-remark.ts";
 
 /** One direction of a link between two sites, which are indices into `sites`. */
 export interface Link {
@@ -39,9 +38,9 @@ export interface Sites {
   /** Where the sites are, if their file says so of all of them. Only for maps. */
   readonly positions?: readonly Coordinates[];
   /** What was assumed where a file says nothing, for people. */
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly string[];
   /** The remarks that cast doubt on the results. */
-  readonly warnings?: readonly Remark[];
+  readonly warnings?: readonly string[];
   /** How their file was read, for `validate`. */
   readonly reading?: string;
   /** What their file leaves open and was assumed, for every command: the unit, and round trip or one way. */

@@ -1,5 +1,4 @@
 import type { Duration } from "../../kernel/time.ts";
-import { remark } from "../coded-remark.ts";
 import { defaults } from "../defaults.ts";
 import type { ReadFileAt, ScenarioFile } from "../named-file.ts";
 import { readGraphAt } from "../overlay/file/overlay-file.ts";
@@ -36,8 +35,7 @@ function sitesOf(declared: DeclaredSites, readFileAt: ReadFileAt, problems: Prob
   if ("graph" in declared) {
     const graph = readGraphAt(path, "graph", declared, undefined, readFileAt, problems);
     const { sites } = ownNetwork(graph);
-    const doubts = graph.graph.remarks.map((text) => remark("overlayFile")`${text}`);
-    return fromFile(graph.source, { ...sites, remarks: [...doubts, ...sites.remarks] });
+    return fromFile(graph.source, { ...sites, remarks: [...graph.graph.remarks, ...sites.remarks] });
   }
   if ("rtt" in declared) {
     const source = readFileAt([...path, "rtt"]);
@@ -48,7 +46,7 @@ function sitesOf(declared: DeclaredSites, readFileAt: ReadFileAt, problems: Prob
 }
 
 function fromFile({ file, name }: ScenarioFile, sites: Sites): Sites {
-  const assumed = sites.assumed === undefined ? [] : [remark("fileAssumptions")`${name}: ${sites.assumed}`];
+  const assumed = sites.assumed === undefined ? [] : [`${name}: ${sites.assumed}`];
   return { ...sites, file, remarks: [...sites.remarks, ...assumed] };
 }
 

@@ -1,5 +1,4 @@
 import { formatCount } from "../../kernel/units.ts";
-import { type Remark, remark } from "../coded-remark.ts";
 import type { NamedFile } from "../named-file.ts";
 import { mayBeSlip, nearestName, suggestion } from "../nearest-name.ts";
 import { ScenarioError } from "../scenario-error.ts";
@@ -54,7 +53,7 @@ export class HeadedTable<Column extends string> {
   /** Whether the rows end with a separator that the header lacks. */
   readonly #isPadded: boolean;
   readonly #numbers: NumberReader;
-  readonly #remarks: Remark[] = [];
+  readonly #remarks = new Map<string, string>();
 
   /** `named` are headings that the user has given to columns. */
   constructor(source: NamedFile, kind: TableKind<Column>, named: Readonly<Record<string, string>> = {}) {
@@ -166,19 +165,17 @@ export class HeadedTable<Column extends string> {
     return commentsAbove(this.#source.text).some(({ text }) => headingWords(text).startsWith(headingWords(setting)));
   }
 
-  /** Records an assumption, once for each code. */
-  note(assumption: Remark): void {
-    if (!this.#remarks.some(({ code }) => code === assumption.code)) this.#remarks.push(assumption);
+  /** Records an assumption. Of those with the same `topic`, such as one that quotes its row, the first is kept. */
+  note(assumption: string, topic = assumption): void {
+    if (!this.#remarks.has(topic)) this.#remarks.set(topic, assumption);
   }
 
   /** What was assumed and ignored so far. */
-  remarks(): Remark[] {
+  remarks(): string[] {
     const ignored = ignoredColumns(this.ignored().map((index) => cellText(this.header, index)));
-    return [...this.#remarks, ...this.#numbers.remarks, ...ignored].map(({ code, values, text }) => ({
-      code: `table ${code}`,
-      values,
-      text: `${this.#kind.what}: ${text}`,
-    }));
+    return [...this.#remarks.values(), ...this.#numbers.remarks, ...ignored].map(
+      (text) => `${this.#kind.what}: ${text}`,
+    );
   }
 
   /** Which columns are read. */
@@ -232,9 +229,7 @@ export class HeadedTable<Column extends string> {
       this.use(index);
       if (second === undefined) continue;
       if (rank === 0) failAt(header, second, `duplicate column ${show(column)}`);
-      this.#remarks.push(
-        remark("rivalColumn")`the column ${show(headings[index])} is taken, not ${show(headings[second])}`,
-      );
+      this.note(`the column ${show(headings[index])} is taken, not ${show(headings[second])}`);
     }
     this.#checkMissing(headings);
   }

@@ -1,5 +1,4 @@
 import { type Duration, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
-import { type Remark, remark } from "../coded-remark.ts";
 import { show } from "../written.ts";
 
 /**
@@ -20,10 +19,10 @@ export function headingWords(heading: string): string {
 const maxHeading = 200;
 
 /** Names the columns that were not read, if there are any. */
-export function ignoredColumns(headings: readonly string[]): Remark[] {
+export function ignoredColumns(headings: readonly string[]): string[] {
   if (headings.length === 0) return [];
   const more = headings.length > maxNamed ? ` and ${headings.length - maxNamed} more` : "";
-  return [remark("ignoredColumns")`ignored columns: ${headings.slice(0, maxNamed).map(show).join(", ")}${more}`];
+  return [`ignored columns: ${headings.slice(0, maxNamed).map(show).join(", ")}${more}`];
 }
 
 const maxNamed = 30;

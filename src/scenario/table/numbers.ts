@@ -1,4 +1,3 @@
-import { type Remark, remark } from "../coded-remark.ts";
 import { show } from "../written.ts";
 import { commentsAbove, failAt, type TableRow } from "./rows.ts";
 import type { Separator } from "./split-line.ts";
@@ -61,7 +60,7 @@ export interface NumberContext {
  */
 export class NumberReader {
   /** What was assumed. */
-  readonly remarks: Remark[] = [];
+  readonly remarks: string[] = [];
   readonly #context: NumberContext;
   #evidence: Evidence | undefined;
 
@@ -111,9 +110,7 @@ export class NumberReader {
     if (!isUsual && (this.#evidence.hasWholeNumbers || separator === ",")) return undefined;
     const other = own === "comma" ? "point" : "comma";
     if (this.remarks.length === 0) {
-      this.remarks.push(
-        remark("decimalMark")`${show(cell)} is read with a decimal ${own}; for thousands, write ${setting(other)}`,
-      );
+      this.remarks.push(`${show(cell)} is read with a decimal ${own}; for thousands, write ${setting(other)}`);
     }
     return own;
   }

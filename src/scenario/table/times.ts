@@ -1,5 +1,4 @@
 import { type Duration, hour, microsecond, millisecond, nanosecond, second } from "../../kernel/time.ts";
-import { remark } from "../coded-remark.ts";
 import { duration } from "../fields.ts";
 import { show } from "../written.ts";
 import type { HeadedTable } from "./headed-table.ts";
@@ -61,9 +60,8 @@ export class TimeReader<Column extends string> {
       this.#fail(row, column, `${this.isDated ? "a date" : "a time without a date"}, as in the first row`);
     if (date === undefined && /^(?:0[1-9]|1\d|2[0-3]):\d\d:/.test(this.#text(row, column)))
       this.#table.note(
-        remark(
-          "clockTimes",
-        )`${show(this.#text(row, column))} is read as hours into the run; a time of day needs its date`,
+        `${show(this.#text(row, column))} is read as hours into the run; a time of day needs its date`,
+        "hours",
       );
     if (date === undefined) return this.span(row, column).length;
     const moment = (date - this.#origin) * microsecond;
@@ -72,7 +70,7 @@ export class TimeReader<Column extends string> {
     if (rival !== undefined)
       failAt(this.#table.header, rival, `if these are the dates of the ends, call them "end_date"; else remove them`);
     if (moment >= this.moment(row, this.#start)) return moment;
-    this.#table.note(remark("pastMidnight")`an end before its start is taken to be on the next day`);
+    this.#table.note(`an end before its start is taken to be on the next day`);
     return moment + 24 * hour;
   }
 
@@ -126,7 +124,7 @@ export class TimeReader<Column extends string> {
     for (const unit of isGuessed ? [second, millisecond, microsecond, nanosecond] : [stated]) {
       const time = readSpan(text, unit)?.length ?? 0;
       if (time < unixTimes.from || time > unixTimes.to) continue;
-      if (isGuessed && unit) this.#table.note(remark("unixTimes")`numbers are read as Unix times in ${unitName(unit)}`);
+      if (isGuessed && unit) this.#table.note(`numbers are read as Unix times in ${unitName(unit)}`, "Unix");
       return Math.round(time / microsecond);
     }
     return undefined;
@@ -223,6 +221,6 @@ function momentColumns<Column extends string>(
     failAt(table.header, rival, `is the date of ${ofTime} in ${ofDate} or ${show(heading(rival))}? Remove the other`);
   if (!isDate(date)) failAt(row, date, `expected a date such as "2026-03-14", found ${show(cellText(row, date))}`);
   table.use(time, date);
-  if (takesAny) table.note(remark("joinedDates")`${ofTime} is read as a time of day on ${ofDate}`);
+  if (takesAny) table.note(`${ofTime} is read as a time of day on ${ofDate}`);
   return { time, date };
 }

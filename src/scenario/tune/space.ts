@@ -8,7 +8,6 @@ import { assign, readLayers, type ScenarioSource } from "../layers.ts";
 import { withSharesOf } from "../metrics/timed-shares.ts";
 import { writeValue } from "../notation.ts";
 import { isWhole, outlinesAt } from "../outline.ts";
-import { shapeOf } from "../overlay/settings.ts";
 import { writtenKind } from "../overlay/shape-schema.ts";
 import { overridePath } from "../override-path.ts";
 import { completeScenario, completeStudy } from "../parse.ts";
@@ -202,7 +201,7 @@ function axisOf({ path, levels, isDeclared }: Field, tuned: TunedScenario, optio
 function overlaySetting({ cluster: { overlay } }: Scenario, steps: readonly string[]): unknown {
   const [section, field, ...setting] = steps;
   if (overlay === undefined || section !== "cluster" || field !== "overlay") return undefined;
-  const shape = { ...shapeOf(overlay), ...(overlay.perSeed && { seed: "run" }) };
+  const shape = { ...overlay.shape, ...(overlay.perSeed && { seed: "run" }) };
   const value = setting.reduce<unknown>((within, step) => Reflect.get(Object(within), step), shape);
   if (isMapping(value)) return setting.length > 0 && Object.keys(value).length === 1 ? writtenKind(value) : undefined;
   const kind = outlinesAt(steps)[0]?.kind;

@@ -33,7 +33,7 @@ describe("report.json", () => {
     const text = serializeReport(madeReport(name));
     expect(serializeReport(madeReport(name))).toBe(text);
     const parsed = JSON.parse(text);
-    expect(parsed.format).toBe("gossipsim-report/9");
+    expect(parsed.format).toBe("gossipsim-report/10");
     expect(parsed.runs[0].metrics["bytes.total"]).toBe(parsed.runs[0].measurements.bytes.total);
     expect(text.endsWith("}\n")).toBe(true);
   });

@@ -37,8 +37,8 @@ describe("a serialized scenario", () => {
       tolerances: [],
       remarks: [],
     };
-    const { writtenFields: _, remarkCodes: __, gate: ___, oldDefaults: _____, scorecard: _rows, ...sent } = scenario;
-    const { remarkCodes: ____, ...network } = scenario.network;
+    const { writtenFields: _, gate: ___, oldDefaults: _____, scorecard: _rows, ...sent } = scenario;
+    const network = { ...scenario.network, remarks: [] };
     const remarks = network.remarks.filter((remark) => !remark.includes("latencies computed from distances"));
     expect(back).toStrictEqual({ ...sent, network: { ...network, remarks }, ...undecisive });
     expect(runKeys(back)(7)).toBe(runKeys(scenario)(7));

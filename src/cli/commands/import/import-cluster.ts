@@ -141,6 +141,6 @@ function measuredSites(
   return {
     file: relative(dirname(scenario), resolve(io.cwd, file)).replaceAll("\\", "/"),
     names,
-    reading: [reading, ...remarks.map(({ text }) => text)],
+    reading: [reading, ...remarks],
   };
 }

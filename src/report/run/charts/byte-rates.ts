@@ -23,7 +23,7 @@ const maxSteps = 300;
 /** How wide a step has to be for all these runs. */
 export function stepWidth(runs: readonly Measurements[]): number {
   return Math.max(
-    ...runs.map(({ bytes: { perSecond }, dissemination: { keys, slowest = [] } }) => {
+    ...runs.map(({ bytes: { perSecond }, dissemination: { keys, slowest } }) => {
       // Many updates that are some bins apart would draw a comb, so a step then holds one each.
       const gaps = slowest.slice(1).map(({ publishedAt }, index) => publishedAt - (slowest[index]?.publishedAt ?? 0));
       const bins = (keys && gaps.length >= 20 && Math.round((median(gaps) ?? 0) / perSecond.bin)) || 1;

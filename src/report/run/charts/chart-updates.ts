@@ -20,8 +20,7 @@ export function updatesPicture(
 ): Picture | null {
   const runs = sides.flatMap(measurementsOf);
   const hasFaults = runs.some(({ faults }) => faults.length > 0);
-  if (!runs.some(({ dissemination: { keys, slowest = [] } }) => keys && slowest.length > (hasFaults ? 0 : 1)))
-    return null;
+  if (!runs.some(({ dissemination: { keys, slowest } }) => keys && slowest.length > (hasFaults ? 0 : 1))) return null;
   const looks = categoryLooks(sides.length);
   const curves = sides.map((side, index): Curve => {
     const { label, name } = side;
@@ -32,9 +31,7 @@ export function updatesPicture(
   const [least, most] = [Math.min(...times), Math.max(...times)];
   const scale = isWide(times) ? { logarithmic: true, from: least / 1.5, to: 1.5 * most } : { max: 1.15 * most };
   const end = Math.max(...runs.map(({ endTime }) => endTime));
-  const isThinned = runs.some(
-    ({ dissemination }) => (dissemination.slowest?.length ?? 0) < timedUpdates(dissemination),
-  );
+  const isThinned = runs.some(({ dissemination }) => dissemination.slowest.length < timedUpdates(dissemination));
   const title = "update times over the run";
   return {
     file: "updates",
@@ -62,7 +59,7 @@ export function updatesPicture(
 
 function pointsOf(side: Side): Point[] {
   const slowest = new SlowestUpdates();
-  for (const { dissemination } of measurementsOf(side)) for (const one of dissemination.slowest ?? []) slowest.add(one);
+  for (const { dissemination } of measurementsOf(side)) for (const one of dissemination.slowest) slowest.add(one);
   return slowest.list().map(({ publishedAt, took, censored }) => ({
     x: publishedAt,
     y: took,

@@ -23,13 +23,12 @@ export function sentenceOf({ what, effects }: FaultLine): string {
 export function faultLines({
   scenario,
   runs,
-  hasOldFingerprints,
+  lacks = [],
   interrupted,
-}: Pick<Report, "scenario" | "runs" | "hasOldFingerprints" | "interrupted">): FaultLine[] {
-  // Such a report is from before faults were measured.
-  const unmeasured = hasOldFingerprints ? "its effects were not recorded" : "never occurred";
+}: Pick<Report, "scenario" | "runs" | "lacks" | "interrupted">): FaultLine[] {
+  const unmeasured = lacks.includes("faults") ? "its effects were not recorded" : "never occurred";
   const first = assertDefined(runs[0]);
-  if (first.measurements.faults.some(({ impact }) => impact === undefined)) return linesOfEach(first);
+  if (first.measurements.faults.some(({ impact }) => impact === null)) return linesOfEach(first);
   return faultSeries(scenario.faults).flatMap((series): FaultLine | [] => {
     if (series.some((source) => scenario.faults[source]?.kind === "heal")) return [];
     const planned = () => formatSeries(series, scenario.faults, namesOf(scenario));
@@ -124,7 +123,7 @@ type Struck = FaultMeasurement & { readonly impact: FaultImpact };
 
 /** The worst case of one fault. For each seed: the times that it struck, of which the last decides the outcome. */
 export function formatImpact(bySeed: readonly (readonly FaultMeasurement[])[]): ImpactText {
-  const isMeasured = (fault: FaultMeasurement | undefined): fault is Struck => fault?.impact !== undefined;
+  const isMeasured = (fault: FaultMeasurement | undefined): fault is Struck => fault?.impact != null;
   const all = bySeed.flat().filter(isMeasured);
   if (all.length === 0) return { effects: [], isLasting: false };
   const last = bySeed.map((struck) => struck.at(-1)).filter(isMeasured);
@@ -222,7 +221,7 @@ function bytesOutcome(impact: FaultImpact): Outcome | null {
 /** Null unless both rates are steady. */
 function ratioOf({ traffic, wire }: FaultImpact): number | null {
   if (traffic.before === null || traffic.after === null) return null;
-  const [before, after] = [wire?.before ?? traffic.before, wire?.after ?? traffic.after];
+  const [before, after] = [wire.before ?? traffic.before, wire.after ?? traffic.after];
   return before === after ? 1 : after / before;
 }
 

@@ -1,6 +1,5 @@
 import type { Duration } from "../../../kernel/time.ts";
 import { parseDuration, parseSpeed } from "../../../kernel/units.ts";
-import { remark } from "../../coded-remark.ts";
 import { defaults } from "../../defaults.ts";
 import { suggestion } from "../../nearest-name.ts";
 import { ScenarioError, throwMistakes } from "../../scenario-error.ts";
@@ -124,8 +123,7 @@ function weightedSites(overlay: OverlayFile, column: string, homes: readonly num
     cells.add(row, 0, `the edge between ${a} and ${b} has no ${show(column)}`);
   });
   throwMistakes(cells.mistakes);
-  if (links.some(({ from, to }) => from === to))
-    cells.note(remark("loopLatencies")`a self-loop gives the latency within its site`);
+  if (links.some(({ from, to }) => from === to)) cells.note(`a self-loop gives the latency within its site`);
   const latency = latencyAlong(names.length, links, within);
   for (const link of links) latency[link.from * names.length + link.to] = link.latency;
   const warnings = [...implausibleLatencies({ names, latency }, "table"), ...implausibleLoss(limits, names)];

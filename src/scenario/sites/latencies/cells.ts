@@ -1,6 +1,5 @@
 import { type Duration, millisecond } from "../../../kernel/time.ts";
 import { formatDuration, parseSpeed } from "../../../kernel/units.ts";
-import { type Remark, remark } from "../../coded-remark.ts";
 import { defaults } from "../../defaults.ts";
 import { type Mistake, ScenarioError } from "../../scenario-error.ts";
 import { tidyName } from "../../spelling.ts";
@@ -70,7 +69,7 @@ export function siteNameOf(text: string): string {
 export class LatencyCells {
   readonly mistakes: Mistake[] = [];
   readonly options: LatencyTableOptions;
-  readonly #remarks: Remark[] = [];
+  readonly #remarks: string[] = [];
   readonly #titles: readonly string[];
   readonly #notation: Omit<NumberContext, "cells">;
   readonly #speed: number;
@@ -118,11 +117,11 @@ export class LatencyCells {
       this.#metres = metresIn(heading) ?? metresIn(caption ?? "") ?? (unit && 1000);
     if (this.hasDistances) {
       this.#isOneWay = values !== "round-trip";
-      this.note(remark("distances")`latencies are computed from distances at ${this.#speed / 1e6} km/ms`);
+      this.note(`latencies are computed from distances at ${this.#speed / 1e6} km/ms`);
       return;
     }
     if (unit === undefined && isDistance(heading))
-      this.note(remark("distanceAsTime")`${show(heading.trim())} is read as a time; for kilometres, write "unit: km"`);
+      this.note(`${show(heading.trim())} is read as a time; for kilometres, write "unit: km"`);
     const sources = [
       { origin: "as the scenario says", unit: unit === undefined ? undefined : timeUnitOf(unit) },
       { origin: "as the header says", unit: unitIn(heading) },
@@ -139,16 +138,10 @@ export class LatencyCells {
     const isRoundTrip = [heading, ...this.#titles].some((each) => /rtt|round.?trip/i.test(each));
     if (values === undefined && !this.#isOneWay && title !== undefined && !isRoundTrip) {
       this.note(
-        remark(
-          "halvedDespiteTitle",
-        )`the values are halved as round trips, though the text above them says one way; "values: one-way" keeps them`,
+        `the values are halved as round trips, though the text above them says one way; "values: one-way" keeps them`,
       );
     } else if (values === "round-trip" && directionIn(heading) === "one-way") {
-      this.note(
-        remark(
-          "halvedDespiteHeader",
-        )`the values are halved as round trips, though their header says one way; "values: one-way" keeps them`,
-      );
+      this.note(`the values are halved as round trips, though their header says one way; "values: one-way" keeps them`);
     }
   }
 
@@ -186,7 +179,7 @@ export class LatencyCells {
     if (this.mistakes.length < maxMistakes) this.mistakes.push({ place: placeOfField(row, index), problem });
   }
 
-  note(...assumptions: Remark[]): void {
+  note(...assumptions: string[]): void {
     this.#remarks.push(...assumptions);
   }
 
@@ -201,20 +194,15 @@ export class LatencyCells {
     const some = `${sites.slice(0, 4).join(", ")}${sites.length > 4 ? ", …" : ""}`;
     if (pairs.length > 0)
       this.note(
-        remark(
-          "colocatedSites",
-        )`sites listed at 0 (${some}) are ${formatDuration(within)} apart, as within a site; -1 would mean no value`,
+        `sites listed at 0 (${some}) are ${formatDuration(within)} apart, as within a site; -1 would mean no value`,
       );
     this.#missingZeros = this.#zeros.length - pairs.length;
     return { ...written, latency };
   }
 
-  remarks(): Remark[] {
+  remarks(): string[] {
     const zeros = this.#missingZeros;
-    const none =
-      zeros === 0
-        ? []
-        : [remark("zeroCells")`0 between two sites, in ${zeros} ${zeros === 1 ? "cell" : "cells"}: no value`];
+    const none = zeros === 0 ? [] : [`0 between two sites, in ${zeros} ${zeros === 1 ? "cell" : "cells"}: no value`];
     return [...this.#remarks, ...this.#numbers.remarks, ...none];
   }
 

@@ -1,6 +1,5 @@
 import type { Duration } from "../../../kernel/time.ts";
 import { formatDuration } from "../../../kernel/units.ts";
-import { type Remark, remark } from "../../coded-remark.ts";
 import { ScenarioError } from "../../scenario-error.ts";
 import { placeOfField, type TableRow } from "../../table/rows.ts";
 import { show } from "../../written.ts";
@@ -9,7 +8,7 @@ import type { WrittenLatencies } from "./cells.ts";
 
 /** Fills in what the table leaves out, each with a remark. */
 export function withoutGaps({ place, names, latency }: WrittenLatencies, within: Duration): Omit<Sites, "links"> {
-  const remarks: Remark[] = [];
+  const remarks: string[] = [];
   const size = names.length;
   const filled = [...latency];
   const pairs = (size * (size - 1)) / 2;
@@ -31,22 +30,16 @@ export function withoutGaps({ place, names, latency }: WrittenLatencies, within:
   }
   if (silent.length > 0) {
     remarks.push(
-      remark(
-        "missingWithin",
-      )`${silent.length} of ${size} sites have no latency between their own nodes; assuming ${formatDuration(within)} one way`,
+      `${silent.length} of ${size} sites have no latency between their own nodes; assuming ${formatDuration(within)} one way`,
     );
   }
   if (mirrored > 0)
     remarks.push(
-      remark(
-        "mirroredPairs",
-      )`${mirrored} of ${pairs} ${pairs === 1 ? "pair" : "pairs"} with a latency one way only: the same for the other`,
+      `${mirrored} of ${pairs} ${pairs === 1 ? "pair" : "pairs"} with a latency one way only: the same for the other`,
     );
   if (unknown > 0) {
     remarks.push(
-      remark(
-        "missingPairs",
-      )`${unknown} of ${pairs} ${pairs === 1 ? "pair" : "pairs"} without a latency: that of the shortest path over other sites`,
+      `${unknown} of ${pairs} ${pairs === 1 ? "pair" : "pairs"} without a latency: that of the shortest path over other sites`,
     );
     fillByShortestWays(filled, names, place);
   }

@@ -1,4 +1,3 @@
-import { remark } from "../../coded-remark.ts";
 import { nameFinder } from "../../spelling.ts";
 import { endIn, latencyRank } from "../../table/headings.ts";
 import { plainNumber } from "../../table/numbers.ts";
@@ -50,9 +49,7 @@ export function layoutOf(rows: Rows, cells: LatencyCells): PairsLayout | MatrixL
   if (layout === undefined && from === undefined && cells.options.names === undefined && areNumberedPairs(values)) {
     if (header === null && column === undefined) {
       cells.note(
-        remark(
-          "headerlessPairs",
-        )`there is no header: the first two columns are taken for sites; "layout: matrix" takes them for latencies`,
+        `there is no header: the first two columns are taken for sites; "layout: matrix" takes them for latencies`,
       );
     }
     return { kind: "pairs", header, body: values, from: 0, to: 1 };
@@ -96,11 +93,7 @@ function isNumbered(header: TableRow, body: readonly TableRow[], cells: LatencyC
   // A mark such as -1 or NaN in the corner is part of the diagonal.
   if (/\d/.test(corner) || (corner !== "" && !areInSequence)) return false;
   if (!areInSequence) {
-    cells.note(
-      remark(
-        "numberedMatrix",
-      )`the first row and column are taken for the numbers of sites; with "names" they are latencies`,
-    );
+    cells.note(`the first row and column are taken for the numbers of sites; with "names" they are latencies`);
   }
   return true;
 }

@@ -2,7 +2,6 @@
 
 import { mean, sum } from "../../../kernel/sum.ts";
 import type { Duration } from "../../../kernel/time.ts";
-import { remark } from "../../coded-remark.ts";
 import { readLoss, readSpeed, speedUnitIn } from "../../network/link-speed.ts";
 import { headingWords, ignoredColumns, timeUnitOf } from "../../table/headings.ts";
 import { cellText, type TableRow } from "../../table/rows.ts";
@@ -49,10 +48,8 @@ export function readMeasurements(
   if (repeated > 0) {
     cells.note(
       areParallel
-        ? remark("quickestEdges")`of parallel edges, the quickest gives the latency`
-        : remark(
-            "repeatedPairs",
-          )`${repeated} of ${samples.size} pairs are in several rows: the mean of their values is used`,
+        ? `of parallel edges, the quickest gives the latency`
+        : `${repeated} of ${samples.size} pairs are in several rows: the mean of their values is used`,
     );
   }
   const [speeds, losses] = [speedColumn(rows, others, cells), lossColumn(rows, others, cells)];
@@ -60,7 +57,7 @@ export function readMeasurements(
   cells.note(...ignoredColumns([...others].flatMap(([index, heading]) => (used.includes(index) ? [] : heading))));
   const limits = speeds || losses ? limitsOf([...latencies.keys()], speeds, losses, areParallel ? sum : mean) : [];
   const readings = [speeds, losses].flatMap((each) => each?.reading ?? []).join(" and ");
-  if (limits.length > 0) cells.note(remark("pairLimits")`the listed pairs, and no others, get ${readings}`);
+  if (limits.length > 0) cells.note(`the listed pairs, and no others, get ${readings}`);
   return { latencies, limits };
 }
 
@@ -127,11 +124,7 @@ const speedColumn: ColumnReader = (rows, headings, cells) => {
   );
   const odd = texts.find((text, at) => values[at] === undefined && !isBlank(text));
   if (odd === undefined) return { index, samples: byPair(rows, values), reading: `the speeds in ${show(heading)}` };
-  cells.note(
-    remark(
-      "unreadSpeeds",
-    )`${show(odd)} in ${show(heading)} is no speed; a heading such as "bandwidth_mbps" gives the unit`,
-  );
+  cells.note(`${show(odd)} in ${show(heading)} is no speed; a heading such as "bandwidth_mbps" gives the unit`);
   return undefined;
 };
 
@@ -159,11 +152,7 @@ const lossColumn: ColumnReader = (rows, headings, cells) => {
           reading,
         }
       : undefined;
-  cells.note(
-    remark(
-      "unreadLosses",
-    )`${show(odd)} in ${show(heading)} is no share of one; a heading such as "loss_percent" gives the unit`,
-  );
+  cells.note(`${show(odd)} in ${show(heading)} is no share of one; a heading such as "loss_percent" gives the unit`);
   return undefined;
 };
 

@@ -1,5 +1,4 @@
 import type { Duration } from "../../../kernel/time.ts";
-import { remark } from "../../coded-remark.ts";
 import { suggestion } from "../../nearest-name.ts";
 import { throwMistakes } from "../../scenario-error.ts";
 import { nameFinder, plainName } from "../../spelling.ts";
@@ -115,7 +114,7 @@ class SiteList {
     const respelt = [...this.#respelt];
     if (respelt.length > 0) {
       const some = `${respelt.slice(0, 3).join(", ")}${respelt.length > 3 ? ", …" : ""}`;
-      this.#cells.note(remark("respeltSites")`names that differ only by case or spacing are one site: ${some}`);
+      this.#cells.note(`names that differ only by case or spacing are one site: ${some}`);
     }
     return this.#names;
   }
@@ -161,7 +160,7 @@ function valueColumn({ header, body, from, to }: PairsLayout, first: TableRow, c
     failAt(first, only, `which column has the latencies? ${advice}`);
   }
   if (clean.length > 1 && header !== null) {
-    cells.note(remark("chosenColumn")`the column ${show(nameOf(only))} is taken, of ${clean.length} with numbers`);
+    cells.note(`the column ${show(nameOf(only))} is taken, of ${clean.length} with numbers`);
   }
   return only;
 }

@@ -1,6 +1,5 @@
 import { type Coordinates, distance, positionOf } from "../../../kernel/sphere.ts";
 import { parseSpeed } from "../../../kernel/units.ts";
-import { remark } from "../../coded-remark.ts";
 import { defaults } from "../../defaults.ts";
 import type { NamedFile } from "../../named-file.ts";
 import { readAll } from "../../scenario-error.ts";
@@ -89,9 +88,7 @@ export function readPlaces([header, ...body]: Rows, options: LatencyTableOptions
   const names = namesIn(body, [...nameHeadings.flatMap((pattern) => columnsOf(headings, pattern)), ...others]);
   const between = (from: Coordinates, to: Coordinates) => propagationDelay(distance(from, to), propagation, within);
   const latency = positions.flatMap((from) => positions.map((to) => (from === to ? within : between(from, to))));
-  const assumption = remark(
-    "greatCircles",
-  )`latencies are great circles at ${defaults.propagation}, a lower bound; a slower "propagation" allows for detours`;
+  const assumption = `latencies are great circles at ${defaults.propagation}, a lower bound; a slower "propagation" allows for detours`;
   return {
     names,
     latency,

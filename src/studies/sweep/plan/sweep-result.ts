@@ -6,7 +6,6 @@ import { guessRemarks, settingRemarks } from "../../../report/run/causes/remarks
 import { trafficViews, updateCostMetric } from "../../../report/scorecard/traffic-view.ts";
 import { formatMethod, formatNamedKeys, formatSubject } from "../../../report/subject.ts";
 import { hasUsualScope } from "../../../runner/jobs/run-expectations.ts";
-import { overlayFileRemarks } from "../../../scenario/compat/released-remarks.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { isGaugeTime } from "../../../scenario/metrics/gauge-settings.ts";
 import { dueMetrics } from "../../../scenario/metrics/meaning.ts";
@@ -95,7 +94,7 @@ function remarksOn(scenario: Scenario, { axes }: Plan["study"]["sweep"], isOfSta
   const flattened = `membership.time includes the ${formatDuration(start.within)} within which nodes start, which lowers its exponent; --set cluster.start.within=0s leaves that out`;
   return [
     ...guessRemarks(scenario),
-    ...overlayFileRemarks(scenario),
+    ...(scenario.overlayRemarks ?? []),
     ...settingRemarks(scenario),
     ...(isFlattened ? [flattened] : []),
   ];
