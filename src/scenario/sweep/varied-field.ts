@@ -1,6 +1,6 @@
 import { presentPath } from "../compat/old-scenario-fields.ts";
+import { homeOf } from "../field-home.ts";
 import { isMapping } from "../fields.ts";
-import { homeOf } from "../guesses/home.ts";
 import { suggestion } from "../nearest-name.ts";
 import { type Outline, outlinesAt } from "../outline.ts";
 import { overridePath } from "../override-path.ts";

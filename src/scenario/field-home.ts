@@ -1,6 +1,6 @@
-import { synonymsOf } from "../fields.ts";
-import { sectionsWith } from "../outline.ts";
-import type { FieldPath } from "../written.ts";
+import { synonymsOf } from "./fields.ts";
+import { sectionsWith } from "./outline.ts";
+import type { FieldPath } from "./written.ts";
 
 /**
  * The path of the field that an unknown key in the mapping at `here` stands for: one below `here`, under this name or a
