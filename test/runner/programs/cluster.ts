@@ -78,7 +78,7 @@ export function useRuntime(): (name: string, code: (host?: ProgramHost) => unkno
         apply: (_, __, values) => (isIP(values[0]) ? lookup(...values) : expect.unreachable()),
       });
     }
-    await onLoop(virtualizeBuiltins({}));
+    virtualizeBuiltins();
   });
   afterAll(() => {
     restore();

@@ -67,16 +67,6 @@ test.each([
   expect(await result).toMatch(message);
 });
 
-test("a feature is tested once, and its failure replaces a result, an error or a hang", async () => {
-  const results = [perform(), perform(), perform(), perform()];
-  const use = { uses: Symbol("a feature") };
-  for (const [index, messages] of [[use, done], [use, { error: "own" }], [use], [done]].entries())
-    await workers[index].post(...messages);
-  expect(workers.slice(4).map(({ programOrder }) => programOrder)).toEqual([{ selfTest: use.uses }]);
-  await workers[4].post({ error: "failed" });
-  expect(await Promise.all(results)).toEqual(["failed", "failed", "failed", "result"]);
-});
-
 test("a step wakes the thread, keeps the process alive meanwhile, and restores errors", async () => {
   const stepper = programStepper({ scenario });
   const [step, [worker]] = [stepper.step("requests"), workers];

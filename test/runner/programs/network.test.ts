@@ -348,16 +348,14 @@ describe("HTTP", () => {
     expect(agents.size).toBe(4);
   });
 
-  test("fetch reaches another node, and asks for its self-test only when it is used", async () => {
-    const used = [];
-    const sim = clusterWith({}, { onUse: (feature) => used.push(feature) });
+  test("fetch reaches another node", async () => {
+    const sim = clusterWith();
     await sim.run(1, () => void http.createServer((request, out) => request.pipe(out)).listen(80));
-    expect([await sim.run(2, () => typeof fetch), used]).toEqual(["function", []]);
     const post = async () => {
       const response = await fetch("http://node-1", { method: "POST", body: "a" });
       return [response instanceof Response, await response.text()];
     };
-    expect([await sim.run(2, post), used]).toEqual([[true, "a"], ["fetch"]]);
+    expect(await sim.run(2, post)).toEqual([true, "a"]);
   });
 });
 
@@ -475,14 +473,11 @@ describe("TLS", () => {
   });
 
   test("verify sees the plaintext, and of the ciphertext only the length", async () => {
-    const [sent, used] = [[], new Set()];
-    const sim = clusterWith(
-      {},
-      { onSend: (to, data) => sent.push(`${to} ${data}`), onUse: (feature) => used.add(feature) },
-    );
+    const sent = [];
+    const sim = clusterWith({}, { onSend: (to, data) => sent.push(`${to} ${data}`) });
     await sim.run(1, () => void echoServer().listen(1));
     await sim.run(2, () => visit(1, { host: "node-1" }, "secret"));
-    expect([sent.filter((one) => !/^\d \d+$/.test(one)), ...used]).toEqual([["1 secret", "2 secret"], "tls"]);
+    expect(sent.filter((one) => !/^\d \d+$/.test(one))).toEqual(["1 secret", "2 secret"]);
   });
 
   test.each(

@@ -45,33 +45,15 @@ test.each([
   });
 });
 
-const changedUndici = (from, to) => `const { binding } = process, name = "internal/deps/undici/undici";
-  process.binding = (id) => id === "natives" ? { [name]: binding(id)[name].replaceAll("${from}", "${to}") } : binding(id);`;
-const withoutSessions = 'require("tls").TLSSocket.prototype.getSession = () => {};';
-
-function runAfter(change, code) {
+test("a Node.js that lacks an internal is refused", async () => {
   const folder = folderWith({
     "p.yaml": scenario,
-    "node.cjs": `module.exports = () => { ${code} };`,
-    "other.cjs": change,
+    "node.cjs": "module.exports = () => {};",
+    "other.cjs": 'delete require("net").Server.prototype._listen2;',
   });
-  return command(folder, "run p.yaml --allow-code --no-charts --no-html", { NODE_OPTIONS: "--require ./other.cjs" });
-}
-
-// self-test.test.ts breaks the other internals.
-test.each([
-  ["draining microtasks", "process._tickCallback = () => {};", ""],
-  ["waiting for immediates", "process.getActiveResourcesInfo = () => [];", ""],
-  ["fetch", changedUndici("globalThis", "(0, eval)('this')"), "new Headers()"],
-  ["fetch", changedUndici("node:net", "node:absent"), "new Headers()"],
-  ["resuming TLS 1.2", withoutSessions, 'new (require("tls").TLSSocket)()'],
-])("a Node.js is refused if %s has changed", async (name, change, use) => {
-  const { code, err } = await runAfter(change, use);
-  expect([code, err]).toEqual([2, expect.stringContaining(`failed the self-test (not working: ${name}`)]);
-});
-
-test("a program runs if only what it does not use has changed", async () => {
-  expect(await runAfter(withoutSessions + changedUndici("exports", "other"), "")).toMatchObject({ code: 0 });
+  const other = { NODE_OPTIONS: "--require ./other.cjs" };
+  const { code, err } = await command(folder, "run p.yaml --allow-code --no-charts --no-html", other);
+  expect([code, err]).toEqual([2, expect.stringMatching(/programs cannot run on Node.js .*_listen2 is missing/)]);
 });
 
 test("the machine's time zone and locale do not reach a program", async () => {

@@ -20,7 +20,7 @@ async function serve(order: object): Promise<object[]> {
   });
   // Stryker runs tests in a thread, where Vitest loads modules through the same port.
   const postMessage = (message) =>
-    ["uses", "progress", "value", "error"].some((key) => key in message)
+    ["progress", "value", "error"].some((key) => key in message)
       ? posted.push(message)
       : parentPort.postMessage(message);
   use({ parentPort: { postMessage }, workerData: { disks: folderWith({}) } });
@@ -29,9 +29,8 @@ async function serve(order: object): Promise<object[]> {
   return posted.filter((message) => !("progress" in message));
 }
 
-test("a strict task announces a costly feature once, then posts its result and a checksum for each send", async () => {
+test("a strict task posts its result and a checksum for each send", async () => {
   const source = `module.exports = ({ id }) => {
-    new Headers();
     if (id === 2) require("dgram").createSocket("udp4").send("hello", 9, "node-1");
   };`;
   const scenario = steppedScenario({
@@ -46,7 +45,6 @@ test("a strict task announces a costly feature once, then posts its result and a
     wire: "counted",
   };
   expect(await serve({ task: { kind: "summarize", job } })).toEqual([
-    { uses: "fetch" },
     { value: { result: expect.any(Object), checksums: [crc32("hello", 1) | 0] } },
   ]);
 });

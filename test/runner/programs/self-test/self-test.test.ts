@@ -8,13 +8,14 @@ import tls from "node:tls";
 import { promisify } from "node:util";
 import zlib from "node:zlib";
 import { afterEach, beforeAll, expect, test } from "vitest";
-import { virtualizeBuiltins } from "../../../src/runner/programs/builtins/install.ts";
-import { blockNativeHandles, nodeBinding, symbolOn } from "../../../src/runner/programs/node-internals.ts";
-import { basicChecks } from "../../../src/runner/programs/self-test/basics.ts";
-import { featureChecks } from "../../../src/runner/programs/self-test/features.ts";
-import { onLoop, saveBuiltins } from "./patched-thread.ts";
+import { virtualizeBuiltins } from "../../../../src/runner/programs/builtins/install.ts";
+import { blockNativeHandles, nodeBinding, symbolOn } from "../../../../src/runner/programs/node-internals.ts";
+import { onLoop, saveBuiltins } from "../patched-thread.ts";
+import { basicChecks } from "./basics.ts";
+import { testInternals } from "./checks.ts";
+import { featureChecks } from "./features.ts";
 
-const checks = Object.assign({}, basicChecks, ...Object.values(featureChecks));
+const checks = { ...basicChecks, ...featureChecks };
 const nothing = () => {};
 let restore: () => void;
 beforeAll(() => {
@@ -187,10 +188,9 @@ const changes: [string, string, () => void][] = [
   ],
 ];
 
-test("this Node.js passes the checks that precede every run, and those of TLS and HTTP/2", async () => {
-  await expect(
-    onLoop(virtualizeBuiltins({ ...basicChecks, ...featureChecks.tls, ...featureChecks.http2 })),
-  ).resolves.toBeUndefined();
+test("this Node.js passes the checks of sockets, TLS and HTTP/2", async () => {
+  const { fetch, ...others } = checks;
+  await expect(onLoop(testInternals(others))).resolves.toBeUndefined();
 });
 
 for (const [name, what, apply] of changes)
@@ -199,12 +199,10 @@ for (const [name, what, apply] of changes)
       apply();
       return checks[name](spy);
     };
-    await expect(onLoop(virtualizeBuiltins({ [name]: broken }))).rejects.toThrow(
-      `failed the self-test (not working: ${name})`,
-    );
+    await expect(onLoop(testInternals({ [name]: broken }))).rejects.toThrow(new Error(`not working: ${name}`));
   });
 
-test("every check is broken here, or in programs.long.test.ts if that must precede the runtime's loading", () => {
+test("every check is broken here, or in script.long.test.ts if that must precede the runtime's loading", () => {
   const unbroken = Object.keys(checks).filter((name) => !changes.some(([broken]) => broken === name));
   expect(unbroken).toEqual(["waiting for immediates", "fetch"]);
 });
@@ -214,15 +212,13 @@ test.each([
   ["immediates cannot be watched", () => change(globalThis, "setImmediate", () => Object.create({ ref: nothing }))],
   ["sessions of HTTP/2 do not mark their sockets", () => change(http2, "connect", () => ({}))],
   ["sockets have no owner_symbol", () => change(net, "Socket")],
-])("patching fails if %s", async (message, apply) => {
+])("patching fails if %s", (message, apply) => {
   apply();
-  await expect(onLoop(virtualizeBuiltins({}))).rejects.toThrow(`failed the self-test (${message})`);
+  expect(virtualizeBuiltins).toThrow(`its internals have changed (${message})`);
 });
 
 test("a check's own error is part of the message", async () => {
-  await expect(onLoop(virtualizeBuiltins({ a: () => Promise.reject(new Error("b")) }))).rejects.toThrow(
-    "(not working: a: b)",
-  );
+  await expect(onLoop(testInternals({ a: () => Promise.reject(new Error("b")) }))).rejects.toThrow("not working: a: b");
 });
 
 test("a blocked native handle refuses by name", () => {
