@@ -111,7 +111,7 @@ function spaceOf(scenario: Scenario, origin: Origin | undefined, options: Assert
 
 function trying(simulator: Simulator, options: AssertScenarioOptions): TryAll {
   const given = givenCode(options);
-  const question = { about: "trial", wire: "counted", seeksFailure: true } as const;
+  const question = { about: "trial", seeksFailure: true } as const;
   return async (jobs) => {
     // Lets a test's timeout fire between runs in this thread.
     await setImmediate();

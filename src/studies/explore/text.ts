@@ -40,7 +40,7 @@ export function explorationText(result: ExplorationResult, report: string, hando
 }
 
 function isBugHunt({ goal, faults }: ExplorationResult): boolean {
-  return goal.kind === "violation" && "invented" in faults && faults.invented !== null;
+  return goal.kind === "violation" && faults.invented !== null;
 }
 
 function findingRows(

@@ -27,7 +27,6 @@ export function triedFaultRows({
 }: Pick<ExplorationResult, "faults" | "goal" | "worst">): [string, string][] {
   const counts = Object.entries(faults.tried).sort(([, a], [, b]) => b - a);
   const list = counts.map(([kind, count]) => `${kind} ${formatCount(count)}`).join(", ");
-  if (!("invented" in faults)) return [["tried", list || "no faults"]];
   const { invented, checked, skipped, slowRuns, unprovenRuns } = faults;
   const recovery = formatDuration(faults.recovery);
   const rows: [string, string][] = [];

@@ -20,7 +20,7 @@ expect: { invariants: converge }
     .join();
 }
 
-/** The protocol does not promise that these merge, so random worlds (src/cockroach/random-world.ts) do not demand it. */
+/** The protocol does not promise that these merge, so random worlds (test/studies/explore/random-world.ts) do not demand it. */
 describe("clusters that never merge", () => {
   const isCut = "{ partition: [[1], [2]], at: 0 s, for: 10 s }";
   const sentinelAt = (node: number) => `{ key: sentinel, from: ${node}, every: 2 s, ttl: 4 s, size: 16 B }`;

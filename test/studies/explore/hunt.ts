@@ -1,8 +1,8 @@
-import { isDefect, randomWorld } from "../../../src/cockroach/random-world.ts";
 import { tryScenario } from "../../../src/runner/trial.ts";
 import { readLayers } from "../../../src/scenario/layers.ts";
 import { completeScenario, parseScenario } from "../../../src/scenario/parse.ts";
 import { shrink } from "../../../src/studies/explore/shrink.ts";
+import { isDefect, randomWorld } from "./random-world.ts";
 
 /** What is left of the first random world in which something goes wrong. */
 export interface Trophy {

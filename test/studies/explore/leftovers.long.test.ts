@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from "vitest";
-import { randomWorld } from "../../../src/cockroach/random-world.ts";
 import { growthOf } from "./leftovers.ts";
+import { randomWorld } from "./random-world.ts";
 
 /** Bytes. A log entry for each message would take ten times as much. */
 const limit = 400_000;

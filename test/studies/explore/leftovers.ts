@@ -1,7 +1,6 @@
 import { getHeapCodeStatistics } from "node:v8";
 import { expect } from "vitest";
 import { CockroachNode } from "../../../src/cockroach/node.ts";
-import type { RandomWorld } from "../../../src/cockroach/random-world.ts";
 import type { Records } from "../../../src/gossip/store/records/records.ts";
 import { minute, type Time } from "../../../src/kernel/time.ts";
 import { driverOf } from "../../../src/runner/drivers.ts";
@@ -10,6 +9,7 @@ import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { begin } from "../../../src/simulation/run.ts";
 import type { Probe } from "../../../src/simulation/trace.ts";
 import { collectGarbage } from "../../garbage.ts";
+import type { RandomWorld } from "./random-world.ts";
 
 /** The world, to go on for longer than it was made for. */
 function prolonged({ text }: RandomWorld): Scenario {

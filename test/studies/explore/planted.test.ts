@@ -1,10 +1,10 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { randomWorld } from "../../../src/cockroach/random-world.ts";
 import { InfoStore } from "../../../src/gossip/store/infostore.ts";
 import { tryScenario } from "../../../src/runner/trial.ts";
 import { readLayers } from "../../../src/scenario/layers.ts";
 import { completeScenario, parseScenario } from "../../../src/scenario/parse.ts";
 import { shrink } from "../../../src/studies/explore/shrink.ts";
+import { randomWorld } from "./random-world.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -1,9 +1,9 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { isDefect, randomWorld } from "../../src/cockroach/random-world.ts";
-import { Bootstrap } from "../../src/gossip/peers/bootstrap.ts";
-import { tryScenario } from "../../src/runner/trial.ts";
-import { cockroachSettings } from "../../src/scenario/cockroach/settings.ts";
-import { parse } from "../scenario/support.ts";
+import { Bootstrap } from "../../../src/gossip/peers/bootstrap.ts";
+import { tryScenario } from "../../../src/runner/trial.ts";
+import { cockroachSettings } from "../../../src/scenario/cockroach/settings.ts";
+import { parse } from "../../scenario/support.ts";
+import { isDefect, randomWorld } from "./random-world.ts";
 
 test.each([
   ["a fixed overlay", 59, 26, true],

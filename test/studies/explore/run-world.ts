@@ -1,10 +1,10 @@
-import { isDefect, type RandomWorld, randomWorld } from "../../../src/cockroach/random-world.ts";
 import { tryScenario } from "../../../src/runner/trial.ts";
 import { readLayers } from "../../../src/scenario/layers.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
 import { writeScenario } from "../../../src/scenario/write.ts";
 import { shrink } from "../../../src/studies/explore/shrink.ts";
 import { expectNothingGoesOn } from "./leftovers.ts";
+import { isDefect, type RandomWorld, randomWorld } from "./random-world.ts";
 
 /** How often a failing world is run again to find a smaller one that fails too. */
 const maxRuns = 60;

@@ -4,7 +4,7 @@ import { runWorld } from "./run-world.ts";
 
 const counts = { shipped: isRelease ? 200 : 12, regional: isRelease ? 200 : 6 };
 
-/** One half of the random worlds; a file each, so that the halves run side by side. `gossipsim explore` tries as many as one likes. */
+/** One half of the random worlds; a file each, so that the halves run side by side. */
 export function worlds(half: 0 | 1, policy?: "regional"): void {
   const length = Number(process.env.WORLDS ?? counts[policy ?? "shipped"]);
   const seeds = sampleSeeds(length).filter((seed) => seed % 2 === half);

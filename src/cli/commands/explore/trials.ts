@@ -62,9 +62,9 @@ function createTrials(options: {
 }
 
 /** Equal for equal runs. Unlike the runs of sweeps, these depend on what the scenario expects. */
-function keyOf({ scenario, seed, wire, seeksFailure = false }: TrialJob): string {
+function keyOf({ scenario, seed, seeksFailure = false }: TrialJob): string {
   const settings = runSettings(scenario, ...shownInResults, "expect", "tolerances", "gate");
-  const text = `${engineVersion()}\n${writeJson(settings)}\n${seed} ${wire} ${seeksFailure}\n`;
+  const text = `${engineVersion()}\n${writeJson(settings)}\n${seed} ${seeksFailure}\n`;
   return createHash("sha256").update(text).digest("hex").slice(0, 32);
 }
 
@@ -77,7 +77,7 @@ interface TrialsOptions {
   readonly jobs: number;
   readonly quiet: boolean;
   /** Whether the runs have code of the user's. */
-  readonly hasCode?: boolean;
+  readonly hasCode: boolean;
 }
 
 /**
@@ -85,7 +85,7 @@ interface TrialsOptions {
  * was ended.
  */
 export async function withTrials<Result>(
-  { folder, total, jobs, quiet, hasCode = false }: TrialsOptions,
+  { folder, total, jobs, quiet, hasCode }: TrialsOptions,
   simulator: Simulator,
   io: Io,
   action: (trials: Trials) => Promise<Result>,

@@ -76,7 +76,7 @@ export async function writeExploration(
   }
 }
 
-function handoverOf({ shrunk: { tree }, failure, job: { seed, wire } }: Smallest, file: string, io: Io): Handover {
-  const replay = runCommand(file, seed, [], ...(wire === "counted" ? [] : ["--wire", wire]), ...codeOption(io));
+function handoverOf({ shrunk: { tree }, failure, job: { seed } }: Smallest, file: string, io: Io): Handover {
+  const replay = runCommand(file, seed, [], ...codeOption(io));
   return { file, tree, failure, replay };
 }
