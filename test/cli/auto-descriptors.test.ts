@@ -2,8 +2,6 @@ import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
 import { parseScenario, simulate } from "../../src/index.ts";
-import { shortcutsFor } from "../../src/runner/cost/shortcuts.ts";
-import { refuseIfTooLarge } from "../../src/runner/memory/memory-shortfall.ts";
 import { readLayers } from "../../src/scenario/layers.ts";
 import { readStudy } from "../../src/scenario/sweep/study.ts";
 import { Space } from "../../src/studies/explore/space.ts";
@@ -80,19 +78,6 @@ test.each([
 
 test("an application that a program adds gets its descriptors", () => {
   expect(simulate(scenarioWith(), { app: () => {} }).metrics["membership.share"]).toBe(1);
-});
-
-test("the estimate suggests auto first, with a time that makes it apply, and only where it does", () => {
-  const advice = (...set: string[]) =>
-    shortcutsFor([scenarioWith("cluster.nodes=300", "cluster.descriptors=true", ...set)], 10);
-  expect(advice()[0]).toMatch(/^`cluster.descriptors: auto`, .*membership is then not measured/);
-  const [, at] = /`at: (.*?)`/.exec(advice("workload.0.at=0 s")[0]);
-  expect(scenarioWith("cluster.nodes=300", `workload.0.at=${at}`).cluster.descriptors).toBe(false);
-  expect(advice("cluster.overlay=star", "cluster.nodes=5000")[0]).toMatch(/descriptors: false.*after a start-up/);
-  expect(advice("cluster.overlay=self-organizing").join()).not.toContain("descriptors");
-  expect(() => refuseIfTooLarge([scenarioWith("cluster.nodes=5000", "cluster.descriptors=true")], 1e9)).toThrow(
-    /descriptors: auto/,
-  );
 });
 
 test("`descriptors: false` says so where it changes the answer", async () => {

@@ -93,13 +93,13 @@ to do                     12 runs, about 17 s on 1 thread
     expect(readdirSync(folder)).toEqual(["tiny.yaml"]);
   });
 
-  test("--dry-run says what would shorten a long sweep", async () => {
+  test("--dry-run estimates a long sweep in minutes", async () => {
     const createSimulator = async (): Promise<Simulator> => ({
       ...createInlineSimulator(),
       estimate: async () => ({ milliseconds: 90_000, found: "extrapolated" }),
     });
     const { out } = await sweep(withStudy(), ["--dry-run", "-j", "2"], { createSimulator });
-    expect(out).toMatch(/\nto do +12 runs, about 8 min on 2 threads\nto shorten +`protocol.preset.*\n +one seed .*\n$/);
+    expect(out).toMatch(/\nto do +12 runs, about 8 min on 2 threads\n$/);
   });
 
   test("--dry-run estimates a sweep of 99,900 runs", async () => {

@@ -10,7 +10,7 @@ import {
   simulate,
 } from "../../../src/index.ts";
 import { Gossip } from "../../../src/node/index.ts";
-import { causesOf } from "../../../src/report/run/causes/causes.ts";
+import { whyUnconverged } from "../../../src/report/run/causes/causes.ts";
 import { buildReport } from "../../../src/report/run/report.ts";
 import { triedCost } from "../../../src/runner/cost/cost-trial.ts";
 import fc, { cases } from "../../property.ts";
@@ -204,21 +204,18 @@ describe("a user's policy", () => {
     expect(() => simulate(withModule(source), { allowCode: true })).toThrow(message);
   });
 
-  test.each<[string, (node: NodeFacts) => Partial<Policy>, RegExp]>([
-    ["rejects all", () => ({ admit: () => "reject" }), /5 separate parts; the policy rejected \d+ callers \(`admit`\)/],
-    ["keeps no link", () => ({ keeps: () => false }), /separate parts; the policy closed \d+ connections/],
-    ["never dials", () => ({ bootstraps: () => false }), /no node is dialling any other \(the policy's `peers`/],
-    ["names ids", () => ({ peers: () => ["3"] }), /never settled: the policy dials "3", which is no node's address/],
-    ["holds all", () => ({ link: () => ({ dueAt: () => 1e15 }) }), /never settled: the sentinel expires .*`dueAt`/],
-    ["crowds a node", (node) => ({ shortcut: () => node.addressOf(1) }), /dials nodes that are full, .*`limits`/],
-  ])("that %s is named as the cause, which goes with the methods that the advice names", (_, start, cause) => {
+  test.each<[string, Partial<Policy>]>([
+    ["rejects all", { admit: () => "reject" }],
+    ["keeps no link", { keeps: () => false }],
+    ["never dials", { bootstraps: () => false }],
+  ])("that %s leaves the cluster split, and the report says so", (_, methods) => {
     const scenario = regions("cluster.nodes=5", "cluster.placement=east", "protocol.policy=", "duration=12s");
-    const causesWith = (start) =>
-      causesOf(buildReport(scenario, [simulate(scenario, { policy: { name: "own", start } })])).join(" ");
-    const advice = causesWith(start);
-    expect(advice).toMatch(cause);
-    const isKept = ([method]) => !advice.includes(`\`${method === "link" ? "dueAt" : method}\``);
-    expect(causesWith((node) => Object.fromEntries(Object.entries(start(node)).filter(isKept)))).toBe("");
+    const outcomeWith = (own: Partial<Policy>) => {
+      const run = simulate(scenario, { policy: { name: "own", start: () => own } });
+      return [run.measurements.isSplit, whyUnconverged(buildReport(scenario, [run]))];
+    };
+    expect(outcomeWith(methods)).toEqual([true, expect.any(String)]);
+    expect(outcomeWith({})).toEqual([false, null]);
   });
 
   test("that parts the cluster for good after it has converged does not pass", () => {

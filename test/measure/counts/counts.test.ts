@@ -6,7 +6,7 @@ import { coverageProbe } from "../../../src/measure/events/coverage.ts";
 import { everything } from "../../../src/measure/metrics/part.ts";
 import { windowedProbes } from "../../../src/measure/metrics/windowed.ts";
 import { clocksProbe } from "../../../src/measure/world/clocks.ts";
-import { clusterOf, crash, dialled, hungUp, ids, relayed, start, version, withTable } from "../rig.ts";
+import { clusterOf, crash, dialled, hungUp, ids, start, withTable } from "../rig.ts";
 
 test("refused publications are grouped by prefix, the most frequent first", () => {
   const probe = countsProbe();
@@ -64,26 +64,16 @@ test("situations are counted in powers of two, by the active kinds of fault and 
   ]);
 });
 
-test.for([
-  [[{}], 20, 20],
-  [[{}], 19, null],
-  [[], 20, null],
-])("with the faults %j, nodes at %i are reported with the sentinel's expiry %s", ([faults, end, sentinelExpired]) => {
+test("nodes are counted at the end: those down, those without an id, and their clusters", () => {
   const probe = withTable((table) =>
-    nodesAtEndProbe({ cluster: { nodes: [1, 1, 1, 2, 2].map((cluster) => ({ cluster })) }, faults }, table),
+    nodesAtEndProbe({ cluster: { nodes: [1, 1, 1, 2, 2].map((cluster) => ({ cluster })) } }, table),
   );
   for (const [index, nodeId] of [0, 2, 3, 0].entries()) probe.nodeUp(0, index + 1, { nodeId });
   expect(probe.measurement().allStarted).toBe(false);
   probe.startsOver(0);
-  for (const info of [
-    version("sentinel", 1, 0, { ttlStamp: 20 }),
-    relayed(version("sentinel", 1, 0)),
-    version("k", 1, 0),
-  ])
-    probe.stored?.(1, 1, info);
   probe.nodeDown(2, 4);
-  probe.ended(end);
-  expect(probe.measurement()).toEqual({ down: 2, withoutId: 1, allStarted: true, clusters: 2, sentinelExpired });
+  probe.ended(20);
+  expect(probe.measurement()).toEqual({ down: 2, withoutId: 1, allStarted: true, clusters: 2 });
 });
 
 test("a node's wall clock is off by the sum of its active skews", () => {

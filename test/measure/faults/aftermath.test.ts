@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { sumBy } from "../../../src/kernel/sum.ts";
-import { whyUnconverged } from "../../../src/report/run/causes/causes.ts";
 import { faultLines, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
+import { namedBy } from "../../report/run/causes/named.ts";
 import { modules } from "../modules.ts";
 import { s } from "../rig.ts";
 import { measured, reportOf, scenarioOf } from "../support.ts";
@@ -101,9 +101,11 @@ test.for([{ degrade: { nodes: 2, loss: "1 %" } }, { partition: [[2], "rest"] }])
       { at: "33 s", ...later },
       { at: "20 s", stop: 1, drain: "1 s", restart: "2 s" },
     ];
-    expect(whyUnconverged(reportOf({ ...lan, workload: news("k", 2), faults }))).toContain(
-      "node 1 returned at 23 s with nobody to join",
-    );
+    expect(namedBy(reportOf({ ...lan, workload: news("k", 2), faults }))).toMatchObject({
+      faults: [],
+      nodes: [1],
+      settings: expect.arrayContaining(["cluster.join"]),
+    });
   },
 );
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { whyUnsettled } from "../../../src/report/run/causes/causes.ts";
+import { formatUnsettled } from "../../../src/report/run/causes/causes.ts";
 import { faultLines, formatImpact, sentenceOf } from "../../../src/report/run/faults/fault-lines.ts";
 import { reportOf } from "../support.ts";
 
@@ -55,10 +55,10 @@ test("a handful of updates gives figures, but no verdict", () => {
   expect(sentenceOf(line)).toMatch(/too few updates to judge their times in \d of 10 seeds \(p75/);
 });
 
-test("a run that ends before views could settle is called too short", () => {
+test("a run that ends before views could settle says so", () => {
   const faults = [{ at: "10 s", for: "1 s", degrade: { nodes: 2, latency: "x2" } }];
-  const cause = (duration: string) => whyUnsettled(reportOf({ ...lan, workload: [], faults, duration }));
-  expect(cause("15 s")).toMatch(/too short, with 4 s left to show 5 s .*longer `duration`/);
+  const cause = (duration: string) => formatUnsettled(reportOf({ ...lan, workload: [], faults, duration }));
+  expect(cause("15 s")).toContain("`measure.settle`");
   expect(cause("20 s")).toBeNull();
 });
 

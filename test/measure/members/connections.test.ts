@@ -1,9 +1,7 @@
 import { expect, test } from "vitest";
 import { connectivityProbe } from "../../../src/measure/members/connectivity.ts";
 import { openConnections } from "../../../src/measure/members/open-connections.ts";
-import { policyConductProbe } from "../../../src/measure/members/policy-conduct.ts";
-import { fanOut } from "../../../src/simulation/trace.ts";
-import { connect, dialled, hungUp, ids, message, start, version } from "../rig.ts";
+import { connect, dialled, hungUp, ids, message, start } from "../rig.ts";
 
 const anonymous = message(0, [], { kind: "request-first", nodeId: 0 });
 const steps = {
@@ -71,23 +69,20 @@ test("the overlay lists what servers hold, and its diameter is that of the live 
 });
 
 test.for([
-  [dialled(2), null, "searched"],
-  [dialled(2, "forward"), "forwarded", null],
-  [dialled(2, "tighten"), "tightened", "named"],
-  [dialled(1, "policy"), null, "named"],
-  [hungUp(2), "closed", null],
-  [hungUp(2, { peerId: 0, code: "notAdmitted" }), "failed", "rejected"],
-  [{ type: "refused" }, "refused", "forwarded"],
-  [{ type: "duplicate" }, "duplicate", null],
-  [{ type: "culled" }, "culled", "dropped"],
-  [{ type: "left" }, null, null],
-])("%j counts as %s, and for a policy as %s", ([event, counter, conduct]) => {
-  const [probe, policy] = [connectivityProbe({ nodes: 2, bin: 10 }), policyConductProbe(2)];
-  for (const time of [3, 5]) fanOut([probe, policy]).connection(time, 1, event);
+  [dialled(2), null],
+  [dialled(2, "forward"), "forwarded"],
+  [dialled(2, "tighten"), "tightened"],
+  [dialled(1, "policy"), null],
+  [hungUp(2), "closed"],
+  [hungUp(2, { peerId: 0, code: "notAdmitted" }), "failed"],
+  [{ type: "refused" }, "refused"],
+  [{ type: "duplicate" }, "duplicate"],
+  [{ type: "culled" }, "culled"],
+  [{ type: "left" }, null],
+])("%j counts as %s", ([event, counter]) => {
+  const probe = connectivityProbe({ nodes: 2, bin: 10 });
+  for (const time of [3, 5]) probe.connection(time, 1, event);
   expect(Object.entries(probe.counts()).filter(([, count]) => count !== 0)).toEqual(counter ? [[counter, 2]] : []);
-  expect(Object.entries(policy.measurement()).filter(([, { count }]) => count !== 0)).toEqual(
-    conduct ? [[conduct, { count: 2, last: 5 }]] : [],
-  );
 });
 
 test.for(["refused", "duplicate"])("a client without an id that is then %s was never opened", (type) => {
@@ -104,18 +99,4 @@ test("a connection is open at the moment when it is accepted, but not at that wh
   connect(probe, 5, 1, 2);
   probe.connection(8, 2, { type: "left", peerId: 1 });
   expect([4, 5, 7, 8].map((time) => probe.openAt(time).join())).toEqual(["", "1,2", "1,2", ""]);
-});
-
-test("a policy is charged with unknown addresses, and with searches while only the node's own sentinel has expired", () => {
-  const probe = policyConductProbe(3);
-  probe.stored(0, 1, version("sentinel", 1, 0, { ttlStamp: 20 }));
-  for (const node of [2, 3]) probe.stored(1, node, version("sentinel", 1, 0, { ttlStamp: 10 }));
-  probe.stored(2, 2, version("k", 1, 0));
-  probe.nodeDown(3, 3);
-  for (const time of [10, 11, 20]) for (const node of ids(3)) probe.connection(time, node, dialled(1));
-  probe.connection(30, 1, dialled(4, "policy"));
-  expect(probe.measurement()).toMatchObject({
-    missedSentinel: { count: 1, last: 11 },
-    misdialled: { count: 1, address: "node00004:26257" },
-  });
 });

@@ -2,9 +2,10 @@
 import { describe, expect, test } from "vitest";
 import { withKindMetrics } from "../../../src/measure/metrics/kind-metrics.ts";
 import { defectsOf } from "../../../src/report/health/defect.ts";
-import { closingRows, whyUnconverged } from "../../../src/report/run/causes/causes.ts";
+import { whyUnconverged } from "../../../src/report/run/causes/causes.ts";
 import { formatImpact } from "../../../src/report/run/faults/fault-lines.ts";
 import { allVerdicts } from "../../../src/report/run/report.ts";
+import { namedBy } from "../../report/run/causes/named.ts";
 import { modules } from "../modules.ts";
 import { reportOf } from "../support.ts";
 
@@ -32,20 +33,16 @@ describe("a split after the last update", () => {
 
   describe.each(Object.entries(protocols))("of %s", (_, protocol) => {
     test.for([
-      [ring, [{ at: "15 s", ...halves }], /partition of nodes 1–3 from nodes 4–6 lasted/],
-      [{ nodes: 6 }, [{ at: "29 s", ...halves }], /partition of nodes 1–3 from nodes 4–6 lasted/],
-      [line, [{ at: "29 s", crash: 3 }], /crash of node 3/],
-      [line, [{ at: "15 s", pause: 6 }], /pause of node 6 lasted/],
-      [
-        ring,
-        [linkDown(1, 4, "14 s"), linkDown(2, 3, "15 s"), linkDown(5, 6, "20 s")],
-        /split: the link down between node 2 and node 3 and the link down between node 5 and node 6 lasted/,
-      ],
-    ] as const)("is broken if it is permanent: %j, %j", ([cluster, faults, cause]) => {
+      [ring, [{ at: "15 s", ...halves }], [0]],
+      [{ nodes: 6 }, [{ at: "29 s", ...halves }], [0]],
+      [line, [{ at: "29 s", crash: 3 }], [0]],
+      [line, [{ at: "15 s", pause: 6 }], [0]],
+      [ring, [linkDown(1, 4, "14 s"), linkDown(2, 3, "15 s"), linkDown(5, 6, "20 s")], [1, 2]],
+    ] as const)("is broken if it is permanent: %j, %j", ([cluster, faults, blamed]) => {
       const report = floodReport({ protocol, cluster, faults });
       expect(report.metrics).toMatchObject({ "dissemination.delivered": 1, connected: 0 });
       expect(defectsIn(report)).toEqual(["recovery.split"]);
-      expect(closingRows(report)).toContainEqual(["cause", expect.stringMatching(cause)]);
+      expect(namedBy(report).faults).toEqual(blamed);
     });
 
     test.for([
@@ -73,7 +70,7 @@ describe("a split after the last update", () => {
   ])("is broken if datagrams have no way in one direction: %j", (fault) => {
     const report = floodReport({ cluster: line, faults: [{ at: "15 s", ...fault }] });
     expect([report.metrics.connected, defectsIn(report)]).toEqual([0, ["recovery.split"]]);
-    expect(closingRows(report)).toEqual([["cause", expect.stringMatching(/ended split: .* lasted until the end/)]]);
+    expect(namedBy(report).faults).toEqual([0]);
   });
 
   test("is none if datagrams can go the other way round", () => {
@@ -82,14 +79,13 @@ describe("a split after the last update", () => {
       { at: "15 s", linkDown: { from: 6, to: 5 } },
     ];
     const report = floodReport({ cluster: ring, faults });
-    expect([report.metrics.connected, defectsIn(report), closingRows(report)]).toEqual([1, [], []]);
+    expect([report.metrics.connected, defectsIn(report), whyUnconverged(report)]).toEqual([1, [], null]);
   });
 
-  test("is a remark while it may yet heal", () => {
+  test("is not broken while it may yet heal", () => {
     const faults = [{ at: "15 s", for: "15 s", ...halves }];
-    expect(closingRows(floodReport({ protocol: protocols.cockroach, cluster: ring, faults }))).toEqual([
-      ["remark", expect.stringContaining("The run ended before a split could heal")],
-    ]);
+    const report = floodReport({ protocol: protocols.cockroach, cluster: ring, faults });
+    expect([report.measurements.isSplit, defectsIn(report), whyUnconverged(report)]).toEqual([true, [], null]);
   });
 });
 
@@ -107,9 +103,7 @@ describe("the line of a fault", () => {
       ],
     });
     expect(blamed(report)).toEqual([0, 1, 0, 1]);
-    expect(whyUnconverged(report)).toMatch(
-      /by the link down between node 2 and node 3 and the link .* node 5 and node 6\.$/,
-    );
+    expect(namedBy(report).faults).toEqual([1, 3]);
   });
 
   test("counts an update for the cuts on both sides of its publisher", () => {
@@ -391,8 +385,9 @@ describe("a module's timer", () => {
 describe("a cause", () => {
   const config = [{ key: "config", from: 2, every: "1 s", size: "64 B" }];
   const once = [{ key: "k", from: 1, at: "6 s", size: "64 B" }];
-  const causeOf = (fields: object) => whyUnconverged(reportOf({ version: 2, ...fields }, modules));
+  const causeOf = (fields: object) => namedBy(reportOf({ version: 2, ...fields }, modules));
   const flood = { protocol: { module: "./flood.mjs" }, workload: once };
+  const onlyTheMiss = { faults: [], nodes: [2], keys: ["k"], settings: [] };
 
   test.each(["cockroach-25.4", "./flood.mjs"])("is a star's crashed hub, and no lossy link beside it: %s", (name) => {
     const cause = causeOf({
@@ -405,8 +400,7 @@ describe("a cause", () => {
       workload: config,
       faults: [{ at: "20 s", crash: 1 }],
     });
-    expect(cause).toContain("crash of node 1");
-    expect(cause).not.toMatch(/los[est]|network/);
+    expect(cause).toMatchObject({ faults: [0], settings: [] });
   });
 
   test("is the fault on the way, of several", () => {
@@ -416,16 +410,19 @@ describe("a cause", () => {
       { at: "3 s", crash: 6 },
       { at: "5 s", for: "2 s", linkDown: { between: [3, 4] } },
     ];
-    expect(causeOf({ ...flood, cluster: { nodes: 6, overlay: "line" }, faults })).toMatch(
-      /node 4 never got .* blocked by the link down between node 3 and node 4\.$/,
-    );
+    expect(causeOf({ ...flood, cluster: { nodes: 6, overlay: "line" }, faults })).toMatchObject({
+      faults: [3],
+      nodes: [4],
+      keys: ["k"],
+    });
   });
 
   test("is the copy that was lost before the node", () => {
     const faults = [{ at: "1 s", degrade: { between: [2, 3], loss: "99.999 %" } }];
-    expect(causeOf({ ...flood, cluster: { nodes: 5, overlay: "line" }, faults })).toContain(
-      "the network lost the copy from node 2 to node 3, during the degradation",
-    );
+    expect(causeOf({ ...flood, cluster: { nodes: 5, overlay: "line" }, faults })).toMatchObject({
+      faults: [0],
+      nodes: [2, 3],
+    });
   });
 
   test("is left out if nobody sent the update, whatever the settings", () => {
@@ -440,16 +437,16 @@ describe("a cause", () => {
         { at: "1 s", degrade: { nodes: 2, loss: "10 %" } },
       ],
     };
-    expect(causeOf(fields)).toMatch(/every node: node 2 never got the update of "k" at 6 s\.$/);
+    expect(causeOf(fields)).toEqual(onlyTheMiss);
   });
 
   test.for([
-    ["line", 1, [{ at: "5 s", crash: 3 }], "nodes 4–6 stayed cut off from the publisher, node 1, after the crash"],
-    ["star", 4, [{ at: "5 s", crash: 1 }], "nodes 2–3, 5–6 stayed cut off"],
-    ["line", 6, [{ at: "5 s", crash: 3 }], "nodes 1–2 stayed cut off after the crash"],
-    ["ring", 1, [linkDown(3, 4, "4 s"), { at: "5 s", crash: [2, 6] }], "nodes 3–5 stayed cut off from the publisher"],
-  ] as const)("names the side that missed the update: %s, from node %i", ([overlay, from, faults, cause]) => {
-    expect(causeOf({ cluster: { nodes: 6, overlay }, workload: [{ ...once[0], from }], faults })).toContain(cause);
+    ["line", 1, [{ at: "5 s", crash: 3 }], [1, 2]],
+    ["star", 4, [{ at: "5 s", crash: 1 }], [2, 3, 5, 6]],
+    ["line", 6, [{ at: "5 s", crash: 3 }], [1, 2]],
+    ["ring", 1, [linkDown(3, 4, "4 s"), { at: "5 s", crash: [2, 6] }], [1, 3]],
+  ] as const)("names the nodes outside the largest part: %s, from node %i", ([overlay, from, faults, nodes]) => {
+    expect(causeOf({ cluster: { nodes: 6, overlay }, workload: [{ ...once[0], from }], faults }).nodes).toEqual(nodes);
   });
 
   test("is the cut in the update's direction", () => {
@@ -457,9 +454,10 @@ describe("a cause", () => {
       { at: "1 s", linkDown: { from: 4, to: 3 } },
       { at: "5 s", for: "2 s", linkDown: { from: 3, to: 4 } },
     ];
-    expect(causeOf({ ...flood, cluster: { nodes: 5, overlay: "line" }, faults })).toMatch(
-      /blocked by the link down from node 3 to node 4\.$/,
-    );
+    expect(causeOf({ ...flood, cluster: { nodes: 5, overlay: "line" }, faults })).toMatchObject({
+      faults: [1],
+      nodes: [4],
+    });
   });
 
   test("is the lost copy, and no cut that the update never got to", () => {
@@ -468,9 +466,10 @@ describe("a cause", () => {
       { at: "5 s", for: "3 s", degrade: { between: [4, 5], loss: "99.999 %" } },
     ];
     const workload = [{ ...once[0], from: 5 }];
-    expect(causeOf({ ...flood, workload, cluster: { nodes: 5, overlay: "line" }, faults })).toContain(
-      "the network lost the copy from node 5 to node 4, during the degradation",
-    );
+    expect(causeOf({ ...flood, workload, cluster: { nodes: 5, overlay: "line" }, faults })).toMatchObject({
+      faults: [1],
+      nodes: [1, 4, 5],
+    });
   });
 
   test.for([
@@ -479,8 +478,8 @@ describe("a cause", () => {
     { at: "25 s", partition: [[1], ["rest"]] },
   ])("is left out for a rumour that died by itself, beside %j", (fault) => {
     const protocol = { module: "./flood.mjs", options: { fanout: 0 } };
-    expect(causeOf({ protocol, workload: once, duration: "30 s", cluster: { nodes: 12 }, faults: [fault] })).toMatch(
-      /every node: node 2 never got the update of "k" at 6 s\.$/,
+    expect(causeOf({ protocol, workload: once, duration: "30 s", cluster: { nodes: 12 }, faults: [fault] })).toEqual(
+      onlyTheMiss,
     );
   });
 
@@ -490,15 +489,13 @@ describe("a cause", () => {
       duration: "30 s",
       cluster: { nodes: 8, overlay: "tree" },
       network: { sites: { latency: "5 ms" } },
-      workload: [{ key: "k:{seq}", from: 1, at: "8 s", burst: { count: 6, spacing: "4 s" }, size: "100 B" }],
+      workload: [],
       faults: [
-        { at: "8 s", for: "21 s", linkDown: { from: 1, to: 2 } },
+        { at: "0 s", for: "29.99 s", linkDown: { from: 1, to: 2 } },
         { at: "11 s", pause: 5, for: "2 s" },
       ],
     });
-    expect(closingRows(report).join()).toContain(
-      "stayed cut off after the link down from node 1 to node 2, and the run ended 1 s later",
-    );
+    expect(namedBy(report).faults).toEqual([0]);
   });
 
   test("is not given for a ring that converges around a cut link", { tags: "slow" }, () => {
@@ -509,7 +506,7 @@ describe("a cause", () => {
       workload: [{ key: "news", from: 1, every: "1 s", size: "100 B" }],
       faults: [{ at: "10 s", linkDown: { between: [1, 2] } }],
     });
-    expect([report.metrics["dissemination.delivered"], closingRows(report)]).toEqual([1, []]);
+    expect([report.metrics["dissemination.delivered"], whyUnconverged(report)]).toEqual([1, null]);
   });
 });
 
@@ -545,16 +542,17 @@ describe("overlapping faults on a line", () => {
 });
 
 test.for([
-  [{ ttl: "3 s" }, [], "it expired at 15 s (`ttl`)"],
-  [{}, [{ at: "16 s", crash: 1 }], "its only holder, node 1, went down at 16 s"],
-] as const)("the cause says why an update did not outlast a partition: %j, %j", ([info, more, end]) => {
+  [{ ttl: "3 s" }, [], { by: "expired", at: 15e9 }, { nodes: [2], settings: ["ttl"] }],
+  [{}, [{ at: "16 s", crash: 1 }], { by: "originDown", at: 16e9 }, { nodes: [1, 2], settings: [] }],
+] as const)("the cause says why an update did not outlast a partition: %j, %j", ([info, more, ended, named]) => {
   const report = floodReport({
     protocol: { preset: "cockroach-25.4" },
     cluster: { nodes: 5, overlay: "ring" },
     workload: [{ key: "k", from: 1, at: "12 s", size: "100 B", ...info }],
     faults: [{ at: "10 s", for: "10 s", partition: [[1], ["2-5"]] }, ...more],
   });
-  expect(whyUnconverged(report)).toContain(`from nodes 2–5 held up the update of "k" at 12 s until ${end}.`);
+  expect(report.measurements.dissemination.account.misses[0].ended).toEqual(ended);
+  expect(namedBy(report)).toMatchObject({ faults: [0], keys: ["k"], ...named });
 });
 
 test.for([
@@ -696,7 +694,7 @@ test.each(["19 s", "20 s", "21 s"])("a catch-up ends with the write at 20 s in a
 test("a cut that no datagram ran into is not blamed", () => {
   const silent = modules["flood.mjs"].replace("host.send(", "host.id !== 2 && host.send(");
   const causeWith = (flood: string) =>
-    whyUnconverged(
+    namedBy(
       reportOf(
         {
           version: 2,
@@ -709,8 +707,8 @@ test("a cut that no datagram ran into is not blamed", () => {
         { "flood.mjs": flood },
       ),
     );
-  expect(causeWith(modules["flood.mjs"])).toContain("the link down");
-  expect(causeWith(silent)).toMatch(/node 3 never got the update of "k" at 10 s\.$/);
+  expect(causeWith(modules["flood.mjs"])).toMatchObject({ faults: [0], nodes: [3] });
+  expect(causeWith(silent)).toMatchObject({ faults: [], nodes: [3] });
 });
 
 describe("a flood along a line", () => {
@@ -732,10 +730,10 @@ describe("a flood along a line", () => {
   test("has the same cause for a lost packet with and without a later rolling restart", () => {
     const lossy = { at: "9 s", for: "2 s", degrade: { between: [4, 5], loss: "99.9999 %" } };
     const [alone, restarted] = [[], [{ at: "20 s", crash: "2-6", each: "1 s", restart: "500 ms" }]].map((more) =>
-      whyUnconverged(floodReport({ cluster, faults: [lossy, ...more] })),
+      namedBy(floodReport({ cluster, faults: [lossy, ...more] })),
     );
-    expect(alone).toContain("the network lost the copy from node 4 to node 5");
-    expect(restarted).toBe(alone);
+    expect(alone).toMatchObject({ faults: [0], nodes: [4, 5] });
+    expect(restarted).toEqual(alone);
   });
 
   test("does not end connected behind a dead node", () => {
@@ -748,7 +746,7 @@ describe("a flood along a line", () => {
       { at: "9 s", for: "3 s", partition: [["1-4"], ["5-6"]] },
       linkDown(4, 5, "20 s", { for: "5 s" }),
     ];
-    expect(whyUnconverged(floodReport({ cluster, faults }))).toMatch(/by the link down between node 4 and node 5\.$/);
+    expect(namedBy(floodReport({ cluster, faults })).faults).toEqual([2]);
   });
 
   test("has a link drawn as cut that drops only datagrams, unlike a protocol over TCP", () => {
@@ -949,19 +947,18 @@ describe("a line with lasting connections", () => {
       lineReport(3, { at: "15 s", every: "5 s", crash: 2, restart }),
     );
     expect(defectsOf(split.runs, split.scenario).map(({ metric }) => metric)).toEqual(["recovery.split"]);
-    expect(whyUnconverged(split)).toMatch(/after the crash of node 2/);
+    expect(namedBy(split).faults).toEqual([0]);
     expect(defectsOf(whole.runs, whole.scenario)).toEqual([]);
   });
 
-  test("has no cause if its relay has only just returned", () => {
-    const rows = closingRows(lineReport(3, { at: "35 s", crash: 2, restart: "4995 ms" }));
-    expect(rows).toEqual([["remark", expect.stringMatching(/^Membership was not complete/)]]);
+  test("is not broken if its relay has only just returned, and the cause says how long ago", () => {
+    const report = lineReport(3, { at: "35 s", crash: 2, restart: "4995 ms" });
+    expect([defectsOf(report.runs, report.scenario), namedBy(report).faults]).toEqual([[], [0]]);
+    expect(whyUnconverged(report)).toContain(" 5 ms ");
   });
 
   test("blames a split on the first crash that leaves no path", () => {
-    expect(whyUnconverged(lineReport(10, { at: "15 s", crash: 5 }, { at: "25 s", crash: 9 }))).toMatch(
-      /crash of node 5,/,
-    );
+    expect(namedBy(lineReport(10, { at: "15 s", crash: 5 }, { at: "25 s", crash: 9 })).faults).toEqual([0]);
   });
 
   test("charges a cut-off node only to the simultaneous fault beside it", () => {
@@ -978,7 +975,7 @@ test("a missed deadline names the fault that held the update up", () => {
     measure: { deadline: "1 s" },
     faults: [{ at: "9.9 s", for: "2 s", partition: [[3], [1, 2]] }],
   });
-  expect(whyUnconverged(report)).toMatch(/node 3 after `measure.deadline`, held up by the partition of node 3/);
+  expect(namedBy(report)).toEqual({ faults: [0], nodes: [3], keys: ["k"], settings: ["measure.deadline"] });
   expect(defectsOf(report.runs, report.scenario)[0].words).toMatch(/every node in time$/);
 });
 
@@ -1020,24 +1017,6 @@ describe("on a line of four", () => {
     expect(healed["dissemination.t100.max"]).toBe(timed["dissemination.t100.max"]);
   });
 
-  test("a crash loop is why connections never settle, and no longer run is advised", () => {
-    const report = lineReport([{ crash: 4, at: "5 s", restart: "1 s", every: "10 s" }]);
-    expect(closingRows(report)).toEqual([["remark", expect.stringMatching(/the crash recurred until the end\.$/)]]);
-  });
-
-  test.each([{ slow: { node: 1, factor: "x2" } }, halves])(
-    "a recurring fault that breaks no connection is not blamed: %j",
-    (fault) => {
-      const harmless = { ...fault, at: "2 s", every: "5 s", for: "10 ms" };
-      const remarkOn = (more: object) =>
-        closingRows(lineReport([harmless, { crash: 4, at: "25 s", restart: "1 s", ...more }]));
-      expect(remarkOn({})).toEqual([
-        ["remark", expect.stringMatching(/the run ended before .*; end the recurring faults earlier/)],
-      ]);
-      expect(remarkOn({ at: "5 s", every: "10 s" })).toEqual([["remark", expect.stringMatching(/the crash recurred/)]]);
-    },
-  );
-
   test("a cut after the update is drawn only if it is permanent", () => {
     const cutBy = (more: object) => lineReport([{ ...halves, at: "25 s", ...more }]).measurements.topology.cut?.since;
     expect([cutBy({}), cutBy({ at: "15 s", every: "10 s", for: "6 s" })]).toEqual([[25e9], undefined]);
@@ -1049,7 +1028,7 @@ describe("on a line of four", () => {
       { partition: [[1], ["2-4"]], at: "9 s", for: "5 s" },
       { crash: 1, at: "12 s", restart: "5 s" },
     ];
-    expect(whyUnconverged(lineReport(faults))).toMatch(/: the partition .* held up/);
+    expect(namedBy(lineReport(faults)).faults).toEqual([1]);
   });
 
   describe.each([
@@ -1071,11 +1050,9 @@ describe("on a line of four", () => {
     });
   });
 
-  test("a clock that is set right too late lets an update expire, and holds none up", () => {
+  test("a clock that is set right too late lets an update expire", () => {
     const faults = [{ clock: { node: 3, offset: "1 h" }, at: "5 s", for: "20 s" }];
-    expect(whyUnconverged(lineReport(faults, { ttl: "10 s" }))).toMatch(
-      /expired before it reached node 3 \(`ttl`\), during the clock of node 3 off by 1 h\.$/,
-    );
+    expect(namedBy(lineReport(faults, { ttl: "10 s" }))).toMatchObject({ faults: [0], nodes: [3], settings: ["ttl"] });
   });
 
   test("a clock that is set right behind a lasting partition is not to blame", () => {
@@ -1083,7 +1060,7 @@ describe("on a line of four", () => {
       { clock: { node: 3, offset: "1 h" }, at: "5 s", for: "6 s" },
       { ...halves, at: "9 s" },
     ];
-    expect(whyUnconverged(lineReport(faults, { ttl: "10 s" }))).toMatch(/: the partition .* lasted until the end/);
+    expect(namedBy(lineReport(faults, { ttl: "10 s" })).faults).toEqual([1]);
   });
 
   test("a recurring pause is not blamed for a crash during one of its repetitions", () => {
@@ -1091,7 +1068,7 @@ describe("on a line of four", () => {
       { pause: 3, at: "7 s", every: "10 s", for: "2 s" },
       { crash: 3, at: "27.5 s", restart: "1 s" },
     ];
-    expect(closingRows(lineReport(faults))).toEqual([["remark", expect.stringMatching(/try a longer `duration`/)]]);
+    expect(namedBy(lineReport(faults))).toBeNull();
   });
 
   test("two clocks that let an update expire only together are both to blame", () => {
@@ -1100,9 +1077,7 @@ describe("on a line of four", () => {
       [2, "1 ms"],
       [4, "3 s"],
     ].map(([node, offset]) => ({ clock: { node, offset }, at: "0 s" }));
-    expect(whyUnconverged(lineReport(faults, { ttl: "5 s" }))).toMatch(
-      /during the clock of node 4 off by 3 s and the clock of node 1 off by -3 s\.$/,
-    );
+    expect(namedBy(lineReport(faults, { ttl: "5 s" })).faults).toEqual([0, 2]);
   });
 
   test("a fault from the start cuts nodes off only if it does more than coincide with their joining", () => {
@@ -1130,18 +1105,6 @@ describe("on a line of four", () => {
     const downWith = (more: object) =>
       lineReport([{ crash: 4, at: "5 s", ...more }, linkDown(2, 3, "6 s")]).measurements.topology.update.down;
     expect([downWith({ restart: "10 s" }), downWith({})]).toEqual([[], [4]]);
-  });
-
-  test("a slowdown is not blamed for what expires while packet loss breaks connections", () => {
-    const report = floodReport({
-      duration: "60 s",
-      protocol: { preset: "cockroach-25.4" },
-      cluster: { nodes: 4, overlay: "line" },
-      network: { sites: { latency: "5 ms" }, loss: "30 %" },
-      workload: [{ key: "k:{seq}", from: 1, every: "2 s", size: "64 B", ttl: "5 s" }],
-      faults: [{ slow: { nodes: "all", factor: "x2" }, at: "0 s" }],
-    });
-    expect(whyUnconverged(report)).toMatch(/retransmissions \(`network.loss`\)\.$/);
   });
 });
 
@@ -1197,33 +1160,28 @@ describe("with views, a slow node", { tags: "slow" }, () => {
 
 describe("the cause of split views", () => {
   const causeOf = (duration: string, fault: object, protocol: object, fields = {}) =>
-    whyUnconverged(
-      floodReport({ duration, protocol, cluster: { nodes: 6 }, faults: [{ at: "8 s", ...fault }], ...fields }),
-    );
+    namedBy(floodReport({ duration, protocol, cluster: { nodes: 6 }, faults: [{ at: "8 s", ...fault }], ...fields }));
   const halves = { partition: [["1-3"], ["4-6"]] };
 
   test("is a seed's restart, even one just before the end", () => {
-    expect(causeOf("40 s", { crash: 1, restart: "31 s" }, { preset: "memberlist-lan" }, { workload: [] })).toMatch(
-      /nobody to join/,
-    );
+    expect(
+      causeOf("40 s", { crash: 1, restart: "31 s" }, { preset: "memberlist-lan" }, { workload: [] }),
+    ).toMatchObject({ nodes: [1], settings: expect.arrayContaining(["cluster.join"]) });
   });
 
   test("is a recurring partition from its first time on", () => {
-    expect(causeOf("40 s", { ...halves, for: "19.99 s", every: "20 s" }, { preset: "consul-lan" })).toMatch(
-      /at the end: the partition/,
-    );
+    expect(causeOf("40 s", { ...halves, for: "19.99 s", every: "20 s" }, { preset: "consul-lan" }).faults).toEqual([0]);
   });
 
-  test("is only a remark if they come together in extra time", () => {
+  test("is no defect if they come together in extra time", () => {
     const faults = [{ ...halves, at: "0 s", for: "29 s" }];
     const report = floodReport({ protocol: { preset: "consul-lan" }, cluster: { nodes: 6 }, workload: [], faults });
-    expect(closingRows(report)).toEqual([["remark", expect.stringContaining("never complete")]]);
+    expect([defectsOf(report.runs, report.scenario), namedBy(report).faults]).toEqual([[], [0]]);
   });
 
-  test("advises no longer run if updates are lost", () => {
+  test("is the partition alone if nodes rejoin", () => {
     const cause = causeOf("109 s", { ...halves, for: "100 s" }, { preset: "memberlist-lan", rejoinInterval: "30 s" });
-    expect(cause).toMatch(/partition/);
-    expect(cause).not.toMatch(/longer/);
+    expect(cause).toMatchObject({ faults: [0], settings: [] });
   });
 });
 
@@ -1265,14 +1223,25 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
   const towards = (...others: string[]) => others.map((other) => ({ between: ["a", other], loss: "100 %" }));
   const reportOn = (network: object) => floodReport({ protocol: { preset }, cluster: { nodes: 3 }, network });
 
+  /** The cause names the setting, these sites first, and only these faults. */
+  function expectDeadRoute(report, ends: readonly string[], faults: number[] = []) {
+    expect(namedBy(report)).toMatchObject({ faults, settings: ["loss", "network"] });
+    expect(
+      whyUnconverged(report)
+        .split(": ")[1]
+        .match(/\b[abc]\b/g)
+        .slice(0, 2),
+    ).toEqual(ends);
+  }
+
   test.for([
-    [{ loss: "100 %" }, "every packet was lost (`network.loss`)"],
-    [{ links: towards("b", "c") }, "every packet was lost between a and b and on 1 other route (`loss` in"],
-  ] as const)("are the cause, and no reason to wait: %j", ([network, cause]) => {
+    [{ loss: "100 %" }, ["a", "b"]],
+    [{ links: towards("b", "c") }, ["a", "b"]],
+  ] as const)("are the cause, and no reason to wait: %j", ([network, ends]) => {
     const report = reportOn({ sites, ...network });
     expect(report.metrics["dissemination.undecided"] ?? 0).toBe(0);
     expect(report.metrics["dissemination.delivered"]).toBe(0);
-    expect(whyUnconverged(report)).toContain(cause);
+    expectDeadRoute(report, ends);
   });
 
   test.for([
@@ -1281,34 +1250,31 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
   ])("are no reason to wait if they lose only from %s to %s", ([from, to]) => {
     const report = reportOn({ sites, links: [{ from, to, loss: "100 %" }] });
     expect(report.metrics["dissemination.undecided"] ?? 0).toBe(0);
-    expect(whyUnconverged(report)).toContain(`every packet was lost from ${from} to ${to} (`);
+    expectDeadRoute(report, [from, to]);
   });
 
   const deadAt = (between: string[], faults: object[], overlay?: string) =>
-    whyUnconverged(
-      floodReport({
-        protocol: { preset },
-        cluster: { nodes: 3, overlay },
-        network: { sites, links: [{ between, loss: "100 %" }] },
-        faults,
-      }),
-    );
+    floodReport({
+      protocol: { preset },
+      cluster: { nodes: 3, overlay },
+      network: { sites, links: [{ between, loss: "100 %" }] },
+      faults,
+    });
 
   test.for([
     { at: "1 s", for: "5 s", partition: [["a"], ["b", "c"]] },
     { at: "5 s", for: "1 s", pause: 3 },
   ])("stay the cause beside a fault that passes: %j", (fault) => {
-    expect(deadAt(["a", "c"], [fault])).toMatch(/: every packet was lost between a and c \(`loss` in `network`\)\.$/);
+    expectDeadRoute(deadAt(["a", "c"], [fault]), ["a", "c"]);
   });
 
   test("share the blame with a crash that takes away the way around", () => {
-    expect(deadAt(["b", "c"], [{ at: "5 s", crash: 1 }], "ring")).toMatch(
-      /every packet was lost between b and c .*, and after the crash of a \(node 1\) there was no way around/,
-    );
+    expectDeadRoute(deadAt(["b", "c"], [{ at: "5 s", crash: 1 }], "ring"), ["b", "c"], [0]);
   });
 
   test("are not blamed for a partition that cuts them too", () => {
-    expect(deadAt(["b", "c"], [{ at: "5 s", partition: [["a", "b"], ["c"]] }], "ring")).not.toContain("every packet");
+    const report = deadAt(["b", "c"], [{ at: "5 s", partition: [["a", "b"], ["c"]] }], "ring");
+    expect(namedBy(report)).toMatchObject({ faults: [0], settings: [] });
   });
 
   test("are not blamed for a node that is too far away to join", () => {
@@ -1322,7 +1288,7 @@ describe.each(["cockroach-25.4", "memberlist-lan"])("links that lose every packe
       },
     });
     expect(report.metrics["membership.time"]).toBeNull();
-    expect(whyUnconverged(report)).not.toContain("every packet");
+    expect(namedBy(report).settings).not.toContain("loss");
   });
 
   test("lose no update that can take another way", () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/index.ts";
-import { causesOf } from "../../../src/report/run/causes/causes.ts";
 import { briefSummary } from "../../../src/report/run/summary/terminal.ts";
+import { namedBy } from "../../report/run/causes/named.ts";
 import { begin, measure, run } from "../../running.ts";
 import { modules } from "../modules.ts";
 import { reportOf, scenarioOf } from "../support.ts";
@@ -152,7 +152,7 @@ describe("a value is not delivered", () => {
     expect(accountOf(line([item({ ttl: "150 ms" })]))).toMatchObject({ done: 1, missed: 1 });
     const report = app({ ttl: 1 });
     expect(accountOf(report)).toMatchObject({ done: 0, missed: 3 * 4 * 3 });
-    expect(causesOf(report).at(-1)).toContain("expired before it reached");
+    expect(namedBy(report).settings).toEqual(["ttl"]);
   });
 
   test("where the receiver's clock says that it has", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { obstacleOf } from "../../../src/report/run/causes/obstacles.ts";
+import { namedBy } from "../../report/run/causes/named.ts";
 import { reportOf } from "../../report/simulated-report.ts";
 import { ms, quiet, scripted } from "./scripted-node.ts";
 
@@ -43,14 +43,14 @@ test.each([
 
 describe("in a cluster", { tags: "slow" }, () => {
   const run = (protocol: string, join: string, fault: string, duration = "150 s") => {
-    const { runs, scenario } = reportOf(`duration: ${duration}
+    const report = reportOf(`duration: ${duration}
 protocol: { ${protocol} }
 cluster: { nodes: 6, join: ${join} }
 network: { sites: { names: [a, b], latency: 1 ms } }
 workload: []
 faults: [${fault}]`);
-    const [{ metrics, measurements }] = runs;
-    return { metrics, measurements, cause: obstacleOf(measurements, scenario) };
+    const [{ metrics, measurements }] = report.runs;
+    return { metrics, measurements, cause: namedBy(report) };
   };
   const crash = "{ at: 60 s, crash: 6, restart: 3 s }";
   const rolling = "{ at: 60 s, stop: 1-4, each: 1 s, drain: 5 s, restart: 5 s }";
@@ -70,9 +70,15 @@ faults: [${fault}]`);
     },
   );
 
-  test("a node with a fixed name and a new address is locked out, and the cause says so", () => {
-    const { cause } = run("preset: dskit, randomizeNodeName: false, newAddressOnRestart: true", "first", crash, "90 s");
-    expect(cause).toContain("rejected a restarted node's new address");
+  test("a node with a fixed name and a new address is locked out", () => {
+    const { metrics, measurements, cause } = run(
+      "preset: dskit, randomizeNodeName: false, newAddressOnRestart: true",
+      "first",
+      crash,
+      "90 s",
+    );
+    expect(metrics["protocol.addressConflicts"]).toBeGreaterThan(0);
+    expect([measurements.membership.complete, cause.faults]).toEqual([false, [0]]);
   });
 
   test.each([0, 3])("a leave that takes one round is sent before the exit, with %i writers", (writers) => {
@@ -83,7 +89,7 @@ faults: [${fault}]`);
   });
 
   test("seeds that are down together split the cluster, and a DNS name does not", () => {
-    expect(run("preset: dskit", "{ first: 3 }", rolling).cause).toMatch(/were down together.*`cluster.join`/);
+    expect(run("preset: dskit", "{ first: 3 }", rolling).cause.settings).toContain("cluster.join");
     expect(run("preset: dskit", "{ dns: all }", rolling).measurements.membership.complete).toBe(true);
   });
 

@@ -1,8 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { buildReport } from "../../../src/report/run/report.ts";
 import { RunForecast } from "../../../src/runner/cost/run-forecast.ts";
-import { shortcutsFor } from "../../../src/runner/cost/shortcuts.ts";
 import { expectedTimeLeft, steadied } from "../../../src/runner/cost/time-left.ts";
 import { transferWorkOf, workOf } from "../../../src/runner/cost/work.ts";
 import { readScenarioFile } from "../../../src/runner/files/load-scenario.ts";
@@ -93,11 +91,9 @@ describe("the notice", () => {
     expect([told(() => 9000), told(() => 90_000, 0.1)]).toEqual([[], []]);
   });
 
-  test("comes once, with shortcuts above half a minute", () => {
+  test("comes once, and names the manual above half a minute", () => {
     expect(told(() => 20_000)).toEqual(["2 runs on 1 thread: about 20 s in all"]);
-    expect(told(() => 200_000)).toEqual([
-      expect.stringMatching(/about 3 min 20 s in all. To shorten it:\n.*cockroach-25.4/),
-    ]);
+    expect(told(() => 200_000)).toEqual([expect.stringMatching(/about 3 min 20 s in all; docs\/performance.md/)]);
   });
 
   test("is corrected when it proves wrong", () => {
@@ -113,75 +109,8 @@ test("the time left counts down although its estimate jumps by a tenth", () => {
     expect(Math.abs(steady((100_000 - now) * (now % 200 ? 1.1 : 0.9)) - (100_000 - now))).toBeLessThan(500);
 });
 
-describe("shortcuts", () => {
-  test.for(["faults=[]", "faults=[{ at: 8 s, crash: 3 }]"])(
-    "work, and save events, with %s",
-    { tags: "slow" },
-    (faults) => {
-      const given = ["cluster.nodes=30", "duration=90s", faults];
-      const events = (...more: string[]) =>
-        simulateSeed({ scenario: ring(...given, ...more), seed: 1, wire: "counted" }, () => {}).events;
-      const settings = [
-        ...shortcutsFor([ring(...given)], 1)
-          .join()
-          .matchAll(/`(.*?): (.*?)`/g),
-      ];
-      expect(settings.map(([, path]) => path)).toEqual(["protocol.preset", "duration"]);
-      const before = events();
-      for (const [, path, value] of settings) expect(events(`${path}=${value}`)).toBeLessThan(0.8 * before);
-    },
-  );
-
-  describe("for a file without keys", () => {
-    const bare = (...overrides: string[]) =>
-      load("scenarios/cold-start.yaml", "stop=", "cluster.nodes=40", ...overrides);
-    const run = (scenario) => {
-      const { run, events } = simulateSeed({ scenario, seed: 1, wire: "counted" }, () => {});
-      return { events, metrics: buildReport(scenario, [run]).runs[0].metrics };
-    };
-
-    test.for(["cockroach-25.4", "cockroach-2.1"])(
-      "begin with `stop: membership`, which gives the same cold start with %s",
-      { tags: "slow" },
-      (preset) => {
-        const given = [`protocol.preset=${preset}`];
-        expect(shortcutsFor([bare(...given)], 1)[0]).toMatch(/^`stop: membership`/);
-        const [whole, stopped] = [run(bare(...given)), run(bare(...given, "stop=membership"))];
-        expect(whole.metrics["coldStart.bytes"]).toBeGreaterThan(0);
-        for (const name of ["membership.time", "coldStart.bytes"])
-          expect(stopped.metrics[name]).toBe(whole.metrics[name]);
-        expect(stopped.events).toBeLessThan(0.8 * whole.events);
-      },
-    );
-
-    test.for([
-      "stop=membership",
-      "workload=[{ key: k, from: 1, size: 1 B }]",
-      "faults=[{ at: 8 s, crash: 3 }]",
-      "cluster.descriptors=false",
-      "protocol.preset=consul-lan",
-      "expect={ steady.wirePerSecond: { max: 1 MiB/s } }",
-    ])("do not offer it with %s", (override) => {
-      expect(shortcutsFor([bare(override)], 1).join()).not.toContain("stop");
-    });
-
-    test("advise no duration that is too short for a steady rate", { tags: "slow" }, () => {
-      const advised = (...given: string[]) => /`duration: (\d+) s`/.exec(shortcutsFor([bare(...given)], 1).join())?.[1];
-      expect(advised()).toBeUndefined();
-      const { metrics } = run(bare(`duration=${advised("duration=45s")}s`));
-      expect(metrics["steady.wirePerSecond"]).toBeGreaterThan(0);
-      expect(metrics["steady.needs"] ?? 0).toBe(0);
-    });
-  });
-
-  test("leave alone what is compared, and a late fault", () => {
-    const sides = [ring("faults=[{ at: 9 s, crash: 3 }]"), ring("protocol.preset=cockroach-2.0")];
-    expect(shortcutsFor(sides, 1)).toEqual([expect.stringContaining("fewer nodes")]);
-  });
-
-  test("a scenario can be shortened below its settling times", () => {
-    expect(load("scenarios/thirteen-regions.yaml", "duration=5s").duration).toBe(5e9);
-  });
+test("a scenario can be shortened below its settling times", () => {
+  expect(load("scenarios/thirteen-regions.yaml", "duration=5s").duration).toBe(5e9);
 });
 
 test("a run tells its median and its traffic while it is under way", { tags: "slow" }, () => {

@@ -41,7 +41,7 @@ const check = "check --no-baselines --strict --no-html";
 const advisedIn = (text: string) => parse(/add `(expect: .*?)`/.exec(text)[1]);
 
 describe("an overloaded hub", () => {
-  const uplink = "the uplink of node 1 (`network.host.up`) cannot keep up";
+  const uplink = "node 1 (`network.host.up`)";
 
   test.for([
     [`run ${plainly}`, {}, 0, "The cluster is overloaded"],
@@ -139,7 +139,7 @@ describe("overload", () => {
     // The hub sends or receives 400 updates a second, which now take at least 4 ms each.
     const faults = [{ at: "2 s", slow: { node: 1, factor: "x1000" } }];
     const { text } = await said({ ...hub, network: { sites }, faults }, check);
-    expect(text).toMatch(/the processor of node 1 .* cannot keep up/);
+    expect(text).toMatch(/processor of node 1 \(`host.processing`/);
   });
 
   test("is not one large update whose queue drains, in any command", async () => {

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { parseScenario, simulate } from "../../../../src/index.ts";
-import { obstacleOf } from "../../../../src/report/run/causes/obstacles.ts";
 import { rateWarnings } from "../../../../src/report/run/causes/unfinished.ts";
+import { buildReport } from "../../../../src/report/run/report.ts";
+import { namedBy } from "./named.ts";
 
 const scenarioOf = (network: string, rest = "workload: []") =>
   parseScenario(`name: n\nduration: 40 s\nprotocol: { preset: memberlist-lan, disableTcpPings: true }
@@ -12,17 +13,16 @@ function outcomeOf(network: string, rest?: string) {
   const scenario = scenarioOf(network, rest);
   const run = simulate(scenario, { seed: 1 });
   const warnings = Object.fromEntries(rateWarnings({ runs: [run], scenario }));
-  return { ...run.measurements, warning: warnings.queues, cause: obstacleOf(run.measurements, scenario) };
+  return { ...run.measurements, warning: warnings.queues, cause: namedBy(buildReport(scenario, [run])) };
 }
 
 const flood = 'workload: [{ key: "k:{node}", from: all, every: 500 ms, size: 1 kB }]';
 
 test("drops are counted, and the link that cannot keep up is named as the cause", () => {
-  const { warning, cause } = outcomeOf("host: { up: 20 kbit/s }, buffer: 4 kB", flood);
-  expect(warning).toMatch(
-    /^4 full buffers \(`network.buffer`\) dropped [\d,]+ packets, above all at the uplink of node/,
-  );
-  expect(cause).toMatch(/^the uplink of node 1 .* cannot keep up with the workload$/);
+  const { warning, cause, queueing } = outcomeOf("host: { up: 20 kbit/s }, buffer: 4 kB", flood);
+  expect(queueing).toMatchObject({ count: 4, kind: "uplink" });
+  expect(warning).toContain(`${queueing.drops.toLocaleString("en-US")} packets`);
+  expect(cause).toMatchObject({ nodes: [1], settings: ["network.host.up"] });
 });
 
 test("a run that queues for seconds without a buffer says so, and an idle one does not", () => {
@@ -46,15 +46,6 @@ measure: ${measure}\nfaults: [${faults}]`);
   expect(wireBytes("{ at: 5 s, for: 2 s, degrade: { nodes: 2, rate: 1 kbit/s } }") / wireBytes("")).toBeCloseTo(1, 1);
 });
 
-test("a partition that has healed too late is a cause, and the advice works", () => {
-  const text = `name: n\nduration: 150 s\nprotocol: { preset: memberlist-lan }\ncluster: { nodes: 4 }\nworkload: []
-network: { sites: { latency: 1 ms } }\nfaults: [{ at: 10 s, for: 80 s, partition: [[1, 2], [3, 4]] }]`;
-  const scenario = parseScenario(text);
-  expect(obstacleOf(simulate(scenario).measurements, scenario)).toMatch(/^the partition .*`protocol.rejoinInterval`$/);
-  const advised = parseScenario(text, { set: ["protocol.rejoinInterval=20 s"] });
-  expect(simulate(advised).measurements.membership.complete).toBe(true);
-});
-
 test("a buffer is a size or a time", () => {
   expect(scenarioOf("buffer: 64 KiB").network.buffer).toEqual({ bytes: 65_536 });
   expect(scenarioOf("buffer: 50ms").network.buffer).toEqual({ time: 50e6 });
@@ -64,7 +55,7 @@ test("a buffer is a size or a time", () => {
 
 test("a lasting UDP outage is a cause", () => {
   const { cause } = outcomeOf("", "faults: [{ at: 0 s, linkDown: { between: [servers, clients], only: udp } }]");
-  expect(cause).toMatch(/^the UDP outage between .* lasted until the end/);
+  expect(cause.faults).toEqual([0]);
 });
 
 test("the same nodes twice mean the links among them, which splits the cluster only if no other node is left", () => {

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { codeInText } from "../../../../src/report/html/blocks.ts";
 import { faultsClause } from "../../../../src/report/planned-faults.ts";
-import { causesInRun, closingRows } from "../../../../src/report/run/causes/causes.ts";
-import { lastProgress } from "../../../../src/report/run/causes/progress.ts";
+import { causeInRun, formatUnsettled } from "../../../../src/report/run/causes/causes.ts";
 import { withUnitsTied, wrap } from "../../../../src/report/text-layout.ts";
 import { parseScenario } from "../../../../src/scenario/parse.ts";
 import { reportOf } from "../../simulated-report.ts";
+import { namedBy } from "./named.ts";
 
 test("a line to paste stays as it is, in a terminal of any width and on a page", () => {
   const line = "`expect: { dissemination.delivered: { min: 3 % }, dissemination.deliveries: { min: 0 } }`";
@@ -40,35 +40,40 @@ test.each([
   expect(faultsClause(texts.map((text) => parseScenario({ file: "a.yaml", text })))).toBe(clause);
 });
 
-test("progress ends when a curve first reaches its peak, not when it was last there", () => {
-  const membership = { series: [0.5, 0.9, 0.9, 0.9, 0.9].map((share, time) => ({ time, share })) };
-  const connections = { series: [1, 2, 3, 2, 3].map((open, time) => ({ time, open })) };
-  expect(lastProgress({ membership, connections })).toBe(2);
-});
-
 test.for([
   [
     "cluster: { nodes: 6, overlay: { edges: [[1, 2], [2, 3], [3, b]] } }\nfaults: [{ at: 3 s, crash: 3 }, { at: 9 s, pause: 2, for: 50 ms }]",
-    /^all of b stayed cut off after the crash/,
+    ["crash of node 3", " b "],
   ],
   [
     "protocol: { preset: memberlist-lan }\ncluster: { nodes: 6 }\nfaults: [{ at: 4 s, for: 25990 ms, partition: [[a], [b]] }]",
-    /^nodes dropped each other during the partition of a from b, and some were still missing 10 ms after it$/,
+    ["partition of a from b", "10 ms"],
   ],
-])("a side's cause reads alone: %s", { tags: "slow" }, ([fields, cause]) => {
+])("a side's cause names its fault: %s", { tags: "slow" }, ([fields, items]) => {
   const { runs, scenario } = reportOf(
     `duration: 30 s\nnetwork: { sites: { names: [a, b], latency: 20 ms } }\n${fields}`,
   );
-  expect(causesInRun(runs[0].measurements, scenario)).toContainEqual(expect.stringMatching(cause));
+  for (const item of items) expect(causeInRun(runs[0].measurements, scenario)).toContain(item);
 });
 
-test("a hub that is offered 40 KiB/s for an uplink of 12 is overloaded, which is a cause and no mere remark", () => {
+test("a hub that is offered 40 KiB/s for an uplink of 12 is overloaded, and the cause names its link", () => {
   const [slow, fast] = ["100 kbit/s", "1 Mbit/s"].map((up) =>
     reportOf(`version: 2\nseeds: 1\nduration: 20 s\ncluster: { nodes: 5, overlay: star }
 network: { sites: { latency: 5 ms }, host: { up: ${up} } }
 workload: [{ key: "k:{seq}", from: 1, every: 1 s, size: 10 KiB }]`),
   );
-  const cause = "the uplink of node 1 (`network.host.up`) cannot keep up with the workload";
-  expect(closingRows(slow)).toContainEqual(["cause", `The cluster is overloaded: ${cause}.`]);
-  expect([slow, fast].map(({ runs, scenario }) => causesInRun(runs[0].measurements, scenario))).toEqual([[cause], []]);
+  expect(namedBy(slow)).toEqual({ faults: [], nodes: [1], keys: [], settings: ["network.host.up"] });
+  expect([slow, fast].map(({ runs, scenario }) => causeInRun(runs[0].measurements, scenario))).toEqual([
+    expect.stringContaining("`network.host.up`"),
+    null,
+  ]);
+});
+
+test("a crash loop leaves connections unsettled, and a lasting split is not called so", () => {
+  const [loop, split] = ["crash: 4, restart: 1 s, every: 10 s", "partition: [[1, 2], [3, 4]]"].map((fault) =>
+    reportOf(`version: 2\nseeds: 1\nduration: 30 s\ncluster: { nodes: 4, overlay: line }
+network: { sites: { latency: 5 ms } }\nfaults: [{ at: 5 s, ${fault} }]`),
+  );
+  expect([loop, split].map(({ runs }) => runs[0].measurements.settled.time)).toEqual([null, null]);
+  expect([loop, split].map(formatUnsettled)).toEqual([expect.stringContaining("`measure.settle`"), null]);
 });

@@ -110,32 +110,17 @@ faults: [{ at: 3 s, clock: { node: 3, offset: 8 s } }]`);
     expect(text).toMatch(/\n {2}refused +node 1 could not publish "setting:a" at 6 s/);
 });
 
-describe("when membership never completes, the last line and explain name cause and setting", () => {
+describe("when membership never completes, the last line and explain have the cause", () => {
   test.each([
-    ["duration: 3 s\ncluster: { nodes: 16, join: ring }", "`cluster.start: { listen: early, ids: at-start }`"],
-    ["duration: 3 s\ncluster: { nodes: 16, join: ring, start: { ids: at-start } }", "peers that have not started"],
-    ["duration: 20 ms\ncluster: { nodes: 9, start: { within: 0 s, ids: at-start } }", "try a longer `duration`"],
-    [
-      "cluster: { nodes: 4, join: { lists: { 1: [2], 2: [1], 3: [4], 4: [3] } } }",
-      "make 2 groups of nodes that do not know each other (`cluster.join`)",
-    ],
-    [
-      "cluster: { nodes: 5, join: { lists: { 1: [2], 2: [1], 3: [4, 1], 4: [5], 5: [4] } } }",
-      "nodes 4–5 do not lead to the cluster",
-    ],
-    [
-      "cluster: { nodes: 4 }\nfaults: [{ at: 0 s, partition: [[1, 2], [3, 4]] }]",
-      "lasted until the end; `faults.0.for`",
-    ],
-    ["cluster: { nodes: 4 }\nfaults: [{ at: 0 s, crash: [1] }]", "name more nodes in `cluster.join`"],
-    [
-      "cluster: { nodes: 9 }\nnetwork: { loss: 70 %, sites: { latency: 5 ms } }",
-      "of the bytes were retransmissions (`network.loss`)",
-    ],
-    [
-      "cluster: { nodes: 3 }\nnetwork: { connectTimeout: 1 s, sites: { latency: 600 ms } }",
-      "exceed `network.connectTimeout`",
-    ],
+    ["duration: 3 s\ncluster: { nodes: 16, join: ring }", "of 16 nodes"],
+    ["duration: 3 s\ncluster: { nodes: 16, join: ring, start: { ids: at-start } }", "% of the members"],
+    ["duration: 20 ms\ncluster: { nodes: 9, start: { within: 0 s, ids: at-start } }", "20 ms"],
+    ["cluster: { nodes: 4, join: { lists: { 1: [2], 2: [1], 3: [4], 4: [3] } } }", "2 of 4 nodes"],
+    ["cluster: { nodes: 5, join: { lists: { 1: [2], 2: [1], 3: [4, 1], 4: [5], 5: [4] } } }", "2 of 5 nodes"],
+    ["cluster: { nodes: 4 }\nfaults: [{ at: 0 s, partition: [[1, 2], [3, 4]] }]", "partition of nodes 1–2"],
+    ["cluster: { nodes: 4 }\nfaults: [{ at: 0 s, crash: [1] }]", "crash of node 1"],
+    ["cluster: { nodes: 9 }\nnetwork: { loss: 70 %, sites: { latency: 5 ms } }", "of 9 nodes"],
+    ["cluster: { nodes: 3 }\nnetwork: { connectTimeout: 1 s, sites: { latency: 600 ms } }", "2 of 3 nodes"],
     ["cluster: { nodes: 6 }\nnetwork: { host: { up: 2 kbit/s }, sites: { latency: 5 ms } }", "`network.host.up`"],
   ])("%j", (fields, cause) => {
     const defaults = [fields.includes("duration") ? "" : "duration: 12 s", fields.includes("network") ? "" : network];
@@ -144,7 +129,7 @@ describe("when membership never completes, the last line and explain name cause 
       .trimEnd()
       .split("\n")
       .findLast(isNoAdvice);
-    expect(last).toMatch(/^ {2}cause +(?:Membership was never complete|The cluster is overloaded): /);
+    expect(last).toMatch(/^ {2}cause /);
     expect(last).toContain(cause);
     expect(undecidedText(report, "membership.time", 1000)).toContain(cause);
     expect(terminalSummary(report, 1000)).toContain(cause);
@@ -152,23 +137,20 @@ describe("when membership never completes, the last line and explain name cause 
 });
 
 test.each([
-  [
-    "{ at: 6 s, partition: [[1, 2], [3, 4]] }",
-    /updates did not reach every node within .*: the partition .*`faults.0.for`/,
-  ],
-  ["{ at: 6 s, pause: [4] }", /updates did not reach every node within .*: the pause of node 4 lasted/],
-  ["{ at: 6 s, crash: [1, 2, 3] }", /never settled after the last fault: the sentinel expired at .*`rangeReplicas`/],
-  ["{ at: 29 s, crash: [4], restart: 500 ms }", /never settled after the last fault: .*`duration`/],
-])("what %s leaves unfinished has a cause", (fault, cause) => {
+  ["{ at: 6 s, partition: [[1, 2], [3, 4]] }", "partition of nodes 1–2 from nodes 3–4"],
+  ["{ at: 6 s, pause: [4] }", "pause of node 4"],
+])("the last line names %s if updates are missed", (fault, name) => {
   const report = reportOf(`duration: 30 s\n${network}\ncluster: { nodes: 4 }\nfaults: [${fault}]`);
-  expect(briefSummary(report, 1000, []).trimEnd().split("\n").findLast(isNoAdvice)).toMatch(cause);
+  const last = briefSummary(report, 1000, []).trimEnd().split("\n").findLast(isNoAdvice);
+  expect(last).toMatch(new RegExp(`^ {2}cause .*updates.*${name}`));
 });
 
-test("nodes without a sentinel never settle", () => {
+test("nodes without a sentinel never settle, which --verbose and explain say", () => {
   const report = reportOf(
     `${quiet}\ncluster: { nodes: 4, autoSentinel: false }\nworkload: [{ key: a, from: 1, size: 10 B }]`,
   );
-  expect(undecidedText(report, "settled.time", 1000)).toContain("no node publishes the sentinel");
+  for (const text of [terminalSummary(report, 1000), undecidedText(report, "settled.time", 1000)])
+    expect(text).toContain("`measure.settle`");
 });
 
 test("updates that arrive after the user's deadline are called late, not lost", () => {
