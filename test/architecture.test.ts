@@ -269,7 +269,7 @@ const forbidden: readonly { what: string; pattern: RegExp; except?: readonly str
     what: "a transcendental function",
     pattern: /\bMath\.(log|log2|log10|log1p|exp|expm1|sin|cos|tan|asin|acos|atan|atan2|cbrt|sinh|cosh|tanh)\b/,
     // The last one is of results, and rounds what it finds.
-    except: ["kernel/distributions.ts", "kernel/sphere.ts", "studies/sweep/report/trend.ts"],
+    except: ["kernel/distributions.ts", "kernel/sphere.ts", "studies/sweep/report/growth.ts"],
   },
 ];
 

@@ -23,13 +23,14 @@ describe("growth", () => {
   it("is an exponent with its interval", () => {
     expect(growth(([level]) => 5 * 4 ** level!)).toContain("exponent|2.00 ± 0.00");
     expect(growth(([level]) => 500 / 2 ** level!)).toContain("exponent|-1.00 ± 0.00");
-    expect(growth(() => 7).at(-1)).toBe("growth|constant");
-    expect(growth((_, seed) => seed).at(-1)).toBe("growth|no clear trend");
+    expect(growth(() => 7)).toContain("exponent|0.00 ± 0.00");
+    expect(growth(([level]) => level!).at(-1)).toBe("exponent|no fit");
   });
 
-  it("gives the values if no curve fits", () => {
-    expect(growth(([level]) => [100, 400, 800][level!]!).join("; ")).toBe(
-      "nodes|value; 10|100 B; 20|400 B; 40|800 B; growth|rising; last step|1.00",
+  it("is the values and their exponents, without a class that would predict other sizes", () => {
+    // Plumtree under loss. A line fits these, and predicts 1.5 s for a size that takes 353 ms.
+    expect(growth(([level]) => [161, 196, 291][level!]!).join("; ")).toBe(
+      "nodes|value; 10|161 B; 20|196 B; 40|291 B; exponent|0.43 ± 0.07; last step|0.57",
     );
   });
 
@@ -41,11 +42,11 @@ describe("growth", () => {
 
   it("is given along every numeric axis, the size first", () => {
     const rows = growth(([peers, size]) => 2 ** peers! * 4 ** size!, [numbers("peers", [1, 2, 4]), nodes]);
-    expect(rows.filter((row) => /^(nodes|peers|growth)/.test(row))).toEqual([
+    expect(rows.filter((row) => /^(nodes|peers|last step)/.test(row))).toEqual([
       "nodes|1|2|4",
-      "growth|n^2.00|n^2.00|n^2.00",
+      "last step|2.00|2.00|2.00",
       "peers|10|20|40",
-      "growth|n^1.00|n^1.00|n^1.00",
+      "last step|1.00|1.00|1.00",
     ]);
   });
 });

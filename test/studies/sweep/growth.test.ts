@@ -2,11 +2,10 @@ import { describe, expect, it } from "vitest";
 import { formatBytes } from "../../../src/kernel/units.ts";
 import { studentT975 } from "../../../src/measure/stats/statistics.ts";
 import { analyseSweep } from "../../../src/studies/sweep/report/analysis.ts";
-import { growths } from "../../../src/studies/sweep/report/growth.ts";
+import { fitPowerLaw, growths } from "../../../src/studies/sweep/report/growth.ts";
 import { sweepStatistics } from "../../../src/studies/sweep/report/statistics.ts";
 import { sweepPage } from "../../../src/studies/sweep/report/sweep-page.ts";
 import { sweepTerminal } from "../../../src/studies/sweep/report/terminal.ts";
-import { fitPowerLaw } from "../../../src/studies/sweep/report/trend.ts";
 import fc, { cases } from "../../property.ts";
 import { makeSweep, names, noise, numbers } from "./support.ts";
 

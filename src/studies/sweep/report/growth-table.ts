@@ -12,11 +12,10 @@ import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
 import { levelAt, linesAlong, sizeAxisOf, variedAxes } from "./grid.ts";
-import type { Growth } from "./growth.ts";
+import type { PowerLaw } from "./growth.ts";
 import { axisHeading } from "./point-names.ts";
 import { metricAt, type PointStatistics } from "./statistics.ts";
 import { featuredMetrics } from "./sweep.ts";
-import { formatExponent, formatTrend } from "./trend.ts";
 import { formatSeedsPerPoint } from "./words.ts";
 
 /** A metric with a row for each level of an axis, and a column for each combination of the other axes. */
@@ -25,14 +24,14 @@ export interface GrowthTable {
   readonly isOverSizes: boolean;
   readonly title: string;
   readonly head: readonly string[];
-  /** The levels, then the fits if there are any. */
+  /** The levels, then the exponents if there are any. */
   readonly rows: readonly (readonly string[])[];
 }
 
 /** With more combinations than this, the axis is not what the sweep is about. */
 const maxColumns = 24;
 
-/** One for each metric of a grid, along the cluster's size and along each other axis that has fits. */
+/** One for each metric of a grid, along the cluster's size and along each other axis that has exponents. */
 export function growthTables(analysis: SweepAnalysis): GrowthTable[] {
   const size = sizeAxisOf(analysis.sweep.axes)?.axis;
   const axes = new Set([size, ...analysis.growths.map(({ axis }) => axis)]);
@@ -51,7 +50,7 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
   const axis = assertDefined(sweep.axes[along]);
   return featuredMetrics(sweep).map((metric) => {
     const own = growths.filter((growth) => growth.metric === metric && growth.axis === along);
-    const fits = lines.map(([first]) => own.find(({ points }) => points[0] === first) ?? { law: null, trend: null });
+    const laws = lines.map(([first]) => own.find(({ points }) => points[0] === first)?.law ?? null);
     const means = axis.levels.map(({ label }, level) => [
       label,
       ...lines.map((line) => cellOf(assertDefined(points[line[level] ?? 0]), metric)),
@@ -63,7 +62,7 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
         isOverSizes && axis.paths.length === 1 ? "nodes" : axisHeading(axis),
         ...names.map((name) => name || "value"),
       ],
-      rows: own.length === 0 ? means : [...means, ...fitRows(fits, metric)],
+      rows: own.length === 0 ? means : [...means, ...exponentRows(laws)],
     };
   });
 }
@@ -83,24 +82,14 @@ function describeMean(point: PointStatistics, name: MetricName): string {
   return half === 0 ? words : `${words} ± ${describeMetric({ name, unit }, half)}`;
 }
 
-/** Each column has only the figures of the laws that fit it. */
-function fitRows(fits: readonly Pick<Growth, "law" | "trend">[], metric: MetricName): string[][] {
-  const columns = fits.map(({ law, trend }) => {
-    if (trend === null) return ["no fit"];
-    const isLog = trend.shape === "logarithmic";
-    return [
-      formatTrend(trend, law),
-      isLog && describeMetric(metricNamed(metric), trend.perDoubling),
-      law &&
-        trend.shape === "power" &&
-        `${formatExponent(law.exponent)} ± ${(law.interval[1] - law.exponent).toFixed(2)}`,
-      law && ["power", "irregular"].includes(trend.shape) && formatExponent(law.between.at(-1) ?? 0),
-      trend.alternative && formatTrend({ ...trend, shape: trend.alternative }, law),
-    ];
-  });
-  return ["growth", "per doubling", "exponent", "last step", "also fits"]
-    .map((label, row) => [label, ...columns.map((cells) => cells[row] || "")])
-    .filter((cells) => cells.slice(1).some(Boolean));
+function exponentRows(laws: readonly (PowerLaw | null)[]): string[][] {
+  // Rounding first avoids -0.00.
+  const format = (exponent = 0) => (Math.round(exponent * 100) / 100).toFixed(2);
+  const overall = (law: PowerLaw) => `${format(law.exponent)} ± ${format(law.interval[1] - law.exponent)}`;
+  return [
+    ["exponent", ...laws.map((law) => (law ? overall(law) : "no fit"))],
+    ...(laws.some(Boolean) ? [["last step", ...laws.map((law) => (law ? format(law.between.at(-1)) : ""))]] : []),
+  ];
 }
 
 /** How to read the tables. */
@@ -110,9 +99,9 @@ export function growthKey({ sweep, points, best }: SweepAnalysis, tables: readon
   const hasCell = (text: string) => tables.some(({ rows }) => rows.some((cells) => cells.includes(text)));
   return [
     seeds === 1 ? "one seed" : `means of ${formatSeedsPerPoint({ points })}`,
-    hasCell("last step") && "last step: the exponent between the two largest levels",
-    (seeds >= minSeedsForInterval || hasCell("exponent")) && "±: 95 % confidence interval",
-    hasCell("no fit") && "no fit: a value is missing or unfinished",
+    hasCell("last step") && "exponent: k in n^k, over these levels; last step: between the two largest",
+    (seeds >= minSeedsForInterval || hasCell("last step")) && "±: 95 % confidence interval",
+    hasCell("no fit") && "no fit: a value is missing, unfinished or 0",
     losses.length > 0 && `† ${losses.length} of ${points.length} points ${[...new Set(losses)].join(" or ")}`,
     best !== null && "✓ meets expect, ✗ does not",
   ]
