@@ -83,6 +83,12 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
     },
     settled: { time: settled, beforeFaults: null },
     isSplit: false,
+    nodesAtEnd: null,
+    lastingSplit: null,
+    running: null,
+    saturated: [],
+    copies: null,
+    workload: null,
     dissemination: {
       published: 40,
       complete: 38,
@@ -95,8 +101,9 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
       t99: times(1),
       t999: times(1.1),
       t100: times(1.2),
+      ...unrecordedSpread,
       cdf: sorted.map((time, index) => ({ time, share: (index + 1) / sorted.length })),
-      byKey: [{ key: "node", published: 40, t50: times(0.5), t99: times(1) }],
+      byKey: [{ key: "node", published: 40, t50: times(0.5), t99: times(1), t99Iqm: null, deliveries: null }],
     },
     age: times(12),
     bytes: {
@@ -122,6 +129,13 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
         heartbeat: added - [0.3, 0.3, 0.2, 0.15].reduce((bytes, share) => bytes + transport(share), 0),
         retransmitted: 0,
       },
+      workload: null,
+      meanRate: null,
+      wireRatePerNode: emptySummary,
+      wireRateByNode: [],
+      busiestNode: null,
+      busiestShare: null,
+      steadyBusiestNode: null,
       sentPerNode: sent,
       receivedPerNode: received,
       perNode: summarize(sent.map((bytes, index) => bytes + received[index]!)),
@@ -172,14 +186,22 @@ export function makeMeasurements(overrides: Partial<Measurements> = {}, made: Ma
     bound: { time: 80 * millisecond, stretch: times(0.00000003), bytes: Math.round(total / 5.3), overhead: 5.3 },
     callbackQueues: { wait: emptySummary, length: emptySummary },
     processors: { busy: summarize([0.02]), backlog: times(0.1) },
-    faults: [],
-    detection: { connections: emptySummary, liveness: emptySummary, returned: emptySummary, undetected: 0 },
+    detection: {
+      connections: emptySummary,
+      liveness: emptySummary,
+      returned: emptySummary,
+      undetected: 0,
+      account: null,
+    },
     expected: [],
     ...overrides,
+    faults: (overrides.faults ?? []).map((fault) => ({ impact: null, ...fault })),
   };
 }
 
 export const emptySummary: Summary<number> = summarize([]);
+
+const unrecordedSpread = { account: null, t99Iqm: null, arrival: emptySummary, slowest: [] };
 
 /** What a run looks like in which nothing was published and nobody was reached. */
 export function makeEmptyMeasurements(): Measurements {
@@ -202,6 +224,7 @@ export function makeEmptyMeasurements(): Measurements {
       t99: emptySummary,
       t999: emptySummary,
       t100: emptySummary,
+      ...unrecordedSpread,
       cdf: [],
       byKey: [],
     },
@@ -254,7 +277,7 @@ export function makeEmptyMeasurements(): Measurements {
       series: [],
     },
     bound: { time: null, stretch: emptySummary, bytes: 0, overhead: null },
-    faults: [{ from: 0, to: null, words: "partition of node 1 from node 2", recovery: null }],
+    faults: [{ from: 0, to: null, words: "partition of node 1 from node 2", recovery: null, impact: null }],
   };
 }
 

@@ -13,7 +13,7 @@ function read(text: string, options: Partial<LatencyTableOptions> = {}) {
   return {
     names,
     milliseconds: rows.map((row) => row.map((value) => value / 1e6)),
-    remarks: remarks.map(({ text }) => text),
+    remarks,
   };
 }
 
