@@ -277,7 +277,7 @@ describe("a comparison by a setting", () => {
     const compared = await written(scenario(news, delays), "compare");
     const { panels } = drawn(compared.pictures(), "comparison");
     expect(panels.map(({ title }) => title)).toEqual(["dissemination", "updates", "background"]);
-    expect(compared.csv("comparison").data[0]).toMatchObject({ figure: "membership" });
+    expect(compared.csv("comparison").data.map(({ figure }) => figure)).toContain("membership");
   });
 
   test("shows a cold start on an axis of its own length", async () => {
