@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { valueTitle } from "../../src/report/setting-words.ts";
 import { printScenario } from "../../src/scenario/print.ts";
 import { ScenarioError } from "../../src/scenario/scenario-error.ts";
 import { readStudy, type Study } from "../../src/scenario/sweep/study.ts";
-import { formatLevel } from "../../src/studies/sweep/report/axis-words.ts";
 import { base, refusal, resolvedValues } from "./support.ts";
 
 function study(sweep: string, { file = "scenarios/x.yaml", files = {} as Record<string, string> } = {}): Study {
@@ -27,7 +27,7 @@ describe("levels", () => {
   test("that are shapes keep their YAML as the stored label, and are shown in words", () => {
     const labels = inRange("[ring, { kind: tree, children: 3 }]", "cluster.overlay");
     expect(labels).toEqual(["ring", "{ kind: tree, children: 3 }"]);
-    expect(labels.map(formatLevel)).toEqual(["ring", "tree, children 3"]);
+    expect(labels.map(valueTitle)).toEqual(["ring", "tree (3 children)"]);
   });
 
   test("are written in the unit of the last value", () => {
