@@ -39,6 +39,7 @@ export class Cohort {
   readonly #soleShares: CohortShare[] = [];
   /** The highest age at which a copy was sent. */
   oldestCopy: Duration = 0;
+  kept: { readonly until: Time; readonly cohort: Cohort } | null = null;
 
   constructor(ledger: ByteLedger) {
     this.ledger = ledger;
@@ -62,17 +63,20 @@ export class Cohort {
     return all;
   }
 
-  /** The cohort's updates and their bytes so far, in a copy of its `ledger`. */
-  copy(ledger: ByteLedger): Cohort {
-    const copy = new Cohort(ledger);
-    for (const time of this.publications) copy.#add(time);
-    copy.#firstReached = this.#firstReached;
-    copy.bytesByAge.push(...this.bytesByAge);
-    copy.oldestCopy = this.oldestCopy;
-    return copy;
+  /** Returns the cohort as it is at this time, with a copy of its `ledger`. What is reported later of earlier times is added. */
+  keep(until: Time, ledger: ByteLedger): Cohort {
+    const cohort = new Cohort(ledger);
+    for (const time of this.publications) cohort.#add(time);
+    cohort.#firstReached = this.#firstReached;
+    cohort.bytesByAge.push(...this.bytesByAge);
+    cohort.oldestCopy = this.oldestCopy;
+    this.kept = { until, cohort };
+    return cohort;
   }
 
-  published({ publishedAt, lastReachedAt, length, origin }: SpreadVersion, isLate: boolean): void {
+  published(version: SpreadVersion, isLate: boolean): void {
+    const { publishedAt, lastReachedAt, length, origin } = version;
+    if (this.kept !== null && publishedAt < this.kept.until) this.kept.cohort.published(version, isLate);
     if (isLate) this.lateWriters.add(origin);
     if (publishedAt < this.first) this.#firstReached = lastReachedAt;
     this.#add(publishedAt);
@@ -150,11 +154,15 @@ export class CohortShare implements Payer {
 
   charge(time: Time, from: number, to: number, bytes: number): void {
     for (let share: CohortShare | null = this; share !== null; share = share.#next) {
-      const { ledger, bytesByAge } = share.#cohort;
+      const { ledger, bytesByAge, kept } = share.#cohort;
       if (ledger.frame.stage === "closed") return;
       const own = bytes * share.#fraction;
       bytesByAge[share.#ageBin] = (bytesByAge[share.#ageBin] ?? 0) + own;
       ledger.add(time, from, to, own);
+      // Acknowledgements are reported long after they were sent.
+      if (kept === null || time >= kept.until) continue;
+      kept.cohort.bytesByAge[share.#ageBin] = (kept.cohort.bytesByAge[share.#ageBin] ?? 0) + own;
+      kept.cohort.ledger.addToSums(from, to, own);
     }
   }
 }
@@ -197,12 +205,17 @@ export class ByteLedger {
     return copy;
   }
 
-  add(time: Time, from: number, to: number, bytes: number): void {
-    const { sites, hasSites, bin, window, stage } = this.frame;
-    const { byBin } = this;
+  addToSums(from: number, to: number, bytes: number): void {
+    const { sites, hasSites } = this.frame;
     this.total += bytes;
     this.bySender.add(from, bytes);
     if (hasSites && sites[from - 1] !== sites[to - 1]) this.crossSite += bytes;
+  }
+
+  add(time: Time, from: number, to: number, bytes: number): void {
+    const { bin, window, stage } = this.frame;
+    const { byBin } = this;
+    this.addToSums(from, to, bytes);
     if (stage !== "running") return;
     this.frame.wire.charge(from, bytes);
     const index = Math.floor(time / bin);

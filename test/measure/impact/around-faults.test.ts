@@ -17,10 +17,9 @@ const fault = (from: number, to: number, noticed: number | null) => ({
 
 /** `updates` are spans in seconds. The run has bins of 2 s. */
 function around(faults, updates: number[][], wire: number[] = []) {
-  const conditions = { faults: { all: faults }, thresholds: [1] };
-  const log = new AroundFaultsLog({ faults: [], measure: { bin: 2 * s } }, conditions, { from: 0, to: 60 * s });
+  const log = new AroundFaultsLog({ faults: [], measure: { bin: 2 * s } }, [99], { from: 0, to: 60 * s });
   for (const [from, to] of updates)
-    log.finished({ group: 0, publishedAt: from * s, shortfall: null, times: [(to - from) * s], wasAwaited: true });
+    log.finished({ group: {}, publishedAt: from * s, shortfall: null, times: [(to - from) * s], wasAwaited: true });
   return log.measurement({ faults, phases: { endTime: 60 * s }, wire });
 }
 

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { runScorecard } from "../../../src/report/run/summary/run-scorecard.ts";
 import { shownRows } from "../../../src/report/scorecard/layout.ts";
+import { sectionOfRow } from "../../../src/report/scorecard/rows.ts";
 import { reportOf } from "../../measure/support.ts";
 
 const regions = { sites: { names: ["eu", "us"], latency: "40 ms", within: "0.5 ms" } };
@@ -61,10 +62,10 @@ test.for(Object.entries(questions))("tripling the duration moves no unmarked tim
   const short = ask(fields);
   const long = runScorecard(ask({ ...fields, duration: `${(3 * short.scenario.duration) / 1e9} s` }));
   const unmarked = shownRows(runScorecard(short)).filter(({ cells }) => /^[^~>]*[sB]$/.test(cells[0].text));
-  const timesAndCosts = unmarked.filter(({ section }) => section !== "delivery");
+  const timesAndCosts = unmarked.filter(({ metric }) => sectionOfRow(metric ?? "") !== "delivery");
   expect(timesAndCosts.length).toBeGreaterThan(2);
-  for (const { metric, cells } of timesAndCosts) {
-    const { value } = long.rows.find((row) => row.metric === metric).cells[0];
+  for (const { metric, group, cells } of timesAndCosts) {
+    const { value } = long.rows.find((row) => row.metric === metric && row.group === group).cells[0];
     expect(Math.abs(value - cells[0].value), metric).toBeLessThanOrEqual(0.1 * cells[0].value);
   }
 });
@@ -96,12 +97,12 @@ test.for([
   ["lasts the whole run", { degrade: { nodes: 3, latency: "x2" }, at: "0 s" }],
 ])("a fault that %s has no before and after", ([, fault]) => {
   const rows = shownRows(runScorecard(ask({ workload: loads, faults: [fault] })));
-  expect([...new Set(rows.map(({ section }) => section))]).toEqual(["delivery", "time", "traffic"]);
+  expect([...new Set(rows.map(({ group }) => group))]).toEqual(["delivery", "time", "traffic"]);
 });
 
 test("asking for a row on faults does not change the table of a run without any", () => {
   const [usual, asked] = [[], ["peak traffic"]].map((scorecard) =>
-    shownRows(runScorecard(ask({ workload: loads, scorecard }))).map(({ section, label }) => `${section} ${label}`),
+    shownRows(runScorecard(ask({ workload: loads, scorecard }))).map(({ group, label }) => `${group} ${label}`),
   );
   expect(asked.filter((row) => !usual.includes(row))).toEqual(["fault peak traffic"]);
   expect(asked).toEqual(expect.arrayContaining(usual));

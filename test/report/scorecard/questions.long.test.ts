@@ -17,7 +17,7 @@ async function ask(line, folder = folderWith(files)) {
       .split("\n")
       .map((text) =>
         text
-          .replace(/^ {2}(?:delivery|before|fault|after|time|traffic|other) /, "")
+          .replace(/^ {2}(?:delivery|whole run|before the fault|before|fault|time|traffic|other) /, "")
           .trim()
           .replace(/ (?:[\d.,]+×|≈)(?= |$)/g, (ratio) => (hasRatios ? `${ratio} ` : "  "))
           .trimEnd()
@@ -53,7 +53,7 @@ describe("compare", () => {
   test("shows the slow updates of a partition, and does not call it best", async () => {
     const { row, words } = await ask("compare two-regions.yaml --set faults= --seeds 10");
     expect(row("slowest update")).toEqual([expect.stringMatching(/^[\d.]+ s$/), "–"]);
-    expect(row("update time (p75), before")[0]).toMatch(/ ms$/);
+    expect(row("median update")).toEqual([expect.stringMatching(/ ms$/), expect.stringMatching(/ ms$/)]);
     expect(words).not.toMatch(/best|better/);
   });
 
@@ -76,7 +76,7 @@ describe("compare", () => {
     const { words } = await ask(
       'compare tail.yaml --set-both duration=20s --seeds 5 --set faults=[{"at":3s,"crash":8-10}]',
     );
-    expect(words).toMatch(/all nodes, steady [^×]+×/);
+    expect(words).toMatch(/all nodes, afterwards [^×]+×/);
     expect(words).not.toMatch(/best|better/);
   });
 

@@ -30,7 +30,7 @@ test.each([
   ["too few seeds for a proof, which agree", [110, 150, 101], [100, 100, 100], "1.2×"],
   ["one seed that disagrees with many", [99, ...Array(9).fill(120)], Array(10).fill(100), "1.18×"],
   ["a large difference in noisy seeds", [90, 1500, 630], [100, 100, 100], "7.4×"],
-  ["something against nothing", [5], [0], "∞"],
+  ["something against nothing", [5], [0], undefined],
   ["nothing on both sides", [0], [0], undefined],
 ])("the ratio of %s", (_, values, lowest, ratio) => {
   expect(ratiosIn(cardOf({ a: timed(...values), b: timed(...lowest) }), median)[0]).toBe(ratio);

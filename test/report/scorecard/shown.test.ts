@@ -9,7 +9,7 @@ import fc, { cases } from "../../property.ts";
 import { busiest, cardOf, healthy, median, tail, times, wire } from "./commands.ts";
 
 const metricsIn = (card) => shownRows(card).map(({ metric }) => metric);
-const timesIn = (card) => shownRows(card).flatMap(({ section, label }) => (section === "time" ? label : []));
+const timesIn = (card) => shownRows(card).flatMap(({ group, label }) => (group === "time" ? label : []));
 
 const scenarios = fc.record({
   nodes: fc.integer({ min: 4, max: 7 }),
@@ -46,11 +46,12 @@ test.for([
     const time = protocol.module && workload.length === 0 ? "" : "(time )+";
     const sections =
       faults.length > 0
-        ? /^(delivery )+(before )*(fault )+(after ?)+( ?traffic)?$/
+        ? /^(whole run )+(before the fault )+(fault ?)+$/
         : new RegExp(`^(delivery )+${time}(traffic ?)+$`);
-    expect(rows.map(({ section }) => section).join(" "), text).toMatch(sections);
+    expect(rows.map(({ group }) => group).join(" "), text).toMatch(sections);
     for (const { metric, label } of card.rows) if (metric !== null) expect(metricNameOf(label), text).toBe(metric);
-    for (const { label, cells } of rows) if (cells[0].text.endsWith("/s")) expect(label).toMatch(/steady|peak/);
+    for (const { label, cells } of rows)
+      if (cells[0].text.endsWith("/s")) expect(label).toMatch(/steady|peak|afterwards/);
     if ((report.metrics["membership.share"] ?? 1) < 1) expect(metricsIn(card)).toContain("membership.share");
     expect(metricsIn(sideBySide(["a", "b"].map((name) => ({ name, report }))).scorecard)).toEqual(metricsIn(card));
     if (faults.length > 0) return;

@@ -54,16 +54,16 @@ describe("growth", () => {
 describe("ratios", () => {
   const ratios = (made: Parameters<typeof makeSweep>[0], run: (levels: PointLevels, seed: number) => MadeRun) =>
     sweepScorecard(analyseSweep(makeSweep({ metrics, seeds: [1, 2, 3], ...made }, run)))
-      .rows.find(({ metric }) => metric === "bytes.total")
-      ?.cells.map(({ ratio }) => ratio);
+      .rows.filter(({ metric }) => metric === "bytes.total")
+      .flatMap(({ cells }) => cells.map(({ ratio }) => ratio));
 
-  it("are to the lowest of all points", () => {
+  it("are to the lowest under the same condition", () => {
     const axes = [stamps, names("network.loss", ["0 %", "1 %"])];
     expect(ratios({ axes }, ([level, loss]) => ({ "bytes.total": (200 - 100 * level!) * (1 + 2 * loss!) }))).toEqual([
       "2.0×",
-      "6.0×",
       undefined,
-      "3.0×",
+      "2.0×",
+      undefined,
     ]);
   });
 
@@ -117,8 +117,8 @@ describe("the scorecard", () => {
     const sizes = numbers("cluster.nodes", [10, 20]);
     const ratios = (axes) =>
       cardOf({ axes }, ([size, kind = 0]) => ({ "bytes.wirePerUpdate": 100 * 10 ** size * (1 + kind) }))
-        .rows.find(({ label }) => label === "bytes per update")
-        .cells.map(({ ratio }) => ratio);
+        .rows.filter(({ label }) => label === "bytes per update")
+        .flatMap(({ cells }) => cells.map(({ ratio }) => ratio));
     expect(ratios([sizes, stamps])).toEqual([undefined, "2.0×", undefined, "2.0×"]);
     expect(ratios([sizes])).toEqual([undefined, "10×"]);
   });
