@@ -23,7 +23,8 @@ const textsOf = (card, group, label) =>
     ?.cells.map(({ text }) => text);
 
 const clusters = {
-  "one update in a star": { cluster: { overlay: "star" }, workload: [once] },
+  // With a fault, `auto` would add descriptors, and so make another cluster.
+  "one update in a star": { cluster: { overlay: "star", descriptors: true }, workload: [once] },
   "loads in a ring": { cluster: { overlay: "ring" }, workload: [loads] },
   "two kinds of key in two regions": { network: regions, workload: [loads, events] },
   "an idle CockroachDB": { workload: [] },
