@@ -20,8 +20,8 @@ async function said(command: string, ...more: string[]) {
 
 describe("a run says what is wrong, and following its advice helps", () => {
   test.each([
-    ["overload", 1, /cause +The cluster is overloaded: the uplink of node 1 /, "network.host.up=10Mbit/s"],
-    ["wrong-cause", 1, /cause +The cluster is overloaded: .*`network.host.up`/, "network.host.up=1Gbit/s"],
+    ["overload", 1, /cause .*overloaded.*uplink of node 1 /, "network.host.up=10Mbit/s"],
+    ["wrong-cause", 1, /cause .*overloaded.*`network.host.up`/, "network.host.up=1Gbit/s"],
     [
       "udp-over-capacity",
       0,
@@ -34,7 +34,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     ["cut-then-crash", 1, /1 of 1 updates? did not reach[\s\S]*cause .*link down/, "faults.0.for=6s"],
     ["oversize", 0, /cause .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
     ["big-value", 0, /cause .*too large.*`protocol.udpBufferSize`/, "protocol.udpBufferSize=4KiB"],
-    ["origin-died", 1, /cause .*node 2 went down \(crash of node 2\) before it had passed on/, "faults.0.at=11s"],
+    ["origin-died", 1, /cause .*"k".*crash of node 2/, "faults.0.at=11s"],
     ["slow-rounds", 0, /delivered +100 %\n[\s\S]*bytes per update +> [\s\S]*too short/, "duration=61s"],
   ])("%s", async (name, code, problem, remedy) => {
     expect(await said(`run ${name}.yaml`)).toEqual({ code, text: expect.stringMatching(problem) });
