@@ -2,10 +2,10 @@
 // figures are those of the same run without the fault, ended at that moment.
 
 import type { Duration, Time } from "../../kernel/time.ts";
+import { measureWindow } from "../../scenario/measure-window.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Probe } from "../../simulation/trace.ts";
 import type { WireRecord } from "../bytes/bytes.ts";
-import type { Span } from "../bytes/phases.ts";
 import { calmSince, type SteadyState } from "../bytes/steady.ts";
 import type { Charges } from "../costs/cost-probe.ts";
 import { costsOf } from "../costs/costs.ts";
@@ -29,7 +29,6 @@ interface Kept {
 }
 
 interface FinishedRun {
-  readonly scenario: Scenario;
   readonly measured: Pick<Measurements, "membership" | "warmup" | "bytes" | "dissemination">;
   readonly updates: readonly UpdateSpan[];
   readonly wire: Record<"whole" | "window", WireRecord> & { steadyFrom(from: Time, to: Time): SteadyState };
@@ -37,25 +36,32 @@ interface FinishedRun {
 }
 
 export class BeforeFaultsProbe implements Probe {
-  readonly #window: Span;
+  readonly #scenario: Scenario;
   readonly #keep: (time: Time) => Kept;
   #kept: (Kept & { readonly until: Time }) | null = null;
 
-  constructor(window: Span, keep: (time: Time) => Kept) {
-    this.#window = window;
+  constructor(scenario: Scenario, keep: (time: Time) => Kept) {
+    this.#scenario = scenario;
     this.#keep = keep;
   }
 
-  fault(time: Time, _: object, isActive: boolean): void {
-    if (this.#kept === null && time >= this.#window.from && isActive) this.#kept = { ...this.#keep(time), until: time };
+  fault(time: Time, _: object, isActive: boolean, source: number): void {
+    if (this.#kept !== null || !isActive || time < measureWindow(this.#scenario).from) return;
+    const written = this.#scenario.faults[source];
+    // Nodes that drain announce their leaving before they stop.
+    this.#kept = { ...this.#keep(time), until: time - (written && "drain" in written ? written.drain : 0) };
   }
 
   /** The metrics before the first fault, and its time as `until`. There are no others if a fault began before the window. */
-  metrics({ scenario, measured, updates, wire, deadlines }: FinishedRun): RunMetrics {
+  metrics({ measured, updates, wire, deadlines }: FinishedRun): RunMetrics {
     if (this.#kept === null) return { metrics: { until: 0 } };
     const { until, charges, busiestSince, copies } = this.#kept;
     const steadyFrom = (time: Time) => wire.steadyFrom(time, until);
-    const attributed = costsOf(scenario, charges(), { ...wire, steadyFrom, recurs: measured.bytes.costs?.recurs });
+    const attributed = costsOf(this.#scenario, charges(), {
+      ...wire,
+      steadyFrom,
+      recurs: measured.bytes.costs?.recurs,
+    });
     const { costs, steady = steadyFrom(0) } = attributed ?? {};
     const isOwn = measured.dissemination.keys !== undefined;
     const earlier = updates.filter(({ from, pattern }) => from < until && isOwn === (pattern !== undefined));
@@ -77,7 +83,8 @@ export class BeforeFaultsProbe implements Probe {
         ...costValues({ ...busiestSince(calmSince(steadyFrom(0))), ...(costs && { costs }), steady: steady.traffic }),
         ...Object.fromEntries(ofKinds.map(({ name, bytes }) => [name, bytes])),
         // A longer run cannot make the background steady, so it is given as far as it is known.
-        "steady.backgroundWirePerSecond": costs?.steadyBackgroundRate ?? attributed?.backgroundSoFar ?? null,
+        "steady.backgroundWirePerSecond":
+          (steady.unsteady ? attributed?.backgroundSoFar : costs?.steadyBackgroundRate) ?? null,
         "infos.copies": copies,
         "warmup.wire": measured.warmup?.wire ?? null,
         ...(hasStarted && {

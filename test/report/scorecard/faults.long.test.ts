@@ -99,6 +99,29 @@ test("updates that were overdue before the fault are unfinished there too", () =
   expect(textsOf(card, "before the fault", "median update")).toEqual([expect.stringMatching(/^> /)]);
 });
 
+test("rates that the time before the fault is too short for are marked, with the time that they need", () => {
+  const fields = { protocol: "memberlist-lan", workload: [events] };
+  const early = runScorecard(ask({ ...fields, faults: [{ crash: 3, at: "20 s" }] }));
+  const marksIn = (card) =>
+    rowsIn(card, "before the fault").flatMap(({ label, cells }) =>
+      /steady/.test(label) ? cells[0].text[0] === "~" : [],
+    );
+  expect(marksIn(early)).toEqual([true, true, true]);
+  const [, advised] = /move the fault to (\d+ s)/.exec(early.footnotes.join());
+  expect(marksIn(runScorecard(ask({ ...fields, faults: [{ crash: 3, at: advised }] })))).toEqual([false, false, false]);
+});
+
+test("nodes that drain are part of the fault, and a time of 0 leaves its row without ratios", () => {
+  const [abrupt, drained] = ["0 s", "1 s"].map((drain) =>
+    ask({ protocol: "memberlist-lan", duration: "60 s", faults: [{ stop: 7, at: "20 s", drain }] }),
+  );
+  const card = compared({ abrupt, drained });
+  for (const { label, cells } of rowsIn(card, "before the fault")) expect(cells[1].text, label).toBe(cells[0].text);
+  const { cells } = rowsIn(card, "fault").find(({ label }) => label === "noticed after");
+  expect(cells).toMatchObject([{ value: expect.toSatisfy((time) => time > 1e9) }, { value: 0 }]);
+  expect(cells.filter(({ ratio }) => ratio)).toEqual([]);
+});
+
 test("a label in expect limits the whole run, and the table says so", () => {
   const fields = { workload: [events], faults: [{ partition: ["1-6", "rest"], at: "20 s", for: "20 s" }] };
   const report = ask({ ...fields, expect: { "slow update (p99)": { max: "1 s" } } });
