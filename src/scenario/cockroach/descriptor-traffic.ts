@@ -21,8 +21,8 @@ export function descriptorExchange(scenario: Scenario, overlay: FixedOverlay): D
 
 /**
  * Without a warm-up: an upper bound on how long the descriptors that nodes exchange at their start affect other
- * updates, which share their batches and connections. Infinite where there is no such bound. The results of released
- * files depend on these cases.
+ * updates, which share their batches and connections. Infinite where there is no such bound. The results of stored
+ * scenarios depend on these cases.
  */
 export function endOfDescriptors(scenario: Scenario): Time {
   const { cluster, network, workload, faults } = scenario;
