@@ -22,6 +22,9 @@ import { formatSeedsPerPoint } from "./words.ts";
 export interface GrowthTable {
   /** Whether the axis is the size of the cluster. */
   readonly isOverSizes: boolean;
+  readonly metric: MetricName;
+  /** The number of levels on the axis. */
+  readonly levels: number;
   readonly title: string;
   readonly head: readonly string[];
   /** The levels, then the exponents if there are any. */
@@ -57,6 +60,8 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
     ]);
     return {
       isOverSizes,
+      metric,
+      levels: means.length,
       title: `${rowLabel(metric) === metric ? wordingOf(metricNamed(metric)) : rowLabel(metric, runs)} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
       head: [
         isOverSizes && axis.paths.length === 1 ? "nodes" : axisHeading(axis),
