@@ -44,7 +44,10 @@ export interface TracedInfo {
 }
 
 /** A write of an application. Its node may hold it back from the store until it has joined. */
-export interface TracedWrite extends Pick<TracedInfo, "key" | "ttlStamp" | "isEmpty">, Pick<TracedVersion, "time"> {}
+export interface TracedWrite extends Pick<TracedInfo, "key" | "ttlStamp" | "isEmpty">, Pick<TracedVersion, "time"> {
+  /** Whether the value is meant to go with its writer. */
+  readonly isEphemeral?: boolean;
+}
 
 export interface TracedMessage {
   readonly kind: string;

@@ -7,6 +7,7 @@ import type { Duration } from "../../kernel/time.ts";
 import type { Cancel } from "../../node/app/interface.ts";
 import type { Platform, Timing } from "../../node/app/platform.ts";
 import type { KeyVersion } from "../../node/app/store/expiries.ts";
+import { parseOwnership } from "../../node/app/store/ownership.ts";
 import type { Machine } from "../../simulation/machine.ts";
 import type { CockroachNode } from "../node.ts";
 
@@ -98,7 +99,8 @@ export class MachinePlatform implements Platform {
 
   wrote(key: string, { value: { bytes, time }, ttlStamp }: KeyVersion): void {
     const { trace, scheduler } = this.#options.node;
-    trace.wrote(scheduler.now, this.id, { key, time, ttlStamp, isEmpty: !hasData(bytes) });
+    const isEphemeral = parseOwnership(ttlStamp) !== null;
+    trace.wrote(scheduler.now, this.id, { key, time, ttlStamp, isEmpty: !hasData(bytes), isEphemeral });
   }
 
   ephemeralChanged(key: string, isReadable: boolean): void {

@@ -25,6 +25,13 @@ export interface ReadableKind {
   readonly growth: number;
 }
 
+/** A key that no live node holds at the end, with its last holder and the time at which that went down. */
+export interface LostKey {
+  readonly key: string;
+  readonly node: number;
+  readonly time: Time;
+}
+
 interface Kind {
   /** The time for which keys were readable, over all nodes. An interval subtracts its start, and later adds its end. */
   keyTime: number;
@@ -37,10 +44,14 @@ interface Kind {
 }
 
 interface HeldKey {
+  readonly text: string;
   readonly kind: Kind;
   readonly history: KeyHistory;
   /** Whether an application writes the key. Any other publication under such a key is a repair. */
   isWritten: boolean;
+  isEphemeral: boolean;
+  /** The last node that went down while it could read the key. */
+  lastHolder: Omit<LostKey, "key"> | null;
   /** Whether the key has ever been deleted. Until then no arrival is a tombstone, so values need not be read. */
   wasDeleted: boolean;
   /** When each node's value expires by the node's own clock, at index `at` + node id. */
@@ -97,7 +108,12 @@ export class ReadableProbe extends LivenessProbe {
 
   protected liveChanged(time: Time, node: number, isLive: boolean): void {
     this.#liveSince[node] = time;
-    if (!this.#isOver(time)) this.#setLive(time, node, isLive);
+    if (this.#isOver(time)) return;
+    const holder = { node, time };
+    const now = this.#clocks.wallTime(node, time);
+    if (!isLive)
+      for (const key of this.#keys) if ((key.expiries[key.at + node] ?? absent) > now) key.lastHolder = holder;
+    this.#setLive(time, node, isLive);
   }
 
   protected override memoryLost(_: Time, node: number): void {
@@ -118,6 +134,7 @@ export class ReadableProbe extends LivenessProbe {
     const key = this.#follow(time, node, write.key);
     if (key === null) return;
     key.isWritten = true;
+    key.isEphemeral = write.isEphemeral === true;
     this.#record(time, node, key, expiryOf(write));
     this.#hold(time, node, key, expiryOf(write));
   }
@@ -169,6 +186,13 @@ export class ReadableProbe extends LivenessProbe {
     }));
   }
 
+  /** The keys that went down with their last holder, and are not meant to be gone by the end. */
+  unheld(): LostKey[] {
+    return this.#keys.flatMap(({ text, lastHolder, isEphemeral, history: { readers, endsAt } }) =>
+      lastHolder && readers === 0 && !isEphemeral && endsAt > (this.#endTime ?? 0) ? { key: text, ...lastHolder } : [],
+    );
+  }
+
   #isOver(time: Time): boolean {
     if (time >= this.#part.to) this.ended(time);
     return this.#endTime !== null;
@@ -200,9 +224,12 @@ export class ReadableProbe extends LivenessProbe {
     this.#flags.take(this.#nodes + 1);
     const expiries = this.#expiries.current.fill(unseen, at, at + this.#nodes + 1);
     const key = {
+      text,
       kind,
       history: new KeyHistory(time, source),
       isWritten: false,
+      isEphemeral: false,
+      lastHolder: null,
       wasDeleted: false,
       expiries,
       isOpen: this.#flags.current,

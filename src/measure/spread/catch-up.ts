@@ -81,7 +81,8 @@ export class CatchUps {
       // An outage in the extra time must not finish a catch-up that was unfinished at the end.
       if (time > this.endTime) continue;
       for (const [other, version] of versions) {
-        if (hasVersion(node, version) && !this.#audience.isHeld(version)) this.#release(time, other, key);
+        // The wait for a value that is gone was no catch-up, so it adds no time.
+        if (hasVersion(node, version) && !this.#audience.isHeld(version)) this.#release(0, other, key);
       }
     }
   }

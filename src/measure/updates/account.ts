@@ -25,8 +25,8 @@ export interface DeliveryAccount extends Account {
   /** The part of `done` that was made after the end of the run, whose bytes are not counted. */
   readonly afterEnd?: number;
   /**
-   * How long after the end of the run the missed deliveries were awaited, and whether the extra time ran out then. This
-   * is absent if none could still have counted, as after its expiry.
+   * How long after the end of the run the missed deliveries were awaited, and whether the extra time ran out while a
+   * live node held one. This is absent if none could still have counted, as after its expiry.
    */
   readonly inVain?: { readonly waited: Duration; readonly hasGivenUp: boolean };
   /** Why some deliveries are still under way, although the run was extended for them. */

@@ -110,7 +110,7 @@ const otherFields = once(() => {
       .describe(
         paragraphs(
           "`hold` ends a run at the first violated invariant. `converge` also requires that the nodes come to agree (protocols.md#metrics).",
-          "CockroachDB's protocol must converge in time after the start and after faults. Other protocols are checked at the end of the run. Every running node must then know every other, and hold every update that is at least `measure.settle` old, unless it has expired or its publisher has gone down. If your code calls `host.state`, states are compared instead of updates.",
+          "CockroachDB's protocol must converge in time after the start and after faults. Other protocols are checked at the end of the run. Every running node must then know every other, and hold every update that is at least `measure.settle` old, unless it has expired or its publisher has gone down. If your code calls `host.state`, states are compared instead of updates. A protocol that stores values must not lose a key, unless `readable.lost` has its own limit.",
         ),
       ),
     gauge: anyKeys(

@@ -381,6 +381,10 @@ const work = [
       metric("readable.growth", "count", "growth of readable keys per minute"),
     ],
   ),
+  metric("readable.lost", "count", "keys that no live node holds at the end", {
+    family: "readable",
+    nothing: "none of your keys is measured, or no node called `host.deliver`",
+  }),
 ];
 
 const unmet = "no update was under way during a fault";

@@ -1,5 +1,6 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import { Random } from "../../kernel/random.ts";
+import { durability } from "../../measure/readable/lost-keys.ts";
 import { isMissingEvent, isUnproven, metricOfFailure, type Trial } from "../../runner/trial.ts";
 import { isOf, traitsOf } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -122,8 +123,10 @@ export class Explorer {
 
   /** Drops the failures that the search itself may have caused. Those that stay keep the longer run, for a slow fix. */
   async #confirmed(variant: Variant, found: Trial, seed: number): Promise<Outcome> {
-    const trial = withFailures(found, (failure) => !isUnproven(failure));
-    if (trial !== found) {
+    // No protocol keeps a key in memory through whatever crashes the search invents.
+    const isInevitable = ({ name }: Failure) => name === durability && this.#space.plan !== null;
+    const trial = withFailures(found, (failure) => !isUnproven(failure) && !isInevitable(failure));
+    if (found.failures.some(isUnproven)) {
       this.#unprovenRuns++;
       this.#whyUnproven = found.failures.find(isUnproven)?.text.split(": ").at(-1) ?? null;
     }

@@ -57,6 +57,7 @@ export function withLastingLimits(
   };
   const lasts = (limit: Limit) =>
     isOf(limit.metric, "gauge", "application") ||
+    limit.metric === "readable.lost" ||
     (isBudget(limit) && !isTight(limit)) ||
     (timeAt(tree, [...limit.path, "from"]) ?? 0) >= recovered;
   const skipped = limits.filter((limit) => !lasts(limit));

@@ -378,6 +378,11 @@ const worlds: [string, object, Known][] = [
     },
   ],
   [
+    "a crash of both holders of a key",
+    { workload: [sentinel, publish("z", 1, "2.5 s")], faults: [{ crash: "all", at: "10 s", restart: "1 s" }] },
+    { "readable.lost": 1 },
+  ],
+  [
     "the same traffic before a crash",
     {
       workload: [sentinel, ...eachSecond.map((item) => ({ ...item, at: `2${item.at.slice(1)}` }))],

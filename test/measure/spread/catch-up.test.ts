@@ -26,7 +26,7 @@ test.for([
   ["it is renewed in time", { ttlStamp: 90 }, ({ publish }) => publish(89, { key: "b" }), "> 950"],
   ["it had been deleted", { isEmpty: true }, () => {}, "10"],
   ["it is deleted", {}, ({ publish }) => publish(70, { key: "b", isEmpty: true }), "20"],
-  ["its only holder dies", {}, ({ probe }) => probe.nodeDown(70, 1), "20"],
+  ["its only holder dies", {}, ({ probe }) => probe.nodeDown(70, 1), "10"],
   ["it outlives its origin", {}, ({ probe, b }) => [b(65, 2), probe.nodeDown(70, 1)], "> 950"],
   ["the node dies in time", {}, ({ probe }) => probe.nodeDown(150, 3), "none"],
   ["the node dies overdue", {}, ({ probe }) => probe.nodeDown(151, 3), "> 101"],

@@ -197,3 +197,17 @@ test("a program is not accused of what it may have on its disk, but of what it n
   expect(await crashAt("5 s")).toMatchObject({ code: 0, out: expect.stringMatching(/unjudged .* its disk/) });
   expect(await crashAt("1 s")).toMatchObject({ code: 1, out: expect.stringContaining("node 2 lacks k") });
 });
+
+test("a key that invented crashes wipe from every node is a bug only if `expect` limits lost keys", async () => {
+  const huntWith = (limits: object) => {
+    const fields = {
+      ...{ version: 2, duration: "60 s", protocol: "gossipsim", nodes: 3, network: { latency: "1 ms" } },
+      workload: [{ key: "k{node}", from: "all", at: "1 s", size: "16 B" }],
+      expect: { invariants: "converge", ...limits },
+      explore: { faults: ["crash"] },
+    };
+    return hunt(folderWith({ "s.yaml": JSON.stringify(fields) }), "s.yaml", "--runs", "60", "--jobs", "1");
+  };
+  expect(await huntWith({ "readable.lost": { max: 0 } })).toMatchObject({ code: 1 });
+  expect(await huntWith({})).toMatchObject({ code: 0 });
+});

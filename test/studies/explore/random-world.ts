@@ -2,6 +2,7 @@ import { stranded } from "../../../src/cockroach/invariants/convergence.ts";
 import { type Release, releaseNames, releases } from "../../../src/gossip/releases/versions.ts";
 import { Random } from "../../../src/kernel/random.ts";
 import { type Duration, millisecond, second } from "../../../src/kernel/time.ts";
+import { durability } from "../../../src/measure/readable/lost-keys.ts";
 import { recoveryOf, spread } from "../../../src/scenario/cockroach/recovery.ts";
 import { messageMarks } from "../../../src/scenario/message-marks.ts";
 import { shapes } from "../../../src/scenario/overlay/shapes.ts";
@@ -64,9 +65,12 @@ export function randomWorld(seed: number, policy?: "regional"): RandomWorld {
   return { text: textOf(lost, { name, duration, expected: "hold" }), wire };
 }
 
-/** Whether a world's failure counts. The protocol does not promise that stranded nodes find the others again. */
+/**
+ * Whether a world's failure counts. The protocol does not promise that stranded nodes find the others again, nor that a
+ * key outlives all its holders.
+ */
 export function isDefect({ text }: { readonly text: string }): boolean {
-  return !text.includes(stranded);
+  return !text.includes(stranded) && !text.includes(`${durability}: `);
 }
 
 function healing(
