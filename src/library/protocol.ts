@@ -34,7 +34,11 @@ export function withProtocol(caller: string, scenario: Scenario, given: Given): 
   }
   const { name, membership = false } = checkedProtocol(given.protocol);
   const settings = { preset: name, options: given.protocolOptions ?? writtenOptionsOf(scenario), module: null };
-  const whole = withHosted(scenario, { settings, hasMembership: membership });
+  // The scenario was read for CockroachDB's protocol, which turns `fault.noticed` into this.
+  const expect = scenario.expect.map((one) =>
+    one.metric === "fault.closed" ? { ...one, metric: "fault.noticed" as const } : one,
+  );
+  const whole = withHosted({ ...scenario, expect }, { settings, hasMembership: membership });
   const [problem] = [
     ...cockroachOnlyIn(whole).map(([, what]) => `only CockroachDB's protocol can have ${what}`),
     ...(whole.stop !== null && !whole.cluster.descriptors ? ["`stop` needs a protocol that reports membership"] : []),

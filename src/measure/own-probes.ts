@@ -17,6 +17,8 @@ interface OwnProbes {
   readonly probes: readonly Probe[];
   /** The probe of the nodes' views, or null if membership is not measured by views. */
   readonly views: ViewsProbe | null;
+  /** Like `views`, but also for the member lists of library nodes. */
+  readonly lists: ViewsProbe | null;
   measurement(): Pick<Measurements, "detection" | "protocol">;
   times(form: keyof DetectionTimes): Record<keyof Waits | AlarmKind, Summary<number>>;
 }
@@ -59,6 +61,7 @@ export function ownProbes(driver: Driver, window: Part, { deadlines, isOutOfReac
     return {
       probes: [detector, ...(hasLists ? [views] : [])],
       views: null,
+      lists: hasLists ? views : null,
       times,
       measurement: () => ({ detection: detection() }),
     };
@@ -66,6 +69,7 @@ export function ownProbes(driver: Driver, window: Part, { deadlines, isOutOfReac
   return {
     probes: [window === everything ? counts : within(window, counts), ...(descriptors ? [views] : [])],
     views: descriptors ? views : null,
+    lists: descriptors ? views : null,
     times,
     measurement: () => ({
       detection: detection(),

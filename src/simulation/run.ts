@@ -9,6 +9,7 @@ import { keepsMemory } from "../scenario/faults/settings.ts";
 import { scenarioOfSeed } from "../scenario/overlay/of-seed.ts";
 import { isCockroach } from "../scenario/protocol/settings.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { usualWindowStart } from "../scenario/timeline/warm-up.ts";
 import { applicationOf } from "../scenario/workload/settings.ts";
 import { drain } from "./drain.ts";
 import type { Driver } from "./driver.ts";
@@ -113,6 +114,8 @@ export function begin({ scenario, code }: Driver, options: RunOptions): BegunRun
   blameLoopsOnUsers(world);
   const finishInvariants = scheduleInvariants(world);
   const finishInspection = scheduleInspection(world, options.inspection);
+  const warm = Math.min(scenario.measure.from ?? 0, usualWindowStart(scenario));
+  if (warm > 0) scheduler.scheduleAt(warm, () => trace.warmedUp(warm, network.limitedQueues()));
   scheduleStarts(world, scenario);
   const faults = new RunFaults(world);
   const isOver =

@@ -76,13 +76,14 @@ test.each([
   // Node 1 has seen node 3 alive again when node 2 sees it dead.
   ["pause: 3, for: 30 s", [...dead(3), [20.5, 3, "alive"], [30, 3, "dead"]] as const, 22],
   ["partition: [[1, 2], [3]], for: 30 s }, { at: 25 s, crash: 3", dead(3), 15],
-  ["slow: { node: 3, factor: x2 }, for: 30 s", [[20, 3, "suspect"]] as const, 11],
-  // Only node 3 itself is affected when it suspects node 2.
-  ["slow: { node: 3, factor: x2 }, for: 30 s", [[20, 2, "suspect"]] as const, 13],
-  ["slow: { node: 3, factor: x2 }, for: 5 s", [[20, 3, "suspect"]] as const, null],
 ])("views tell when { at: 10 s, %s } is noticed (%#)", (fault, script, seconds) => {
   const { detection } = metricsOf(`{ at: 10 s, ${fault} }`, [...script]).measurements.faults[0]!.impact!;
   expect([detection.by, detection.time && Math.round(detection.time / second)]).toEqual(["views", seconds]);
+});
+
+test("a fault that severs nothing is not noticed, whoever is suspected", () => {
+  const { metrics } = metricsOf("{ at: 10 s, slow: { node: 3, factor: x2 }, for: 30 s }", [[20, 3, "suspect"]]);
+  expect(metrics).toMatchObject({ "membership.suspicions": 2, "fault.noticed": null });
 });
 
 test("a partition before anybody knows anybody is not said to be noticed", () => {

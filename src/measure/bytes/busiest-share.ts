@@ -49,17 +49,14 @@ export class SenderHistory {
     this.next = time + this.#bin;
   }
 
-  /**
-   * The busiest node from about `from` on, and its long-term share of the traffic; null without traffic. `queued` has
-   * the bytes that each node queued, and `sent` the part of them that its links carried.
-   */
-  busiestSince(from: Time, queued: Float64Array, sent: Float64Array): BusiestNode | null {
+  /** The busiest node from about `from` on, and its long-term share of the traffic; null without traffic. */
+  busiestSince(from: Time, sent: Float64Array): BusiestNode | null {
     const firstFrom = (start: Time): Snapshot | undefined => this.#snapshots.find(({ time }) => time >= start);
     const first = firstFrom(from) ?? this.#snapshots.at(-1);
     if (first === undefined) return null;
     const since = (totals: Float64Array): Float64Array =>
-      totals.map((bytes, node) => ((bytes - (first.sent[node] ?? 0)) * (sent[node] ?? 0)) / (queued[node] || 1));
-    return busiestNode(since(firstFrom((first.time + this.next) / 2)?.sent ?? queued), since(queued));
+      totals.map((bytes, node) => Math.max(0, bytes - (first.sent[node] ?? 0)));
+    return busiestNode(since(firstFrom((first.time + this.next) / 2)?.sent ?? sent), since(sent));
   }
 }
 

@@ -16,6 +16,8 @@ interface Meter {
   /** The link's rate, rounded down to an integer that V8 need not box. */
   readonly bytesPerMillisecond: number;
   carried: number;
+  /** The part of the link's `droppedBytes` that is accounted for. */
+  dropped: number;
 }
 
 /** The bytes that wait for the same links. */
@@ -30,6 +32,7 @@ interface Flow {
 /**
  * The network reports bytes when a host queues them. This holds them back until every link on their way has room, so
  * that no bin counts more than a link can carry. It cannot read the network's queues, which acknowledgements bypass.
+ * Of the bytes that it holds back, those that a full buffer has dropped wait for ever.
  */
 export class WireBacklog {
   readonly #bin: Duration;
@@ -45,6 +48,7 @@ export class WireBacklog {
   readonly #charged: Float64Array;
   /** The waiting bytes that no update pays for, at the end of each bin. */
   readonly uncharged: number[] = [];
+  readonly #dropped = { wire: 0, crossSiteWire: 0, uncharged: 0, bySender: new Map<number, number>() };
 
   /** `start` is the time in the run from which the times given to all methods count. */
   constructor(bin: Duration, nodes: number, start: Time) {
@@ -97,12 +101,17 @@ export class WireBacklog {
     flow.added.set(from, (flow.added.get(from) ?? 0) + rest);
   }
 
-  /** Yields each sender's waiting bytes. Senders that share a queue own it in proportion to what they added. */
-  *waitingBySender(): Generator<[node: number, bytes: number]> {
-    for (const { bytes, added } of this.#flows.values()) {
-      const all = sum([...added.values()]);
-      for (const [node, own] of added) yield [node, bytes * (own / all)];
-    }
+  /** What each node's links have carried of the bytes that it has `queued`, by its id - 1. */
+  carriedOf(queued: Float64Array, time: Time): Float64Array {
+    this.#advance(time);
+    const carried = queued.slice();
+    for (const [node, bytes] of [...this.#dropped.bySender, ...this.#waitingBySender()])
+      carried[node - 1] = (carried[node - 1] ?? 0) - bytes;
+    return carried;
+  }
+
+  #waitingBySender(): [node: number, bytes: number][] {
+    return [...this.#flows.values()].flatMap((flow) => bySender(flow, flow.bytes));
   }
 
   waitingAt(time: Time): Waiting {
@@ -120,11 +129,13 @@ export class WireBacklog {
 
   /** Splits the waiting bytes. A queue favours nothing, so they have the mix of updates that their sender offered. */
   #splitWaiting(): void {
-    const waiting = [...this.waitingBySender()].map(([node, bytes]) => {
-      const share = Math.min(1, (this.#charged[node] ?? 0) / (this.#offered[node] || 1));
-      return { node, bytes, charged: share * bytes };
-    });
-    this.uncharged.push(sumBy(waiting, ({ bytes, charged }) => bytes - charged));
+    this.#writeOffDrops();
+    const waiting = this.#waitingBySender().map(([node, bytes]) => ({
+      node,
+      bytes,
+      charged: this.#chargedOf(node, bytes),
+    }));
+    this.uncharged.push(this.#dropped.uncharged + sumBy(waiting, ({ bytes, charged }) => bytes - charged));
     this.#offered.fill(0);
     this.#charged.fill(0);
     for (const { node, bytes, charged } of waiting) {
@@ -133,11 +144,32 @@ export class WireBacklog {
     }
   }
 
+  #chargedOf(node: number, bytes: number): number {
+    return bytes * Math.min(1, (this.#charged[node] ?? 0) / (this.#offered[node] || 1));
+  }
+
+  #writeOffDrops(): void {
+    const dropped = this.#dropped;
+    for (const flow of this.#flows.values())
+      for (const meter of flow.meters) {
+        const lost = Math.min(flow.bytes, meter.limit.droppedBytes - meter.dropped);
+        if (lost === 0) continue;
+        meter.dropped += lost;
+        flow.bytes -= lost;
+        addTo(dropped, lost, flow.isCrossSite);
+        for (const [node, bytes] of bySender(flow, lost)) {
+          dropped.bySender.set(node, (dropped.bySender.get(node) ?? 0) + bytes);
+          dropped.uncharged += bytes - this.#chargedOf(node, bytes);
+        }
+      }
+    for (const meter of this.#meters.values()) meter.dropped = meter.limit.droppedBytes;
+  }
+
   #meterOf(limit: RateLimit): Meter {
     let meter = this.#meters.get(limit);
     if (meter === undefined) {
       const bytesPerMillisecond = Math.min(limit.bitsPerSecond / 8000, 1e9) | 0;
-      meter = { limit, id: this.#meters.size, bytesPerMillisecond, carried: 0 };
+      meter = { limit, id: this.#meters.size, bytesPerMillisecond, carried: 0, dropped: limit.droppedBytes };
       this.#meters.set(limit, meter);
     }
     return meter;
@@ -156,7 +188,7 @@ export class WireBacklog {
   }
 
   #drain(time: Time): Waiting {
-    const waiting = { wire: 0, crossSiteWire: 0 };
+    const waiting = { wire: this.#dropped.wire, crossSiteWire: this.#dropped.crossSiteWire };
     for (const [key, flow] of this.#flows) {
       flow.bytes -= this.#carry(time, flow.meters, flow.bytes);
       if (flow.bytes === 0) this.#flows.delete(key);
@@ -172,6 +204,12 @@ export class WireBacklog {
       for (const meter of this.#meters.values()) meter.carried = 0;
     }
   }
+}
+
+/** Divides bytes of a flow among its senders, in proportion to what they added. */
+function bySender({ added }: Flow, bytes: number): [node: number, bytes: number][] {
+  const all = sum([...added.values()]);
+  return [...added].map(([node, own]) => [node, bytes * (own / all)]);
 }
 
 /** The bytes that a link can still carry until so far into its bin. */

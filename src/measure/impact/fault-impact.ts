@@ -8,6 +8,8 @@ export interface FaultImpact {
   /** The nodes that the fault hit; none for a fault of the network. */
   readonly nodes: readonly number[];
   readonly detection: FaultDetection;
+  /** The detection by `members()`, for library nodes, whose `detection` is that by connections. */
+  readonly byMembers?: FaultDetection;
   /** The nodes that the fault cut off, or null if the live nodes stayed connected. */
   readonly cutOff: CutOff | null;
   /** Steady payload bytes per second before the source first struck and after this fault, or null if not steady. */
@@ -40,13 +42,15 @@ export interface AroundFaults {
   readonly updateTime: BeforeAndAfter;
   /** Wire bytes per second before the first fault; null unless that rate was steady. */
   readonly wireRateBefore: number | null;
-  /** How long the nodes took to notice a fault, as `FaultDetection.time`. */
+  /** The longest time until the peers had dropped the nodes that a fault made unreachable. */
   readonly noticed: Observation | null;
+  /** The longest time until running nodes had closed the connections that a fault severed. */
+  readonly closed: Observation | null;
   /** The most nodes that were cut off at once; null for a protocol without lasting connections. */
   readonly cutOff: number | null;
   /** The time of the slowest update that was under way between the start of the first fault and the end of the last. */
   readonly slowestUpdate: Observation | null;
-  /** Wire bytes per second in the fullest bin, from the start of the first fault until the cluster had recovered. */
+  /** Wire bytes per second in the fullest bin, from the start of the first fault until it was noticed and repaired. */
   readonly peakWireRate: number | null;
   /** The time from the end of a fault until the updates that were under way then had arrived. */
   readonly backlog: Observation | null;
@@ -65,13 +69,23 @@ export interface FaultDetection {
   /** The number of open connections that the fault hit. */
   readonly connections: number;
   /**
-   * The time until running nodes had closed all connections that the fault hit or, if it does not sever, until the
-   * first one broke. Null if that did not happen while the fault lasted.
+   * The time until running nodes had closed all connections that the fault hit or, with `by`, had dropped the nodes
+   * beyond it. Null if that did not happen while the fault lasted.
    */
   readonly time: Duration | null;
-  /** How a protocol without an overlay, which has no `cutOff`, noticed. With `views`, `ViewWatch` defines `time`. */
+  /** Set unless connections were followed: whether the fault showed in the views. */
   readonly by?: "views" | "nothing";
 }
+
+/** The detections of a fault by member lists and by connections, as far as it severed either. */
+export function detectionsOf({ detection, byMembers = detection }: FaultImpact): Record<Reaction, FaultDetection[]> {
+  return {
+    noticed: detection.severs && byMembers.by === "views" ? [byMembers] : [],
+    closed: detection.severs && detection.connections > 0 ? [detection] : [],
+  };
+}
+
+export type Reaction = "noticed" | "closed";
 
 /** Running nodes outside the largest component of the connections that work. */
 export interface CutOff {

@@ -1,4 +1,6 @@
-import type { Entry, Written, WrittenMapping } from "../written.ts";
+import { cockroach } from "../cockroach/registration.ts";
+import { shippedWith } from "../protocol/registry.ts";
+import { type Entry, type Written, type WrittenMapping, writtenAt } from "../written.ts";
 
 /** They stood beside `use` in an item of the workload, and are now options within it. */
 const besideUse: readonly string[] = ["storesPerNode", "storeSize"];
@@ -11,7 +13,29 @@ export function withPresentFields(tree: WrittenMapping): WrittenMapping {
   const withWorkload = changedEntry(tree, "workload", (workload) =>
     workload.kind === "list" ? { ...workload, items: workload.items.map(withOptionsInUse) } : workload,
   );
-  return changedEntry(withWorkload, "sweep", withMetrics);
+  const sections = hasMemberLists(tree) ? [] : ["expect", "scorecard", "baseline", "tune", "explore", "sweep"];
+  const present = changedEntry(withWorkload, "sweep", withMetrics);
+  return sections.reduce((all, key) => changedEntry(all, key, (node) => withClosed(node, key === "sweep")), present);
+}
+
+function hasMemberLists(tree: WrittenMapping): boolean {
+  const [preset, workload] = [writtenAt(tree, ["protocol", "preset"]), writtenAt(tree, ["workload"])];
+  const parts = [writtenAt(tree, ["protocol"]), ...(workload?.kind === "list" ? workload.items : [])];
+  const hasCode = parts.some((part) => part && (writtenAt(part, ["module"]) ?? writtenAt(part, ["program"])));
+  return hasCode || (preset?.kind === "scalar" && shippedWith(preset.value) !== cockroach);
+}
+
+/** Without member lists, `fault.noticed` stood for `fault.closed`. A sweep may vary the protocol, so it keeps both. */
+function withClosed(node: Written, keepsBoth: boolean): Written {
+  const present = <Name>(name: Name) => (name === "fault.noticed" ? "fault.closed" : name);
+  if (node.kind === "scalar") return { ...node, value: present(node.value) };
+  if (node.kind === "list") {
+    const kept = node.items.filter((item) => keepsBoth && item.kind === "scalar" && item.value === "fault.noticed");
+    return { ...node, items: [...node.items.map((item) => withClosed(item, keepsBoth)), ...kept] };
+  }
+  const entries = new Map<string, Entry>();
+  for (const [key, one] of node.entries) entries.set(present(key), { ...one, value: withClosed(one.value, keepsBoth) });
+  return { ...node, entries };
 }
 
 /** The steps of a path that a sweep varies, as the schema has them today. */

@@ -397,8 +397,9 @@ const aroundFaults = group({ nothing: "no fault began or ended in the window, or
     layer: "wire",
     nothing: "there was no steady rate before a fault",
   }),
-  metric("fault.noticed", "ns", "fault noticed by all peers, longest", {
-    nothing: "no fault hit a connection or a view",
+  metric("fault.closed", "ns", "connections closed after a fault, longest", {
+    needs: ["cockroach"],
+    nothing: "no fault severed a connection",
   }),
   metric("fault.cutOff", "count", "nodes cut off by a fault", { needs: ["cockroach"] }),
   metric("fault.slowestUpdate", "ns", "all nodes reached during the faults, slowest version", { nothing: unmet }),
@@ -516,6 +517,10 @@ export const furtherEntries = [
       nothing: "no pause was noticed by all",
     }),
   ]),
+  metric("fault.noticed", "ns", "fault noticed by all peers, longest", {
+    needs: ["memberLists"],
+    nothing: "no fault made a member unreachable",
+  }),
   metric("app.errors", "count", "unhandled errors in the application's callbacks", {
     family: "application",
     always: true,

@@ -22,14 +22,7 @@ test.for([20, 33, 1000])("a burst before the time that is asked for does not cou
     sent[0] += time < 5 ? 1e6 : 1;
     sent[1] += 3;
   }
-  expect(history.busiestSince(5, sent, sent)).toEqual({ node: 2, share: expect.closeTo(0.75, 9) });
-});
-
-test("a node is only as busy as its link lets it be", () => {
-  const history = new SenderHistory(0, 1);
-  for (const time of [0, 1]) history.record(time, Float64Array.of(50 * time, 15 * time));
-  const [queued, sent] = [Float64Array.of(100, 30), Float64Array.of(10, 30)];
-  expect(history.busiestSince(0, queued, sent)).toEqual({ node: 2, share: 30 / 40 });
+  expect(history.busiestSince(5, sent)).toEqual({ node: 2, share: expect.closeTo(0.75, 9) });
 });
 
 test.for([2, 10, 60, 400])("luck is discounted in the last %i bins of a long run", (span) => {
@@ -40,7 +33,7 @@ test.for([2, 10, 60, 400])("luck is discounted in the last %i bins of a long run
     // The first node leads early in the span, and the second one later.
     sent[time < 1200 - span / 2 ? 0 : 1] += time < 1200 - span / 2 ? 3 : 1;
   }
-  expect(history.busiestSince(1200 - span, sent, sent).share).toBeLessThan(0.6);
+  expect(history.busiestSince(1200 - span, sent).share).toBeLessThan(0.6);
 });
 
 test("Consul's peers are alike, although its event buffer fills slowly", { tags: "slow" }, () => {

@@ -16,7 +16,11 @@ const placed = (...sites: number[]) => ({
 const probeOf = (options = {}) =>
   bytesProbe({ scenario: placed(0, 0, 1), kinds: ["ack", "request-delta"], bin: s, ...options });
 const bare = (messageBytes: number) => ({ messageBytes, compression: 0, framing: 0, tls: 0, headers: 0 });
-const limit = (bytesPerSecond: number, liftedAt = null) => ({ bitsPerSecond: 8 * bytesPerSecond, liftedAt });
+const limit = (bytesPerSecond: number, liftedAt = null) => ({
+  bitsPerSecond: 8 * bytesPerSecond,
+  liftedAt,
+  droppedBytes: 0,
+});
 
 test("payload is counted by kind, part, key, node, link and bin of the window", () => {
   const probe = probeOf({ bin: 2 * s, from: 10 * s, to: 17 * s, isOf: (node) => node !== 2 });
@@ -94,13 +98,10 @@ test("bytes that wait for a link within a site never count across sites", () => 
   expect(probe.between(s, 2 * s)).toMatchObject({ wire: 500, crossSiteWire: 0 });
 });
 
-test.for([
-  [1, undefined],
-  [2, { bytes: 1 }],
-])("bytes from node 1 to node %i with the buffer %j never wait", ([to, buffer]) => {
-  const probe = probeOf({ scenario: { ...base, network: { ...base.network, buffer } } });
+test("bytes from a node to itself never wait", () => {
+  const probe = probeOf();
   probe.networkCreated({ hasOnlyHostLimits: () => false, limitsBetween: () => [limit(1)] });
-  probe.wireMessage(0, 1, bare(500), to);
+  probe.wireMessage(0, 1, bare(500), 1);
   probe.ended(s);
   expect(probe.measurement().wire.total).toBe(500);
 });
@@ -124,6 +125,17 @@ describe("the backlog", () => {
     backlog.add(0.5 * s, 1, [link], 1, false);
     backlog.add(2.5 * s, 1, [link], 7, false);
     expect(backlog.finish(4.25 * s).map(({ wire }) => wire)).toEqual([0, 250, 157, 57, 33]);
+  });
+
+  test("keeps for ever what a full buffer has dropped of it, and nothing else", () => {
+    const [backlog, link] = [new WireBacklog(s, 2, 0), { ...limit(100), droppedBytes: 7 }];
+    backlog.add(0, 1, [link], 1000, true);
+    backlog.charge(1, 800);
+    link.droppedBytes += 750;
+    backlog.add(4 * s, 2, [link], 150, true);
+    expect(backlog.finish(6 * s).map(({ crossSiteWire }) => crossSiteWire)).toEqual([900, 800, 750, 750, 800, 750]);
+    expect(backlog.uncharged.at(-1)).toBe(750 * 0.2);
+    expect([...backlog.carriedOf(Float64Array.of(1000, 150), 6 * s)]).toEqual([250, 150]);
   });
 
   test("leaves at once when its limit is lifted", () => {

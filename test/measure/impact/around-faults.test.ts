@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { AroundFaultsLog } from "../../../src/measure/impact/around-faults.ts";
 import { s } from "../rig.ts";
 
-/** A fault whose figures all follow from its times. `noticed` is in seconds. */
-const fault = (from: number, to: number, noticed: number | null) => ({
+/** A fault whose figures all follow from its times. `closed` is in seconds. */
+const fault = (from: number, to: number, closed: number | null) => ({
   from: from * s,
   to: to * s,
   impact: {
@@ -11,7 +11,7 @@ const fault = (from: number, to: number, noticed: number | null) => ({
     traffic: { before: 1 },
     wire: { before: 10 * from },
     cutOff: { nodes: to - from },
-    detection: { time: noticed && noticed * s, severs: true, connections: 1 },
+    detection: { time: closed && closed * s, severs: true, connections: 1 },
   },
 });
 
@@ -33,7 +33,8 @@ test("before is before the first fault, after is after the last, and between the
   expect(around([fault(10, 14, 1), fault(30, 32, null)], updates)).toMatchObject({
     updateTime: { before: 10, after: 32 },
     wireRateBefore: 100,
-    noticed: { value: 2 * s, censored: true },
+    noticed: null,
+    closed: { value: 2 * s, censored: true },
     cutOff: 4,
     slowestUpdate: { value: 6 * s, censored: false },
     backlog: { value: 3 * s },
@@ -42,4 +43,19 @@ test("before is before the first fault, after is after the last, and between the
 
 test("the peak is the rate of the fullest bin from the fault until its backlog has cleared", () => {
   expect(around([fault(2, 4, 1)], [[3, 7]], [900, 10, 20, 30, 800]).peakWireRate).toBe(15);
+});
+
+test("the peak covers the time until the peers have dropped the node", () => {
+  const crash = fault(2, 4, 1);
+  crash.impact.byMembers = { severs: true, time: 7 * s, by: "views" };
+  expect(around([crash], [], [900, 10, 20, 30, 40, 800]).peakWireRate).toBe(20);
+});
+
+test("the peak of a fault between two bursts is that of the next burst, unless the workload has grown", () => {
+  const crash = fault(2, 3, 1);
+  crash.impact.wire = { before: 1, after: 20 };
+  const peak = () => around([crash], [], [100, 2, 2, 100, 2, 2, 110]).peakWireRate;
+  expect(peak()).toBe(50);
+  crash.impact.workloadGrew = true;
+  expect(peak()).toBe(1);
 });

@@ -21,7 +21,7 @@ function impactsOf(
   { steadyIn = steadyBefore, window = everything, act = (_impact, _trace) => {} } = {},
 ) {
   const log = new FaultLog(scenario);
-  const impact = impactProbes(scenario, conditionsWith(log), window);
+  const impact = impactProbes({ scenario, hasOverlay: true }, conditionsWith(log), window, null);
   const trace = fanOut([log, ...impact.probes]);
   start(trace, [1, 2]);
   for (const [source, ...times] of faults) {
@@ -34,9 +34,12 @@ function impactsOf(
 }
 
 test("only a run that can have faults gets probes", () => {
-  expect(impactProbes(clusterOf(2), conditionsWith(new FaultLog(scenario)), everything).probes).toEqual([]);
   expect(
-    impactProbes(clusterOf(2), conditionsWith(new FaultLog(scenario)), everything, undefined, true).probes,
+    impactProbes({ scenario: clusterOf(2) }, conditionsWith(new FaultLog(scenario)), everything, null).probes,
+  ).toEqual([]);
+  expect(
+    impactProbes({ scenario: clusterOf(2), isStepped: true }, conditionsWith(new FaultLog(scenario)), everything, null)
+      .probes,
   ).not.toEqual([]);
 });
 

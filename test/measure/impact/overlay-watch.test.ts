@@ -77,20 +77,6 @@ test("a paused node relays again when it resumes, and a node of another cluster 
   expect(impact().cutOff).toEqual({ nodes: 1, longest: 3, atEnd: [] });
 });
 
-test.for(["keepaliveTimeout", "connectTimeout", "reset"])(
-  "a slow node is noticed at the first %s of an answered connection with it",
-  (code) => {
-    const { probe, begin } = line();
-    const { impact } = begin(10, { kind: "slow", nodes: [1] });
-    probe.connection(11, 4, hungUp(5, { code }));
-    probe.connection(12, 1, hungUp(3, { code, peerId: 0 }));
-    probe.connection(13, 1, hungUp(2, { code: "notAdmitted" }));
-    probe.connection(13, 2, { type: "left", peerId: 1 });
-    for (const time of [14, 15]) probe.connection(time, 1, hungUp(2, { code }));
-    expect(impact().detection).toEqual({ severs: false, connections: 1, time: 4 });
-  },
-);
-
 test("a later fault is charged only with the nodes that it adds, or isolates by itself", () => {
   const { probe, begin } = line();
   const faults = [begin(10, partition([1], [2])), begin(20, { kind: "slow", nodes: [3] })];

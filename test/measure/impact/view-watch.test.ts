@@ -7,9 +7,9 @@ import { clusterOf, crash, partition, startAcquainted } from "../rig.ts";
 
 const scenario = clusterOf(3);
 
-function watched(deadline = 0) {
+function watched() {
   const views = new ViewsProbe(3);
-  const watch = new ViewWatch(views, 3, deadline);
+  const watch = new ViewWatch(views, 3);
   const trace = fanOut([views, watch.probe]);
   startAcquainted(trace, 3);
   const begin = (time: number, effect) => {
@@ -45,27 +45,6 @@ test.for([
   expect([lasting.detection(), over.detection()]).toMatchObject([{ time: 5 }, { time: null, by: "views" }]);
 });
 
-test.for(["suspect", "dead"])("a slow node is noticed when a live node across the fault is first %s", (state) => {
-  const { trace, begin } = watched();
-  const { detection } = begin(10, { kind: "slow", nodes: [1] });
-  trace.viewChanged(11, 2, 3, state);
-  trace.nodeDown(12, 3);
-  trace.viewChanged(13, 1, 3, state);
-  trace.viewChanged(14, 2, 1, "alive");
-  for (const time of [15, 16]) trace.viewChanged(time, 2, 1, state);
-  expect(detection()).toMatchObject({ severs: false, time: 5 });
-});
-
-test("a suspicion is put down to a partition, not a slow node, until a deadline after the partition", () => {
-  const { trace, begin } = watched(5);
-  const [slow, cut] = [{ kind: "slow", nodes: [1] }, partition([1], [2, 3])].map((effect) => begin(10, effect));
-  trace.viewChanged(11, 2, 1, "suspect");
-  cut.end(12);
-  trace.viewChanged(17, 3, 1, "suspect");
-  trace.viewChanged(18, 1, 2, "suspect");
-  expect(slow.detection().time).toBe(8);
-});
-
 test("a stop that all have heard of is noticed at once, and other faults of that node show in no view", () => {
   const { trace, begin } = watched();
   for (const node of [1, 2]) trace.viewChanged(5, node, 3, "left");
@@ -90,7 +69,7 @@ test("the crash of nodes that return under new names is noticed when their forme
 });
 
 test("without views nothing is noticed", () => {
-  const [watch, fault] = [new ViewWatch(null, 3, 0), activeFaultOf(0, crash(1), 0, scenario)];
+  const [watch, fault] = [new ViewWatch(null, 3), activeFaultOf(0, crash(1), 0, scenario)];
   watch.began(fault);
   watch.probe.viewChanged(1, 2, 1, "dead");
   expect(watch.of(fault)).toEqual({

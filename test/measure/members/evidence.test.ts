@@ -1129,35 +1129,6 @@ test("a cut that ended before an update got to it is not blamed", () => {
   expect(misses.map(({ node, faults }) => [node, faults])).toEqual([[4, undefined]]);
 });
 
-describe("with views, a slow node", { tags: "slow" }, () => {
-  const reportWith = (factor: string, other: object) =>
-    reportOf({
-      version: 2,
-      duration: "60 s",
-      seeds: [1, 2, 3],
-      protocol: { preset: "memberlist-lan" },
-      cluster: { nodes: 6 },
-      network: { sites: { latency: "5 ms" } },
-      workload: [{ key: "k", from: 1, at: "21 s", size: "50 B" }],
-      faults: [{ slow: { node: 3, factor }, at: "20 s" }, other],
-    });
-  const noticed = ({ runs }) =>
-    runs.map(({ measurements }) => measurements.faults.find(({ words }) => /slow/.test(words)).impact.detection.time);
-  const halves = { partition: [["1-3"], ["4-6"]] };
-
-  test.each([
-    { ...halves, at: "25 s" },
-    { crash: 3, at: "25 s", restart: "4 s" },
-    { pause: 5, at: "25 s" },
-  ])("is not noticed by the suspicions that another fault raises: %j", (other) => {
-    expect(noticed(reportWith("x2", other))).toEqual([null, null, null]);
-  });
-
-  test("is noticed by its own side of a partition", () => {
-    expect(noticed(reportWith("x1000000", { ...halves, at: "18 s" }))).not.toContain(null);
-  });
-});
-
 describe("the cause of split views", () => {
   const causeOf = (duration: string, fault: object, protocol: object, fields = {}) =>
     namedBy(floodReport({ duration, protocol, cluster: { nodes: 6 }, faults: [{ at: "8 s", ...fault }], ...fields }));

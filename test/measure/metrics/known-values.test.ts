@@ -334,7 +334,7 @@ const worlds: [string, object, Known][] = [
       ...statistics("detection.connections", latency),
       ...statistics("detection.liveness", 3.5 * second),
       ...statistics("detection.returned", admitted + 2 * latency + 4 * work),
-      "fault.noticed": latency,
+      "fault.closed": latency,
       "recovery.connections": admitted,
       // The server still has the client's descriptor.
       "recovery.membership": admitted + latency + work,

@@ -209,12 +209,12 @@ describe("a value is not delivered", () => {
   });
 });
 
-test("datagrams that a buffer drops count as sent, however long the run", () => {
+test("datagrams that a buffer drops count no further than the link could carry them, however long the run", () => {
   const burst = [item({ key: "m:{seq}", size: "972 B", burst: { count: 100, spacing: "0 s" } })];
   const network = { sites: { latency: "1 ms" }, host: { up: "100 kbit/s" }, buffer: "10 kB" };
   for (const duration of ["3 s", "20 s"]) {
     const { metrics } = line(burst, { duration, network, cluster: { nodes: 2, overlay: "line" } });
-    expect([metrics["bytes.wire"], metrics["dissemination.delivered"]]).toEqual([100_000, 0.1]);
+    expect([metrics["bytes.wire"], metrics["dissemination.delivered"]]).toEqual([100_000 / 8, 0.1]);
   }
 });
 

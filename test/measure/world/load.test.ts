@@ -36,6 +36,19 @@ test("utilization is at most 1, and the backlog is the longest of a node's lives
   expect(probe.measurement()).toEqual({ busy: summarize([1, 0]), backlog: summarize([7, 0]) });
 });
 
+test("utilization leaves out the warm-up, and the lives that ended in it", () => {
+  const [probe, load] = [withTable((table) => processorsProbe(1, table)), { ...idle }];
+  for (const [event, time, busy] of [
+    ["nodeUp", 0, 0],
+    ["nodeDown", 5, 5],
+    ["nodeUp", 6, 5],
+    ["warmedUp", 10, 9],
+    ["ended", 30, 14],
+  ])
+    probe[event](time, 1, null, Object.assign(load, { busy }));
+  expect(probe.measurement().busy).toEqual(summarize([5 / 20]));
+});
+
 const scenario = instantPair();
 /** The deadline is 5 s. */
 const saturationOf = (duration: number, workload = []) =>

@@ -22,7 +22,7 @@ faults:
   - { at: 60 s, crash: 5 }`,
     );
     expect(faultLines(report).map(sentenceOf)).toEqual([
-      expect.stringContaining(": not noticed (no suspicion)"),
+      expect.not.stringContaining("noticed"),
       expect.stringMatching(/: noticed after [4-9]\.\d+ s/),
       expect.stringContaining(": not noticed by all peers while it lasted"),
       expect.stringContaining(": noticed after "),

@@ -1,7 +1,7 @@
 import { assertDefined } from "../../../kernel/assert.ts";
 import { formatDuration } from "../../../kernel/units.ts";
 import { formatEffect, namesOf } from "../../../measure/faults/fault-words.ts";
-import { bytesTolerance, type FaultImpact } from "../../../measure/impact/fault-impact.ts";
+import { bytesTolerance, detectionsOf, type FaultImpact, type Reaction } from "../../../measure/impact/fault-impact.ts";
 import type { FaultMeasurement } from "../../../measure/measurements.ts";
 import { faultSeries } from "../../../scenario/faults/series.ts";
 import { countOf, formatMetric } from "../../format.ts";
@@ -138,27 +138,27 @@ export function formatImpact(bySeed: readonly (readonly FaultMeasurement[])[]): 
   };
 }
 
-/** Without an overlay nobody is cut off, and only views tell that a fault was noticed. */
+/** Without an overlay nobody is cut off. */
 function noticing(bySeed: readonly (readonly Struck[])[]): string[] {
   const all = bySeed.flat();
-  if (all.every(({ impact }) => impact.detection.by === undefined)) return [formatDetection(all), formatCutOff(bySeed)];
-  return all.some(({ impact }) => impact.detection.by === "views") ? [formatDetection(all)] : [];
+  const hasOverlay = all.every(({ impact }) => impact.detection.by === undefined);
+  const cutOff = hasOverlay ? [formatCutOff(bySeed)] : [];
+  return [
+    ...formatReaction(all, "noticed", "noticed"),
+    ...formatReaction(all, "closed", "connections closed"),
+    ...cutOff,
+  ];
 }
 
-function formatDetection(all: readonly Struck[]): string {
-  const hit = all.filter(({ impact: { detection } }) => detection.connections > 0 || detection.by === "views");
-  if (hit.length === 0) return "it hit no connection of a running node";
-  const times = hit.flatMap(({ impact }) => impact.detection.time ?? []);
-  const missed = hit.length - times.length;
-  if (times.length === 0) {
-    const sign = hit.some(({ impact }) => impact.detection.by === "views") ? "no suspicion" : "no connection broke";
-    if (!hit.some(({ impact }) => impact.detection.severs)) return `not noticed (${sign})`;
-    return `not noticed by all peers ${hit.every(({ to }) => to === null) ? "before the run ended" : "while it lasted"}`;
-  }
-  const longest = times.reduce((a, b) => Math.max(a, b));
-  const unnoticed = missed === 0 ? "" : ` (${missed} of ${hit.length} times not by all peers)`;
-  if (longest === 0) return `noticed at once${unnoticed}`;
-  return `noticed ${times.length > 1 ? "within" : "after"} ${formatDuration(longest)}${unnoticed}`;
+function formatReaction(all: readonly Struck[], reaction: Reaction, done: string): string[] {
+  const hit = all.flatMap(({ impact, to }) => detectionsOf(impact)[reaction].map(({ time }) => ({ time, to })));
+  if (hit.length === 0) return [];
+  const times = hit.flatMap(({ time }) => time ?? []);
+  const until = hit.every(({ to }) => to === null) ? "before the run ended" : "while it lasted";
+  if (times.length === 0) return [`${done.replace(reaction, `not ${reaction}`)} by all peers ${until}`];
+  const [longest, missed] = [times.reduce((a, b) => Math.max(a, b)), hit.length - times.length];
+  const when = longest === 0 ? "at once" : `${times.length > 1 ? "within" : "after"} ${formatDuration(longest)}`;
+  return [`${done} ${when}${missed === 0 ? "" : ` (${missed} of ${hit.length} times not by all peers)`}`];
 }
 
 function formatCutOff(bySeed: readonly (readonly Struck[])[]): string {

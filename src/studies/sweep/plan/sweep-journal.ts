@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { maxSeed } from "../../../kernel/max-seed.ts";
+import { withClosedMetric } from "../../../report/migrations/old-noticed.ts";
 import type { JournalFormat } from "../../../runner/jobs/journal.ts";
 import { runDetails } from "../../../runner/jobs/run-details.ts";
 import type { RunSummary } from "../../../runner/threads/simulator.ts";
@@ -37,5 +38,8 @@ export const sweepFormat: JournalFormat<JournalEntry> = {
   // Their lines only lack the causes, and some curves.
   earlier: ["gossipsim-journal/2", "gossipsim-journal/3"],
   write: (entry) => ({ ...entry, milliseconds: Math.round(entry.milliseconds) }),
-  read: (data) => entrySchema.safeParse(data).data ?? null,
+  read: (data) => {
+    const entry = entrySchema.safeParse(data).data ?? null;
+    return withClosedMetric(entry, entry?.metrics);
+  },
 };

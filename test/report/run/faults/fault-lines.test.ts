@@ -24,14 +24,14 @@ const sentences = (report: ReturnType<typeof reportOf>) => faultLines(report).ma
 const impactOf = (report: ReturnType<typeof reportOf>) => report.runs[0]!.measurements.faults[0]!.impact!;
 
 describe("what a fault did", () => {
-  test("a crash is noticed one latency later, and cuts off the end of a line for good", () => {
+  test("a crash closes connections one latency later, and cuts off the end of a line for good", () => {
     const report = line("{ at: 10 s, crash: [3] }");
     const { detection, cutOff } = impactOf(report);
     expect(detection).toMatchObject({ severs: true, connections: 2 });
     expect(detection.time! / millisecond).toBeCloseTo(10, 0);
     expect(cutOff).toEqual({ nodes: 1, longest: 30 * second, atEnd: [4] });
     expect(sentences(report)[0]).toMatch(
-      /^at 10 s, crash of node 3, until the end: noticed after 10(\.\d)? ms; 1 live node cut off for > 30 s; update times did not recover/,
+      /^at 10 s, crash of node 3, until the end: connections closed after 10(\.\d)? ms; 1 live node cut off for > 30 s; update times did not recover/,
     );
   });
 
@@ -39,7 +39,7 @@ describe("what a fault did", () => {
     const report = line("{ at: 10 s, partition: [[1, 2, 3], [4]], for: 1 s }");
     expect(impactOf(report).cutOff).toEqual({ nodes: 1, longest: second, atEnd: [] });
     expect(sentences(report)[0]).toMatch(
-      /for 1 s: not noticed by all peers while it lasted; 1 live node cut off for 1 s; update times recovered, traffic recovered$/,
+      /for 1 s: connections not closed by all peers while it lasted; 1 live node cut off for 1 s; update times recovered, traffic recovered$/,
     );
   });
 
@@ -48,17 +48,20 @@ describe("what a fault did", () => {
     const { before, after } = impactOf(report).spread;
     expect([before, after].map((time) => Math.round(time! / (10 * millisecond)))).toEqual([3, 15]);
     expect(sentences(report)[0]).toMatch(
-      /no connection broke\); no live node cut off; .*update times did not recover \(p75 30/,
+      /until the end: no live node cut off; .*update times did not recover \(p75 30/,
     );
     expect(faultLines(report)[0]?.isLasting).toBe(true);
   });
 
   test.each([
-    ["{ at: 10 s, stop: [4], restart: 2 s }", /^at 10 s, stop of node 4, for 2 s: noticed after /],
-    ["{ at: 10 s, powerOff: [4] }", /: noticed after [\d.]+ s; no live node cut off; .*traffic stayed lower/],
+    ["{ at: 10 s, stop: [4], restart: 2 s }", /^at 10 s, stop of node 4, for 2 s: connections closed after /],
+    [
+      "{ at: 10 s, powerOff: [4] }",
+      /: connections closed after [\d.]+ s; no live node cut off; .*traffic stayed lower/,
+    ],
     [
       "{ at: 10 s, pause: [2], for: 12 s }",
-      /pause of node 2, for 12 s: noticed after [\d.]+ s; .* cut off for (up to )?1\d/,
+      /pause of node 2, for 12 s: connections closed after [\d.]+ s; .* cut off for (up to )?1\d/,
     ],
     ["{ at: 10 s, partition: { from: 1, to: 2 }, for: 2 s }", /one way, .*1 live node cut off for 2 s/],
     ["{ at: 10 s, linkDown: { nodes: 1 }, for: 2 s }", /link down .*1 live node cut off for 2 s/],
@@ -75,9 +78,12 @@ describe("what a fault did", () => {
     ],
     [
       "{ at: { random: [10 s, 11 s] }, crash: [4], restart: 1 s }",
-      /^at 1[01]\.\d s, crash of node 4, for 1 s: noticed/,
+      /^at 1[01]\.\d s, crash of node 4, for 1 s: connections closed/,
     ],
-    ["{ at: 10 s, until: 25 s, churn: { every: 2 s, down: 1 s } }", /^\d+ times from .*crash of .*: noticed within /],
+    [
+      "{ at: 10 s, until: 25 s, churn: { every: 2 s, down: 1 s } }",
+      /^\d+ times from .*crash of .*: connections closed within /,
+    ],
   ])("%s has one line", (fault, expected) => {
     expect(sentences(line(fault))).toEqual([expect.stringMatching(expected)]);
   });
@@ -92,14 +98,14 @@ describe("what a fault did", () => {
     expect(sentences(line(fault, "duration: 30 s\nseeds: 3"))[0]).toContain("(seed 1); worst of 3 seeds: ");
   });
 
-  test("of several seeds, the latest notice and the highest traffic count, which is a lasting effect", () => {
+  test("of several seeds, the latest closing and the highest traffic count, which is a lasting effect", () => {
     const [fault] = line("{ at: 10 s, crash: [4], restart: 1 s }").runs[0]!.measurements.faults;
     const seeds = [1, 3, 2].map((factor) => {
       const detection = { ...fault.impact.detection, time: factor * second };
       return [{ ...fault, impact: { ...fault.impact, detection, wire: { before: 100, after: 100 * factor } } }];
     });
     const { effects, isLasting } = formatImpact(seeds);
-    expect(effects.join("; ")).toMatch(/^noticed within 3 s; .*traffic stayed higher \(3\.00\s×\)$/);
+    expect(effects.join("; ")).toMatch(/^connections closed within 3 s; .*traffic stayed higher \(3\.00\s×\)$/);
     expect(isLasting).toBe(true);
   });
 
