@@ -8,7 +8,7 @@ export interface UpdateTime {
   readonly censored?: true;
 }
 
-const maxBins = 128;
+export const maxSlowestUpdates = 128;
 
 /** Keeps the slowest update in each bin of publication time. Bins widen as they fill, which bounds the memory. */
 export class SlowestUpdates {
@@ -17,7 +17,7 @@ export class SlowestUpdates {
 
   add(update: UpdateTime): void {
     this.#keep(update);
-    while (this.#byBin.size > maxBins) {
+    while (this.#byBin.size > maxSlowestUpdates) {
       const kept = this.list();
       this.#width *= 2;
       this.#byBin.clear();

@@ -1,4 +1,5 @@
 import { isCockroachRun, type Measurements } from "../measurements.ts";
+import type { UpdateTime } from "../spread/slowest-updates.ts";
 
 /** A time in nanoseconds, and the value from then on. */
 export type CurvePoint = readonly [time: number, value: number];
@@ -21,6 +22,8 @@ export interface ConvergenceCurves {
   readonly countsDisconnections?: true;
   /** The longest time for which an update, and an outage, was followed. */
   readonly observed?: { readonly dissemination: number; readonly detection: number };
+  /** The slowest update of the user's keys at each time of publication. A journal has it only for runs with faults. */
+  readonly updates?: readonly UpdateTime[];
 }
 
 /** The most points that one curve keeps in a journal. */
@@ -44,6 +47,7 @@ export function convergenceCurves(measurements: Measurements, maxPoints = maxCur
     detection: noticed.at(-1)?.[1] === 0 ? [[0, 0]] : thinned(noticed, maxPoints),
     ...(noticed.length > 0 && isCockroachRun(measurements) && !detection.dead && { countsDisconnections: true }),
     observed: { dissemination: dissemination.t100.max ?? 0, detection: noticed.at(-1)?.[0] ?? 0 },
+    ...(dissemination.keys && { updates: dissemination.slowest ?? [] }),
   };
 }
 

@@ -7,21 +7,32 @@ import { visibleLine } from "../safe-text.ts";
 import type { Band } from "./picture.ts";
 import { colours } from "./style.ts";
 
-type Timed = Pick<Scenario, "measure" | "warmup">;
+type Timed = Pick<Scenario, "warmup"> & { readonly measure: Pick<Scenario["measure"], "from" | "to"> };
 
 export type NamedFault = Pick<FaultMeasurement, "from" | "to" | "words">;
 
-/** The warm-up and the faults of some reports, for an axis of virtual time that ends at `end`, or with the runs. */
-export function timeBands(sides: readonly Pick<Report, "scenario" | "runs">[], end?: Time): Band[] {
-  const runs = sides.flatMap(({ runs }) => runs.map(({ measurements }) => measurements));
-  const until = end ?? runs.reduce((last, { endTime }) => Math.max(last, endTime), 0);
-  const [scenarios, faults] = [sides.map(({ scenario }) => scenario), runs.map(({ faults }) => faults)];
-  return bandsOf(scenarios, faults, until);
+/** What the bands of one scenario are made from. `faults` has those of each run. */
+export interface BandTimeline extends Timed {
+  readonly faults: readonly (readonly NamedFault[])[];
 }
 
-/** The same from the scenarios and the faults of each run. */
-export function bandsOf(scenarios: readonly Timed[], faults: readonly (readonly NamedFault[])[], end: Time): Band[] {
-  return [...unmeasuredBands(scenarios, end), ...faultBands(faults, end)];
+export function timelineOf({
+  scenario: { measure, warmup = 0 },
+  runs,
+}: Pick<Report, "scenario" | "runs">): BandTimeline {
+  return { measure, warmup, faults: runs.map(({ measurements }) => measurements.faults) };
+}
+
+/** The warm-up and the faults of some reports, for an axis of virtual time that ends at `end`, or with the runs. */
+export function timeBands(sides: readonly Pick<Report, "scenario" | "runs">[], end?: Time): Band[] {
+  const runs = sides.flatMap(({ runs }) => runs);
+  const until = end ?? runs.reduce((last, { measurements }) => Math.max(last, measurements.endTime), 0);
+  return bandsOf(sides.map(timelineOf), until);
+}
+
+export function bandsOf(timelines: readonly BandTimeline[], end: Time): Band[] {
+  const faults = timelines.flatMap(({ faults }) => faults);
+  return [...unmeasuredBands(timelines, end), ...faultBands(faults, end)];
 }
 
 /** The time that no scenario's scorecard covers. */

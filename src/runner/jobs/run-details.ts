@@ -1,10 +1,13 @@
 import * as z from "zod";
+import { maxSlowestUpdates } from "../../measure/spread/slowest-updates.ts";
 import { maxCurvePoints } from "../../measure/updates/convergence-curves.ts";
 
 const curve = z
   .array(z.tuple([z.number().min(0), z.number().min(0)]).readonly())
   .max(maxCurvePoints)
   .readonly();
+
+const updateTime = z.object({ publishedAt: z.number(), took: z.number(), censored: z.literal(true).exactOptional() });
 
 const expectedValue = z.union([
   z.object({ value: z.number(), censored: z.literal(true).exactOptional(), count: z.int().min(1).exactOptional() }),
@@ -25,6 +28,7 @@ export const runDetails = {
       detection: curve.exactOptional(),
       countsDisconnections: z.literal(true).exactOptional(),
       observed: z.object({ dissemination: z.number(), detection: z.number() }).exactOptional(),
+      updates: z.array(updateTime).max(maxSlowestUpdates).readonly().exactOptional(),
     })
     .exactOptional(),
   expected: z.record(z.string().max(64), expectedValue).exactOptional(),

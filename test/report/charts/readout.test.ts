@@ -61,8 +61,8 @@ test.for(["", "warmup: 2 s"])("the axes of a run's convergence are those of its 
   const report = reportOf(`duration: 6 s\nnetwork: { sites: { latency: 1 ms } }\n${warmup}\ncluster: { nodes: 3 }
 workload: [{ key: k, from: 1, at: 3 s, size: 9 B }]\nfaults: [{ at: 2.5 s, for: 1 s, partition: [[1], [2, 3]] }]`);
   const [{ panels }] = withSettings(runPictures(report), { figures: { convergence: { y: { title: "mine" } } } }).files;
-  expect(panels.map(({ y }) => y.ownTitle ?? y.title)).toEqual(["mine", "update time"]);
-  expect(panels[1].bands.at(-1).label).toMatch(/^partition/);
+  expect(panels.map(({ y }) => y.ownTitle ?? y.title)).toEqual(["time to 99 % of nodes", "mine"]);
+  expect(panels[0].bands.at(-1).label).toMatch(/^partition/);
 });
 
 test("faults get a band although runs differ in their victims, lengths or times", () => {

@@ -78,7 +78,7 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
 
   test.each(Object.entries(scenarios))("a run's page shows table, curve and replay: %s", async (_, text) => {
     const out = await open(text, "run");
-    const curve = text.includes("workload") ? "dissemination" : "membership";
+    const curve = !text.includes("workload") ? "membership" : text.includes("faults") ? "updates" : "dissemination";
     const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
     for (const selector of [".scorecard table", `[data-figure=${curve}] .plot`, ".play", ".stage", ".strip"]) {
       const { x, y, width, height } = await boxOf(selector);

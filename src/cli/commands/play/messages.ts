@@ -1,6 +1,6 @@
 // What the command, the page and its worker tell each other.
 
-import type { NamedFault } from "../../../report/charts/bands.ts";
+import type { BandTimeline } from "../../../report/charts/bands.ts";
 import type { ConvergenceSeries } from "../../../report/compare/curve-panels.ts";
 import type { ScoredSide } from "../../../report/scorecard/standing.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -53,10 +53,8 @@ export interface PlayResult {
   /** What did not arrive or complete, and why; null if all is well. */
   readonly warning: string | null;
   readonly remarks: readonly string[];
-  readonly series: Omit<ConvergenceSeries, "label">;
-  readonly timeline: Pick<Scenario, "measure" | "warmup" | "duration"> & {
-    readonly faults: readonly (readonly NamedFault[])[];
-  };
+  readonly series: Omit<ConvergenceSeries, "label"> & { readonly timeline: BandTimeline };
+  readonly duration: Scenario["duration"];
   /** This and the rest describe the first seed. */
   readonly fingerprint: string;
   readonly runData: Uint8Array;

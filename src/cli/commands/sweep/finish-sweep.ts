@@ -83,9 +83,12 @@ export async function finishSweep(plan: Plan, outcome: SweepOutcome, output: Swe
   if (output.open && !io.interrupted.aborted) await openFile(resolve(io.cwd, folder, "report.html"), io);
   const remarks = (analysis.sweep.remarks ?? []).filter((remark) => !output.shownRemarks?.includes(remark));
   const printed = { ...analysis, sweep: { ...analysis.sweep, remarks } };
+  const chart = charts[0]?.file === "updates.png" ? `  chart:  ${folder}/updates.png\n` : "";
   if (output.json) io.out(json);
   else if (!quiet)
-    io.out(visibleText(`${sweepTerminal(printed, io.textWidth(), setLine, output.verbose)}  report: ${folder}\n`));
+    io.out(
+      visibleText(`${sweepTerminal(printed, io.textWidth(), setLine, output.verbose)}${chart}  report: ${folder}\n`),
+    );
 }
 
 function hasCompleteReport(folder: string): boolean {

@@ -2,6 +2,7 @@ import type { Measurements } from "../../../measure/measurements.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
 import type { ChartAxis, Mark, Picture, Point } from "../../charts/picture.ts";
 import { shownRows } from "../../scorecard/layout.ts";
+import { havePhases } from "../../scorecard/rows.ts";
 import { keysClause } from "../../subject.ts";
 import type { Report } from "../report.ts";
 import { formatKeys } from "../run-words.ts";
@@ -54,11 +55,12 @@ function isPercentileOfT99(metric: string): boolean {
   return reach === 99 && statistic?.startsWith("p") === true;
 }
 
-/** The scorecard's times of updates, under its names. */
+/** The scorecard's times of updates, under its names. The curve is of the whole run, and with a fault they may not be. */
 export function updateMarks(report: Report): Mark[] {
-  const marks = shownRows(runScorecard(report)).flatMap(({ metric, label, cells: [cell] }): Mark[] =>
+  const isDivided = havePhases(report.runs);
+  const marks = shownRows(runScorecard(report)).flatMap(({ metric, label, group, cells: [cell] }): Mark[] =>
     isPercentileOfT99(metric ?? "") && cell?.value && !cell.isBad
-      ? [{ x: cell.value, label: `${label} ${cell.text}`, kind: "line" }]
+      ? [{ x: cell.value, label: `${label} ${cell.text}${isDivided ? ` (${group})` : ""}`, kind: "line" }]
       : [],
   );
   return marks.slice(0, maxMarks);

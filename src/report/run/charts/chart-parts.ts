@@ -1,10 +1,12 @@
 import { mean } from "../../../kernel/sum.ts";
 import { formatDuration } from "../../../kernel/units.ts";
 import type { Measurements } from "../../../measure/measurements.ts";
+import { withKindMetrics } from "../../../measure/metrics/kind-metrics.ts";
 import { median, quantile } from "../../../measure/stats/statistics.ts";
 import type { CurvePoint } from "../../../measure/updates/convergence-curves.ts";
 import type { Curve, Mark, Point } from "../../charts/picture.ts";
 import { colours } from "../../charts/style.ts";
+import { wholeRunLabel } from "../../charts/whole-run.ts";
 import { endApart, overSeeds } from "../../compare/curve-panels.ts";
 import { meanValueOf } from "../../compare/mean-value.ts";
 import { countOf } from "../../format.ts";
@@ -108,9 +110,10 @@ export function markAt(times: readonly (number | null)[], what: string): Mark[] 
 }
 
 /** "busiest node 4.61 KiB/s": rows of the scorecard, for a figure's notes. */
-export function tableValues({ runs }: Report, ...metrics: string[]): string[] {
+export function tableValues(report: Report, ...metrics: string[]): string[] {
+  const runs = report.runs.map(withKindMetrics);
   return metrics.flatMap((metric) => {
     const { value, words } = meanValueOf(runs, metricNamed(metric));
-    return value === null ? [] : `${rowLabel(metric)} ${words}`;
+    return value === null ? [] : `${wholeRunLabel(rowLabel(metric), metric, runs)} ${words}`;
   });
 }

@@ -7,7 +7,7 @@ import { type MetricName, metricByName } from "../../../scenario/metrics/catalog
 import { type Contest, choicesIn, withoutLosers } from "./contests.ts";
 import { evidenceOn } from "./differences.ts";
 import { isEnvironment, variedAxes } from "./grid.ts";
-import { exactMean, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
+import { exactMean, labelAt, metricAt, type PointStatistics, type SweepStatistics } from "./statistics.ts";
 import { limitedMetrics, rankedMetrics, type SweepResult } from "./sweep.ts";
 
 /** What a sweep says about the scenario's `expect`. */
@@ -130,7 +130,7 @@ export function recommendations(
   const lead =
     objective === null
       ? "meets expect"
-      : `${metricByName.get(objective)?.worse === "lower" ? "highest" : "lowest"} ${metricTitle(objective)}`;
+      : `${metricByName.get(objective)?.worse === "lower" ? "highest" : "lowest"} ${labelAt({ points }, objective, metricTitle(objective))}`;
   // A dead cluster meets any limit on bytes, so meeting `expect` is not enough.
   return groups
     .filter(({ point, meets }) => meets && isWorking(assertDefined(points[point])))

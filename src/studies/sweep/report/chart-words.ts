@@ -7,7 +7,7 @@ import type { MetricName } from "../../../scenario/metrics/catalog.ts";
 import type { Metric } from "../../../scenario/metrics/metric.ts";
 import { wordingOf } from "../../../scenario/metrics/wording.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import type { SweepStatistics } from "./statistics.ts";
+import { labelAt, type SweepStatistics } from "./statistics.ts";
 import { formatIncomplete, formatSeedsPerPoint } from "./words.ts";
 
 /** "regions: settled against cluster.nodes", cut where it would not fit on one line. */
@@ -40,7 +40,7 @@ export const allKeys = "all keys";
 
 /** An axis under the scorecard's name for the metric, if it has one. The catalogue's name heads the column of the CSV. */
 export function metricAxis(
-  { sweep }: Pick<SweepStatistics, "sweep">,
+  { sweep, points }: Pick<SweepStatistics, "sweep" | "points">,
   metric: Pick<Metric, "name" | "label" | "unit">,
 ): ChartAxis & { readonly ownTitle: string } {
   const title = wordingOf(metric);
@@ -53,7 +53,7 @@ export function metricAxis(
   const pooled = kindsWith(metric.name, runs).length > 1 ? `, ${allKeys}` : "";
   return {
     title,
-    ownTitle: label === metric.name ? title : group + label + pooled,
+    ownTitle: label === metric.name ? title : group + labelAt({ points }, metric.name, label) + pooled,
     quantity: metric.unit,
     ...(metric.unit === "share" && { from: 0, to: 1 }),
   };

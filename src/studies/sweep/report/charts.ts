@@ -7,7 +7,7 @@ import { countOf } from "../../../report/format.ts";
 import { type MetricName, metricByName } from "../../../scenario/metrics/catalog.ts";
 import type { Axis } from "../../../scenario/sweep/sweep.ts";
 import type { SweepAnalysis } from "./analysis.ts";
-import { pointsPictures } from "./chart-convergence.ts";
+import { outagePicture, pointsPictures } from "./chart-convergence.ts";
 import { levelAxis, levelPosition, maxPanels } from "./chart-layout.ts";
 import { linesByKind, linesPicture } from "./chart-lines.ts";
 import { caveatOf, meanAt } from "./chart-marks.ts";
@@ -18,8 +18,8 @@ import { axisHeading } from "./point-names.ts";
 import { featuredMetrics, shownMetrics } from "./sweep.ts";
 
 /**
- * The figures of a sweep: each of its metrics against the parameters, the convergence curves of its points, then its
- * time against its bytes. Those for which no run has a value are left out.
+ * The figures of a sweep: the outage, each of its metrics against the parameters, the convergence curves of its points,
+ * then its time against its bytes. Those for which no run has a value are left out.
  */
 export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   const draw = isGrid(analysis.sweep) ? linesByKind : scatterPicture;
@@ -31,7 +31,8 @@ export function sweepPictures(analysis: SweepAnalysis): Picture[] {
   });
   const [overview = null, ...curves] = pointsPictures(analysis);
   return [
-    // The first file gets `charts.title`. The overview is not on the page, which always opens on a metric.
+    outagePicture(analysis),
+    // The next file gets `charts.title`. The overview is not on the page, which without faults opens on a metric.
     ...(sizeAxisOf(analysis.sweep.axes) === null ? [overview, ...ofMetrics] : [...ofMetrics, overview]),
     ...curves,
     planePicture({ ...analysis, sweep: { ...analysis.sweep, axes } }),

@@ -14,7 +14,7 @@ import type { SweepAnalysis } from "./analysis.ts";
 import { levelAt, linesAlong, sizeAxisOf, variedAxes } from "./grid.ts";
 import type { PowerLaw } from "./growth.ts";
 import { axisHeading } from "./point-names.ts";
-import { metricAt, type PointStatistics } from "./statistics.ts";
+import { labelAt, metricAt, type PointStatistics } from "./statistics.ts";
 import { featuredMetrics } from "./sweep.ts";
 import { formatSeedsPerPoint } from "./words.ts";
 
@@ -62,7 +62,7 @@ function tablesAlong({ sweep, points, growths }: SweepAnalysis, along: number, i
       isOverSizes,
       metric,
       levels: means.length,
-      title: `${rowLabel(metric) === metric ? wordingOf(metricNamed(metric)) : rowLabel(metric, runs)} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
+      title: `${rowLabel(metric) === metric ? wordingOf(metricNamed(metric)) : labelAt({ points }, metric, rowLabel(metric, runs))} (${metric})${by === "" ? "" : `, by ${by}`}${formatAssumedFor(sweep, metric)}`,
       head: [
         isOverSizes && axis.paths.length === 1 ? "nodes" : axisHeading(axis),
         ...names.map((name) => name || "value"),

@@ -1,6 +1,7 @@
 import { bandsOf } from "../../../../report/charts/bands.ts";
 import { categoryLooks } from "../../../../report/charts/style.ts";
 import { curvePictures } from "../../../../report/compare/chart-convergence.ts";
+import { updatesPicture } from "../../../../report/run/charts/chart-updates.ts";
 import { byGroup, shownRows } from "../../../../report/scorecard/layout.ts";
 import { rowsFor } from "../../../../report/scorecard/rows.ts";
 import { type ScorecardRow, scorecardOf } from "../../../../report/scorecard/scorecard.ts";
@@ -76,11 +77,14 @@ export class PinBoard {
       ...(runs.length > 1 ? [make("p", { class: "note" }, card.footnotes.join("; ").replaceAll("`", ""))] : []),
     );
     this.element.style.setProperty("--runs", `${runs.length}`);
-    const timelines = runs.map(({ result }) => result.timeline);
-    const end = Math.max(...timelines.map(({ duration }) => duration));
+    const end = Math.max(...runs.map(({ result }) => result.duration));
     const series = runs.map(({ result }, index) => ({ ...result.series, label: labels[index] ?? "" }));
-    const faults = timelines.flatMap(({ faults }) => faults);
-    const pictures = curvePictures(series, { heading: "", notes: [], bands: bandsOf(timelines, faults, end) });
+    const timelines = series.map(({ timeline }) => timeline);
+    const words = { heading: "", notes: [] };
+    const pictures = [
+      updatesPicture(series, words) ?? [],
+      curvePictures(series, { ...words, bands: bandsOf(timelines, end) }),
+    ].flat();
     this.#drawing.abort();
     this.#drawing = new AbortController();
     showFigures(
