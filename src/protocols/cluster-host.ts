@@ -9,6 +9,8 @@ export interface ClusterHost<Message = unknown> extends ThreadedHost<Message> {
   lifeOf(node: number): number;
   /** Like `sees`, for a member that an earlier life of the peer has left behind. */
   seesFormer(peer: number, life: number, state: PeerState): void;
+  /** Reports how many gossip rounds it would take to send each queued broadcast once. */
+  broadcastsWait(rounds: number): void;
 }
 
 export interface RestartRule<Options> {

@@ -41,7 +41,7 @@ export interface Conditions {
   readonly paths: Paths;
   readonly deadRoutes: Pick<DeadRoutesProbe, "separates">;
   readonly faults: FaultLog;
-  readonly saturation: Pick<SaturationProbe, "published" | "isOverloaded">;
+  readonly saturation: Pick<SaturationProbe, "isOverloaded">;
   /** The probe that compares the nodes' states, or null unless the scenario expects them to converge. */
   readonly states: StatesProbe | null;
   readonly evidence: Pick<MissEvidence, "of" | "faultsAgainst">;

@@ -47,6 +47,8 @@ const noNumbers = new Int32Array(0);
  */
 export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   size = 0;
+  /** The room that all its messages would take. */
+  bytes = 0;
   readonly #onEviction: (() => void) | null;
   /** By slot. */
   #entries: Int32Array;
@@ -55,18 +57,11 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   readonly #messages: (Message | null)[] = [null];
   #free = none;
   #serial = 0;
-  /** The room that all its messages would take. */
-  #bytes = 0;
 
   /** It grows beyond `slots` as needed. Without `onEviction` it lacks the defect, as in Grafana's fork. */
   constructor(slots: number, onEviction: (() => void) | null) {
     this.#onEviction = onEviction;
     this.#entries = slots === 0 ? noNumbers : new Int32Array(slots);
-  }
-
-  /** Whether all its messages fit into `room`. */
-  fitsInto(room: number): boolean {
-    return this.#bytes <= room;
   }
 
   has(slot: number): boolean {
@@ -86,7 +81,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
     const entry = this.#newRecord();
     this.#entries[slot] = entry;
     this.#messages[entry] = message;
-    this.#bytes += each;
+    this.bytes += each;
     this.size++;
     this.#records[entry * stride + serialAt] = serial;
     this.#records[entry * stride + slotAt] = slot;
@@ -99,7 +94,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
    */
   fill(packet: { push(message: Message): unknown }, room: number, limit: number): number {
     if (this.size === 0) return room;
-    return this.fitsInto(room) ? this.#fillWithAll(packet, room, limit) : this.#fillWithSome(packet, room, limit);
+    return this.bytes <= room ? this.#fillWithAll(packet, room, limit) : this.#fillWithSome(packet, room, limit);
   }
 
   #fillWithSome(packet: { push(message: Message): unknown }, room: number, limit: number): number {
@@ -128,7 +123,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
   /** When all messages leave together they keep their order, so each tier moves up as it is. */
   #fillWithAll(packet: { push(message: Message): unknown }, room: number, limit: number): number {
     const records = this.#records;
-    const left = room - this.#bytes;
+    const left = room - this.bytes;
     for (let tier = this.#tierAfter(none); tier !== none; tier = this.#tierAfter(tier)) {
       const isLast = ++records[tier * stride + transmitsAt]! >= limit;
       for (let entry = records[tier * stride + newestAt]!, older = none; entry !== none; entry = older) {
@@ -262,7 +257,7 @@ export class TransmitQueue<Message extends { readonly bytes: Uint8Array }> {
 
   #release(entry: number, tier: number): void {
     this.size--;
-    this.#bytes -= this.#records[tier * stride + eachAt]!;
+    this.bytes -= this.#records[tier * stride + eachAt]!;
     this.#entries[this.#records[entry * stride + slotAt]!] = none;
     this.#messages[entry] = null;
     this.#freeRecord(entry);

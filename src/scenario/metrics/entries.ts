@@ -432,7 +432,9 @@ const recovery = [
 
 const atEnd = [
   metric("connected", "share", "runs that ended with all live nodes connected", { worse: "lower", always: true }),
-  metric("overloaded", "share", "runs that ended with an overloaded link or processor", { always: true }),
+  metric("overloaded", "share", "runs that ended with an overloaded link, processor or broadcast queue", {
+    always: true,
+  }),
   metric("running", "count", "nodes running at the end", { worse: "neither", always: true }),
   ...group({ family: "overlay", needs: ["cockroach"] }, [
     metric("overlay.edges", "count", "connections open at the end", { worse: "neither", always: true }),

@@ -136,8 +136,8 @@ const unknownIn = (cluster: object) => ({
 });
 
 test.for([
-  ["a link or a processor is saturated", { isSaturated: true }],
-  ["a link or a processor is saturated", { isSaturated: true, window: { from: 99 * s } }],
+  ["a link, processor or queue is saturated", { isSaturated: true }],
+  ["a link, processor or queue is saturated", { isSaturated: true, window: { from: 99 * s } }],
   [undefined, { isSaturated: true, window: { to: 99 * s } }],
   ["membership is not complete", { phases: { known: 100 * s } }],
   ["membership is not complete", unknownIn({})],

@@ -79,8 +79,49 @@ test.for([
   ["a run that `stop` ends early", s, { currentBacklog: 5 * s }, false, 60],
 ])("overload with %s", ([, every, load, isOverloaded, end = 100]) => {
   const probe = saturationOf(100 * s, [{ infos: [], from: [1], at: 0, every }]);
+  probe.stored((end - 1) * s, 1, { hops: 0, entryLength: 10 });
   probe.queues(end * s, [queue("uplink", 1, { backlog: 50 * s, ...load })]);
   expect(probe.isOverloaded()).toBe(isOverloaded);
+});
+
+test.for([
+  ["an update ten times as large as the later half's", "uplink", [[50, 0, 1000]], true],
+  ["a larger one", "uplink", [[50, 0, 1001]], false],
+  [
+    "a larger one that is passed on",
+    "uplink",
+    [
+      [10, 0, 1001],
+      [49, 1, 1001],
+    ],
+    false,
+  ],
+  ["a larger one that was over long before", "uplink", [[10, 0, 1001]], true],
+  ["a burst of small ones", "uplink", Array(11).fill([50, 0, 100]), false],
+  ["a larger one, which is no more work", "processor", [[50, 0, 1001]], true],
+  ["a burst of small ones", "processor", Array(11).fill([50, 0, 1]), false],
+])("a backlog of 50 s that began with %s, at the %s", ([, kind, earlier, isOverloaded]) => {
+  const probe = saturationOf(100 * s, [{ infos: [], from: [1], at: 0, every: s }]);
+  const load = { ...idle, backlog: 50 * s, currentBacklog: 50 * s };
+  probe.nodeUp(0, 1, null, kind === "processor" ? load : idle);
+  for (const [time, hops, entryLength] of [...earlier, [75, 0, 100]]) probe.stored(time * s, 1, { hops, entryLength });
+  probe.queues(100 * s, kind === "processor" ? [] : [queue(kind, 1, load)]);
+  expect(probe.isOverloaded()).toBe(isOverloaded);
+});
+
+test.for([
+  ["grows", { 10: 3, 55: 9, 99: 10.1 }, 90],
+  ["grows by only one round", { 10: 3, 55: 9, 99: 10 }],
+  ["drains", { 10: 30, 55: 20, 99: 10 }],
+  ["was short in between", { 10: 3, 95: 2, 96: 5, 99: 20 }],
+  ["grows again after it was short", { 10: 30, 80: 2, 95: 5, 99: 20 }, 5],
+])("a broadcast queue that %s", ([, rounds, backlog]) => {
+  const probe = saturationOf(100 * s);
+  probe.nodeUp(0, 2, null, idle);
+  for (const [time, length] of Object.entries(rounds)) probe.broadcastsWait(time * s, 2, length);
+  probe.queues(100 * s, []);
+  const expected = { kind: "broadcasts", ends: [2], busyFor: backlog * s, atEnd: true };
+  expect(probe.measurement()).toMatchObject(backlog ? [expected] : []);
 });
 
 test("the worst of each kind is one that is still behind, or else the first that was busy longest", () => {

@@ -35,7 +35,9 @@ describe("memberlist's broadcast queue", { tags: "slow" }, () => {
     ["preset: dskit, udpBufferSize: 1400 B, pushPullInterval: 0 s", busy],
   ])("is the cause with { %s } and { %s }, and the advice cures it", (protocol, load) => {
     const report = cluster(protocol, load);
-    const [, advice] = /broadcast queue grew.*`protocol\.(.*)` keeps up/.exec(whyUnconverged(report)!)!;
+    const [, advice] = /overloaded: the broadcast queue of node \d never drains.*`protocol\.(.*)` keeps up/.exec(
+      whyUnconverged(report)!,
+    )!;
     expect(remarkRows(report).join()).not.toContain("queue");
     const { metrics } = cluster(`${protocol}, ${advice}`, load).runs[0]!;
     expect(metrics["protocol.queueOverload"]).toBe(0);
@@ -45,7 +47,7 @@ describe("memberlist's broadcast queue", { tags: "slow" }, () => {
 
   test.each(["partition: [[3], [1, 2]]", "pause: 3"])("is still the cause after a brief { %s }", (fault) => {
     const report = cluster(lan, busy, `faults: [{ at: 2 s, for: 1 s, ${fault} }]`);
-    expect(whyUnconverged(report)).toContain("the broadcast queue grew");
+    expect(whyUnconverged(report)).toMatch(/the broadcast queue of node \d never drains/);
   });
 
   test.each([
@@ -61,5 +63,46 @@ describe("memberlist's broadcast queue", { tags: "slow" }, () => {
   ])("is not blamed for %s", (_, protocol, load, more) => {
     const report = cluster(protocol, load, more);
     expect([whyUnconverged(report), ...runRemarks(report)].join()).not.toContain("queue");
+  });
+});
+
+describe("overload", { tags: "slow" }, () => {
+  const isOverloaded = (protocol: string, nodes: number, workload: string, more = "") =>
+    reportOf(`version: 2
+duration: 40 s
+nodes: ${nodes}
+protocol: { ${protocol} }
+network: { latency: 1 ms }
+workload: [${workload}]
+${more}`).runs[0]!.metrics.overloaded === 1;
+  const events = '{ key: "e:{node}:{seq}", every: 1 s, size: 200 B }';
+  const light = '{ key: "load:{node}", every: 2 s, size: 64 B }';
+
+  test.each([
+    [`${lan}, retransmitMult: 8, gossipInterval: 400 ms`, true],
+    [`${lan}, retransmitMult: 8, gossipInterval: 100 ms`, false],
+    ["preset: serf-lan, gossipInterval: 800 ms", true],
+    ["preset: serf-lan", false],
+  ])("of eight nodes with { %s } that deliver everything: %s", (protocol, expected) => {
+    expect(isOverloaded(protocol, 8, events)).toBe(expected);
+  });
+
+  test.each([
+    ["a queue in which each key replaces its last value", 60, '{ key: "load:{node}", every: 2 s, size: 200 B }', ""],
+    [
+      "one burst beside a light workload",
+      8,
+      `${light}, { key: "b:{seq}", from: 1, at: 20 s, size: 300 B, burst: { count: 1000, spacing: 1 ms } }`,
+      "",
+    ],
+    [
+      "bursts that drain in between",
+      8,
+      '{ key: "b:{seq}", from: 1, every: 17 s, size: 300 B, burst: { count: 150, spacing: 1 ms } }',
+      "",
+    ],
+    ["a partition", 8, events, "faults: [{ at: 10 s, for: 20 s, partition: [[1], [2, 3, 4, 5, 6, 7, 8]] }]"],
+  ])("is not %s", (_, nodes, workload, more) => {
+    expect(isOverloaded(lan, nodes, workload, more)).toBe(false);
   });
 });

@@ -34,6 +34,7 @@ export function scripted(count: number, changes: Partial<MemberlistOptions> = {}
     sees: (peer, state) => seen.push(`${scheduler.now / ms}: ${peer} ${state}`),
     exit: () => seen.push(`${scheduler.now / ms}: exit`),
     count: (name) => name !== "queueLength" && counted.push(name),
+    broadcastsWait() {},
     ...surroundings,
   };
   const node = new MemberlistNode(host, { ...memberlistPresets["memberlist-lan"].options, ...changes });

@@ -77,3 +77,13 @@ network: { sites: { latency: 5 ms } }\nfaults: [{ at: 5 s, ${fault} }]`),
   expect([loop, split].map(({ runs }) => runs[0].measurements.settled.time)).toEqual([null, null]);
   expect([loop, split].map(formatUnsettled)).toEqual([expect.stringContaining("`measure.settle`"), null]);
 });
+
+test("one large update beside a light recurring workload is no overload, and arrives", { tags: "slow" }, () => {
+  const report = reportOf(`version: 2
+duration: 20 s
+cluster: { nodes: 3, overlay: line }
+network: { latency: 5 ms, host: 1 Mbit/s }
+workload: [{ key: "load:{node}", every: 1 s, size: 64 B }, { key: image, from: 1, size: 3 MiB }]`);
+  expect(report.runs[0].measurements.saturated[0].atEnd).toBe(true);
+  expect(report.runs[0].metrics).toMatchObject({ overloaded: 0, "dissemination.delivered": 1 });
+});
