@@ -114,14 +114,15 @@ test("--verbose says that descriptors are left out, and on which sides", async (
   );
 });
 
-test("comparison.json keeps the start-up bytes that tables leave out, and says that they are partial", async () => {
+test("start-up bytes have no row if a side leaves out its descriptors, since those are most of them", async () => {
   const folder = folderWith({ "a.yaml": `${text}\nwarmup: 3 s` });
   const options = ["--set", "cluster.descriptors=true", "--verbose", "--no-charts"];
   const { out } = await gossipsim(folder, ["compare", "a.yaml", ...options]);
   const stored = (name: string) => readFileSync(`${folder}/${dirname(out.match(/report +(\S+)/)[1])}/${name}`, "utf8");
-  const { cells } = JSON.parse(stored("comparison.json")).scorecard.rows.find(({ metric }) => metric === "warmup.wire");
-  expect(cells.map(({ text }) => text.replace(/^[\d.]+ \w+/, ""))).toEqual([" without descriptors", ""]);
-  expect(out + stored("summary.md") + stored("report.html")).not.toContain("B without descriptors");
+  const { rows } = JSON.parse(stored("comparison.json")).scorecard;
+  expect(rows.map(({ metric }) => metric)).toContain("bytes.wire");
+  expect(rows.map(({ metric }) => metric)).not.toContain("warmup.wire");
+  expect(out + stored("summary.md")).not.toMatch(/^\W*(?:traffic\W+)?start-up bytes/m);
 });
 
 test("a star whose hub dies after the last update is not the cheaper one", async () => {

@@ -47,7 +47,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     const command = "run harmless-fault.yaml --verbose";
     expect(await said(command)).toEqual({
       code: 0,
-      text: expect.stringMatching(/the fault comes too early[\s\S]*move the first fault to 60 s/),
+      text: expect.stringMatching(/~ not steady before the fault[\s\S]*move the first fault to 60 s/),
     });
     expect(await said(`${command} --set faults.0.at=60s`)).toEqual({
       code: 0,

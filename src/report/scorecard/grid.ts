@@ -1,30 +1,19 @@
 // Where each side stands in the table: alternatives across, conditions down.
 
-import type { ScoredSide } from "./standing.ts";
-
-/** The place of a side that is a point of a sweep. */
-export interface Place {
-  /** The heading of the columns. */
-  readonly field: string;
-  readonly column: string;
-  /** The conditions other than faults, such as "36 nodes"; empty if they do not vary. */
-  readonly setting: string;
-  /** The name of the side's faults; empty if they do not vary. */
-  readonly faults: string;
-}
+import type { ScoredSide, TablePlace } from "./standing.ts";
 
 /** The alternatives under one condition, one for each column. */
-export interface Condition extends Pick<Place, "setting" | "faults"> {
+export interface Condition extends Pick<TablePlace, "setting" | "faults"> {
   readonly sides: readonly ScoredSide[];
 }
 
-export interface Grid {
+interface Grid {
   readonly field: string;
   readonly columns: readonly string[];
   readonly conditions: readonly Condition[];
 }
 
-export function conditionOf({ setting, faults }: Place): string {
+export function conditionOf({ setting, faults }: TablePlace): string {
   return JSON.stringify([setting, faults]);
 }
 

@@ -13,7 +13,7 @@ import { whyShareIsMissing, withSharesFor, withSharesOf } from "../../../scenari
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type AutoValues, commonValues, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
 import { isGrid } from "../../../studies/sweep/report/grid.ts";
-import { placeOf } from "../../../studies/sweep/report/point-names.ts";
+import { tablePlaceOf } from "../../../studies/sweep/report/point-names.ts";
 import { levelsLabel } from "../../../studies/sweep/report/words.ts";
 
 /** What is compared, as the user named it. */
@@ -162,7 +162,7 @@ function sweepPoints(side: ComparedSide): Variant[] {
       name: isPlain ? settings.map(shortSetting).join(", ") : levelsLabel(study.sweep, levels),
       settings,
       isPlain,
-      place: isGrid(study.sweep) ? placeOf(study.sweep, levels) : undefined,
+      place: isGrid(study.sweep) ? tablePlaceOf(study.sweep, levels) : undefined,
     };
   });
 }
