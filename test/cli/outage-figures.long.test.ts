@@ -68,6 +68,8 @@ test.for(["compare", "sweep"] as const)(
       ["lost", ["star", "ring"], 20e9],
       ["slow", ["star", "ring"], 30e9],
     ]);
+    // The points without a fault are not marked as lacking its metrics.
+    expect(files.flatMap(({ panels }) => panels.flatMap(({ marks = [] }) => marks))).toEqual([]);
   },
 );
 
