@@ -6,7 +6,9 @@ import type { Report } from "../../../../src/report/run/report.ts";
  * the scenario's. Nodes are those outside the names of faults, in ascending order.
  */
 export function namedBy(report: Report) {
-  const sentence = whyUnconverged(report);
+  // Lost keys have a sentence of their own, which names the crash of the last holder.
+  const runs = report.runs.map((run) => ({ ...run, measurements: { ...run.measurements, lostKeys: null } }));
+  const sentence = whyUnconverged({ ...report, runs });
   if (sentence === null) return null;
   const cause = sentence.slice(sentence.indexOf(": "));
   const faults = report.runs[0].measurements.faults.filter(({ words }) => cause.includes(`the ${words}`));
