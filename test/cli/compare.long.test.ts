@@ -269,7 +269,7 @@ describe("mistakes", () => {
     expect(await wrong(folder, "reports/tiny", "cut.json")).toContain("cut.json: the report is damaged at scenario; ");
     writeFileSync(join(folder, "cut.json"), report.replace(/"description": *"[^"]*"/, '"description": []'));
     expect(await wrong(folder, "cut.json", "reports/tiny")).toContain("damaged at scenario.description; ");
-    writeFileSync(join(folder, "cut.json"), report.replace("report/10", "report/10"));
+    writeFileSync(join(folder, "cut.json"), report.replace("report/10", "report/11"));
     expect(await wrong(folder, "cut.json", "tiny.yaml")).toContain("was written by a newer gossipsim; this one reads");
     writeFileSync(join(folder, "cut.json"), report.replace("report/10", "report/1"));
     expect(await wrong(folder, "cut.json", "tiny.yaml")).toContain(

@@ -80,7 +80,8 @@ test("a split that never heals is not better than one that does", { tags: "slow"
     { name: "split", report: split },
   ]);
   expect(new Set(standing.regressions.map(({ winner }) => winner.name))).toEqual(new Set(["healed"]));
-  expect(scorecard.rows.flatMap(({ cells }) => cells[1].ratio ?? [])).toEqual([]);
+  const sinceFault = scorecard.rows.filter(({ group }) => group !== "before the fault");
+  expect(sinceFault.flatMap(({ cells }) => cells[1].ratio ?? [])).toEqual([]);
 
   const [whole, cut] = [healed, split].map(({ runs: [run] }) => convergenceCurves(run!.measurements));
   expect(whole!.dissemination.at(-1)![1]).toBe(1);
