@@ -6,12 +6,12 @@ import { type BandTimeline, bandsOf } from "../../charts/bands.ts";
 import { valuesOn } from "../../charts/panel.ts";
 import type { Curve, Look, Panel, Picture, Point, PointLabel } from "../../charts/picture.ts";
 import { categoryLooks } from "../../charts/style.ts";
-import type { Place } from "../../scorecard/grid.ts";
+import type { TablePlace } from "../../scorecard/standing.ts";
 
 export interface UpdateSeries extends Pick<Curve, "label" | "name"> {
   readonly runs: readonly ConvergenceCurves[];
   readonly timeline: BandTimeline;
-  readonly place?: Place | undefined;
+  readonly place?: TablePlace | undefined;
   /** Some run timed more updates than its curve keeps. */
   readonly isThinned?: boolean;
 }
