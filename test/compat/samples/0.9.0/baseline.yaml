@@ -223,9 +223,10 @@ metrics:
   readable.keys: [null, null]
   readable.pending: [null, null]
   readable.growth: [null, null]
+  readable.lost: [null, null]
   beforeFaults.updateTime: [1192000, null]
   beforeFaults.wirePerSecond: [null, null]
-  fault.noticed: [1000000, 1000000]
+  fault.closed: [1000000, 1000000]
   fault.cutOff: [0, 0]
   fault.slowestUpdate: [1144000, 1144000]
   fault.peakWirePerSecond: [1485, 1090]
@@ -275,4 +276,4 @@ metrics:
 runs:
   - { seed: 1, fingerprint: "64ff69db3ecd4fae", events: 226, marks: "Tsi-r5rHhsfZ23L_R7IAw8eTDae7k_jZ9MQuqsKcRU9HpQW1v5fM-u16I7-QjnObDWUCU82a1tVKA6aBKOkIcqUsLsL4Yd6fPDY-DN4QOC2JcdB4j0WXL5lcdybdbp8NE70Q7Y_imZFsOhFhNPbbo8mel43SGue1oObBVINi5Qcv-N3_yg07VJ8GzhQq7lKXaVhhXac0Jbn2" }
   - { seed: 2, fingerprint: "0ea6cb9ea65bd320", events: 215, marks: "5YzUYWCk46KXWKWpLnjoAHTSqsoPSmqvcq-U0n9WNuj1Bt6BQM0kuE-aWHUgCRNeiaLivmKRpxeAo77vlouTpGGQ2JefWhMubcqVsV-KcDYZrxsH2vvghn6tdRABLfVQg3br4FDitM0gIc5saDr_BXi7py5TWLCt1h6XaEusYEjotEPhmroYTQ7ltacL8GzplM87qUeus" }
-digest: "4a8b9084"
+digest: "f5b6fdd4"
