@@ -1,6 +1,6 @@
 import { countOf } from "../format.ts";
 import { visibleText } from "../safe-text.ts";
-import { type CheckedScenario, failsCheck, isTooNoisy, outcomeOf, type Recording, stateOf } from "./checked.ts";
+import { type CheckedScenario, failsCheck, isFit, isTooNoisy, outcomeOf, type Recording, stateOf } from "./checked.ts";
 import { detailsOf } from "./details.ts";
 import { worstFirst } from "./overview.ts";
 
@@ -47,8 +47,7 @@ function annotation(checked: CheckedScenario, recording: Recording, fileOf: (fil
 }
 
 function titleWord(checked: CheckedScenario, recording: Recording): string {
-  if (outcomeOf(checked) === "failed") return "failed";
-  if (outcomeOf(checked) === "violated") return "violates an expectation";
+  if (!isFit(checked)) return outcomeOf(checked) === "violated" ? "violates an expectation" : "failed";
   if (recording === "done") return "recorded";
   const state = stateOf(checked, recording);
   return state === "record again" ? "needs a new baseline" : state;
@@ -57,7 +56,7 @@ function titleWord(checked: CheckedScenario, recording: Recording): string {
 function levelOf(checked: CheckedScenario, recording: Recording): Level {
   const outcome = outcomeOf(checked);
   if (failsCheck(checked, recording)) return "error";
-  return (recording === "none" ? outcome === "undecided" : isTooNoisy(checked) || checked.defects?.length)
+  return (recording === "none" ? outcome === "undecided" : isTooNoisy(checked))
     ? "warning"
     : "notice";
 }

@@ -5,11 +5,11 @@ import { formatRelative } from "../compare/change-words.ts";
 import type { Change } from "../compare/comparison.ts";
 import { comparisonRows } from "../compare/comparison-text.ts";
 import { countOf, describeMetric } from "../format.ts";
+import { allowanceAdvice } from "../health/defect.ts";
 import { visibleLine, visibleText } from "../safe-text.ts";
 import { type CheckedScenario, failingMetrics, failsCheck, outcomeOf, type Recording } from "./checked.ts";
 import { type Details, detailsOf } from "./details.ts";
 import { formatChange, headline } from "./headline.ts";
-import { formatDoubt } from "./health.ts";
 import { detailLines } from "./text.ts";
 import type { GateResult } from "./threshold/gate.ts";
 import { formatNoise, formatResult } from "./threshold/text.ts";
@@ -74,7 +74,8 @@ type CaseOfSuite = Omit<Case, "@classname">;
 
 function cases(checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
   const { expectations, failed } = checked;
-  if (outcomeOf(checked) !== "failed") return [...expectationCases(checked), ...baselineCases(checked, recording)];
+  if (outcomeOf(checked) !== "failed")
+    return [...expectationCases(checked), ...healthCases(checked), ...baselineCases(checked, recording)];
   const unknown = { "@message": `unknown: ${headline(checked)}` };
   return [
     ...failed.map(({ seed, reason }) => ({
@@ -84,6 +85,13 @@ function cases(checked: CheckedScenario, recording: Recording): CaseOfSuite[] {
     ...expectationNames(expectations).map((name) => ({ "@name": name, skipped: unknown })),
     ...baselineNames.map((name) => ({ "@name": name, skipped: unknown })),
   ];
+}
+
+function healthCases({ defects = [] }: CheckedScenario): CaseOfSuite[] {
+  return defects.slice(0, 1).map(({ words }) => ({
+    "@name": "health",
+    failure: { "@type": "health", "@message": `broken: ${words}`, "#text": allowanceAdvice(defects) },
+  }));
 }
 
 function expectationCases({ expectations }: CheckedScenario): CaseOfSuite[] {
@@ -109,18 +117,10 @@ function baselineCases(checked: CheckedScenario, recording: Recording): CaseOfSu
   const { comparison } = checked;
   if (comparison === null) {
     const message = recording === "none" ? "not compared with a baseline" : "there was no baseline to compare with";
-    const skipped = baselineNames.map((name) => ({ "@name": name, skipped: { "@message": message } }));
-    if (recording !== "none" || outcomeOf(checked) !== "changed") return skipped;
-    return [{ "@name": "health", failure: { "@type": "health", "@message": headline(checked) } }, ...skipped];
+    return baselineNames.map((name) => ({ "@name": name, skipped: { "@message": message } }));
   }
   if (comparison.gate !== undefined && comparison.experiment !== undefined)
     return [experimentCase(checked, recording), ...gateCases(comparison.gate, checked, recording)];
-  const doubt = formatDoubt(comparison);
-  if (doubt !== null) {
-    const names = comparison.gate?.metrics.map(({ metric }) => `threshold: ${metric.name}`) ?? baselineNames;
-    const result = { [failsCheck(checked, recording) ? "failure" : "skipped"]: { "@message": doubt } };
-    return names.map((name) => ({ "@name": name, ...result }));
-  }
   if (comparison.gate !== undefined) return gateCases(comparison.gate, checked, recording);
   const { changes, unpaired, verdict } = comparison;
   const isHeld = recording === "none" && verdict === "changed";

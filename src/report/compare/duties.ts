@@ -47,7 +47,7 @@ const deliveryDuties: readonly Duty[] = [
   {
     metric: "dissemination.delivered",
     duty: "delivered",
-    slack: 0.001,
+    slack: 0,
     format: (is, was) => `the delivery ratio is ${formatShare(is)} against ${formatShare(was)}`,
   },
   {

@@ -7,9 +7,13 @@ import { kindIn } from "../../scenario/metrics/by-key.ts";
 import { isOf } from "../../scenario/metrics/catalog.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
+import type { ReportedScenario } from "../run/reported-scenario.ts";
 
 /** What health depends on, of a scenario or of its form in a report. */
 export interface HealthRules extends Pick<Scenario, "expect" | "measure" | "duration" | "faults"> {
+  /** Without these two, no loss is put down to chance. */
+  readonly network?: (Scenario | ReportedScenario)["network"];
+  readonly protocol?: (Scenario | ReportedScenario)["protocol"];
   readonly cluster: { readonly nodes: number | readonly unknown[] };
   /** The option of `assertScenario`. */
   readonly allowEmpty?: boolean;
@@ -44,7 +48,7 @@ function covers({ metric, min, scope }: Expectation, { pattern, delivered }: Los
   return wildcard(pattern)(keys) && (metric !== "dissemination.delivered" || delivered >= (min ?? 0));
 }
 
-export function lossyKinds(metrics: MetricValues): LossyKind[] {
+function lossyKinds(metrics: MetricValues): LossyKind[] {
   return Object.entries(metrics).flatMap(([name, delivered]) => {
     const kind = kindIn(name);
     return kind?.metric === "dissemination.delivered" && delivered !== null ? { pattern: kind.pattern, delivered } : [];
@@ -86,7 +90,7 @@ function generalLimits(rules: HealthRules): Expectation[] {
 
 function admitsLoss(limit: Expectation, metrics: MetricValues): boolean {
   const { metric, min, max, share, over, scope } = limit;
-  // A baseline may have been recorded before the limit was set.
+  // A run that violates the limit is not allowed by it.
   const isBelow = over === "worst" && scope.keys === null && (metrics[metric] ?? 1) < (min ?? 0);
   switch (metric) {
     case "dissemination.delivered":

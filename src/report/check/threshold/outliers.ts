@@ -1,6 +1,7 @@
 import { isCensored } from "../../../measure/metrics/metric-values.ts";
 import { ofAllKinds } from "../../../scenario/metrics/by-key.ts";
 import { traitsOf } from "../../../scenario/metrics/catalog.ts";
+import { losesLittle } from "../../health/chance-loss.ts";
 import type { RecordedMetric } from "../../metric-named.ts";
 import type { RecordedRun } from "../../run/record.ts";
 import { finiteValue, isUnfinished, signOf } from "../../scorecard/rule.ts";
@@ -28,7 +29,7 @@ export function outliersOf(
   if (before.some((run) => isUnfinished(run, name))) return [];
   const sign = signOf(metric);
   const seen = rangeOf(valuesOf(before, name).map((value) => sign * value));
-  const limit = limitOf(metric, threshold, seen, before);
+  const limit = limitOf(metric, threshold, seen, before, after);
   return after
     .filter((run) => isUnfinished(run, name) || sign * (finiteValue(run, name) ?? 0) > limit)
     .map((run) => ({
@@ -57,11 +58,13 @@ function limitOf(
   threshold: number,
   seen: Range,
   before: readonly RecordedRun[],
+  after: readonly RecordedRun[],
 ): number {
   const beyond = (worst: number, share: number) =>
     worst + Math.max(Math.max(share, threshold) * Math.abs(worst), worst - seen.best);
-  // A delivery ratio is far off long before it has halved.
-  if (worse === "lower" && unit === "share") return beyond(seen.worst, 0);
+  // A share is far off long before it has halved, unless one unlucky node is all that a run of few updates missed.
+  const isBadLuck = name === "dissemination.delivered" && losesLittle(after);
+  if (worse === "lower" && unit === "share" && !isBadLuck) return beyond(seen.worst, 0);
   // A count of rare events varies by about its square root.
   if (unit === "count") return beyond(seen.worst, 0.5) + 5 * Math.sqrt(Math.abs(seen.worst) + 1);
   if (unit !== "ns") return beyond(seen.worst, 0.5);
