@@ -23,10 +23,8 @@ export class Cohort {
   readonly ledger: ByteLedger;
   /** The times at which the updates were published, in any order. */
   readonly publications: Time[] = [];
-  /** A checksum of which nodes published the updates, and how often. Being a sum, it ignores their order. */
-  writers = 0;
-  /** The nodes that published one of the updates in the last fifth of the window. */
-  readonly lateWriters = new Set<number>();
+  /** The node that made each of the `publications`. */
+  readonly writers: number[] = [];
   first: Time = Number.POSITIVE_INFINITY;
   last: Time = 0;
   /** When the first update reached its last node. */
@@ -51,12 +49,10 @@ export class Cohort {
     const all = new Cohort(cohorts[0].ledger);
     for (const one of cohorts) {
       if (one.first < all.first) all.#firstReached = one.#firstReached;
-      for (const time of one.publications) all.#add(time);
+      all.#addAll(one);
       for (const [ageBin, bytes] of one.bytesByAge.entries())
         all.bytesByAge[ageBin] = (all.bytesByAge[ageBin] ?? 0) + bytes;
       all.oldestCopy = Math.max(all.oldestCopy, one.oldestCopy);
-      all.writers += one.writers;
-      for (const node of one.lateWriters) all.lateWriters.add(node);
       all.infos.count += one.infos.count;
       all.infos.bytes += one.infos.bytes;
     }
@@ -66,7 +62,7 @@ export class Cohort {
   /** Returns the cohort as it is at this time, with a copy of its `ledger`. What is reported later of earlier times is added. */
   keep(until: Time, ledger: ByteLedger): Cohort {
     const cohort = new Cohort(ledger);
-    for (const time of this.publications) cohort.#add(time);
+    cohort.#addAll(this);
     cohort.#firstReached = this.#firstReached;
     cohort.bytesByAge.push(...this.bytesByAge);
     cohort.oldestCopy = this.oldestCopy;
@@ -74,18 +70,21 @@ export class Cohort {
     return cohort;
   }
 
-  published(version: SpreadVersion, isLate: boolean): void {
+  published(version: SpreadVersion): void {
     const { publishedAt, lastReachedAt, length, origin } = version;
-    if (this.kept !== null && publishedAt < this.kept.until) this.kept.cohort.published(version, isLate);
-    if (isLate) this.lateWriters.add(origin);
+    if (this.kept !== null && publishedAt < this.kept.until) this.kept.cohort.published(version);
     if (publishedAt < this.first) this.#firstReached = lastReachedAt;
-    this.#add(publishedAt);
-    this.writers += scrambled(origin);
+    this.#add(publishedAt, origin);
     if (length > 0) this.infos.count++;
     this.infos.bytes += length;
   }
 
-  #add(time: Time): void {
+  #addAll({ publications, writers }: Cohort): void {
+    for (const [index, time] of publications.entries()) this.#add(time, writers[index] ?? 0);
+  }
+
+  #add(time: Time, writer: number): void {
+    this.writers.push(writer);
     this.publications.push(time);
     this.first = Math.min(this.first, time);
     this.last = Math.max(this.last, time);
@@ -125,12 +124,6 @@ export class Cohort {
     const mayResume = end < Math.min(silentFrom + pause, this.#firstReached + settle);
     return isOverloaded || mayResume || this.oldestCopy > (1 - lastStretch) * (end - this.first);
   }
-}
-
-/** Hashes a node id to 24 bits. The hash is not linear, or nodes 1 and 3 would add up to twice node 2. */
-function scrambled(node: number): number {
-  const mixed = Math.imul(node, 0x9e3779b1);
-  return Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b) >>> 8;
 }
 
 /** The bin of an age. Bins widen with the age: they span 3 ms at 1 ms, and 0.2 s at 10 s. */

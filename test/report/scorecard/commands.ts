@@ -1,6 +1,5 @@
 import { compareReports } from "../../../src/library/comparisons.ts";
 import { compareToBaseline } from "../../../src/report/check/baseline-comparison.ts";
-import { healthOf } from "../../../src/report/check/health.ts";
 import { sideBySide } from "../../../src/report/compare/sides.ts";
 import { defectsOf } from "../../../src/report/health/defect.ts";
 import { recordOf } from "../../../src/report/run/record.ts";
@@ -99,7 +98,7 @@ export function verdictsOn(old, changed) {
     library: compareReports(before, after),
     check: compareToBaseline(recordOf(before), recordOf(after), {
       ...scenario,
-      health: healthOf(recordOf(before), after.runs, scenario),
+      defects: defectsOf(after.runs, scenario),
     }).gate,
     sweep: {
       ...sweepScorecard(sweep),
