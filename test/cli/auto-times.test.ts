@@ -37,12 +37,6 @@ describe("check", () => {
     expect(planned({ warmup: 17 * second, duration: 777 * second }, true)).toMatchObject({ warmup, duration });
   });
 
-  test("knows when recording again would choose another duration", () => {
-    const { duration } = parseScenario(text);
-    const checks = [duration, duration + second].map((recorded) => checkWith({ duration: recorded }));
-    expect(checks.map(({ hasOldDuration }) => hasOldDuration)).toEqual([false, true]);
-  });
-
   test("has outgrown a baseline that ends just as an update is due", () => {
     expect(planned({ duration: 21 * second }).duration).toBe(21 * second);
     expect(checkWith({ duration: 20 * second })).toMatchObject({

@@ -41,6 +41,22 @@ describe("help", () => {
     expect(complete("run", "--se")).toBe("--seed --seeds --set\n");
   });
 
+  test.each(["-v", "--version", "-qv", "-verbose", "-threshold", "-html", "help"])(
+    "check %s fails, and prints no text in place of the check",
+    async (word) => expect(await gossipsim("/", ["check", word])).toMatchObject({ code: 2, out: "" }),
+  );
+
+  test.each([
+    ["-v", "check"],
+    ["run", "a.yaml", "-v"],
+    ["--version", "tune", "a.yaml"],
+  ])("%s %s fails", async (...words) => expect(await gossipsim("/", words)).toMatchObject({ code: 2, out: "" }));
+
+  test.each([["help"], ["-h"], ["check", "-h"], ["check", "a.yaml", "--help"], ["-v"]])(
+    "%s prints a text",
+    async (...words) => expect(await gossipsim("/", words)).toMatchObject({ code: 0, err: "" }),
+  );
+
   test("--version", async () => {
     const { version } = JSON.parse(readFileSync(join(repository, "package.json"), "utf8")) as { version: string };
     expect(await gossipsim("/", ["--version"])).toEqual({ code: 0, out: `${version}\n`, err: "" });

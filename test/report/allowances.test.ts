@@ -64,22 +64,22 @@ test("allowing that some keys are never published does not allow it of all", () 
   expect(allowed).toEqual([true, false]);
 });
 
-test("the advised limit leaves room for a quarter more than the worst seed lost", () => {
-  const seeds = [0.875, 0.75, 0.9375].map((share) => ({
-    ...{ "workload.updates.a:*": 16, "workload.updates.b:*": 16 },
-    ...{ [delivered]: (1 + share) / 2, [`${delivered}.a:*`]: share },
-  }));
-  // 25 % were lost, so 31.25 % may be.
-  expect(allowanceAdvice(defectsIn(seeds))).toContain(`{ ${delivered}: { min: 68 %, keys: "a:*" } }`);
+test.each([
+  [0.999, 99],
+  [0.875, 62],
+  [0.5, 16],
+])("if the worst seed delivered %d, the advised limit of %i percent leaves room for other seeds", (share, percent) => {
+  const seeds = [{ [delivered]: 1 }, { [delivered]: share, [`${delivered}.a:*`]: share }];
+  expect(allowanceAdvice(defectsIn(seeds))).toContain(`{ ${delivered}: { min: ${percent} % } }`);
 });
 
 test("the advice for several sides suits the one that lost most", () => {
   const defects = [0.875, 0.75, 0.9375].flatMap((share) => defectsIn([{ [delivered]: share }]));
-  expect(allowanceAdvice(defects)).toContain(`{ ${delivered}: { min: 68 % } }`);
+  expect(allowanceAdvice(defects)).toContain(`{ ${delivered}: { min: 25 % } }`);
 });
 
 test.each([
-  [{ "dissemination.undecided": 1 }, /^try a longer `duration`$/],
+  [{ "dissemination.undecided": 1 }, /add `expect: \{ dissemination.undecided.*try a longer `duration`$/],
   [{ [delivered]: 0.9, gaveUpWaiting: 1 }, /add `expect.*try a longer `duration`$/],
   [{ [delivered]: 0.9 }, /add `expect[^;]*$/],
 ])("a longer run is advised only where it may help: %j", (metrics, advice) => {

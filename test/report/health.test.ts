@@ -3,7 +3,6 @@ import { parse } from "yaml";
 import { defineScenario, simulate } from "../../src/index.ts";
 import { withKindMetrics } from "../../src/measure/metrics/kind-metrics.ts";
 import { compareToBaseline } from "../../src/report/check/baseline-comparison.ts";
-import { healthOf } from "../../src/report/check/health.ts";
 import { sideBySide } from "../../src/report/compare/sides.ts";
 import { allowanceAdvice, defectsOf } from "../../src/report/health/defect.ts";
 import { recordOf } from "../../src/report/run/record.ts";
@@ -74,22 +73,17 @@ test.each([
   expect([defectsIn(allowed), allowed.verdicts.filter(({ met }) => !met)]).toEqual([[], []]);
 });
 
-test("a limit is advised only for the duration that will be recorded", () => {
-  const defects = [
-    { metric: "dissemination.delivered", severity: 1, allowance: "dissemination.delivered: { min: 9 % }" },
-  ];
-  expect(allowanceAdvice(defects)).toContain("add `expect: { dissemination.delivered: { min: 9 % } }`");
-  expect(allowanceAdvice(defects, { hasOldDuration: true })).toMatch(/^[^%]*record the baseline again[^%]*$/);
-});
-
-test("a node that is awaited in vain is broken, and the advice is more time", () => {
+test("a node that is awaited in vain is broken, and the advice includes more time", () => {
   const fields = {
     ...line,
     faults: [{ at: "4 s", degrade: { nodes: 4, loss: "99.9 %" } }],
     measure: { deadline: "2 h" },
   };
   const undecided = defectsIn(reportOf(fields)).filter(({ metric }) => metric === "dissemination.undecided");
-  expect([undecided.length, allowanceAdvice(undecided)]).toEqual([1, "try a longer `duration`"]);
+  expect([undecided.length, allowanceAdvice(undecided)]).toEqual([
+    1,
+    expect.stringMatching(/try a longer `duration`$/),
+  ]);
   const allowed = reportOf({ ...fields, expect: parse(undecided[0].allowance) });
   expect(defectsIn(allowed).map(({ metric }) => metric)).not.toContain("dissemination.undecided");
 });
@@ -162,37 +156,34 @@ describe("a check", () => {
   const verdictOn = (old, changed, rules = {}) => {
     const [before, after] = [old, changed].map(reportWith);
     const scenario = { ...after.scenario, ...rules };
-    const health = healthOf(recordOf(before), after.runs, scenario);
-    return compareToBaseline(recordOf(before), recordOf(after), { ...scenario, health }).verdict;
+    const defects = defectsOf(after.runs, scenario);
+    return compareToBaseline(recordOf(before), recordOf(after), { ...scenario, defects }).verdict;
   };
 
   test.each([
-    ["a first loss", {}, lossy(0.9999), "changed"],
-    ["the same loss", lossy(0.6), lossy(0.6), "undecided"],
-    ["the same loss at twice the cost", lossy(0.6), lossy(0.6, dear), "changed"],
-    ["a larger loss", lossy(0.6), lossy(0.4), "changed"],
-    ["a dear repair", lossy(0.6), dear, "undecided"],
-    ["half a repair", lossy(0.6), lossy(0.8, dear), "undecided"],
-    ["a repair that publishes less", lossy(0.6), { "workload.updates": 50 }, "changed"],
-    ["a repair that splits the cluster", lossy(0.6), { "recovery.split": 4e10 }, "changed"],
-  ])("judges %s, with a threshold and without", (_, before, after, verdict) => {
-    for (const rules of [{}, { gate: undefined }])
-      expect(verdictOn(times(5, before), times(5, after), rules)).toBe(verdict);
+    ["a first loss", {}, lossy(0.9999)],
+    ["the same loss", lossy(0.6), lossy(0.6)],
+    ["a larger loss", lossy(0.6), lossy(0.4)],
+    ["half a repair", lossy(0.6), lossy(0.8)],
+    ["a dear repair", lossy(0.6), dear],
+    ["a repair that publishes less", lossy(0.6), { "workload.updates": 50 }],
+    ["a repair that splits the cluster", lossy(0.6), { "recovery.split": 4e10 }],
+  ])("fails %s, with a threshold, a tolerance or neither", (_, before, after) => {
+    const tolerances = [{ metrics: "*", tolerance: 0.9 }];
+    for (const rules of [{}, { gate: undefined }, { gate: undefined, tolerances }])
+      expect(verdictOn(times(5, before), times(5, after), rules)).toBe("changed");
   });
 
   test.each([
-    [5, dear, "undecided"],
-    [1, dear, "changed"],
-    [5, lossy(0.95, dear), "changed"],
-    [5, {}, "tolerated"],
-  ])("after an allowed loss in %i of 5 seeds, judges %j", (count, after, verdict) => {
-    const { scenario } = reportOf({
-      duration: "1 s",
-      cluster: { nodes: 2 },
-      expect: { "dissemination.delivered": { min: "80 %" } },
-    });
-    const before = [...times(count, lossy(0.9)), ...times(5 - count)];
-    expect(verdictOn(before, times(5, after), { expect: scenario.expect })).toBe(verdict);
+    [dear, "changed"],
+    [lossy(0.95, dear), "changed"],
+    [lossy(0.89), "changed"],
+    [lossy(0.9), "same"],
+    [{}, "tolerated"],
+  ])("after an allowed loss, judges %j", (after, verdict) => {
+    const limits = { "dissemination.delivered": { min: "80 %" } };
+    const scenario = scenarioOf({ duration: "1 s", cluster: { nodes: 2 }, expect: limits });
+    expect(verdictOn(times(5, lossy(0.9)), times(5, after), { expect: scenario.expect })).toBe(verdict);
   });
 
   test.each([
@@ -205,14 +196,14 @@ describe("a check", () => {
 
   test.each([
     [1, [], "changed"],
-    [4, [{ kind: "crash" }], "undecided"],
-    [5, [{ kind: "crash" }], "changed"],
+    [4, [{ kind: "crash" }], "tolerated"],
+    [10, [{ kind: "crash" }], "changed"],
   ])("judges a loss in %i of 20 seeds with the faults %j", (count, faults, verdict) =>
     expect(verdictOn(times(20), inSeeds(count), { faults })).toBe(verdict),
   );
 
   test.each([
-    ["one node misses the update", 1, lossy(14 / 15), [{ kind: "crash" }], "undecided"],
+    ["one node misses the update", 1, lossy(14 / 15), [{ kind: "crash" }], "tolerated"],
     ["the same happens without a hazard", 1, lossy(14 / 15), [], "changed"],
     ["half of the nodes miss it", 1, lossy(0.5), [{ kind: "crash" }], "changed"],
     ["the seed is also three times as dear", 1, lossy(14 / 15, { [wire]: 3e6 }), [{ kind: "crash" }], "changed"],
@@ -223,29 +214,11 @@ describe("a check", () => {
   });
 
   test.each([
-    [2, "undecided"],
+    [2, "tolerated"],
     [3, "changed"],
   ])("judges a loss in %i of only 3 seeds under faults", (count, verdict) => {
     const after = [...times(count, lossy(0.9999)), ...times(3 - count)];
     expect(verdictOn(times(3), after, { faults: [{ kind: "crash" }] })).toBe(verdict);
-  });
-
-  test.each([
-    ["packet loss", { network: { sites: { latency: "1 ms" }, loss: "1 %" } }],
-    ["memberlist", { protocol: { preset: "memberlist-lan" } }],
-  ])("takes a loss in one seed for bad luck with %s", (_, fields) => {
-    const { network, protocol } = scenarioOf({ duration: "1 s", cluster: { nodes: 2 }, ...fields });
-    expect(verdictOn(times(5), [lossy(0.9999), ...times(4)], { network, protocol })).toBe("undecided");
-  });
-
-  test.each([
-    [3, "changed"],
-    [4, "undecided"],
-  ])("excuses a dear repair only if most seeds had the allowed loss: %i of 6", (count, verdict) => {
-    const limits = { "dissemination.delivered": { min: "80 %" } };
-    const scenario = scenarioOf({ duration: "1 s", cluster: { nodes: 2 }, expect: limits });
-    const before = [...times(count, lossy(0.9)), ...times(6 - count)];
-    expect(verdictOn(before, times(6, dear), { expect: scenario.expect })).toBe(verdict);
   });
 });
 

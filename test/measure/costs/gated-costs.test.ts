@@ -49,8 +49,8 @@ test("a form keeps the marks of a lower bound and of the start-up", () => {
   expect([censored, metrics["warmup.updates.a:y"]]).toEqual([["bytes.wirePerUpdate.a:x"], 2]);
 });
 
-test("a form keeps the number of its late writers", () => {
-  expect(gated(runWith([{ ...x, writers: 77, lateWriters: 3 }, y]))["updates.lateWriters.a:x"]).toBe(3);
+test("a form keeps its pace", () => {
+  expect(gated(runWith([{ ...x, paced: 3.5 }, y]))["updates.paced.a:x"]).toBe(3.5);
 });
 
 test("entries that differ only in size are different forms, and keep their names when they grow", () => {

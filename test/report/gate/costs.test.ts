@@ -133,48 +133,49 @@ test.for<[number, string[]]>([
   expect(findings(before, after)).toEqual(expected);
 });
 
-/** Writes each kind so often, as one publisher each, and five for `a`. An update of `a` costs 100 B, and one of `b` 1,000. */
-function writing(a: number, b: number, more: Record<string, number | null> = {}): Columns {
+type Pace = number | readonly [count: number, paced?: number];
+
+/** Writes each kind so often, or so often at this pace. An update of `a` costs 100 B, and one of `b` 1,000. */
+function writing(a: Pace, b: Pace, more: Record<string, number | null> = {}): Columns {
+  const [ofA, ofB] = [a, b].map((pace) => (typeof pace === "number" ? [pace, pace] : pace));
   const values = {
-    ...{ "bytes.wireRate": 100 + a / 10 + b, "workload.updates": a + b, "workload.sources": 6 },
-    ...{
-      "updates.costed.a": a,
-      "updates.costed.b": b,
-      "updates.lateWriters.a": 5,
-      "updates.lateWriters.b": 1,
-      ...more,
-    },
+    ...{ "bytes.wireRate": 1e5, "workload.updates": ofA[0] + ofB[0], "workload.sources": 6 },
+    ...{ "updates.costed.a": ofA[0], "updates.costed.b": ofB[0], "updates.paced.a": ofA[1], "updates.paced.b": ofB[1] },
+    ...more,
   };
-  const rest = Object.entries(values).map(([name, value]) => [name, seeds(8, value)]);
+  const rest = Object.entries(values).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, seeds(8, value)]],
+  );
   return { ...columns(8, 110, usual), ...Object.fromEntries(rest) };
 }
 
-const early = { "warmup.updates": 6, "warmup.updates.a": 5, "warmup.updates.b": 1, "bytes.wireRate": 100 };
+const early = { "warmup.updates": 6, "warmup.updates.a": 5, "warmup.updates.b": 1 };
 const stops = { "workload.updates": null };
+const unpaced = writing([30], [3]);
 
 test.for<[string, Columns, Columns, boolean]>([
   ["a rare, dear kind is written twice as often", writing(30, 3), writing(30, 6), true],
-  ["it is written once more", writing(30, 3), writing(30, 4), false],
-  [
-    "it is written once more, and not near the end",
-    writing(30, 1),
-    writing(30, 2, { "updates.lateWriters.b": 0 }),
-    true,
-  ],
-  ["one more update fits into the same bytes", writing(30, 3), writing(30, 4, { "bytes.wireRate": 106 }), false],
-  ["it is written twice more", writing(30, 3), writing(30, 5), true],
-  ["every publisher writes once more", writing(30, 3), writing(35, 4), false],
+  ["it is written once more, at nearly the same pace", writing(30, 3), writing(30, [4, 3.03]), false],
+  ["it is written as often, at a faster pace", writing(30, 3), writing(30, [3, 3.5]), true],
+  ["a one-off is written twice", writing(30, 1), writing(30, 2), true],
+  ["every publisher writes once more", writing(30, 3), writing([35, 30.3], [4, 3.03]), false],
+  ["every publisher writes once less", writing(30, 3), writing([25, 29.7], [2, 2.97]), false],
   ["a frequent kind is written a third more often", writing(30, 3), writing(40, 3), true],
-  ["an update moves out of the warm-up", writing(5, 1, early), writing(5, 1, { "bytes.wireRate": 101.5 }), false],
   ["keys of the warm-up begin to recur", writing(5, 1, early), writing(30, 3), true],
-  [
-    "a run that stops by itself ends sooner",
-    writing(5, 1, stops),
-    writing(5, 1, { ...stops, "bytes.wireRate": 103 }),
-    false,
-  ],
+  ["a run that stops by itself writes more", writing(5, 1, stops), writing(10, 1, stops), false],
+  ["the baseline has no pace, and the count is the same", unpaced, writing([30, 34], [3, 3.9]), false],
+  ["the baseline has no pace, and an edge adds an update", unpaced, writing(30, [4, 3.03]), false],
+  ["the baseline has no pace, and the pace rises too", unpaced, writing(30, [4, 3.6]), true],
 ])("all updates, where %s", ([, before, after, fails]) => {
   expect(findings(before, after)).toEqual(fails ? ["bytes.updateWireRate worse"] : []);
+});
+
+test.for<[number, string[]]>([
+  [1.1e6, []],
+  [1.3e6, ["bytes.total worse"]],
+  [0.8e6, ["bytes.total better"]],
+])("an edge that adds a sixth to the updates explains a total of %d: %j", ([total, expected]) => {
+  expect(findings(writing(30, 3), writing(30, [4, 3.03], { "bytes.total": total }))).toEqual(expected);
 });
 
 test("a cost that the end of the run cuts short is undecided, unless its lower bound is already too high", () => {

@@ -45,7 +45,7 @@ test.each([
   [["duration"], longer, "times (duration)"],
   [["measure", "warmup", "stop"], {}, "times (warmup, measure, stop)"],
   [["faults"], { [background]: 50 }, "faults"],
-  [["startDelay", "cluster"], {}, "start delays"],
+  [["startDelay"], {}, "start delays"],
   [["workload"], renamed, "keys (new: b; gone: a)"],
   [[], { "dissemination.t99.p50.c": 1e6 }, "keys (new: c)"],
   [["duration", "faults"], { ...longer, ...renamed }, "times (duration), its faults and its keys (new: b; gone: a)"],
@@ -54,6 +54,14 @@ test.each([
   expect(headline(checked)).toBe(`the experiment changed in its ${words}; record again if that is intended`);
   expect([stateOf(checked, "none"), failsCheck(checked, "none")]).toEqual(["record again", true]);
 });
+
+test.each([
+  [["cluster", "faults"], "ok"],
+  [["cluster", "startDelay"], "ok"],
+  [["cluster", "faults", "faultTimes"], "record again"],
+])("in another cluster, only the times of faults make another experiment: %j", (sections, state) =>
+  expect(stateOf(edited(sections, { [cost]: 501 }), "none")).toBe(state),
+);
 
 test("other sizes, nodes, networks and protocols are the same experiment", () => {
   const sections = ["workload", "cluster", "network", "host", "protocol"];
@@ -96,10 +104,9 @@ test("keys that a baseline does not list are no change", () => {
 
 test.each(["0.7.0", "0.8.0"])("a cluster that has broken fails as such against a baseline of %s", (recordedBy) => {
   const defect = { metric: "running", words: "all nodes are down", seeds: seeds(20, 0).map((_, index) => index + 1) };
-  const health = { before: [], after: [defect], isHazardous: true };
-  const checked = edited(["faults"], { "bytes.wire": 2e6 }, { recordedBy, health });
+  const checked = edited(["faults"], { "bytes.wire": 2e6 }, { recordedBy, defects: [defect] });
   expect(stateOf(checked, "none")).toBe("failed");
-  expect(headline(checked)).toBe("stopped: all nodes are down; the experiment changed in its faults");
+  expect(headline(checked)).toBe("broken: all nodes are down; the experiment changed in its faults");
 });
 
 describe("every output", () => {
@@ -162,12 +169,6 @@ describe("the table of a failure", () => {
   test("has the row of a lapse, however much more the others grew", () => {
     const slower = Object.fromEntries(times.map((name) => [name, 200]));
     expect(others({ ...slower, "workload.updates": 80 })).toContain("workload.updates");
-  });
-
-  test("gives way to the usual table if the baseline was broken, which leaves every row undecided", () => {
-    const health = { before: [{ metric: "app.errors", words: "", seeds: [1] }], after: [] };
-    const { rows } = checkScorecard(edited([], { ...recorded, [cost]: 501 }, { recorded, health }).comparison);
-    expect(rows.flatMap(({ metric, isDetail }) => (isDetail ? [] : metric))).toEqual(expect.arrayContaining(times));
   });
 
   test.each([
