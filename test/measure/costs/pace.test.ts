@@ -1,6 +1,6 @@
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { pacedCount } from "../../../src/measure/costs/pace.ts";
+import fc from "../../property.ts";
 
 const window = { from: 1000, to: 31_000 };
 

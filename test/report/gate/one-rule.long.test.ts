@@ -34,7 +34,7 @@ faults: [{ at: 6 s, partition: [[1], [2, 3]] }]\n`;
     edit(allowed, "");
     const [file, baseline] = [join(folder, "a.yaml"), join(folder, "reports/baselines/a.yaml")];
     for (const options of [[], ["--no-baselines"]])
-      expect(await check(...options)).toMatchObject(outcome(1, /^FAILED[^]*broken: [^]*add `expect: /));
+      expect(await check(...options)).toMatchObject(outcome(1, /^FAILED.*broken: .*add `expect: /s));
     expect((await check("--reporter", "junit")).out).toContain('<failure type="health"');
     expect(compareWithBaseline(await simulateAll(loadScenario(file)), baseline).verdict).toBe("changed");
     await expect(assertScenario(file, { baseline })).rejects.toThrow(/add `expect: /);
@@ -110,7 +110,7 @@ workload: [{ key: "load:{node}", every: 1 s, size: 64 B }]
 faults: [{ partition: [1-2, rest], at: 10 s, for: 3 s }]\n${threshold}`);
   await check("--update");
   expect(await check("nodes=7")).toMatchObject(outcome(1, /worse by more than 5 %: wire bytes/));
-  expect(await check("nodes=5")).toMatchObject(outcome(1, /^FAILED[^]*published less/));
+  expect(await check("nodes=5")).toMatchObject(outcome(1, /^FAILED.*published less/s));
   expect(await check("nodes=7", "faults.0.at=11s")).toMatchObject(outcome(1, /^RECORD AGAIN/));
   expect(await check("faults.0.partition=[1-3, rest]")).toMatchObject(outcome(1, /^RECORD AGAIN/));
 });
