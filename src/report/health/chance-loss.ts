@@ -9,9 +9,11 @@ import type { HealthRules } from "./allowances.ts";
 
 const lossIn = ({ metrics }: RunMetrics): number => 1 - (metrics["dissemination.delivered"] ?? 1);
 
+export const meanLoss = (runs: readonly RunMetrics[]): number => meanBy(runs, lossIn);
+
 /** Whether the runs together miss under 1 % of their deliveries. */
 export function losesLittle(runs: readonly RunMetrics[]): boolean {
-  return meanBy(runs, lossIn) < 0.01;
+  return meanLoss(runs) < 0.01;
 }
 
 /** Whether the scenario has faults, packet loss, or a protocol like memberlist, which tells a few peers and gives up. */

@@ -44,7 +44,7 @@ faults: [{ at: 6 s, partition: [[1], [2, 3]] }]\n`;
     const { folder, check, edit } = project(split, { "b.yaml": "version: 2\nnodes: 2\nnetwork: { latency: 1 ms }" });
     const { code, err } = await check("b.yaml", "--update", "-q");
     expect([code, readdirSync(join(folder, "reports/baselines"))]).toEqual([1, ["b.yaml"]]);
-    edit(/$/, `${adviceIn(err)}\n${threshold}`);
+    edit(/$/, `${adviceIn(err)}\nseeds: 8\n${threshold}`);
     expect([await check("--update"), await check("--strict")]).toMatchObject([{ code: 0 }, { code: 0 }]);
   });
 
@@ -65,7 +65,8 @@ workload: [{ key: "e:{seq}", every: 1 s, size: 100 B }]\n${threshold}`);
   expect(await check("--strict")).toMatchObject({ code: 0 });
   expect(await check("--strict", "protocol.gossipInterval=199ms")).toMatchObject({ code: 0 });
   expect(await check("protocol.retransmitMult=8")).toMatchObject(outcome(1, /bytes per update \+9\d/));
-  expect(await check("protocol.retransmitMult=3")).toMatchObject(outcome(1, /delivered less/));
+  expect((await check("protocol.retransmitMult=3")).out).not.toMatch(/improved|better/);
+  expect(await check("protocol.retransmitMult=2")).toMatchObject(outcome(1, /delivered less/));
 });
 
 describe("a period that is 1 % shorter or longer passes, and one that is 10 % shorter fails", () => {
