@@ -210,7 +210,7 @@ test("no digest of settings covers a remark", () => {
   const remarked = { ...scenario, remarks: ["a"], network: { ...scenario.network, remarks: ["b"] } };
   const { settings, inputs } = readBaseline(join(samples, "2ff8eddb/baseline.yaml"));
   expect([settingsOf(scenario), settingsOf(remarked)]).toEqual([settings, settings]);
-  expect(sectionDigests(reportedScenario(remarked))).toEqual(inputs?.settings);
+  expect({ ...sectionDigests(reportedScenario(remarked)), faultTimes: null }).toEqual(inputs?.settings);
 });
 
 describe("a journal", () => {

@@ -245,10 +245,10 @@ describe("the rule", () => {
     expect([wins[0][0], wins[3][0]]).toEqual([false, true]);
   });
 
-  test("names no winner among broken sides, and a check of them passes nothing", () => {
+  test("names no winner among broken sides, and a check of them fails", () => {
     const broken = { "dissemination.delivered": 0.999 };
     const { best, check, sweep, tune } = verdictsOn(times(5, broken), times(5, { ...broken, [wire]: 5e5 }));
-    expect([best, sweep.best, sweep.front, tune.isAllowed, check.result]).toEqual([[], [], [], false, "undecided"]);
+    expect([best, sweep.best, sweep.front, tune.isAllowed, check.result]).toEqual([[], [], [], false, "worse"]);
   });
 
   test.each([
