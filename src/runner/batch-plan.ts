@@ -53,7 +53,7 @@ export function planBatch(request: BatchRuns): BatchRun[] {
 /** Collects the runs of one scenario, in whichever order they end. */
 export class RunCollector {
   readonly loaded: LoadedScenario;
-  readonly #index: number;
+  readonly index: number;
   /** By position, with holes. */
   readonly #results: Pick<SimulationResult, "run" | "recording" | "statuses" | "isCutShort">[] = [];
   readonly #failed: FailedRun[] = [];
@@ -61,7 +61,7 @@ export class RunCollector {
 
   constructor(loaded: LoadedScenario, index: number) {
     this.loaded = loaded;
-    this.#index = index;
+    this.index = index;
     this.#left = loaded.scenario.seeds.length;
   }
 
@@ -86,6 +86,6 @@ export class RunCollector {
     const results = finished.length > 0 ? finished : all.slice(0, 1);
     const { recording = null, statuses = null, isCutShort = false } = results[0] ?? {};
     const runs = results.map(({ run }) => run);
-    return { loaded: this.loaded, index: this.#index, runs, failed: this.#failed, recording, statuses, isCutShort };
+    return { loaded: this.loaded, index: this.index, runs, failed: this.#failed, recording, statuses, isCutShort };
   }
 }

@@ -71,7 +71,7 @@ export const scenarioSchema = mapping({
     .exactOptional()
     .describe("Runs once per seed; a number N means 1 to N."),
   duration: positiveDurationOr("auto").describe(
-    "Simulated time, including the warm-up. `auto`, the default in version 2, covers the updates, the faults and, unless they add connections, a steady rate.",
+    "Simulated time, including the warm-up. `auto`, the default in version 2, covers the updates, the faults, your code's timers and, unless they add connections, a steady rate.",
   ),
   warmup: oneOf({ auto: enumOf("auto"), time: duration() }, (value) =>
     value === "auto" ? "auto" : /^\W*\d/.test(show(value)) ? "time" : { expected: 'auto or a duration such as "5 s"' },

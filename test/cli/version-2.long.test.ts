@@ -219,12 +219,12 @@ test("a postponed first write is no improvement, and a timer that never fired is
     "app.mjs": `export default function (node, host) {
       host.after(host.options.delay ?? 0, () => node.id === 1 && node.addInfo("config", 1));
       host.every("1 s", () => node.addInfo("load:" + node.id, 1));
-      host.every("1 min", () => {});
+      host.every("11 min", () => {});
     }`,
     "a.yaml": files["new.yaml"].replace("nodes: 20", "nodes: 4").replace(/\{ key.*\}/, "{ module: ./app.mjs }"),
   });
   const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", "--allow-code", ...args]);
-  expect((await check("--update")).out).toContain("timer of 1 min never fired");
+  expect((await check("--update")).out).toContain("timer of 11 min never fired");
   const { out } = await check("--set", "workload.0.options.delay=20s");
   expect(out).toContain("config, partly at start-up");
   expect(out).not.toMatch(/config.*better/);

@@ -124,6 +124,7 @@ export class Applications implements Workload {
     node.start();
     this.write(core, this.#early.get(core) ?? []);
     this.#early.delete(core);
+    const { host } = machine;
     const own = random.fork("application");
     const fail = (error: unknown) => platform.unhandled(asError(error), true);
     try {
@@ -132,11 +133,7 @@ export class Applications implements Workload {
         options: this.#optionsOf(id),
         random: () => own.uniform(),
         onGauge: (name, value) => core.trace.gauged(this.#world.scheduler.now, id, name, value),
-        onInterval: (interval) => core.trace.intervalSet(interval),
-        onTimer: (delay, cancel) =>
-          delay < core.trace.slowTimer
-            ? cancel
-            : core.trace.watchedTimer(this.#world.scheduler.now, delay, cancel, () => !node.hasStopped),
+        watchTimer: (delay, repeats) => host?.watchTimer(delay, repeats) ?? null,
         onState: (read) =>
           machine.host?.offerState(read, (error) =>
             this.#code.failure(asError(error), { node: id, time: this.#world.scheduler.now }),

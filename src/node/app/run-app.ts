@@ -13,21 +13,28 @@ export interface AppStart<Options> {
   readonly random: () => number;
   /** Only a simulation measures gauges. */
   readonly onGauge?: (name: string, value: number) => void;
-  /** Only a simulation can be too short for a periodic timer. The interval is in nanoseconds. */
-  readonly onInterval?: (interval: number) => void;
-  /** Sees each timer that the application sets, and returns what cancels it in place of `cancel`. */
-  readonly onTimer?: (delay: number, cancel: Cancel) => Cancel;
+  /** Only a simulation can be too short for a timer. Returns what hears of its changes. The delay is in nanoseconds. */
+  readonly watchTimer?: (delay: number, repeats: boolean) => ((change: "set" | "fired" | "cancelled") => void) | null;
   /** Only a simulation compares states. */
   readonly onState?: (read: () => unknown) => void;
 }
 
 /** Starts an application on a node. Throws what the application throws. */
 export function runApp<Options>(node: AppNode, platform: Platform, start: AppStart<Options>): void {
-  const { app, options, random, onGauge, onInterval, onState, onTimer = (_, cancel) => cancel } = start;
+  const { app, options, random, onGauge, onState, watchTimer } = start;
   const { timers, listeners } = node;
-  const guarded = (method: string, callback: () => void) => {
+  const setTimer = (method: "after" | "every", delay: number, callback: () => void): Cancel => {
     mustBeFunction(method, callback);
-    return () => listeners.guard(callback, true);
+    const note = watchTimer?.(delay, method === "every");
+    note?.("set");
+    const cancel = timers[method](delay, () => {
+      note?.("fired");
+      listeners.guard(callback, true);
+    });
+    return () => {
+      note?.("cancelled");
+      cancel();
+    };
   };
   const host: AppHost<Options> = {
     options,
@@ -41,15 +48,8 @@ export function runApp<Options>(node: AppNode, platform: Platform, start: AppSta
       checkStateReader(read);
       onState?.(read);
     },
-    after(span, callback) {
-      const delay = durationOfSpan("after", span, 0);
-      return onTimer(delay, timers.after(delay, guarded("after", callback)));
-    },
-    every(span, callback) {
-      const interval = durationOfSpan("every", span);
-      onInterval?.(interval);
-      return onTimer(interval, timers.every(interval, guarded("every", callback)));
-    },
+    after: (span, callback) => setTimer("after", durationOfSpan("after", span, 0), callback),
+    every: (span, callback) => setTimer("every", durationOfSpan("every", span), callback),
   };
   node.mustRun("run");
   const result: unknown = mustBeFunction("run", app)(node, host);

@@ -11,7 +11,7 @@ import { readReport } from "../../../runner/files/read-report.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
 import { whyShareIsMissing, withSharesFor, withSharesOf } from "../../../scenario/metrics/timed-shares.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { type AutoValues, commonValues, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
+import { type AutoValues, commonValues, isAuto, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
 import { isGrid } from "../../../studies/sweep/report/grid.ts";
 import { tablePlaceOf } from "../../../studies/sweep/report/point-names.ts";
 import { levelsLabel } from "../../../studies/sweep/report/words.ts";
@@ -37,7 +37,13 @@ export interface SidesRequest {
 /** One side of a comparison: a finished report, or a scenario to run. */
 export type ComparedSide = GivenName & { readonly file: string } & (
     | { readonly kind: "report"; readonly path: string; readonly report: Report }
-    | { readonly kind: "scenario"; readonly loaded: LoadedScenario; readonly overrides: readonly string[] }
+    | {
+        readonly kind: "scenario";
+        readonly loaded: LoadedScenario;
+        readonly overrides: readonly string[];
+        /** Whether it was written with `duration: auto`, even if that has been pinned to the other sides'. */
+        readonly hasAutoDuration: boolean;
+      }
   );
 
 /**
@@ -90,11 +96,11 @@ function withCommonShares(
 /** The values become overrides, so that a replay command repeats the side. */
 function withValues(side: ComparedSide, values: AutoValues, source: Source): ComparedSide {
   if (side.kind === "report") return side;
-  const { file, name, settings, place, loaded, overrides } = side;
+  const { file, name, settings, place, loaded, overrides, hasAutoDuration } = side;
   const pinned = pinnedSettings(loaded.scenario, values);
-  return pinned.length === 0
-    ? side
-    : { ...readSide(file, [...overrides, ...pinned], loaded.scenario.seeds, source), name, settings, place };
+  if (pinned.length === 0) return side;
+  const again = readSide(file, [...overrides, ...pinned], loaded.scenario.seeds, source);
+  return { ...again, name, settings, place, ...(again.kind === "scenario" && { hasAutoDuration }) };
 }
 
 export function scenarioNameOf(side: ComparedSide): string {
@@ -193,7 +199,8 @@ function readSide(
   if (problems.length > 0) throw new UserError(...problems.map(asTyped));
   const first = assertDefined(loaded[0]);
   const scenario = { ...first.scenario, seeds: seeds ?? first.scenario.seeds };
-  return { kind: "scenario", file, name: scenario.name, loaded: { ...first, scenario }, overrides };
+  const hasAutoDuration = isAuto(scenario, "duration");
+  return { kind: "scenario", file, name: scenario.name, loaded: { ...first, scenario }, overrides, hasAutoDuration };
 }
 
 /** The path of the report; null when `file` is a scenario. */

@@ -71,10 +71,15 @@ export const tune: Command = {
       quiet: given.flag("quiet"),
     };
     return async (io) => {
-      const { planTuning } = await import("../../../studies/tune/plan/plan.ts");
+      const { closingOnAbort, withSimulator } = await import("../../../runner/threads/with-simulator.ts");
+      const { planWithTimers } = await import("../../../studies/tune/plan/plan.ts");
       const { runTuning } = await import("./run-tuning.ts");
       announceDefaults([file], given, io);
-      return runTuning(planTuning(file, request, io), { ...options, executor: await executorIn(io) }, io);
+      const plan = await withSimulator(io, { min: 1, max: 1 }, (simulator) =>
+        closingOnAbort(io.interrupted, simulator, () => planWithTimers(file, request, io, simulator)),
+      );
+      io.interrupted.throwIfAborted();
+      return runTuning(plan, { ...options, executor: await executorIn(io) }, io);
     };
   },
 };

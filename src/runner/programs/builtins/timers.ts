@@ -24,6 +24,7 @@ export class VirtualTimer {
   readonly #options: TimerOptions;
   readonly #delay: Duration;
   readonly #context = currentContext();
+  readonly #note: ReturnType<Life["host"]["watchTimer"]>;
   #due: Time = 0;
   #pending: Cancellable | null = null;
   #id = 0;
@@ -41,11 +42,17 @@ export class VirtualTimer {
     this.#callback = callback;
     this.#options = options;
     this.#delay = "milliseconds" in options ? milliseconds * millisecond : microsecond;
+    this.#note = life.host.watchTimer(this.#delay, options.repeats === true);
     this.refresh();
   }
 
   /** Sockets refresh their timers all the time, so a pending event stays, and finds out later that it is early. */
   refresh(): this {
+    if (!this.#isClosed) this.#note?.("set");
+    return this.#restart();
+  }
+
+  #restart(): this {
     this.#due = this.#life.host.now() + this.#delay;
     if (!this.#isClosed && this.#pending === null) this.#wait();
     return this;
@@ -57,7 +64,8 @@ export class VirtualTimer {
       this.#pending = null;
       if (this.#isClosed) return;
       if (life.host.now() < this.#due) return this.#wait();
-      if (this.#options.repeats) this.refresh();
+      this.#note?.("fired");
+      if (this.#options.repeats) this.#restart();
       else this.#forget();
       this.#context.runInAsyncScope(this.#callback, this, ...(this.#options.values ?? []));
     });
@@ -69,6 +77,7 @@ export class VirtualTimer {
 
   close(): this {
     this.#isClosed = true;
+    this.#note?.("cancelled");
     this.#pending?.cancel();
     this.#forget();
     return this;

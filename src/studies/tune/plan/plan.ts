@@ -1,14 +1,17 @@
+import { assertDefined } from "../../../kernel/assert.ts";
 import { UserError } from "../../../kernel/user-error.ts";
 import { countOf } from "../../../report/format.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
 import type { Source } from "../../../runner/files/piped.ts";
 import { codeOption, runCommand, shellCommand } from "../../../runner/terminal/command-lines.ts";
+import type { Simulator } from "../../../runner/threads/simulator.ts";
 import type { ScenarioSource } from "../../../scenario/layers.ts";
 import { metricByName } from "../../../scenario/metrics/catalog.ts";
 import { whyNotApplicable } from "../../../scenario/metrics/meaning.ts";
 import { withSharesFor } from "../../../scenario/metrics/timed-shares.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { autoValuesOf, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
+import { autoValuesOf, durationSetting, isAuto, pinnedSettings } from "../../../scenario/timeline/auto-settings.ts";
+import { hasOwnCode } from "../../../scenario/timeline/warm-up.ts";
 import { readTuned, type TuningSpace, tuningSpace } from "../../../scenario/tune/space.ts";
 import { type Objective, objectivesOf, type Tuning } from "../../../scenario/tune/tuning.ts";
 import { leastBudget } from "../search/confirm.ts";
@@ -40,6 +43,25 @@ export interface TuningPlan {
   readonly setLine: (settings: readonly string[]) => string;
   /** The shell command that runs it so. */
   readonly commandFor: (settings: readonly string[], seeds: readonly number[]) => string;
+}
+
+/** Like `planTuning`, with an `auto` duration that covers the timers which the code sets under its present settings. */
+export async function planWithTimers(
+  file: string,
+  request: TuningRequest,
+  source: Source,
+  simulator: Simulator,
+): Promise<TuningPlan> {
+  let plan = planTuning(file, request, source);
+  const { scenario } = readTuned(readSource(file, request.overrides, source));
+  while (isAuto(scenario, "duration") && hasOwnCode(scenario)) {
+    const job = { scenario: plan.scenario, seed: assertDefined(plan.seeds.search[0]), wire: "counted" } as const;
+    // The search meets a failure again, and reports it.
+    const needed = (await simulator.simulate(job, () => {}).catch(() => null))?.run.measurements.timersNeed;
+    if (needed === undefined) break;
+    plan = planTuning(file, { ...request, overrides: [...request.overrides, durationSetting(needed)] }, source);
+  }
+  return plan;
 }
 
 /** Throws `ScenarioError` or `UserError`. */
