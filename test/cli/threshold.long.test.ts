@@ -183,7 +183,9 @@ describe("an exception in a callback", () => {
         code: 1,
         out: expect.stringMatching(/app\.mjs:3: node \d at [\d.]+ s: TypeError/),
       });
-    expect((await cli("check --update")).err).toContain("not updated: an application has unhandled errors");
+    expect((await cli("check --update")).err).toContain(
+      "app is broken, and was not recorded; if that is intended, add `expect: { app.errors",
+    );
     const withLimit = (max: number) => cli(`check --no-baselines --set expect={"app.errors":{"max":${max}}}`);
     expect([(await withLimit(1)).code, (await withLimit(1000)).code]).toEqual([1, 0]);
     write("app.mjs", appWith(`${throwing} node.on("error", () => {});`));
@@ -217,7 +219,7 @@ describe("an exception in a callback", () => {
   ])("ends the run in %s", (_, app) => expect(reportOf(app)).rejects.toThrow(/node \d at .*boom/));
 
   test("is counted each time, and is a verdict of the library", async () => {
-    const { folder, cli } = project(`${gated}seeds: 1`, "export default () => {}");
+    const { folder, cli } = project(`${gated}seeds: 1`, 'export default (node) => void node.addInfo("k", "v")');
     await cli("check --update");
     const loaded = loadScenario(join(folder, "scenario.yaml"));
     const onJoin =

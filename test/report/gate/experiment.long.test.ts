@@ -106,7 +106,8 @@ test("a quiet service fails if it writes twice as often, but not for one more up
     }`,
   );
   expect(await check([["write();", "write(); host.after(20000, write);"]])).toMatchObject(
-    outcome(1, /5 %: all updates \+(?:9\d|10\d)[^\n]*most in infos \(flag\)/),
+    // The pace of uneven gaps is known only to within an update at each edge.
+    outcome(1, /updates published +3 +6 .*5 %: all updates \+7\d[^\n]*most in infos \(flag\)/s),
   );
   expect(await check([["60 s", "59 s"]], "--strict")).toMatchObject(outcome(0, /updates published +3 +4 /));
 });

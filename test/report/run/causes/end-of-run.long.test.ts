@@ -206,7 +206,8 @@ describe("a broadcast that a restarting node misses", () => {
     for (const name of ["dissemination.t100.max", "catchUp.max"])
       expect([metrics[name], censored.includes(name)]).toEqual([85e9, true]);
     const folder = folderWith();
-    await said({ ...restart, name: "a", seeds: 3, baseline: { threshold: "5 %" } }, "check --update --no-html", folder);
+    const allowed = { ...restart, ...advisedIn((await said(restart, check)).text) };
+    await said({ ...allowed, name: "a", seeds: 3, baseline: { threshold: "5 %" } }, "check --update --no-html", folder);
     expect(readFileSync(join(folder, "reports/baselines/a.yaml"), "utf8")).not.toMatch(/wait(?:ed|ing)/i);
   });
 
