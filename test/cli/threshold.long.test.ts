@@ -219,7 +219,7 @@ describe("an exception in a callback", () => {
   ])("ends the run in %s", (_, app) => expect(reportOf(app)).rejects.toThrow(/node \d at .*boom/));
 
   test("is counted each time, and is a verdict of the library", async () => {
-    const { folder, cli } = project(`${gated}seeds: 1`, 'export default (node) => void node.addInfo("k", "v")');
+    const { folder, cli } = project(`${gated}seeds: 1`);
     await cli("check --update");
     const loaded = loadScenario(join(folder, "scenario.yaml"));
     const onJoin =

@@ -242,6 +242,21 @@ test.each([
   expect(tune.best.includes(1)).toBe(isBest);
 });
 
+test.each([
+  ["about as much as the present settings", [1, 0.999, 1, 0.999, 1], {}, []],
+  ["clearly more", times(5, 0.995), {}, ["dissemination.delivered"]],
+  ["what `expect` allows", times(5, 0.995), { "dissemination.completeShare": { min: "50 %" } }, []],
+  ["over 1 percent", times(5, 0.98), {}, ["dissemination.delivered"]],
+])("tune judges memberlist settings that lose %s", (_, shares, limits, findings) => {
+  const protocol = { preset: "memberlist-lan" };
+  const scenario = scenarioOf({ ...line, protocol, cluster: { nodes: 4 }, expect: limits });
+  const [usual, runs] = [[0.999, 1, 1, 1, 1], shares].map(
+    (all) => reportWith(all.map((share) => ({ "dissemination.delivered": share }))).runs,
+  );
+  const judged = [...judgeHealth(scenario, runs), ...judgeKeys(scenario, runs, usual)];
+  expect(judged.map(({ subject }) => subject)).toEqual(findings);
+});
+
 test("to tune, a split with a loss is no nearer to working than a split alone", () => {
   const [split, both] = [1, 0.99].map((share) => {
     const { scenario, runs } = reportWith(times(2, { "recovery.split": 4e10, "dissemination.delivered": share }));

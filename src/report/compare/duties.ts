@@ -47,7 +47,8 @@ const deliveryDuties: readonly Duty[] = [
   {
     metric: "dissemination.delivered",
     duty: "delivered",
-    slack: 0,
+    // Only rounding is too small to matter.
+    slack: 1e-9,
     format: (is, was) => `the delivery ratio is ${formatShare(is)} against ${formatShare(was)}`,
   },
   {

@@ -66,7 +66,7 @@ workload: [{ key: "e:{seq}", every: 1 s, size: 100 B }]\n${threshold}`);
   expect(await check("--strict", "protocol.gossipInterval=199ms")).toMatchObject({ code: 0 });
   expect(await check("protocol.retransmitMult=8")).toMatchObject(outcome(1, /bytes per update \+9\d/));
   expect((await check("protocol.retransmitMult=3")).out).not.toMatch(/improved|better/);
-  expect(await check("protocol.retransmitMult=2")).toMatchObject(outcome(1, /delivered less/));
+  expect(await check("protocol.retransmitMult=2")).toMatchObject(outcome(1, /broken: /));
 });
 
 describe("a period that is 1 % shorter or longer passes, and one that is 10 % shorter fails", () => {

@@ -1,5 +1,6 @@
 import { lapsesOf } from "../../../report/compare/duties.ts";
 import { formatMean } from "../../../report/format.ts";
+import { allowsLoss } from "../../../report/health/allowances.ts";
 import { allowanceAdvice, defectsOf } from "../../../report/health/defect.ts";
 import { percentDown } from "../../../report/run/verdicts.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
@@ -105,14 +106,21 @@ export function judgeSafeguards(scenario: Scenario, runs: readonly SweepRun[], u
 }
 
 /**
- * Rules out settings that split the cluster, silence publishers or kinds of key, or lose or leak keys, unless `expect`
+ * Rules out settings that split the cluster, silence publishers or kinds of key, or lose deliveries or keys, or leak keys, unless `expect`
  * has a limit for that. A lower rate of updates only gets a warning.
  */
-export function judgeKeys({ expect }: Scenario, runs: readonly SweepRun[], usual: readonly SweepRun[]): Judged[] {
+export function judgeKeys(scenario: Scenario, runs: readonly SweepRun[], usual: readonly SweepRun[]): Judged[] {
+  const { expect } = scenario;
   // Where each update has its own key, the number of keys is only the rate again.
   const guardsKeys = !meanIn(usual, "readable.growth");
+  // A loss that is too slight to be a defect may still not clearly grow.
+  const guardsLoss =
+    defectsOf(runs, scenario).length === 0 && !runs.some(({ metrics }) => allowsLoss(metrics, scenario));
   const isGuarded = (metric: string) =>
-    metric === "connected" || publishers.includes(metric) || (guardsKeys && isOf(metric, "readable"));
+    (guardsLoss && metric === "dissemination.delivered") ||
+    metric === "connected" ||
+    publishers.includes(metric) ||
+    (guardsKeys && isOf(metric, "readable"));
   const before = usual.slice(0, runs.length);
   const kept = (metric: string) => (meanIn(runs, metric) ?? 0) / (meanIn(before, metric) || 1);
   const delivered = meanIn(runs, "dissemination.delivered") === null ? 1 : kept("dissemination.delivered");
