@@ -356,6 +356,7 @@ const worlds: [string, object, Known][] = [
       "fault.slowestUpdate": 150 * ms + work,
       "fault.peakWirePerSecond": roundOnWire,
       "afterFaults.backlog": work,
+      "afterFaults.medianUpdate": hop,
       "afterFaults.updateTime": hop,
     },
   ],
