@@ -33,13 +33,19 @@ function projectWithBaseline(release: string, name: string): string {
   return folder;
 }
 
+/** The samples are of CockroachDB's protocol, whose `fault.noticed` was the closing of connections. */
+const withPresentNames = (metrics: object) =>
+  Object.fromEntries(
+    Object.entries(metrics).map(([name, value]) => [name.replace("fault.noticed", "fault.closed"), value]),
+  );
+
 describe.each(releases)("what %s stored", (release) => {
   const has = (name: string) => existsSync(join(samples, release, name));
   const isFirst = release === "2e5641a";
 
   test("a baseline opens with every value, and is compared metric by metric", async () => {
     const written = parse(textOf(samples, release, "baseline.yaml"));
-    const values: Record<string, unknown[]> = written.metrics ?? written.figures;
+    const values: Record<string, unknown[]> = withPresentNames(written.metrics ?? written.figures);
     const { runs } = parseBaseline(textOf(samples, release, "baseline.yaml"));
     const read = (name: string) =>
       runs.map((run) => (run.censored?.includes(name) ? `>${run.metrics[name]}` : run.metrics[name]));
@@ -74,7 +80,7 @@ describe.each(releases)("what %s stored", (release) => {
     const { runs } = JSON.parse(textOf(samples, release, "report.json"));
     const read = readReport(join(samples, release, "report.json"), "stored");
     expect(read.runs.map(({ metrics }) => metrics)).toEqual(
-      runs.map((run: Record<string, unknown>) => run.metrics ?? run.figures),
+      runs.map((run) => withPresentNames(run.metrics ?? run.figures)),
     );
     expect(read.format).toBe(reportFormat);
     expect(read.verdicts).toMatchObject([{ metric: "bytes.total", met: true }]);

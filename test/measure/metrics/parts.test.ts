@@ -131,7 +131,7 @@ test("a run reports that it left its overlay, and a backlog at its end explains 
   expect(measured).toMatchObject({
     leftOverlay: true,
     dissemination: { account: { misses: [{ reason: "saturated" }] } },
-    bytes: { unsteady: { reason: "a link or a processor is saturated" } },
+    bytes: { unsteady: { reason: "a link, processor or queue is saturated" } },
   });
   expect(metricValues(measured)["steady.needs"]).toBeNull();
 });

@@ -15,7 +15,7 @@ it("has the metrics of the sweep in their order, then the key metrics", () => {
     "membership.share",
     "settled.time",
   ]);
-  expect(metrics).toHaveLength(93);
+  expect(metrics).toHaveLength(94);
 });
 
 it("has mean, median, p95, interval and worst seed for each point", () => {
