@@ -20,7 +20,7 @@ import {
 import { usualRows } from "./shown.ts";
 import type { ScoredSide } from "./standing.ts";
 
-const beforeHeading = "before the fault";
+export const beforeHeading = "before the fault";
 
 /** Rows under one heading, with a side for each column. */
 export interface Group {
@@ -81,7 +81,8 @@ function aroundFaults(
   rows: readonly RowDefinition[],
   usual: ReadonlySet<string>,
 ): Record<"whole" | "before" | "fault", Group> {
-  const measured = new Set([cutOffMetric, ...runsOf(sides).flatMap(namesBeforeFaults)]);
+  const recorded = runsOf(sides).flatMap(namesBeforeFaults);
+  const measured = new Set(recorded.length > 0 ? [cutOffMetric, ...recorded] : []);
   const earlier = sides.map((side) => beforeFaults(side, measured));
   const isBefore = ({ metric, phase }: RowDefinition) => measured.has(ofAllKinds(metric)) || phase === "before";
   const before = rowsFor(runsOf(earlier)).filter(isBefore);
@@ -94,7 +95,10 @@ function aroundFaults(
     ({ hasFaults, runs }) => hasFaults && runs.some((run) => namesBeforeFaults(run).length === 0),
   );
   const isShown = (row: RowDefinition) =>
-    row.isAsked || (usual.has(row.metric) && row.metric !== "detection.dead.max" && (lacksBefore || !isBefore(row)));
+    row.isAsked ||
+    (usual.has(row.metric) &&
+      row.metric !== "detection.dead.max" &&
+      (!isBefore(row) || (lacksBefore && row.metric !== cutOffMetric)));
   const metricsOf = (some: readonly RowDefinition[]) => new Set(some.map(({ metric }) => metric));
   return {
     whole: { heading: "whole run", sides, rows: whole, shown: metricsOf(whole.filter(isShown)) },

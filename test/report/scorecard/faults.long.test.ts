@@ -122,6 +122,22 @@ test("nodes that drain are part of the fault, and a time of 0 leaves its row wit
   expect(cells.filter(({ ratio }) => ratio)).toEqual([]);
 });
 
+test("a row before the fault has no note on what the fault did", () => {
+  const card = runScorecard(ask({ workload: [events], faults: [{ partition: ["1-6", "rest"], at: "10 s" }] }));
+  expect(rowsIn(card, "before the fault").flatMap(({ notes = [] }) => notes)).toEqual(["to 99 % of the nodes"]);
+});
+
+test("a report that did not measure the time before its fault shows the whole run, and claims nothing of that time", () => {
+  const report = ask({ cluster: { overlay: "ring" }, workload: [events], faults: [{ crash: 3, at: "20 s" }] });
+  const runs = report.runs.map((run) => ({ ...run, measurements: { ...run.measurements, beforeFaults: undefined } }));
+  const old = { ...report, runs };
+  expect(rowsIn(runScorecard(old), "before the fault")).toEqual([]);
+  const card = compared({ old, report });
+  const [was, is] = textsOf(card, "whole run", "median update");
+  expect([was, textsOf(card, "before the fault", "median update")[0]]).toEqual([is, "–"]);
+  expect(card.footnotes.join()).not.toContain("no update");
+});
+
 test("a label in expect limits the whole run, and the table says so", () => {
   const fields = { workload: [events], faults: [{ partition: ["1-6", "rest"], at: "20 s", for: "20 s" }] };
   const report = ask({ ...fields, expect: { "slow update (p99)": { max: "1 s" } } });

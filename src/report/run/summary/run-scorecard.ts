@@ -5,6 +5,7 @@ import { formatShortfall } from "../../delivery.ts";
 import { absentMetric } from "../../format.ts";
 import { defectsOf } from "../../health/defect.ts";
 import { untilReached } from "../../scorecard/footnotes.ts";
+import { beforeHeading } from "../../scorecard/groups.ts";
 import { busiestNodes, rowsFor } from "../../scorecard/rows.ts";
 import { type Scorecard, scorecardOf } from "../../scorecard/scorecard.ts";
 import { withSentences } from "../../scorecard/sentences.ts";
@@ -60,7 +61,8 @@ export function runScorecard(report: Report): Scorecard {
     if (row.isDetail || row.cells[0]?.text.startsWith("node ")) return row;
     const name = row.metric ?? "";
     const particulars = isGaugeTime(name) ? formatGauge(report, gaugeIn(name) ?? "") : notes[name]?.(report);
-    const note = particulars ?? (row === firstTime ? untilReached : null);
+    // The particulars are those of the whole run.
+    const note = (row.group === beforeHeading ? null : particulars) ?? (row === firstTime ? untilReached : null);
     return note ? { ...row, notes: [note] } : row;
   });
   return { ...card, rows };
