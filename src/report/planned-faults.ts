@@ -50,7 +50,7 @@ export function faultsClause(scenarios: readonly Pick<Scenario, "faults">[]): st
   if (first.length <= maxTimed && others.every((other) => other.join() === first.join()))
     return first.length === 0 ? "" : `; ${andList(first)}`;
   const kinds = [...new Set(plans.flat().map(({ words }) => words))];
-  const isShared = kinds.every((kind) => plans.every((faults) => faults.some(({ words }) => words === kind)));
+  const isShared = plans.every(({ length }) => length > 0);
   return `; faults${isShared ? "" : " on some sides"}: ${kinds.join(", ")}`;
 }
 

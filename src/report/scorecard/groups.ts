@@ -111,7 +111,7 @@ function aroundFaults(
     },
     fault: {
       heading: "fault",
-      sides,
+      sides: sides.map((side) => (side.hasFaults ? side : { ...side, runs: [] })),
       rows: ofFault.map((row) => (row.metric === steadyRateMetric ? { ...row, label: rateAfterFaultsLabel } : row)),
       shown: metricsOf(
         ofFault.filter(({ isDetail, isAsked, metric }) => isAsked || !isDetail || metric === steadyRateMetric),

@@ -62,7 +62,15 @@ test("a side without a fault keeps its times beside one with a fault", () => {
   const times = rowsIn(card, "before the fault").find(({ label }) => label === "median update").cells;
   expect(times.map(({ value }) => Math.floor(value / 1e6))).toEqual([75, 75]);
   expect(textsOf(card, "fault", "slowest update")).toEqual(["–", expect.stringMatching(/ ms$/)]);
+  expect(textsOf(card, "fault", "all nodes, afterwards")).toEqual(["–", expect.stringMatching(/B\/s$/)]);
   expect(card.footnotes.join()).not.toContain("no update");
+});
+
+test("the peak is the fault's, also where the traffic grows long after it", () => {
+  const fields = { protocol: "serf-lan", workload: [events], faults: [{ crash: 3, at: "40 s", restart: "10 s" }] };
+  const [short, long] = ["150 s", "450 s"].map((duration) => ask({ ...fields, duration }).metrics);
+  expect(long["steady.wirePerSecond"]).toBeGreaterThan(1.2 * short["steady.wirePerSecond"]);
+  expect(long["fault.peakWirePerSecond"]).toBe(short["fault.peakWirePerSecond"]);
 });
 
 test("an update that comes before the fault is timed, and a line says that none met the fault", () => {

@@ -76,7 +76,7 @@ describe("compare", () => {
     const { words } = await ask(
       'compare tail.yaml --set-both duration=20s --seeds 5 --set faults=[{"at":3s,"crash":8-10}]',
     );
-    expect(words).toMatch(/all nodes, afterwards [^×]+×/);
+    expect(words).toMatch(/all nodes, afterwards – [\d.~ ]+KiB\/s/);
     expect(words).not.toMatch(/best|better/);
   });
 

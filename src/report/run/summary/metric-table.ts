@@ -17,7 +17,8 @@ export function keyMetricTable(report: Report, shown: readonly (string | null)[]
     ...metricCells(report, metric),
   ]);
   return [
-    ["", ...metricHeadings(report)],
+    // The scorecard has rows of the same names for the time before a fault.
+    [report.runs.some(({ measurements }) => measurements.beforeFaults) ? "whole run" : "", ...metricHeadings(report)],
     ...rows.filter(([, ...cells]) => cells.length > 1 || (cells[0] ?? "–") !== "–"),
   ];
 }

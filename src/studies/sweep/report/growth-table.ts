@@ -107,7 +107,8 @@ export function growthKey({ sweep, points, best }: SweepAnalysis, tables: readon
     hasCell("last step") && "exponent: k in n^k, over these levels; last step: between the two largest",
     (seeds >= minSeedsForInterval || hasCell("last step")) && "±: 95 % confidence interval",
     hasCell("no fit") && "no fit: a value is missing, unfinished or 0",
-    losses.length > 0 && `† ${losses.length} of ${points.length} points ${[...new Set(losses)].join(" or ")}`,
+    tables.some(({ rows }) => rows.flat().some((cell) => cell.startsWith("†"))) &&
+      `† ${losses.length} of ${points.length} points ${[...new Set(losses)].join(" or ")}`,
     best !== null && "✓ meets expect, ✗ does not",
   ]
     .filter(Boolean)
