@@ -9,6 +9,7 @@ export function loneLife(disks = "") {
   const host = {
     id: 1,
     nodes: 2,
+    watchTimer: () => null,
     now: () => scheduler.now,
     after: (delay, code) => scheduler.schedule(delay, code),
     perform: atOnce,

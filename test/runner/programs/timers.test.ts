@@ -13,7 +13,7 @@ test("a timer that is refreshed and cleared fires when Sinon's fake timers do", 
     const after = (delay, callback) => scheduler.schedule(delay, callback);
     const [ours, theirs, start] = [[], [], Date.now()];
     const virtual = new VirtualTimer(
-      { host: { now: () => scheduler.now }, after },
+      { host: { watchTimer: () => null, now: () => scheduler.now }, after },
       () => ours.push(scheduler.now / 1e6),
       { milliseconds, repeats },
     );
