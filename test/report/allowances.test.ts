@@ -73,6 +73,12 @@ test.each([
   expect(allowanceAdvice(defectsIn(seeds))).toContain(`{ ${delivered}: { min: ${percent} % } }`);
 });
 
+test("allowing what is outstanding reveals no further defect, even if nothing has arrived", () => {
+  const metrics = { "dissemination.published": 1, "dissemination.deliveries": 0, "dissemination.undecided": 2 };
+  expect(allowanceAdvice(defectsIn([metrics]))).toContain("{ dissemination.undecided: { max: 6 } }");
+  expect(isAllowed(metrics, { expect: { "dissemination.undecided": { max: 6 } } })).toBe(true);
+});
+
 test("the advice for several sides suits the one that lost most", () => {
   const defects = [0.875, 0.75, 0.9375].flatMap((share) => defectsIn([{ [delivered]: share }]));
   expect(allowanceAdvice(defects)).toContain(`{ ${delivered}: { min: 25 % } }`);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { deliveryGapOf, isSlight, lossesAmong } from "../../src/report/compare/delivery-gap.ts";
+import { deliveryGapOf, lossesAmong } from "../../src/report/compare/delivery-gap.ts";
 import { delivered, runsOf, seeds } from "./gate/support.ts";
 
 const side = (metrics: Record<string, number>, task = "same") => ({ runs: Array(5).fill({ metrics, task }) });
@@ -29,15 +29,6 @@ test.each([
 ])("false deaths, %i of them of healthy nodes, are a loss: %s", (ofHealthy, isLoss) => {
   const hasty = side({ "membership.falseDeaths": 3, "membership.falseDeathsOfHealthy": ofHealthy });
   expect(deliveryGapOf(hasty, side({ "membership.falseDeaths": 0 }))).toMatchObject({ isLoss });
-});
-
-test.each([
-  [delivered, 0.96, true],
-  [delivered, 0.94, false],
-  ["membership.share", 0.96, true],
-  ["membership.share", 0.94, false],
-])("%s of %d in one seed of five is a slight shortfall: %s", (metric, share, expected) => {
-  expect(isSlight(runsOf({ [metric]: seeds(5, 1, share) }), runsOf({ [metric]: seeds(5, 1) }))).toBe(expected);
 });
 
 test("a side is held to the one that did most of the same task, wherever that stands", () => {

@@ -54,9 +54,8 @@ function titleWord(checked: CheckedScenario, recording: Recording): string {
 }
 
 function levelOf(checked: CheckedScenario, recording: Recording): Level {
-  const outcome = outcomeOf(checked);
   if (failsCheck(checked, recording)) return "error";
-  return (recording === "none" ? outcome === "undecided" : isTooNoisy(checked)) ? "warning" : "notice";
+  return (recording === "none" ? outcomeOf(checked) === "undecided" : isTooNoisy(checked)) ? "warning" : "notice";
 }
 
 type Level = "error" | "warning" | "notice";
