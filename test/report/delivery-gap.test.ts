@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { deliveryGapOf, lossesAmong } from "../../src/report/compare/delivery-gap.ts";
-import { delivered, runsOf, seeds } from "./gate/support.ts";
 
 const side = (metrics: Record<string, number>, task = "same") => ({ runs: Array(5).fill({ metrics, task }) });
 

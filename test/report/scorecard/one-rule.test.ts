@@ -134,7 +134,9 @@ test.each([
 ])("with a limit on the readable keys %j, tune allows losing keys: %s", (keys, isAllowed) => {
   const limit = { metric: "readable.keys", scope: { keys, nodes: null } };
   const [before, after] = [{}, { "readable.keys": 2 }].map((changed) => reportWith(times(5, changed)).runs);
-  expect(judgeKeys({ expect: [limit] }, after, before).every(({ met }) => met)).toBe(isAllowed);
+  expect(judgeKeys({ ...reportWith([]).scenario, expect: [limit] }, after, before).every(({ met }) => met)).toBe(
+    isAllowed,
+  );
 });
 
 describe("the rule", () => {
