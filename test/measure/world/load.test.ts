@@ -111,8 +111,8 @@ test.for([
 
 test.for([
   ["grows", { 10: 3, 55: 9, 99: 10.1 }, 90],
-  ["grows by only one round", { 10: 3, 55: 9, 99: 10 }],
-  ["drains", { 10: 30, 55: 20, 99: 10 }],
+  ["stays just long", { 10: 2.1, 55: 2.1, 99: 2.1 }, 90],
+  ["drains", { 10: 30, 55: 20, 99: 2 }],
   ["was short in between", { 10: 3, 95: 2, 96: 5, 99: 20 }],
   ["grows again after it was short", { 10: 30, 80: 2, 95: 5, 99: 20 }, 5],
 ])("a broadcast queue that %s", ([, rounds, backlog]) => {

@@ -87,8 +87,17 @@ ${more}`).runs[0]!.metrics.overloaded === 1;
     expect(isOverloaded(protocol, 8, events)).toBe(expected);
   });
 
+  test("is a queue that never drains, even if new values replace the old ones and so bound it", () => {
+    expect(isOverloaded(lan, 60, '{ key: "load:{node}", every: 2 s, size: 200 B }')).toBe(true);
+  });
+
   test.each([
-    ["a queue in which each key replaces its last value", 60, '{ key: "load:{node}", every: 2 s, size: 200 B }', ""],
+    [
+      "keys that replace their last values, within the capacity",
+      60,
+      '{ key: "load:{node}", every: 10 s, size: 200 B }',
+      "",
+    ],
     [
       "one burst beside a light workload",
       8,
