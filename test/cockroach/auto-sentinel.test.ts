@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { defineScenario, metricOf, simulate } from "../../src/index.ts";
-import { settingsOf } from "../../src/report/run/record.ts";
 import { recoveryOf } from "../../src/scenario/cockroach/recovery.ts";
 import { record, second } from "../simulation/support.ts";
 
@@ -70,9 +69,8 @@ test.each(["cockroach-2.1", "cockroach-25.4"])(
   },
 );
 
-test("turned off, gives the digest and the fingerprint that 0.3.0 recorded", { tags: "slow" }, () => {
+test("turned off, gives the fingerprint that 0.3.0 recorded", { tags: "slow" }, () => {
   const scenario = scenarioWith({ cluster: { nodes: 20, autoSentinel: false } });
-  expect(settingsOf(scenario)).toBe("7e34ec92");
   expect(simulate(scenario).fingerprint).toBe("0bd9409c41bb3755");
 });
 

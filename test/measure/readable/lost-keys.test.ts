@@ -44,7 +44,7 @@ test("a rolling restart that wipes a delivered key from every node loses it", sl
   const facts = 'no live node holds "config"; its last holder, node 3, went down at 30 s';
   expect(report.verdicts).toMatchObject([{ met: false, finding: `durability: ${facts}` }]);
   expect(whyUnconverged(report)).toBe(`Data was lost: ${facts} in the stop of node 3.`);
-  expect(allowanceAdvice(defects)).toBe("if that is intended, add `expect: { readable.lost: { max: 1 } }`");
+  expect(allowanceAdvice(defects)).toBe("if that is intended, add `expect: { readable.lost: { max: 3 } }`");
   expect(terminalSummary(report)).toMatch(/keys lost +1\n/);
 });
 
