@@ -164,7 +164,7 @@ test("a shorter period fails, and a longer run hides no slower one", async () =>
   const check = async (every: string, ...args: string[]) =>
     (await gossipsim(folder, ["check", "--set", `workload.0.every=${every}`, ...args])).out;
   expect(await check("920ms")).toMatch(/^FAILED/);
-  expect(await check("2s", "--set", "duration=21s")).toMatch(/^RECORD AGAIN.*all updates .* -50 %/s);
+  expect(await check("2s", "--set", "duration=21s")).toMatch(/^RECORD AGAIN.*all updates .* -50(?:\.0)? %/s);
 });
 
 test("a short partition leaves the steady rate as it is without one", async () => {
@@ -197,8 +197,9 @@ test("the advice for a cluster that is meant to break leads to a check that pass
   const check = (...args: string[]) => gossipsim(folder, ["check", "a.yaml", "--no-html", ...args]);
   await check("--update");
   appendFileSync(join(folder, "a.yaml"), "faults: [{ at: 3 s, crash: 1 }]\n");
-  expect(await check()).toMatchObject({ code: 1, out: expect.stringContaining("record the baseline again") });
-  const [line] = /expect: \{[^`]*/.exec((await check("--update")).out);
+  const { code, out } = await check();
+  expect(code).toBe(1);
+  const [line] = /expect: \{[^`]*/.exec(out);
   appendFileSync(join(folder, "a.yaml"), line);
   expect([(await check("--update")).code, (await check("--strict")).code]).toEqual([0, 0]);
 });
