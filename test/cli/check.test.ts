@@ -186,10 +186,10 @@ describe("mistakes", () => {
 
   test("a baseline in a newer format, which --update leaves alone", { tags: "slow" }, async () => {
     const folder = await recorded();
-    edit(folder, (text) => text.replace("baseline/5", "baseline/6"), baseline);
+    edit(folder, (text) => text.replace("baseline/6", "baseline/7"), baseline);
     const newer = read(folder);
     const message =
-      "gossipsim: reports/baselines/tiny.yaml: its format gossipsim-baseline/6 was written by a newer gossipsim; this one reads gossipsim-baseline/5\n";
+      "gossipsim: reports/baselines/tiny.yaml: its format gossipsim-baseline/7 was written by a newer gossipsim; this one reads gossipsim-baseline/6\n";
     expect(await wrong(folder, "tiny.yaml")).toBe(message);
     expect(await wrong(folder, "tiny.yaml", "--update")).toBe(message);
     expect(read(folder)).toBe(newer);

@@ -29,7 +29,7 @@ describe("a baseline", () => {
     expect(text).toMatchInlineSnapshot(`
       "# The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
       # Recorded by: npx gossipsim check made.yaml --update
-      format: gossipsim-baseline/5
+      format: gossipsim-baseline/6
       scenario: made
       settings: "12345678"
       seeds: [1, 9]
@@ -111,13 +111,13 @@ describe("a baseline", () => {
     ["another file", "name: quickstart\n", "it is not a baseline: no line says its format"],
     [
       "a format of something else",
-      text.replace("-baseline/5", "-report/2"),
+      text.replace("-baseline/6", "-report/2"),
       'it is not a baseline: its format is "gossipsim-report/2"',
     ],
     [
       "a newer format",
-      text.replace("-baseline/5", "-baseline/6"),
-      "its format gossipsim-baseline/6 was written by a newer gossipsim; this one reads gossipsim-baseline/5",
+      text.replace("-baseline/6", "-baseline/7"),
+      "its format gossipsim-baseline/7 was written by a newer gossipsim; this one reads gossipsim-baseline/6",
     ],
     [
       "an edited metric",
