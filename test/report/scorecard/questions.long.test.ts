@@ -149,7 +149,7 @@ describe("check", () => {
       delete: "readable.keys",
       "one-key": "readable.keys",
       leak: "readable.growth",
-      silent: "workload.updates",
+      silent: "workload.kinds",
     };
     for (const [bug, metric] of Object.entries(bugs)) {
       const { code, out } = await check(`--set workload.0.options.bug=${bug} --reporter json`);
@@ -179,13 +179,12 @@ describe("check", () => {
   });
 
   test.each(["baseline: { threshold: 5 % }\n", ""])(
-    "is undecided without any delivery, unless that is expected: %s",
+    "is broken without any delivery, unless that is expected: %s",
     async (mode) => {
       const dead = files["dead.yaml"].replace(/^baseline.*\n/m, mode);
-      const check = await recorded("dead.yaml", { "dead.yaml": dead });
-      expect(await check("--strict")).toMatchObject({
+      expect(await ask("check dead.yaml --update", folderWith({ ...files, "dead.yaml": dead }))).toMatchObject({
         code: 1,
-        out: expect.stringMatching(/^UNDECIDED.*every node is down/s),
+        out: expect.stringMatching(/every node is down/),
       });
       const expected = await recorded("dead.yaml", {
         "dead.yaml": `${dead}expect: { dissemination.deliveries: { max: 0 } }\n`,
