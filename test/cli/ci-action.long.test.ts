@@ -18,7 +18,7 @@ interface Step {
 
 async function withModule(): Promise<string> {
   const folder = project(`${tiny}workload: [{ module: ../app.mjs }]\n`);
-  writeFileSync(join(folder, "app.mjs"), "export default () => {};");
+  writeFileSync(join(folder, "app.mjs"), 'export default (node) => void node.addInfo("hello:" + node.id, 1);');
   await gossipsim(folder, ["check", "--update", "--allow-code"]);
   return folder;
 }

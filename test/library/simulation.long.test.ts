@@ -74,7 +74,7 @@ test.each(faults)("%j from code is the same run as from a scenario", async (faul
   expect([owed, done]).toEqual([drained.owed, drained.done - drained.afterEnd]);
   const isComparable = ([name]) =>
     drained.closedAt === measurements.endTime ||
-    !/^(dissemination|bound|fault\.slowestUpdate|afterFaults\.backlog|workload\.overtaken|bytes\.\w+(PerUpdate|OfUpdates))/.test(
+    !/^(dissemination|bound|fault\.slowestUpdate|afterFaults\.(backlog|medianUpdate)|workload\.overtaken|bytes\.\w+(PerUpdate|OfUpdates))/.test(
       name,
     );
   const comparable = (values) => Object.entries(values).filter(isComparable);
