@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { XMLValidator } from "fast-xml-parser";
 import { describe, expect, test } from "vitest";
@@ -33,6 +33,28 @@ async function undecided(): Promise<string> {
   return folder;
 }
 
+const coverage = "Coverage: 91 %";
+
+/** Makes the project's `gh` keep comments in a file, with one of another workflow. Returns a function that reads them. */
+function pullRequestIn(folder: string): () => string[] {
+  writeFileSync(join(folder, "comments.json"), JSON.stringify([{ id: 1, user: { type: "Bot" }, body: coverage }]));
+  writeFileSync(
+    join(folder, "node_modules/.bin/gh"),
+    `#!/bin/bash
+set -eu
+case "$*" in
+  "api --paginate repos/owner/project/issues/7/comments --jq "*) exec jq -r "$5" comments.json ;;
+  "api --silent -X PATCH repos/owner/project/issues/comments/"*) change=".[\${5##*/} - 1].body = \\$body" ;;
+  "api --silent repos/owner/project/issues/7/comments -F "*) change='. + [{ id: (length + 1), user: { type: "Bot" }, $body }]' ;;
+esac
+field="\${!#}"
+jq --rawfile body "\${field#body=@}" "$change" comments.json > changed.json
+mv changed.json comments.json
+`,
+  );
+  return () => JSON.parse(read(folder, "comments.json")).map(({ body }: { body: string }) => body);
+}
+
 describe("the GitHub Action", () => {
   const action = parse(read(repository, "action.yml")) as {
     readonly inputs: Readonly<Record<string, { readonly default: string }>>;
@@ -40,7 +62,12 @@ describe("the GitHub Action", () => {
   };
 
   /** Runs the steps as GitHub does, for a pull request from the repository itself. Gives the exit code and what would be uploaded. */
-  function runAction(folder: string, given: Readonly<Record<string, string>> = {}, [index, total] = [0, 1]) {
+  function runAction(
+    folder: string,
+    given: Readonly<Record<string, string>> = {},
+    [index, total] = [0, 1],
+    job = "gossip",
+  ) {
     const inputs = {
       ...Object.fromEntries(Object.entries(action.inputs).map(([name, input]) => [name, input.default])),
       ...given,
@@ -48,6 +75,8 @@ describe("the GitHub Action", () => {
     const contexts: Record<string, string> = {
       ...Object.fromEntries(Object.entries(inputs).map(([name, value]) => [`inputs.${name}`, value])),
       "github.token": "secret",
+      "github.workflow": "ci",
+      "github.job": job,
       "github.event.pull_request.number": "7",
       "github.event.pull_request.head.repo.full_name": "owner/project",
       "github.repository": "owner/project",
@@ -65,6 +94,7 @@ describe("the GitHub Action", () => {
         const [left, right] = part.split(" == ").map((side) => contexts[side] ?? side.replaceAll("'", ""));
         return ["!cancelled()", "always()"].includes(part) || left === right;
       });
+    mkdirSync(join(folder, "temp"), { recursive: true });
     let code = 0;
     let out = "";
     const uploaded: string[] = [];
@@ -84,7 +114,8 @@ describe("the GitHub Action", () => {
         ...Object.fromEntries(Object.entries(env).map(([name, value]) => [name, filledIn(value)])),
         GITHUB_ACTION_PATH: repository,
         GITHUB_WORKSPACE: folder,
-        GITHUB_JOB: "gossip",
+        GITHUB_JOB: job,
+        GITHUB_REPOSITORY: "owner/project",
         GITHUB_OUTPUT: join(folder, "outputs"),
         GITHUB_STEP_SUMMARY: join(folder, "step-summary.md"),
         RUNNER_TEMP: join(folder, "temp"),
@@ -99,6 +130,7 @@ describe("the GitHub Action", () => {
 
   test("fails on a regression, with an annotation, a step summary, a report and a comment", async () => {
     const folder = await regressed();
+    const comments = pullRequestIn(folder);
     const { code, out, uploaded } = runAction(folder, { comment: "true" });
     expect(code).toBe(1);
     expect(out).toContain("::error file=scenarios/tiny.yaml,title=gossipsim%3A tiny changed::");
@@ -106,9 +138,7 @@ describe("the GitHub Action", () => {
     expect(uploaded).toEqual([join(folder, "temp/gossipsim")]);
     expect(JSON.parse(read(folder, "temp/gossipsim/check.json"))).toMatchObject({ scenarios: [{ name: "tiny" }] });
     expect(XMLValidator.validate(read(folder, "temp/gossipsim/check.xml"))).toBe(true);
-    expect(read(folder, "node_modules/called")).toBe(
-      `gh pr comment 7 --body-file ${join(folder, "temp/gossipsim/check.md")} --edit-last --create-if-none\n`,
-    );
+    expect(comments()).toEqual([coverage, expect.stringContaining(read(folder, "temp/gossipsim/check.md"))]);
   });
 
   test("keeps the folder that finished runs go to, also when the check fails", async () => {
@@ -119,12 +149,31 @@ describe("the GitHub Action", () => {
     expect(readdirSync(cachePaths[0]!)).not.toEqual([]);
   });
 
-  test("writes a comment only if asked to, and only if there is a report", async () => {
-    const changed = await regressed();
-    expect(runAction(changed).code).toBe(1);
-    const unrecorded = project(tiny);
-    expect(runAction(unrecorded, { comment: "true" }).code).toBe(2);
-    for (const folder of [changed, unrecorded]) expect(existsSync(join(folder, "node_modules/called"))).toBe(false);
+  test("writes a comment only if asked to, and then also if the check ends without a report", async () => {
+    const [changed, unrecorded] = [await regressed(), project(tiny)];
+    const comments = [changed, unrecorded].map(pullRequestIn);
+    expect([runAction(changed).code, runAction(unrecorded, { comment: "true" }).code]).toEqual([1, 2]);
+    expect(comments.map((read) => read())).toEqual([
+      [coverage],
+      [coverage, expect.stringContaining("without a result")],
+    ]);
+  });
+
+  test.each([
+    ["two jobs", [[0, 1], "a"], [[0, 1], "b"]],
+    ["two jobs of a matrix", [[0, 2], "a"], [[1, 2], "a"]],
+  ] as const)("edits only its own comment, with %s", async (_, first, second) => {
+    const folder = await regressed();
+    const comments = pullRequestIn(folder);
+    const given = { comment: "true", artifact: "same" };
+    const failed = expect.stringContaining("check failed");
+    const passed = expect.stringContaining("check: 1 ok");
+    runAction(folder, given, ...first);
+    writeFileSync(join(folder, "scenarios/tiny.yaml"), tiny);
+    runAction(folder, given, ...second);
+    expect(comments()).toEqual([coverage, failed, passed]);
+    runAction(folder, given, ...first);
+    expect(comments()).toEqual([coverage, passed, passed]);
   });
 
   test("gives each job of a matrix an artifact of its own", () => {
