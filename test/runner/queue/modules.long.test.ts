@@ -21,18 +21,24 @@ cluster: { nodes: 4 }
 network: { sites: { latency: 1 ms } }
 workload: [{ key: value, size: 1 B, from: 1 }]`);
     const server = await Server.start();
-    const runner = await coordinator(server.url);
-    const refusing = new Worker(["--queue", server.url, "--jobs", "1"]);
+    const key = "k".repeat(32);
+    const runner = await coordinator(server.url, "study", { key });
+    const refusing = new Worker(["--queue", server.url, "--jobs", "1"], { GOSSIPSIM_QUEUE_KEY: key });
     await expect(runAll(runner, scenario, [1])).rejects.toThrow("code runs only with --allow-code");
     await expect(runAll(runner, own, [1])).rejects.toThrow("code runs only with --allow-code");
     refusing.kill("SIGINT");
     await refusing.ended;
-    const allowing = new Worker(["--queue", server.url, "--jobs", "1", "--allow-code"]);
+    new Worker(["--queue", server.url, "--jobs", "1", "--allow-code"], { GOSSIPSIM_QUEUE_KEY: key });
     expect(await runAll(runner, scenario, [1])).toEqual([local(scenario, 1)]);
     expect(await runAll(runner, own, [1])).toEqual([local(own, 1)]);
-    allowing.kill("SIGINT");
-    expect((await allowing.ended).err).toContain(
-      "without GOSSIPSIM_QUEUE_KEY, whoever can write to the queue can run code",
-    );
+  });
+
+  test("is refused to a worker without a key", async () => {
+    const server = await Server.start();
+    const worker = new Worker(["--queue", server.url, "--allow-code"], { GOSSIPSIM_QUEUE_KEY: "" });
+    expect(await worker.ended).toEqual({
+      code: 2,
+      err: expect.stringContaining("--allow-code needs GOSSIPSIM_QUEUE_KEY"),
+    });
   });
 });
