@@ -6,11 +6,13 @@ import { misplacedSpace, yamlProblem } from "./yaml-problems.ts";
 
 /**
  * Reads one YAML document, keeping the place of every value. `placeAt` turns a line and column of `written` into a
- * place. Returns undefined for a text that holds no value. Throws `ScenarioError`.
+ * place. Returns undefined for a text that holds no value. Throws `ScenarioError`, which has no word of the text unless
+ * `mayQuote`.
  */
 export function readDocument(
   written: string,
   placeAt: (line: number, column: number) => SourcePosition,
+  mayQuote = true,
 ): Written | undefined {
   // The parser does not take a carriage return alone for the end of a line.
   const text = written.replace(/\r(?!\n)/g, "\n");
@@ -37,10 +39,10 @@ export function readDocument(
     throw new ScenarioError(at(space.offset), space.problem);
   }
   if (problem !== undefined) {
-    const { offset, problem: words } = yamlProblem(problem, text, maxDepth);
+    const { offset, problem: words } = yamlProblem(problem, text, { maxDepth, mayQuote });
     throw new ScenarioError(at(offset), words);
   }
-  return document.contents === null ? undefined : new Reader(at).read(document.contents, 0);
+  return document.contents === null ? undefined : new Reader(at, mayQuote).read(document.contents, 0);
 }
 
 /** Characters: some 150,000 publications. */
@@ -79,11 +81,13 @@ class Reader {
   readonly #anchors = new Map<string, Node>();
   readonly #targets = new Map<Node, Node | undefined>();
   readonly #at: (offset: number) => SourcePosition;
+  readonly #mayQuote: boolean;
   #aliasedValues = 0;
   #aliasesOpen = 0;
 
-  constructor(at: (offset: number) => SourcePosition) {
+  constructor(at: (offset: number) => SourcePosition, mayQuote: boolean) {
     this.#at = at;
+    this.#mayQuote = mayQuote;
   }
 
   read(node: unknown, depth: number): Written {
@@ -108,7 +112,8 @@ class Reader {
   }
 
   #aliased(name: string, target: Node | undefined, place: SourcePosition, depth: number): Written {
-    if (target === undefined) throw new ScenarioError(place, `there is no anchor &${name} before this alias`);
+    if (target === undefined)
+      throw new ScenarioError(place, `there is no anchor${this.#mayQuote ? ` &${name}` : ""} before this alias`);
     this.#aliasesOpen++;
     const value = this.read(target, depth + 1);
     this.#aliasesOpen--;
@@ -136,7 +141,8 @@ class Reader {
       const name = String(key);
       const earlier = entries.get(name);
       if (earlier !== undefined) {
-        throw new ScenarioError(keyPlace, `duplicate key ${show(name)}; the first is on line ${earlier.keyPlace.line}`);
+        const quoted = this.#mayQuote ? ` ${show(name)}` : "";
+        throw new ScenarioError(keyPlace, `duplicate key${quoted}; the first is on line ${earlier.keyPlace.line}`);
       }
       // A key without a value has no node; it is nothing, found where the key stands.
       const nothing: Written = { kind: "scalar", place: keyPlace, value: null };

@@ -2,8 +2,10 @@ import { readDocument } from "./document.ts";
 import { resolvePath } from "./file-path.ts";
 import { isUnderOwnMetrics } from "./metrics/own-metrics.ts";
 import { withMetricNames } from "./metrics/written-labels.ts";
+import { readNamed } from "./named-file.ts";
 import { layeredOverlay } from "./overlay/layering.ts";
 import { overridePath } from "./override-path.ts";
+import { readScenarioDocument } from "./scenario-document.ts";
 import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { inLongForm, isVarying, longPath } from "./short-forms.ts";
 import { type Entry, show, type Written, type WrittenMapping, writtenAt } from "./written.ts";
@@ -60,26 +62,8 @@ export function layOverBase(
   return layOver(baseTree, { ...tree, entries });
 }
 
-/**
- * Reads a file that the value at `place` names, whose failure is that value's mistake, unless the operating system
- * refuses (`SystemError`).
- */
-export function readNamed(read: (path: string) => string, path: string, place: SourcePosition): string {
-  try {
-    return read(path);
-  } catch (error) {
-    if (error instanceof Error && error.name === "SystemError") throw error;
-    const reason = error instanceof Error ? error.message : String(error);
-    throw new ScenarioError(place, `cannot read ${path}: ${reason}`);
-  }
-}
-
 function readMapping(file: string, text: string): WrittenMapping {
-  const tree = readDocument(text, (line, column) => ({ file, line, column }));
-  if (tree === undefined) {
-    throw new ScenarioError({ file, line: 1, column: 1 }, "expected a scenario, found an empty file");
-  }
-  return asMapping(tree);
+  return asMapping(readScenarioDocument(file, text));
 }
 
 /** A scenario is a mapping. Throws `ScenarioError` for anything else. */

@@ -1,5 +1,5 @@
 import { resolvePath } from "./file-path.ts";
-import { readNamed } from "./layers.ts";
+import { ScenarioError, type SourcePosition } from "./scenario-error.ts";
 import { type FieldPath, placeOf, type WrittenMapping, writtenAt } from "./written.ts";
 
 export interface NamedFile {
@@ -42,4 +42,18 @@ export function namedFiles(
     };
     return { file, name: file.slice(file.lastIndexOf("/") + 1), text: readNamed(read, file, place), note };
   };
+}
+
+/**
+ * Reads a file that the value at `place` names, whose failure is that value's mistake, unless the operating system
+ * refuses (`SystemError`).
+ */
+export function readNamed(read: (path: string) => string, path: string, place: SourcePosition): string {
+  try {
+    return read(path);
+  } catch (error) {
+    if (error instanceof Error && error.name === "SystemError") throw error;
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new ScenarioError(place, `cannot read ${path}: ${reason}`);
+  }
 }

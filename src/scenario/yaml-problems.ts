@@ -6,7 +6,7 @@ import { show } from "./written.ts";
 export function yamlProblem(
   error: YAMLError,
   text: string,
-  maxDepth: number,
+  { maxDepth, mayQuote }: { readonly maxDepth: number; readonly mayQuote: boolean },
 ): { readonly offset: number; readonly problem: string } {
   const [offset] = error.pos;
   const at = (problem: string, cause = offset) => ({ offset: cause, problem });
@@ -18,7 +18,7 @@ export function yamlProblem(
   if (/closing ["']/i.test(message)) return at("a quotation mark is not closed", unclosedQuote(text) ?? offset);
   if (/followed by map values/i.test(message))
     return at('expected a key and its value, such as "seed: 1", with a space after the colon');
-  const template = unquotedTemplate(text, offset);
+  const template = mayQuote ? unquotedTemplate(text, offset) : null;
   if (template !== null) return at(`inside brackets, ${show(template.text)} needs quotation marks`, template.offset);
   switch (code) {
     case "MULTIPLE_DOCS":
@@ -44,10 +44,11 @@ export function yamlProblem(
       return at(`text that begins with ${show(text.charAt(offset))} needs quotation marks`);
     case "BAD_DQ_ESCAPE":
       return at("there is no such escape between double quotation marks; single ones take a backslash as it is");
-    case "TAG_RESOLVE_FAILED":
-      return at(`${message.charAt(0).toLowerCase()}${message.slice(1)}; a scenario has no tags`);
-    default:
-      return at(`not valid YAML: ${message.charAt(0).toLowerCase()}${message.slice(1)}`);
+    default: {
+      if (!mayQuote) return at("not valid YAML");
+      const words = `${message.charAt(0).toLowerCase()}${message.slice(1)}`;
+      return at(code === "TAG_RESOLVE_FAILED" ? `${words}; a scenario has no tags` : `not valid YAML: ${words}`);
+    }
   }
 }
 

@@ -287,8 +287,8 @@ graph [
 
 describe("mistakes", () => {
   test.each([
-    ["", "1:1: not valid XML: start tag expected."],
-    ["from\\to,a\na,1\n", "1:1: not valid XML: char 'f' is not expected."],
+    ["", "1:1: expected GraphML, found other text"],
+    ["from\\to,a\na,1\n", "1:1: expected GraphML, found other text"],
     [
       "Topology: ( 20 Nodes, 37 Edges )\nModel (1 - RTWaxman)\n",
       "1:1: this is a BRITE topology, expected GraphML or GML; write it as GraphML or GML",

@@ -34,8 +34,8 @@ test("accepts comments at the top, empty lines, and all kinds of line ends", () 
 test.each([
   ['a,"b', "m.csv:1:3: expected a closing quotation mark"],
   ['a,"b""', "m.csv:1:3: expected a closing quotation mark"],
-  ['a,"b" c,d', 'm.csv:1:6: expected a comma after the closing quotation mark, found "c"'],
-  ['"a"b"', 'm.csv:1:4: expected a comma after the closing quotation mark, found "b\\""'],
+  ['a,"b" c,d', "m.csv:1:6: expected a comma after the closing quotation mark"],
+  ['"a"b"', "m.csv:1:4: expected a comma after the closing quotation mark"],
 ])("%s is refused", (line, message) => {
   expect(() => rowsOf("m.csv", line)).toThrow(message);
 });

@@ -44,7 +44,9 @@ function parseXml(file: string, text: string): { roots: Record<string, readonly 
   const valid = XMLValidator.validate(text);
   if (valid !== true) {
     const { line = 1, col = 1, msg } = valid.err as { line?: number; col?: number; msg: string };
-    throw new ScenarioError(placeAt(line, col), `not valid XML: ${inShort(msg)}`);
+    // The parser quotes the text, which may be no graph at all.
+    const problem = /<graph/.test(text) ? `not valid XML: ${inShort(msg)}` : "expected GraphML, found other text";
+    throw new ScenarioError(placeAt(line, col), problem);
   }
   const start = XMLParser.getMetaDataSymbol() as unknown as keyof Element;
   const placeOf: PlaceOf = (element) => {

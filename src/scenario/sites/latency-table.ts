@@ -1,6 +1,6 @@
 import { ScenarioError, throwMistakes } from "../scenario-error.ts";
 import { statedMark } from "../table/numbers.ts";
-import { refuseOtherKinds } from "../table/other-kinds.ts";
+import { refuseConfidential, refuseOtherKinds } from "../table/other-kinds.ts";
 import { failAt } from "../table/rows.ts";
 import { separatorNames } from "../table/split-line.ts";
 import { afterComments, dotFormat, unsupportedGraphFormats } from "./graph-formats.ts";
@@ -34,6 +34,7 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
   if (isJson(text)) return readJson(file, text, options);
   refuseOtherKinds({ file, text }, expected);
   refuseGraphs(file, text);
+  refuseConfidential({ file, text }, expected);
   const places = placeRows({ file, text });
   if (places !== null) return readPlaces(places, options);
   const grid = readGrid({ file, text });

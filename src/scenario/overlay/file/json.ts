@@ -92,7 +92,9 @@ function parsed(file: string, text: string): unknown {
     const { message } = error as Error;
     const at = /position (\d+)/.exec(message)?.[1];
     const lines = at === undefined ? [] : text.slice(0, Number(at)).split("\n");
-    return refuseGraph(file, `not valid JSON: ${message}`, lines.length, (lines.at(-1)?.length ?? -1) + 1);
+    // Where the parser gives no position, it quotes the text, which may be no graph at all.
+    const detail = at !== undefined || /"(?:nodes|links|edges)"/.test(text) ? `: ${message}` : "";
+    return refuseGraph(file, `not valid JSON${detail}`, lines.length, (lines.at(-1)?.length ?? -1) + 1);
   }
 }
 

@@ -57,6 +57,17 @@ export class NamedGraph {
     this.edges.push([a, b]);
   }
 
+  /**
+   * Whether errors may quote its names, since no list of secrets looks like it: it is GraphML or GML, its nodes are
+   * numbers, or an edge begins where another ends.
+   */
+  get isQuotable(): boolean {
+    if (this.written !== undefined || this.names.every((name) => /^\d{1,5}$/.test(name))) return true;
+    const links = this.edges.filter(([a, b]) => a !== b);
+    const targets = new Set(links.map(([, b]) => b));
+    return links.some(([a]) => targets.has(a));
+  }
+
   /** For a matrix: one of only zeros and ones has no weights. */
   withoutUnitWeights(): this {
     const isOne = (text = "1") => /^true$/i.test(text) || Number(text) === 1;

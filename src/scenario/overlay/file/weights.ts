@@ -48,7 +48,8 @@ export function ownNetwork(overlay: OverlayFile): OwnNetwork {
   if (count < overlay.count) refuse(`the graph has latencies for ${count} of the cluster's ${overlay.count} nodes`);
   checkWidths(overlay);
   const [first, cutOff] = walkOverlay(count, graph.edges).parts.map(([node = 0]) => show(shownNames(graph)[node]));
-  if (cutOff !== undefined) refuse(`no path leads from ${first} to ${cutOff}, so their latency is unknown`);
+  const pair = graph.isQuotable ? `from ${first} to ${cutOff}` : "from some nodes to others";
+  if (cutOff !== undefined) refuse(`no path leads ${pair}, so their latency is unknown`);
   const weights = weightNames(graph);
   const column = latencyColumn(overlay, weights);
   const order = nodeOrder(graph);
