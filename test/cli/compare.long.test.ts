@@ -128,7 +128,8 @@ describe("compare", () => {
     await gossipsim(folder, args);
     expect((await gossipsim(folder, args)).code).toBe(0);
     writeFileSync(join(folder, "reports/tiny-vs-three/mine.txt"), "");
-    expect(await gossipsim(folder, args)).toMatchObject({ code: 2, out: "" });
+    expect((await gossipsim(folder, args)).code).toBe(0);
+    expect(readdirSync(join(folder, "reports/tiny-vs-three"))).toContain("mine.txt");
   });
 
   test("a failed run is reported with the command that reproduces it", async () => {

@@ -52,13 +52,14 @@ test.each([
   expect(Object.values(rowsOf(out, "bytes.wire.csv")[0]).slice(2)).toEqual(["Usual", metrics["bytes.wire"]]);
 });
 
-test("a report with figures is replaced, but not with the user's own CSV in it", async () => {
+test("a report with figures is replaced, and the user's own CSV in it stays", async () => {
   const folder = folderWith({ "o.yaml": outage });
   const run = () => gossipsim(folder, ["run", "o.yaml", "--set", "charts.figures=replay.updates"]);
   expect([(await run()).code, (await run()).code]).toEqual([0, 0]);
   expect(rowsOf(folder, "reports/o/replay.updates.csv")).toMatchObject([{ time_of_publication_ns: 5e9 }]);
   writeFileSync(join(folder, "reports/o/mine.csv"), "a,b\n");
-  expect((await run()).err).toContain('"mine.csv" is not part of it');
+  expect((await run()).code).toBe(0);
+  expect(readFileSync(join(folder, "reports/o/mine.csv"), "utf8")).toBe("a,b\n");
 });
 
 test("a sweep of the user's code runs each point once, and view redraws it without any run", async () => {

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { UserError } from "../../src/kernel/user-error.ts";
@@ -148,7 +148,7 @@ describe("the report folder", () => {
     expect(readFileSync(join(folder, "reports", "tiny", "report.json"), "utf8")).toContain('"seed": 9');
   });
 
-  test("a folder with other files is not touched, and nothing is simulated", { tags: "slow" }, async () => {
+  test("a folder with only other files is not touched, and nothing is simulated", { tags: "slow" }, async () => {
     const folder = folderWith({ "tiny.yaml": tiny });
     const target = join(folder, "reports", "tiny");
     mkdirSync(target, { recursive: true });
@@ -168,12 +168,8 @@ describe("the report folder", () => {
     writeFileSync(join(target, "report.json"), '{ "format": "another tool" }');
     expect(await refused()).toBe(other);
     writeFileSync(join(target, "report.json"), '{\n  "format": "gossipsim-report/1"\n}');
-    expect(await refused()).toBe(
-      'gossipsim: cannot replace the report in reports/tiny: "thesis.tex" is not part of it; move it away\n',
-    );
-    expect(readdirSync(target).sort()).toEqual(["report.json", "thesis.tex"]);
-    rmSync(join(target, "thesis.tex"));
     expect((await gossipsim(folder, ["run", "tiny.yaml", "--no-charts"])).code).toBe(0);
+    expect(readdirSync(target).sort()).toEqual([...filesWithoutCharts, "thesis.tex"]);
   });
 
   test("files that appear there during the run are not touched either", async () => {

@@ -18,7 +18,7 @@ export const init: Command = {
   options: {
     template: { type: "string", describe: `Which template to use (default "${usualTemplate}")` },
     "list-templates": { type: "boolean", describe: "List the templates" },
-    force: { type: "boolean", describe: "Overwrite an existing file" },
+    force: { type: "boolean", describe: "Overwrite an existing scenario file" },
   },
   examples: [
     ["init", "write scenario.yaml"],
@@ -36,18 +36,25 @@ export const init: Command = {
     }
     return async (io) => {
       const { checkReportFile, writeReportFile } = await import("../../runner/files/report-file.ts");
+      const { checkOwnFile } = await import("../../runner/files/own-files.ts");
       const path = resolve(io.cwd, file);
+      if (!force && existsSync(path)) throw new UserError(`${file} exists already; --force overwrites it`);
+      checkReportFile(path, file);
+      const beside = (name: string) => [join(dirname(path), name), join(dirname(file), name)] as const;
+      const schema = schemaFor(path);
+      if (schema === null) checkOwnFile(...beside(schemaCopy), "schema");
       const module = moduleOfTemplate(template);
       const files = module === null ? [file] : [file, join(dirname(file), module.name)];
-      for (const one of files) {
-        if (!force && existsSync(resolve(io.cwd, one)))
-          throw new UserError(`${one} exists already; --force overwrites it`);
-        checkReportFile(resolve(io.cwd, one), one);
+      if (module !== null) {
+        const [modulePath, shown] = beside(module.name);
+        checkReportFile(modulePath, shown);
+        // It is there to be edited, and is the user's from then on.
+        if (existsSync(modulePath) && readFileSync(modulePath, "utf8") !== module.text)
+          throw new UserError(`${shown} exists already, and differs from the template's; move it away`);
+        writeReportFile(modulePath, shown, module.text);
       }
-      if (module !== null) writeReportFile(join(dirname(path), module.name), module.name, module.text);
-      const schema = schemaFor(path);
       // Before the scenario: a scenario without it would be in the way of another attempt.
-      if (schema === null) writeReportFile(join(dirname(path), schemaCopy), schemaCopy, readFileSync(schemaFile));
+      if (schema === null) writeReportFile(...beside(schemaCopy), readFileSync(schemaFile));
       writeReportFile(path, file, fromTemplate(template, nameFor(file, template), schema ?? schemaCopy));
       const command = commandOfTemplate(template);
       const line = shellCommand(["npx", "gossipsim", command, file, ...(module === null ? [] : ["--allow-code"])]);

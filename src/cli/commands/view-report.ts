@@ -10,6 +10,7 @@ import { readSource } from "../../runner/files/load-scenario.ts";
 import { pageTemplate } from "../../runner/files/page-template.ts";
 import { presentStored, readReport } from "../../runner/files/read-report.ts";
 import { writeReportFile } from "../../runner/files/report-file.ts";
+import { checkReplaceable, isReplaceable } from "../../runner/files/report-files.ts";
 import { readPicture } from "../../runner/files/report-parts.ts";
 import { readStoredFigures, type StoredFigures } from "../../runner/files/stored-figures.ts";
 import type { Io } from "../../runner/terminal/io.ts";
@@ -48,7 +49,7 @@ export async function viewReport(request: ViewRequest, io: Io): Promise<number> 
       charts,
       chartSettings,
       html: true,
-      exists: (file) => existsSync(join(folder, file)),
+      exists: (file) => existsSync(join(folder, file)) && isReplaceable(folder, file),
       interrupted: io.interrupted,
       warn,
     });
@@ -57,6 +58,7 @@ export async function viewReport(request: ViewRequest, io: Io): Promise<number> 
     else if (open || files.size === 0)
       throw new UserError(`${shown}: it has no page; its command in summary.md writes one`);
   });
+  checkReplaceable(folder, shownFolder, files.keys());
   for (const [name, content] of files) {
     writeReportFile(join(folder, name), join(shownFolder, name), content);
     if (!quiet) io.out(`${join(shownFolder, name)}\n`);

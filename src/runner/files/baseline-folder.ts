@@ -17,6 +17,8 @@ import {
   shortRecord,
 } from "../../report/check/baseline-table.ts";
 import type { Recorded } from "../../report/run/record.ts";
+import { waitingForLock } from "./lock.ts";
+import { isOwnFile } from "./own-files.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
 
 /**
@@ -53,9 +55,19 @@ export class BaselineFolder {
     if (row !== undefined) return row.runs.length === 0 ? null : row;
     const text = this.#text(this.#nameOf(scenario));
     if (text === null) return null;
-    const recorded = parseBaseline(text);
+    const recorded = this.#parse(text, this.#nameOf(scenario));
     if (recorded.scenario === scenario) return recorded;
     throw new BaselineError(`it belongs to another scenario, ${recorded.scenario}`);
+  }
+
+  /** Recording again replaces a damaged baseline, but no file of the user's, such as the scenario itself. */
+  #parse(text: string, file: string): Baseline {
+    try {
+      return parseBaseline(text);
+    } catch (error) {
+      if (isOwnFile(join(this.#path, file), "baseline")) throw error;
+      throw new BaselineError("it is not a baseline; move it away, or keep the baselines in another folder", false);
+    }
   }
 
   /** The command that recorded a scenario's baseline file; null without one. Throws `BaselineError`. */
@@ -109,16 +121,25 @@ export class BaselineFolder {
 
   /**
    * Writes several baselines, all or none: first under temporary names, then renamed into place once all are written.
-   * With concurrent writers the last one wins, file by file. Throws `UserError`.
+   * With concurrent writers the last one wins, scenario by scenario. Throws `UserError`.
    */
   write(baselines: readonly { readonly record: Baseline; readonly recordedBy: string }[]): void {
-    const records = new Map(this.#table.records);
+    const rows = new Map<string, Recorded>();
     const texts = new Map<string, string>();
     for (const { record, recordedBy } of baselines) {
-      if (records.has(record.scenario)) records.set(record.scenario, record);
+      if (this.isInTable(record.scenario)) rows.set(record.scenario, record);
       else texts.set(this.#nameOf(record.scenario), serializeBaseline(record, recordedBy));
     }
-    if (records.size > 0) texts.set(table, serializeBaselineTable({ ...this.#table, records }));
+    if (rows.size === 0) this.#writeFiles(texts);
+    else
+      waitingForLock(join(this.#path, table), `${this.shown}/${table}`, () => {
+        // Another process may have recorded other rows during the runs.
+        const records = new Map([...this.#readTable().records, ...rows]);
+        this.#writeFiles(texts.set(table, serializeBaselineTable({ ...this.#table, records })));
+      });
+  }
+
+  #writeFiles(texts: ReadonlyMap<string, string>): void {
     const files = [...texts].map(([file, text]) => {
       const path = join(this.#path, file);
       return { path, temporary: temporaryName(path, "new"), text };

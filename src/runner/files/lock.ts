@@ -5,6 +5,7 @@ import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { readTextFile } from "../../node/files/read-file.ts";
 import { orNull } from "../or-null.ts";
+import { checkOwnFile } from "./own-files.ts";
 import { isAlive, temporaryName } from "./temporary-names.ts";
 
 /** Milliseconds between signs of life, and after which a silent owner counts as dead, on whatever machine it was. */
@@ -19,15 +20,31 @@ const timeoutMs = 60_000;
 export async function withLock<Result>(path: string, shown: string, action: () => Promise<Result>): Promise<Result> {
   const lock = `${path}.lock`;
   createFolder(dirname(path), shown);
-  acquire(lock, shown);
+  const holder = acquire(lock, shown);
+  if (holder !== null) throw new UserError(`${shown} is in use by ${holder}; wait for it, or choose another --out`);
   const heartbeat = setInterval(() => touch(lock), heartbeatInterval);
   heartbeat.unref();
   try {
     return await action();
   } finally {
     clearInterval(heartbeat);
-    if (readText(lock) === owner()) rmSync(lock, { force: true });
+    release(lock);
   }
+}
+
+/** Like `withLock`, for an action that takes a moment: it waits for a living owner. */
+export function waitingForLock(path: string, shown: string, action: () => void): void {
+  const lock = `${path}.lock`;
+  while (acquire(lock, shown) !== null) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+  try {
+    action();
+  } finally {
+    release(lock);
+  }
+}
+
+function release(lock: string): void {
+  if (readText(lock) === owner()) rmSync(lock, { force: true });
 }
 
 function createFolder(folder: string, shown: string): void {
@@ -38,11 +55,12 @@ function createFolder(folder: string, shown: string): void {
   }
 }
 
-function acquire(lock: string, shown: string): void {
+/** Returns the living owner that has the lock; null once this process has it. */
+function acquire(lock: string, shown: string): string | null {
   for (;;) {
     try {
       writeFileSync(lock, owner(), { flag: "wx" });
-      return;
+      return null;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "EEXIST") {
         // Half written, it would look like that of somebody else.
@@ -50,12 +68,11 @@ function acquire(lock: string, shown: string): void {
         throw fileError(error, `cannot write to ${shown}.lock`);
       }
     }
+    checkOwnFile(lock, `${shown}.lock`, "lock");
     const text = readText(lock);
     // Released in the meantime.
     if (text === null) continue;
-    if (isHeld(lock, text)) {
-      throw new UserError(`${shown} is in use by ${text.trim().slice(0, 100)}; wait for it, or choose another --out`);
-    }
+    if (isHeld(lock, text)) return text.trim().slice(0, 100);
     breakLock(lock, text);
   }
 }

@@ -12,6 +12,7 @@ import { basename, dirname, join } from "node:path";
 import { UserError } from "../../kernel/user-error.ts";
 import { fileError } from "../../node/files/file-error.ts";
 import { writeWholeFile } from "../../node/files/write-file.ts";
+import { checkOwnFile, type FileKind } from "./own-files.ts";
 import { leftoversOf, temporaryName } from "./temporary-names.ts";
 
 /**
@@ -46,6 +47,12 @@ export function writeReportFile(path: string, shown: string, content: string | U
     mkdirSync(dirname(path), { recursive: true });
     writeWholeFile(path, content);
   });
+}
+
+/** Like `writeReportFile`, for a file whose name gossipsim chose: it replaces only one of the same kind. */
+export function writeOwnFile(path: string, shown: string, kind: FileKind, content: string | Uint8Array): void {
+  checkOwnFile(path, shown, kind);
+  writeReportFile(path, shown, content);
 }
 
 /** Appends to a file that others write to as well. Throws `UserError`. */

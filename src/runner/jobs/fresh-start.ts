@@ -2,7 +2,8 @@ import { rmSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import * as z from "zod";
 import { readTextFile } from "../../node/files/read-file.ts";
-import { writeReportFile } from "../files/report-file.ts";
+import { isOwnFile } from "../files/own-files.ts";
+import { writeOwnFile } from "../files/report-file.ts";
 import { orNull } from "../or-null.ts";
 import type { SweepRunner } from "./sweep-runner.ts";
 
@@ -44,11 +45,11 @@ export class FreshStart {
   /** Call it with the journal's lock held, before the first run. Throws `UserError`. */
   begin(): void {
     if (this.#mark === null) this.finish();
-    else writeReportFile(this.#path, this.#shown, `${JSON.stringify(this.#mark)}\n`);
+    else writeOwnFile(this.#path, this.#shown, "resume", `${JSON.stringify(this.#mark)}\n`);
   }
 
   finish(): void {
-    rmSync(this.#path, { force: true });
+    if (isOwnFile(this.#path, "resume")) rmSync(this.#path, { force: true });
   }
 
   /** A queue keeps results too. */

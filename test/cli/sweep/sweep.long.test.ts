@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { UserError } from "../../../src/kernel/user-error.ts";
@@ -321,16 +321,5 @@ describe("mistakes", () => {
     const { code, out, err } = await gossipsim(folder, args.split(" "), { createSimulator });
     expect({ code, out, err }).toEqual({ code: 2, out: "", err: `gossipsim: ${message}\n` });
     expect(readdirSync(folder).sort()).toEqual(["plain.yaml", "taken", "tiny.yaml"]);
-  });
-
-  test("a folder with other files is not touched", async () => {
-    const folder = withStudy();
-    await sweep(folder);
-    appendFileSync(join(folder, "reports/tiny-sweep/notes.txt"), "mine");
-    const { code, err } = await sweep(folder);
-    expect({ code, err }).toEqual({
-      code: 2,
-      err: 'gossipsim: cannot replace the report in reports/tiny-sweep: "notes.txt" is not part of it; move it away\n',
-    });
   });
 });

@@ -79,6 +79,10 @@ test("a tap turns a cluster into a scenario and a recording of its infos, withou
   );
   expect((await gossipsim(folder, ["run", "prod/scenario.yaml", ...replay])).code).toBe(0);
 
+  const again = runTap(folder, address, "--out", "prod", "--json", "--force");
+  await until(() => again.heard().some(({ key }) => key === "store:2"));
+  expect(await again.end()).toBe(0);
+
   // The second node is the only one that was ever taken for a client.
   const clients = founder.lines.filter(({ event }) => event === "accepted" || event === "forwarded");
   expect(new Set(clients.map((line) => (line as { peerId?: number }).peerId))).toEqual(new Set([2]));

@@ -19,7 +19,7 @@ export const play: Command = {
     const request = {
       file: given.text("file"),
       overrides: given.list("set"),
-      out: given.text("out") ?? "playground.html",
+      out: given.text("out"),
       open: given.flag("open"),
     };
     return async (io) => (await import("./write-playground.ts")).writePlayground(request, io);

@@ -6,7 +6,7 @@ import { html } from "../../../report/html/markup.ts";
 import { packData, renderPage } from "../../../report/html/page.ts";
 import { packageFolder } from "../../../report/package-folder.ts";
 import { readSource } from "../../../runner/files/load-scenario.ts";
-import { writeReportFile } from "../../../runner/files/report-file.ts";
+import { writeOwnFile, writeReportFile } from "../../../runner/files/report-file.ts";
 import { isFolder } from "../../../runner/files/scenario-files.ts";
 import { exitCode } from "../../../runner/terminal/exit-code.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
@@ -24,7 +24,7 @@ import { readPlayable } from "./playable.ts";
 interface Options {
   readonly file: string | undefined;
   readonly overrides: readonly string[];
-  readonly out: string;
+  readonly out: string | undefined;
   readonly open: boolean;
 }
 
@@ -44,7 +44,8 @@ workload:
 
 /** Returns the exit code. */
 export async function writePlayground({ file, overrides, out, open }: Options, io: Io): Promise<number> {
-  const shown = out.endsWith("/") || isFolder(resolve(io.cwd, out)) ? join(out, "playground.html") : out;
+  const isNamed = out !== undefined && !out.endsWith("/") && !isFolder(resolve(io.cwd, out));
+  const shown = isNamed ? out : join(out ?? "", "playground.html");
   if (!/\.html?$/i.test(shown))
     throw new UserError(`--out: expected a folder, or a name that ends with .html, found ${JSON.stringify(out)}`);
   const source = readSource(file ?? defaultScenarioFile, overrides, io);
@@ -64,7 +65,8 @@ export async function writePlayground({ file, overrides, out, open }: Options, i
     ]),
   });
   const path = resolve(io.cwd, shown);
-  writeReportFile(path, shown, page);
+  if (isNamed) writeReportFile(path, shown, page);
+  else writeOwnFile(path, shown, "page", page);
   io.out(`${shown}\n`);
   if (open) await openFile(path, io);
   return exitCode.ok;

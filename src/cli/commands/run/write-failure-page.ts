@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
+import { UserError } from "../../../kernel/user-error.ts";
 import { saysAbandoned } from "../../../runner/event-limit.ts";
-import { writeReportFile } from "../../../runner/files/report-file.ts";
+import { writeOwnFile } from "../../../runner/files/report-file.ts";
 import { failurePage } from "../../../runner/output/failure-page.ts";
 import type { Io } from "../../../runner/terminal/io.ts";
 import type { SimulationJob } from "../../../runner/threads/simulator.ts";
@@ -19,6 +20,13 @@ export async function writeFailurePage(
   );
   if (page === null) return null;
   const file = `${folder}-failure.html`;
-  writeReportFile(resolve(io.cwd, file), file, page);
-  return file;
+  try {
+    writeOwnFile(resolve(io.cwd, file), file, "page", page);
+    return file;
+  } catch (error) {
+    // A page that cannot be written must not hide the failure itself.
+    if (!(error instanceof UserError)) throw error;
+    io.err(`gossipsim: ${error.message}\n`);
+    return null;
+  }
 }

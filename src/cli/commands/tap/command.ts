@@ -14,7 +14,7 @@ export const tap: Command = {
     for: { type: "string", describe: 'How long to listen (default "60s"); Ctrl-C ends it earlier' },
     out: { type: "string", describe: 'Folder for scenario, trace and summary (default "cluster")' },
     json: { type: "boolean", describe: "Print each info as a line of JSON; files only with --out" },
-    force: { type: "boolean", describe: "Overwrite an earlier scenario in the folder" },
+    force: { type: "boolean", describe: "Overwrite what an earlier tap wrote to the folder" },
     "certs-dir": { type: "string", describe: "Use TLS, with a folder that `cockroach cert` has written" },
     user: { type: "string", describe: "Whose certificate to use, such as node (default: root, or else node)" },
   },

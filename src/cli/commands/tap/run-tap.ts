@@ -13,6 +13,7 @@ import { quantile } from "../../../measure/stats/statistics.ts";
 import { preciseTime } from "../../../node/grpc/environment.ts";
 import { Tap } from "../../../node/grpc/tap.ts";
 import { readClientIdentity } from "../../../node/process/certificates.ts";
+import { checkOwnFile } from "../../../runner/files/own-files.ts";
 import { writeReportFile } from "../../../runner/files/report-file.ts";
 import { shellCommand } from "../../../runner/terminal/command-lines.ts";
 import { exitCode } from "../../../runner/terminal/exit-code.ts";
@@ -42,8 +43,7 @@ export interface TapRequest {
 export async function runTap(request: TapRequest, io: Io): Promise<number> {
   const { address, duration, out, json, force, certificates } = request;
   const identity = certificates === null ? null : readClientIdentity(certificates, request.user, io.cwd);
-  if (out !== null && !force && existsSync(resolve(io.cwd, out, scenarioFile)))
-    throw new UserError(`${join(out, scenarioFile)} exists already; --force overwrites it`);
+  if (out !== null) checkFolder(out, force, io);
 
   const recorder = new TapRecorder(json ? io.out : null);
   const pauses = new WatchedPauses();
@@ -133,6 +133,17 @@ const tolerated = 1000;
 
 const scenarioFile = "scenario.yaml";
 
+const kinds = { [scenarioFile]: "tappedScenario", "trace.csv": "tappedTrace", "summary.txt": "tappedSummary" } as const;
+
+/** A recording cannot be made again, so even the tap's own files are replaced only with `force`. Throws `UserError`. */
+function checkFolder(out: string, force: boolean, { cwd }: Io): void {
+  for (const [name, kind] of Object.entries(kinds)) {
+    const [path, shown] = [resolve(cwd, out, name), join(out, name)];
+    checkOwnFile(path, shown, kind);
+    if (!force && existsSync(path)) throw new UserError(`${shown} exists already; --force overwrites it`);
+  }
+}
+
 /**
  * Writes a scenario of the cluster, the recording of what it published, and all that is known of it. Throws
  * `UserError`.
@@ -151,7 +162,7 @@ function writeTapped(
   const { out, cluster, trace, warning } = tapped;
   const { text, leftOut } = trace.csv(cluster);
   const notes = [...(warning === "" ? [] : [warning]), ...leftOut.map((what) => `not in trace.csv: ${what}`)];
-  const files = {
+  const files: Record<keyof typeof kinds, string> = {
     [scenarioFile]: `${scenario(tapped)}\n${replayHint(trace.duration)}${notes.map((note) => `# ${note}\n`).join("")}`,
     "trace.csv": text,
     "summary.txt": `${clusterInFull(cluster)}${notes.map((note) => `\n${note}\n`).join("")}`,

@@ -11,7 +11,7 @@ import {
   readOldJournalLine,
 } from "../../../report/migrations/old-journals.ts";
 import { csvLines, type Table } from "../../../report/tables/table.ts";
-import { writeReportFile } from "../../../runner/files/report-file.ts";
+import { writeOwnFile } from "../../../runner/files/report-file.ts";
 import { formatOfJournal, type JournalFormat } from "../../../runner/jobs/journal.ts";
 import { withJournals } from "../../../runner/jobs/open-journals.ts";
 import { runSettings } from "../../../scenario/run-settings.ts";
@@ -72,7 +72,7 @@ function olderKeys(scenario: Scenario): (seed: number) => string {
 /** Writes all that the lines hold as a table beside the report's folder. Returns what to tell the user. */
 export function writeOlderRuns(runs: readonly OlderRun[], plan: Plan, folder: string, cwd: string): string[] {
   const file = `${folder}.older-runs.csv`;
-  writeReportFile(resolve(cwd, file), file, [...csvLines(tableOf(runs, plan))].join(""));
+  writeOwnFile(resolve(cwd, file), file, "olderRuns", [...csvLines(tableOf(runs, plan))].join(""));
   const commits = [...new Set(runs.map(({ commit }) => commit))].join(" and ");
   const unknown = runs.filter(({ planned }) => planned === null).length;
   const written = `${file}: ${countOf(runs.length, "run")} from older journals (version 1, commit ${commits}), with the metrics of that commit`;
