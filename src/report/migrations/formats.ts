@@ -18,3 +18,10 @@ export function newerFormat(found: unknown, current: string): string | null {
   if (typeof found !== "string" || formatAge(found, current) !== "newer") return null;
   return `its format ${found} was written by a newer gossipsim; this one reads ${current}`;
 }
+
+/** Says which format a file of the wrong kind has. That of another program is not quoted: it may be confidential. */
+export function wrongFormat(found: string): string {
+  return found.startsWith("gossipsim-")
+    ? `its format is ${JSON.stringify(found.slice(0, 60))}`
+    : "it has another format";
+}
