@@ -1,12 +1,10 @@
-import { writeSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { SystemError } from "../kernel/user-error.ts";
-import { fileProblem } from "../node/files/file-error.ts";
 import { textWidth } from "../report/text-layout.ts";
 import { processorTime } from "../runner/cost/processor-time.ts";
 import { peakMemory } from "../runner/memory/peak-memory.ts";
 import { exitCode, Interrupt } from "../runner/terminal/exit-code.ts";
 import type { Io } from "../runner/terminal/io.ts";
+import { ClosedPipe, writeToStandardError, writeWhole } from "../runner/terminal/write-whole.ts";
 import { createSimulator } from "../runner/threads/create-simulator.ts";
 
 export function processIo(cwd: string): Io {
@@ -28,13 +26,7 @@ export function processIo(cwd: string): Io {
         controller.abort(new ReaderGone());
       }
     },
-    err(text) {
-      try {
-        writeWhole(2, text);
-      } catch {
-        // There is nowhere left to report it.
-      }
-    },
+    err: writeToStandardError,
     terminalWidth: () => (stderr.isTTY && process.env.TERM !== "dumb" ? (stderr.columns ?? 80) : null),
     textWidth: () => textWidth(stdout.isTTY ? stdout.columns : null),
     now: () => performance.now(),
@@ -81,36 +73,4 @@ export function coloured(text: string): string {
     const code = colours[groups.findIndex((word) => word !== undefined)]?.[1];
     return `${indent}\x1b[${code}m${whole.slice(indent.length)}\x1b[0m`;
   });
-}
-
-/** Thrown when the reader of a pipe has closed it, as `head` does once it has seen enough. */
-class ClosedPipe extends Error {
-  override readonly name = "ClosedPipe";
-}
-
-/**
- * Writes all of `text` to a file descriptor before it returns. `process.stdout` takes a short write, as on a full disk,
- * for a whole one, and loses the rest without an error. Throws `ClosedPipe`, or `SystemError` with what the operating
- * system says.
- */
-export function writeWhole(descriptor: number, text: string): void {
-  const bytes = Buffer.from(text);
-  let written = 0;
-  while (written < bytes.length) {
-    try {
-      written += writeSync(descriptor, bytes, written);
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      if (code === "EAGAIN") sleep(retryInterval);
-      else if (code === "EPIPE") throw new ClosedPipe("the reader has closed the pipe");
-      else throw new SystemError(`cannot write to standard output: ${fileProblem(error)}`);
-    }
-  }
-}
-
-/** Milliseconds between attempts when another process has made the pipe non-blocking and its reader is slow. */
-const retryInterval = 5;
-
-function sleep(milliseconds: number): void {
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
 }

@@ -24,7 +24,6 @@ function codeOf(at: FieldPath, readFileAt: ReadFileAt): ModuleCode {
   const { file, text } = readFileAt(at);
   const entry = file.slice(file.lastIndexOf("/") + 1);
   const texts = new Map([[entry, text]]);
-  const isProgram = at.at(-1) === "program";
   const add = (path: string): boolean => {
     try {
       if (!texts.has(path)) texts.set(path, readFileAt(at, path).text);
@@ -34,10 +33,9 @@ function codeOf(at: FieldPath, readFileAt: ReadFileAt): ModuleCode {
     }
   };
   for (const [importer, source] of texts) {
-    for (const [, specifier = ""] of source.matchAll(isProgram ? anyRelativeImport : relativeImport)) {
+    for (const [, specifier = ""] of source.matchAll(relativeImport)) {
       // An import without a file may stand in a comment. If not, it fails when it is loaded, with its place.
-      const path = resolvePath(importer, specifier);
-      (isProgram ? filesMeantBy(path) : [path]).some(add);
+      filesMeantBy(resolvePath(importer, specifier)).some(add);
     }
   }
   // A checkout on Windows is the same scenario.
@@ -45,13 +43,10 @@ function codeOf(at: FieldPath, readFileAt: ReadFileAt): ModuleCode {
   return { folder: file.slice(0, -entry.length), files };
 }
 
-const relativeImport = /\b(?:from|import|require\s*\()\s*["'](\.\.?\/[^"'\n]*)["']/g;
+const relativeImport = /\b(?:from|import|require)(?:[\s(]|\/\*[^*]*\*\/)*["'`](\.\.?\/[^"'`\n]*)["'`]/g;
 
-/** Programs can also await `import()`. */
-const anyRelativeImport = /\b(?:from|import|require)[\s(]*["'](\.\.?\/[^"'\n]*)["']/g;
-
-/** A program's imports follow Node's rules and TypeScript's. An add-on is no text, and is refused when it is loaded. */
-function filesMeantBy(path: string): string[] {
+/** Imports follow Node's rules and TypeScript's. An add-on is no text, and is refused when it is loaded. */
+export function filesMeantBy(path: string): string[] {
   if (path.endsWith(".node")) return [];
   return [
     ...["", ".js", ".json", ".ts", "/index.js", "/index.ts"].map((ending) => path + ending),

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { writeWhole } from "../../src/cli/process-io.ts";
+import { writeWhole } from "../../src/runner/terminal/write-whole.ts";
 import { descriptorOf, infosOfNode, statusJson } from "../cockroach/import/cluster-of.ts";
 import { isRelease } from "../tier.ts";
 import { type WriteFailure, withFailingWrite } from "./failing-writes.ts";

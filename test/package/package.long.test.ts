@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { transform } from "sucrase";
+import { transformSync } from "@swc/wasm-typescript";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { repository, tiny } from "../cli/support.ts";
 import { isRelease } from "../tier.ts";
@@ -121,7 +121,7 @@ describe("examples in the documentation", () => {
     const withJest = join(folder, "jest");
     await install(withJest, { type: "module" }, [tarball, "jest@30.5.2"]);
     writeFileSync(join(withJest, "jest.config.json"), page.get("jest.config.json")!);
-    const { code } = transform(page.get("gossip.test.ts")!, { transforms: ["typescript"] });
+    const { code } = transformSync(page.get("gossip.test.ts")!);
     writeFileSync(join(withJest, "gossip.test.mjs"), code.replace('"vitest"', '"@jest/globals"'));
     const options = { NODE_OPTIONS: "--experimental-vm-modules" };
     passes(await run(withJest, "npx", ["--no-install", "jest", "--testTimeout", "120000"], options));

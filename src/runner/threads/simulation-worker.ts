@@ -2,6 +2,7 @@ import { parentPort, workerData } from "node:worker_threads";
 import { finishNow } from "../../kernel/resumable.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
 import { fullArenaAsOutOfMemory } from "../memory/out-of-memory.ts";
+import { errorConsole } from "../terminal/error-console.ts";
 import type { OnProgress } from "./simulator.ts";
 import { toThread } from "./thread-error.ts";
 import { prepareTask, throttled, type WorkerTask } from "./worker-task.ts";
@@ -14,6 +15,8 @@ export interface WorkerProgress {
 
 /** Entry point of a thread of the pool. */
 export default async function (task: WorkerTask): Promise<unknown> {
+  // For the packages that a user's module imports.
+  globalThis.console = errorConsole;
   const { scenario } = task.job;
   const post: OnProgress = (...progress) => parentPort?.postMessage({ id: task.id, progress } satisfies WorkerProgress);
   try {

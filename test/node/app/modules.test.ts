@@ -122,7 +122,7 @@ test.each([
   ["export const app = () => {};", "app.mjs: node 1 at * TypeError: expected an application as the default export"],
   ["\nexport default (node => {", "app.mjs:2: node 1 at * SyntaxError: Unexpected token"],
   ["\n\nimport './lib';", "app.mjs:3: node 1 at * cannot import ./lib: expected the name of a file"],
-  ["\nimport 'no-such-package';", "app.mjs:2: node 1 at * Cannot find module 'no-such-package'"],
+  ["\nimport 'no-such-package';", "app.mjs:2: node 1 at * Cannot find package 'no-such-package'"],
   ["\nawait 1;", "app.mjs:2: node 1 at * SyntaxError: await is only valid"],
   ["import { padded } from './lib.ts';\nexport default () => padded();", "lib.ts:2: node 1 at * TypeError"],
   [

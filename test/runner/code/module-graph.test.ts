@@ -10,7 +10,7 @@ function evaluate(path: string, text: string) {
   mkdirSync(root, { recursive: true });
   writeFileSync(join(root, "package.json"), JSON.stringify({ type: "module", exports: { import: "./index.js" } }));
   writeFileSync(join(root, "index.js"), "export const named = 1; export default 2;");
-  return new ModuleGraph({ folder, files: [{ path, text }] }).evaluate({});
+  return new ModuleGraph({ folder, files: [{ path, text }] }, { substitutes: new Map() }).evaluate({});
 }
 
 test("a module can import a package that exports only `import`", async () => {

@@ -136,9 +136,9 @@ test("calls keep Buffers, and their errors have the line of the test", async () 
 
 test("a package may have a cycle and an unused TLS socket, and is named when it is refused", async () => {
   const sim = await start('import { go } from "client";\nexport default () => ({ go: () => go() });', {
-    "node_modules/client/index.js": `import { socket } from "./b.js";
+    "node_modules/client/index.js": `import stream from "stream"; import { socket } from "./b.js";
       export function go() { socket.renegotiate({}); }
-      export function dummy() { return new (require("stream").PassThrough)(); }
+      export function dummy() { return new stream.PassThrough(); }
       export class Old {} // export function Old() {}`,
     "node_modules/client/b.js": `import tls from "tls"; import { dummy } from "./index.js";
       export const socket = new tls.TLSSocket(dummy());`,

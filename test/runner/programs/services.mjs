@@ -230,7 +230,6 @@ test("TypeScript that is refused does not run in Node.js either", { skip: !proce
     "./plain.mts": "namespace N { export type T = number; } export default (1 as N.T) satisfies number;",
     "./decorator.mts": "const d = () => {}; class A { @d f() {} }",
     "./accessor.mts": "class A { accessor a = 1; }",
-    "./namespace.mts": "namespace N { export const v = 1; }",
     "./jsx.tsx": "export default <a />;",
     "./paths.mts": 'export { default } from "@app/plain";',
   };
@@ -259,7 +258,7 @@ test("TypeScript that needs a compiler, and a package that needs its add-on, say
   assertErrors(
     [
       ['return (await import("./folder.ts")).v', /^1$/],
-      ['await import("./decorated.ts")', /a decorator is not supported; compile/],
+      ['await import("./decorated.ts")', /compile the TypeScript first/],
       ['await import("./accessor.ts")', /compile the TypeScript first/],
       [
         'await new Promise(() => setImmediate(() => require("fast")))',
@@ -320,7 +319,7 @@ test("state in built-in modules stays on its node, and errors name their cause",
             [dial(""), /self.signed/],
           ]
         : []),
-      ['process.loadEnvFile(__dirname + "/env"); return process.env.A', /^1$/],
+      ['process.loadEnvFile(import.meta.dirname + "/env"); return process.env.A', /^1$/],
       ['await import("node:absent")', /No such built-in module/],
       ['await new Promise(() => fetch("http://localhost:8000"))', /fetch failed: connect ECONNREFUSED/],
     ],

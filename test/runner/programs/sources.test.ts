@@ -2,21 +2,10 @@ import { realpathSync } from "node:fs";
 import { relative } from "node:path";
 import { expect, test } from "vitest";
 import { loadScenario } from "../../../src/index.ts";
-import { rewriteModule } from "../../../src/runner/code/rewrite.ts";
 import { installedPackages } from "../../../src/runner/programs/program-code.ts";
 import { pathFrom } from "../../../src/scenario/file-path.ts";
 import { programOfNode } from "../../../src/scenario/protocol/group-programs.ts";
 import { folderWith } from "../../cli/support.ts";
-
-test.each(["class A { @d f() {} }", "declare const a: 1; namespace N.M { export const v = 1; }"])(
-  "%s must be compiled first",
-  (source) => expect(() => rewriteModule("a.ts", source)).toThrow("compile the TypeScript first"),
-);
-
-test.each([
-  "namespace N { export type T = { a: 1 }; } export const v = `@`;",
-  "declare global { namespace N { export const w: 1; } } /** @a */ export const v = '@';",
-])("%s needs no compiler", (source) => expect(rewriteModule("a.ts", source)).toContain("const v ="));
 
 test("a group's program is part of the scenario, and needs the cluster to have one", () => {
   const rest = `name: g, duration: 1 s, network: { sites: { latency: 1 ms } },

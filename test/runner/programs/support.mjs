@@ -24,10 +24,12 @@ export function written(source, others = {}) {
 
 export const start = (source, others, seed) => simulationOf(written(source, others), seed);
 
+const withRequire = 'import { createRequire } from "node:module"; const require = createRequire(import.meta.url);';
+
 /** Runs each piece of code on a node of its own, in line 2, and returns their errors. One thread serves them all. */
 export async function errorsOf(attempts, others) {
   const program = written(
-    `export default (host) => ({ go: [\n${attempts.map((code) => `async () => { ${code} }`)}][host.id - 1] });`,
+    `${withRequire} export default (host) => ({ go: [\n${attempts.map((code) => `async () => { ${code} }`)}][host.id - 1] });`,
     others,
   );
   const sim = await simulationOf(program, 1, { cluster: { nodes: attempts.length } });
