@@ -1,3 +1,5 @@
+import { get as httpGet, type IncomingMessage } from "node:http";
+import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { observeInfoStatus } from "../../../src/cockroach/import/info-status.ts";
@@ -17,6 +19,12 @@ async function statusOf(node: Running): Promise<ClusterObserver> {
   const observer = new ClusterObserver({ isContinuous: false });
   observeInfoStatus(await (await get(node, "/_status/gossip/local")).json(), observer);
   return observer;
+}
+
+/** `fetch` cannot set the Host header. */
+async function getAs(node: Running, host: string, path: string): Promise<string> {
+  const url = `http://${(await node.line("serving HTTP")).address}${path}`;
+  return text(await new Promise<IncomingMessage>((resolve) => httpGet(url, { headers: { host } }, resolve)));
 }
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, 50));
@@ -144,3 +152,20 @@ test("a cluster of imitations keeps a sentinel after its founder has left", { ta
   const status = async () => (await (await get(second, "/_status/gossip/local")).json()) as { connectivity: object };
   await expect.poll(async () => (await status()).connectivity).toMatchObject({ sentinelNodeId: 2 });
 });
+
+test.each([false, true])(
+  "the status page shows values only under its own name (certificates: %s)",
+  { tags: "slow" },
+  async (isSecure) => {
+    const node = runNode("--http", "127.0.0.1:0", ...(isSecure ? ["--certs-dir", certificates] : []));
+    await node.line("node id");
+    const own = ["127.0.0.1", "127.0.0.1:8080", "[::1]:8080", "[::1]", "localhost", "LocalHost:80"];
+    const foreign = ["other.example", "other.example:80", "localhost.example", "127.0.0.1.example:80", "[localhost"];
+    for (const host of [...own, ...foreign]) {
+      const isShown = !isSecure && own.includes(host);
+      const page = await getAs(node, host, "/_status/gossip/local?x");
+      expect([page.includes("rawBytes"), "infosHidden" in JSON.parse(page)], host).toEqual([isShown, !isShown]);
+      expect(await getAs(node, host, "/metrics")).toContain("gossip_infos ");
+    }
+  },
+);
