@@ -3,6 +3,7 @@ name: service-registry
 duration: 16 s
 cluster:
   nodes: 200
+  join: { first: 3 }
 network:
   sites: { names: [eu, us, ap], latency: 40 ms, within: 0.5 ms }
 workload:

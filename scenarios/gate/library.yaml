@@ -15,8 +15,8 @@ network: { sites: { latency: 5 ms } }
 
 workload:
   - { key: "load:{node}", from: 1-3, every: 2 s, size: 100 B, ttl: 10 s }
-  - { key: leader, from: all, at: 4 s, size: 16 B }
-  - { key: schema, from: 2, at: 5 s, size: 4 KiB }
+  - { key: leader, from: all, at: 5 s, size: 16 B }
+  - { key: schema, from: 2, at: 6 s, size: 4 KiB }
 
 faults:
   - { at: 7 s, crash: 4, restart: 1 s }

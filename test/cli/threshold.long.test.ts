@@ -16,7 +16,7 @@ import { folderWith, gossipsim } from "./support.ts";
 
 const scenario = `name: app
 duration: 5 s
-cluster: { nodes: 3 }
+cluster: { nodes: 3, join: { first: 2 } }
 network: { sites: { latency: 1 ms }, transport: { compression: none } }
 workload: [{ module: ./app.mjs }]
 `;

@@ -106,7 +106,7 @@ test("the gate fails an application that loses or doubles its first writes", asy
       const profile = (name) => node.addInfo(name + node.id, text(edit === "larger" ? 800 : 400));
       if (edit !== "lost" || node.id > 3) profile("profile:");
       if (edit === "doubled") profile("profile:copy");
-      if (edit === "repeated") host.after("2 s", () => profile("profile:"));
+      if (edit === "repeated") host.after("4.5 s", () => profile("profile:"));
       const report = () => node.addInfo("usage:" + node.id, text(120));
       host.after(host.random() * 2000, () => host.every("2 s", report));
     }`,

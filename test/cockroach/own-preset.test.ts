@@ -23,14 +23,14 @@ describe("preset: gossipsim", () => {
     const network = { ...plain.network, transport: { kind: "grpc", compression: "snappy" } };
     const added: number[] = [];
     const probe = { wireMessage: (_time, _node, { compression }) => void added.push(compression) };
-    run(shippedDriver(own({ duration: "1 s", network })), { seed: 1, probes: [probe] });
+    run(shippedDriver(own({ duration: "5 s", network })), { seed: 1, probes: [probe] });
     expect(Math.max(...added)).toBe(0);
   });
 
   test("needs no code loader, which the playground lacks", () => {
     const recorder = new Recorder();
     run(shippedDriver(own({ workload: [{ key: "k", from: 2, size: "9 B" }] })), { seed: 1, probes: [recorder] });
-    expect(recorder.storedAt(4, "k")).toBeLessThan(2 * second);
+    expect(recorder.storedAt(4, "k")).toBeLessThan(4.2 * second);
   });
 
   test.each([{}, { ids: "round-trip" }, { listen: "early", within: "1 s" }])(
@@ -38,14 +38,14 @@ describe("preset: gossipsim", () => {
     async (start) => {
       const workload = [
         { key: "kept", from: 2, size: "9 B" },
-        { key: "brief", from: 3, at: "3 s", size: "5 B", ttl: "2 s" },
+        { key: "brief", from: 3, at: "7 s", size: "5 B", ttl: "2 s" },
         { key: "removed", from: 3, size: "7 B" },
-        { key: "removed", from: 1, at: "5 s", size: "0 B" },
+        { key: "removed", from: 1, at: "9 s", size: "0 B" },
       ];
-      const sim = await Simulation.start(own({ duration: "7 s", cluster: { nodes: 4, start }, workload }));
+      const sim = await Simulation.start(own({ duration: "11 s", cluster: { nodes: 4, start }, workload }));
       const sizes = async () =>
         Object.fromEntries([...(await sim.node(4).getInfos(""))].map(([key, value]) => [key, value.length]));
-      await sim.advance("4 s");
+      await sim.advance("8 s");
       expect(await sizes()).toEqual({ kept: 9, brief: 5, removed: 7 });
       await sim.advance("2 s");
       expect(await sizes()).toEqual({ kept: 9 });
@@ -57,7 +57,7 @@ describe("preset: gossipsim", () => {
     const text = JSON.stringify({ ...plain, protocol: { preset: "gossipsim" }, workload: [{ replay: "a.csv" }] });
     const read = () => "time,node,key,size\n0 s,2,a,4 B\n1 s,1,sentinel,16 B\n2 s,3,b,4 B\n";
     const sim = await Simulation.start(parseScenario({ file: "a.yaml", text, read, overrides: [] }));
-    await sim.advance("3 s");
+    await sim.advance("5 s");
     expect([...(await sim.node(4).getInfos("")).keys()].sort()).toEqual(["a", "b"]);
     await sim.stop();
   });

@@ -87,7 +87,7 @@ describe("from: random", () => {
 
   test.each([
     { cluster: { nodes: 5, overlay: "ring" } },
-    { protocol: { preset: "gossipsim" } },
+    { protocol: { preset: "gossipsim" }, cluster: { nodes: 5, join: { first: 2 } } },
     { protocol: { preset: "consul-lan" } },
     { protocol: { preset: "dskit" } },
   ])("draws the same nodes, and delivers their updates, with %j", (fields) => {

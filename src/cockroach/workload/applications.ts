@@ -1,17 +1,18 @@
 import { clusterIdKey } from "../../gossip/keys.ts";
 import type { Random } from "../../kernel/random.ts";
-import { millisecond } from "../../kernel/time.ts";
+import { millisecond, type Time } from "../../kernel/time.ts";
 import { formatDuration } from "../../kernel/units.ts";
 import { UserError } from "../../kernel/user-error.ts";
 import { AppNode } from "../../node/app/app-node.ts";
 import type { App, AppOptions } from "../../node/app/interface.ts";
 import { asError } from "../../node/app/listeners.ts";
-import { type Platform, timingOf } from "../../node/app/platform.ts";
+import { isFirstNode, type Platform, timingOf } from "../../node/app/platform.ts";
 import { runApp } from "../../node/app/run-app.ts";
 import type { PeerState } from "../../protocols/protocol.ts";
 import { isLibraryCluster } from "../../scenario/cockroach/library-nodes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { ApplicationItem } from "../../scenario/workload/settings.ts";
+import { addressOf } from "../../simulation/address.ts";
 import type { CodeMoment } from "../../simulation/hosted/code.ts";
 import type { Machine } from "../../simulation/machine.ts";
 import type { Publication, Workload } from "../../simulation/workload/publishers.ts";
@@ -61,6 +62,8 @@ export class Applications implements Workload {
   readonly #world: AppWorld;
   readonly #cluster: { readonly isGuest: boolean; readonly hasFixedOverlay: boolean };
   readonly #running = new Map<number, AppNode>();
+  /** By first node: until when its callers wait with it. Real ones ask at each ping whether it is still waiting. */
+  readonly #waitsUntil = new Map<number, Time>();
   /** What the workload wrote before a process had started its library node. */
   readonly #early = new WeakMap<CockroachNode, readonly Publication[]>();
 
@@ -115,6 +118,8 @@ export class Applications implements Workload {
     const random = this.#random.fork(`node ${id} life ${life}`);
     const platform = this.#platformOf(machine, core, random.fork("node"));
     const node = new AppNode(platform);
+    const { founding, ping } = platform.timing;
+    if (isFirstNode(platform)) this.#waitsUntil.set(id, this.#world.scheduler.now + founding + ping);
     this.#running.set(id, node);
     core.host.onExit = () => {
       this.#running.delete(id);
@@ -154,6 +159,9 @@ export class Applications implements Workload {
       random,
       timing: timingOf(this.#item.failureTimeout),
       founds: world.isFounder(id) || core.joinAddresses.includes(core.options.address),
+      founders: () => [...this.#waitsUntil.keys()].map(addressOf),
+      awaitsFounder: () =>
+        [...this.#waitsUntil].some(([first, until]) => world.scheduler.now < until && world.reaches(id, first)),
       describe: () => world.descriptors && world.publishDescriptor(id),
       warn: (error) => {
         const at = { node: id, time: world.scheduler.now };

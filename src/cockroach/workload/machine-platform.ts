@@ -17,6 +17,8 @@ export interface MachinePlatformOptions {
   readonly random: Random;
   readonly timing: Timing;
   readonly founds: boolean;
+  readonly founders: () => readonly string[];
+  readonly awaitsFounder: () => boolean;
   /** Another workload publishes the sentinel, as CockroachDB's nodes would. */
   readonly isGuest: boolean;
   readonly hasFixedOverlay: boolean;
@@ -37,6 +39,7 @@ export class MachinePlatform implements Platform {
   readonly join: readonly string[];
   /** A simulated machine keeps its bootstrap addresses by itself (`host.persistAddresses`). */
   readonly remembered: readonly string[];
+  readonly hasFixedPort = true;
   readonly isLegacy = false;
   readonly hasFixedOverlay: boolean;
   readonly founds: boolean;
@@ -91,6 +94,14 @@ export class MachinePlatform implements Platform {
 
   isGuest(): boolean {
     return this.#options.isGuest;
+  }
+
+  founders(): readonly string[] {
+    return this.#options.founders();
+  }
+
+  doubt(): string | null {
+    return !this.founds && this.#options.awaitsFounder() ? "the first node is still looking for the cluster" : null;
   }
 
   dial(address: string): void {
@@ -152,10 +163,6 @@ export class MachinePlatform implements Platform {
   // The world gives out ids.
 
   foreignOwner(): null {
-    return null;
-  }
-
-  doubt(): null {
     return null;
   }
 

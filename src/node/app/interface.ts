@@ -228,7 +228,8 @@ export interface GossipNode {
    * Tells the others that the node leaves, and ends its timers and connections. What it knew can still be read.
    *
    * If its neighbours are silent for a second, it tries other members. It gives up after 5 s, or 5 min during a large
-   * transfer. A node that never reached its cluster drops its writes.
+   * transfer. With writes from before `ready`, it first looks for a peer for up to 5 s. It warns of writes that no peer
+   * has taken.
    *
    * @example
    * process.once("SIGTERM", () => node.stop());
@@ -247,6 +248,7 @@ export interface GossipNode {
  * - `invariants: converge` lets only the writes of the last 6 s be under way at the end.
  * - A join list omits the node's own address, so only the first node founds a cluster alone. Unlike a real node, a
  *   simulated one takes a paused seed for absent.
+ * - Ports are fixed, so a first node without a join list waits a third of `failureTimeout` before the cluster starts.
  * - Ids count from 1, and so are up to 4 bytes shorter than hashed ones.
  */
 // biome-ignore lint/suspicious/noConfusingVoidType: a function without a result has to fit.

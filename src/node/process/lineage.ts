@@ -33,6 +33,12 @@ export class Lineage {
   #oldest = "";
   /** As in `StoredLineage`, oldest first. */
   readonly #joinHashes = new Map<string, string>();
+  /** The latest members that list only themselves. Such a list does not relate two clusters, as having none does. */
+  #ownSeeds: readonly string[] = [];
+
+  get firstNodes(): readonly string[] {
+    return [...this.#founders, ...this.#ownSeeds];
+  }
 
   /** Notes how the member at an address was started. Returns whether that is news. */
   sawJoinHash(address: string, hash: string | undefined): boolean {
@@ -41,6 +47,8 @@ export class Lineage {
     hashes.delete(address);
     if (hash !== undefined) hashes.set(address, hash);
     if (hashes.size > maxJoinHashes) hashes.delete(hashes.keys().next().value ?? "");
+    if (hash !== before && hash === hashJoinList([address]))
+      this.#ownSeeds = [address, ...this.#ownSeeds].slice(0, maxEntries);
     return hash !== before;
   }
 

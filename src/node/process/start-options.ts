@@ -16,7 +16,8 @@ export interface StartOptions {
   /**
    * Addresses of nodes of the cluster, tried until one answers. A name stands for all its addresses. A node founds a
    * cluster if there are none, or if its own is among them and no other has a cluster. It waits while a
-   * lookup fails for the time being, or a listed peer refuses it.
+   * lookup fails for the time being, or a listed peer refuses it. With a fixed port and no other address, it first waits
+   * a third of `failureTimeout` for members to dial it, since it may have restarted.
    *
    * Nodes that start together behind a TCP load balancer may found several clusters, which merge since members keep
    * dialling it. A node that finds only itself there waits for a second one, unless its own address is listed too.
@@ -43,10 +44,10 @@ export interface StartOptions {
    */
   readonly id?: number;
   /**
-   * Nodes with different cluster names refuse each other. A node without one takes the first name that it meets.
+   * Nodes with different cluster names refuse each other. A node without one takes a name only while it joins.
    *
-   * A named node cannot join an unnamed cluster, but a named cluster can absorb an unnamed one. Unnamed clusters merge
-   * where a stranger looks like one of their own nodes after a restart:
+   * A named cluster and an unnamed one never merge, so naming a cluster takes a restart of all its nodes. Unnamed
+   * clusters merge where a stranger looks like one of their own nodes after a restart:
    * - A node starts, or restarts, with the stranger's address in `join`.
    * - The stranger listens at one of your nodes' `join` addresses that no member has ever advertised.
    * - The stranger has the same join list as the member that it replaces, or neither has a list.
@@ -64,13 +65,13 @@ export interface StartOptions {
    */
   readonly addressFile?: string;
   /**
-   * All notice a failure within this time; by default 12 s. All other intervals are parts of it, so give all nodes the
-   * same.
+   * All notice a failure within this time, as long as messages arrive within a second; by default 12 s. All other
+   * intervals are parts of it, so give all nodes the same.
    *
    * A node may be silent for half this time without being declared failed, or less if its parent in the tree has just
    * paused too. Noticing takes up to twice this time after a partition or several failures, or if other nodes pause or
    * leave meanwhile. A series of departures or a search for another path can add a few seconds. A node that was itself
-   * paused first allows about twice the pause, up to this time, for reconnecting.
+   * paused may need up to this time after it resumes, since it first has to reconnect.
    */
   readonly failureTimeout?: TimeSpan;
   /** The release of the protocol, as `protocol.preset` in a scenario; by default `cockroach-25.4`. */

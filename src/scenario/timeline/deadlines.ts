@@ -37,7 +37,8 @@ export function deadlinesOf({
 }
 
 /** What a healthy cluster needs at most without repairs, whatever `measure.deadline` asks of it. */
-export function derivedDeadlines(scenario: Scenario, { hops, round, join, detection }: Timing): AccountDeadlines {
+export function derivedDeadlines(scenario: Scenario, timing: Timing): AccountDeadlines {
+  const { hops, round, join, founding = 0, detection } = timing;
   const { network, cluster, host } = scenario;
   const sites = cluster.nodes.map(({ site }) => site);
   const roundTrip = (network.latencyChanges ?? []).reduce(
@@ -51,7 +52,7 @@ export function derivedDeadlines(scenario: Scenario, { hops, round, join, detect
   const delivery = roundedUp(slack + hops * hop + transferTime(scenario, hops, roundTrip));
   return {
     delivery,
-    join: cluster.start.within + join + 4 * hops * roundTrip,
+    join: cluster.start.within + Math.max(join, founding) + 4 * hops * roundTrip,
     detection: roundedUp(detection + delivery),
     isStrict: false,
   };

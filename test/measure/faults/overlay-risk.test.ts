@@ -82,7 +82,11 @@ describe("copies", () => {
   test("a value in fragments is one copy", () => {
     expect(
       copiesIn(
-        fieldsOf(undefined, 2, { protocol: { preset: "gossipsim" }, workload: [{ ...update, size: "500 KiB" }] }),
+        fieldsOf(undefined, 2, {
+          duration: "7 s",
+          protocol: { preset: "gossipsim" },
+          workload: [{ ...update, at: "5 s", size: "500 KiB" }],
+        }),
       ),
     ).toBe(1);
   });

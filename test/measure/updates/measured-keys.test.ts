@@ -69,7 +69,7 @@ describe("the user's keys", () => {
         { cluster: { nodes: 2 }, network: { sites: { latency: "1 ms" } } },
         options,
       );
-      await simulation.advance("2 s");
+      await simulation.advance("6 s");
       return (await simulation.stop()).metrics["dissemination.published"];
     };
     expect(await published({})).toBeGreaterThan(0);

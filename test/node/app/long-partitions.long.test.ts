@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { App } from "../../../src/node/app/interface.ts";
-import { withOlderRecords } from "./older-records.ts";
+import { withOlderRecords, withShortRetention } from "./older-records.ts";
 import { watch } from "./watch.ts";
 
 const ids = [1, 2, 3, 4, 5];
@@ -10,8 +10,9 @@ const cutOff = (side: number[], from: number, to: number) => ({
   for: `${to - from} min`,
 });
 
-/** What the nodes hold after five hours. Only the first process of each runs the application. */
+/** What the nodes hold after five hours, which outlast tombstones here. Only the first process of each runs the application. */
 function valuesAfter(faults: object[], app: App) {
+  withShortRetention();
   const started = new Set<number>();
   const scenario = {
     duration: "5 h",
@@ -76,4 +77,29 @@ test("an adopted value with a short ttl does not return to a side whose tombston
     });
   });
   expect(values).toEqual(Array(4).fill({}));
+});
+
+test.each([
+  { hours: 2.5, remover: 1, writer: 5, failureTimeout: "12 s" },
+  { hours: 24, remover: 1, writer: 5, failureTimeout: "5 min" },
+  { hours: 24, remover: 5, writer: 1, failureTimeout: "5 min" },
+])("a removal at node $remover beats an older write after a partition of $hours hours", (given) => {
+  const { hours, remover, writer, failureTimeout } = given;
+  // In the long runs, earlier removals become overdue just before the partition heals.
+  const from = hours === 24 ? 26.5 * 60 : 1;
+  const scenario = {
+    duration: `${from + 60 * hours + 40} min`,
+    cluster: { nodes: 5, join: { first: 3 } },
+    workload: [{ appKeys: ["*"], failureTimeout }],
+    protocol: { stallInterval: "20 s", bootstrapInterval: "20 s" },
+    faults: [cutOff([4, 5], from, from + 60 * hours)],
+  };
+  const { nodes } = watch(scenario, (node, host) => {
+    node.removeInfo(`earlier:${node.id}`);
+    if (node.id === writer) host.after(`${60 * from + 10} s`, () => node.addInfo("k", "older"));
+    if (node.id === remover) host.after(`${60 * from + 20} s`, () => node.removeInfo("k"));
+  });
+  expect(ids.map((id) => [nodes.get(id)!.members().length, nodes.get(id)!.getInfo("k")])).toEqual(
+    ids.map(() => [5, undefined]),
+  );
 });

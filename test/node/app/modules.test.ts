@@ -7,7 +7,7 @@ import { encodeScenario, readScenario } from "../../../src/runner/queue/scenario
 import { folderWith, gossipsim } from "../../cli/support.ts";
 
 const scenario = `name: coded
-duration: 3 s
+duration: 7 s
 cluster: { nodes: 3 }
 network: { sites: { latency: 1 ms } }
 protocol: { preset: cockroach-25.4 }

@@ -7,8 +7,8 @@ import { watch } from "./watch.ts";
 
 test("metrics count what happened", () => {
   const faults = [
-    { at: "2 s", stop: 3, drain: "1 s" },
-    { at: "4 s", crash: [4, 5] },
+    { at: "6 s", stop: 3, drain: "1 s" },
+    { at: "8 s", crash: [4, 5] },
   ];
   const { nodes } = watch({ duration: "30 s", faults }, (node) => {
     node.addInfo(`own:${node.id}`, 1);

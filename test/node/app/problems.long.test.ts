@@ -111,7 +111,7 @@ test("a timeout during the first download says how far it has come", async () =>
       cluster: {
         groups: [
           { name: "old", nodes: 1 },
-          { name: "new", nodes: 1, startDelay: "2 s" },
+          { name: "new", nodes: 1, startDelay: "6 s" },
         ],
       },
       network: { sites: { latency: "1 ms" } },
@@ -119,7 +119,7 @@ test("a timeout during the first download says how far it has come", async () =>
     },
     { app },
   );
-  await sim.advance("6 s");
+  await sim.advance("10 s");
   await sim.stop();
   expect(seen[0]?.message).toContain(`still downloading the cluster's values (${seen[0]?.keys} of 40 keys)`);
 });

@@ -5,6 +5,7 @@ import { Replica } from "../../../src/node/app/store/replica.ts";
 import { settingsFrom } from "../../../src/node/process/settings.ts";
 import { printScenario } from "../../../src/scenario/print.ts";
 import { resolvedValues } from "../../scenario/support.ts";
+import { withShortRetention } from "./older-records.ts";
 import { cluster, watch } from "./watch.ts";
 
 afterEach(() => void vi.restoreAllMocks());
@@ -62,7 +63,7 @@ test("sides that were apart for longer than tombstones are kept lose no write, a
         [1, 2, 3],
         [4, 5],
       ],
-      at: "1 min",
+      at: "3 min",
       for: "4 h",
     },
   ];
@@ -71,11 +72,12 @@ test("sides that were apart for longer than tombstones are kept lose no write, a
     protocol: { stallInterval: "20 s", bootstrapInterval: "20 s" },
   };
   const tombstones: string[] = [];
+  withShortRetention();
   const { nodes } = watch({ duration: "5 h", faults, ...slow }, (node, host) => {
     if (node.id === 1) for (const key of ["kept", "doomed:2", "doomed:4"]) node.addInfo(key, 0);
     if (node.id % 2 === 1) return;
-    host.after("2 min", () => node.removeInfo(`doomed:${node.id}`));
-    host.after("2 min", () => node.addInfo(`by${node.id}`, 1));
+    host.after("4 min", () => node.removeInfo(`doomed:${node.id}`));
+    host.after("4 min", () => node.addInfo(`by${node.id}`, 1));
     host.after("3 h", () =>
       tombstones.push(...Object.keys(node.status().infos).filter((key) => key === `doomed:${node.id}`)),
     );
@@ -132,13 +134,13 @@ test("fast clocks that are corrected one by one cut no ttl short", () => {
 
 test("a seed that restarts alone with its clock put back delivers what it writes", () => {
   const faults = [
-    { at: "0 s", for: "5 s", clock: { node: 1, offset: "10 min" } },
-    { at: "4 s", crash: 1, restart: "2 s" },
-    { at: "5 s", for: "15 s", partition: [[1], [2, 3, 4, 5]] },
+    { at: "0 s", for: "9 s", clock: { node: 1, offset: "10 min" } },
+    { at: "8 s", crash: 1, restart: "2 s" },
+    { at: "9 s", for: "15 s", partition: [[1], [2, 3, 4, 5]] },
   ];
   let life = 0;
   const { nodes } = watch(
-    { duration: "40 s", faults },
+    { duration: "44 s", faults },
     (node) => void (node.id === 1 && node.addInfo(`life${++life}`, 1)),
   );
   expect(valuesOf(nodes)).toEqual(Array(5).fill({ life1: 1, life2: 1 }));
@@ -192,10 +194,10 @@ test("when all dial a late seed at once, a write still crosses two long links at
   const network = { sites: { names: ["a", "b", "c"], latency: "40 ms", within: "0.5 ms" } };
   const delays: number[] = [];
   const app: App = (node, host) => {
-    if (node.id === 200) host.after("3 s", () => node.addInfo("at", host.now()));
+    if (node.id === 200) host.after("7 s", () => node.addInfo("at", host.now()));
     node.subscribe<number>("at", (_, at) => delays.push(host.now() - at!));
   };
-  watch({ duration: "5 s", cluster: { nodes: 200 }, network, host: { persistAddresses: true } }, app, 2);
+  watch({ duration: "9 s", cluster: { nodes: 200 }, network, host: { persistAddresses: true } }, app, 2);
   expect(delays).toHaveLength(200);
   expect(Math.max(...delays)).toBeLessThan(3 * 40);
 });

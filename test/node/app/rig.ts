@@ -45,6 +45,7 @@ export class Rig implements NodeParts {
       address: addressOf(id),
       join: [],
       remembered: [],
+      founders: () => [],
       isLegacy: false,
       timing: timingOf(defaultFailureTimeout),
       tieBreaker: id,

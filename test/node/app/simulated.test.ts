@@ -8,7 +8,7 @@ const load: App = (node, host) => {
 };
 
 test("a run is a function of the seed and of what the application publishes", () => {
-  const fingerprint = (app: App, seed = 1) => simulate(cluster({ duration: "3 s" }), { app, seed }).fingerprint;
+  const fingerprint = (app: App, seed = 1) => simulate(cluster({ duration: "7 s" }), { app, seed }).fingerprint;
   const saying =
     (text: string): App =>
     (node) =>
@@ -21,7 +21,7 @@ test("a run is a function of the seed and of what the application publishes", ()
 test("an application's keys are measured, and can be limited", async () => {
   const limits = (max: string) => ({ "bytes.infos": { keys: "load:*", max } });
   const verdict = async (max: string) => {
-    const scenario = cluster({ seeds: 2, workload: [{ appKeys: ["load:*"] }], expect: limits(max) });
+    const scenario = cluster({ seeds: 2, duration: "14 s", workload: [{ appKeys: ["load:*"] }], expect: limits(max) });
     return (await simulateAll(scenario, { app: load })).verdicts.map(({ met }) => met);
   };
   expect([await verdict("1 MiB"), await verdict("10 KiB")]).toEqual([[true], [false]]);
@@ -36,18 +36,18 @@ test("it starts anew after a crash, waits during a pause, and says goodbye in a 
   const starts: number[] = [];
   const ticks = new Map<number, number>();
   const faults = [
-    { at: "3 s", crash: 2, restart: "2 s" },
-    { at: "3 s", pause: 3, for: "4 s" },
-    { at: "3 s", stop: 4, drain: "1 s" },
+    { at: "8 s", crash: 2, restart: "2 s" },
+    { at: "8 s", pause: 3, for: "4 s" },
+    { at: "8 s", stop: 4, drain: "1 s" },
   ];
-  const scenario = { duration: "10.5 s", faults, cluster: { nodes: 5, start: { within: "0 s" } } };
+  const scenario = { duration: "15.5 s", faults, cluster: { nodes: 5, start: { within: "0 s" } } };
   const { leaves, nodes } = watch(scenario, (node, host) => {
     starts.push(node.id);
     host.every("1 s", () => ticks.set(node.id, (ticks.get(node.id) ?? 0) + 1));
     return () => node.addInfo("bye", node.id);
   });
   expect(starts.sort()).toEqual([1, 2, 2, 3, 4, 5]);
-  expect([1, 2, 3, 4].map((id) => ticks.get(id))).toEqual([10, 7, 6, 2]);
+  expect([1, 2, 3, 4].map((id) => ticks.get(id))).toEqual([15, 12, 11, 7]);
   expect(leaves.filter(({ node }) => node === 1).map(({ what, member }) => [what, member])).toEqual([
     ["left", 4],
     ["failed", 2],

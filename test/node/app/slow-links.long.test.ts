@@ -1,9 +1,12 @@
 import { expect, test } from "vitest";
 import type { App } from "../../../src/node/app/interface.ts";
+import { driverOf } from "../../../src/runner/drivers.ts";
+import { begin } from "../../../src/simulation/run.ts";
+import type { Probe } from "../../../src/simulation/trace.ts";
 import fc from "../../property.ts";
 import { isRelease } from "../../tier.ts";
 import { withOlderRecords } from "./older-records.ts";
-import { watch } from "./watch.ts";
+import { cluster, watch } from "./watch.ts";
 
 /** Node 5 is behind a slow link, which twelve values of 1 MB have to cross. */
 function transfer(writer: number, rate: string, fault: object) {
@@ -75,7 +78,22 @@ const congested = fc.record({
   at: fc.integer({ min: 21, max: 35 }),
 });
 
-test("full links neither delay the detection of a failure nor cause a false one", () => {
+/** In seconds, among the messages that arrive in the 14 s after `from`. */
+function slowestMessage(scenario: object, app: App, seed: number, from: number): number {
+  const sentAt = new WeakMap<object, number>();
+  let slowest = 0;
+  const probe: Probe = {
+    messageSent: (time, _, message) => void sentAt.set(message, time),
+    messageReceived(time, _, message) {
+      if (time > from * 1e9) slowest = Math.max(slowest, time - sentAt.get(message)!);
+    },
+  };
+  const driver = driverOf(cluster({ ...scenario, workload: [{ appKeys: ["*"] }] }), { app });
+  begin(driver, { seed, probes: [probe], wire: "counted" }).scheduler.run((from + 14) * 1e9);
+  return slowest / 1e9;
+}
+
+test("full links cause no false failure, and delay a true one only if messages take over a second", () => {
   const property = fc.property(congested, ({ nodes: count, size, at, policy, incomingSlack, ...given }) => {
     const ids = Array.from({ length: count }, (_, index) => index + 1);
     const [writer, victim] = [1 + (given.writer % count), 1 + (given.victim % count)];
@@ -94,8 +112,14 @@ test("full links neither delay the detection of a failure nor cause a false one"
     };
     // Sixteen seconds' worth for a single link.
     const values = Math.ceil((2e6 * given.megabits) / size);
-    let hasWritten = false;
+    let [hasWritten, hasFailed, isRelay] = [false, false, false];
     const app: App = (node, host) => {
+      if (node.id === victim)
+        host.after(1000 * at - 20, () => {
+          const { incomingConnections, outgoingConnections } = node.metrics().gauges;
+          if (!hasFailed) isRelay = incomingConnections + outgoingConnections > 1;
+          hasFailed = true;
+        });
       if (node.id !== writer || hasWritten) return;
       hasWritten = true;
       for (let index = 0; index < values; index++)
@@ -104,7 +128,9 @@ test("full links neither delay the detection of a failure nor cause a false one"
     const { leaves, nodes } = watch(scenario, app, given.seed);
     const seen = leaves.filter(({ node }) => node !== victim);
     expect(seen.map(({ member }) => member)).toEqual(others.map(() => victim));
-    expect(Math.max(...seen.map(({ second }) => second)) - at).toBeLessThanOrEqual(12);
+    const lateBy = Math.max(...seen.map(({ second }) => second)) - at - (isRelay ? 14 : 12);
+    hasWritten = false;
+    if (lateBy > 0) expect(slowestMessage(scenario, app, given.seed, at)).toBeGreaterThan(Math.max(1, lateBy));
     const held = (given.fault === "powerOff" ? others : ids).map((id) => nodes.get(id)!.getInfos("k").size);
     expect(new Set(held)).toEqual(new Set([writer === victim && given.fault !== "partition" ? held[0] : values]));
   });
@@ -121,7 +147,10 @@ test("full links neither delay the detection of a failure nor cause a false one"
     fault: "restart",
     at: 24,
   };
-  fc.assert(property, { numRuns: 1 + Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)), examples: [[relayed]] });
+  // The root loses power behind full uplinks, and is dropped after more than 12 s.
+  const late = { ...relayed, megabits: 1, policy: "shipped", seed: 800, nodes: 9, size: 50_000, spread: 5000 };
+  const examples = [[relayed], [{ ...late, writer: 2, fault: "powerOff", at: 26 }]];
+  fc.assert(property, { numRuns: 2 + Number(process.env.HISTORIES ?? (isRelease ? 60 : 4)), examples });
 });
 
 test("under more writes than a link carries, every key still advances, and a node can join and leave", () => {

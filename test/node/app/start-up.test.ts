@@ -46,7 +46,7 @@ describe("a lookup", () => {
 describe("introductions", () => {
   const answer = (fields: object) => JSON.stringify({ foundedAt: [], founders: [], seeds: [], ...fields });
   const starting = (more = {}) => {
-    const gossip = { registerCallback() {}, server: { isConnected: () => false } };
+    const gossip = { registerCallback() {}, outgoing: { size: 0 }, server: { isConnected: () => false } };
     const addresses = { address: "self", join: ["seed"], remembered: ["stored"], knownAddresses: ["former"] };
     return new Introductions(
       {
@@ -210,14 +210,17 @@ test("a simulated node that reaches only its full seed is ready once that has ta
   expect([sizeAt(2), nodes.get(2)!.getInfo("links")]).toEqual([8, 1]);
 });
 
-test.each([
-  [{}, undefined],
-  [{ persistAddresses: true }, 10],
-])("with the host %j, a simulated seed without a join list reads %s after a restart", (host, limit) => {
-  const read: unknown[] = [];
-  watch({ cluster: { nodes: 2 }, host, faults: [{ at: "4 s", crash: 1, restart: "100 ms" }] }, (node) => {
-    if (node.id === 2) node.addInfo("limit", 10);
-    else node.ready().then(() => void read.push(node.getInfo("limit")));
-  });
-  expect(read).toEqual([undefined, limit]);
-});
+test.each([{}, { persistAddresses: true }])(
+  "with the host %j, a simulated first node reads its cluster's values after a restart",
+  (host) => {
+    const read: unknown[] = [];
+    watch(
+      { duration: "14 s", cluster: { nodes: 2 }, host, faults: [{ at: "8 s", crash: 1, restart: "100 ms" }] },
+      (node) => {
+        if (node.id === 2) node.addInfo("limit", 10);
+        else node.ready().then(() => void read.push(node.getInfo("limit")));
+      },
+    );
+    expect(read).toEqual([undefined, 10]);
+  },
+);

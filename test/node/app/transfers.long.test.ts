@@ -82,9 +82,11 @@ test("with a common join list, ready waits for a running peer, so a quick rollin
   }
 });
 
-test("a node that stops before it is ready logs that its writes are lost", async () => {
+test("a node that stops before it has found a peer logs that its writes are lost", async () => {
   const events: string[] = [];
-  const node = await start({ join: [(await start()).address], log: (_, event) => events.push(event) });
+  const gone = await start();
+  await gone.stop();
+  const node = await start({ join: [gone.address], log: (_, event) => events.push(event) });
   node.addInfo("k", 1);
   await node.stop();
   expect(events).toContainEqual(expect.stringContaining("its writes are lost"));

@@ -8,8 +8,8 @@ import { isRelease } from "../../tier.ts";
 import { until } from "../grpc/support.ts";
 import { crash } from "./clusters.ts";
 
-/** 0.6.0, 0.5.0 and, before a release, 0.4.0. */
-const releases = ["29c10463", "e7d10cdc", ...(isRelease ? ["53107137"] : [])];
+/** 0.8.0, 0.6.0, 0.5.0 and, before a release, 0.4.0. */
+const releases = ["2ff8eddb", "29c10463", "e7d10cdc", ...(isRelease ? ["53107137"] : [])];
 const slots = [0, 1, 2, 3, 4, 5];
 /** Milliseconds in which any silence becomes a failure: twice the default timeout. */
 const detectionTime = 24_000;

@@ -5,9 +5,10 @@ import { unixTimeOf } from "../../../src/node/app/time.ts";
 import { driverOf } from "../../../src/runner/drivers.ts";
 import { begin } from "../../../src/simulation/run.ts";
 import fc from "../../property.ts";
+import { shortenRetention } from "../app/older-records.ts";
 import { Model, read } from "./model.ts";
 
-// Times are in tenths of a second at the default failure timeout. The variant "hours" stretches them.
+// Times are in tenths of a second at the default failure timeout. The variants "hours" and "day" stretch them.
 const time = fc.integer({ min: 0, max: 300 });
 const span = fc.oneof(fc.integer({ min: 1, max: 30 }), fc.integer({ min: 30, max: 250 }));
 const node = fc.integer({ min: 0, max: 6 });
@@ -37,8 +38,8 @@ const fault = fc.record({
 export const histories = fc.record({
   nodes: fc.integer({ min: 3, max: 7 }),
   seed: fc.integer({ min: 1, max: 1000 }),
-  // "hours" has outages that outlast tombstones.
-  variant: fc.constantFrom("shipped", "shipped", "shipped", "regional", "hours"),
+  // Outages of up to 22 hours outlast tombstones in "hours", where a test shortens their retention, but not in "day".
+  variant: fc.constantFrom("shipped", "shipped", "shipped", "regional", "hours", "day"),
   seeds: fc.integer({ min: 1, max: 3 }),
   lateStart: time,
   // Without slack a server takes three callers and forwards the rest, so even these few nodes form a deep tree.
@@ -74,7 +75,7 @@ export const ephemeralHistories = fc
 const settling = 400;
 
 /** Milliseconds for each unit of time. */
-const unitOf = ({ variant }: History) => (variant === "hours" ? 100_000 : 100);
+const unitOf = ({ variant }: History) => (variant === "hours" || variant === "day" ? 100_000 : 100);
 
 function scenarioOf(history: History, more: object = {}) {
   const { nodes, variant, seeds } = history;
@@ -127,6 +128,15 @@ function scenarioOf(history: History, more: object = {}) {
 
 /** Runs a history in the simulator, and returns how it breaks the contract. */
 export function problemsOf(history: History & { registers?: boolean }, withInvariants = false): string[] {
+  const spy = history.variant === "hours" ? shortenRetention() : null;
+  try {
+    return run(history, withInvariants);
+  } finally {
+    spy?.mockRestore();
+  }
+}
+
+function run(history: History & { registers?: boolean }, withInvariants: boolean): string[] {
   const scenario = scenarioOf(history, withInvariants ? { expect: { invariants: "converge" } } : {});
   const unit = unitOf(history);
   const clockSteps = history.faults.some(({ kind }) => kind === "clock");

@@ -47,7 +47,7 @@ test.each([
   ).toEqual([]);
 });
 
-// Undisturbed, all drop the zone after 19 s. The manual's limit is 24 s.
+// Undisturbed, all drop the zone after 19 s. The manual allows 24 s, and the paused node up to 12 s after it resumes.
 test.each([
   { pause: "2.5 s", max: 27 },
   { pause: "5.9 s", max: 36 },

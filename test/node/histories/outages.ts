@@ -85,7 +85,7 @@ class Cluster {
   readonly #model = new Model();
   readonly #running = new Map<number, { node: GossipNode; host: AppHost; startedAt: number }>();
   #lastEndedAt = 0;
-  /** The known miss that outages.long.test.ts bounds: a paused node drops nobody until it has had time to reconnect. */
+  /** A paused node drops nobody until it has had time to reconnect, which is a failure timeout at most. */
   readonly #waitsUntil = new Map<number, number>();
   readonly #problems: string[] = [];
   #writes = 0;

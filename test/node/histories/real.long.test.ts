@@ -22,7 +22,7 @@ test.each(fc.sample(eventful, isRelease ? 8 : 1))(
       join,
       cluster: randomUUID(),
       failureTimeout: "3 s",
-      policy: variant === "hours" ? "shipped" : variant,
+      policy: variant === "regional" ? variant : "shipped",
     } as const;
     const boot = async (index: number) => {
       const node = await proxies[index]!.start(options);

@@ -9,7 +9,7 @@ import { coordinator, isWanted, local, runAll, Server, Worker } from "./support.
 describe.skipIf(!isWanted)("a scenario with a module (needs redis-server or valkey-server)", () => {
   test("fails on a worker without --allow-code, and runs on one with it, which has no copy of the file", async () => {
     const cwd = folderWith({
-      "s.yaml": `${tiny}workload: [{ module: app.mjs }]`,
+      "s.yaml": `${tiny.replace("3 s", "7 s")}workload: [{ module: app.mjs }]`,
       "app.mjs": 'export default (node) => node.addInfo("id:" + node.id, node.id);',
     });
     const scenario = readScenarioFile("s.yaml", [], { cwd });

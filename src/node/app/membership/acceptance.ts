@@ -14,10 +14,22 @@ export class Acceptance {
   refusal: string | null = null;
   readonly #parts: NodeParts;
   readonly #dialsWithoutId: boolean;
+  #forwardedAt = Number.NEGATIVE_INFINITY;
 
   constructor(parts: NodeParts) {
     this.#parts = parts;
     this.#dialsWithoutId = parts.platform.gossip.nodeId === 0;
+  }
+
+  /** A first node that is still waiting sends no sentinel. Callers that returned for one would all become its children. */
+  get staysForwarded(): boolean {
+    const { platform, extension } = this.#parts;
+    const isRecent = platform.elapsed() - this.#forwardedAt < platform.timing.founding + platform.timing.tick;
+    return (
+      isRecent &&
+      extension.phase === "empty" &&
+      [...extension.links].some(({ dialled, since }) => dialled !== null && since >= 0)
+    );
   }
 
   /** If a forward leads nowhere, the node returns to the server, which then takes it (`Forwards`). */
@@ -28,6 +40,7 @@ export class Acceptance {
     if (code === "duplicate" && extension.phase === "empty") return;
     if (isRejection(code)) this.refusal = `${dialled} does not admit this node`;
     if (!isForward(code)) return;
+    this.#forwardedAt = platform.elapsed();
     this.refusal = `${dialled} is full, and forwards this node to peers that it cannot reach`;
     if (platform.gossip.policyName !== null) return;
     timers.after(Math.min(2 * platform.timing.tick, longestForward), () => {

@@ -31,8 +31,9 @@ export class Aliases {
     this.#ids.delete(address);
   }
 
-  leadsToMember(address: string): boolean {
-    return this.#parts.roster.has(this.#ids.get(address) ?? -1);
+  memberAt(address: string): number | undefined {
+    const id = this.#ids.get(address) ?? -1;
+    return this.#parts.roster.has(id) ? id : undefined;
   }
 
   /** A failure may be a partition, whose other side has new addresses by the time that it heals. */

@@ -48,9 +48,23 @@ test.each([
 
 test("a join address is redialled for ever, and for ten minutes once its name has lost it", () => {
   const { rig, dialsAfter } = searching({ join: [addressOf(2)] });
-  expect([0, 2, 100_000].map((seconds) => dialsAfter(seconds))).toEqual([[], [2], [2]]);
+  expect([0, 1, 100_000].map((seconds) => dialsAfter(seconds))).toEqual([[2], [], [2]]);
+  rig.extension.links.clear();
   Object.assign(rig.platform, { join: [] });
   expect([0, 500, 100].map((seconds) => dialsAfter(seconds))).toEqual([[], [2], []]);
+});
+
+test("while a first node's host is down, the oldest dial stays, beside a fresh one every other tick", () => {
+  const { rig, search, dialsAfter } = searching({ founders: () => [addressOf(2)] });
+  search.left(member, "failed");
+  rig.wait(5000);
+  expect(dialsAfter(1)).toEqual([2]);
+  const oldest = rig.linkTo(2);
+  for (let round = 0; round < 5; round++) {
+    for (const link of rig.extension.links) Object.assign(link, { since: -1, address: link.dialled });
+    expect([dialsAfter(1), dialsAfter(1)]).toEqual([[], [2]]);
+  }
+  expect([rig.extension.links.size, rig.linkTo(2)]).toEqual([2, oldest]);
 });
 
 test("every node tries each first join address once, unless a member is there under any name", () => {

@@ -16,7 +16,14 @@ import { empty, Rig, text, unixTimeAt } from "../rig.ts";
 /** A whole node on a manual clock. The test plays its peers. */
 function setUp(platform: object = {}) {
   const rig = new Rig(1, { isHolding: true });
-  const calls = { admitted: vi.fn(), describe: vi.fn(), warn: vi.fn(), unhandled: vi.fn(), exit: vi.fn() };
+  const calls = {
+    admitted: vi.fn(),
+    describe: vi.fn(),
+    warn: vi.fn(),
+    advise: vi.fn(),
+    unhandled: vi.fn(),
+    exit: vi.fn(),
+  };
   Object.assign(rig.platform, { founds: true, ...calls, ...platform });
   const node = new AppNode(rig.platform);
   node.start();
@@ -252,18 +259,20 @@ test.each([true, false])(
     if (writes) node.addInfo("k", 1);
     rig.wait(0);
     for (const _ of [1, 2]) node.stop();
+    rig.wait(5.1);
     node.fail(new Error("too late"));
     rig.wait(1);
-    const counts = [heard, calls.warn, calls.exit, calls.unhandled].map(({ mock }) => mock.calls.length);
+    const counts = [heard, calls.advise, calls.exit, calls.unhandled].map(({ mock }) => mock.calls.length);
     expect([rig.published(), counts]).toEqual([[], [Number(writes), Number(writes), 1, 0]]);
   },
 );
 
-test("a node warns if no peer confirms its goodbye", () => {
+test.each(["warn", "advise"] as const)("if no peer confirms its goodbye, a node has to %s", (way) => {
   const { rig, node, calls } = setUp();
   rig.link(2, { confirmed: 0 });
+  if (way === "advise") node.addInfo("k", 1);
   node.stop();
-  expect(rig.wait(6) ?? calls.warn.mock.calls).toEqual([["no peer has confirmed the last writes"]]);
+  expect(rig.wait(6) ?? calls[way].mock.calls).toEqual([["no peer has confirmed the last writes"]]);
 });
 
 test.each([
@@ -336,10 +345,10 @@ test("a node records the lifespan of a member that fails, and its own when it st
   expect(origins()).toEqual(["1", "2"]);
 });
 
-test("a node discards its tombstones within three hours", () => {
+test("a node discards its tombstones after a day, and within three", () => {
   const { rig, node } = setUp({ timing: timingOf(3600 * second) });
   node.removeInfo("k");
-  expect([1, 3 * 3600].map((seconds) => rig.wait(seconds) ?? rig.replica.keys("k"))).toEqual([["k"], []]);
+  expect([25 * 3600, 47 * 3600].map((seconds) => rig.wait(seconds) ?? rig.replica.keys("k"))).toEqual([["k"], []]);
 });
 
 test.each([

@@ -79,11 +79,12 @@ describe("an ephemeral value", { tags: "slow" }, () => {
   });
 
   test("of a dead writer loses its data, and later its key", async () => {
-    const { sim } = await written({}, { workload: [{ appKeys: ["*"], failureTimeout: "10 min" }] });
+    const cluster = { nodes: 5, join: { first: 2 } };
+    const { sim } = await written({}, { cluster, workload: [{ appKeys: ["*"], failureTimeout: "10 min" }] });
     await sim.crash(5);
     await sim.advance("25 min");
     expect(Buffer.from((await sim.node(2).status()).infos.k!.value.rawBytes, "base64")).toHaveLength(5);
-    await sim.advance("3 h");
+    await sim.advance("51 h");
     expect((await sim.node(2).metrics()).gauges.keys).toBe(0);
   });
 

@@ -6,26 +6,56 @@ import { provenanceKey } from "../../../../src/node/app/store/provenance.ts";
 import { ReplacedValues, Tombstones } from "../../../../src/node/app/store/tombstones.ts";
 import { dataOf } from "../../../../src/node/app/values.ts";
 import { second } from "../../../gossip/support.ts";
+import { withShortRetention } from "../older-records.ts";
 import { empty, Rig, text, unixTimeAt } from "../rig.ts";
 
 const hours = 3600;
 
-function setUp() {
+/** Most rules are the same for any retention, and count in hours here. */
+function setUp({ keepsDay = false } = {}) {
+  if (!keepsDay) withShortRetention();
   const rig = new Rig().withMembers({ 2: 1, 3: 1 });
   const tombstones = new Tombstones(rig, new Lifespans(rig));
   rig.onArrival = (arrived) => tombstones.arrived(arrived);
   return rig;
 }
 
-test("removed and expired values make way for a checkpoint when the oldest has been dead for two hours", () => {
-  const rig = setUp();
+test("removed and expired values make way for a checkpoint when the oldest has been dead for 50 hours", () => {
+  const rig = setUp({ keepsDay: true });
   rig.receive("k:live", text("v"));
   rig.receive("k:expired", text("v"), { ttlStamp: rig.now + second });
   rig.replica.remove("k:removed");
-  rig.wait(1.9 * hours);
+  rig.wait(49.9 * hours);
   expect(rig.replica.keys("k:")).toHaveLength(3);
   rig.wait(0.5 * hours);
   expect([rig.replica.keys("k:"), rig.published("gossip-checkpoint").length]).toEqual([["k:live"], 1]);
+});
+
+test("a former member's record goes after two hours, and takes no removal of the last day with it", () => {
+  const rig = setUp({ keepsDay: true });
+  rig.replica.remove("k");
+  rig.wait(22 * hours);
+  rig.receive(memberKey(9), empty, { ttlStamp: rig.now });
+  rig.wait(2.5 * hours);
+  expect([rig.replica.keys("k"), rig.replica.keys("gossip-member")]).toEqual([["k"], []]);
+});
+
+// Each tombstone takes 1 % of the budget.
+test.each([
+  [3.75, 25],
+  [8, 12],
+  [30, 3],
+  [90, 1],
+])("at %d %% of the budget an hour, each tombstone stays for %i hours", (perHour, least) => {
+  const rig = setUp({ keepsDay: true });
+  const data = dataOf("", new Uint8Array(83_700));
+  for (let index = 0; index < 300; index++) {
+    rig.receive(`k${index}`, data, { nodeId: 2 + (index % 2), ttlStamp: 2 });
+    rig.wait(hours / perHour);
+    const keys = rig.replica.keys("k");
+    expect(keys).toContain(`k${Math.max(0, index + 2 - Math.floor(least * perHour))}`);
+    expect(keys.length).toBeLessThanOrEqual(100 + Math.ceil(perHour / 6));
+  }
 });
 
 test.each([
@@ -78,9 +108,9 @@ test("a checkpoint keeps tombstones under an hour old, and leaves the last half 
 });
 
 test.each([
-  ["the first member", 1, false, 2, []],
-  ["another member", 4, false, 5, []],
-  ["a node that has not entered", 1, true, 9, ["k"]],
+  ["the first member", 1, false, 50, []],
+  ["another member", 4, false, 125, []],
+  ["a node that has not entered", 1, true, 225, ["k"]],
 ])("how long %s keeps a tombstone", (_, id, isHolding, wait, left) => {
   const rig = new Rig(id, { isHolding }).withMembers({ 2: 1 });
   const tombstones = new Tombstones(rig, new Lifespans(rig));
