@@ -26,7 +26,7 @@ function shareOf({ nodes }) {
   const hits = { simulator: 0, program: 0, neither: 0 };
   const visit = ({ callFrame: { url }, hitCount, children = [] }, caller) => {
     const isProgram = /node_modules|^wasm|task_queues|crypto\/sig/.test(url);
-    const owner = /dist\/bundle|acorn|eslint-scope|esrecurse/.test(url) ? "simulator" : isProgram ? "program" : caller;
+    const owner = /dist\/bundle|acorn|eslint-scope|estraverse/.test(url) ? "simulator" : isProgram ? "program" : caller;
     hits[owner] += hitCount;
     for (const id of children) visit(byId.get(id), owner);
   };
