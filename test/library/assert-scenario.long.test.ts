@@ -11,7 +11,7 @@ const fields = {
   name: "a",
   duration: "6 s",
   seeds: 3,
-  cluster: { nodes: 3, join: { first: 2 } },
+  cluster: { nodes: 3, overlay: "star" },
   network: { sites: { latency: "5 ms" } },
   workload: [{ module: "./app.mjs" }],
 };

@@ -126,12 +126,7 @@ describe("a further metric", () => {
 
 describe("the default gate fails", { tags: "slow" }, () => {
   const app = (more = {}) => ({ workload: [{ module: "./app.mjs", ...more }] });
-  const outage = (fault: string) => ({
-    ...app(),
-    duration: "30 s",
-    cluster: { nodes: 4, join: { first: 2 } },
-    faults: [{ at: "5 s", [fault]: 4 }],
-  });
+  const outage = (fault: string) => ({ ...app(), duration: "30 s", faults: [{ at: "5 s", [fault]: 4 }] });
   const zones = {
     cluster: { nodes: 6, overlay: "line", placement: "even" },
     network: { sites: { names: ["a", "b"], latency: "0.5 ms", within: "0.2 ms" } },
@@ -142,9 +137,8 @@ describe("the default gate fails", { tags: "slow" }, () => {
     workload: [{ key: "config", from: 1, at: "4.3 s", size: "800 KiB" }],
   });
   const table = (every: string) => ({
-    duration: "19 s",
     workload: [
-      { key: "routes:{node}", from: "all", at: "5 s", size: "100 kB" },
+      { key: "routes:{node}", from: "all", at: "1 s", size: "100 kB" },
       ...app({ options: { every } }).workload,
     ],
   });

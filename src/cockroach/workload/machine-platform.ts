@@ -39,7 +39,7 @@ export class MachinePlatform implements Platform {
   readonly join: readonly string[];
   /** A simulated machine keeps its bootstrap addresses by itself (`host.persistAddresses`). */
   readonly remembered: readonly string[];
-  readonly hasFixedPort = true;
+  readonly hasFixedPort: boolean;
   readonly isLegacy = false;
   readonly hasFixedOverlay: boolean;
   readonly founds: boolean;
@@ -60,6 +60,8 @@ export class MachinePlatform implements Platform {
     this.join = node.joinAddresses;
     this.remembered = node.options.storage?.read() ?? [];
     this.hasFixedOverlay = options.hasFixedOverlay;
+    // A fixed overlay has no search for a cluster, so only a restarted node has to wait for its links.
+    this.hasFixedPort = !options.hasFixedOverlay || options.machine.life > 1;
     this.founds = options.founds;
     this.timing = options.timing;
     this.tieBreaker = node.id;

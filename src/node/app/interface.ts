@@ -249,6 +249,7 @@ export interface GossipNode {
  * - A join list omits the node's own address, so only the first node founds a cluster alone. Unlike a real node, a
  *   simulated one takes a paused seed for absent.
  * - Ports are fixed, so a first node without a join list waits a third of `failureTimeout` before the cluster starts.
+ *   In a fixed overlay it waits only after a restart.
  * - Ids count from 1, and so are up to 4 bytes shorter than hashed ones.
  */
 // biome-ignore lint/suspicious/noConfusingVoidType: a function without a result has to fit.

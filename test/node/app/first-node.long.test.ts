@@ -50,6 +50,13 @@ test("callers that a waiting first node forwards stay where they are", () => {
   expect([links.sort(), nodes.get(40)!.members().length]).toEqual([[0, ...Array(39).fill(1)], 40]);
 });
 
+test("in a fixed overlay, the first node waits only after a restart", () => {
+  const cluster = { nodes: 3, overlay: "line" };
+  expect(readyTimes({ cluster })).toEqual([0, 0, 0]);
+  const faults = [{ at: "20 s", crash: 1, restart: "300 ms" }];
+  expect(limitsAfter({ duration: "1 min", cluster, faults })).toEqual([500, 500, 500]);
+});
+
 test("a pause is no part of the wait", () => {
   const faults = [
     { at: "20 s", crash: 1, restart: "1 ms" },
