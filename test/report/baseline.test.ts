@@ -40,7 +40,7 @@ describe("a baseline", () => {
       runs:
         - { seed: 1, fingerprint: "00000000", events: 3, marks: "AAABBBCCC" }
         - { seed: 9, fingerprint: "00000000", events: 3, marks: "AAABBBCCC" }
-      digest: "b9fd6e5e"
+      digest: "782e6f6b"
       "
     `);
   });

@@ -9,7 +9,7 @@ const fault = (from: number, to: number, closed: number | null) => ({
   impact: {
     spread: { before: from, after: to },
     traffic: { before: 1 },
-    wire: { before: 10 * from },
+    wire: { before: 10 * from, after: 1 },
     cutOff: { nodes: to - from },
     detection: { time: closed && closed * s, severs: true, connections: 1 },
   },
@@ -51,11 +51,11 @@ test("the peak covers the time until the peers have dropped the node", () => {
   expect(around([crash], [], [900, 10, 20, 30, 40, 800]).peakWireRate).toBe(20);
 });
 
-test("the peak of a fault between two bursts is that of the next burst, unless the workload has grown", () => {
+test("the peak of a fault between two bursts is that of the next burst, however the traffic grows later", () => {
   const crash = fault(2, 3, 1);
-  crash.impact.wire = { before: 1, after: 20 };
   const peak = () => around([crash], [], [100, 2, 2, 100, 2, 2, 110]).peakWireRate;
+  crash.impact.wire = { before: 20, after: 20 };
   expect(peak()).toBe(50);
-  crash.impact.workloadGrew = true;
-  expect(peak()).toBe(1);
+  crash.impact.wire = { before: 20, after: 55 };
+  expect(peak()).toBe(50);
 });
