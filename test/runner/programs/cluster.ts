@@ -70,6 +70,8 @@ export function useRuntime(): (name: string, code: (host?: ProgramHost) => unkno
   let restore = () => {};
   beforeAll(async () => {
     for (const code of real.keys()) real.set(code, await code());
+    // Vitest swaps `process.nextTick` for each message that it sends, and swaps it back in a tick, which would undo the patch.
+    await new Promise(setImmediate);
     restore = saveBuiltins();
     // Even if the runtime is broken, no name may reach the machine's resolver.
     for (const owner of [dns, dns.promises]) {
