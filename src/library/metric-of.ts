@@ -1,3 +1,4 @@
+import { isCensored } from "../measure/metrics/metric-values.ts";
 import type { ReportedRun } from "../report/run/report.ts";
 import { type MetricName, metricByName } from "../scenario/metrics/catalog.ts";
 import { metricSuggestion, whyOnlyRow } from "../scenario/metrics/named.ts";
@@ -6,15 +7,15 @@ import { type ShareMetricName, whyShareIsMissing } from "../scenario/metrics/tim
 
 /**
  * The value of a metric, given by its name or its row's label, in its unit: nanoseconds, bytes, a fraction of one.
- * Unlike `run.metrics`, which has null for what never happened, this throws: in a test, `null < limit` would pass. If
- * updates never arrived, a dissemination time may be only a lower bound, so test `isCensored` too.
+ * For what never happened, `run.metrics` has null or a lower bound. This throws, since in a test either would pass for
+ * less than a limit.
  *
- * @throws RangeError in one line when there is no such metric, or the run has no value for it.
+ * @throws RangeError in one line when there is no such metric, or the run has no value for it, or only a lower bound.
  * @example
  * assert(metricOf(simulate(scenario), "membership.time") < parseDuration("2 s"));
  */
 export function metricOf(
-  { seed, metrics }: Pick<ReportedRun, "seed" | "metrics">,
+  run: Pick<ReportedRun, "seed" | "metrics" | "censored">,
   metric: MetricName | MetricLabel | (ShareMetricName & Record<never, never>),
 ): number {
   const name = metricNameOf(String(metric));
@@ -22,6 +23,9 @@ export function metricOf(
     const why = whyOnlyRow(name) ?? `unknown metric ${JSON.stringify(name)}${metricSuggestion(name)}`;
     throw new RangeError(`metricOf: ${why}`);
   }
+  const { seed, metrics } = run;
+  if (isCensored(run, name))
+    throw new RangeError(`metricOf: ${name} is only a lower bound, since the run with seed ${seed} ended first`);
   const value = metrics[name];
   if (typeof value === "number") return value;
   const why = whyShareIsMissing(name, metrics) ?? `${name} has no value in the run with seed ${seed}`;

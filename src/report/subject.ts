@@ -14,17 +14,18 @@ type Simulated = Scenario | ReportedScenario;
  * stand side by side: `consul-lan / dskit, ring topology`. The field `except` is left out, for a table that shows it.
  */
 export function formatSubject(scenarios: readonly Simulated[], except = ""): string {
-  const aspects = Object.entries({ protocol: releasesOf, policy: policiesOf, topology: overlayOf }).map(
-    ([field, of]) => (field === except ? [] : [...new Set(scenarios.flatMap(of))]),
+  const aspects = Object.entries(aspectsOf).map(([field, of]) =>
+    field === except ? [] : [...new Set(scenarios.flatMap(of))],
   );
-  const [releases, policies, overlays] = aspects.map((values) =>
+  const [releases, policies, overlays, ownTraffic, versions] = aspects.map((values) =>
     [...values.slice(0, maxValues), ...(values.length > maxValues ? ["…"] : [])].join(" / "),
   );
   return visibleLine(
     [
-      releases,
+      ownTraffic && ownTraffic !== "without" ? `${releases} ${ownTraffic} database traffic`.trim() : releases,
       policies && policies !== "default" && `${policies} policy`,
       overlays?.replace(/(?<!fixed) topology(?= \/ )/g, ""),
+      versions && versions !== "2" && `version ${versions}`,
     ]
       .filter(Boolean)
       .join(", "),
@@ -71,6 +72,16 @@ export function keysClause(keys: string | null): string {
 }
 
 const maxValues = 4;
+
+const aspectsOf: Readonly<Record<string, (scenario: Simulated) => string[]>> = {
+  protocol: releasesOf,
+  policy: policiesOf,
+  topology: overlayOf,
+  // A workload of the user's replaces the release's, which can be most of the bytes.
+  traffic: ({ protocol, workload }) =>
+    isCockroach(protocol) ? [workload.some((item) => "use" in item) ? "with" : "without"] : [],
+  version: ({ version = 2 }) => [String(version)],
+};
 
 function releasesOf({ protocol, groupReleases, faults }: Simulated): string[] {
   if (!isCockroach(protocol)) {

@@ -130,13 +130,15 @@ export const defaults = {
 } as const;
 
 /**
- * The defaults that a scenario's `version` selects. Each is an ordinary setting that any file can write, so nothing
- * after resolution asks for the version. Files without one are version 1, whose results must never change.
+ * The defaults that a scenario's `version` selects. Each is an ordinary setting that any file can write, so only
+ * headings ask for the version after resolution. Files without one are version 1, whose results must never change.
  */
 export const defaultsByVersion = {
   1: {
     warmup: undefined,
     sharedPhase: defaults.publishPhase,
+    publisher: "first",
+    within: undefined,
     overlaySeed: defaults.overlaySeed,
     preset: defaults.preset,
     descriptors: defaults.descriptors,
@@ -151,6 +153,10 @@ export const defaultsByVersion = {
     warmup: "auto",
     /** Of a repeated key with several publishers and no `at`. In step they share messages, as no real nodes do. */
     sharedPhase: "random",
+    /** Of a key without `from`. Node 1 is the star's hub and the tree's root, which would halve their paths. */
+    publisher: "last",
+    /** Of sites that are only named, as of those from a table or a graph. */
+    within: defaults.within,
     /** One graph does not stand for its family. */
     overlaySeed: "run",
     /** Older releases send a stamp for every node in every message. */

@@ -34,7 +34,13 @@ import { resolveSweep, type Sweep } from "./sweep/sweep.ts";
 import { autoMarks } from "./timeline/auto-settings.ts";
 import { type Timed, withTimeline } from "./timeline/timeline.ts";
 import { resolveTuning, type Tuning } from "./tune/tuning.ts";
-import { defaultLocality, oldDefaultsIn, withDefaultTimes, withVersionDefaults } from "./version-defaults.ts";
+import {
+  defaultLocality,
+  oldDefaultsIn,
+  withDefaultPublishers,
+  withDefaultTimes,
+  withVersionDefaults,
+} from "./version-defaults.ts";
 import { checkKeys } from "./workload/published-keys.ts";
 import { resolveWorkload } from "./workload/workload.ts";
 import { type FieldPath, show, type WrittenMapping, writtenAt } from "./written.ts";
@@ -124,7 +130,8 @@ function resolveTimed(
     undefined,
   );
   const cluster = resolveCluster(declared.cluster, nodes, { join, overlay: fixed, localities, names }, problems);
-  const items = withDefaultTimes(declared.workload ?? rules.usualWorkload({ protocol }), tree, warmup, names.seek);
+  const published = withDefaultPublishers(declared.workload ?? rules.usualWorkload({ protocol }), tree, nodes, warmup);
+  const items = withDefaultTimes(published, tree, warmup, names.seek);
   const workload = resolveWorkload(items, { nodes, names, readFileAt, context, ownWorkload });
   const host = resolveHost(declared.host);
   const groupHosts = resolveGroupHosts(declared.cluster.groups ?? [], host);

@@ -20,6 +20,7 @@ const inertFields = [
   "nodeNames",
   "remarks",
   "overlayRemarks",
+  "version",
   "oldDefaults",
   "writtenFields",
 ] as const satisfies readonly (keyof Scenario)[];

@@ -84,6 +84,8 @@ export interface Scenario {
   readonly overlayRemarks?: readonly string[];
   /** What the overlay's file calls each node, by its id - 1. Absent where it only numbers them. */
   readonly nodeNames?: readonly string[];
+  /** Absent for the present version. */
+  readonly version?: 1;
   /** The settings that are left at a default which version 2 has replaced, where that may mislead; absent: none. */
   readonly oldDefaults?: readonly string[];
   /**

@@ -106,7 +106,7 @@ test("an invented fault does not bring descriptors back, which would break a lim
 
 test("--verbose says that descriptors are left out, and on which sides", async () => {
   const warm = async (...options) => (await run("run", "--verbose", "--set", "warmup=3s", ...options)).out;
-  expect(await warm()).toMatch(/ring topology\n.*; no membership gossip .*so no\sstart-up time or bytes\n/);
+  expect(await warm()).toMatch(/ring topology, version 1\n.*; no membership gossip .*so no\sstart-up time or bytes\n/);
   expect(await warm()).not.toMatch(/start-up (bytes|payload)/);
   expect(await warm("--set", "cluster.descriptors=true")).toMatch(/start-up bytes +\d/);
   expect((await run("compare", "--set", "cluster.descriptors=true")).out).toMatch(

@@ -26,7 +26,7 @@ describe("check", () => {
     const { code, out } = await gossipsim(folder, ["check", "tiny.yaml"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^ok {2}tiny \(tiny\.yaml\): 1 seed; cockroach-2.1, no fixed topology\n\n +baseline +now\n.*wire bytes +([\d.]+ KiB) +\1\n\n {2}as recorded\n$/s,
+      /^ok {2}tiny \(tiny\.yaml\): 1 seed; cockroach-2.1 with database traffic, no fixed topology, version 1\n\n +baseline +now\n.*wire bytes +([\d.]+ KiB) +\1\n\n {2}as recorded\n$/s,
     );
     expect(readdirSync(join(folder, "reports/baselines"))).toEqual(["tiny.yaml"]);
   });

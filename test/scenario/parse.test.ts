@@ -79,6 +79,7 @@ const once = { within: 0, every: null, times: 1 };
 test("a scenario with every field", () => {
   expect(resolvedValues(parse(full, { files }))).toEqual({
     name: "thirteen-regions",
+    version: 1,
     oldDefaults: ["warmup"],
     description: "What does it cost?",
     seeds: [7, 8841],
@@ -194,6 +195,7 @@ test("a minimal scenario", () => {
   const least = "name: least\nduration: 10 s\ncluster: { nodes: 2 }\nnetwork: { sites: { latency: 1 ms } }\n";
   expect(resolvedValues(parse(least))).toEqual({
     name: "least",
+    version: 1,
     oldDefaults: ["warmup"],
     description: "",
     seeds: [1],
@@ -332,9 +334,9 @@ describe("each field", () => {
   });
 
   test("required keys", () => {
-    expect(refusal("seed: 1").split("\n")).toEqual([
-      'scenarios/x.yaml:1:1: missing key "name": expected a name of lower-case letters, digits and hyphens such as "thirteen-regions"; "version: 2" makes it optional',
-      'scenarios/x.yaml:1:1: missing key "duration": expected a duration with its unit such as "60 s", or auto; "version: 2" makes it optional',
+    expect(refusal("version: 1").split("\n")).toEqual([
+      'scenarios/x.yaml:1:1: missing key "name": expected a name of lower-case letters, digits and hyphens such as "thirteen-regions"',
+      'scenarios/x.yaml:1:1: missing key "duration": expected a duration with its unit such as "60 s", or auto',
       'scenarios/x.yaml:1:1: missing key "cluster": expected a mapping with keys such as "nodes"',
     ]);
     expect(refusal("name: x\nduration: 1 s\ncluster: { nodes: 1 }\nnetwork: {}\n")).toBe(

@@ -21,7 +21,7 @@ const long = `version: 2
 cluster: { nodes: 20 }
 protocol: { preset: memberlist-lan }
 network: { sites: { latency: 5 ms }, loss: 0 %, host: { up: 10 Mbit/s } }
-workload: [{ key: config, from: 1, size: 100 B }]
+workload: [{ key: config, size: 100 B }]
 stop: { when: membership, settle: 0 s, timeHousekeeping: false }
 `;
 const source = (text: string, ...overrides: string[]) => ({ file: "x.yaml", text, read: () => "", overrides });
@@ -29,7 +29,7 @@ const source = (text: string, ...overrides: string[]) => ({ file: "x.yaml", text
 test("short forms equal their long forms, in a file, in code and in print", () => {
   expect(JSON.stringify(parse(short))).toBe(JSON.stringify(parse(long)));
   expect(defineScenario(parseYaml(short))).toEqual(defineScenario(parseYaml(long)));
-  expect(parseYaml(printScenario(source(short))).workload[0].from).toBe(1);
+  expect(parseYaml(printScenario(source(short))).workload[0].from).toBe(20);
 });
 
 test("a file in short forms passes the exact baseline of its long form", { tags: "slow" }, async () => {

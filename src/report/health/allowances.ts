@@ -14,6 +14,7 @@ export interface HealthRules extends Pick<Scenario, "expect" | "measure" | "dura
   /** Without these two, no loss is put down to chance. */
   readonly network?: (Scenario | ReportedScenario)["network"];
   readonly protocol?: (Scenario | ReportedScenario)["protocol"];
+  readonly stop?: Scenario["stop"];
   readonly cluster: { readonly nodes: number | readonly unknown[] };
   /** The option of `assertScenario`. */
   readonly allowEmpty?: boolean;

@@ -41,9 +41,3 @@ function isNoise(sample: RowValues, lowest: RowValues): boolean {
   const rises = pairBySeed(lowest, sample).map(([low, high]) => high.value - low.value);
   return rises.some((rise) => rise < 0) && !isSignificant(rises, { metric: "", tests: 1, level: 0.05 });
 }
-
-/** The footnotes of a table with ratios. `moreSeeds` says how its reader gets more than one seed. */
-export function ratioNotes(seeds: number, moreSeeds: string): string[] {
-  const key = "× ratio to the metric's lowest value; ≈ within 5 %";
-  return seeds > 1 ? [`${key} or the seeds' noise`] : [key, `one seed cannot show noise; for more, ${moreSeeds}`];
-}

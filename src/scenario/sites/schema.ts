@@ -173,8 +173,10 @@ export const sitesSchema = oneOf(
       ...tableFields(),
     }),
     inline: mapping({
-      latency: duration().describe("One-way latency between hosts; with `within`, between sites."),
-      within: duration().exactOptional().describe("One-way latency within a site; needs several `names`."),
+      latency: duration().describe("One-way latency between sites, or between the hosts of the only one."),
+      within: duration()
+        .exactOptional()
+        .describe(`One-way latency within a site (default: ${defaults.within}); needs several \`names\`.`),
       names: siteNameList().exactOptional().describe("Site names (default: one, called `site`)."),
     }),
   },

@@ -47,7 +47,7 @@ const publishing = {
   )
     .exactOptional()
     .describe(
-      "The publishers, `all`, or `random`, which draws a live node for each update (default: node 1, or all if a key has `{node}`).",
+      "The publishers, `all`, or `random`, which draws a live node for each update (default: all if a key has `{node}`, or else the last node that starts with the cluster).",
     ),
   of: nodeNames()
     .exactOptional()
@@ -74,9 +74,9 @@ const publishing = {
   jitter: share().prefault(defaults.publishJitter).describe("Maximum variation of each interval, either way."),
 };
 
-/** The default of `from`. */
-export function usualPublishers(infos: readonly { readonly key: string }[]): string | number {
-  return infos.some(({ key }) => key.includes("{node}")) ? "all" : 1;
+/** The default of `from`. `node` publishes the keys that are not one for each node. */
+export function usualPublishers(infos: readonly { readonly key: string }[], node = 1): string | number {
+  return infos.some(({ key }) => key.includes("{node}")) ? "all" : node;
 }
 
 const replaySchema = mapping({

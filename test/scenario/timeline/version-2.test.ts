@@ -19,7 +19,7 @@ test("version 2 only selects settings that any file can write", () => {
     ...["version=", "name=my-first-try", `duration=${plain.duration} ns`, `warmup=${plain.warmup} ns`],
     ...["protocol.preset=cockroach-25.4", "workload.0.phase=random", `workload.0.at=${plain.warmup} ns`],
     ...["cluster.descriptors=false", "cluster.locality=region={site}", "cluster.overlay={ kind: random, seed: run }"],
-    `measure.from=${plain.warmup} ns`,
+    ...[`measure.from=${plain.warmup} ns`, "network.sites.within=0.1ms"],
   );
   expect([plain.name, settingsOf(plain)]).toEqual([spelledOut.name, settingsOf(spelledOut)]);
 });

@@ -45,15 +45,14 @@ export function sideOf(report: Report): ScoredSide {
 
 /** The scorecard of one scenario. A row that shows trouble has the particulars beside it. */
 export function runScorecard(report: Report): Scorecard {
-  const { scorecard, assumed, expect } = report.scenario;
+  const { scorecard, assumed, expect, cluster } = report.scenario;
   const side = sideOf(report);
   const whyUnsteady = report.interrupted?.isCutShort
     ? "the run was interrupted"
     : new Map(rateWarnings(report)).get("not steady");
   const definitions = rowsFor(side.runs, scorecard);
-  const card = withSentences(scorecardOf([side], definitions, { assumed, whyUnsteady, hasLimits: expect.length > 0 }), [
-    formatSetUp([report]),
-  ]);
+  const options = { assumed, whyUnsteady, hasLimits: expect.length > 0, isDrawn: cluster.overlay === undefined };
+  const card = withSentences(scorecardOf([side], definitions, options), [formatSetUp([report])]);
   const firstTime = card.rows.find(
     (row) => !row.isDetail && definitions.some(({ metric, timesUpdates }) => timesUpdates && metric === row.metric),
   );

@@ -48,7 +48,7 @@ test("a healthy run answers in a few lines", () => {
   const expectations = "expect: { membership.time: { max: 5 s }, bytes.total: { max: 1 KiB } }";
   const text = briefSummary(reportOf(`${quiet}\ncluster: { nodes: 4 }\n${expectations}`), 100, [["report", "a.html"]]);
   expect(text.trimEnd().split("\n")).toEqual([
-    "small: 4 nodes, seed 1, 12 s of virtual time; cockroach-2.1, no fixed topology",
+    "small: 4 nodes, seed 1, 12 s of virtual time; cockroach-2.1 with database traffic, no fixed topology, version 1",
     "",
     expect.stringMatching(/^ {2}delivery +delivered +100 %$/),
     expect.stringMatching(/^ {2}time +median update +[\d.]+ ms {2}to 99 % of the nodes$/),
@@ -56,6 +56,7 @@ test("a healthy run answers in a few lines", () => {
     expect.stringMatching(/^ {2}traffic +cold-start bytes +[\d.]+ KiB$/),
     expect.stringMatching(/^ {12}all nodes, steady +[\d.]+ KiB\/s$/),
     expect.stringMatching(/^ {12}busiest node, steady +node 1: [\d.]+ (Ki)?B\/s$/),
+    "  one seed cannot show noise; for more, add `--seeds 10`",
     "",
     expect.stringMatching(/^ {2}✓ start-up: /),
     expect.stringMatching(/^ {2}✗ payload: /),
