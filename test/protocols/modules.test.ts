@@ -37,6 +37,7 @@ describe("a module", { tags: "slow" }, () => {
       err: expect.stringContaining("only with --allow-code"),
     });
     expect(await runIn(folder)).toMatchObject({ code: 0, out: expect.stringMatching(/median update +\d/) });
+    appendFileSync(join(folder, "push.mjs"), "// edited\n");
     expect((await gossipsim(folder, ["init", "other.yaml", "--template", "protocol"])).err).toContain(
       "push.mjs exists",
     );

@@ -62,6 +62,18 @@ test.each<[string, string, string, Values, Values]>([
   expect(judge(name, before, after).result).toBe(result);
 });
 
+test("two missed deliveries of a hundred may be bad luck, but not two thousand of a hundred thousand", () => {
+  const judgeOf = (due: number) => {
+    const withCounts = (shares: Values) =>
+      runsOf(delivered, shares).map((run) => ({
+        ...run,
+        metrics: { ...run.metrics, "dissemination.deliveries": due * run.metrics[delivered] },
+      }));
+    return judgeMetric(delivered, 0.05, withCounts(twenty(1)), withCounts(twenty(1, 0.8, 0.8))).result;
+  };
+  expect([judgeOf(5), judgeOf(5000)]).toEqual(["ok", "worse"]);
+});
+
 test("lost membership fails as delivery does, unless it is in a single seed", () => {
   const record = (shares: Values) =>
     makeRecord(

@@ -69,6 +69,20 @@ workload: [{ key: "e:{seq}", every: 1 s, size: 100 B }]\n${threshold}`);
   expect(await check("protocol.retransmitMult=2")).toMatchObject(outcome(1, /broken: /));
 });
 
+test.for([5, 6, 7, 8])(
+  "memberlist with one update on %d nodes records, and survives a harmless edit",
+  async (nodes) => {
+    const { check } = project(
+      `nodes: ${nodes}\nprotocol: memberlist-lan\nworkload: [{ key: a, size: 200 B }]\n${threshold}`,
+    );
+    expect(await check("--update")).toMatchObject({ code: 0 });
+    const { code, out } = await check("protocol.gossipInterval=201ms");
+    expect(code, out).toBe(0);
+    // A seed in which a node missed the update must not stand for a change of its time.
+    expect(out).not.toMatch(/unknown|[<>] [+-]\d/);
+  },
+);
+
 describe("a period that is 1 % shorter or longer passes, and one that is 10 % shorter fails", () => {
   async function expectEdges(checkWith: (factor: number) => Promise<{ code: number }>): Promise<void> {
     const results = [await checkWith(0.99), await checkWith(1.01), await checkWith(0.9)];

@@ -117,7 +117,7 @@ test("a run that stops with its start-up shows only that", () => {
   for (const seed of [1, 2, 3, 4, 5]) {
     const card = runScorecard(ask({ nodes: 60, seed, stop: "membership" }));
     expect(shownRows(card).map(({ label }) => label)).toEqual(["membership known", "start-up", "cold-start bytes"]);
-    expect([card.footnotes, card.sentences]).toEqual([[], []]);
+    expect([card.footnotes, card.sentences]).toEqual([[expect.stringMatching(/^one seed/)], []]);
   }
 });
 
