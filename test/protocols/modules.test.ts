@@ -1,5 +1,5 @@
 // A user's protocol, from the command line and from code.
-import { readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { simulate, simulateAll } from "../../src/index.ts";
