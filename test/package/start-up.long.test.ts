@@ -102,3 +102,9 @@ test("no files of the bundle require each other, which would leave their exports
   };
   for (const name of chunks) visit(name, []);
 });
+
+test("a thread's entry loads none of the command's files, which it would compile without the cache", () => {
+  const entry = readFileSync(join(bundle, `cached-worker.${sourcesDigest()}.cjs`), "utf8");
+  expect(entry).toContain("simulation-worker");
+  expect(entry).not.toContain('require("./');
+});
