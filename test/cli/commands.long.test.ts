@@ -41,21 +41,33 @@ describe("help", () => {
     expect(complete("run", "--se")).toBe("--seed --seeds --set\n");
   });
 
-  test.each(["-v", "--version", "-qv", "-verbose", "-threshold", "-html", "help"])(
+  test.each(["-v", "-qv", "-verbose", "-threshold", "-html", "help"])(
     "check %s fails, and prints no text in place of the check",
     async (word) => expect(await gossipsim("/", ["check", word])).toMatchObject({ code: 2, out: "" }),
   );
 
   test.each([
     ["-v", "check"],
-    ["run", "a.yaml", "-v"],
+    ["validate", "a.yaml", "-v"],
+    ["check", "a.yaml", "--version"],
     ["--version", "tune", "a.yaml"],
   ])("%s %s fails", async (...words) => expect(await gossipsim("/", words)).toMatchObject({ code: 2, out: "" }));
 
-  test.each([["help"], ["-h"], ["check", "-h"], ["check", "a.yaml", "--help"], ["-v"]])(
-    "%s prints a text",
-    async (...words) => expect(await gossipsim("/", words)).toMatchObject({ code: 0, err: "" }),
-  );
+  test.each([
+    ["help"],
+    ["-h"],
+    ["check", "-h"],
+    ["check", "a.yaml", "--help"],
+    ["-v"],
+    ["run", "--version"],
+    ["tap", "-v"],
+  ])("%s prints a text", async (...words) => expect(await gossipsim("/", words)).toMatchObject({ code: 0, err: "" }));
+
+  test("-v is --verbose where a command has that", async () => {
+    const folder = folderWith({ "a.yaml": `${tiny}expect: { bytes.total: { max: 1 B } }\n` });
+    const check = (flag: string) => gossipsim(folder, ["check", "a.yaml", "--no-baselines", "--no-html", flag]);
+    expect(await check("-v")).toMatchObject({ code: 1, out: (await check("--verbose")).out });
+  });
 
   test("--version", async () => {
     const { version } = JSON.parse(readFileSync(join(repository, "package.json"), "utf8")) as { version: string };

@@ -36,6 +36,7 @@ export const check: Command = {
     },
     yes: yesOption,
     verbose: {
+      alias: "v",
       type: "boolean",
       describe: "Print all rows and details of every scenario, not only the scorecard of the worst",
     },

@@ -36,6 +36,7 @@ export const compare: Command = {
     ...pageOptions,
     yes: yesOption,
     verbose: {
+      alias: "v",
       type: "boolean",
       describe: "Print all rows, and the settings, metrics and first event in which two sides differ",
     },
