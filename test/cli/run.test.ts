@@ -21,7 +21,7 @@ describe("the report", () => {
     const { code, out, err } = await gossipsim(folder, ["run", "tiny.yaml", "--verbose"]);
     expect(code).toBe(0);
     expect(out).toMatch(
-      /^tiny: 2 nodes, seed 1[^]*\sversion\s1\nmeasured from 0 s to the end\n\n {2}delivery +delivered +100 %\n[\s\S]*\n {2}membership {6}complete at/,
+      /^tiny: 2 nodes, seed 1[\s\S]*\sversion\s1\nmeasured from 0 s to the end\n\n {2}delivery +delivered +100 %\n[\s\S]*\n {2}membership {6}complete at/,
     );
     expect(out).toMatch(/\n {2}report {12}reports\/tiny\n$/);
     expect(err).toMatch(/^engine: [\d,]+ events in .* events\/s\), peak memory .*\n$/);

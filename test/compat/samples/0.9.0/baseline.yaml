@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check crash.yaml --update
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: crash
 settings: "68f31111"
 inputs:
   gossipsim: "0.9.0"
-  settings: { duration: "f9bb8874", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "d03ee0db", measure: "c11d4777", cluster: "e9c10fa4", protocol: "c12bf2eb", workload: "47cae559" }
+  settings: { duration: "f9bb8874", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "d03ee0db", measure: "c11d4777", cluster: "e9c10fa4", protocol: "c12bf2eb", workload: "47cae559", faultTimes: "c017d807" }
 seeds: [1, 2]
 metrics:
   membership.time: [95576488, 1081042827]
@@ -276,4 +276,4 @@ metrics:
 runs:
   - { seed: 1, fingerprint: "64ff69db3ecd4fae", events: 226, marks: "Tsi-r5rHhsfZ23L_R7IAw8eTDae7k_jZ9MQuqsKcRU9HpQW1v5fM-u16I7-QjnObDWUCU82a1tVKA6aBKOkIcqUsLsL4Yd6fPDY-DN4QOC2JcdB4j0WXL5lcdybdbp8NE70Q7Y_imZFsOhFhNPbbo8mel43SGue1oObBVINi5Qcv-N3_yg07VJ8GzhQq7lKXaVhhXac0Jbn2" }
   - { seed: 2, fingerprint: "0ea6cb9ea65bd320", events: 215, marks: "5YzUYWCk46KXWKWpLnjoAHTSqsoPSmqvcq-U0n9WNuj1Bt6BQM0kuE-aWHUgCRNeiaLivmKRpxeAo77vlouTpGGQ2JefWhMubcqVsV-KcDYZrxsH2vvghn6tdRABLfVQg3br4FDitM0gIc5saDr_BXi7py5TWLCt1h6XaEusYEjotEPhmroYTQ7ltacL8GzplM87qUeus" }
-digest: "f5b6fdd4"
+digest: "bf5eb92f"
