@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/bridge-culled.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: bridge-culled
 settings: "73e225d2"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b5c63893", stop: "0e7c22ea", network: "ea49705f", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "96732bb5", protocol: "e784642f", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b5c63893", stop: "0e7c22ea", network: "ea49705f", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "96732bb5", protocol: "e784642f", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8]
 metrics:
   membership.time: [24049587520, 18342082034, 14530081600, 23989209071, 21658959834, 9745747471, 13698877816, 28298532953]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null, null, null, null, null, null, null, null]
   readable.pending: [null, null, null, null, null, null, null, null]
   readable.growth: [null, null, null, null, null, null, null, null]
+  readable.lost: [null, null, null, null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null]
+  fault.closed: [null, null, null, null, null, null, null, null]
   fault.cutOff: [null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null]
@@ -278,4 +280,4 @@ runs:
   - { seed: 6, fingerprint: "725a5a04be28988a", events: 777780, marks: "HnlpLk1qZ-lUFKlHlxcBmtJyaJfCAHwFK199up1RgFkLgs7u0vo9GSK1UUvDXliiQDMnaolI1RmGeVG0SIPm_vZ69TCJj8QiqO6ZuRfACt1qM99mI8xlJXJKvvm2YSei2mqNkp96NPhWA7hbMKsJVCZLnPtOVB7O3zwzK1tLtzz6MO5s4qTW7QOY2UyJn-34vL2AZUEKhAb5upPVoKZ44OkSLF5HCFpj84Y4SwyQ7ZQhVVP8wVwU5z1phieiRV3Z9snlLKmO2lPYUBcAMPvyRxmvyTq7gsi_eU-x5bwZYVwSHymcJ16FnbThoLRP9vnmILx1BOartK3T50GXtS5EBYoltRIBTAzDzG2nn9e3vBnm2EDqazrszWnBboO8FwpGF1flqxCIMl279bS8fqd1GHUa_m7cIZk96nFFxQ6kRnOHCmcTsoskhq0J094_ZHSOlHvncAyegCHgexXe_QBMbGZUhzxeeilw3FS0ZUhVlmKCMpzVwT0V5KwiG9hpCWkvb3x2Vrd5qOzJGyhfIP-HAyi-xmwuR4zpu0GwEV75pualSMb-VbUajbhsnPOD24mO78JAg7s16aVwPEoQbrn81jTrXbFVjqEol" }
   - { seed: 7, fingerprint: "28854e1a89f9e34e", events: 866871, marks: "EqTPOA_CWDGgNF_a4ojO9-JVUs8leXHcHfB2G8hQuCzfRe9zgifn1ZReA7F_TFgzWO0cb-pnJ2X8KsQ5-eT-eRGccksYJvs5ILs0PWn7Kdu41zdx90vmtDiGDVaAq01-gGfUS5pw4JW7Rrny3_WzlWbSTvEKNcUzRsnueOi1qnD-b902lpEjhuq7LnDSM3swJevunbr1bFk_CVFSfpIwvIvlUMH2lIHyE4wkUZ5VobdsYgzF98-mgmAJ4fdNfp8Zll4ivlWvvY-yEfDzdQINaUYZU7zfJnTEaqJdws-ZEA1R1_Se0ESvXzjnHx-UHuqG9mlAko7i6pOy6LKCAJIiyItdUHqWd3kyBaqxcz0bXyn3IgxJ47KfRhUr3DA3wk14ImNlsNMfalsmvDIW8PXPF0gbgCaODuCTO7qNa_zcMIs3GvZweXkTTGTpvLqq4tF1Qi20t8vrXyREwRUjKuQbgnlnkraxbqaX1Acs5aJL5I6-6wkERf6QshyIHX7Fx9yNbHtCz6A68dCQ6irha1rp5JFBNRz9_lVriQ8j2lbQwRHRcuU7XVu6FzAAElzqcPL2Q5FBJJrxd1ZKKsdCchzZG-NmZ2YM9yoxG3fea4U" }
   - { seed: 8, fingerprint: "3ca53b3b9190f828", events: 1716243, marks: "PkL_PJ4amVHcZDljXK-Ov3Q87Ju6Z3_5y6kTM2igiX1FDoSct-pkBkovIS6pFv1N2-xyKj_l4IJXIQ_XnYy6Of66cufAYMHK95ucRh4HPf-15f5gIcdCcYYVzw3RoGZZF4oeWjHjBiZwLqJJV0_OHbuFnq0kvC_PzEaporQfh88XYKO2cDCm_utvTq0GT5N45RGORjzofTEXLaI6JH3Omkhs8RxIu3NreaDDTtncptoL-plagrFX-Yb8Wq2zzjeN1Zf-5gHpg9n2NDJpDMV02_mC9LNnDJbfaIf3FPQQ0Etu8rKGBAg3JP6LC-VYTIBpnOHlomAGXsShR5qiq_EBw2jN37Ek_wQjb_pjyKjZKHzmnnt2gX_5KlrpG0yhcbX_js-7YUyz4lV6502nfb0DMh6TYShoRzs0xn44bX_V_rzCthKeiUezX0eInlEvOXQW1L578B7-pELvrNvpppglcvL2Glsco2E1YiC1ILNxOiJCjkpNVqF2ZySAH2oxD5efH3_9G2pYn76x_SS6V9-bND7-QwXAGrtw1r4CzRxkzeiotSB7E8bCzI6AVIb34nVLTsQhLnW3ArcAqSmkdkebib03mrGQAORR0t-MA4jerB_lRWlVNBqA011a1RntSH0Mcb-II7sT" }
-digest: "e53d84b8"
+digest: "a1909c38"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/churn.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: churn
 settings: "d6e91efa"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "b4fac79a", host: "44eab019", faults: "559698d7", measure: "c11d4777", cluster: "04127ffd", protocol: "c12bf2eb", workload: "80d23fd4" }
+  gossipsim: "0.9.0"
+  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "b4fac79a", host: "44eab019", faults: "559698d7", measure: "c11d4777", cluster: "04127ffd", protocol: "c12bf2eb", workload: "80d23fd4", faultTimes: "51a608c9" }
 seeds: [1]
 metrics:
   membership.time: [3144456874]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [38.458339948978576]
   readable.pending: [1.5414356207469075]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [89186755]
   recovery.connections: [null]
@@ -275,4 +277,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "876b7e010c0c3298", events: 3170102, marks: "BxpsG7LdHM-CBIvzP3IXeHgpqQPqiqeXOOIgOHBLmxAHGopdckyj5n6PKm3pWO8Y1TXzg-6vDpX8FJLHgPgfh_73J8K3FFer_TpCt7EWuOBaAnuT0nk0igznYarIlH2Bf2FlZ1swuT_Yc758yOFB_Jjiq-n-CiSu8o3wYWNJTR2TlpD32gWj4sMKnqj8JrhTJuLNPrGgucoET-JDSOUVUclVupBCX9BQII4-59p_5esluKPw-TY_fd1jHHeeR0toVOqvtO0JxBV4C5e4bVeObpoxfmTP0PXs-XrZXK-nqs8Q6VDp2CaVsK-B1m9eV3WNc3ksDZcgddQIo_YYHJzAB-eP5140IOLvluSjF8IJgnn1OTQ09AjzFJzAmhLyJ9BlCcUBkHVfTS7x0NeG9i4D4lMC0podGi2VyNyZaLW1SaBUOPvhNA5N_x5CQhiURZDeKi8G1evflY2iKVeMJ4EQxEpw6-Vcbe19ZPurwx8swRefwQ3KfTXn7neVO8gMLIW_u6RmTbWYpx_tLuMEKdyKZQp6anPy7XrHzDbINqrv-bI5iCEzwg_MgEsl-oD_j3zkJMhmKoYshiRHWKZSVmFINPnuFWOgoM4nEY0ZbUhfHMMVxgJ098doRJJDc3ssj2hUVQwBuXDVw3VAqUEevmabF4UUVK3jNz0XcyXB43" }
-digest: "cd63bbaf"
+digest: "699e2e1f"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/clock-skew.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: clock-skew
 settings: "1ada39f4"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "9a8d631a", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "b2df4daf", measure: "c11d4777", cluster: "a9503e0d", protocol: "c12bf2eb", workload: "9ff52cb5" }
+  gossipsim: "0.9.0"
+  settings: { duration: "9a8d631a", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "b2df4daf", measure: "c11d4777", cluster: "a9503e0d", protocol: "c12bf2eb", workload: "9ff52cb5", faultTimes: "a2029684" }
 seeds: [1]
 metrics:
   membership.time: [1081755251]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [0.9910100373126145]
   readable.pending: [0.008989962687385484]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [20824000]
   beforeFaults.wirePerSecond: [30919.375]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [0]
   fault.slowestUpdate: [20824000]
   fault.peakWirePerSecond: [116265]
   afterFaults.backlog: [0]
+  afterFaults.medianUpdate: [10444000]
   afterFaults.updateTime: [10576000]
   recovery.membership: [0]
   recovery.connections: [26907955546]
@@ -275,4 +277,4 @@ metrics:
   infos.sent.system-db: [8]
 runs:
   - { seed: 1, fingerprint: "95dec063200065e3", events: 79476, marks: "Y2gjcQNVWHDQjRNijhurQaiDmzA-GbnEbhKkh0Ch3t-KftM3GOUrkSYOBE3vyFMKG20HgL9rlo6X85ggh0fxURZOrX1D3DkPhnokFBffPg5yp56ibX9h9LKDlfzTNCqJOvWO9p7oT5ZOjAy7iIdYj2haVg8kH8ZbIv1P4PnkJg7Fw-enyix3kKli-gSDydLraxbOw5BHLBi4VtTj1i9gECO7Np2DeHKsN48Gyc5Bd7kmfPc8SDk_QFlukQaHZuzrmviAD-v0ENlATeIVJWqhQzJ2Kmx95B8KyuG7QEWkzLKLyTXPnnkLV9TBUrCW47rT-jcZj7oRF00KHLeofZKgctZ-lRqqsIckxXocp8mgRCDMtGy8LY_pmW752gjXpCenmkekqULhJV_j08R8a2_ykcUZnzw9XIAiZEn7zuAEC-N2NEianzp6nNPWUPGBePHLo8RtLUhJMBLGpSzwSweC4YUuSEh4rq-SnHFV6U0gLz2MjBs" }
-digest: "23aa8961"
+digest: "51363a80"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-100.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: cold-start-100
 settings: "1f58e406"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c610252b", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c610252b", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1099906725]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [99]
 runs:
   - { seed: 1, fingerprint: "1046d3e2ea48594c", events: 85721, marks: "BxpsG7LdHfzW61ROaET9_UIg_12I1QGNZgYTTK69_eYqIalG2U0YAEehqEBUdkyScnQqzAFPnpSsadSbOwjU7gLJ9Gq_vYDO7MnGi4M3NrtaFJEJ3ImPvprweLnZMS4kHIXGTEJwHhyFKJUSFLq8bxmQSLWvMTVvVcq4xmTuPU5NzWsF5xDXgYU4XYbbftNgGc33R4E_z7SGKBucStni1q8CMoPTvf3E7mrOknWGSJi8vrQq0bb8Qn132N2p9yWTZsLI3S-bBeku2uBK301FBCMkYIc2pvcBQa-76URsYREIS1bSwrp_1S99CG6NxHWajXZ6fzEIQkv18fkomm_f5Zd14JyLhkxA_yMiL-up4pl5IKwU42BpEPvPfWaMIH9BSB-AZDOYADQCSuNj-KYIyt9msIWPDUztjbn6msh4ub4S9fTK5kf8c-Wupdm4Dq3oU1ryvsZxFOFt7yDJQKy7WIF6kggR8OQs6wQXKXBz6n0QHwWj2biPt" }
-digest: "eef22653"
+digest: "196e44c7"

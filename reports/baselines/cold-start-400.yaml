@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-400.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: cold-start-400
 settings: "f6fd5db8"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "674780a1", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "674780a1", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [2984144959]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [399]
 runs:
   - { seed: 1, fingerprint: "73e1d1853af68a2c", events: 15639376, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7sn6nuW99jmNv2KmRLOg_f3bTykPbqlvJy5SKBxpl7sZ2Ixr8sKlZeGslYMl5K6WFrnqccn08aRPnFYfyDdFohkq64Cf-24h25AMY-iY8QEMir9fPPygpAxyV3Hck-OH8kWPe58e-ZSj4yvx2jOfoKTFvu7plq7xcdlalSJxwQLPsESxPy0cOQEr6krhKYzM7Tc2eo-7mhDgU-fvN1z5mMTIhNZbCarxIlesuo7uvy_AnmLXK_nUHA9suc9Fe7te9uWhSTMI38X2qLhbL-o3kyC1o0xHbutpGHwhXpep2N8W1IaZlNVKxa4R81bWNEnG39JNCPrjkWYg9dMsdy8raKaA-1PJIm5Zgg1H4bJ9LVnXUWYh5MZjIQkbCiYMeNZGgOzo4-gAQrx2P0AhljqY66hO-tRlbPptvQRwoGVIbq7NNkoZrQ9UzP3FYg63cPUpkBJ5SQUNSQv-gEbxlrv4_oQYOJY6zUOVI-PkGG64TkEktqYeezvOWCIJsQUeW7TGzEmKGkh1Gdx4m0dKRcy1U_IwTK2cveGb4vSNYfcILjTnyRCDQ2HNQarCVGSAcGbc8GL8XQVdZcoom62MbU0i2zsQYPq6uuBCfTnmJLXvrBW1N3a7mjhwtLG9p0B5_WQIIvGu5jN8ed2Q3YYJDTIrC6RPGbNH9ZNp9O9E1VyrrZU7ZZ7iiaug4IPCnCCE-R64eijtUwtNS67IJSewmUdfOwG-_FGd" }
-digest: "0c3ae7b9"
+digest: "07a103d9"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start-50.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: cold-start-50
 settings: "a53cf507"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c495292", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c495292", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1044602058]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [49]
 runs:
   - { seed: 1, fingerprint: "b8fc7da1053db162", events: 27623, marks: "BxpsG7LdHfzW61RaWRoyzdpfL-B7ovwx4ZDVzdBt21wu6SPJOHKtlpR_BQ1mvQnT07RUoJ3PdrBZYYpUtvBQncadAfeKMlnbCjR_fhqnnY9E_-0Rb7xRdLzacawe_yT1voHt_38K_obUoVZ-LElnBeeEFFd2phKB9j_Glr6iDgj8gArJW5N6Vqcxrz4AQSYi_C1URG0NNoCq6KI_uCWbfNzyZ2L_Wvb0UaSEp4lRMbynQNSmNei5OggfN4E2RVnBvrTNuJzHqqGjsDoWNw0lENDhvEF_gN6TEJn-o59k6lV91NEmb-KcSPhlOo3jiROrwi4vJ0gZdE-pCvgIrEmOoyk9GIuwbiu6iWynxpfHCtoZ7hJaxgnBBjv9SMT8yXeR_eaKixc_pmdzCis2-BZWvUnnwKLI-PCN1t6gaoruuN7_Kat-hYwE22jtVh2H" }
-digest: "68013f6c"
+digest: "0b768b62"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/cold-start.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: cold-start
 settings: "bb669e5e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "889f2a69", stop: "be115903", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "fdab066f", protocol: "d7b4caf7", workload: "379cfb19" }
+  gossipsim: "0.9.0"
+  settings: { duration: "889f2a69", stop: "be115903", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "fdab066f", protocol: "d7b4caf7", workload: "379cfb19", faultTimes: "6dfb3b7d" }
   auto: { warmup: 0, duration: 24000000000, cluster.descriptors: 1 }
 seeds: [1]
 metrics:
@@ -224,13 +224,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -268,4 +270,4 @@ metrics:
   infos.sent.store: [113304]
 runs:
   - { seed: 1, fingerprint: "ca645b03575ba32c", events: 404610, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIiD4TjwAnXJpT7PkvBM2e8wA8tYiE6ZOhFAqda6n0TYrF0oxGPvpqxZpezOIPlXK2IFt1SyvwM1-Jfsvz1CUxZ05i9BvV2piGQDpcPcJ7tV96Uhm4Xkb0MUvtmcnfKGk1RGQhQ8z3z_KYUPoElNG1ObufNIxI4DItq5jyLqHJBE2BWwVMknfOZyCP_n7asMcEd5E7IbIFcBRXjcS6Lu_Y473D66a3wKj0wOEWJ23I_e_Dwg0H6sLUuKgTNKKObR_UnQkHtwz5WOYpHlKZEEUyJU0IvR_A72eQLioGPEY7ALY0LV8W7cBMm8svwi20l0nKvzxOV3KiquY6Wm3PWA2-6UtzqCmL6c-2jNUHEK0zo4px6lv_w_1GBtzS-eRl3ff_dPszmK0PQ8Xgxa_vOr_qKScxZYg_JykiXyRtbLH2NbpmFzKEaPnMs-JTY0koS1NtAuj6ZFS2HFY0_JGiZytjFzMuf4t56NDCqjsU4KUWO5H-b0fS5V1TalvUiO-Y5nzYkB1JM1Vdx7K-eaVLJYhh287SyuKU2W3jODsF" }
-digest: "2e4c336c"
+digest: "023dcbfc"

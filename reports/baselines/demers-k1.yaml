@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/demers/k1.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: demers-k1
 settings: "cd979e1e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "0f98da95", workload: "b484d435" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "0f98da95", workload: "b484d435", faultTimes: "6dfb3b7d" }
   modules:
     rumour.mjs: "66578182"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [0.5414697362666666, 0.5361023928, 0.5575355381333333, 0.5461695106666666, 0.5599687586666666, 0.5661351997333334, 0.5443031448, 0.5574686834666667, 0.5442029192, 0.556301904, 0.5502026184, 0.5424364781333333, 0.5598357637333333, 0.5642687586666667, 0.5602353877333334, 0.5347700370666667, 0.567801716, 0.5629686834666666, 0.5438698114666667, 0.5632018664]
   readable.pending: [0.26353676373333335, 0.2869035072, 0.2704701952, 0.2648367893333333, 0.27103687466666665, 0.2708702336, 0.25870342186666667, 0.2755368832, 0.2648034474666667, 0.2797035626666667, 0.2668034816, 0.26057008853333335, 0.2621701696, 0.2667368746666667, 0.27177021226666664, 0.2622367296, 0.273203584, 0.2700368832, 0.2591367552, 0.27380356693333335]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
   bound.bytes: [6432, 6576, 6616, 6480, 6640, 6688, 6416, 6656, 6464, 6680, 6528, 6416, 6568, 6640, 6648, 6368, 6720, 6656, 6416, 6688]
   bound.overhead: [8.092195273631841, 8.174270072992702, 8.246674727932286, 8.194907407407408, 8.188855421686746, 8.255233253588516, 8.223503740648379, 8.266977163461538, 8.267945544554456, 8.167664670658683, 8.19638480392157, 8.17035536159601, 8.259744214372716, 8.184186746987951, 8.244283995186523, 8.231940954773869, 8.211309523809524, 8.145883413461538, 8.237998753117207, 8.185705741626794]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   protocol.bytes.rumour: [36938, 38148, 38720, 37686, 38588, 39182, 37444, 39050, 37928, 38720, 37972, 37202, 38500, 38566, 38896, 37202, 39160, 38478, 37510, 38852]
   protocol.messages.rumour: [1679, 1734, 1760, 1713, 1754, 1781, 1702, 1775, 1724, 1760, 1726, 1691, 1750, 1753, 1768, 1691, 1780, 1749, 1705, 1766]
   protocol.bytes.feedback: [15111, 15606, 15840, 15417, 15786, 16029, 15318, 15975, 15516, 15840, 15534, 15219, 15750, 15777, 15912, 15219, 16020, 15741, 15345, 15894]
@@ -214,4 +216,4 @@ runs:
   - { seed: 18, fingerprint: "c70ab60d885b7667", events: 12328, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfymbWv9gPyFHxMwftoqXq_64Pgj3DBoPbQd0_RGHz1tLvzMx90dOQ_RYZPe-7VoAXjmSP4he3hoGt_kUdMEUVGRn-svnBUZUTa-cQ3WOOxyL9FNYr" }
   - { seed: 19, fingerprint: "a09fa8b50d199393", events: 12034, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTb7BGdsqRHHxYXH4_zJSOJThZN-QpvEJFsImRK1FS6AXWDCAyJoymXj0-R3Ixz1JuKFFG1zvYchjaiNp2TIbTgobzj7A1i6" }
   - { seed: 20, fingerprint: "ae2de5b2f681636d", events: 12434, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2UBETxLTOOgPwYGpkExlZVIc1py291DL6kp4ohkMZwnOdczpt9zHmqAlBYY0QIHQWsgPiJ3HVhJ_SnB8_1Df6TCJFQkTMufobp84yPHW193yWe" }
-digest: "c3b88e6f"
+digest: "b8576f73"

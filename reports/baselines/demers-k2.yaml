@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/demers/k2.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: demers-k2
 settings: "9fc2c8d7"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "317f4280", workload: "b484d435" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "317f4280", workload: "b484d435", faultTimes: "6dfb3b7d" }
   modules:
     rumour.mjs: "66578182"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [0.6393972416, 0.6256306125333333, 0.6431304245333334, 0.6359640586666667, 0.6470635698666667, 0.6410307629333334, 0.6445637202666666, 0.6334976552, 0.6458969784, 0.6379304997333334, 0.6403307629333334, 0.6358308757333333, 0.6441973168, 0.6472970912, 0.6445636826666666, 0.6361972792, 0.6471970536, 0.6486636074666666, 0.645597016, 0.6496301613333333]
   readable.pending: [0.3206040917333333, 0.33337075413333334, 0.32087077546666665, 0.320037408, 0.3219374634666667, 0.31397073706666667, 0.3204374464, 0.3155040448, 0.3211041216, 0.3240707669333333, 0.31467073706666665, 0.31617072426666665, 0.3138040832, 0.3167041088, 0.3214374506666667, 0.32280408746666667, 0.31780411306666667, 0.3193374592, 0.32040411733333335, 0.32137080533333334]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
   bound.bytes: [7672, 7664, 7704, 7640, 7744, 7632, 7712, 7584, 7728, 7688, 7632, 7608, 7656, 7704, 7720, 7664, 7712, 7736, 7720, 7760]
   bound.overhead: [13.200860271115745, 13.222729645093946, 13.29893561786085, 13.252094240837696, 13.338326446280991, 13.383778825995806, 13.289159751037344, 13.26410864978903, 13.293737060041408, 13.399193548387096, 13.34316037735849, 13.30375920084122, 13.37421630094044, 13.33917445482866, 13.327590673575129, 13.34812108559499, 13.385632780082988, 13.352119958634953, 13.464119170984455, 13.226932989690722]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   protocol.bytes.rumour: [71874, 71918, 72710, 71852, 73304, 72490, 72732, 71390, 72908, 73106, 72270, 71830, 72666, 72930, 73018, 72600, 73260, 73304, 73766, 72842]
   protocol.messages.rumour: [3267, 3269, 3305, 3266, 3332, 3295, 3306, 3245, 3314, 3323, 3285, 3265, 3303, 3315, 3319, 3300, 3330, 3332, 3353, 3311]
   protocol.bytes.feedback: [29403, 29421, 29745, 29394, 29988, 29655, 29754, 29205, 29826, 29907, 29565, 29385, 29727, 29835, 29871, 29700, 29970, 29988, 30177, 29799]
@@ -214,4 +216,4 @@ runs:
   - { seed: 18, fingerprint: "7a65e2ca7a869be7", events: 21961, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfyiwIXp5QJNe5hmSOh8PBr4vciJOfyHBJa77STqe5pI2Cdom4qE1aUTUr_6TflcP0Z1a6cmDcTYqOWDFc5U_vFerjJ5AJ0KhULmTY3PAnndxAyJD69LvVddh92OXufHivoQ_yXL_wKLe" }
   - { seed: 19, fingerprint: "e33e8f6f91009321", events: 22085, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTbW3cjQjT6LsXpZiFLn8BVcPCX1ehHot9kp503JxEoUKjFPpcDl1Mn0NirgMOoCNc7zIFv9ItO0jE2RcV24bEgHlUTPcrvZvlA4jDzdZwuVFu94lPeHIaOkO92v9o" }
   - { seed: 20, fingerprint: "3ce507a3459bf3a3", events: 21838, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2Ue1nOPm88Pdt5gXbB8ZHyROH-XTQI6m3fqOFFH5laD8wLDB5n9m_50AUCUhVd3DjBpBLnd4w3nA_A9wwDsiURPo0_CqBq7W_iZxVwsxwDgCJDPzg9AGkn7YncPn5CShSQWYI6jeQ" }
-digest: "df01a06a"
+digest: "4a08d242"

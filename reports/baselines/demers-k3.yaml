@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/demers/k3.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: demers-k3
 settings: "c7435854"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "2b1b9d37", workload: "b484d435" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "2be1ec30", cluster: "86bc23e7", protocol: "2b1b9d37", workload: "b484d435", faultTimes: "6dfb3b7d" }
   modules:
     rumour.mjs: "66578182"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [0.6569294469333333, 0.6401296349333333, 0.6562295973333333, 0.6541962264, 0.6590627802666666, 0.6602628178666666, 0.6587961136, 0.6529629682666667, 0.6577628930666667, 0.6512295973333333, 0.6579629306666667, 0.6570628178666666, 0.6611628178666666, 0.6624627802666667, 0.6558295973333333, 0.6543627802666667, 0.6620293717333333, 0.6593629306666666, 0.660396076, 0.6609294469333333]
   readable.pending: [0.3330708864, 0.34487086506666664, 0.3297708693333333, 0.33280420693333335, 0.33093755306666667, 0.3287375488, 0.33120421973333336, 0.33203753173333334, 0.3292375402666667, 0.33477086933333333, 0.328037536, 0.3319375488, 0.3278375488, 0.32753755306666665, 0.33017086933333334, 0.33563755306666665, 0.3299708949333333, 0.326637536, 0.330604224, 0.3290708864]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367", ">26594.858156028367"]
   bound.bytes: [7912, 7872, 7880, 7888, 7912, 7904, 7912, 7872, 7888, 7880, 7880, 7904, 7904, 7912, 7880, 7912, 7928, 7880, 7920, 7912]
   bound.overhead: [17.701971688574318, 17.634400406504064, 17.730583756345176, 17.802991886409735, 17.866531850353894, 17.88853744939271, 17.792087967644086, 17.748602642276424, 17.759761663286003, 17.990228426395937, 17.801395939086294, 17.79832995951417, 17.77871963562753, 17.850859453993934, 17.644035532994923, 17.854777553083924, 17.791372351160444, 17.70697969543147, 17.92676767676768, 17.760743174924166]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   protocol.bytes.rumour: [99396, 98516, 99154, 99660, 100320, 100342, 99902, 99154, 99418, 100606, 99550, 99836, 99726, 100232, 98670, 100254, 100100, 99022, 100760, 99726]
   protocol.messages.rumour: [4518, 4478, 4507, 4530, 4560, 4561, 4541, 4507, 4519, 4573, 4525, 4538, 4533, 4556, 4485, 4557, 4550, 4501, 4580, 4533]
   protocol.bytes.feedback: [40662, 40302, 40563, 40770, 41040, 41049, 40869, 40563, 40671, 41157, 40725, 40842, 40797, 41004, 40365, 41013, 40950, 40509, 41220, 40797]
@@ -214,4 +216,4 @@ runs:
   - { seed: 18, fingerprint: "1c96b06ba4b3e656", events: 28993, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQThl0-_axc1qJtIVCFfyiwIXp5QJNe5hmSOh8PBr4vciJOfyHBJa77STqe5pI2Cdom4qE1aUTUI6WEgAaO3FcPZ7cCYXHuddTgy2CGG7cp2pI9hPm7P5AD2xWiT1sHIG27ocoZwqQ4rcFnEpdc-aFUfJ0c4c33VUjad7L66MUVrBr" }
   - { seed: 19, fingerprint: "c32b4b9597f9a634", events: 29472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTp1HovN8jPk46Fr1DvPewPHvCU4fSaEPTbW3cjQjT6LsXpZiFLn8GwKk6Dw3c_Ws5QuzzQEDERw13hyG3uD7fyGROS4MVWG1VQAZaQFmdmRQ9ilWQVbBd-zXVV5YEdkG3lM9om32akLvnxM9J0h_CXL43gBnh61nA_PbK3M7aVu0" }
   - { seed: 20, fingerprint: "3b9b12a0f12b22b8", events: 29189, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTP7y308-MGYAKtFg8sXNzqEZG9w0goCfl5wlA3jwMS-A-FFSLFjDJFjuoaJ16Yrrm5iPfQTiOdFJJdt6jb_NTz1MxX2Ue1nOPm88Pdt5gXbB8ZHyROH-XTQKvBx5VZ6JXGyWqD4MKo9m5Zaukv3zsIj_KMMpEREBHOjVgo0S5dXVjDLO3DJL5PyuxpBvhirjQ_Xae2-ydoHGQ1lohzmTAIhNCiVUJG8pdMX6xaJ5BBSrTbcgKx" }
-digest: "127e4fd5"
+digest: "983f7d67"

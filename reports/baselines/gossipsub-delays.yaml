@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/gossipsub-delays.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: gossipsub-delays
 settings: "1c7d3d46"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "2ee85e62", warmup: "ad84661e", stop: "0e7c22ea", network: "07f13acc", host: "44eab019", faults: "6dfb3b7d", measure: "55e0a352", cluster: "75061004", protocol: "16fd0de9", workload: "00d1e25a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "2ee85e62", warmup: "ad84661e", stop: "0e7c22ea", network: "07f13acc", host: "44eab019", faults: "6dfb3b7d", measure: "55e0a352", cluster: "75061004", protocol: "16fd0de9", workload: "00d1e25a", faultTimes: "6dfb3b7d" }
   auto: { warmup: 5000000000, duration: 29000000000 }
   modules:
     gossipsub.mjs: "dabbbda6"
@@ -143,11 +143,11 @@ metrics:
   hops.p90: [5]
   hops.p99: [5]
   hops.max: [6]
-  processor.busy.mean: [0.0007401524866154423]
-  processor.busy.p50: [0.0007350734502114649]
-  processor.busy.p90: [0.0008401737339142248]
-  processor.busy.p99: [0.0009241509000963653]
-  processor.busy.max: [0.0010241305345076513]
+  processor.busy.mean: [0.0006210939999999998]
+  processor.busy.p50: [0.0006178333333333333]
+  processor.busy.p90: [0.0007063333333333333]
+  processor.busy.p99: [0.00078]
+  processor.busy.max: [0.0008831666666666666]
   processor.backlog.mean: [1503064]
   processor.backlog.p50: [1500000]
   processor.backlog.p90: [1500000]
@@ -165,12 +165,13 @@ metrics:
   readable.keys: [1.8960553493894583]
   readable.pending: [0.10394465061054167]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
@@ -187,6 +188,7 @@ metrics:
   bound.stretch.max: [10.716620675535315]
   bound.bytes: [299700000]
   bound.overhead: [4.519438238238238]
+  fault.noticed: [null]
   protocol.bytes.publish: [1344790446]
   protocol.messages.publish: [13422]
   protocol.bytes.subscribe: [0]
@@ -209,4 +211,4 @@ metrics:
   infos.sent.message: [13422]
 runs:
   - { seed: 1, fingerprint: "ad0f0305e67f9503", events: 1245431, marks: "81zqtIPPJ1mi_QljDBaOBxCIKXLAc0EPC-Aobh766TG64lAtw1xZrRaQUigSIZFTsDRrmuBfKXpO1DNjpegl0yZwpQTU0vxi1u1TcyK0bTNMv-yZ--mHJvXJaeRq_rgfv74Ay2ajPmHKWKdpRbUryxDVQapYMBuqWo2WuMO8FPw7BdtaH0y7vPrXO91S4Zq5YAHitI1ynTc_9SCz33z3FeSM3O10XF5ieAIZvr5fzq2CFgOg4xqJSgJ4fSwjYA2VG2FOEmES-TVntlh0eP2fLNQnGE5dlQ6KoxpE82j0spWeAkT5N0ADe89NB1B4P2eceRMVo0JSRynhjEB20tTcWMx5CtXHIBOxmzDXqj5klf3LruoXhYn32KUdcmAvGClDtfo2so-yRcSosv2Mof1O3tGUREMMVZY1jj2lPmaI6XzRwwCwyhVNnIP1FIekeOh3uTIvHUpKCeoltGz9vzNFUeSqxHeVLbzGBKgZWrqSQhFr7TvpjC_7NHP6WfBI2td_Evg7E181-y0W8WKGDFj3stktFkzXrQTHaK_AF91vr0KvurNN5xRVdQOh41SynN6bGvz8iyTsSCVHXHXLTxd0AHKJd9CA0zt2hVOBEwIHa-mvrKuDaK8cT4FMw" }
-digest: "b3a68f17"
+digest: "8c382be2"

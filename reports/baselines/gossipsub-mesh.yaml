@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/gossipsub-mesh.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: gossipsub-mesh
 settings: "6b4af315"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "247136ba", warmup: "6ee940c3", stop: "0e7c22ea", network: "13f6cdd1", host: "44eab019", faults: "6dfb3b7d", measure: "9ee47faf", cluster: "f2aa1850", protocol: "db667f0c", workload: "269e24e7" }
+  gossipsim: "0.9.0"
+  settings: { duration: "247136ba", warmup: "6ee940c3", stop: "0e7c22ea", network: "13f6cdd1", host: "44eab019", faults: "6dfb3b7d", measure: "9ee47faf", cluster: "f2aa1850", protocol: "db667f0c", workload: "269e24e7", faultTimes: "6dfb3b7d" }
   auto: { warmup: 6000000000, duration: 18000000000 }
   modules:
     gossipsub.mjs: "dabbbda6"
@@ -143,11 +143,11 @@ metrics:
   hops.p90: [3, 3, 3, 3, 3]
   hops.p99: [4, 4, 3, 3, 3]
   hops.max: [4, 4, 4, 4, 4]
-  processor.busy.mean: [0.000901888977993169, 0.0008855137250367077, 0.0008961633924941055, 0.0008761216231294211, 0.0009013418507768114]
-  processor.busy.p50: [0.0008970538911499499, 0.000879485921067944, 0.0008891179319226813, 0.0008701981109043964, 0.0008814412010486604]
-  processor.busy.p90: [0.0010389245224562936, 0.0009930348754300898, 0.0010249065319588243, 0.0010118152600757263, 0.0010613564401533737]
-  processor.busy.p99: [0.0011836948256938116, 0.001041808673582154, 0.0011399225669044494, 0.0011288963725327, 0.001140174167432103]
-  processor.busy.max: [0.0012493735535716224, 0.0010958260399804782, 0.0011481393297580298, 0.0011501633887541674, 0.0012104325935913395]
+  processor.busy.mean: [0.0011094333333333335, 0.0010840666666666668, 0.00110054, 0.0010679966666666668, 0.0011075800000000002]
+  processor.busy.p50: [0.0011006666666666667, 0.001073, 0.001094, 0.00106, 0.0010793333333333334]
+  processor.busy.p90: [0.0012863333333333333, 0.0012173333333333333, 0.001259, 0.0012286666666666668, 0.001301]
+  processor.busy.p99: [0.001458, 0.0013016666666666667, 0.001391, 0.00139, 0.0014236666666666666]
+  processor.busy.max: [0.001551, 0.0013373333333333334, 0.0014066666666666667, 0.001416, 0.0014803333333333333]
   processor.backlog.mean: [612400, 605560, 611640, 612760, 609720]
   processor.backlog.p50: [600000, 600000, 600000, 600000, 600000]
   processor.backlog.p90: [620000, 604000, 620000, 660000, 620000]
@@ -165,12 +165,13 @@ metrics:
   readable.keys: [2.2991792021016666, 2.3014453568766666, 2.3040122126875, 2.3045028886616667, 2.3021823530891665]
   readable.pending: [0.20082079789833332, 0.19855464312333335, 0.1959877873125, 0.19549711133833333, 0.19781764691083334]
   readable.growth: [20, 20, 20, 20, 20]
+  readable.lost: [0, 0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
@@ -187,6 +188,7 @@ metrics:
   bound.stretch.max: [36.36204393505253, 36.1334670487106, 35.70931550461636, 35.62256606176377, 35.774414716650746]
   bound.bytes: [51904512, 51904512, 51904512, 51904512, 51904512]
   bound.overhead: [4.351421356201172, 4.060325256501786, 4.164170544556897, 3.8603261889833393, 4.336222292196871]
+  fault.noticed: [null, null, null, null, null]
   protocol.bytes.publish: [225039630, 209940705, 215323800, 199568400, 224251860]
   protocol.messages.publish: [1714, 1599, 1640, 1520, 1708]
   protocol.bytes.subscribe: [0, 0, 0, 0, 0]
@@ -213,4 +215,4 @@ runs:
   - { seed: 3, fingerprint: "94873fea38449f73", events: 130270, marks: "xaiBo1vS-1vEFxzNMmuv-scrLbV-itc9SnriTDiVxBEKbcOCpLmEE9-CNf34pM45QfV46a_8WsssUmu_wfdy-lxKgwRr68AZGw6YFDxOqjQ_5RJCdEXOAlFcVbOSjRY4zTOJOfKoXMuSu6U4ZcoOoIPKWBlB065Mme5_1yUE75qPiPuU3o5XEDnhPTEo-hPY4iRdnSioB45OrUT4Ih4m_Fe7qZe9u2dVbXTXQIQ_bcDGyupKVkLAbQiEiwfUp1J4JyDMBBNSMNipYLxIewWQAdUgKgumIC4Zl5mszDL1_2salnyw4PHUN7eoTjZweZJqVMbYSziNZrbKSnomZcge0UHoHg0lxGeJzG0XNpBa6GBlwhBHxaEEwt8sQrtOU0I6P8Q6X-so-cJGUdgP5a2N5ILbDpqy79K9foCpfxMWx4kE0SBdOTv1b8-TGZ_Iz0_75EEyVB0uagTa-DPiPflAA7BXPNEOxbWjfOgEZb30E4saUP8AgwcIWzjs2uYFktXJ4hQovdQq_z" }
   - { seed: 4, fingerprint: "1a8da0dc2998ff4a", events: 123728, marks: "Jw9Pdid1qYlxefyzcRcO-YaROmPhm_MRLT_tkCa6SerKW_4B4ml-A5dh33NQWc4YW3Ywzv4pQb3zIakV-kNxsYCGt5WxYKCscCd1gB9goL1DzsZ8mK-sz6FFwpkRVrNfpYuZUs3C02DCG6szD5pF06HsDuef5OHxgZXHVLZUPNtrRxcWxGFOJtH6HNqEXtSu4RD9jiZK5GoO__8cEj4hz1RL3IFtOnGWri8lB-EFqV_v8ehOBvZao2Pv-Qry_QBClVt6qukwoS-k88HhqgWR719IBv-i-S6wzbL6L4vt5gIWgnVKjo4zG0iIirYTlJgQHE7JQyMdl7iiEOVG1nViAX_6EfRpWVQ4rNOM9idmFdn0qRAoWLeReCDOIMADUfF7ykCcNTChxpOccaojP0kz4umLU-TKe3eMMkAw8wNpRrMnfWyFDO-Bp9kl60tlUufg63t_3Kz44z3xRV86h1C-rjOD0st6Zvo1vC1d_Ufvs924yZbplZZCvy1InvVPoDk--5iQcDa" }
   - { seed: 5, fingerprint: "3f412ba98fcfffd8", events: 133518, marks: "By4_bmxU5Uekkq_ZxdZ4mGLh27ryMYLPBQj_YmwYgx1-Rz-7tFRuVDIibvdCk_hYRxUoa9scEQE0hdkAaVEpbN2NxLFpBb_UnkjuoafQeMjhKOmwYtDV5Q3637CUkpYQL3wT5348Z8J9qIuDk7Pc3_7xZoRhm54yW8OALHPWInSDUaqgUgFhlRKja3oHT3B_rJQ-TNt-6SB11HEA77NkiyNejSElcNk-eSF75JEzjslBuk3W2MVn7EuTSa7tMUHNe4Y3zjWFkxwYRuvnWydCde0JAZ0S95CJgZUQ1D8c4mQXuqw8vWLjfOjAkNZnBlFQCjO3BEQpSN4-uWarSWdlBJPXuZfJDohWJwSuER52T6eBWaMC211UKaBv0_BR2qN7DIVQ785C5IdEh4EtsemX1UzL3stGhuP9bWPgne2KWMrRzLCwoJ45qA-Al_-FM4vCC-_oOBsdlGIKT5VJ8AQ_tXjnE7WC96OAdoOmhfwk7j1Cj0ztgQHHD_TDrNkHZiIwIbANtKgpuS" }
-digest: "8ddff1b1"
+digest: "02b8701b"

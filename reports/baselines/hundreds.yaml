@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/hundreds.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: hundreds
 settings: "60061c07"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "a302766c", network: "7150f86c", host: "44eab019", faults: "6dfb3b7d", measure: "d70badab", cluster: "fdab066f", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "a302766c", network: "7150f86c", host: "44eab019", faults: "6dfb3b7d", measure: "d70badab", cluster: "fdab066f", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1775313299]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [299]
 runs:
   - { seed: 1, fingerprint: "1b145ac5f47c4a19", events: 11830692, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snU1T4PWvd6aCzAXqi64CYS-2-yNIFKtY_dnMESROjv-r8P_fQd7ZsG9W9epn2DdJm7z1SEopP2Mu2du6w80Q6OPnmnuV612pz3YKRLYrpwKUMhKhgdt8x9m_WUJQtnjqwQ4RLXSIellhzF0hIQzDZ2FIPbqWa5QNYHpnrdWg7EE4p8sbMLC75EO_T-FHm-0EMuCVJZf-3QLDF--eiGqjwFcR9NCIIa-YgrmisRKXhjhfGk_FviTChMpNCd7GFSizmaNRstEzlbxYbkYYVN-YKD79npBDwnijf7q4bRCEZI1UANoUCfICEhyfEhJpIrusbqqSTcVjojuLG30oKVq_TfoeF20XhyjdtFx5IwXkfUscLPPvIpmQ1ND8nOcOCNxgApuWjxEJrF9d0uBlFhOsjUtLCU6M2_6BT_0hkaL82kwmES1uvZLtxirNfSfdp9NN1rLfHt3ka-xWmMn-oEEPevISJGE9SyshXz5CyBk3QdWX4nKyArcsg6VxNZ5vKLhw0Eam3CHLh3Veagen7LLELyrH5OizpmxpKabg0z4xOSz6RCsLFt7M05-xX-BXWLLuW2MD9IYoB8PQI6pwFzzLoWACPdBx4LdmhRT_IfIbzl6svgTEwTwhTHXVFHjEGViDDKa5Yj6jSmmPxzSCE8MdcmBI3OcIjy5yQyPTuyjUWMEc7MsgqsV5wsRQLrPOxhI3OGbQFiwIXr5FrF" }
-digest: "9dd776d6"
+digest: "f9eaf06a"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/kermarrec/fanout4.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: kermarrec-4
 settings: "44a7d1b4"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "00aa47b4", workload: "ed9dfed6" }
+  gossipsim: "0.9.0"
+  settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "00aa47b4", workload: "ed9dfed6", faultTimes: "6dfb3b7d" }
   modules:
     forward-once.mjs: "f49086a8"
 seeds: [1, 2, 3, 4]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [120.92733445945946, 121.04569031531531, 121.09610472972973, 121.03412387387388]
   readable.pending: [24.75284572072072, 24.752733108108107, 24.752994369369368, 24.753038288288288]
   readable.growth: [0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null]
-  fault.noticed: [null, null, null, null]
   fault.slowestUpdate: [null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null]
   afterFaults.backlog: [null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null]
   afterFaults.updateTime: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [">5000", ">5000", ">5000", ">5000"]
   bound.bytes: [170752, 170920, 170992, 170904]
   bound.overhead: [4.027736131934033, 4.027708869646618, 4.027697202208291, 4.027711463745729]
+  fault.noticed: [null, null, null, null]
   protocol.bytes.message: [687744, 688416, 688704, 688352]
   protocol.messages.message: [85968, 86052, 86088, 86044]
   infos.bytes.m: [687744, 688416, 688704, 688352]
@@ -195,4 +197,4 @@ runs:
   - { seed: 2, fingerprint: "e58f43c2b3a73608", events: 279818, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZBVGapgxi8hJTtPl7RHFVH38LvljCafkIyJZ7pvxCbHSttbQ_Qh-GzuK_hTj7ptrFm9mDHAqpYdVPjUeIsCFUA8oJxqlUydA7LprD-qudveR2v_oeEMHxZdZ4b8ZNWu9EObawOlgNkrDxiD65wW0qdVzaTEpCFjbfiTTt-0805ajBzAAyoaq24YFfZ8Yss3jXb1v4hadIMdWoud5cl0XHogt-4Pq0aKgzkM0BpyGIH-g6USe7SSU-eiCiNMC117_XSYCP0" }
   - { seed: 3, fingerprint: "22c2b4a5cb14fc89", events: 279935, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZAozVDfPPEumxVLVe-f0RpDoSdBImNIKfmarLLZLQORYk5H81ciBnPTuj7BcoZgD-AsfMYaEDQbcolapC_s5Is3bJZQFkAaxHHIeaoqU0XA1rx0r7aWUByn2dzxYyfFadC-1RK3mPErTje-9FOX9oBeG0ZkmEHvtKVZfQ1-RCm91tqFZDPbs92Rsh1NegOb-8WLMOYuvbniOXRjhmgTSCAuLvpG6GwTseTJlfNE2L0OyzampWDMDc3fXfF1FDgVLCVRlSr" }
   - { seed: 4, fingerprint: "3a085c6437c2a694", events: 279792, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvscxlgZkIUCyRmgmUTojQIT1Jxi5LP7S_aKwog99WmjuUzA6fzUR6wwyNBWABI1JQDwCqD3fCxGvc4n0BkV_3bmeAZCfgcAMbuZZhymydTAoGElKYQaY3ZX5lxTIEEYeMsIY6lBMZOQnu2BELPLUZWATajufE07x_mKMnBZ7MzsfPaXliGiMV6bI3jkym1a1Vp3PnXQuPYeDOkhab6q1BJStGik_Dy0nesj2M1Ukz8oGH42cvBTi8fokVEye8SVpmHZBlqn6qUpmnm7Z9KSjYQ-U5VHPtaufAWJQ6bVtIR_nxO2oudsI6mwW_Ya1IR7QmZypfbWTBdmuHJ9lk1quYnnXxlH8wePwSMJAkYXKASZ2K_doERS4bu06kxF" }
-digest: "02c486ed"
+digest: "7b538451"

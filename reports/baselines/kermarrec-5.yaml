@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/kermarrec/fanout5.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: kermarrec-5
 settings: "c871db81"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "2b1d3ffb", workload: "ed9dfed6" }
+  gossipsim: "0.9.0"
+  settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "2b1d3ffb", workload: "ed9dfed6", faultTimes: "6dfb3b7d" }
   modules:
     forward-once.mjs: "f49086a8"
 seeds: [1, 2, 3, 4]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [122.50127027027027, 122.41125900900902, 122.3890259009009, 122.38884797297297]
   readable.pending: [24.744225225225225, 24.744146396396395, 24.74385698198198, 24.74403490990991]
   readable.growth: [0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null]
-  fault.noticed: [null, null, null, null]
   fault.slowestUpdate: [null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null]
   afterFaults.backlog: [null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null]
   afterFaults.updateTime: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [">5000", ">5000", ">5000", ">5000"]
   bound.bytes: [172976, 172848, 172816, 172816]
   bound.overhead: [5.034224401072981, 5.034249745441081, 5.0342560873993145, 5.0342560873993145]
+  fault.noticed: [null, null, null, null]
   protocol.bytes.message: [870800, 870160, 870000, 870000]
   protocol.messages.message: [108850, 108770, 108750, 108750]
   infos.bytes.m: [870800, 870160, 870000, 870000]
@@ -195,4 +197,4 @@ runs:
   - { seed: 2, fingerprint: "609b2f0703d99aeb", events: 348213, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1fJLRDLT4wATJmeknZX6vglP6sqLnGle6EMox4ggy4E7PS-OEV78ecwK99SeNy1fBmR5-q3pufWa7ut611Y7IdnvFbJ5E7AJp2L30hOw-uFenZNzmOzQMOoQny_WSawyGLGOVQfpkKZ3MaQBNRXcQ0BJJVlyUth2xYyP7vK9Pqj9nYrnwletTCwK187iqN9xn24m41lonRIa3V0iVIFkXAIYmQbfiFLCp8hgHEtyEsNCoiGYgyHcvpdYneTCtnjDbGL-JYH8y" }
   - { seed: 3, fingerprint: "0ed8848b637beec5", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1dlgwW6bZf0Yy7JqHe5upCYS1o8cy6UcWFtMlBXfP94UUFRZ3VjS1wrO8xgHamX6zCClXfFRPqovSaeM7E7heMvsaCqJLOgGogpTh2oHA6FFhYMpqshxGJKBQZZCXRlEhai5H_epQTQnOF3WCiYeD88zitFv706er1Gt8Yo-lclxdlTNcoKrOt40Z7FEd6WTyW5k-cPELLZ_70RXQEy7c4NEQiQ-i4KuAiEdGuXvrhKnkXlWh7p7Qae_mDb5cOzMnyZ5yTLSI" }
   - { seed: 4, fingerprint: "f6d693302801d415", events: 348149, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeEIBv0vB4v3pPybB0FWpX5cKRgKc75etsvqLa9K2XYx5NYdhKZtlYTLwXZ6h-15sMmQjt-8BzoafUe8IplEUcdFhFBuTH8KVzd4OseKeSgmLlK0ZZPKVxRMPteS1hKY5V8CZ2rmPuMliJcnCaOXpm7fY6KqpDrYBq5hyOp9oR14rUTwygVT8rU3i5ytxbJPkswh3NeDTP1I37MMpEkNpbDVwroN0cdAs9Dp_cVBwu14YIpzj8qG83R5BTe0DMAoVAYhDslw8MXgrRPFtW3JpP-G-6HSH4EjzweNDY1fmhdAaPcnujFpcztw9jFAYVW3GLvBiOOXJHglShNSV5HPt3vVDv6u2cBJtsUb9LyzddHee6l8HGTXE1-H1xshawFvc8wMp" }
-digest: "23288ce8"
+digest: "2d06df96"

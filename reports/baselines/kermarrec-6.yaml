@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/kermarrec/fanout6.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: kermarrec-6
 settings: "79742ca6"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "fbf46aca", workload: "ed9dfed6" }
+  gossipsim: "0.9.0"
+  settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "fbf46aca", workload: "ed9dfed6", faultTimes: "6dfb3b7d" }
   modules:
     forward-once.mjs: "f49086a8"
 seeds: [1, 2, 3, 4]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [123.01990878378379, 122.95799324324324, 123.04253716216216, 123.05375225225225]
   readable.pending: [24.737974099099098, 24.737952702702703, 24.737868243243245, 24.737914414414416]
   readable.growth: [0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null]
-  fault.noticed: [null, null, null, null]
   fault.slowestUpdate: [null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null]
   afterFaults.backlog: [null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null]
   afterFaults.updateTime: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [">5000", ">5000", ">5000", ">5000"]
   bound.bytes: [173704, 173616, 173736, 173752]
   bound.overhead: [6.040897158384378, 6.040917887752281, 6.040889625638901, 6.040885860306644]
+  fault.noticed: [null, null, null, null]
   protocol.bytes.message: [1049328, 1048800, 1049520, 1049616]
   protocol.messages.message: [131166, 131100, 131190, 131202]
   infos.bytes.m: [1049328, 1048800, 1049520, 1049616]
@@ -195,4 +197,4 @@ runs:
   - { seed: 2, fingerprint: "11b03a73447ed490", events: 415299, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbGvSaZV_BZ2dVuPzs74fEbYBnptNPsse83jSsCHZ1swONLsnYvj4IuoM5EITZEzkh_dDki5-NPv-XJcjDnOfKfzfMI4NI2SacqwDbMwI9ULgGjUKFRjk7TQWc58VWJlcrmQbIs4SoNapxFn6ZCmp8g3rlHlm0f6B4d1_zwZb9Unap2SzKOJflfMen10Y4G59Gxxq4i9SLvq9FfnaOuL45D-wTeJoI84GjUqVaqHRFUepckUxek4X87zg0iHOsB2DNvahCo5HXzpD" }
   - { seed: 3, fingerprint: "b8e5ec0cd17dbf30", events: 415584, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbcDV0z-Bk_BRvzLMGUyqmugxy87P5MqJTc2VNVQr4Rdz_3d4BeyoUs5HmZn994T9ZnndMDTP8Q3co9qzjGef_Vo1IDrW6DzZ_Xhfl5-439Eft7tpqu7_vvJtOdQV1wVMVTig2V8IOH9pioMjmJFVARwaBN0kc5aoWYP_dHOuuovBq-TPLebqUcBeV_iEnkDZekh3kFMHr9ny9rGHEv89mb14AutduRL6mNV506Fa-aLWCOXBqGQ2kUOUj2d-A0sBgQ6rsqhFnMwe" }
   - { seed: 4, fingerprint: "1b570429d72c81b9", events: 415622, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeIwtvD4X5R6368LjFjPK00PJMHrpuPr8VsWcthVNd5QEKsoPcNWWhKBemOQRXRCzK_utWO3wv_ghhzsJbwUidwB0q3G-otkWhhAXdmhHyEKTDf1mqUo2ActywhbY5ptzmbJoM4uKM6d40t2qU2D5cYxWnfCc3nTrgkX1T6mI_NapHpK82vj7D4nFKIBIdFrDEL8jD9e5zk1HscpQt6Z3iB0W0nXXeP8yJTvOpLG-lV2x9NBSu2euhUZVMN86FcRzYsOrwP3yIgiItLwq696Eaj6_8S2WYHQXaQCn8OIEeTzTTUPOAK8GYJIBqhyUZAbssghJyqhdtWUQmdtIAuazXMN39KQsd8pn2EnCM4kt5jHp3lldXHmIZiR77I_oCAjobQNHpbxkTVpQw" }
-digest: "31c4f969"
+digest: "10484fa7"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/kermarrec/fanout7.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: kermarrec-7
 settings: "b2555d03"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "29fc2f29", workload: "ed9dfed6" }
+  gossipsim: "0.9.0"
+  settings: { duration: "6ee940c3", stop: "0e7c22ea", network: "2d009ae3", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "f5df59d9", protocol: "29fc2f29", workload: "ed9dfed6", faultTimes: "6dfb3b7d" }
   modules:
     forward-once.mjs: "f49086a8"
 seeds: [1, 2, 3, 4]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [123.14851463963964, 123.21586824324325, 123.17100675675675, 123.19346621621622]
   readable.pending: [24.73324211711712, 24.73345608108108, 24.733272522522523, 24.733335585585586]
   readable.growth: [0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null]
-  fault.noticed: [null, null, null, null]
   fault.slowestUpdate: [null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null]
   afterFaults.backlog: [null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null]
   afterFaults.updateTime: [null, null, null, null]
   recovery.dissemination: [null, null, null, null]
   recovery.bytes: [null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [">5000", ">5000", ">5000", ">5000"]
   bound.bytes: [173880, 173976, 173912, 173944]
   bound.overhead: [7.047665056360708, 7.047638754770773, 7.047656285937715, 7.047647518741664]
+  fault.noticed: [null, null, null, null]
   protocol.bytes.message: [1225448, 1226120, 1225672, 1225896]
   protocol.messages.message: [153181, 153265, 153209, 153237]
   infos.bytes.m: [1225448, 1226120, 1225672, 1225896]
@@ -195,4 +197,4 @@ runs:
   - { seed: 2, fingerprint: "ca716c637c1ff27f", events: 481839, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtufVXxj0h3l8du7_g9UreufAyoHeOy6E0UiJlcHqicCPvpnOzdCHTeBXlRe_hkYHFLl8nLM_X0jd9lBJmFULqkGZdZ4voGXYFMMU2PbhMHlv5i8N5CGqyKMk04rDeNV59nmMzFDp09SZ0awjBHddN8CMzYSHde2JlUhI2B3niODGz1CrIB1Af9ZeCQF50S5t66ID_Vm6m6dsjvrpfq096IFUpTKO2xLCVc7crbtuUPvF_xGDydjcUxpULaNGnlwT40rCLS7qGjxW" }
   - { seed: 3, fingerprint: "1fea7301a2444ec2", events: 481663, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLtNw8bxifWhGVYIsE0MpMiueEP0rJ_8cKaAl-1Wp5sxCQH8LThapRhImHGT1JotuZCGL23WFikftA-8_gy8fKjLbDgsZuW7LFXqNk_uX1S6sJ92KKDsKz3u1O4J_xN5gzH9SWO_-gGSMSqLH1Ktx4xNv83pgveZUTveuJy-gwzPKQMbl8jzAtqQh3uWyhr-VvUFTIdDtpkpuly6bI79R3y5dPK8H3-sJBTLsJsVdLM67L1Yt9jNv7vxHA_Duur8PlSuAxMu73GBMn" }
   - { seed: 4, fingerprint: "d9ca640a118d1e0d", events: 481751, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvzLeHi2DikweZILz7hFJkxKZU5_mVt-DHB1dZeZdk2wuyxNK8VTVtxUovnCqxJ9qJyLD9PKwmGJu2S2Y646RauSttU47ru21N8CbYkkZNz8ZG4Pxwe2fkxS49qda-lvsii3vTt3DZLthH8KUFOY7oYc-5Pm_VR_5hOuboEvaWl2b4uDmJHwaLgyi9EZS8id4a55IRS66sA25czaOxockPYjthQoyY2OBQVpNINeQec2-YlYdydQ-vB2HP-HAlmzKrtUNZNqcJOvjd2QmSgIfF71i1nx2SmnV8QFmhyoz9RZd_CVvB1eDiTLJKl8ofsNPL4s865Sy4GTZeWR1uoCLg121sgcBBdg9btna4GtvzrBmUaqm0U3CbzO9BRemwGgZwnGTcu7oGSAMlvpXgL3KQm" }
-digest: "899963c0"
+digest: "d74f49fa"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/late-node.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: late-node
 settings: "d69f9a6d"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3734522e", protocol: "c12bf2eb", workload: "b895d040", startDelay: "3514e9fd" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3734522e", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d", startDelay: "3514e9fd" }
 seeds: [1]
 metrics:
   membership.time: [8288235]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [20]
 runs:
   - { seed: 1, fingerprint: "2c1b3e08bdc5e5e2", events: 56370, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxizaPAcsfr5_GH-XKYeBBnABgwvVq-nLmxzKEvOOFprNvIFJxVl9I3YNyoW5erbdRgWzho6OWhzFLdLodoZ-rm-zzUVj1lARQ9fw7HIiVu3-xlM32tPgY4Yf0JeHs_9-9wOltlYkxLQf3UmCC7omXyIugxB5beEDvFXG9ypXLcV_yf7-fmzeiPTdcObOIJR9haOkJrBItiScvk2Pol2Zn6YwytUZXMuRiVkZ6TzFqyhENkdFcd1VDfrkJ3_szexUqaLwQP0mZ2_Tkx1f8NBMO1Z2IFPU42pzenegMimSoc2p7b2gaazCTCRw2ffR-YGnBCbQkHYdkUsNlsezf2OwsbpoM4MwPASRw_Kytzg9IuiellTpigQ1-OxBXhLLrjF4LI4z" }
-digest: "ac2b23d1"
+digest: "8a148193"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/library/idle.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: library-idle
 settings: "08ac5c0e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "6dfb3b7d", measure: "c11d4777", cluster: "544f2c52", protocol: "672a3a6b", workload: "6dfb3b7d" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "6dfb3b7d", measure: "c11d4777", cluster: "544f2c52", protocol: "672a3a6b", workload: "6dfb3b7d", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1067251251]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -257,6 +259,7 @@ metrics:
   detection.dead.p90: [null]
   detection.dead.p99: [null]
   detection.dead.max: [null]
+  fault.noticed: [null]
   membership.falseDeathsOfHealthy: [0]
   detection.firstSuspicion.mean: [null]
   detection.firstSuspicion.p50: [null]
@@ -281,4 +284,4 @@ metrics:
   infos.sent.sentinel: [1160]
 runs:
   - { seed: 1, fingerprint: "e86c36af298000b6", events: 14392, marks: "BxpsG7LdH8U3HUCdZa-qmJtzuOb7v9Tb7B-3R-1hm1dD3TrRfxAccJlP0WkMwWKekaDQ62LsKPVeK1WyCkrLHwdxGkTy7z0OEd7FmczcIL4QDAkYulEtSzFPLasz4zLE8COcgqkRyP-9xJTlPpLe0Fu6BNM6fuMbi5C3O6xhIEO_WxthD8N1NdL2XzC-QT6rcuXjfcmTF_orMDyLWPIxQXQBrGdPrvjLGV5H7yMQeVll7tMICC__Z8RJufDqCsSvJpyEJHGLSxKYxjEtCjSDMVk5wbi1G8RIVlTRNivqOlp8U0E24k4IlButPtK41QYy4EBHoO644rX4yDswT7A9nna6vM19L7r0xmzMnxrtsvoCtwItDm2V22YNiHGzpEQLqeDVUJdXtzQNTJgNmZbtiqPhvaD" }
-digest: "11076064"
+digest: "0ad5c425"

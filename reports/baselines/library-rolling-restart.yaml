@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/library/rolling-restart.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: library-rolling-restart
 settings: "6509fb65"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "1351eb4b", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "60e78924", measure: "c11d4777", cluster: "5e809feb", protocol: "672a3a6b", workload: "f9707a54" }
+  gossipsim: "0.9.0"
+  settings: { duration: "1351eb4b", stop: "0e7c22ea", network: "c4b8774c", host: "55519c26", faults: "60e78924", measure: "c11d4777", cluster: "5e809feb", protocol: "672a3a6b", workload: "f9707a54", faultTimes: "e5d97139" }
 seeds: [1]
 metrics:
   membership.time: [1057155251]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [23.20031538712472]
   readable.pending: [0.7996846128752774]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [6104.138888888889]
-  fault.noticed: [1000000]
+  fault.closed: [1000000]
   fault.cutOff: [1]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [114719]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [24984000]
   recovery.connections: [69005572000]
@@ -257,6 +259,7 @@ metrics:
   detection.dead.p90: [0]
   detection.dead.p99: [0]
   detection.dead.max: [0]
+  fault.noticed: [0]
   membership.falseDeathsOfHealthy: [0]
   detection.firstSuspicion.mean: [null]
   detection.firstSuspicion.p50: [null]
@@ -291,4 +294,4 @@ metrics:
   infos.sent.sentinel: [2344]
 runs:
   - { seed: 1, fingerprint: "43d6e3b95d882b3d", events: 43702, marks: "BxpsG7LdH8U3HUCo2v-SXnOrXJ8S2IqWKtAkHJQAzXX1iS3fB542XGccBpr2hNHTHONhBBQIlotHalIdld7QUk7bUXGpbsBPB98ecJW5zD7A84dYG44nsL332pS-WoQ8iqEyoTWgLmnrTyL1GkR0QRu6R7kvYJsRf4t5vo7ZNr0fDYn_-DfykImGVxK8bnffkmrJXTRIkZYvL2P0SuORAQ30EN7tQSOe2p4k0wxnSBsedXTfy6F9ypsJsMHF6m2irJO7HV-2X3arTa3DCDFqOk9Z8oQzg4tmYWw_qZHKvVipmenH0a-thtJa5CX4SqZme8yJPCbhD2Y9quGXBRx1kZv24vMRVnzFcDTgiqitkWF_YWtB1CrTx5CGCmxg43smFKU52UWzYJTjbSQs8t3luVtcM5JZrvXrghIBQvYOQIvawFUGUfa-tALpu0F-pOo6hu9jukTXWMxbJu5Ou" }
-digest: "f09247a2"
+digest: "e5d2d1ee"

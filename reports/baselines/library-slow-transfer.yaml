@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/library/slow-transfer.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: library-slow-transfer
 settings: "b9e9a8a0"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "0e7c22ea", network: "f82f1885", host: "55519c26", faults: "f6b149bd", measure: "c11d4777", cluster: "7ab9d092", protocol: "672a3a6b", workload: "c2d83386" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "f82f1885", host: "55519c26", faults: "f6b149bd", measure: "c11d4777", cluster: "7ab9d092", protocol: "672a3a6b", workload: "c2d83386", faultTimes: "e09d8fc4" }
 seeds: [1]
 metrics:
   membership.time: [1057804352]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [0.6952442462158919]
   readable.pending: [0.28861551604629604]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [5034560352]
+  fault.closed: [5034560352]
   fault.cutOff: [0]
   fault.slowestUpdate: [18026884000]
   fault.peakWirePerSecond: [306800]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -257,6 +259,7 @@ metrics:
   detection.dead.p90: [10440580000]
   detection.dead.p99: [10440580000]
   detection.dead.max: [10440580000]
+  fault.noticed: [10440580000]
   membership.falseDeathsOfHealthy: [0]
   detection.firstSuspicion.mean: [10034560352]
   detection.firstSuspicion.p50: [10034560352]
@@ -291,4 +294,4 @@ metrics:
   infos.sent.sentinel: [170]
 runs:
   - { seed: 1, fingerprint: "4103dd9a7be9a383", events: 5786, marks: "BxpsG7LdH3Wdr9A1aeMTTlq0S7U2GWxoNH7K6q5A-FhhZ1RMR2IGs3f-tXUsNwKfJ6prJmuDF8rHstLRh_MSXA6sMk-ChBfGlkHolzUTNVf99XuUq_BgcUswT776lPPEdaoV6NpeWSMlh9OWsgXWHKjm6b-Zf8vKwMBDT24bWq84WwlnQpVWnxC52dmUfK555Bv3OwiW6_Lh-RZ_VU_SoZ8UZKGRx756opZpyESjbIafOYrt1TwUo6Aw_3d2JhKPM27Bqnc0BAA4rd0V0Pp1vfxciU2D3WJxZUhRuLzLFICg8H0er-P7B4FtfXp-HNj97inqhKZDsjkVaod3mTzW6bQbuLmK9Ml3KYE3_ooh1hGa29" }
-digest: "45deacb5"
+digest: "dbf9566f"

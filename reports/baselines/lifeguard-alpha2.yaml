@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/lifeguard/alpha2.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: lifeguard-alpha2
 settings: "b5c2312e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "550e9b7d", workload: "6dfb3b7d" }
+  gossipsim: "0.9.0"
+  settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "550e9b7d", workload: "6dfb3b7d", faultTimes: "85813fc6" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
   membership.time: [5590451082, 9259256536, 6724505222, 9014561372, 6856762914]
@@ -176,12 +176,13 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  readable.lost: [null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null]
-  fault.noticed: [9668482822, 8365987554, 11252999531, 9535788851, 10035131797]
   fault.slowestUpdate: [null, null, null, null, null]
   fault.peakWirePerSecond: [1462292, 1427236, 1442305, 1450741, 1466443]
   afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null]
   recovery.membership: [526612785, 644796674, 753376943, 525861446, 526717156]
   recovery.connections: [526612785, 644796674, 753376943, 525861446, 526717156]
@@ -224,6 +225,7 @@ metrics:
   detection.paused.p90: [9561311260, 7775909218, 7958161670, 9209113024, 7206183718]
   detection.paused.p99: [9668482822, 8365987554, 11252999531, 9535788851, 10035131797]
   detection.paused.max: [9668482822, 8365987554, 11252999531, 9535788851, 10035131797]
+  fault.noticed: [9668482822, 8365987554, 11252999531, 9535788851, 10035131797]
   protocol.bytes.gossip: [14018861, 14773796, 14784328, 14752109, 14704758]
   protocol.messages.gossip: [21776, 21219, 20859, 23301, 19142]
   protocol.bytes.ping: [1359013, 1370717, 1395132, 1379044, 1389109]
@@ -260,4 +262,4 @@ runs:
   - { seed: 3, fingerprint: "e92e4a0970be04d2", events: 127409, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxn3WrPALvdkGqBLTkg4yloTp9MNYl-Yvdaw5dyDXnt7Jok" }
   - { seed: 4, fingerprint: "8d3d6c949899b29a", events: 134547, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvX7dJVRjEDVwRuaAp-aTyFA96DfrcHFX9RLmmjlRhNUzZB4UyW" }
   - { seed: 5, fingerprint: "2545b05473fc3b07", events: 121969, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhd6T8Y9iFfLagU7fXxokrlGzokdiW2QFcrxvSg88SUBb" }
-digest: "7fcca83e"
+digest: "8e606cc6"

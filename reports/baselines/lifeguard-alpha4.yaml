@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/lifeguard/alpha4.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: lifeguard-alpha4
 settings: "d1c5b130"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "18c65dab", workload: "6dfb3b7d" }
+  gossipsim: "0.9.0"
+  settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "18c65dab", workload: "6dfb3b7d", faultTimes: "85813fc6" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
   membership.time: [5590451082, 9259256536, 6724505222, 9014561372, 6856762914]
@@ -176,12 +176,13 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  readable.lost: [null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null]
-  fault.noticed: [13834499697, 12624411618, 15395395270, 13736715767, 14234568253]
   fault.slowestUpdate: [null, null, null, null, null]
   fault.peakWirePerSecond: [1433689, 1443072, 1446536, 1445256, 1457082]
   afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null]
   recovery.membership: [632283603, 569174561, 463852062, 521820450, 460895805]
   recovery.connections: [632283603, 569174561, 463852062, 521820450, 460895805]
@@ -224,6 +225,7 @@ metrics:
   detection.paused.p90: [13686922829, 11928507580, 12228841063, 13336935166, 11451058983]
   detection.paused.p99: [13834499697, 12624411618, 15395395270, 13736715767, 14234568253]
   detection.paused.max: [13834499697, 12624411618, 15395395270, 13736715767, 14234568253]
+  fault.noticed: [13834499697, 12624411618, 15395395270, 13736715767, 14234568253]
   protocol.bytes.gossip: [15392997, 16068429, 16029659, 16044934, 16132526]
   protocol.messages.gossip: [28460, 26130, 29155, 30167, 27379]
   protocol.bytes.ping: [1478507, 1484973, 1502774, 1498754, 1521815]
@@ -260,4 +262,4 @@ runs:
   - { seed: 3, fingerprint: "3b425177b228e272", events: 155235, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxRsicQllwX3_3388DwmZg_E1mJXzo8QHpRYBLMEEgL1sJGjDKRyE3Fl" }
   - { seed: 4, fingerprint: "da6d6b393e643f8b", events: 157327, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvXAKw7GkmhiDwkm5sR5ZY3SD0js00gwGa5BUj26ziu2hWJZ9Sv-2qxB15sW" }
   - { seed: 5, fingerprint: "29e7a22622fb92fd", events: 149161, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhdvsOxcwuJuUtUd5iCZGhiOhXud1qNoziEFjdu-axNm6wWd4yQr-8mI6" }
-digest: "313283fc"
+digest: "38b3b64a"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/lifeguard/alpha5.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: lifeguard-alpha5
 settings: "e4cd7f1b"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "c46becbc", workload: "6dfb3b7d" }
+  gossipsim: "0.9.0"
+  settings: { duration: "d4fb9655", stop: "0e7c22ea", network: "909a520f", host: "92ca993d", faults: "1018bf20", measure: "c11d4777", cluster: "97059fa9", protocol: "c46becbc", workload: "6dfb3b7d", faultTimes: "85813fc6" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
   membership.time: [5590451082, 9259256536, 6724505222, 9014561372, 6856762914]
@@ -176,12 +176,13 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  readable.lost: [null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null]
-  fault.noticed: [16052312383, 14718950211, 17439853192, 15943935166, 16446974480]
   fault.slowestUpdate: [null, null, null, null, null]
   fault.peakWirePerSecond: [1440652, 1442710, 1411126, 1457179, 1468181]
   afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null]
   recovery.membership: [698711761, 545603495, 526231379, 580472758, 525540264]
   recovery.connections: [698711761, 545603495, 526231379, 580472758, 525540264]
@@ -224,6 +225,7 @@ metrics:
   detection.paused.p90: [15790451082, 14366721992, 14310422350, 15429042763, 13521913195]
   detection.paused.p99: [16052312383, 14718950211, 17439853192, 15943935166, 16446974480]
   detection.paused.max: [16052312383, 14718950211, 17439853192, 15943935166, 16446974480]
+  fault.noticed: [16052312383, 14718950211, 17439853192, 15943935166, 16446974480]
   protocol.bytes.gossip: [16044195, 16672532, 16675599, 16675254, 16805933]
   protocol.messages.gossip: [31344, 30002, 31220, 33075, 29409]
   protocol.bytes.ping: [1538794, 1544281, 1564466, 1559338, 1581124]
@@ -260,4 +262,4 @@ runs:
   - { seed: 3, fingerprint: "3f1656ae8279a39f", events: 162491, marks: "pXdzMW2plkbFHwZAkalE6Gs9siGwlqgwo-zRk8LJsuH0bMhyu9iWk-Vp6Efzffpr2bkK-KLgfYSATOB03494AnNmCPqvRmciXq5Y8KKcBFDfW8qWiRoQp-YmLKRDLKGHWTh8qhS_XgqRnhu_FIU6q9JpFPuGjClLSRDdcgrQiPzkTS0IuJe4qFxCy1rCfA8js2tNHbfUjSJW_FTgRgLaxPdgozeVvbkDjDrOVw8ITsTBLRx4SyauE5G8LdyHs6cIVLqlpiLk2c7C8mloNWp2wKLetdR1fAWR0Npj4ydiL_mUex_jkeSfL2Rvp9htQ9tUnJOfXyHLa-LHxiJqSRbs_Re8CdNQTVvukO36qzWyMu3-WWC8x_FZRMBoSjFnATcxhBiDB5wHNMEGI7x2Wsi0oudaUt02icaLDajU6jLVqXcTtwbRgodRZYNBtPMsnPG-RhyvsHN4js90JhLVttm5rPSyLxRsicQlUpYmYNGvrS6CwiDyxUYBFtZ-e-GWrERzGQOE8bO8HT_vlS_Kual" }
   - { seed: 4, fingerprint: "928641eb9e955aad", events: 167264, marks: "WIueR8cOwqBiCDZzok_kj7FyTgJFKahNKZdW3PhoE9AO0eamnJWsKvXzUvPsBU6yCUjZ2bD1Fm_M3p2Q1mVr6E5tuA2tui4ElWQY7MF6tq0CA0em30hTYAoGtz1WsU3LRn0dDVRXzPi1Fd4WovJqJFEZc5PIcC91i39eAZQfueSyVBkwczXeWA7iLfoEC-COtS7TVmq4c38jiODbYKVkZVJNo7CS7QNJQcvvbkSV4UZpVDFhBqi_mM4xOgwA8TqA2K_MOXg-OC5SbGBbKZjDCAwT-RifKntuQAxFGrS8k5VPsANAMme_WTkCGkw3ikn0kPs0M6JA1k-ZZ8hcj2kjqmxxS8ycvvJDRgn-zI1Dgakece3CszPblBtAVNbpZZYTj3PIbuAz214NAEsLGSGsnc7-Vi5sBVBXnMCYYYKWxLU7EcDgc0C0SjakPMhx6JZBJxdqy0Li7ByFqlA2Fq5X3rdHvXAKw7Gkv3XecVrM8Bk5CujePVur8Etigw9EWW7esSYe2Mr8_E_g7yBAJeNrHk" }
   - { seed: 5, fingerprint: "99c5579b79ba3b85", events: 156733, marks: "4I6pa1a0SDDTklWTlHqKL-nqrsvMB1aqgjxpts3xTlvh679BVpseeWBu7hV-ZVP8x-Hr5WqDlPwei2Jmn3gzR8YuYYcJNnoqw3nymgKu9YLizvD9R4t4kPXmsxt1Gsmn4nyIfM_eGKumrFYAQhCpsvN43Oh9krdlFGOgPd47ZIef9JbpeFQqfVvXefJM8zA1bIUGbl9aMwVKUOjXbtsFZfF_9nkmzIE2Zo5wuFaBBZLlbB_u7A9QNlj4La9QM66oJhuomMip8-8RUsZsjZG00ZHcONdn-6_8VwT_AtB-frUWq5UbTSwTYBtV8ZlIBJvNfoE7bL8dxp5gLrMZ7PUAJc1rYqo85RlSOUZiL9Ib1hBUBi1B1EVes6TyCL3o5C338a69camIoWV5gKQ8GU0ugZ8j_hYfC3rhs_dX0Tuh8SRs0rep8sk5XIgl_Ao-RlaImvwUJO2P2m_XrsOY2pJv7FsJhdvsOxcwuJutRP5GKt0221Iv1pNcTjYHdVdLdWBRSL8vqAPxND1AdEdYbeV" }
-digest: "7dedfd3c"
+digest: "0ceca5f0"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/maelstrom/grid.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: maelstrom-grid
 settings: "56256c05"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c68ab5d", protocol: "b62a94f5", workload: "f8427f9e" }
+  gossipsim: "0.9.0"
+  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9c68ab5d", protocol: "b62a94f5", workload: "f8427f9e", faultTimes: "6dfb3b7d" }
   modules:
     forward-once.mjs: "f49086a8"
 seeds: [1]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [20.875]
   readable.pending: [4.125]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
@@ -186,10 +187,11 @@ metrics:
   bound.stretch.max: [1]
   bound.bytes: [4800]
   bound.overhead: [2.3333333333333335]
+  fault.noticed: [null]
   protocol.bytes.message: [11200]
   protocol.messages.message: [1400]
   infos.bytes.m: [11200]
   infos.sent.m: [1400]
 runs:
   - { seed: 1, fingerprint: "0e9c3dac13863803", events: 4851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrKZlDj3dmr4Rc2hXseb-F2H_BTgMAPpiyqbbbf7PAIxqVcd5chMbUsISRFgH1my0uqGhDEnYOF2lXzWfk08Vgr0WlBs6VErY3Yn3yukVQ_5WlJZtYzl1oyU7ujPXyavsLbLi1MIoWCqRC2da5wiRmdi1OarGuHEw0k307zay5brAO3hLFcSIHmKpwLokem6r5alBAwmIT8Qw75V9z1WGWdPBID6ot-XHqXogZVmQ1Pg9ceN7LwgvJF1BTI9kVqDdo_UroK4TXm_XE8gs2D" }
-digest: "aa76561b"
+digest: "86544a5c"

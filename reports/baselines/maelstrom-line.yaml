@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/maelstrom/line.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: maelstrom-line
 settings: "d7c44853"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3765e739", protocol: "b62a94f5", workload: "f8427f9e" }
+  gossipsim: "0.9.0"
+  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3765e739", protocol: "b62a94f5", workload: "f8427f9e", faultTimes: "6dfb3b7d" }
   modules:
     forward-once.mjs: "f49086a8"
 seeds: [1]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [19.275]
   readable.pending: [5.725]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
@@ -186,10 +187,11 @@ metrics:
   bound.stretch.max: [1]
   bound.bytes: [4800]
   bound.overhead: [1]
+  fault.noticed: [null]
   protocol.bytes.message: [4800]
   protocol.messages.message: [600]
   infos.bytes.m: [4800]
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "27f20d3b8c402aa6", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LkqEQyGfz0Sfx1lKVPLsuPRh04-tfwLlxPy4dgyq3oMwbq-0mEfImtL7o8ADHbMYOZdwWR61dBQifjG7pl_CE5hFIYyx497B-e_OXMnTDA1BMghAO5cUO8T7QiWJhiDw4vK-BzLFS6c0_xroF4l0kB5NMoPQOM-OrY7XYoZ6UhzIydIHR5IH4vpNLZ07Dlhz3Qw66rLz9wO5IlCXhpndWRJPF-Xq8f8YPv-K9kIEI6Z6q0Zxk70g" }
-digest: "9adf1a3b"
+digest: "1e6eb35e"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/maelstrom/total.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: maelstrom-total
 settings: "621f91b6"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "7fe086d4", protocol: "b62a94f5", workload: "f8427f9e" }
+  gossipsim: "0.9.0"
+  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "7fe086d4", protocol: "b62a94f5", workload: "f8427f9e", faultTimes: "6dfb3b7d" }
   modules:
     forward-once.mjs: "f49086a8"
 seeds: [1]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [21.575]
   readable.pending: [3.425]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
@@ -186,10 +187,11 @@ metrics:
   bound.stretch.max: [1]
   bound.bytes: [4800]
   bound.overhead: [24]
+  fault.noticed: [null]
   protocol.bytes.message: [115200]
   protocol.messages.message: [14400]
   infos.bytes.m: [115200]
   infos.sent.m: [14400]
 runs:
   - { seed: 1, fingerprint: "4a015e6f22b3c37d", events: 43851, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0OMywn4E4_04NvzZmpVA9mVAdvTWZA8JqDhpXo4o4-Lm7aeTHamNVo-V1WUT0GP19WpqAihx9nC8PuXip6juzCsHYBfBFC4jHAOOZaQDm48PMssg-lSnAxI5i0ms0uTgKOtTsvxqQaLZqU4YHHQYmmuNgErceFAJ1mHjoGXO-UYpaUQC1FWWOTaPL9pplQnw5Xguk29POLRT1mduE6jyUodpK_fOT69RmUvEL76C25vkkVIvox7bFJprHmogABjxMFM4pMcpnee7iXwBJbJafzHFdBNAuxQU2i0ZnxycUb7Kng4pzH32A1KHk5xF2ePccLOjevxTPlWodT1X-4TN0MUDXhhykbIRhJ0nnD37f0i4Kz-Zc9YLeDZLv5V" }
-digest: "cc6d4ff4"
+digest: "3a9ca1a9"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/maelstrom/tree4.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: maelstrom-tree4
 settings: "680f833c"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9edd46fa", protocol: "b62a94f5", workload: "f8427f9e" }
+  gossipsim: "0.9.0"
+  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "7bd09753", host: "92ca993d", faults: "6dfb3b7d", measure: "c11d4777", cluster: "9edd46fa", protocol: "b62a94f5", workload: "f8427f9e", faultTimes: "6dfb3b7d" }
   modules:
     forward-once.mjs: "f49086a8"
 seeds: [1]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [20.875]
   readable.pending: [4.125]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.dissemination: [null]
   recovery.bytes: [null]
@@ -186,10 +187,11 @@ metrics:
   bound.stretch.max: [1]
   bound.bytes: [4800]
   bound.overhead: [1]
+  fault.noticed: [null]
   protocol.bytes.message: [4800]
   protocol.messages.message: [600]
   infos.bytes.m: [4800]
   infos.sent.m: [600]
 runs:
   - { seed: 1, fingerprint: "fe17e712fb720af5", events: 2451, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIKN_I_LpGrQ_t9N0_RKyJbNGuovGDnY6J4PZJA3hKWaDhAl-8-uTTHTKTprABpkoXzgbC48PwBgy2sZbQqnH6Jpj--W0t3-hWSXNjU1z0qYN0FVetYff5MuykMOIc96_FrYLYa2YbHLVGm51WzNoyQlSAVcjo_y1PKWgdhdy3JMjjkXUG6ZyaYna6BpPOsVu9-hcynz1tQQKv8mJdzjM-rBopOzby17CTuUQb3SR9S8bQ-rVxx1Z_D0Sc-" }
-digest: "dec90f2f"
+digest: "09c37004"

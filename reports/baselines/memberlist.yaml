@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/memberlist.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: memberlist
 settings: "b32e460d"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "609f3651", stop: "0e7c22ea", network: "80482d25", host: "44eab019", faults: "234e95a1", measure: "c11d4777", cluster: "b1cb29c7", protocol: "0664f548", workload: "42a7e340" }
+  gossipsim: "0.9.0"
+  settings: { duration: "609f3651", stop: "0e7c22ea", network: "80482d25", host: "44eab019", faults: "234e95a1", measure: "c11d4777", cluster: "b1cb29c7", protocol: "0664f548", workload: "42a7e340", faultTimes: "6c5ff60c" }
 seeds: [1]
 metrics:
   membership.time: [3085707663]
@@ -176,12 +176,13 @@ metrics:
   readable.keys: [42.145870298276265]
   readable.pending: [7.854129701723735]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [600001709]
   beforeFaults.wirePerSecond: [53197.11666666667]
-  fault.noticed: [9631938692]
   fault.slowestUpdate: [60368992214]
   fault.peakWirePerSecond: [232679]
   afterFaults.backlog: [12647776573]
+  afterFaults.medianUpdate: [504069152]
   afterFaults.updateTime: [576450339]
   recovery.membership: [354263197]
   recovery.connections: [354263197]
@@ -224,6 +225,7 @@ metrics:
   detection.paused.p90: [9631938692]
   detection.paused.p99: [9631938692]
   detection.paused.max: [9631938692]
+  fault.noticed: [9631938692]
   protocol.bytes.gossip: [8656962]
   protocol.messages.gossip: [54006]
   protocol.bytes.ping: [1799558]
@@ -258,4 +260,4 @@ metrics:
   infos.sent.update: [81683]
 runs:
   - { seed: 1, fingerprint: "096e9b785cd3362b", events: 276345, marks: "vUYbti4TAgIjL-ONi0b9DS0NmxqmlQ6edIxe-DXVuBI4ZACW-AlpR_cbE_GIWHN6L6e3XpVeqimoa1MHpDCiZWeAFXTqGGLCb7v0x5dbGvwA8Joqbz5B6yn3sIlHkoPalHm2nyhrviVmFaXlhzLhZpKGY8-LgnkzyYC8LvzfaGew6CvL4k6MdBekbXtUGJGo3wLj0fbvqSAH8LpLQeZ8POQDW-Kc49JwIb8XHUPMDSNkWmXC7OvQyuwZaAddz7QiW-u76dYTlMvCSU-6O138wq5hwuKObqpB7vjbVkhQ2gSC-2xeEvlaFwhwZt3-gYmy_oQT8c8SfY4t_7A1nI8ih15wC3DobkDklsnCVvHbvOSDZ0rzvpHnB8ei6bJPDT9VmPrIT3P6691poPO78e454fKY4foSVbvdE0UJieqqR153BGLdv5z0MzjqLZl4ym9Bxionx12eyfbSoGyFBHpy1GToozqROOd3WWOu9b4DYaM0hx7nUOnXxqbIBIy-gCbhhJsVZhNartZFFWzeFFjjxxW435ktepbv2u7qrddOKE_4tp" }
-digest: "001e1613"
+digest: "d0b6f7c2"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/ocean-loss.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: ocean-loss
 settings: "27565350"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "0e7c22ea", network: "d846b1ea", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3dd99a32", protocol: "c12bf2eb", workload: "69ccdc12" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "d846b1ea", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3dd99a32", protocol: "c12bf2eb", workload: "69ccdc12", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1656996156]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [30.64118563353405]
   readable.pending: [9.358814366465948]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -275,4 +277,4 @@ metrics:
   infos.sent.system-db: [39]
 runs:
   - { seed: 1, fingerprint: "f14c6aaf3f161b97", events: 406062, marks: "BxpsG7LdHkKxQG8ZwaUn8TXOV71XOEMZvQMN9S8Ra6D0jTnTTLS9Nj7iDq8B-crYKuRXWunGqI0UOzScTYy4s8GdMy4o4NP05NoB1xCoOmzzCL4iaf6mqacVHJIMm4JUFnW19UuLDY9o7ymcr3iymXRL6uOvDEKp1FPl-epIbblxlnV0ZfjuRDehY25r2kB9UTwPxvvvFxMcGs9RFE_jn4cM_ZlpYqbvv4js0uydwBnm4HdhYDPsz7B0n451m-VgdSUN5K5cIfivZeZ1VbWQhxvGzp2HckBH4yWZkf25R5RKhBpwDvQF_bgmCCO4gEWj-VLEuGg2WG-gvxu_ykO9o9MdZkVTyAtkIoezPekCFo7MHmFlchKdwpabCiVud_5WefALLnjAi7XE7DsFX00BfAk08y72a74br44gBHw0j0DG8-GFX8x5-3XXdl181NmRdFU7qbs5O2tCERC0PPk9Bg82QEBHFcEmo34A3jvBawMCP4VJHUiXFxdOMJkuqO6YLzc72oH3k5Va2kCsc-GSZmwh-kRHRjQZ6M65y3ApZ8CWukrl4dkPYJyS9M9azvqG" }
-digest: "c530d460"
+digest: "ed2d18cb"

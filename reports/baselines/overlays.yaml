@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/overlays.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: overlays
 settings: "161f3679"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "a17b0096", stop: "0e7c22ea", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "548f9440", protocol: "d7b4caf7", workload: "7c8390e3" }
+  gossipsim: "0.9.0"
+  settings: { duration: "a17b0096", stop: "0e7c22ea", network: "3bef8eab", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "548f9440", protocol: "d7b4caf7", workload: "7c8390e3", faultTimes: "6dfb3b7d" }
   auto: { warmup: 0, duration: 14000000000 }
 seeds: [1, 2, 3, 4]
 metrics:
@@ -224,13 +224,15 @@ metrics:
   readable.keys: [0.5651868257142857, 0.56518662, 0.56518646, 0.5651852028571429]
   readable.pending: [0.4348131742857143, 0.43481338, 0.43481354, 0.43481479714285715]
   readable.growth: [0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null]
-  fault.noticed: [null, null, null, null]
+  fault.closed: [null, null, null, null]
   fault.cutOff: [null, null, null, null]
   fault.slowestUpdate: [null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null]
   afterFaults.backlog: [null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null]
   afterFaults.updateTime: [null, null, null, null]
   recovery.membership: [null, null, null, null]
   recovery.connections: [null, null, null, null]
@@ -259,4 +261,4 @@ runs:
   - { seed: 2, fingerprint: "12a06a8da079c7dd", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVYdmInNBNlmID5lS_6EU1Dj-2upBTIInmI540BtjZejcGTt1yx9b0h588YwzocwgHvUPxGOioRfOrf19Ytd4URydnlfPMiD8EMyaoGolmVRtmx15SyXSola4AZ12x9kj-WT7GYduwBMB6OUEJ1AzFHxRJ9mGyXVJQj3v2DOHLYjv01Z0-ABdcSi5QZUcvQiHpPZl5cqP1ktc_UFtM0LrQz5zdbzSo4-Cr6NqG" }
   - { seed: 3, fingerprint: "073045693532c3c2", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVjy7duZecPVLfFgSV_T1KXQvsX9N2fGYDoaU8-cXk3aE5YT8kS89Gmzx7OU7QdYc4b-HoXHyR7EHqX0dyzxVlM3QriYFRmYEM2sCK07JaIhEDpkxq0E-DCIt1vvOZcy2gNAi-4AXAHsMA2-PncacfD1Ti5wddQvKuBu9_6WX-tnjbI8HYUTePkf9wQqco11nN2tB9hGM2PLDFY7f02qbSEEL-sne2RdmhNpVE" }
   - { seed: 4, fingerprint: "6cf9b7a0023ca3af", events: 18510, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVxxPIKWoqnwk5cMfB-PBEpcDMVkgQigMUctQGIQ3eT7AuxGeq8aU37dYUPOSI5oRoz8M5qyjpwYeRicvQDzEgcDPU8En-EYLIfJdSaaqQt_vaTkadtB-nE9R0cKs-1MX_fk1D-JkMPsgHKGuUsUope4w3Gi2WbxU56iEnVJJNzpxO6x67BReG1DKudU00oAuKUUlIHL77SI2NAvyQ9pkTUEaVWofDLl5Ongeb" }
-digest: "e18236cb"
+digest: "70d14a09"

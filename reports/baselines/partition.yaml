@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/partition.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: partition
 settings: "7c275e17"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "0e7c22ea", network: "6c275a88", host: "44eab019", faults: "c074fc88", measure: "c11d4777", cluster: "859c084c", protocol: "c12bf2eb", workload: "4e9dda4e" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "6c275a88", host: "44eab019", faults: "c074fc88", measure: "c11d4777", cluster: "859c084c", protocol: "c12bf2eb", workload: "4e9dda4e", faultTimes: "9432a0b6" }
 seeds: [1]
 metrics:
   membership.time: [1270130280]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [0.6233401537599734]
   readable.pending: [0.3766598462400266]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [957638.375]
-  fault.noticed: [8483532485]
+  fault.closed: [8483532485]
   fault.cutOff: [22]
   fault.slowestUpdate: [15135904132]
   fault.peakWirePerSecond: [28912035]
   afterFaults.backlog: [135904132]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [0]
   recovery.connections: [1045288727]
@@ -275,4 +277,4 @@ metrics:
   infos.sent.system-db: [43]
 runs:
   - { seed: 1, fingerprint: "4eda6eed3f9bf9c0", events: 1479517, marks: "BxpsG7LdHXdbADSY4WDwLykcJeLtNpf451Cr1oBN2y8eOtcZtIrZHyELT5DtF8Lfl5_cagJl7pFueJtOvGPO7sodKtktZayurbA7ZUfo4yt2m0VeCb8R7FURMsB2612xVVwcnVlYqOG8zg_wpsYiIHGcczdGndIalM0tdfbecOSZ8Kx_YiAihJuSQistWOEgkjvzzV950xLYa9fYrjPkGm-KjgjgfBYIyAHLdZCjeatJ_qAZ6WiPYutmsPlvwXERJ0g86f_vyCivFfsBlAYUnS2LDVNfV_kS9M2b38QzhkeTIDHGJ4hW3KI4xB2E1mU9WSPf8H_P_81JQeNZKuUSrMR4CL_MjR7l0oUm18bI0Lu3nartUBJ05PN4MAv9rQ4Nlp0koSURPS0DsVRWpImsMQKmCX3iUvyruLzTq-LrOwM4KrOK1I__zPhU9KGNdOQKLOu5uZkkPyYV0M7BD57cz_IiTHDyovidgC7gq3g96NAtxvRSJv5fpcdRwHmCexzUHN08OstClKEx0aRP5bq5LamaZ_ukdwUuC70yKspqZv77olg6vE7fm-_RUfaqY_0IpiO5LUNdMwdcHAAFL4bSoiRdt1GzM6E53z1VsDJkiNq2Hc9c-Ld59Qu7bWJ3RLRt7m" }
-digest: "559f50a6"
+digest: "326a4d2c"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/pittel/n016.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: pittel-16
 settings: "62599d00"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "03b2c3ff", protocol: "9aad346f", workload: "b484d435" }
+  gossipsim: "0.9.0"
+  settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "03b2c3ff", protocol: "9aad346f", workload: "b484d435", faultTimes: "6dfb3b7d" }
   modules:
     push.mjs: "53ba7e9b"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [0.8254741666666666, 0.8410991666666666, 0.82287, 0.8489116666666666, 0.8567241666666666, 0.8098491666666666, 0.838495, 0.8489116666666666, 0.8489116666666666, 0.838495, 0.82287, 0.8567241666666666, 0.82287, 0.8463075, 0.82287, 0.8150575, 0.8124533333333334, 0.8437033333333334, 0.838495, 0.85412]
   readable.pending: [0.17452583333333332, 0.15890083333333332, 0.17713, 0.15108833333333332, 0.14327583333333332, 0.19015083333333332, 0.161505, 0.15108833333333332, 0.15108833333333332, 0.161505, 0.17713, 0.14327583333333332, 0.17713, 0.1536925, 0.17713, 0.1849425, 0.18754666666666667, 0.15629666666666667, 0.161505, 0.14588]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [6205.787234042553, 7978.836879432624, 8865.36170212766, 6205.787234042553, 6205.787234042553, 8865.36170212766, 7092.312056737589, 5319.262411347518, 6205.787234042553, 7092.312056737589, 7092.312056737589, 4432.737588652482, 8865.36170212766, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 6205.787234042553, 7092.312056737589, 5319.262411347518]
   bound.bytes: [120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120, 120]
   bound.overhead: [58.11666666666667, 59.21666666666667, 57.93333333333333, 59.766666666666666, 60.31666666666667, 57.016666666666666, 59.03333333333333, 59.766666666666666, 59.766666666666666, 59.03333333333333, 57.93333333333333, 60.31666666666667, 57.93333333333333, 59.583333333333336, 57.93333333333333, 57.38333333333333, 57.2, 59.4, 59.03333333333333, 60.13333333333333]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   protocol.bytes.message: [6974, 7106, 6952, 7172, 7238, 6842, 7084, 7172, 7172, 7084, 6952, 7238, 6952, 7150, 6952, 6886, 6864, 7128, 7084, 7216]
   protocol.messages.message: [317, 323, 316, 326, 329, 311, 322, 326, 326, 322, 316, 329, 316, 325, 316, 313, 312, 324, 322, 328]
   infos.bytes.rumour: [2536, 2584, 2528, 2608, 2632, 2488, 2576, 2608, 2608, 2576, 2528, 2632, 2528, 2600, 2528, 2504, 2496, 2592, 2576, 2624]
@@ -211,4 +213,4 @@ runs:
   - { seed: 18, fingerprint: "5a47a78bb54bd0a3", events: 973, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIuS7DEW7T_KnK0TilKl7Gi4XGLw4c5xSCbrL3n6qj_LlYJ1ATlkTjxIfTt5d5SgSnEcNSCtDtsNyE2hsYrI6vEAXpghq-Qz-FSbmczGyCRMFu4TopSwYxnQ4NJ1vJepOZNRG9Yclo1EcxkCAHBL0tY1Tg1OxK38KpGh111dgMeF_4ZgfwUjIym_coPvV6tTcoD9eDP6jR5qCOPua542z0yxYMwAvLe6" }
   - { seed: 19, fingerprint: "b7ee00236e97285b", events: 967, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIdq_W6Rtc5Dcuzc8nyfsRRUIpRbx33EsNqr7LKO14gb9Uit2Myud_1mloXsWBwOLJVxg06FVheCKghfCiNipS0s8whlvOhRbAME7vBnKC8-3UaaNvSBhLjK_7k5UgVJsTvE_Kfw8TnewZiZv5a12ORdJRDzNO4NZKnZoyqTCYwFaahJx2dknVGbgpIY8fCSP8iqltkLV3Dxi_0o42z4dTgJe1jAg" }
   - { seed: 20, fingerprint: "da826da020f8cbf1", events: 985, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enL6HVID5lwIuS7DEW7T_KnK0TilKlDTcD73omUriHp6L0owwuU6OrxnBeCuhClA0DYKCNUZgHulBApxniIvuhy1BrCCNXT2aa6yoaQOEPTc6hGTgD_XH2rIvx67Kw_H6daFjp4lbeN53bzAip-KC1DEzQYk4mmGPNh9IlNbghNtxadSS_btM_0EP-MUYT-sYYPxeoJ3SLAmbHohpyhrP2-l4XQntOd3l7jDczjg2m" }
-digest: "1324d3bd"
+digest: "7ac7bc1f"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/pittel/n256.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: pittel-256
 settings: "b9441f52"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "15e13575", protocol: "9aad346f", workload: "b484d435" }
+  gossipsim: "0.9.0"
+  settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "15e13575", protocol: "9aad346f", workload: "b484d435", faultTimes: "6dfb3b7d" }
   modules:
     push.mjs: "53ba7e9b"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [0.6635272395833334, 0.66710796875, 0.6635272395833334, 0.6570168229166666, 0.65978375, 0.6550636979166666, 0.6687355729166666, 0.66222515625, 0.6687355729166666, 0.6588071875, 0.6654803645833334, 0.6697121354166666, 0.6693866145833334, 0.6713397395833334, 0.6692238541666666, 0.67101421875, 0.6653176041666666, 0.6605975520833334, 0.6653176041666666, 0.6684100520833334]
   readable.pending: [0.3364727604166667, 0.33289203125, 0.3364727604166667, 0.3429831770833333, 0.34021625, 0.3449363020833333, 0.3312644270833333, 0.33777484375, 0.3312644270833333, 0.3411928125, 0.3345196354166667, 0.3302878645833333, 0.3306133854166667, 0.3286602604166667, 0.3307761458333333, 0.32898578125, 0.3346823958333333, 0.3394024479166667, 0.3346823958333333, 0.3315899479166667]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [12411.460992907801, 13297.985815602837, 13297.985815602837, 13297.985815602837, 14184.510638297872, 14184.510638297872, 12411.460992907801, 11524.936170212766, 12411.460992907801, 13297.985815602837, 13297.985815602837, 13297.985815602837, 13297.985815602837, 11524.936170212766, 11524.936170212766, 12411.460992907801, 13297.985815602837, 11524.936170212766, 13297.985815602837, 11524.936170212766]
   bound.bytes: [2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040, 2040]
   bound.overhead: [43.96764705882353, 44.20490196078431, 43.96764705882353, 43.536274509803924, 43.719607843137254, 43.40686274509804, 44.312745098039215, 43.88137254901961, 44.312745098039215, 43.654901960784315, 44.09705882352941, 44.377450980392155, 44.35588235294118, 44.48529411764706, 44.345098039215685, 44.463725490196076, 44.08627450980392, 43.773529411764706, 44.08627450980392, 44.29117647058823]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   protocol.bytes.message: [89694, 90178, 89694, 88814, 89188, 88550, 90398, 89518, 90398, 89056, 89958, 90530, 90486, 90750, 90464, 90706, 89936, 89298, 89936, 90354]
   protocol.messages.message: [4077, 4099, 4077, 4037, 4054, 4025, 4109, 4069, 4109, 4048, 4089, 4115, 4113, 4125, 4112, 4123, 4088, 4059, 4088, 4107]
   infos.bytes.rumour: [32616, 32792, 32616, 32296, 32432, 32200, 32872, 32552, 32872, 32384, 32712, 32920, 32904, 33000, 32896, 32984, 32704, 32472, 32704, 32856]
@@ -211,4 +213,4 @@ runs:
   - { seed: 18, fingerprint: "1a7bb5892ab2d5b5", events: 12178, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPpaH5aQ78IaIouvGY0bhLkq4qkskn_DNPUMXFukREifqg_QBnJ2g88LRZaQPdHIJ6KLGLO-GroYjEnUCwTrbOlvC-WXvNFXNZzkEsU9hs21GC0AkjNwKQIrRTTsKF0P-EH-6M0gtu2zpLetMZrX7tH5OzoDoTOYQck2kgsKvwd67X546frpvtwkCrpcnkw_7MJW7" }
   - { seed: 19, fingerprint: "16a5a292a9ba3176", events: 12265, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPN7yIb5pIX3ymChaa4rVJ8iohxSgGuRqHs930aA3z4kjqjuaGXDTNh-izAafnnJHPu-fQa8D0sTuitb3iH0BhN9AjHd1sgj1mtzgqVHOo_QnkAyv-zS4bj9VlWBXfJclzqFebfaxkcRropVK9s2l1Q16xo-I4_SqjS6tncgNiCBm-frNLZbTGegYGV5akWCTqhKESKa" }
   - { seed: 20, fingerprint: "cf8d2e6f193f5e77", events: 12322, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVvpYlFG8FoRTPMVGTebMEYrtlt3pvBeVNKE3ttFcYO4MiT0saQ9hoUpJ-erMYks6j07PrJGtUrdQBDWMeQgyLrFIy9uWEzlIwGYK9oT-UIHRAGe6UO4u43TF4mdII7dzhq_2bjUM820ArWiTMSE8XQ3Ydp6u8s4M9LODJJgwUvI_ceIFIIOegs-4OKims7uuD9vLOaFSYayMVaZNv5S" }
-digest: "6b2c8a19"
+digest: "47589d8f"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/pittel/n064.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: pittel-64
 settings: "277bced6"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3b75e969", protocol: "9aad346f", workload: "b484d435" }
+  gossipsim: "0.9.0"
+  settings: { duration: "889f2a69", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3b75e969", protocol: "9aad346f", workload: "b484d435", faultTimes: "6dfb3b7d" }
   modules:
     push.mjs: "53ba7e9b"
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [0.7297707916666667, 0.738885375, 0.7590676666666667, 0.7558124583333333, 0.7577655833333333, 0.7499530833333333, 0.7473489166666667, 0.754510375, 0.7577655833333333, 0.7551614166666667, 0.7532082916666667, 0.7551614166666667, 0.76036975, 0.7414895416666667, 0.7453957916666667, 0.7571145416666667, 0.7512551666666667, 0.7597187083333333, 0.733026, 0.7629739166666667]
   readable.pending: [0.27022920833333336, 0.261114625, 0.24093233333333333, 0.24418754166666667, 0.24223441666666667, 0.2500469166666667, 0.25265108333333336, 0.245489625, 0.24223441666666667, 0.24483858333333333, 0.24679170833333333, 0.24483858333333333, 0.23963025, 0.25851045833333336, 0.25460420833333336, 0.24288545833333333, 0.24874483333333333, 0.24028129166666667, 0.266974, 0.23702608333333333]
   readable.growth: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [10638.411347517731, 11524.936170212766, 8865.36170212766, 10638.411347517731, 9751.886524822696, 8865.36170212766, 9751.886524822696, 9751.886524822696, 8865.36170212766, 9751.886524822696, 10638.411347517731, 9751.886524822696, 7978.836879432624, 9751.886524822696, 9751.886524822696, 9751.886524822696, 10638.411347517731, 8865.36170212766, 8865.36170212766, 8865.36170212766]
   bound.bytes: [504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504, 504]
   bound.overhead: [48.932539682539684, 49.54365079365079, 50.8968253968254, 50.67857142857143, 50.80952380952381, 50.285714285714285, 50.111111111111114, 50.59126984126984, 50.80952380952381, 50.63492063492063, 50.50396825396825, 50.63492063492063, 50.98412698412698, 49.71825396825397, 49.98015873015873, 50.76587301587302, 50.37301587301587, 50.94047619047619, 49.15079365079365, 51.15873015873016]
+  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   protocol.bytes.message: [24662, 24970, 25652, 25542, 25608, 25344, 25256, 25498, 25608, 25520, 25454, 25520, 25696, 25058, 25190, 25586, 25388, 25674, 24772, 25784]
   protocol.messages.message: [1121, 1135, 1166, 1161, 1164, 1152, 1148, 1159, 1164, 1160, 1157, 1160, 1168, 1139, 1145, 1163, 1154, 1167, 1126, 1172]
   infos.bytes.rumour: [8968, 9080, 9328, 9288, 9312, 9216, 9184, 9272, 9312, 9280, 9256, 9280, 9344, 9112, 9160, 9304, 9232, 9336, 9008, 9376]
@@ -211,4 +213,4 @@ runs:
   - { seed: 18, fingerprint: "ce24eb62ec3e01f9", events: 3502, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMGpL3qtn2HyHIRQ0d4hmDE6Sgj81ltt5AimidH35g8yok5UP6IslpiQTbUKkh8hBmBv2s_gNI9CdDAV00zAdTsZb8BbKRwM8ETdfWiMZAc2TVCXD9uFlbrFJGew3Yws3zZMvqF512v3vSk4P8ap6LkkXYbcA3Xqo3fCzpsg0i7YfOykHoK8xc_q8dgxRbcfF2HQ5QbIZmeitO" }
   - { seed: 19, fingerprint: "0dd27346df9e72a7", events: 3379, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMi4AmnlBLiU6K3kOwPAYbjPny6-0hqWIKooJc93QbC2ZX1YWanuKUDBl0hKx7eNAYXFE3BbdF_9vEFoA3KDzlpzGsjMlWz8ida-LkS_K_8BlsO6PDtSC5o0ebVVSOYfcIsOygZF15l_0lFaqCF1SQ1M3VGVWusuqATvuwy9mb6r9E2MZhIdw2f2rslcuD8tfdikr1CMGNn" }
   - { seed: 20, fingerprint: "7f771fffe705da52", events: 3517, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7S3eMGpL16Guc6CFH0TR1zbXV-Bu6gKpfJwH2g0e3ciOeDX9IYQMkA8z8auV4ZfMr2b2xj96zjmO11JJiAI5vlfMxRZMsd9BV9GlbgSBSTCl1ea2Yy9NhvmX1heV-DYbkajCtWSTJt_zelGSPlfY7srLNKFuppYzhKFd23ZQOBJHF1lkbuD4BhjEpwavJWWxObgTk58SUFw1JK__x" }
-digest: "5ad79b35"
+digest: "81fa1ccb"

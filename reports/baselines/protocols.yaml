@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/protocols.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: protocols
 settings: "35127bf9"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "63fb5f3c", host: "44eab019", faults: "32fe3f0c", measure: "c11d4777", cluster: "a4079640", protocol: "c12bf2eb", workload: "d4483fd3" }
+  gossipsim: "0.9.0"
+  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "63fb5f3c", host: "44eab019", faults: "32fe3f0c", measure: "c11d4777", cluster: "a4079640", protocol: "c12bf2eb", workload: "d4483fd3", faultTimes: "c48a9192" }
 seeds: [1, 2, 3]
 metrics:
   membership.time: [1311242602, 1661620915, 1352132947]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [24.069943999656285, 23.803351879399738, 23.900882763204105]
   readable.pending: [5.930056000343716, 6.196648120600263, 6.099117236795895]
   readable.growth: [0, 0, 0]
+  readable.lost: [0, 0, 0]
   beforeFaults.updateTime: [121276000, 101136000, 121524000]
   beforeFaults.wirePerSecond: [1201666.1, 1548786, 342971.76666666666]
-  fault.noticed: [">5000000000", ">5000000000", ">5000000000"]
+  fault.closed: [">5000000000", ">5000000000", ">5000000000"]
   fault.cutOff: [12, 11, 20]
   fault.slowestUpdate: [4171714450, 4918639664, 2278291035]
   fault.peakWirePerSecond: [3947288, 3479276, 2740664]
   afterFaults.backlog: [465095648, 324230996, 502475375]
+  afterFaults.medianUpdate: [81080000, 101272000, 101336000]
   afterFaults.updateTime: [100956000, 121080000, 121272000]
   recovery.membership: [0, 0, 0]
   recovery.connections: [3851673194, 3144966869, 3105474224]
@@ -265,4 +267,4 @@ runs:
   - { seed: 1, fingerprint: "d44aeed44ac971a5", events: 875812, marks: "BxpsG7LdHSZLaRexu6mHN_sLc_TSOa2ZzDton_wAxvXXmJxdr35pwgF0_okR57YScjBOt9JS_TsLuuBHA_ZPVn5nV-DfRp5-vwsmVbhzVUOOtxwzK2E5cHcJPLmUZ_vZkR9DzjKD_Myx6DeUNK94JAVKympcmnxu0USFiHA7EZvx9m9GlgCjT5J-X9xm44vt07Szr2gfL5cyYWagpr1MPZEHTVXqxscw0Ya4yRSzrH_rQgq-bWKXvlT_seXTh6hqYnjNkWJSOcfSucfu8_pCnWwmGwmnEhkPwEeEQTa6clxEeBWZlXLCaDK_Y2X7CyIhWYVeo00Uau4ymPv4ZaNN9A5oIT4BZuY6g5CJz7fNtXenm5IeiUc1tWVgz7stqJyVPvXBFseN6WQY5RlrzBxYkEnIjZmsWVRykC0_mkH4UxC7doHUUu1EJnlg1PQ0JNNU7IFDzJw80eEz1hQ1dbZ8ec2Bwi5hilQRawyJaSFV0DaqWHqMoCxxEzGEDDvUcdYw2zM3zueOhlrn1vGAxOhvu8toNS6Ln3duhISP3f1s0-Ecq1C9tDJPcFolzgvORXTvHBPNQepaNj3z0Xrh1YMcWDb8QKDS5jwTkGBQU7u" }
   - { seed: 2, fingerprint: "8f32b888dd1e104f", events: 861386, marks: "EGPyipBIngt2uENfswfYeCgWt9r-edFZX7aZy11SXHE-hqoD75QUZmk9BjgkZKfcsCADg-BQlAoGqphDPxBhVjaaVpfVSTnjhxpBX9ZG7oMuHcqi7O_XwfXsh-8wyGRlafQEOh02C3BGD10VPzgJv25Bhc5K9PrYiAh4nyo7oTLx0gkWKYAUU2fSXiEgaj8SGYErMjnn9Cg-aDE4nMmh5CJEVfVpivtn4FolWsatkWjl94-Y-X-0izHChRdUjMGw1nlyWtZpCfJS1ESdkLBkKUhDgqkgjPYRK1SQuZkv-sK3B0t9fVZ2wIYZTe4xUqts4_dKv5l1FJix6bHnc2RVsLITFkx_NGXG0qNzQ5JyHOmvs_av4VMdjd19Fl9Ls94OOLrp-_cL_W0V4RpLr3OQ5aqb1kXbKgXWRfrx89ljtWQhZO6hTJ7EWw1FmMvdPou92JROmr4lFhhTDf6oL1c9LceWjVgF_7PyE9cl0F-aYR7HGtJ0vAYnK9Dxzu-Po9goldS4htDFTEHUgmpr2L1z3vRXt9idNU77rzdxqEsOC-yVQ5VinIIt2LWKywYRLe3naGhY-jb5f9LowbpWzNbdVX_ex7eS-mhlT11wIir" }
   - { seed: 3, fingerprint: "fb59ce473fad5c4c", events: 488182, marks: "ACxqP4DCAE2noPw6TvO0RK6GkcZS8JjOSqoK7-KND75JcnuYR2WnS2ZXY3izovUfmG9_5LNOpfaY3EQ5Iq04XHO7ColtWmYeVqKJRHrAZfRMf-B7Q6D25cyTZM-hkGY-2nH75rtNCdEDa_-f-wDAmrrOIeXzV4XSBJeSI-djvAw82GmPDOLuvyn_tGkt9f8MkA6mtVHH062fDW50JkJayeHWympqZdw53WcKFzdlSSertL5Znu4_i7tTQSyOOYP7Ju7gGkPRO903Moy8lfdsvsN_-j5HT7CDxCoXOQAu4moNT390EUDhYocOZwcNTgAbIHYDoNNFT-tkcJLpCCZ78_o6B2FDDQ5ikjMw9m9WgnGmxTd41QUyKhZ7uV9v0tdkNH0NmaEli5yxKonlXtL_C7yzRsvnSPrUL96xKbg0Jv_5h6WJocRxx7NBSvEn6K_PElpxy4BRA_Zx_8YOAqku8tEkVsTBklMD3hNZfFehQQ0nFSFQ_XWHCfo22Lt4GgZSFTJSRjECr1-nusgQowZAcG8ttRD5Gur93cMGx0Eg1qdhdzmZKMx2SSs8E2kbaP_KeGHKIyH5c" }
-digest: "8476b8f6"
+digest: "26733fd5"

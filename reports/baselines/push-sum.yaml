@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/papers/push-sum.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: push-sum
 settings: "9cbaf58f"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "c39c4339", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "a763bbd7", cluster: "7fe086d4", protocol: "51752896", workload: "6dfb3b7d" }
+  gossipsim: "0.9.0"
+  settings: { duration: "c39c4339", stop: "0e7c22ea", network: "2d009ae3", host: "44eab019", faults: "6dfb3b7d", measure: "a763bbd7", cluster: "7fe086d4", protocol: "51752896", workload: "6dfb3b7d", faultTimes: "6dfb3b7d" }
   modules:
     push-sum.mjs: "69646204"
 seeds: [1, 2, 3, 4, 5]
@@ -164,12 +164,13 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  readable.lost: [null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null]
   recovery.dissemination: [null, null, null, null, null]
   recovery.bytes: [null, null, null, null, null]
@@ -186,6 +187,7 @@ metrics:
   bound.stretch.max: [null, null, null, null, null]
   bound.bytes: [0, 0, 0, 0, 0]
   bound.overhead: [null, null, null, null, null]
+  fault.noticed: [null, null, null, null, null]
   protocol.bytes.message: [192000, 192000, 192000, 192000, 192000]
   protocol.messages.message: [12000, 12000, 12000, 12000, 12000]
   gauges.converged: [1, 1, 1, 1, 1]
@@ -199,4 +201,4 @@ runs:
   - { seed: 3, fingerprint: "0a432ea9a884c9e8", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2XI5x8-hk7Tt1R1r78R67gGEZFD0w4bF5kTmrJZ7J3AgTIFJNACqpEk0ptZUqwGhAouI9tscog8IoJlZWw9rqx22p6rNXwlPlHHTzftgegKuz8Oi_M8bDDg_Qkob4hBuDlzF2qXnj3zLPf1IJZHTv9pfDts6xC_kLB4pvRP3KvLpT47pn4qiW7wajM5TdSrUZG_pq-tJ3rwXk1PiXV5mngZ2UljirGBbmvyObTl4lmvSzuaag2XbFtGFXzlI6hS9kpzAMoRf5sKCSvK8MHOhyjqmAyPjCbpAT8z5Ke0aAdom5XgAmdc89j6p6y" }
   - { seed: 4, fingerprint: "e24b3bec33fce14e", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2Xjllj0J1XJKE73o1OAqbSo1OH93s2QKwYkbzqHwoleB2viM6veZ9pbyJR5i4Eq9Mmu3DvH_2wGtLDz4s-8QuaopkE-tXchD3255d1z6qiIGqBK2WKxfzHChBBUny2fK9-_FLngK6Jvj00fCE4k3xpDK-kCAz9ocuZI5_85F4Gt5kZQZsablRlQqH5EqbGXOOie-vjj0t3Xu6afXdoIb_c89g4yHPb2ltVAsSAoVbzQT12DIe7PjQH_WHxy52fyali_hjobZEkYvFzKa7hIzy5t3Xs71k4M0yR9vPCcUfIFXAda_fMH1b6nsvz" }
   - { seed: 5, fingerprint: "b85235269601aa07", events: 47976, marks: "7Rn7GPDLm8AiC9UMMq6e_KLUTtz7iSlAQG8ee2lLwpwMeXO6e4m7XpCyN2pKvibY9U2yMyjITHELzOJPlIKzj9obiua6J0z4OeiayfX_kTASOIrrgQGhiSPU9d6-GBasP4Vv-9nx0Cw80p19Ux_dCoZAgv4ps2X42K9PegY7lLQaLincLGFAYLEcGC_yTOtP43PujBdVf7QFDQuvBTJIOoUv7Ue5FWhCCpwysGnBRNuDuGGGssImWkePdsE-9OFdzsiL311TYTDTTSMqmtTYV23XHmXtq3u2aylw9lJfSUJpAEvs9z4zVdd_eX2acSPf1DtFdFwH2Y43Zr70vmr723XxnSc3NjGdJPHTRCovtO55GpMJefTmRp3XTETMV6y0S97VSArhgo_DWaNRLWbfvm2tf738VyUCQmdkj9xDlKZ8UR1oI_0D_gMcZFbutcDYrp0wxGsOn_Hln1xj72jxmUj" }
-digest: "ff66f6b7"
+digest: "0e967641"

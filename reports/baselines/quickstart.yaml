@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/quickstart.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: quickstart
 settings: "b8411428"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "37cd2691", stop: "3170c1f1", network: "3c90e0a7", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "64dbc32a", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "37cd2691", stop: "3170c1f1", network: "3c90e0a7", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "64dbc32a", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1034400352]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [9]
 runs:
   - { seed: 1, fingerprint: "fd94b4c569bf1392", events: 6451, marks: "BxpsG7LdH8U3HUCo2v-SXnOrfYHEg_xrS4QNOLDPD6z_4ZUwvKPc3zwu0bJxiu903jIl361iGVTkavaqbZzi6vUdom-RHWvqzG-rBqyl1hY4XaX8LYz3WpHl5gVFXoWUi6LOFvS9PdRD-CZNkVd0xdKJ9XHelrcE-jGdl7g4avo7mH7cwIBftuyaoN6Q8zrzOrZRVizliJIIbA1xDbg9st8bGIjN_u0JabhhNA-6OVbESoJcga1U9SqcOnKnlOsKedeVHxagKcxxaUUDodFc-9lSwzDQkYJa28HAgPLYjO5PSTAKuuR8WfkaXjYN0d_lUqWViVgdXx8GW4yqX8oY5pHELgJobbwW_F0mS6NXiPqqE1KG8FTL" }
-digest: "2dabea51"
+digest: "4c606ebd"

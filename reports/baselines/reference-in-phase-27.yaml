@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/in-phase-27.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-in-phase-27
 settings: "e1bb4eed"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a0874c1f", protocol: "c12bf2eb", workload: "cd03ae16" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a0874c1f", protocol: "c12bf2eb", workload: "cd03ae16", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [196936862]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [42.15993100479365]
   readable.pending: [12.051099002763491]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [2453]
 runs:
   - { seed: 1, fingerprint: "8cc6830dca6fa554", events: 376079, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-Gwn1Tt1yNvuMcg1MzrBYVDQwjRq5_EbBjBR4cWwznI8HvfC8OA3gvCMFKSG391g3llqaIHA3v4NW1xTZNzv-R615y374D3PtPPfC6vtPEJ-dN8McudzDx_yfkJCaSOE3PNN4g9ud83EQJb6_Sv2HBf4vjpeEiG6JtYWgS9ScnByWK1yd-sr7kPwzUdXmWYmp14D3eKouiHG_HWXpEqv47RS2YLezbaVWzyG1lfgAwWMe7EnrzSTd9UUQl7ZrVMvHFIO4sauNGbtmMqerg3ExWH-IGp0ewW5cQxjnh0yMPK3V8DYWN4N6AZRGGUQXt9u0ytaLkazDwOHiTIRU4-C26ECzdcSgtgQFgHtf5uchJ7GMyAwMzOXbA-Kmk04INLf1VuYS7s2V6Det74RJ78H4N6K9D3IN9ukJbh25NDlhaNWuMg07n_9iLg81R1Ou-QREkGLZ2tke2Gwg0nGr1n1Zb--jlXz5iwDdjysQ5tI3UNMo" }
-digest: "95350808"
+digest: "aac0ae2d"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/in-phase-3.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-in-phase-3
 settings: "c2b04ffb"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "b7915f39", protocol: "c12bf2eb", workload: "dab42ef2" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "b7915f39", protocol: "c12bf2eb", workload: "dab42ef2", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [5214049]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [5.822015766680953]
   readable.pending: [1.1133842333190476]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "c1952fb386fd6b46", events: 3280, marks: "7RnJzt1gmUdNMXTToLOke4sFYyqe3M6MosRQmCmrbJplK3vr8jp03JcP709YkfVI0Z6J4je-U7-C-dAbsRl1Z3Sq5_j2-lPMU_y-PCPjTjDlQrMuqEgCs7BwBHcTG0zwv7kuB6whfcoEZB1VC9NFe1teY-_3kjcaElCgqshxzq7KN4Jqhwdpqta36ma8lvP6JBL0OWQMMm7ftQD248qj6kV8TCLN670wgU1cTM2sYBtAQuiMd-bpA_0FDoRwPUvhJyK7Z9WDF3fZWSYrtNey69tODyr6LgcR7QytSujx_rBSYX0OzqPCWhTS3ETyi6lD4dx4fwLP1ShNvgcrz-S" }
-digest: "d699aee6"
+digest: "49c5a9bb"

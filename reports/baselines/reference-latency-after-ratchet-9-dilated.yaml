@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9-dilated.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-after-ratchet-9-dilated
 settings: "cdd45d37"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "b53132a9", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "b53132a9", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [120440069]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.563120083096823]
   readable.pending: [3.1868783755460317]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "9949a9baa4bd78ac", events: 23325, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutYJWt0fHZrqchK3fip9iZv2zwO7p2PLjYmwMnfHytgmMXH2ZuaWDqQg5wdd_kjmLBsO_U0YXmDxocKUIJEscqJ8bwEse4bliKiWWO8k5mNEGQUmrxg1BSeo5yVGxJSdoSppqo5-lpoq9a-ZJZOletmU_jxhtmTOtYlvZnZ69K__CYsyPUxwVzrD61CRCsDQqqU_4fzyVdCerev7wPyor_JtlHhe3K-v97-NILgSDx9vhlSmzkiNDelSehxmPpYkwvkAAHK_KBld-kd919HzTiaFuDVD4lXvsgQgIBC7NVc6ma" }
-digest: "efed7698"
+digest: "d4fc8213"

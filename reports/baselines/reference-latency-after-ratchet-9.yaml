@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/after-ratchet-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-after-ratchet-9
 settings: "47bad4a4"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "b53132a9", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "b53132a9", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [124489807]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.562892352874602]
   readable.pending: [3.2013774953968253]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fce8dddcbfc2c508", events: 22466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgunsd0bb_Vcx-ikLpXwCgVT8hpKD1p8UL3Bv2RTeFNYR8Tx10apYTLfa4I1al4XPJ2MWQFjEggwLN2jAkJ0IzYDi2Z17i_3hZfaOkSZbI7BuLOozWOMPOypYAtmoaCszaGz9aH7mVa8S_RQb2Xfk0RbCNglZEvIUm_VssBhG6v4tqChQ9LcDY45Hkd9jA8paPbs4Soe7FC4RZs2VuJvzEGSfmKnckfxOa59gWAECQ5agcKubXOrfdu8wHj0JKl99_ishbQpAQkM2FPt9LNJ_guqX3BNuEt-ALSm3APJAVyc3N" }
-digest: "432d74a2"
+digest: "6f130fc3"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9-dilated.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-before-ratchet-9-dilated
 settings: "a856f22c"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "f7091ac8", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "f7091ac8", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [120492646]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.563373987584125]
   readable.pending: [3.2009106257301587]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "682fa5c27b2c5f59", events: 34984, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDODToQpgAf2cfyeXtR-ebvjeLGs-aL3Qh1Vt6vDtfigl-JZjQN2UJtK9BIhvB-rVoQy1wlP_ahyeWAE7AiwDn96w6rqZV0VImYhAxMEmku-GW3WWD9KYlWMQGndnMzrWpJv_-kpDealmGAkGzcCTHtRLIooVZK5ox2yF0Cs0dZuN4k-av_Roapj5EjcrwP1_bIULr6rBUGlII8MTEjUr4VYNZHaCLjCx3rarJzAFMjuwpbxrt6sxEed3jPux5U3JRo1Gdj2xC8rW5qvE_F7WnFCWLFIFIlJqhogodKUeM9lRT61R267ACIrN1LQnWmv0JNbCX6" }
-digest: "867603c7"
+digest: "d3e1a32c"

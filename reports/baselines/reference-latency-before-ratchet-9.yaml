@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/before-ratchet-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-before-ratchet-9
 settings: "96b5e477"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "f7091ac8", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "f7091ac8", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [124746666]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.563079974122221]
   readable.pending: [3.2011922035349207]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [371]
 runs:
   - { seed: 1, fingerprint: "62b694bca08a15ff", events: 36013, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0_-5l6ZVzPYUctmehwxV_Q952q5GVEUH1wKWrIAgFv1b_-7Kat3EzH8jomJiqepwYPdxwc8S3vcTIUXB29dDogP4fBAXNLd1lan3Hmu463g7Z1ROYBT_JS5zzVVHOXrMBrFDywRdP-AvnGygfqno3BYS-ZiwCUDcP7glatPPjoOaL0-JXOVaWNVuHEgc7aa51Jm0Rcvktkou_nM_bR4lOwq9Tgnk-loNbxNNAwNRRgq8bw_o8EXvOlpCzoxkrsKNbVKXXFNihRFPCLKGk-cYoquWi0WXEQKnjRRAzc4lhUR51iAOSGlSav_qfwia6l3y2R8Sp" }
-digest: "f08fdfa3"
+digest: "c751094e"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27-dilated.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-in-phase-27-dilated
 settings: "70ee7462"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c058e782", protocol: "c12bf2eb", workload: "eb6dfa1a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "c058e782", protocol: "c12bf2eb", workload: "eb6dfa1a", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [311288820]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [42.147928398568254]
   readable.pending: [12.066339621374604]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [3182]
 runs:
   - { seed: 1, fingerprint: "ed8fff48ce07fb33", events: 602472, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a57uWbub8JdLbg7JPDDL_JMAbEzTuk-TlsT_yFNGaxFIUK9xmuQKOW-tcxbjke0DcVoBwz-TjsO2TDK2S_tQGbRmp_Le4_BnCfhmhGgF2WKmOnQjnIfha2cDEXO--fd-NlufBj2bzoEgO1fg3M-DSTRFrHUD5CM81fuMdaXFWHXGQDGOciMlpUZVhUwj3HQmLN2B0zCAj7lo_Q5fA9s9x8kDgFHxmwGU0eLbECS8Dl1yIeCMY11XAh7fbgrWZ3bEXyD9ZX8zPMBiwEBAkLgO-guuUXmoA3tgBAin56DedsvCHwB8uj5uRAxzJTQSoT9BJuvljpAAoKZzY5VAM2dROaFtkJaHXpKayg1tsMvKNhZUc4hcj66hny5h7AcPzlwezxY7XU-c23U-Ub5Nnhl1bo2hgiI9_" }
-digest: "c8d6d41a"
+digest: "0975b4c7"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-27.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-in-phase-27
 settings: "aadd88ce"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "547ded94", protocol: "c12bf2eb", workload: "eb6dfa1a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "547ded94", protocol: "c12bf2eb", workload: "eb6dfa1a", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [321674843]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [42.14669100839524]
   readable.pending: [12.067488280061903]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [3098]
 runs:
   - { seed: 1, fingerprint: "944f8090f67c60e1", events: 574954, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-5yot8UXpjxOGdcgbe7kx2ywMSTSYOj6rdXzslz6iH3Ak_sy5-9Awev2oVy7d8pQ_ewn67iHKje2pD1zoMluJ70YuWMFzsG1051deOCi2acpqKJq1UsQTdBd6Il9kjNyBNv0HHTSKneRtOxz89sPkKdJ6NVwmViTs-LkkwQcmxAToeHVQpaB4UzCDfirQDdstiXCxvQ7KaFSQzEcJaC2DbuVnVYA0J1QW2jJi77PIX_FY-p9JO-r03EcRsQqTQjkl4vBbGc7H2PtRgMBD4VXEOrgmA373cq9TaoN1POZzyLbMO-692QpaML5N6mCCLF205eHUImQ8Q4L-Q1mAonTTTzwyTInikgGK861lTbTHhP0khVOWOvLGlOIFPCEt1lltaW28f6wi3RrqHPWddESd2p6b2UmKBIgrYDeRwbGOGwGnRraMvILjvMf4PBmk0GsAXfX1a6kDrN5mpn07w7OT9XDO5Em3cLuXdn17ysaiurJuKxSXZ7lHMxCi_MBYGQQC4" }
-digest: "b3cdfd2f"
+digest: "4bd1f308"

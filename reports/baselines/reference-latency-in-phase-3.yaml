@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-3.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-in-phase-3
 settings: "38396cf1"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "bd3f90fb", protocol: "c12bf2eb", workload: "8490364e" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "bd3f90fb", protocol: "c12bf2eb", workload: "8490364e", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [82783835]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [5.820768288128571]
   readable.pending: [1.1149401404857142]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "eefa3380e7e00b09", events: 3184, marks: "7RnJzt1gmnxwl84UnU759gbTPADUjSRYdQVXjaCxW_l6fzBSLLV8qFA-Ylfb_pROXYYThn7zvLf6BbCwO4B-EkN7gFSI4UWeKo6A9U7Wcejr2XQqPHYhaEH74c-dz8yn3vb5MGccj6XpKRvn2zf2_6C55wbvLKi6mVghfnG4fkoVToIQI_IowW67FUFioa_eZl23sgC3sGNGXA8-IDkAYY33LSGv6zTSq4J4fk2__izQ1l9jU4X_SQrBlSB60fpINtvfJww81GcAB555f32wDmn3BwML1Y7L_qga3ioFTXQCaoUzEILuXBXl5zFWHSqZegL5Sp2VAJj2dAOj" }
-digest: "f788a132"
+digest: "294c0265"

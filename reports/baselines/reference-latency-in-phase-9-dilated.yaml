@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/in-phase-9-dilated.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-in-phase-9-dilated
 settings: "f8b9cd5d"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "c12bf2eb", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "c12bf2eb", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [160573078]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.563058152344443]
   readable.pending: [3.201226547769841]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "1d1d4685e729bfff", events: 22366, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlJfxviCUmcyZg9nXrDCb9uRHNDRcLi0qMpIcOEMC0DhfLclsrC5L_C7AZKVf55YgQCmViVLsL9rZcWPzJNhMBKthCI_pFnBfG3mQiU54S1l497_PH8ni7urrD1Mfwlh7ey236V-0eDM7DVNF7hI9TMrwWxdaaWvWukT3A2yymgkDLwjOuj9FGQ5DfwcNZK2IraW2yEDKIoY4ILE1m0xK9OTS8PS7E77sM1xG69CImUX8lDsdrE5z0qTc_74mwU4NTp1jbqsQg-kIx-xKyBjRvIDwY_QErHR13-fjnIWyLFaU" }
-digest: "6e59d212"
+digest: "4f9a3ce5"

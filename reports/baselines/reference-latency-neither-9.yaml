@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/neither-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-neither-9
 settings: "6cb13b33"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "3c8037d4", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "3c8037d4", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [124489807]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.562901048944445]
   readable.pending: [3.2013687031412696]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "195b56b201bc26e4", events: 22941, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgKoKXVcq9mQWSuwPAP40Yvn7KSRhKgujtI0okC8RDIFWbOm_PAhKMwpbAVX4fIXWY73aewhiYH9rpfsFmQqjKmouyshaT27o4ZwSSuHXpW6rDeIzCmKvGJg_H9bS5nUdgkh3yhoHJ-74MtR2c-OekGrFWc34_L4XHD4OKoUHnF13pSydzp_RVfrwwYiJSeee8hruyD_bDnkKbzzw3I7SG_CuxiP9Ho0ImLzQ-X4W10SqZr1AyQSzRoSr3sNF1W5C6k1xkDKRtlRDIxGz78IukayMEcLEC5qLft8BKdLHpCya1" }
-digest: "08d1a888"
+digest: "883c224d"

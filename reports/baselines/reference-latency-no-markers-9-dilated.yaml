@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9-dilated.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-no-markers-9-dilated
 settings: "dea5adb8"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "58063782", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "58063782", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [160558948]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.56312175161746]
   readable.pending: [3.201162769153968]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "67e76c9abc389d0d", events: 22394, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOdUM36OAkriZ7IwEI0PFlt5bpb__0K359z26YWvMblzdVPP6OjEX-Lw57YwZg2RlFSGL3QJYf094WK5vkHrwP19xEISipd9r6iN-HXQI6jsTDK7ptJOJDQ5aQqOq215XsxmpG_VptjNLq_5gA2cUl-A3ebHKuPrcjprXLxbxuocQrsaY2n-Cidf1Phcjv4Uv4gU4Gw3I72PFVvkp6QdGhMYyTiZLovh0x_kR6RUX8QdIb2wrm1gibDOXA6z_WqT0fynQRErEYZPxBCyOhqZL9aCbJEWsrsk2yfu0yb8zGVay2" }
-digest: "33323d09"
+digest: "3be33224"

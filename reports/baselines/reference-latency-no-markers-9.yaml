@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-markers-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-no-markers-9
 settings: "b93b1749"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "58063782", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "58063782", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [165709686]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.562910156166668]
   readable.pending: [3.187071463504762]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f729220517b8a2ac", events: 21980, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0hJ8xEuI4bKCNepGZN40O3BAcvDvG4Swt__qY2MEAh4PGMs2M_HvfY-vq6ReS8CIps_iuszoKu4lIDOi26XG2ahM_jvzPZkVEvhsAENuSouPVga1lm3HDmLMXIWQCPhymScA69N0MFKKBSjpgtLZGeEi2PY2guCR4YQCszwJjijAbeL7NnLT9YxwOT_lw0MJKXjKmTJwY2HskYavqVgCOwAVj5eIemaOhXjRq3bdJaiQPP7kKrnNHVfViIXeGpSX7f14FCUyNM_A1MTq35LGSzpDgJX2kOe_miHg6Sk2fzFIS" }
-digest: "ee066a6f"
+digest: "f7f8f050"

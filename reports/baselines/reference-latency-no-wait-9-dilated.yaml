@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9-dilated.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-no-wait-9-dilated
 settings: "5954450f"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "4ffaeb75", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "24e7abcd", protocol: "4ffaeb75", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [120466124]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.562993603609524]
   readable.pending: [3.201291030647619]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "fac876fa4f62a274", events: 22539, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1eS2VKf5JTJDJkmoEbU2wbq-3k1cciXyPvTsYI4x8qlTbHtuXwQPtGt3ojq1rkdt5roW3URLZ9_AyU163or4t-Jt6AkFa2dyQa44m1fAEDOlutiuq0AN8XchqST7LvT4QYRoH0xtJW7mjF4jEZl_Fak3CWpClr1i3aWc0H_ZysxAGNr7bPhV2Hdi6sWxHDoi1yGQoGF76FKUEYRdTIUdUr4meMHFl9wa-faJ0LuUFas9VxKFKzCYRLxYCarR5UDHyn-nEzw0tT8JmRl7lu_wZjuISIYepz5nRJMOimAkhm5idxwlxJ2JJoAD8WYSjz7vEOovfNtTlLrJafRUwZwYBL2zXhsBcCkZW3Aob3shQVSzSPFSuqzjViDtqnxMdGvK0RC8f4yBO3ysjPcS2eIYgj16bH" }
-digest: "e81ad5dc"
+digest: "8f4a0d6f"

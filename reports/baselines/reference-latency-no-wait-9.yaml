@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/no-wait-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-no-wait-9
 settings: "ca7d5dc8"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "4ffaeb75", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "4ffaeb75", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [124455820]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.562771950168255]
   readable.pending: [3.2014998294174606]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7b424cc06b49eecd", events: 22797, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0mCgg8ahOQkWo52xrYxTWJFW5LJ_pe0wjjP_hLd_NcDFN9lIA8RFHLutLsr6YDpRSA5opTPq5fuLyaQ9kicCuG90eYKP5GZNn0Jz6icMwCib5a4BqxA-Q4FShnFWpQp5_YSHqPyZd1W_O6JVqj8fWRBRWEyC0sl3_bVlsm7e_kbIwO3ZLSqP_ZnTVmYiyU0tsrjXD9va32gg4CV1UFXyflHuvGL0x1fWCFCkxB6sUE_IZRqO_7BwyfnC-ZHyCSSz29VAdanhe8sGZ-m0wfa8QJBZTuVgPKVC8nuNBhRPv60MhAzk" }
-digest: "4f602762"
+digest: "9144b8d9"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-27-dilated.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-regions-27-dilated
 settings: "77c2afac"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "c78536a3", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a4b4675f", protocol: "c12bf2eb", workload: "eb6dfa1a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "c78536a3", host: "cbeb46d6", faults: "6dfb3b7d", measure: "c11d4777", cluster: "a4b4675f", protocol: "c12bf2eb", workload: "eb6dfa1a", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1341408649]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [42.126541329203704]
   readable.pending: [12.08772708808201]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [1961]
 runs:
   - { seed: 1, fingerprint: "9c3b6945ab937327", events: 440593, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-FrP7k75rS_BEMeQyPY1vuGI_o7dQKoeIcUb8eLQ8-sHa9UZVQhxftZB6MlkOKCv63a1F3jMzSaKhDXwRRctPegK0V3-8uJAP3GIzRd-a5Fd2WKWbtSoG9hFiJqNQA29FGGRKxEJ5FXz-uHDgMTBAZzi5PmmEOFiokfoUlr7xInSym9DXD3-inqh0vVMrqW4D5XAwVWXU-m--ZvIHntdDYGrslgZThaPuV7KhrN56yVmv8FyWqQzQAGuNY6CynNt3ASROjEu2EqOerARv-CIDoQDA9r7GaInkKnXUWzB6X74pzP5z1yy6ROzpPh3Wt-D0KHgyEBdvBSc_tRsvPcrQUZCKQ7sRz3lCPGDD0gpJ_7sDtJoK5CRARUEgaO1LM-r7M4TZUoB---5oT1xmF6Cr83_MHlDF7dySqftWFaR3JOrdji_sEzBSXbyubzW2h4eFl_JUAjEhcpYsjbnPJztHXCjkVkxwrF8RUejPz8_HesAHvELZpGFl2" }
-digest: "97927ec7"
+digest: "5d4b47e4"

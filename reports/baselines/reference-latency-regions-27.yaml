@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-27.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-regions-27
 settings: "2e62e298"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "19bb2294", protocol: "c12bf2eb", workload: "eb6dfa1a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "19bb2294", protocol: "c12bf2eb", workload: "eb6dfa1a", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1428762417]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [42.12492753883915]
   readable.pending: [12.089164331346561]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [2354]
 runs:
   - { seed: 1, fingerprint: "7f389ad355ec928e", events: 489036, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-2a4-_xX9Ah8pM11vzGmUwFCfr4Z3UIPeX9fc-qdcrekgbWhoUIEqRbSWLFSpp5XwMmh67pb5E0XOsykwXHvhdkILzwbvRY4oeJW00BwljszI0GPL-pg2JnxsSHpc1qbkbPFL0T3R5eq3stNqsTk9UiQ9GoeDPQyoLac12TumSTBFA1rjF_l5zLzGw1XzVgL0AzARAdbJJo2U-TJ5SmgR1NOXqHTq-7EOz7Sv_R3hRzUxqrET-l7xPTd2eYtlRCujUr6FQZTuYMzxjqn--K74Q5RIVCRwJNIdHLeP_W-R7w236sn4U-JG8mCuVsY4q17KPHn0vbrV-Sx89qISfoMx-R7stMUSck6fqAbO--gfJSnwbyk1TIeETTlyv3FNUvqTEbqMrea9Gu5hEW_7gDNzDZugjKo3eZEhMVzCenKhmKp2mmZcMsCUpW6P3WE2_wUiSnq62v9eHkqz_iLDUvtrZFFY49y3uaWOsWoH7FMK3MEAbbszHpngjTrJ" }
-digest: "c9792e93"
+digest: "55678178"

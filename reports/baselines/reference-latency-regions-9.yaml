@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-regions-9
 settings: "ca884c7f"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "538e7937", protocol: "c12bf2eb", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "538e7937", protocol: "c12bf2eb", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1015346626]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.549671125549205]
   readable.pending: [3.214600842422222]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "3abf1d423390a825", events: 23952, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLD1mbab8P6k4pyNPF5pQcM-_CKS_HIU3Oz94_YP7Vfa4rFvXszo0sUIAWedODXZB_WQJf-ybuIz2spYfSN5PLoVW81UmhRUIO8WHKQfwFe1jQul_fPWQAgXxVejOrTywIqwW5jY7BYPQjz0N4wZXEM6OhZ3cT5Up3CF2G2Xf6Ew3keQTX_UW7e5KlXLxg19KgZqVNz28GuqBO2JRwjPeVfOO2ReyS3Ejx6N8oCtAG4IySUTpw7U4OgfULGb0Z6WDBT5EgOmbBqvtqyHGkJlgAqe7Ad3af4_PraSFipVha1pqA9STXK8eJFtEX_2qC1x" }
-digest: "8718c4d1"
+digest: "d228d756"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/regions-staggered-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-regions-staggered-9
 settings: "de32e59b"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "eff31a8d", protocol: "c12bf2eb", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "6d91899e", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "eff31a8d", protocol: "c12bf2eb", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [2814753876]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.504753144996824]
   readable.pending: [3.244265114288889]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "34a4b948d1b44a00", events: 24826, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOzVTXg9Q5q-Hop6yLvudbHZWk-h-gC3NZ_vsGqZ-vpcthcPXBmed4hrebDURYYndkHSnux6SMVShaqv7kUbChRZHrtHDm2jXFW2qgJYrfrD0D_dFpyWbtcI9djWd7Z5z8XbBVn60DVRrBWlj5LlFLOvVjZ6rVVwHar5quQgHcNQ9I1tY7m3M-yYopgZDaBwaI4DgCudpynMepjkOamm-JT7RcNxtOJI4tSJ1IhAF4ambNKzTK9MW6PtZq0z-y429EQ_HxXEJpiePuJGcls7yZQ5hL8JM1PAIVPYIA1tLln3lWn6Haq5lkZFC7UKWzc-hIlL" }
-digest: "25de3a67"
+digest: "3996c3d0"

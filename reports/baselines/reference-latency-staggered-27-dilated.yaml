@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27-dilated.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-staggered-27-dilated
 settings: "5e8c959f"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "1471f81c", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "ed294280", host: "1471f81c", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [2130343647]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [42.047497907174076]
   readable.pending: [12.164002499825925]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [1810]
 runs:
   - { seed: 1, fingerprint: "2ce1be53e2d87995", events: 445867, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-9TJ4bKlnYpY-4setDFdaAGb-xxNDxd6FkdIF2RNPPMUAf-TgsRWlcji9G7PjpQPKtUCcrNlRLMvh5pJiMvmFcvj13TTAGQxyL_MUyisowxPcyDdGlstze6hiwzvCAFdntteqCb5rIZAdbsOsDPVMzP3E3Yh7w1DCmmhUfrH-r8SfOmX2Zae2VOdtVc0YCWQgT5fIruZpVO7ts12ZSAyIakMgf3WZ43eQrPACLQPzwODf3nEX0KDKvf5jeibUtHMeqwgsuDB8KcqpRXKPwc60_sWvbulKYX8j2zfph9G_uZuuJd9BGnicKJNvjXkNWBW9VuB1MqcLztHxrWQSIzPhvzEy5TNokNyNEy-3dIXkTqjxwNGuUyoxbs6pStcVkbsV21AE0WcrPKFDeR9QIXLMA_rhyC2YARzIyiWI09IIGQEI02SzLAK2iRORqZ-8rlTc6HU9wwQlE4C-_sN4Pmcis25ZFPhOcmoAtW2BAoT5b" }
-digest: "1037558b"
+digest: "2a838532"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-27.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-staggered-27
 settings: "f6f5a1f7"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "2c34acab", protocol: "c12bf2eb", workload: "eb6dfa1a", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [2137305097]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [42.04683103225661]
   readable.pending: [12.164662778786242]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [1981]
 runs:
   - { seed: 1, fingerprint: "761ceb1f802639da", events: 494150, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-SF2RsptbefL-0j9D3rVhhVEJ1XTplb7TOVKNczlNq6WrAD86RtSoWHP0H5_rBy1V99EXYb2F1g6N6cA9uIqm-tVzAPX_laJvENO6fUZU8uyp39V6Tb1DzEtJruOiW9iz7fYEmRq5nXUm4NpvCCcsc0krCq4cSLJOSZBmwrs01g9HhHXf25tbYG8ranhbcKXEn-dY2XAXVNsjgO6nLJD8-2Wezj6Xo0j5szjhNeX8h60y0OUwgYpLDLXlIlg8-Eja7j93q6Y5L29h_7a42ByNWVT2vNPtBag0AKhvvwD3s13u1EoN6Z7DBkUud9TjVF5XOZXanswSfAkI8APFsOezhj96I9YoBJV92rfY0V168FxvFapbeKCc7Uesh2RJjM87V8SP4fHs9nqqJtfVYP_3DiC90MtKEnuoMB-f-jYWmYok-ccx9-A1Biy1PiQjStF_UMGStlXcjFSacrWWkTQj9NfS9X8oODIeOvEF4eaem-SwnDvlFnVIefsO" }
-digest: "a8df9096"
+digest: "a6edad6d"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-3.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-staggered-3
 settings: "89994109"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3f8671cd", protocol: "c12bf2eb", workload: "8490364e" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "3f8671cd", protocol: "c12bf2eb", workload: "8490364e", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1775939726]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [5.768771276666667]
   readable.pending: [1.1484732411761904]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [6]
 runs:
   - { seed: 1, fingerprint: "11496ea974c9657e", events: 3234, marks: "7RnJzt1gmgCujl3RGLEcYZp1YSD3jdqCvpY-899sGJnyg5AfauCuhIAIo9aG7X2jmb9wUTZO2BUDC_B4ZFoAV98zpqBslUf0rHshXwLT435D-e69fVZmaxmJ1j83sSWN1a8nnd3ehbenGQIV0Ro_WB8SYj6iAWXQ29XoBhsJkD06QDOo97TgK5aFVdOnxZBPQbtcQLnWKEjn_eHBprnnTlgGrfTWJmFhyhh2_IKPc05Vi0I2sDtbwgvDgy2C-xFBNkevSTCXYIi54EqFbsJyooiL3LI5FgiarmCaUyNULor5RoPj62d9zMxSanvAB5X1SDAbNHX825U-koapp6W" }
-digest: "5f086c5b"
+digest: "8a2ab1c8"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/staggered-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency-staggered-9
 settings: "35543ac2"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e64b7aa8", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [2054531112]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.525268587455557]
   readable.pending: [3.2381789280301585]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "f8b852332d2cfa73", events: 24696, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWO-7KTE_BgvbJOzf1MIowYnbR5zvZtdg7-6ZDK9yhG2pF1Y1RZAOAQ2KmSkLPUF9g8ZNGy8OS9rb3DOz4BCbCutPXuZVBtLuOh5Ofqng1lSkLFj3suIcS-byRyAWZrKZbxccWH0mJ2wYF8doYr-aRKPm7h-2STxFLGFBJFW7DgKPBr9xLi-PYjSo9LqX2alKNKp28xVzZelYYOM4XLD3_ryccR4Yyp8Z-MFmJc-uY58pmgFdkIPri8aG5xBtgmxX12zchrsHwhDnqxt2qdFF3u_kDz_VSIrevDLPoJOdv54QBN4tPMcQFijE3xzCQkA-j2Zg3MKVCJRJUDg5rdwD8DGWQDpt0zbNV8V2w4QSDxh9QwT0ocMcyuX96F0zNruoBRYLd5rolDGdkNzIF" }
-digest: "b75a16f6"
+digest: "6f100659"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference-latency/base.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-latency
 settings: "4728b316"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "c12bf2eb", workload: "a1f8b754" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "8fa164a6", host: "e2f710f2", faults: "6dfb3b7d", measure: "c11d4777", cluster: "cea28616", protocol: "c12bf2eb", workload: "a1f8b754", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [165684857]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.562841439949207]
   readable.pending: [3.2014313800222225]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "73f01f87b5f55d53", events: 22958, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1et8xOKj2d81M-f8rd5lMC5CKFRkzYnjTckReKOZx0Jd23FCce8DiVNaHPfpXntBIjpAIX9TEkFMjp_JiyVmVOgygMHXEJLq-NfOZ6_Z6C0DZA2Uvas-SYNoyexbV_9J4JpvoMrAwcydiW7M2XY8SmZGK8dzQzd98F9PnMmcfrHPB9sCTystVCRsQQTuv7_H9pdJyATs_HZS30Ss405-zb0mJM2mr_uru7185CpmhRPKWCUqU-FM-VPl8604fN3NGCqpjBPDho01GlWfEDPgTmvMEHPXPw9TEhKEsybz7A65wUDBnIh-jJlloAA87cT_CGFmCzyqM8r2h8MdQSDR1UfK2tohWxT8lckU_38JZHk_7uDGZ7F4U8GgNa57PAhnydycl1G9uINhTQLMfvdnf9WH-B" }
-digest: "ecac4bf0"
+digest: "80f3039f"

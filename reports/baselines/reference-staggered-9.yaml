@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/staggered-9.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference-staggered-9
 settings: "0b35d3ea"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "add118ba" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "0f41fd34", protocol: "c12bf2eb", workload: "add118ba", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1894645835]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.531857070534919]
   readable.pending: [3.2314857866079367]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "a91c8901817656e5", events: 25387, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1ev9eCKpJkEWWOLYwcxMh3115FVlUf9QrcpG_gVpHaAhRwDGhoA5xylRtw9aQ806oTahsgpfRprGthUBHLeYbftMOELMcQ6QOFb9W29XJ3jd49h-SX-BAAvvrwUodjvw8uf1SiYBB1kxwqs_Qvsx1_V9flZZSBg9cROGWvE1NI2oYsgHBjKqnYYlBkuq4yVK3vHomOZes_awb4R20C4RfugfcigX77MTx5lG206zVqVLvDDNbtSH9Dyq67nCYB0hhc5811SieFMAIX0hWwvK3iX01rvK0XwLcgrPDnrwHU9DQCAxAhxu7yaExkSdUAIHK18DJlkrWbh_GImmg8JXdbuAHui4eTphrCnK0REPQ-OVph2KSeMW3MFpbBbpm8NitWPVbcBa_cNh5iTGHwIFdsseqK_ZRBkI" }
-digest: "bc480563"
+digest: "7b880250"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/reference/base.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: reference
 settings: "9059ef3e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6d0441c8", protocol: "c12bf2eb", workload: "add118ba" }
+  gossipsim: "0.9.0"
+  settings: { duration: "b94f1f04", stop: "0e7c22ea", network: "e1b747a6", host: "bcfc0734", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6d0441c8", protocol: "c12bf2eb", workload: "add118ba", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [22032893]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [15.567374337534922]
   readable.pending: [3.1959685196079364]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [88]
 runs:
   - { seed: 1, fingerprint: "7597971fb2907d83", events: 23466, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e0dKcDW2aLWH16jlzXrVZrZimUP50LFvPv1ubPVfQNp69AWW-ORYBdJgsbwluP8LOFVewP2EuzgszWYdc1Wom8LoZbJlOB4E64wGhTrjGSmj8si32TvsTEdjt0abHIpozcQv53JwEO4c8nFfSMqdfIAE6B3q-MXq9WNi2DrMZI1M-F4I7cHNnNL79eBuO2wzCJTthjahfDHf9RSNcRxXmMn4Hm0bLT_rqFF-NVKWuk3bNYa4WKXfEnDlAFszKn_8XKudxxWk3dsWemopo7NGvecnYibQd0uv4VKAzRHus-FeBaNpvJVMTOu22e6A_LioMfdlrBqPWGBroou6YSU7aR0rvw4eoHPoo_KWyeQEdXYDn3Cm0aJZT45a87Nrt4hgtQWFFHWd1Cy-C-kUBRKRx5fc5" }
-digest: "6d50cdde"
+digest: "30673801"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/region-lost.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: region-lost
 settings: "f2e1e68e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "2ebd860f", stop: "0e7c22ea", network: "9c3d8f7b", host: "44eab019", faults: "19da7045", measure: "c11d4777", cluster: "6c234339", protocol: "c12bf2eb", workload: "6817c76e" }
+  gossipsim: "0.9.0"
+  settings: { duration: "2ebd860f", stop: "0e7c22ea", network: "9c3d8f7b", host: "44eab019", faults: "19da7045", measure: "c11d4777", cluster: "6c234339", protocol: "c12bf2eb", workload: "6817c76e", faultTimes: "5b9010a9" }
 seeds: [1]
 metrics:
   membership.time: [1756231554]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [1.9786170248562045]
   readable.pending: [0.0213829751437956]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [179581615]
   beforeFaults.wirePerSecond: [1545018.875]
-  fault.noticed: [8876889976]
+  fault.closed: [8876889976]
   fault.cutOff: [9]
   fault.slowestUpdate: [133051341]
   fault.peakWirePerSecond: [2256379]
   afterFaults.backlog: [0]
+  afterFaults.medianUpdate: [122298879]
   afterFaults.updateTime: [128463611]
   recovery.membership: [512411055]
   recovery.connections: [4457451814]
@@ -275,4 +277,4 @@ metrics:
   infos.sent.system-db: [36]
 runs:
   - { seed: 1, fingerprint: "ab9f7d49e303ce24", events: 580487, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy0mZ9dcgx6ngtVR6yOuWWe8T-fYMP8qeMU01-OxT-wSrGfwykHBl1buCIMPYnlCQiDvAieNVgn7qjLAfU7uUSMMgVwrFwSqLxbbZBsZrwBQMstBMKZebfpkmcSyfKR_vT3dSS5S9S6l2qvJgdgD_aIrMeZ5mGFlGXDa8YSUcJeI8CuMcwXq693FAKkcGoRrgqphXyeyw9ohAozgZojh991Vo-OT-_kBKfmgwSChc0DMkiP7FDFJXQ84wLa79BnkoLSCUvr5R6eKnPGPs7dsOiRXErwmqIyyGeZk62pGmqyELwwbXJLv7gNZ27VRsx9veNcMATfW6YMLnYQaDtntwUo2jeMT5-tDAXR5Jpo8xqSdGvFcL8WojVDJgUzyBXNYKFxlRV9HPAd5BzGUtdY9-OfqWJzOmjucL3p4dGj0cad6p6BcVhNzVlgQIN7XMgvdV6jMXEF3ixRoZWLZ_Py8LBF9PFMsEKaupfFgmM3S7JDGHvWqYPGTAs1E7dSFGiKx22JrkR82iEbqCffpZ2-jXiJEOidHXDnj1pvlfkyNRWJ13" }
-digest: "28312031"
+digest: "f805dc40"

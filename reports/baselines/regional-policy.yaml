@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/regional-policy.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: regional-policy
 settings: "33d2c96e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "e75b2d0f", stop: "0e7c22ea", network: "3a003c7d", host: "44eab019", faults: "1a2aaa18", measure: "30c20a65", cluster: "0f29d1a6", protocol: "fec2fa40", workload: "379cfb19" }
+  gossipsim: "0.9.0"
+  settings: { duration: "e75b2d0f", stop: "0e7c22ea", network: "3a003c7d", host: "44eab019", faults: "1a2aaa18", measure: "30c20a65", cluster: "0f29d1a6", protocol: "fec2fa40", workload: "379cfb19", faultTimes: "bb7c3b90" }
 seeds: [1]
 metrics:
   membership.time: [1354261207]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -263,4 +265,4 @@ metrics:
   infos.sent.store: [1189]
 runs:
   - { seed: 1, fingerprint: "df6b23ef77f3674a", events: 106432, marks: "BxpsG7LdHfzW61RJ1KTyYB8NsdN7tV3PmskD8TS66N1GY9xW9iEL-TdesU5z1bdX-1BcYtX62isMzxV-OcdIXjwmCrqjQ-LuNwPHUXRLWZRpda8hn5hGpREZIGHzn5So9PcEX4Uem0fq6_9Cza-ovzJPDOip0B61D3sRhy1Q_tbaEJAaZIzqdvUclDkVO356SwfF3sLSfCzaa7X_aaz2wDlLOLYhZe5T-4DwdE02N3_tYRT3xz389nMwqoznid2fEWDOGUFX3FG63ZfAbBHMKyzK2UAV0MM6cp_0KZsQmyQUCHs6Ofw5ErDAn9b15vgFIeVpFlF1EeIy8mT4d_pjKZU4z9eGeAoYHxgtbHOfgX0IKq51lZZwqeSF8G2_DVkv5dhmo9z8yLAb9yihaQXxQ_EmhZAxAkZ5mFFUYrBqR6sqqATwlU06VMpfwMdRNLIPhUYusXNAz6dz9Fp-H8A1qLRdWKAghIS2mgix3stfaQ08yK8r6L8k111xYX5vPy" }
-digest: "35e84596"
+digest: "8218b36e"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/regions.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: regions
-settings: "353099dd"
+settings: "5add9e9e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "aa80826d", warmup: "773e538f", stop: "0e7c22ea", network: "58e7b0be", host: "44eab019", faults: "6dfb3b7d", measure: "2c02ddc3", cluster: "54add5a6", protocol: "d7b4caf7", workload: "37aa7af5" }
+  gossipsim: "0.9.0"
+  settings: { duration: "aa80826d", warmup: "773e538f", stop: "0e7c22ea", network: "58e7b0be", host: "44eab019", faults: "6dfb3b7d", measure: "2c02ddc3", cluster: "100016dd", protocol: "d7b4caf7", workload: "37aa7af5", faultTimes: "6dfb3b7d" }
   auto: { warmup: 2000000000, duration: 8000000000 }
 seeds: [1, 2, 3, 4]
 metrics:
@@ -185,11 +185,11 @@ metrics:
   connections.tightened: [0, 0, 0, 0]
   connections.closed: [0, 0, 0, 0]
   connections.failed: [0, 0, 0, 0]
-  processor.busy.mean: [0.000060845000000000086, 0.000060770000000000084, 0.000060845000000000086, 0.000060845000000000086]
-  processor.busy.p50: [0.0000305, 0.0000305, 0.0000305, 0.0000305]
-  processor.busy.p90: [0.0000305, 0.0000305, 0.0000305, 0.0000305]
-  processor.busy.p99: [0.002028, 0.002013, 0.002028, 0.002028]
-  processor.busy.max: [0.0020815, 0.0020815, 0.0020815, 0.0020815]
+  processor.busy.mean: [0.000021426666666666646, 0.000021326666666666647, 0.000021426666666666646, 0.000021426666666666646]
+  processor.busy.p50: [0.000010666666666666667, 0.000010666666666666667, 0.000010666666666666667, 0.000010666666666666667]
+  processor.busy.p90: [0.000010666666666666667, 0.000010666666666666667, 0.000010666666666666667, 0.000010666666666666667]
+  processor.busy.p99: [0.0007146666666666666, 0.000704, 0.0007146666666666666, 0.0007146666666666666]
+  processor.busy.max: [0.0007353333333333333, 0.0007353333333333333, 0.0007353333333333333, 0.0007353333333333333]
   processor.backlog.mean: [181560, 181560, 181560, 181560]
   processor.backlog.p50: [120000, 120000, 120000, 120000]
   processor.backlog.p90: [120000, 120000, 120000, 120000]
@@ -224,13 +224,15 @@ metrics:
   readable.keys: [0.9852194966666666, 0.9888620933333333, 0.9852194966666666, 0.9852194966666666]
   readable.pending: [0.014780503333333334, 0.011137906666666666, 0.014780503333333334, 0.014780503333333334]
   readable.growth: [0, 0, 0, 0]
+  readable.lost: [0, 0, 0, 0]
   beforeFaults.updateTime: [null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null]
-  fault.noticed: [null, null, null, null]
+  fault.closed: [null, null, null, null]
   fault.cutOff: [null, null, null, null]
   fault.slowestUpdate: [null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null]
   afterFaults.backlog: [null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null]
   afterFaults.updateTime: [null, null, null, null]
   recovery.membership: [null, null, null, null]
   recovery.connections: [null, null, null, null]
@@ -259,4 +261,4 @@ runs:
   - { seed: 2, fingerprint: "edf498eae73119dd", events: 12543, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVwRt5TcBZgSfg9h3PRmB5IdnyGdhFYWvlHuKta582Lz_LDzRnIO05n0GpFF1_5xQwghWqqknHr3BfSU6ocTE9Ne0LXHYINS5e5itBrbMEMp6zOz2rBNhvfI5rxgAwq4b3X0kqqFFBUQTiaXf-mahjy54t8SnPipqbPR_NVTfdih7qWVXeNBMwQvOjIQ5j5P6jxgvJ7aeINpCO2wxqjJ" }
   - { seed: 3, fingerprint: "bae3e91ac1841bc8", events: 12546, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzV71GBNpb0KhBCqx4RgPLyA3i8v-av_P3llhSz1nalFvOSQ3P6uhSU_Qh0Yojp7Yf-mx8PYiYV_g65aZ7kd_cL-jnYaFoWuMf8De_18Celon5XS6HZxISOPvB6w2iL9fAbBmhyzha4dZRNMZlIPT43Ik2YTjAo6B8zkD3x_pnp3iIJvdIJQ_VAKG6-5f4wG7HeMj67r34n1bCGvWPak-" }
   - { seed: 4, fingerprint: "b51bbb1aaa1dabf3", events: 12546, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyekS84tKWiSC4Y69yXKwYQ7KZXhD4CtsUaCuPEj3DYL-7SOu_pjczo_a9Joa_210zcVm6RxOt-czqJx_dLK9U_8fSQvo8jLagf8LoUEIzVgwbBMVN0riyrUM6pSF3xO9Ew0gNLRpl7_0AUTTHquE5ZTxRemsj9NuXHFICEv6nZ0NXco-o3nAUquQMMQtwyRiAeDoyDkWFXvsFeZqzUmxPsZSlzZe6cpxU6EzgntMyfHY2FXG5GLReCN2RO_O_pdowWWwpmA001H8EryanG92FOdQ6mDJfOnXIaEBEQxUaxDf49EeeX5k4gFGtas7" }
-digest: "adc5609c"
+digest: "6be79167"

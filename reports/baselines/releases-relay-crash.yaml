@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/releases/relay-crash.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: releases-relay-crash
 settings: "b477ebf2"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "1da13f9e", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "25c8b89f", measure: "69dae927", cluster: "f0576d91", protocol: "d7b4caf7", workload: "457b7e0a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "1da13f9e", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "25c8b89f", measure: "69dae927", cluster: "f0576d91", protocol: "d7b4caf7", workload: "457b7e0a", faultTimes: "8eda9d04" }
 seeds: [1]
 metrics:
   membership.time: [154994588]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [0.997735983195055]
   readable.pending: [0.002264016804945055]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [42979143]
   beforeFaults.wirePerSecond: [58760]
-  fault.noticed: [490888]
+  fault.closed: [490888]
   fault.cutOff: [5]
   fault.slowestUpdate: [2141653563]
   fault.peakWirePerSecond: [284670]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [53344249]
   afterFaults.updateTime: [53409647]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -269,4 +271,4 @@ metrics:
   infos.sent.store: [509]
 runs:
   - { seed: 1, fingerprint: "c235dc57bc886466", events: 33287, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2ccZETkJMh3uwpN8JqAFRvDSw0QsPX6Y3yepOSWmdzY43xBtZGie9VG8NIZdlzaBeZTwSxReFi1akuJp85G5wq8ziX1gc28nw1lbPb1uAMOA5MrWT82cv76bamTYAMytCMGHes8KB55fbOgt2Naxc0Rbho1dM8_AUHOQw6fMx7_CX380ILeDpjpnynxSyaU__NHmUsuVshLejfFBKDZSbKAcL1vFE3LBryhhc5DLXEGJDvf8UoE-zzCJUgKmqHnBiC4aakDyYL5eiimq0fY9Tn0Jbs0BXpKPRMQQo2fpQg2eVNjQN5UhvRGN5D2A38JCxGakLhh7ElwJtnw1JAF7oxIG0ylpeFWeWwccfrIJ0pL_ZwxCnIuv6aCe8lyVD98oiJjCHIkVa359YbqbqhWxIsxl0kzoIrATuXxd" }
-digest: "d4e466ce"
+digest: "6851a791"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/releases/settled.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: releases-settled
 settings: "08f1205b"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1da0cf5", protocol: "d7b4caf7", workload: "379cfb19" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1da0cf5", protocol: "d7b4caf7", workload: "379cfb19", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [2091385727]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [270]
 runs:
   - { seed: 1, fingerprint: "94620b449e53f4f1", events: 11097, marks: "BxpsG7LdHeSICHMRVwTU1ZvrAU7tESg-J5mbIXIxhV5C5Cu9xYs6r-3O8BzdnUT7LeTcdge8ipOnvEZ7FinZLXUSVVizQOJvv-DHI9IpLRXWRUi-Qg2JMdciCffYzVwgAaoipcarf5VOgfGp48Zv6ykDSSTQHqejECzBQiHZsGgf8SF_xIZT4wrcIhcY__WxWdoJZBf0GuGhnvOlMu0fonN3Kh4SAGTNZix2cfBeWdUjb3pmJL09RZ48haTfXevvmawmt4snuNKwasBbPjL2wzysDKwdYbDc64frJHyR8cKcapgrLb63c5GqmPGf0chCKC4xthsTb8ltWaHCL9b_N5jbjtWxDVTaBkLw7Gr4TUnCnZbjn3rpoVzbMXfDfR2NRI8w47rK3E5XEtg" }
-digest: "fff9b0df"
+digest: "c4c3dad7"

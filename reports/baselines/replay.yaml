@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/replay.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: replay
 settings: "e381758b"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "0e7c22ea", network: "f89fb48a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "333cc702", protocol: "c12bf2eb", workload: "2f8a27f1" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "f89fb48a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "333cc702", protocol: "c12bf2eb", workload: "2f8a27f1", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1237825311]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [13.26410322807893]
   readable.pending: [4.294547343610123]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -277,4 +279,4 @@ metrics:
   infos.sent.table-stat-added: [220]
 runs:
   - { seed: 1, fingerprint: "2d05980383647246", events: 82357, marks: "BxpsG7LdHXdbADS-ylEa6UO-FvH7dGHQxB5KF0983IARojNXNnaN7xlzK6WSMEQkkI_37mYLd825dZh7iwjAicYEZ_zmuGnwGSYZDAs8-4CPfxWPfJdGti0EAFiS1cMvzlAVVB0LPLWZv1E7bsfCuADF5VlKRfCqQw5s_Gnnv5y0JxFKBsEvueTd7TG7CRYnFHpsN10fGCHuzfDOimlYXAsaOabszfxlZnNCk90RBQK7lLBfHHemPuLb0UT3QA02qoCQpBvh12izlQYncY-tsbGHsr2RLA6ALNUm_MpwqL7icKy9yO1n-jt-fAwxoRhi3J5wxOgMtbsG3oof2EFOHV0xTM-YMVV79a_GP-YaYejaYsvPXWdl1-spFzQS2f0_vfbVjneGuhfSmczwuyTTVrrevZ6W1pGCJXNCj1RrmlMPuv3V5wnuRGWkwQAYd28RBc_yQ_REOq5K3LiGxj4Q7C7oUtUGSwmQEZGTxtwr1EsNxrWDgZ" }
-digest: "0bd91f38"
+digest: "6bc38ecb"

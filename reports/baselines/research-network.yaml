@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/research-network.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: research-network
-settings: "39052e94"
+settings: "e7bf27d4"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "3170c1f1", network: "f7ef5bbd", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "94699da5", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "3170c1f1", network: "ca5084b5", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "94699da5", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1255786925]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [57]
 runs:
   - { seed: 1, fingerprint: "c1faca47c1c99a52", events: 169263, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHxKkUMZGL6EY4hWR8K5StfqQG88H6g0vwRvaHyA2xsIIBFfh-Fl2jgk0eENgS-nFCQmf2yWW_BuNlkVmVMXaqwkHNJW-VA7ofdEhMwYs4TsLf9n6k64XbY6hLaXETWYQZw41bJxL38zKJuubXVxCIZDlGF-0jiYKLOZleE7eZsZMorRLO56Szb32-zlRI_KFshmaBfRNZHX4F-_rrRiqoC-6ME-XUCoww334mY89XStQmNkds-rMx-G-i6k-eBJaINBREM5YLNlBkeL5T55Kjtp1-FE49FScZAcq7sVr75WUQbWaWUs39BUtVcryfHXqB5AUaWnWPI5IbTXcBOwvzSQuJcqqaA0IqpjB6nKdTWbaGaDJv1ORGXzkKeUa1XSsMGQ1aisjU4ZcXApZAr0VzczDIUhDMEbWTr3DnBwMu9FYLw0RoeyuH7vgWoaDj-4Abq8gt-4MErmTzYfJJQ-xBh7LlxGjGHeWc-whuko713hbzDz0Hps" }
-digest: "48beb28e"
+digest: "e52215f1"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/rolling-restart.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: rolling-restart
 settings: "ba4116b8"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "9543045b", host: "44eab019", faults: "a7b1b40f", measure: "c11d4777", cluster: "cc0ea12a", protocol: "c12bf2eb", workload: "13e084aa" }
+  gossipsim: "0.9.0"
+  settings: { duration: "580c88d0", stop: "0e7c22ea", network: "9543045b", host: "44eab019", faults: "a7b1b40f", measure: "c11d4777", cluster: "cc0ea12a", protocol: "c12bf2eb", workload: "13e084aa", faultTimes: "8f438494" }
 seeds: [1]
 metrics:
   membership.time: [1043804526]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [0.9975089977141098]
   readable.pending: [0.0024910022858901856]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [3834781]
   beforeFaults.wirePerSecond: [160583.27777777778]
-  fault.noticed: [1325483]
+  fault.closed: [1325483]
   fault.cutOff: [9]
   fault.slowestUpdate: [413241356]
   fault.peakWirePerSecond: [403052]
   afterFaults.backlog: [0]
+  afterFaults.medianUpdate: [2952281]
   afterFaults.updateTime: [3102217]
   recovery.membership: [13067311]
   recovery.connections: [85019021000]
@@ -275,4 +277,4 @@ metrics:
   infos.sent.system-db: [52]
 runs:
   - { seed: 1, fingerprint: "3e13b28c0f16b051", events: 205930, marks: "BxpsG7LdH-OWQ72wrHQKYiJmi6Y9J4oq23LQ-XKaZt7O6Hrhv6lxijx0jdsiM_z07cNZZdDHDYYnZtb9YtEqVP-d2GC6TSBRDQpilue0216quBagHQCNdZA1V8Cv-XkTPX9sy9Dr9C7aPAGyjQnYmQEA5x5ktnfahque4SJ9clnj3D2X7KQZlE4rs1-plBy7ndi5OBvg7k-cCTQovwxIsyvBgYOAiN-5KuUzaBj8cVhu5sPi_Bo83NB2ZurMktIuMPEFtOUO6VdS9fRnCv7iHxAyit5kZoDExeN6uVOGP-eXB8M114u-IGFD-qp-MpIwZ_olA239DSQslqJvoR06gu9p01qgovznWQGKAKsOGz8iD6jj2uXPc94TVpXAbibmIap9ENYum9WHHjNiqe6Jmqxt7DQbrCbz8EBSzlIIbIHWH-k8UWEvFFGBPSKd8-4qKvMJqnsZG00MUpGE40qBAU4DoAlUMl3-_u6FT8y-FvzLSvmfExcTDneIqNNZNGy2IlJcIIaNlR_dTYPvNwhSNNGhaTN-MK7" }
-digest: "0cfc2dcc"
+digest: "67c0ded5"

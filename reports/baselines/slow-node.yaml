@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/slow-node.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: slow-node
 settings: "35d3fcb9"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "0e7c22ea", network: "7b8bb5d4", host: "44eab019", faults: "77863271", measure: "c11d4777", cluster: "960f5582", protocol: "c12bf2eb", workload: "1c04c31d" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "0e7c22ea", network: "7b8bb5d4", host: "44eab019", faults: "77863271", measure: "c11d4777", cluster: "960f5582", protocol: "c12bf2eb", workload: "1c04c31d", faultTimes: "1660b0fc" }
 seeds: [1]
 metrics:
   membership.time: [1046644828]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [29.532791342817102]
   readable.pending: [0.4672086571828978]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [7512210]
   beforeFaults.wirePerSecond: [762186.7777777778]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [0]
   fault.slowestUpdate: [87691693]
   fault.peakWirePerSecond: [1116464]
   afterFaults.backlog: [0]
+  afterFaults.medianUpdate: [6668049]
   afterFaults.updateTime: [7598280]
   recovery.membership: [0]
   recovery.connections: [0]
@@ -275,4 +277,4 @@ metrics:
   infos.sent.system-db: [29]
 runs:
   - { seed: 1, fingerprint: "e276912f564d4b00", events: 352172, marks: "BxpsG7LdHtF_pxEZ3aM5BwZEncqxXuJWVuE75NoHdeWaXke460AbD0Mfhp7kos_p66iU_il6YCbkVR873N1lf05ZCH9IsyZoSQjncaUUqO97ou-NfKywIf6LQgd46mMGwvXZrfAVHZ2uMtug2X68Kt5g2ygjzvPfUeuIVu28XGrRdCsYaXrNqyKSQ7h_ShP1NvhwRbuLeAE-t0KhKXPeigNRx9boFgtoG9cUfXyrx4BHYJL92d2T5glRzu6m6uiHhAU5x0cPvKu5UjhZA8es1Ard2Qh_ECq-08vfbmP_7y4NnJxEMWOeqaN2_cUl7hMm5ttMC2GzTJl0rt-tFXI_-_f8AAa516ouLgWEgIyorBqjL15BiI4EC_PqX49vGmXeKl7uzJG0HMeXKuwUNVQ-tZ07hVq-N2kA6c3ay71TIWYgYRVKAcnMnf3vDjnI6grWpWpZKqJ5XgH07I6x800kHU03KloNLdZU_wQ1HPCAAUexjqa4dOaQqKUUHSTJQamfKPS-v3Ela_teRJk7-fiBameivxAKpwRwagqwzRz_B_ji9c6vuXYybMuvEp" }
-digest: "7f651671"
+digest: "3390411a"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/small-cluster.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: small-cluster
 settings: "eab01fa9"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "37cd2691", warmup: "ad84661e", stop: "0e7c22ea", network: "9f505189", host: "44eab019", faults: "6dfb3b7d", measure: "55e0a352", cluster: "528f7734", protocol: "d7b4caf7", workload: "aeeb4b2c" }
+  gossipsim: "0.9.0"
+  settings: { duration: "37cd2691", warmup: "ad84661e", stop: "0e7c22ea", network: "9f505189", host: "44eab019", faults: "6dfb3b7d", measure: "55e0a352", cluster: "528f7734", protocol: "d7b4caf7", workload: "aeeb4b2c", faultTimes: "6dfb3b7d" }
   auto: { warmup: 5000000000, duration: 15000000000, cluster.descriptors: 1 }
 seeds: [1]
 metrics:
@@ -185,11 +185,11 @@ metrics:
   connections.tightened: [0]
   connections.closed: [0]
   connections.failed: [0]
-  processor.busy.mean: [0.0006241114372688556]
-  processor.busy.p50: [0.00034591205756838813]
-  processor.busy.p90: [0.0012823827820505778]
-  processor.busy.p99: [0.0013332729212024107]
-  processor.busy.max: [0.0013332729212024107]
+  processor.busy.mean: [0.0007326000000000001]
+  processor.busy.p50: [0.0003884]
+  processor.busy.p90: [0.0013452]
+  processor.busy.p99: [0.0016436]
+  processor.busy.max: [0.0016436]
   processor.backlog.mean: [204800]
   processor.backlog.p50: [160000]
   processor.backlog.p90: [256000]
@@ -224,13 +224,15 @@ metrics:
   readable.keys: [8.9943969352]
   readable.pending: [1.0056030648]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -258,4 +260,4 @@ metrics:
   infos.sent.sentinel: [54]
 runs:
   - { seed: 1, fingerprint: "ff1a91d13c283ba3", events: 4746, marks: "BxpsG7LdHE9BlR7PJpewHphUWflYHoNdrf_tqtQVd6-UZsw-hV-3C9OGTt9wvxtTJxctLNe1trPm9tDngmC_xsev_OIlfDsnyO-3qeguFM9RR4clt3KZlreAGlSkjyIEBQ-qryACHFyr0MmXXn3BCFc_vGDH_wv9tkzEyRopzrLX0eXt8pszbCBj67Vgf_BjzY0Z4yzIDnzgmtBtaqXWDh77pzIbKhredBPYwqWGNNc8f9H96MTMMzBBGo48YF0ymvDqsIG-GLwMM1FcsBcUkb_VNMikGgBboImmpEwpr9Lxz6oQXz8En-9HxW_p_W_rih66d-uFx-gPYL2804oggkzemSlUaAh7QwRHp" }
-digest: "eb3d55a7"
+digest: "e33d6f39"

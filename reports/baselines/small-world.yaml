@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/small-world.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: small-world
 settings: "0e64a6e1"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "096539c7", network: "5cdefe5a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "85ae2db3", protocol: "c12bf2eb", workload: "af16eb6c" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "096539c7", network: "5cdefe5a", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "85ae2db3", protocol: "c12bf2eb", workload: "af16eb6c", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [3336079310]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [0.3469075573721002]
   readable.pending: [0.6530924426278998]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -275,4 +277,4 @@ metrics:
   infos.sent.system-db: [78]
 runs:
   - { seed: 1, fingerprint: "07f1a132b8a5627b", events: 1488807, marks: "BxpsG7LdHWa8TI67vAJPrh49VfRPjYrIWDVHowtlg05fpPFYEj2rStpKEPGD8RpPWZm1jVsnEY1VNoTDuYVaM_nEwK0sjX7jO2nVyYZatLHP_7ZHdN0D_S8kDI-xJBUnGG1XXMVs0kpYzOGo3X7_CwXso0BvPRr5kmRCekMAGDqdu1wYoLGuq6mx_P8xL_DV0i3NSRxpnSyucvRWmZtmI-jq7fSl9cOm1YZRdgV-tzGtANBh4sJiwQ33mYOrkXRgX2tTO3_2UhJCcTqMsybeY7sms0A562mm11aThyzVvz_DIfk2Ijf36rKzZlkHjBhOrkl75CnKzeWaXyAKn0I6qL-jTFzy0dSAZsY_7II_v2bxO6jILUJroMIfTvX7eOrxkqmWVWDI9xZJW39hDkNluX4kcSEoQ759QemW4sT_bohK5yoeB5jGnsNu67yGMhy0VXDf678NPjazOdVvZZklEtJjHV-qw4PVn89jzFU2_0Ff2eTl8ZmY6AiQnxx1gPmWbgPr_T-JP3GQXjkb9PL4rmjzSTnjA2Oc0_PquCv7dbxNqTwWF5ga4Byi6iq1r5ZR5RYhk5pU7MnfHFe7frQYzTOUzlB9u6sj3jpi-irWqDl988I22aj8qu2XJOW5PSbyEa" }
-digest: "448462e2"
+digest: "3ccaf9e3"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stamps-delta.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: stamps-delta
 settings: "733bce59"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "8b94d578", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "8b94d578", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1380907812]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "03f0cca8a62fa433", events: 398668, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxSqU1UU5jZS2nHRFbh9H8JyVYP770fMl_CGjql05PwT3MpKr5B354pvB130oSroeybVXqGS68RNT8glmdHmDFds3v_xggApVKlFih-xFaTECNNVYNqee1SZ3Zix2kU6zor3zXBzqYgvWB30mEM42X4JCYnOnw1w8sHxk62ND41U-j3eklf_8POeOVnyKeN-0zOywU8UY7Mw4qtetdXVCINMysY5xNIGOFKyMyWQAH81RmjKsucfZwmwVSskoe_E3SKWlb6haBhg2kCjS4ow00_h5SEkj2x701fnNJaq2gtZpzpLxwBvj3O1H1BYeBsZk-n3PdiF_USiikC87O6WdS7mqjVb9t6L4eJIsVrBw3Y4gxvDOnLZfuxdDfo8lia37gZ-9J4Aj-PxWTKJqw9mLbHTTkGKCK8joyM" }
-digest: "b37ffbce"
+digest: "42b7f74a"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stamps-full.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: stamps-full
 settings: "d261dacc"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "4d30e831", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "db2c2d58", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1380058859]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [59]
 runs:
   - { seed: 1, fingerprint: "e75e8c8dd8e07a41", events: 398748, marks: "BxpsG7LdHXdbADSKclBAy3epPWtV1jyPdtZUZcU4FFz94438c2dWzlVl8oMteWu6YS1OOZCAdkHAEM0wFL6jr_kV_DIcIoT0Aj9hTI78LzI-PYFuGvghsEYunfEx_rmnNFMaLse7XG5UyfgHFjBTqmYHmwkMMKxWqNkZpGErFCapUDWpfD6lP3cCef1anRb7gZUDH6rsghYyUDa-3J_UZRcVu65SMT1iPwVDMH1ynW06i-fQrKAnJVZhWfiaZjkTwk2L4ChCH0-ZYREFvPZHp69JqE7mG4D3QyC0l3pZCttUzFWgzt8u9S8NoIKUpYFCFSe_JMoZKnmDrF5IvMDdyr-HcExzTN3qb251ccGrkmdDvOv-q2woa3tQFitDUCOrENydcRQ8TdM7ZUH5qsWnr6W4pQrgf7wZQZpHK9ya0PJcloWZtOcZhvBrqEdjtFl9uiRR9M2oYfi1fusK76Mpbjyh8NCS-kmg6yrDEwGcagdzojocrs0b7tUMNcx77sSIIdsNLhg4M6SMP1mhq9uNY0S-vEzFf-XNOm6XdguEn8lps8pS8sG5BSNmmnau0Nyo" }
-digest: "855b5299"
+digest: "b061546b"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/stores-200.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: stores-200
 settings: "ebd26a33"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "ee6fae49", protocol: "c12bf2eb", workload: "1f434a08" }
+  gossipsim: "0.9.0"
+  settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "4d18b909", host: "44eab019", faults: "6dfb3b7d", measure: "12a617f5", cluster: "ee6fae49", protocol: "c12bf2eb", workload: "1f434a08", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [1199095890]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [525.9261052481198]
   readable.pending: [84.18888614976856]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -263,4 +265,4 @@ metrics:
   infos.sent.store: [293144]
 runs:
   - { seed: 1, fingerprint: "785157b9866cb2e0", events: 2721968, marks: "xV7HKo675fTvrBcwVvCVo3lGHm4aPN_0TEbwgVUaOZrcwexQVcrYprpAjqRBg6ABCtoo5tiaHy3HYt1r2YSKhqXsg4ngSgSHtEZFEqa9g_i89jaLNKNP2-cpmIoBZ2DoouaFyp5lUlSkeqe3Pn_0XpjZjeiSpVU8ddpjYYnEy_s4e_JXnUgZ5pFhgwU_m225Glz1nUp4nXDWP3Z9tp_Md4KX7yVfBOZwuqkcCO5UwWf_9ymDTcR4CuIs77J6SXyijCe6r7d0mB0ystk3uN289Fi0XFzhPYGhfwCMiNhRzAA_Jb49nEzNJ3eyeMn6T2yM-0Dc4pxZ4gIqP0YxsuWF3uhM3tQTfHzokyYh4r3l6pS_qHt-W1JnuwljRAwqtSil3aDJMgCOJxO5fCplNIm4zR7QtrpJ6RN74diyBsldID3lk0CQGd-V6wQ5EVdagZkiN0nl9WRNjG7rN9E6BvJKekcrkNsaeM9JDgrRY1y0d4-8H_1QRg5KZt36ndGx2Su6rFdP4m1u-E_FA-RD1cfBFrEpBn5U5T0Uk_seDYQOc12fMkUNU-Wa2xTxJ0AQovKvkGTlqIMN-O8zJaj_kTuz09y32OPs2aLIj9gIMWha_qC-lkbSXJ-vQytZkxnH2nJa3iNLa18lW-mnAOpweE9kCH1W1lJco5eV" }
-digest: "827549c7"
+digest: "90375928"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/batch-delay.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: study-batch-delay
 settings: "e4d63561"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "889f2a69", stop: "0e7c22ea", network: "d79b6885", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "16bedc1a", protocol: "c12bf2eb", workload: "46e3916a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "889f2a69", stop: "0e7c22ea", network: "d79b6885", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "16bedc1a", protocol: "c12bf2eb", workload: "46e3916a", faultTimes: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20]
 metrics:
   membership.time: [1040875881, 1084983360, 1065518617, 1096719277, 1072139777, 1068916298, 1088290565, 1019360843, 1036127489, 1058237912, 1050209282, 1061688765, 1021350657, 1068935939, 1048846539, 103181657, 1045455275, 1054897715, 1087325709, 1081720494]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   readable.pending: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   readable.growth: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  readable.lost: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.closed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -292,4 +294,4 @@ runs:
   - { seed: 18, fingerprint: "150fa09803535dd2", events: 11436, marks: "uVc_bdaaxzHFZptII9kuVYQR34FWTsLmOyxUATrE9AhCLQHPTTUz70ra1-aFkp9kBu-FJIM7GEPd8nVXbAq0wf0ssx5U9hSxL0oNEyxamloqwQyBm7YJesRmRJGnW_Ze9EJ9z-K8GkNzMWEPbzWgr16yqU0DMdUt2Gwq2tG_fsmUNuBdUH_JrDGkhKIVr7kvPyT1T9jykWH_AUAVQKz2JHxBrvyLPzP8z-9kjdxZQE3GqphAq6FZAl_UWUuFT0F28FapLOBuhavCS6v0R5wAKHceJDpatGiaXadieRQmeM_Ose1BorSbn-8kBf_KtK0vHKnSIvvg-5phUcSVZy5fXG_IEYLZxRlcujT5Xh4sfMEthLM_-UJGE-Lmjx43uqx9bWstk6Ane7q3YC6" }
   - { seed: 19, fingerprint: "4a9f98816b1a4fa4", events: 11677, marks: "YzllL4srW1EaY7IyhLx4SRdu2a9MH0uteCnz0kXYDjuB2tg7td0BVw9F0ln7bUmW0zK9hWuM7kfJD_XD0fNYOvy4cGSrEs-M8Q-RgU6B4eYEA7B9AD6tJAtHE5wSjD7EogEfKbsDk8agF1A4GfNMDjvftB1h3Blz_D-fur7MOFNthvGjUxuB7OKSDZILn4FymjxTR4JYX4pIyo4SjXshbDjuMASyoPQ2m5B4pzEhQwXEBXtilhJvle71WWE-K7InHj9-DqaDng4FoZ3JsJqL6UMPd6wJIZ3KmY9k9w7ycE3hEVxvaLSk8Ly1k3Dbxmb_pLA4Y9BQpn4spxd6e6-BOLakrB33mh_hdS1kToNGNI3x3rgyR8RWiJfu4VrFIrzaNTTLEKJafG2ac5wBi5" }
   - { seed: 20, fingerprint: "0491a7eb8dcf7d65", events: 9814, marks: "4t8RV0lYr5rzxfNKuNzvHZQInx_8W8zW1ay-UB4XNXVQW_jKsHPZ3Jp6ioOXhqAvG31ofZJ5HUeiMGOWCn5AT0uWmFx0C97zQfTwxpRnLlM8_9jTBKXVHHzDdYOhWXM9J4gnm9N6sPns0u2xZgmY8WJ1AgHphQchrJfqULKfGhUj6ZeCXn02wJlBMs_0Jf26Qdid7_BXP39HM3-adytc-K9MHGrURFFMAsRNk0LlpTzraOzvPqrfinreKQ1S9qHxYiSZiSsrvGg3XLK_xlf4pNrllXAY2NbLX8vVxOh60zdJb3tqOpjgLUxFW5Pqj4r-4eZyxyUMpxu8p1NSJQ7yzlYh_iC5j2zSyRrzHyXr67vPWtE_eq4oTVmuI_15vyzClZ0q0Xrfa" }
-digest: "02c505ba"
+digest: "94c5ef62"

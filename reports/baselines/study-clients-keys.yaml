@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/clients-keys.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: study-clients-keys
 settings: "ce076487"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "92e647a9", protocol: "c12bf2eb", workload: "46e3916a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "aa80826d", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "92e647a9", protocol: "c12bf2eb", workload: "46e3916a", faultTimes: "6dfb3b7d" }
 seeds: [1, 2, 3]
 metrics:
   membership.time: [1057463896, 1110376762, 1073735451]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null, null, null]
   readable.pending: [null, null, null]
   readable.growth: [null, null, null]
+  readable.lost: [null, null, null]
   beforeFaults.updateTime: [null, null, null]
   beforeFaults.wirePerSecond: [null, null, null]
-  fault.noticed: [null, null, null]
+  fault.closed: [null, null, null]
   fault.cutOff: [null, null, null]
   fault.slowestUpdate: [null, null, null]
   fault.peakWirePerSecond: [null, null, null]
   afterFaults.backlog: [null, null, null]
+  afterFaults.medianUpdate: [null, null, null]
   afterFaults.updateTime: [null, null, null]
   recovery.membership: [null, null, null]
   recovery.connections: [null, null, null]
@@ -275,4 +277,4 @@ runs:
   - { seed: 1, fingerprint: "124ca02c486f4211", events: 56725, marks: "BxpsG7LdHeSICHMRVwHL28otsK9wfzGSj1DZBMOBqijTtG4dyhtxeHNP3pqEiVzaOZQ9PrXRT35jc2gu7VF_RW1DrmIFqUUcKyDV3mK7OVf5r1vZ4LKxGmPO8M0L23KrPmZYBTureR13Ew4obh1OAFCaWggGGktKGRKOUNHkRunmnhnMRPCvcWkkBqXvQ61BXWIu4NUl6oyNvonyDjgMVNyKPzNAmo0q8tgiBS6r-iber5Goy4a1zQD31krPzhb4g6Lw-LzK5GZI-yVo8olZ-dtIM0KPxwAx5sevXYtgocS2iSlr9NI5ShBzXb8La04r_3cRNfvnS-j2Q4yCz7dFJySd1Op77qL0jxE8MN0ro-FZGMg9ruSGZ8LdrwCL701v5s7UK0qhTiNAPZ2Ic04S67DZ0WAyIp1XXfLAfeXGXogV7oeQHPuoCqF8pHdLsOdRValmhDDnuD6aZCk_ZmOq2d27-e-7psAK" }
   - { seed: 2, fingerprint: "b43684ae403da771", events: 79436, marks: "EGPyipBInD02wEnB6hbDcH0GEpRzf3FUD0ANqquQPv88YN5nzQG5I3S1iXC2uUTBEG6GNhq1GoFAz_mYxFdWaDHskE56ZsL_HLpEASShHSxNRWsfPb8O9C0_dbQGGCfnle6QZKHWduzbu5xqodYrP14apR-gReLH1G3a-Ry4YjPQOrEXwHM1UqmAq0T6IkvdMe309BoWhjavEu38zvDckT0IaO2j6pERzmzmZStQcZakfRkAXHpTGtiR2ErxiMwt307z-u1oOoOnK201kbpnjrhCjdF7Lyl_ib9uGtsV-J0mkndJ0YQQBxHpr7j4aG5UWjXaGg7GRdrFyE-mociHb7eOHrf8bCoGsVGtwU4674pxRtwbtRQ4OSW02vBWAGFUUu0KrpGXzMiCIcECmyJ8MZjdlyT7QhHqPzCOtTjwMMwkuQrnsgAKeB_hOQll-WsNQAkbJWwnn-_iJJcvwC1HOsKA-B5O4LUZiFDjSNqkk4nWuSo" }
   - { seed: 3, fingerprint: "37a5daa6dd9eabad", events: 69813, marks: "knklRl8bvVx9lFcuhU6U5ItYQ-nx3MD1mloZc8IPuicbG3revXivvb32--aim1vszkdsezjJXWLVPqbl0v528Vp9unqT5YgDyjmAqAEDuvxODBXSXqGMAzhO_Iga-YmfRDbZtmMZxAFK6eXT1_ZOcEHhdqZYhuyAivYHYCO2YWj0R2dympOGXAbcaNb9qNzXK7gwj2_KqSFxwCtBdwIOLgWpLeBw7P20jnX0aYaQ0X4DkyVD9HG_8EpJnCe6Qw5TUc0Hp2Zl22E_TR7zx8KqsF9z6oEsFmJaUetTAebO_rHTzbU1Olme0PUblLT3bknQfVjMiO0DMHY0lDWRRlAK78sGYGyXDxXlh7dMlYTd_vwOckJiOar0_TQiu3FMCA0SSHL7VtpIhsdTuMkIz3RIV6iZhKTAEl3yIRW_WSa0DOyzMm7oY2zAwRidUWUcHqSiswtBojGoF-_5bYBX3kIPirIyWo9jXi6v0zAOZgmqd" }
-digest: "9d18e865"
+digest: "02a74b59"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/hops-and-peers.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: study-hops
 settings: "7d989c0c"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "32ac14bd", stop: "0e7c22ea", network: "a370f1a9", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1f97d58", protocol: "abe0fd9a", workload: "90e8110c" }
+  gossipsim: "0.9.0"
+  settings: { duration: "32ac14bd", stop: "0e7c22ea", network: "a370f1a9", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e1f97d58", protocol: "abe0fd9a", workload: "90e8110c", faultTimes: "6dfb3b7d" }
 seeds: [1, 2, 3]
 metrics:
   membership.time: [1264641408, 1324689149, 1295143614]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [9.504609824869378, 9.17702058788847, 8.372938628446896]
   readable.pending: [10.495390175130622, 10.82297941211153, 11.627061371553104]
   readable.growth: [0, 0, 0]
+  readable.lost: [0, 0, 0]
   beforeFaults.updateTime: [null, null, null]
   beforeFaults.wirePerSecond: [null, null, null]
-  fault.noticed: [null, null, null]
+  fault.closed: [null, null, null]
   fault.cutOff: [null, null, null]
   fault.slowestUpdate: [null, null, null]
   fault.peakWirePerSecond: [null, null, null]
   afterFaults.backlog: [null, null, null]
+  afterFaults.medianUpdate: [null, null, null]
   afterFaults.updateTime: [null, null, null]
   recovery.membership: [null, null, null]
   recovery.connections: [null, null, null]
@@ -261,4 +263,4 @@ runs:
   - { seed: 1, fingerprint: "2617e5b5227a7566", events: 11009, marks: "BxpsG7LdHeSIgKolsngrWPP4Bi-o1nwse3cH8jBv8Rv_gUp8WWrP8ybxNHqAo0KKqqf4WhOvarawfgxu7dvVoHQK3JavM48yRlKElT3xz3Dpj3ptqjaPSdVwq_fAE-tfcU4euC7nZqXVj8mLiG1cAdU38yt_oMQXIsIXIdzVnqQxs6lXx3Z7L4sUXqXSlfLqjzT0RS9m9c3QksMDVShQkL_LLP2ory-0ABouVRpSoAV78c3Bky8Hllzr1k7Ktyl58zwbWA7S8VIL0CukNSS7vMrLX8CmrpUdknoZ_moAO8GsAKcMPBRKjUe31JU3txDQOKhfbM6mD-dj4syUGpzVorM1q3y0zU10_QjqwgCH2lGK1ml5MmHHAbcfYmHkxw7H_DCLiqach3CI1W-" }
   - { seed: 2, fingerprint: "c14e79d1d8097531", events: 8777, marks: "EGPyipBInD02nf1_X98AzxkKgatK8vreQMJQbhQmhpcFI1G78hDfiu2j8JsepYjxpIRWEheZXgbxGpwhdoHTn4bQzVTzycvYm9XXCGey4vdtnVg7lFW82IUKGZjvmJp_2QaPDyg55_bF_J6xi3Rn3AhS5mm8uxThF0JcToQ1aS21UBuvDGehIBGK2paj0r7ZqEhmii5Jx7P_-DHf-i9_9AgKNXtrPO2cOqubVD8iesOElWigas5yqGHu0w30Ylg_GKmbdctpzi8HubTJv7YM4dQ_E8rMH_Ww7_SB3L9WjzuBBRYh8KTz5XiGLaFrLCbUswp7sJxd8e5iT-5l23HllZ8_-SjA-yCddh-Q4TGqeWKIYWJ59s5B9OdCiyymr-X0Rnn" }
   - { seed: 3, fingerprint: "999d029946914ec8", events: 12527, marks: "8tihjJv-Z22K3C_67ncDIyps0QLz5Im83mJfYHIh4JTjnEe7Li3nXGdleWM3jvYMTNWbY_J8q6br2VF98kE7RpNeOtuCEcNXgo2wpKtomNufNB4mr3Se1Uh8MZMKI0bpUn9b3rfSMHwMNDAT78uNfsuHBApS24uQ70v0l34cqekBMEXb2NW-LpOtPDGOHBdrbBBOORTAaki8SCTM7hgtc9TLELYAmmS-76_-p4VzEiIo25RGCrZXxVpN6zD3vYRvddnGwm-dyFXsxUE4WDJo6ecHxEvzKtZrgQTKi-5rcUtZM5OGwYbw5CEUBQgCKgL5sKAlkgxVipDvyRmNaBz-X7L0_Elk2GKUblQTdU1aiy9CzqefhKVYEtccMTWaeStj991qc9xAnbbaSMUlm5ZKQ" }
-digest: "cf0a7fa6"
+digest: "37c37e57"

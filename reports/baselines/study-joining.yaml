@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/joining.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: study-joining
 settings: "3e249155"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e0b8c59a", protocol: "c12bf2eb", workload: "46e3916a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "b638b0e4", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "e0b8c59a", protocol: "c12bf2eb", workload: "46e3916a", faultTimes: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5]
 metrics:
   membership.time: [1050154655, 1109166859, 1073034132, 1103608471, 1087233842]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null, null, null, null, null]
   readable.pending: [null, null, null, null, null]
   readable.growth: [null, null, null, null, null]
+  readable.lost: [null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null]
+  fault.closed: [null, null, null, null, null]
   fault.cutOff: [null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null]
   recovery.membership: [null, null, null, null, null]
   recovery.connections: [null, null, null, null, null]
@@ -277,4 +279,4 @@ runs:
   - { seed: 3, fingerprint: "6ad73e0902104c23", events: 10322, marks: "8tihjJv-Z22K7hgZljLHWiuDsmgMcZ5kbA8GSVYdaxawt-o9KnXyA476LNbFZ70oJNxIbdcVKsHA9tCGK4BC0dNoDst9bYJXaL7NiIJkVPQH3SOzHbZP_kkWv-8IkeLjlKESCOgtZxeLA6CRuOjPiHmGZS1JD-PkjAF7vfbuummgjM_k47KKx_4Xo-73Q0D2MAmHZ1MNu8eumFj2gAnB7q4hob7ZJKfoGoGjePuOFHrQbpYkeGUyHVoki1mSaDX_VV5xrvHw3OZzxy6w2LfFsUA8pc4bPs91rkMvEX91sHHsn0x8iPI2SFZ_oVBUtjQXdkKA1TnqoWD_ZhQgjrCUYV7xTcZm3-H-GYIe93JPUn7arid7PEd5q38MgmJVLXvTs2XYPuB41J4z" }
   - { seed: 4, fingerprint: "350dfdfa0b3ac33b", events: 11997, marks: "Jw9rwOoyR8tx6cR1MOoMcyZfe7U6PUJ3bf01-laAu7LmHosyxYefT7pifpmNrMoiAZ-ho7pvC5F2mV34DlaYX6EeujwlvuoYkS1Jj9p2e_EGs40rYgcbgUVVBZ17Ah9umBkHBf419qeh-5zqEnGL7E95VKV8cyT9T2GK5hKyXIcjYur1YbEPWIbvobvhDpy70wGshzCzFEfqyzCcydQFnMzNEx0N5f22E8quLcmqh85RaiXMyqz-Dj3BY_RjtLp4uZ56YTusMnOSWbrhqB7s0Nie_9BV2uzAeWZQr7YujnEdAvuVrdWqMYK0CkWF1CG3WyShV4rm7IoFS5j24hqK1agtJe_XYy0FIg_PzH-V6Kzo1NJXWPLooTr3DJC7hyErmajwxWG6O2zG1We63f" }
   - { seed: 5, fingerprint: "591c12584a354568", events: 12804, marks: "lyD42db7KeQCVxNnuppWkMZE_EMeeBZLrOeu05uAt8bCCDkiWtCdf4mJIFPJWgNiZ5TkoDw_0C9GsFy_QtDgXOdOLV6y85D8mHhqXXvnfKiBuVmh-6q_ui4ImgUgIoSpBU5jYJsxzYKvwqMwjzjQcBDG9kT9SaSN_ctCXvQYn_DTURZvJL_lS3T73ur1M0p3G-sqV9e9ps0iw8erziv-4PvIwk9YVnu0L6QzJWLLUN-OMXzoCT3kKSkn6gwDc92yP7caE_GmitmZVdA7ydoa3Fi9b0DfiXuPuqLg0piRns7LAGxAQbdeoAVf8gOtjk_ikF5F72TEaR9xyj4MlOqqmjf1-g3BKxmskQKtJZ9-U1DXmQUWbeOCCpL1RrY_6ztotJR2pAafTe_qQhBB9cYJB" }
-digest: "a125ba8a"
+digest: "2a4c3f00"

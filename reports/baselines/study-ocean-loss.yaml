@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/studies/ocean-loss.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: study-ocean-loss
 settings: "33c45714"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "062635a3", stop: "0e7c22ea", network: "0e67c4cf", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "62e250f3", protocol: "c12bf2eb", workload: "46e3916a" }
+  gossipsim: "0.9.0"
+  settings: { duration: "062635a3", stop: "0e7c22ea", network: "0e67c4cf", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "62e250f3", protocol: "c12bf2eb", workload: "46e3916a", faultTimes: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]
 metrics:
   membership.time: [1382428021, 2682973183, 1457489404, 1989784230, 1613506190, 1492891963, 1738524857, 1382191079, 1567570949, 1866355639, 1638700889, 2850456616, 1991784322, 2650424493, 2415157247]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   readable.pending: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   readable.growth: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  readable.lost: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  fault.closed: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.cutOff: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null, null, null, null, null, null, null, null, null, null]
@@ -287,4 +289,4 @@ runs:
   - { seed: 13, fingerprint: "73e25f708a9d2a87", events: 164687, marks: "65KbFPfuEewnvVijUWUYbYdc4IuRTkdu91aNVthK2WHfxLu_ueLNedRd3A0cHYmAdG0gY686s4KmPzHjwdRe3ergtwCzmci6t92LdhZbu0O2UMOVp0TsXj_kP0knKfLiNx4Cdx1d-I-W-wSmfaVPkrQPI2kVFDTlagoo9asqE0u5TU5JrjLdmVV1slVZQ5T3IUqYs1oKrUdKRbRd5wWAziglVoqnk2V1Fa-Q-57p94rNmYxcEjz3az-wkY0Kl4c8uRElkr-Y26MKHVDrIPQ7j5HyG30Fmfq1-qL04oUM16pfkb1MgWUvo9vamdBTzfxAlJRMDCT-RMv3A4n3YfEbly8yMz5IkpBJFB2WuCMA4yyTv0a1eylyno25w7Ux-F4roDuoPpnFn92ZO5IrMoPlc8u_jI53PC0bGRZFyz-e5HQJMo8R_kInGpuGlOXDYgmR7xD6A7rrX7r0hutSBaiKgaK0laDHVIPFdxOn4VMu03jdEMRNsGvQ6grvqBS4gphqfj3IG-bdDTTABEVMw9l" }
   - { seed: 14, fingerprint: "e520ffae0125ad00", events: 114880, marks: "p89Ik6SNWWnHFqRYErNQ4Fb4e9zlF1qL-7X8lJp2tGO1BJKHrL5IbJMEsolM3faPZLcDmsgaGxno8rec_-nKgQzZVeSXHlT_s9erGsxSQkMPtXQdGGiaTMxWbJJ8h5YBPzbMrj1g6g6wYWMhs_6tyo5S-rkeu1bHycy5y4BgV9iLVPLmzYEp1Grpz8aRUZaHwoahUoexcLkGTWNcCBJnQteWtwoQ0eblP4k-XApR_kc61HKiyz_-hxYdTSCA-m-OihhIdhMoq4p2C5u-JCfZjU_Ntnm5KabhV1Ol2e_pJPYCVj0lMRGAhavCSQi-QtrqcBaeGOaYffEBqY-lU0is0KOd3Mx08ZDoFqS6aSFy4VQh7I1Xede_CeBnIdtiHNbMz_G9fBTtghExo3aFchzUf7tfUh2Y-EIVRbz54GwET0sjHtbpWrbnkR0mQbtXEXO6W48tFuWLsAuzxKp6SOJHsTBSomeXOeTlGaaZRt8QFGvKOz0_Czqw4Zdy7W-RE1u-P" }
   - { seed: 15, fingerprint: "72264ce5bdc6eb0f", events: 130321, marks: "qF6I85ZW0VNU9erSRVDefo1Ygtd87U4KPUm98LNe5CsLabJZyT7fvY8qAB7Lxdetk7jppiXeRWnKHZVcbItcikWy2DY-FGu73ev8z8oYNBdZQIvwYeakEbdw_kYhN_lHenEFndkghg2vwiNitqr8ZvE1P6pU8VcFPDGnSCwM_8JX4SmgXBt9AYZEQ_Krl12pBCA29AQ27079iQp51poBu5F-csWI9sCbhJco-2dgkWpYlZSsvkPUcaqzOUyfnv_tAnNDbtAUywhNULeZsCkm19vyvwrDOYPBSV9Qha7-OOCMJrlaH-duTWJs5h-pEU7WN7uhMvaFQxUGOsLmr3sxtzNJ3_Ew9QkrhCiJetxdG5sliz4OcdeI_4QbsFEt1lTN5P6UEBQxCiJkY8SSaDUgsLUIPy3z0PvlRCUbrsonypogN8N_AbTJC-Cjbecj1KYfU2-tcnW3dkSd55qNopSqfInE5GR874hE8jOwCnGLs3ZpH7To5Zzt2w98YJ6VxX-DvDWq8ZLlzk" }
-digest: "9d19a802"
+digest: "f1be2772"

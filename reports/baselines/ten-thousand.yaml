@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/ten-thousand.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: ten-thousand
 settings: "dd7bc4be"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "1c5def55", stop: "0e7c22ea", network: "acd4d050", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6008d8ac", protocol: "abe0fd9a", workload: "02b9e91b" }
+  gossipsim: "0.9.0"
+  settings: { duration: "1c5def55", stop: "0e7c22ea", network: "acd4d050", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "6008d8ac", protocol: "abe0fd9a", workload: "02b9e91b", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [null]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [0.39820153856545126]
   readable.pending: [0.6017984614345487]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -257,4 +259,4 @@ metrics:
   infos.sent.sentinel: [20946]
 runs:
   - { seed: 1, fingerprint: "8f128d6c9b6dab0a", events: 1163288, marks: "ulZiwk349Z6NdUr-CKi7BwDxY6Bkypz8BVd0NNjvOv-3Ra-EGfYvWVrMOF29MrgfFvKyQzz8xQFIvCCuIZrDnSZ_dpOjNU05VQxeUQHLALpfK-WWrZJ4wMQyTogO8xWjlazwY5BvrWO59ikYDOkZpkG5zZcQZS84ZYRzA9IJKumZCS7pJoars6qz1_sdDjk_LIys3YcVx8houGzADrkF9crlHYDFPg-AbupnAL8jZ8mPpoJi2Li2Wi3tOL8sVYAtkNlAi5MmYw6rYU5hkWcsNX3_TCM4jXSmge8kHo0a73RBJ4p9fBkKo_9TS3Vt69wuCn1y8YjdV5sBjIj7zqthuliR_hWX93SiJDviW4KStwGTmm4ORG062GU36XFvTYzRgqJ5maaYfLdtXHL8p-xY6FNXpAB_FwxMNJwW3B5UHtWIFrJ1Qp6-HbnmGE20Okt3GvPl9WAYeeeozo-RH9moTVRlur4_SxYyeAPWUrLAHXAOmDASXnWvdkH02_4xckrNAlPFJu9bPtSCI0-BWAeYYVp1LZO0OoC7hfd-joWVx9mdmMi33FEOrYKSH8i9I5AtIjZWtzGRyTM9MDHoaDek5MOc4DC04dMKwYGTT_z43NAwOe6iISIs1o" }
-digest: "5f1b548d"
+digest: "89a39dc8"

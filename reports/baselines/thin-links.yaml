@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thin-links.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: thin-links
 settings: "ff228b71"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "3170c1f1", network: "f046132c", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "8409e9f6", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "3170c1f1", network: "f046132c", host: "44eab019", faults: "6dfb3b7d", measure: "c2c96563", cluster: "8409e9f6", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [5698095338]
@@ -149,7 +149,7 @@ metrics:
   steady.bytesPerSecondPerNode: [42649.333333333336]
   steady.crossSiteBytesPerSecond: [1493501.375]
   steady.crossSiteWirePerSecond: [1601123.375]
-  steady.busiestNodeWirePerSecond: [192234.33868705574]
+  steady.busiestNodeWirePerSecond: [188306.6235683278]
   steady.busiestNode: [9]
   steady.messagesPerSecond: [2747.5]
   beforeFaults.crossSiteWirePerSecond: [null]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [65]
 runs:
   - { seed: 1, fingerprint: "ffa116e41795091b", events: 206546, marks: "BxpsG7LdHXgpsYctFd2pSBynRpAD1X5pVHV45ScNV3eDI7IHg1FbykZwAO_RphKP8Xsy3X75jH2DicIcBxP7cUUSvxprFp8nXLKP5-xT2msTlAstk4U_2mKVsqmPHysZfTsoyw4hyQQwgt3O84RaC3XNrLKTPOsCLFpNnoOSBoQtGPCZ3hEzMtvigiw-KwAu-smE7SviXKp_B0NdN2DIqhYaJyKDLgEIx7UyV1eaMlzX0dlHR91PghOI7Twai5acaR7qwTFcX2KSgvynC29F4Uda7CzDnmbIWnGjoGTp0f_4cdHWA8r_pBQPwJ6XM--1aaM7OqkIOwjDs1Jpxf1QF_j302Exz_CYocf5-h8DzwvXGvMB1Vi2ljkBYCxzvhZoRkSNaZ2pQmeYE4WDkDTz27ukarePSsuSDZzXTZiZz1ps4gQSCtrzUDzij-BXcnduNE2NHmCeHediuC-iSvRVdw4AETtLwg9MDoRp-6zcEWJS_-jbe1F3-eETToP2A4q9B3VrxE3tKspw4pzIHc-Ils8W0M92kbR" }
-digest: "d53bbe24"
+digest: "76737b4f"

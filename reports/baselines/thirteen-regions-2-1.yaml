@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thirteen-regions-2-1.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: thirteen-regions-2-1
 settings: "629b88ad"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "3170c1f1", network: "61c96ef7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "3170c1f1", network: "61c96ef7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [3785705020]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -273,4 +275,4 @@ metrics:
   infos.sent.system-db: [197]
 runs:
   - { seed: 1, fingerprint: "ffd1ba40a6e154dc", events: 1594968, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwi1dBk2ePFfiQg-NOkt1KEK4urWHyJn383bCzvO1-LP6D6dI7r0iYNCsL0uKq8myKmvZ8YQ4Fdn600DgNI7tWzvd8PqFaM8_D5Nibf59l8LnjnhEjTPugpobNwxqWGLnQH7x2GQjNafQDJNY4N1q1fzaoL-VfRBM6NB-QhBSbn2cVsR9KQRAoA7F16ITOlSbMwbegqh2109jzM7XKrdNGHIq9ObrLHo-DLFZxRTiRzsyrQiOO0curRDW8usyUNOjS6agSQ_RYhyh3OgjT4_smkQEXOU6_vk0JBFhGhxugbuTMSjNR8wVOPrDUWGeAcuEA-tuELeuzdkqlprJ9N_l5W76HfeUmZqekktvALjVUc-VIZh_TAVB72swVWO5caW3I3-k9rkVTwNOOcKwL_4wsekt1fUg-AZ65o2L9cZGukI895-qCDJ8bc20mcu03KqdApb" }
-digest: "1458da19"
+digest: "10b85a45"

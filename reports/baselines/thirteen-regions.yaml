@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/thirteen-regions.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: thirteen-regions
 settings: "5ff8358e"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "42717161", stop: "3170c1f1", network: "a3da9aa7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "d7b4caf7", workload: "379cfb19" }
+  gossipsim: "0.9.0"
+  settings: { duration: "42717161", stop: "3170c1f1", network: "a3da9aa7", host: "44eab019", faults: "6dfb3b7d", measure: "69dae927", cluster: "e5efee21", protocol: "d7b4caf7", workload: "379cfb19", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [3949999791]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null]
   readable.pending: [null]
   readable.growth: [null]
+  readable.lost: [null]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -267,4 +269,4 @@ metrics:
   infos.sent.store: [94983]
 runs:
   - { seed: 1, fingerprint: "0f030fad70040fb3", events: 805102, marks: "BxpsG7LdHnRfsQwGRV84Kb5p7snIYnODiMaO4fzpv0M0xoz-fDzRPG1oZZmpQJY_C9AN2yhn-g0y0Il_O1kgiNCRJC8-gpRhUbvGAUVO7IhT_IA6HUcyucqh2GYzR1fhBtE8eTgXkRfY0TExQ3_ELGbFZ3wXXdZa8y4ZFrIX_VLwN_eXShiy19x0TZKwXAnWPnwqN1yskzPtxEXQFGSYH3m_lIQmuivWv9cIbUrh_U-CXtJ2tUfGqNaDG44rrv_cviXzJvI5Sm_n0f6XDkoTdSb8tfrZXZG-ODMa_5WVbYJcsppMiCjCU7yudO4xeb2sQgbEx1WdLONM-m8KFpH-c6AhMwyjBS4XU8uneHT3hnmSmbbQHIoeUqSJOQi35j1qoDPxWPT_rRUOIa2gc2k9Tm3vgIM7qAcqyTcX3_vu7gNJA1krbFtDb4E1U_dtt235cFzGjtwjrHggvvL5PLbEvh_3f5ZhCwmUwH8wrqCTEVQB_RCEG-1X03ZVckYsmXi4kgxgRL7YRYe6nf61d0fW0vWJRpx4qIHOJ8eJUw1HSe2QFJNu8nthmJXS0arOQHfsHzMPGDr_dLjnRtTg1o4Dq-xC2YFDiWlIdt-w" }
-digest: "c58e9fff"
+digest: "3a67e7f3"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/topologies.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: topologies
 settings: "72fbbfd1"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "13c600f9", protocol: "c12bf2eb", workload: "b895d040" }
+  gossipsim: "0.9.0"
+  settings: { duration: "18ae1f6c", stop: "0e7c22ea", network: "0c2bb03f", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "13c600f9", protocol: "c12bf2eb", workload: "b895d040", faultTimes: "6dfb3b7d" }
 seeds: [1, 2, 3, 4, 5, 6]
 metrics:
   membership.time: [191856765, 202560605, 191412135, 200595998, 191961337, 192667444]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [null, null, null, null, null, null]
   readable.pending: [null, null, null, null, null, null]
   readable.growth: [null, null, null, null, null, null]
+  readable.lost: [null, null, null, null, null, null]
   beforeFaults.updateTime: [null, null, null, null, null, null]
   beforeFaults.wirePerSecond: [null, null, null, null, null, null]
-  fault.noticed: [null, null, null, null, null, null]
+  fault.closed: [null, null, null, null, null, null]
   fault.cutOff: [null, null, null, null, null, null]
   fault.slowestUpdate: [null, null, null, null, null, null]
   fault.peakWirePerSecond: [null, null, null, null, null, null]
   afterFaults.backlog: [null, null, null, null, null, null]
+  afterFaults.medianUpdate: [null, null, null, null, null, null]
   afterFaults.updateTime: [null, null, null, null, null, null]
   recovery.membership: [null, null, null, null, null, null]
   recovery.connections: [null, null, null, null, null, null]
@@ -278,4 +280,4 @@ runs:
   - { seed: 4, fingerprint: "2d36121807c7709a", events: 54160, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wly-WZ1cYKpRBwmvQ2nIQE9ApprTMToYf5W5pLgz1ACEa64SMP-g85G0ICgXEBbmKArkQNs_MjJzmrxKtLyj4hfJ81wzP-sR4Xfwu1xndQ2DmLlDo7aOOVGXd4XJf3hNYlw_W0iDX1vpd7iIp7RYHojXMT9GjveuV8OPr6DFgE4Yf7GTRCNR6V5tO5xa9xLmRSizAHryWhdSFo4wBYzMZTZfGY0t-iVZt17KvuL1YMynA_rYDWXSuZgEK4DHUB9F6Rk9hCDuAg8LBNpPcA7vZBVMjXD48kg2yU_1gH_ci9WM3J8qIsXCIE5SI45qGut8CeKoy9oUwlN8b24Oc9rbeKeB2-QpjRZPRV8tuZUGGKEY_aPbPQh1Y42QbOEQimBFHdQYIh" }
   - { seed: 5, fingerprint: "2f36918554dec605", events: 52113, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyelFZinXDK9h5IAZIfjq6bZ9TX7n3Q3lQU6M7KxKygZyAbBXBkCZPi83zK-UH_iqKl8wjZuKE5u7QMiZjMeiPPtK5fkm7JlzscpQo3fRmN7NkJHFO6qT7ZfuyTUpP-Z8hl6wKAtpWfbFTu9QgE2TY6HNB9Wd_9IoEnz5826fd0XsCI19GXDN368_YMp4UaTXaXpfIpBZIQt-knt1g-7PNexl0-ynXwdOGr8f33vqSommC67pA9Zvdcv_xiRk0B2tRQOYQQNGNrB0imzjaZUvG5gHT2_YGQC4ZLkPcRee5iGLmYIfkhr4B-N5qXJ5_3p6z2Aqnmnivw1Yw6Uq41PP41KXKqpVka_Tlfpl2um7cuuTKNnCcuacGBQRPaJGAMFGp" }
   - { seed: 6, fingerprint: "7ce9a081bcefa4e0", events: 52364, marks: "7RnJzt1gmQgtfQSIsAJTl6VnO1e4EMQEW2cchZkLe3H57enLy_YEEKn3FZVP93Eq0QRVBUrRiPIhEbRc-vgfA_2wlyu8jBtMAIq7r234rFczMaOXN0piIPO2hqLtj7DOu4amqrmRbnl_5FjtoLLSASKa-YwnCsipKk6PffjNTqIIE3MCwAneqokr8q18GjavvbmtCA0dvINUzC1ND9YjBwdgSGnT048P7-kX5dCIaqhuLGPN_mmF4sbKttJTnycIJWDEMYUmpCueIDW_BKCV_cQereBHVDdogzMX0RXpcAhexairvD5pjPsTzOSE7O6XasPTTYS7QPq6UUQDpJKP5zQF-HskUneKvGryw3PMjnUYawmh6IqbSXXrlK8D79wkELALSX1Z2HwZxMc33o2fRTa6yqTAPTGFDOcupSTu0Ru6O4SPV2W_j-NzayK1QCQq_WiHnSXOZ6w-NwDi8cOpwmTBCa" }
-digest: "338fac9f"
+digest: "1da45cbd"

@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/two-clusters.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: two-clusters
 settings: "45b901d8"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "5bb6961a", protocol: "c12bf2eb", workload: "697d589d" }
+  gossipsim: "0.9.0"
+  settings: { duration: "97b205e8", stop: "0e7c22ea", network: "07546ee6", host: "44eab019", faults: "6dfb3b7d", measure: "c11d4777", cluster: "5bb6961a", protocol: "c12bf2eb", workload: "697d589d", faultTimes: "6dfb3b7d" }
 seeds: [1]
 metrics:
   membership.time: [null]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [9.66163280055867]
   readable.pending: [0.5917470869583576]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [null]
   beforeFaults.wirePerSecond: [null]
-  fault.noticed: [null]
+  fault.closed: [null]
   fault.cutOff: [null]
   fault.slowestUpdate: [null]
   fault.peakWirePerSecond: [null]
   afterFaults.backlog: [null]
+  afterFaults.medianUpdate: [null]
   afterFaults.updateTime: [null]
   recovery.membership: [null]
   recovery.connections: [null]
@@ -277,4 +279,4 @@ metrics:
   infos.sent.system-db: [18]
 runs:
   - { seed: 1, fingerprint: "287ba0e74e6873d2", events: 40566, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecsAUB6zLGy3Wh8yyBujoZXRcPrNB5VW-Wv2-2CqF45LYZ_Ibr3aYlp8-DlmEAAYxVjvED8NeukPPi__luGWszkBM0OPnboFpzfH6djnOCi0cfrfXDThrB8Il67JPvxubup1OUzfo4x0057mSUTywdrLAq2-bV8TIsDQH-OsN618x6Hgo9msXE9Mly2S1Wo8RmA1W9UB_mJZ1yadl1qLkA459DFkgsl9wsy4A0JdPzIGtlUClEE0ezyNXzbc_EEgqlOLH2GNJbw9M5P7ttupwXEKYV8BTccUItms-O9FIc9w6AGEbA59uN5H2ITtUs_ZCuBJNBGwISGgUdfInoNSnAd96kLIRAcKIYw-DzYmiUXsvGdClpHeslxG09O58pyiyNsSKzsFTVeWjJ7n3-FRuMzGVzXRJVrj95nqRuhdCNE2pRPnD6" }
-digest: "95bac2c6"
+digest: "fbbde647"

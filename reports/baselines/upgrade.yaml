@@ -1,11 +1,11 @@
 # The recorded metrics of a scenario, with which later runs are compared. Times in nanoseconds, sizes in bytes; one column per seed.
 # Recorded by: npx gossipsim check scenarios/upgrade.yaml --update --allow-code
-format: gossipsim-baseline/5
+format: gossipsim-baseline/6
 scenario: upgrade
 settings: "2206da44"
 inputs:
-  gossipsim: "0.8.0"
-  settings: { duration: "9fadf0e1", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "e717c438", measure: "c11d4777", cluster: "be43982e", protocol: "f7ee21c4", workload: "a18b9cda" }
+  gossipsim: "0.9.0"
+  settings: { duration: "9fadf0e1", stop: "0e7c22ea", network: "843d0e26", host: "44eab019", faults: "e717c438", measure: "c11d4777", cluster: "be43982e", protocol: "f7ee21c4", workload: "a18b9cda", faultTimes: "1c9f819e" }
 seeds: [1]
 metrics:
   membership.time: [1036916926]
@@ -223,13 +223,15 @@ metrics:
   readable.keys: [0.9989170920490716]
   readable.pending: [0.001082907950928384]
   readable.growth: [0]
+  readable.lost: [0]
   beforeFaults.updateTime: [2081044]
   beforeFaults.wirePerSecond: [34836.566666666666]
-  fault.noticed: [644773]
+  fault.closed: [644773]
   fault.cutOff: [3]
   fault.slowestUpdate: [2722402424]
   fault.peakWirePerSecond: [195729]
   afterFaults.backlog: [0]
+  afterFaults.medianUpdate: [21500064]
   afterFaults.updateTime: [21525584]
   recovery.membership: [3712502]
   recovery.connections: [607059784]
@@ -271,4 +273,4 @@ metrics:
   infos.sent.store: [8901]
 runs:
   - { seed: 1, fingerprint: "d0d54727b920e35e", events: 367435, marks: "BxpsG7LdHfzW61RhjYrL7L-K8LYTecVyyNvrCr4qt3kBFMn_k_q44A5na5Gcmxk3ajL6giWI50rVG3S5scW0xuceSPrpQcECLiXJO1pn6ChdAxf_VK53qNsbBRUDrttQyDB0wmgAWOwXtc-mZxkDi87lRW6iCyRG2Yif_MbZvX4xwvXjhl9j0glDnitTTRF83rfsGGWeP7VTJ8s4BvCookom7RMRqFya1g-1WOQHxtHf9-9o8nYNzBkJ2ic7qgle3CpeZPrqHEqHMNUGYmIMi1erRRbLTGmo-wNm0fQttPp2qdjqagYNtE6-Qg5AIVolSuytMiFlWTP8TJmgc_9_xoatQuO1-zcMxc_VqYQrDjyOzNrzpjGw-GOsA0o2htKxNki_W21j3vt4t5JZkK3c0afwOdih36UA7gPZveYaBOMIwiY6rf2WG9KicWXOm3mKgYSge3japbXi52o2od3Kj3EZgCoI58Ep6VMvdbn-CR1dycrSCLQodFxMYp6f-NODpbdA3ZAMqPirWlhnZwQQ7qkyphS9uzsHwudMQdiKVDCC67fNBtmGiPkVtQncU" }
-digest: "e14ec3c6"
+digest: "dac51ff0"
