@@ -117,6 +117,17 @@ describe("`stop` with keys of your own", { tags: "slow" }, () => {
     expect(code, out).toBe(0);
   });
 
+  test("fails a slower start-up", async () => {
+    const gate = "stop: membership\ncluster: { overlay: ring }\nseeds: 5\nbaseline: { threshold: 5 % }";
+    const folder = folderWith({ "a.yaml": file(once, gate) });
+    const check = (...words: string[]) => gossipsim(folder, ["check", "a.yaml", "--no-html", ...words]);
+    await check("--update");
+    expect(await check("--set", "cluster.start.within=2s")).toMatchObject({
+      code: 1,
+      out: expect.stringMatching(/worse.*\(membership\.time\)/),
+    });
+  });
+
   test("counts them in the cold start", () => {
     const [withKeys, without] = [busy, ""].map((item) => simulate(parse(file(item))));
     const published = metricOf(withKeys, "dissemination.published");
