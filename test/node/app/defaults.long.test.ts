@@ -75,6 +75,22 @@ test.each(["has no peer", "founds a cluster alone"])("a script that %s warns of 
   expect(warn).toHaveBeenCalledWith(expect.stringContaining("its writes are lost"), "GossipWarning");
 });
 
+test.each([
+  ["has crashed", crash, 1],
+  ["has left", (peer: Gossip) => peer.stop(), 0],
+])("a ready node whose only peer %s warns of its last write only if a member should have it", async (_, end, count) => {
+  const peer = await start();
+  const node = await boot({ join: [peer.address] });
+  await until(() => node.members().length === 2);
+  await end(peer);
+  await until(() => node.metrics().gauges.outgoingConnections + node.metrics().gauges.incomingConnections === 0);
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  node.addInfo("limit", 20);
+  await node.stop();
+  expect(warn.mock.calls.filter(([text]) => `${text}`.includes("the last writes"))).toHaveLength(count);
+});
+
 test("a member of an unnamed cluster that dials a named one neither reads nor writes there", async () => {
   const { log, refused } = hangUps();
   const gone = await start();

@@ -77,7 +77,7 @@ test("a node that everybody refuses dials eight members and eight join addresses
   for (const id of [0, 1]) rig.link(id);
   handOver(rig, done);
   rig.wait(0.5);
-  expect([dial.mock.calls.length, done.mock.calls]).toEqual([16, [["alone"]]]);
+  expect([dial.mock.calls.length, done.mock.calls]).toEqual([16, [["cut off"]]]);
 });
 
 test("members that have said goodbye use up none of the eight dials", () => {
