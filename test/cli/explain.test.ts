@@ -19,7 +19,7 @@ describe("explain", () => {
     const { code, out, err } = await explain("--key", "load:2");
     expect({ code, err }).toEqual({ code: 0, err: "" });
     expect(out).toMatch(
-      /^four: seed 1; cockroach-2\.1, .*\nload:2, published at 2\.\d{6} s by node 2\n {2}reached +3 other nodes, the last one \(node \d\) after /,
+      /^four: seed 1; cockroach-2\.1 .*\nload:2, published at 2\.\d{6} s by node 2\n {2}reached +3 other nodes, the last one \(node \d\) after /,
     );
     expect(out).toMatch(/\n {2}hop +arrived +delay .*latency/);
     expect(out).toMatch(/\n {2}because +unavoidable network latency \(5\.13 ms, /);
@@ -28,7 +28,7 @@ describe("explain", () => {
   test("shows how it reached one node, as text, as JSON and as a chart", { tags: "slow" }, async () => {
     const { out } = await explain("--key", "load:2", "--node", "3");
     expect(out).toMatch(
-      /^four: seed 1; cockroach-2\.1, .*\nload:2 at node 3\n {2}published +at 2\.\d{6} s by node 2\n {2}arrived +at /,
+      /^four: seed 1; cockroach-2\.1 .*\nload:2 at node 3\n {2}published +at 2\.\d{6} s by node 2\n {2}arrived +at /,
     );
     const folder = folderWith({ "four.yaml": scenario });
     const args = ["explain", "four.yaml", "--key", "load:2", "--node", "3", "--json", "--picture", "way.svg"];
@@ -40,7 +40,7 @@ describe("explain", () => {
   test("shows which node was the last to learn about which other node", async () => {
     const { out } = await explain("--metric", "membership.time");
     expect(out).toMatch(
-      /^four: seed 1; cockroach-2\.1, .*\nmembership\.time is .+ s: node \d was the last to know, and heard of node \d at \d\.\d{6} s\.\n\nnode:\d at node \d\n/,
+      /^four: seed 1; cockroach-2\.1 .*\nmembership\.time is .+ s: node \d was the last to know, and heard of node \d at \d\.\d{6} s\.\n\nnode:\d at node \d\n/,
     );
   });
 

@@ -96,6 +96,9 @@ test("a test's inline scenario is of version 2, unless it is a complete one of v
   const presetOf = (more: object) =>
     steppedScenario({ nodes: 2, network: { latency: "1 ms" }, ...more }).protocol.preset;
   expect([{}, { duration: "9 s" }].map(presetOf)).toEqual(["cockroach-25.4", "cockroach-25.4"]);
+  expect(
+    steppedScenario({ nodes: 2, network: { latency: "1 ms" }, workload: [{ key: "a", size: "1 B" }] }).warmup,
+  ).toBeUndefined();
   expect([{ version: 1 }, { name: "x", duration: "9 s" }].map(presetOf)).toEqual(["cockroach-2.1", "cockroach-2.1"]);
 });
 

@@ -37,7 +37,7 @@ describe("a serialized scenario", () => {
       tolerances: [],
       remarks: [],
     };
-    const { writtenFields: _, gate: ___, oldDefaults: _____, scorecard: _rows, ...sent } = scenario;
+    const { writtenFields: _, gate: ___, version: _v, oldDefaults: _____, scorecard: _rows, ...sent } = scenario;
     const network = { ...scenario.network, remarks: [] };
     const remarks = network.remarks.filter((remark) => !remark.includes("latencies computed from distances"));
     expect(back).toStrictEqual({ ...sent, network: { ...network, remarks }, ...undecisive });
