@@ -83,6 +83,7 @@ export function carefulScenario(asked, seed) {
       ...(overlay && { overlay: { kind: overlay, ...(!["ring", "tree"].includes(overlay) && { seed }) } }),
       ...(sites.names && { locality: "region={site}" }),
     },
+    network: { sites: { ...sites, ...(sites.names && { within: "0.1 ms" }) }, ...links[asked.links] },
     ...(item && { workload: [{ ...item, at: from, ...(item.every && { phase: "random" }) }] }),
     measure: { from },
   };

@@ -89,7 +89,7 @@ describe("list", () => {
 
 describe("validate", () => {
   test("--json prints sizes and errors", async () => {
-    const folder = folderWith({ "tiny.yaml": tiny, "bad.yaml": "name: bad\n" });
+    const folder = folderWith({ "tiny.yaml": tiny, "bad.yaml": "version: 1\nname: bad\n" });
     const { code, out, err } = await gossipsim(folder, ["validate", "tiny.yaml", "bad.yaml", "--json"]);
     expect({ code, err }).toEqual({ code: 2, err: "" });
     const cost = expect.stringMatching(/^a run takes /);
@@ -100,7 +100,7 @@ describe("validate", () => {
   });
 
   test("prints what would run, and every mistake", async () => {
-    const folder = folderWith({ "tiny.yaml": tiny, "bad.yaml": "name: bad\n" });
+    const folder = folderWith({ "tiny.yaml": tiny, "bad.yaml": "version: 1\nname: bad\n" });
     const { code, out, err } = await gossipsim(folder, ["validate", "bad.yaml", "tiny.yaml"]);
     expect(out).toBe("tiny.yaml: ok (2 nodes, 1 site, 3 s)\n  a run takes a few seconds and less than 256 MiB\n");
     expect(err).toMatch(

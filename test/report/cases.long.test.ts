@@ -67,7 +67,7 @@ describe("a run says what is wrong, and following its advice helps", () => {
     const mixed = "run second.yaml --set";
     const { text } = await said(mixed, "workload=[{ use: cockroach-25.4 }]");
     expect(text).toMatch(
-      /^second: .*; cockroach-2.1, no fixed topology\n[\s\S]*\nremark: .*`protocol.preset: cockroach-25.4`/,
+      /^second: .*; cockroach-2.1 with database traffic, .*\n[\s\S]*\nremark: .*`protocol.preset: cockroach-25.4`/,
     );
     expect(
       (await said(mixed, "workload=[{ use: cockroach-25.4 }]", "--set", "protocol.preset=cockroach-25.4")).text,

@@ -56,7 +56,7 @@ cluster.nodes             2, 3, 4
 protocol.highWaterStamps  full; delta
 to do                     12 runs, about 17 s on 1 thread
 `);
-    expect(out).toMatch(/^tiny: 6 points × 2 seeds \(1–2\): 12 runs; cockroach-2\.1, /);
+    expect(out).toMatch(/^tiny: 6 points × 2 seeds \(1–2\): 12 runs; cockroach-2\.1 /);
     expect(out).toMatch(/\n {2}report: reports\/tiny-sweep\n$/);
     expect(readdirSync(join(folder, "reports/tiny-sweep")).sort()).toEqual([
       "figures.json",

@@ -172,7 +172,7 @@ describe("a steady rate", () => {
 
   test("says if the rate before the faults was another, and version 2 knows the regions", () => {
     const bill = {
-      ...{ name: "bill", duration: "70 s", protocol: { preset: "gossipsim" }, cluster: { nodes: 40 } },
+      ...{ name: "bill", duration: "90 s", protocol: { preset: "gossipsim" }, cluster: { nodes: 40 } },
       network: { sites: { names: ["eu", "us"], latency: "40 ms", within: "0.5 ms" } },
       workload: [{ key: "load:{node}", from: "all", every: "10 s", phase: "random", size: "64 B" }],
     };
