@@ -8,7 +8,7 @@ import seedrandom from "seedrandom";
  * @property {number} nodes
  * @property {string} protocol A preset, "module" or "application".
  * @property {string | null} overlay
- * @property {{ latency: string, names?: string[] }} sites
+ * @property {{ latency: string, names?: string[], within?: string }} sites
  * @property {"plain" | "lossy" | "thin"} links
  * @property {{ key: string, from: number | string, size: string, every?: string } | null} item Null for an application.
  */
@@ -34,7 +34,7 @@ export function question(number) {
     nodes: number % 20 === 0 ? 150 : pick([16, 24, 32]),
     protocol,
     overlay,
-    sites: pick([{ latency: "1 ms" }, { latency: "10 ms" }, { names: ["a", "b"], latency: "40 ms" }]),
+    sites: pick([{ latency: "1 ms" }, { latency: "10 ms" }, { names: ["a", "b"], latency: "40 ms", within: "40 ms" }]),
     links: pick(["plain", "plain", "plain", "lossy", "thin"]),
     item: protocol === "application" ? null : item,
   };
@@ -83,7 +83,6 @@ export function carefulScenario(asked, seed) {
       ...(overlay && { overlay: { kind: overlay, ...(!["ring", "tree"].includes(overlay) && { seed }) } }),
       ...(sites.names && { locality: "region={site}" }),
     },
-    network: { sites: { ...sites, ...(sites.names && { within: "0.1 ms" }) }, ...links[asked.links] },
     ...(item && { workload: [{ ...item, at: from, ...(item.every && { phase: "random" }) }] }),
     measure: { from },
   };
