@@ -8,7 +8,7 @@ import seedrandom from "seedrandom";
  * @property {number} nodes
  * @property {string} protocol A preset, or a module of examples/protocols.
  * @property {string | null} overlay
- * @property {{ latency: string, names?: string[] }} sites
+ * @property {{ latency: string, names?: string[], within?: string }} sites
  * @property {string} loss
  * @property {{ key: string, from: number | string, size: string, every?: string }} item
  */
@@ -35,7 +35,7 @@ export function question(number, protocols = boundedProtocols) {
     nodes: pick([16, 24, 32]),
     protocol,
     overlay: keepsToOverlay ? pick([null, null, "ring", "tree", "random", "star"]) : null,
-    sites: pick([{ latency: "1 ms" }, { latency: "10 ms" }, { names: ["a", "b"], latency: "40 ms" }]),
+    sites: pick([{ latency: "1 ms" }, { latency: "10 ms" }, { names: ["a", "b"], latency: "40 ms", within: "40 ms" }]),
     loss: pick(["0 %", "0 %", "0 %", "2 %"]),
     item: pick([
       { key: "config", from: 1, size: "100 B" },
