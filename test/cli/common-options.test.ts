@@ -6,7 +6,7 @@ import { remarksBeforeRun } from "../../src/cli/remarks.ts";
 import { defineScenario, metricOf, simulate } from "../../src/index.ts";
 import { folderWith, gossipsim, tiny } from "./support.ts";
 
-const small = "--set cluster.nodes=3 --set duration=2s";
+const small = "--set cluster.nodes=3 --set duration=6s";
 const run = (command: string, folder = folderWith(), io = {}) =>
   gossipsim(folder, command.split(" "), { textWidth: () => 1000, ...io });
 

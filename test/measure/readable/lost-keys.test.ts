@@ -13,7 +13,7 @@ const wipe = { crash: "all", at: "10 s", restart: "2 s" };
 const rolling = {
   version: 2,
   cluster: { nodes: 3, overlay: "line" },
-  workload: [{ key: "config", size: "100 B" }],
+  workload: [{ key: "config", size: "100 B", from: 1 }],
   faults: [{ stop: "all", at: "10 s", each: "10 s", restart: "2 s" }],
   expect: { invariants: "converge" },
 };
