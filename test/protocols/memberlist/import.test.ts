@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { parse } from "yaml";
 import { loadScenario } from "../../../src/library/scenarios.ts";
 import type { ReadSetting } from "../../../src/protocols/configuration.ts";
 import { folderWith, gossipsim } from "../../cli/support.ts";
@@ -154,4 +155,22 @@ test("gives each reason for not using a setting once", async () => {
     "    memberlist.bind_port, b:2 and in earlier files",
     "    memberlist.advertise_port, b:3",
   ]);
+});
+
+test.each([
+  ['["10.0.0.1"]', { first: 1 }],
+  ['[\n"10.0.0.1:8301",\n"10.0.0.2:8301"\n]', { first: 2 }],
+  ['["provider=aws tag_key=role tag_value=consul"]', { dns: 3 }],
+])("retry_join = %j means the same in HCL, in JSON and in JSON with a comment", async (list, expected) => {
+  const json = `{ "retry_join": ${list} }`;
+  const files = {
+    "a.hcl": `retry_join = ${list}`,
+    "a.json": json,
+    "b.json": `// seeds\n${json}`,
+    "c.json": `/* seeds */ ${json}`,
+  };
+  for (const [name, text] of Object.entries(files)) {
+    const { folder } = await imported({ [name]: text }, "--nodes", "10");
+    expect(parse(readFileSync(join(folder, "cluster.yaml"), "utf8")).cluster.join, name).toEqual(expected);
+  }
 });

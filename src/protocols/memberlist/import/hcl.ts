@@ -57,17 +57,12 @@ class HclReader {
   }
 
   #list(path: readonly string[], place: ConfigurationPlace, depth: number): void {
-    let hasValues = false;
-    while (!this.#takes("]")) {
-      if (this.#tokens[this.#at]?.isValue) {
-        hasValues = true;
-        this.#at++;
-      } else {
-        this.#value(path, place.line, depth + 1);
-      }
+    for (let index = 0; !this.#takes("]"); index++) {
+      const token = this.#tokens[this.#at];
+      if (token?.isValue) this.#value([...path, `${index}`], token.line, depth + 1);
+      else this.#value(path, place.line, depth + 1);
       this.#takes(",");
     }
-    if (hasValues) this.entries.push(entryAt(place, [...path, "0"], ""));
   }
 
   #scalar(name: string): string | null {
