@@ -16,6 +16,15 @@ workload:
   - { key: update, size: 50 B, from: 2, every: 1 s }
 `;
 
+/** It leaves its times to `auto`. */
+const auto = `version: 2
+name: small
+nodes: 5  # five
+network: { latency: 5 ms }
+protocol: memberlist-lan
+workload: [{ key: config, size: 200 B }]
+`;
+
 test("play refuses code, and an --out that would overwrite a scenario", async () => {
   const folder = folderWith({
     "code.yaml": `${small}  - module: ./a.mjs\n`,
@@ -42,6 +51,25 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
   const field = (label: string) => page.getByLabel(label, { exact: true });
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   const yaml = () => page.locator("#yaml").inputValue();
+
+  async function enter(label: string, value: string) {
+    await field(label).fill(value);
+    await page.keyboard.press("Enter");
+  }
+
+  /** The cells' texts once the run has ended, without ratios and buttons. */
+  async function cells(selector: string) {
+    await state();
+    const texts = await page.locator(selector).allInnerTexts();
+    return texts.map((text) =>
+      text
+        .replace(/\s+(?:≈|[\d.]+×)\s*$|unpin/, "")
+        .replace(/\s/g, " ")
+        .trim(),
+    );
+  }
+  const columns = () => cells(".pins thead .number");
+  const row = (label: string) => cells(`.pins tr:has(th:text-is("${label}")) td`);
 
   async function open(folder: string, width = 1400) {
     expect(await gossipsim(folder, ["play", "s.yaml"])).toMatchObject({ code: 0, out: "playground.html\n" });
@@ -81,7 +109,7 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     await open(folder);
     await field("protocol").selectOption("gossipsim");
     await expectReproduced(folder);
-    expect(await yaml()).toContain("preset: gossipsim");
+    expect(await yaml()).toContain("protocol: gossipsim");
     expect(await yaml()).not.toContain("use:");
   });
 
@@ -109,10 +137,8 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     await button("Partition").click();
     await field("protocol").selectOption("memberlist-lan");
     await field("topology").selectOption("ring");
-    for (const [label, value] of Object.entries({ nodes: "6", "packet loss": "5", "fan-out": "2" })) {
-      await field(label).fill(value);
-      await page.keyboard.press("Enter");
-    }
+    for (const [label, value] of Object.entries({ nodes: "6", "packet loss": "5", "fan-out": "2" }))
+      await enter(label, value);
     const fingerprint = await expectReproduced(folder);
     for (const part of ["# kept", "[ [ 1-3 ], [ rest ] ]", "loss: 5 %", "gossipNodes: 2"])
       expect(await yaml()).toContain(part);
@@ -120,33 +146,130 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     expect(await page.locator("#fingerprint").innerText()).toBe(fingerprint);
   });
 
-  test("pinned results share their `auto` values, and the table is never clipped", async () => {
+  test("pin, edit, open the link: a result follows from its text alone", async () => {
+    const folder = folderWith({ "s.yaml": auto });
+    await open(folder);
+    const [alone] = await row("update time");
+    expect(alone).toMatch(/^[\d.]+ ms$/);
+    await button("Pin result").click();
+    await enter("latency", "100");
+    await button("Pin result").click();
+    await page.locator("#yaml").fill(auto.replace("200 B", "400 B"));
+    await expectReproduced(folder);
+    const seen = async () => [await state(), await yaml(), await page.locator(".pins").innerText()];
+    const sent = await seen();
+    expect((await row("update time"))[0]).toBe(alone);
+    expect(await columns()).toEqual([
+      "latency 5 ms, config size 200 B",
+      "latency 100 ms, config size 200 B",
+      "latency 5 ms, config size 400 B",
+    ]);
+    await page.reload();
+    expect(await seen()).toEqual(sent);
+    const link = page.url();
+    await page.goto("about:blank");
+    await page.goto(link);
+    expect(await seen()).toEqual(sent);
+
+    // A pin that does not run here stays, and a large one does not start by itself.
+    await page.goto(
+      `${link}&${new URLSearchParams([
+        ["pin", "nodes: [3"],
+        ["pin", small.replace("8 s", "900 h")],
+      ])}`,
+    );
+    await page.getByText("This is a large run").waitFor();
+    expect(await page.locator(".pins .warning").allInnerTexts()).toEqual([
+      expect.stringMatching(/^pin 3.*Not run: line 1/s),
+      expect.stringMatching(/^pin 4.*large run/s),
+    ]);
+  });
+
+  test("every pin stays as it was, and eight columns are not clipped", async () => {
     const text = `version: 2
 name: small
 cluster: { nodes: 6, overlay: star }
 network: { sites: { names: [a, b], latency: 2 ms } }
 workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, every: 1 s }]
 `;
-    const withCrash = (at: number) => `${text}faults: [{ at: ${at} s, crash: 3, restart: 1 s }]\n`;
-    const folder = folderWith({ "s.yaml": text, "crash.yaml": withCrash(29) });
-    const { out } = await gossipsim(folder, ["compare", "s.yaml", "crash.yaml", "--no-charts", "--no-html"]);
-    const compared = /all nodes, steady .*/.exec(out)![0].match(/(?:~ )?[\d.]+ \w*B\/s/g);
+    const folder = folderWith({ "s.yaml": text });
+    const { out } = await gossipsim(folder, ["run", "s.yaml", "--no-charts", "--no-html"]);
     await open(folder);
-    const bytes = async () =>
-      (await page.locator('.pins tr:has(th:text-is("all nodes, steady")) td').allInnerTexts()).map((cell) =>
-        cell.replace(/\s+(?:≈|[\d.]+×)\s*$/, "").replace(/\s/g, " "),
-      );
-    expect(await bytes()).not.toContain(compared![0]);
+    let before = await row("all nodes, steady");
+    expect(out).toMatch(new RegExp(`all nodes, steady +${before[0]}`));
     for (let pins = 1; pins <= 7; pins++) {
       await button("Pin result").click();
-      await page.locator("#yaml").fill(withCrash(30 - pins));
-      expect(await state()).toBe("done");
-      expect((await bytes()).slice(0, 2)).toEqual(compared);
-      expect(await page.locator('.pins th:text-is("all nodes, steady")').count()).toBe(1);
+      await page.locator("#yaml").fill(`${text}faults: [{ at: ${30 - pins} s, crash: 3, restart: 1 s }]\n`);
+      const rates = await row("all nodes, steady");
+      expect(rates.slice(0, pins)).toEqual(before);
+      before = rates;
       for (const selector of ["html", ".pins"])
         expect(await page.locator(selector).evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
     }
+    await button("Pin result").click();
+    expect(await button("unpin").count()).toBe(8);
     await expectReproduced(folder);
+  });
+
+  test("Ctrl+Z undoes every step wherever the focus is, and Ctrl+Shift+Z redoes it", async () => {
+    await open(folderWith({ "s.yaml": small }));
+    // Beside an invalid text, the table still has the last result.
+    const table = async () => ((await state()) === "done" ? page.locator(".pins thead").innerText() : "");
+    const seen = async () => [await table(), await yaml(), await field("nodes").inputValue()];
+    const trail = [await seen()];
+    for (const step of [
+      () => button("Pin result").click(),
+      () => page.locator("#yaml").fill(`${small}faults: [{ crash: 2, at: 3 s }] # typed\n`),
+      () => enter("nodes", "6"),
+      () => enter("nodes", "many"),
+      () => enter("nodes", "7"),
+      () => field("latency slider").press("ArrowRight"),
+      () => field("topology").press("ArrowUp"),
+      () => button("Partition").click(),
+      () => button("remove crash 2 at 3 s").click(),
+      () => page.locator(".pins .plain").click(),
+      () => button("Crash node").click(),
+      () => button("Reset").click(),
+      () => button("unpin").click(),
+    ]) {
+      await step();
+      trail.push(await seen());
+      expect(trail.at(-1)).not.toEqual(trail.at(-2));
+      await page.keyboard.press("Control+z");
+      expect(await seen()).toEqual(trail.at(-2));
+      await page.keyboard.press("Control+Shift+z");
+      expect(await seen()).toEqual(trail.at(-1));
+    }
+    for (const _ of trail) await page.keyboard.press("Control+z");
+    expect(await seen()).toEqual(trail[0]);
+  });
+
+  test("a control that goes back restores what it had removed, and the columns name every fault", async () => {
+    const text = `${auto.replace("memberlist-lan", "{preset: memberlist-lan, gossipNodes: 2}")}faults:
+- {crash: 5, at: 9 s}  # the last one
+`;
+    await open(folderWith({ "s.yaml": text }));
+    for (const preset of ["cockroach-25.4", "memberlist-lan"]) await field("protocol").selectOption(preset);
+    for (const key of ["ArrowLeft", "ArrowRight"]) await field("nodes slider").press(key);
+    await page.getByLabel("node to crash").fill("5");
+    await button("Crash node").click();
+    expect(await yaml()).toBe(text);
+    await button("Partition").click();
+    for (const nodes of ["2,000", "6"]) await enter("nodes", nodes);
+    expect(await yaml()).toContain("1-3");
+    expect(await columns()).toEqual([expect.stringMatching(/^crash 5 at 9 s, partition in half at/)]);
+  });
+
+  test("during a mistake, the status names its line, controls refuse, and Download saves the editor", async () => {
+    await open(folderWith({ "s.yaml": small }));
+    const wrong = `${small}seed: 1: 2\n`;
+    await page.locator("#yaml").fill(wrong);
+    expect(await state()).toBe("invalid");
+    await enter("nodes", "30");
+    expect(await field("nodes").inputValue()).toBe("8");
+    expect(await page.locator(".status p").innerText()).toMatch(/cannot change.*line 8/);
+    const [download] = await Promise.all([page.waitForEvent("download"), button("Download small.yaml").click()]);
+    expect(readFileSync(await download.path(), "utf8")).toBe(wrong);
   });
 
   test("works by keyboard at 390 px, with the files that the scenario names", async () => {
@@ -197,6 +320,8 @@ workload: [{ key: a-key-with-a-name-that-goes-on-and-on, size: 50 B, from: 2, ev
     await page.locator("#yaml").fill(small);
     expect(await state()).toBe("done");
     await expect.poll(() => page.workers().length).toBe(1);
+    await enter("duration", "700 h");
+    expect(await state()).toBe("large");
     expect(await follow(small.replace("8 s", "800 h"))).toBe("large");
   });
 });

@@ -1,7 +1,7 @@
 import { Ajv } from "ajv";
 import { describe, expect, test } from "vitest";
 import { parse as parseYaml } from "yaml";
-import { editedText, setField, setNodes, setPreset } from "../../src/cli/commands/play/edits.ts";
+import { setField, setNodes, setPreset } from "../../src/cli/commands/play/edits.ts";
 import { defineScenario } from "../../src/index.ts";
 import { parseRate } from "../../src/kernel/units.ts";
 import { printScenario } from "../../src/scenario/print.ts";
@@ -124,15 +124,10 @@ test("the JSON Schema takes either form, but not both", { tags: "slow" }, () => 
 });
 
 test("the playground's controls edit the form that is written", () => {
-  const edit = (document) => {
-    setNodes(document, 5);
-    setField(document, "network.sites.latency", "2 ms");
-    setPreset(document, "consul-lan", true);
-  };
-  expect(editedText(short, edit).replace("[ {", "[{").replace("} ]", "}]")).toBe(
+  expect(setPreset(setField(setNodes(short, 5), "network.sites.latency", "2 ms"), "consul-lan", true)).toBe(
     short.replace("20", "5").replace("5 ms", "2 ms").replace("memberlist", "consul"),
   );
-  const withOption = (text: string) => parse(editedText(text, (it) => setField(it, "protocol.gossipNodes", "5")));
+  const withOption = (text: string) => parse(setField(text, "protocol.gossipNodes", "5"));
   expect(withOption(short)).toEqual(withOption(long));
 });
 

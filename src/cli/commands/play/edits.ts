@@ -1,111 +1,110 @@
-// The playground's controls edit the scenario's text, which is its only state. Comments and layout survive.
-import { type Document, isMap, isScalar, isSeq, parseDocument } from "yaml";
+// The playground's controls edit the scenario's text, and change nothing in it but their own values.
+import { parse } from "yaml";
 import { shortForms } from "../../../scenario/short-forms.ts";
+import { withoutValue, withValue } from "./yaml-splice.ts";
 
-export type ScenarioEdit = (document: Document) => void;
+/** Throws an `Error` that says why it cannot change the text. */
+export type ScenarioEdit = (text: string) => string;
 
-/** A fault as the scenario writes it. */
-export type WrittenFault = Readonly<Record<string, unknown>>;
+/** A fault, or an item of the workload, as the scenario writes it. */
+export type WrittenItem = Readonly<Record<string, unknown>>;
 
-/** Null for a text that is not a YAML mapping, or would not stay one. */
-export function editedText(text: string, edit: ScenarioEdit): string | null {
-  const document = parseDocument(text);
-  if (document.errors.length > 0 || !isMap(document.contents)) return null;
-  edit(document);
+/** Throws unless the text is a YAML mapping before and after. */
+export function editedText(text: string, edit: ScenarioEdit): string {
+  const edited = isMapping(valueAt(text, [])) ? edit(text) : "";
+  if (!isMapping(valueAt(edited, []))) throw new Error("The controls cannot change this YAML.");
+  return edited;
+}
+
+export function isMapping(value: unknown): value is WrittenItem {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+/** Undefined in a text that does not parse, whose mistake the engine reports. */
+function valueAt(text: string, path: readonly string[]): unknown {
   try {
-    return document.toString({ lineWidth: 0 });
+    return path.reduce((value, key) => value?.[key], parse(text, { logLevel: "error" }));
   } catch {
-    // The edit removed an anchor that an alias needs.
-    return null;
+    return undefined;
   }
 }
 
-/** Where the document has a field: at its short form if it uses that. */
-export function writtenPath(document: Document, field: string): string[] {
-  const short = shortForms.find(({ long }) => long.join() === field)?.short.split(".");
-  return short && isScalar(document.getIn(short, true)) ? short : field.split(".");
+/** Where the text has a field: at its short form if it uses that. */
+function writtenPath(text: string, field: string): string[] {
+  const short = shortForms.find(({ long }) => long.join() === field)?.short.split(".") ?? [];
+  const value = valueAt(text, short);
+  return value === undefined || isMapping(value) ? field.split(".") : short;
+}
+
+export function writtenValue(text: string, field: string): unknown {
+  return valueAt(text, writtenPath(text, field));
+}
+
+export function writtenItems(text: string, list: "faults" | "workload"): WrittenItem[] {
+  const items = valueAt(text, [list]);
+  return Array.isArray(items) ? items.map(Object) : [];
 }
 
 /** An empty value removes the field, which restores its default. */
-export function setField(document: Document, field: string, value: string): void {
-  const path = writtenPath(document, field);
-  const preset = document.get("protocol");
-  if (path.length > 1 && path[0] === "protocol" && preset && !isMap(preset))
-    document.set("protocol", document.createNode({ preset }, { flow: true }));
-  for (let length = 1; length < path.length; length++) {
-    const parent = path.slice(0, length);
-    if (!isMap(document.getIn(parent))) document.setIn(parent, document.createNode({}));
-  }
-  if (value === "") document.deleteIn(path);
-  else document.setIn(path, document.createNode(/^\d+$/.test(value) ? Number(value) : value));
+export function setField(text: string, field: string, value: string): string {
+  const path = writtenPath(text, field);
+  if (value === "") return withoutValue(text, path);
+  const preset = valueAt(text, ["protocol"]);
+  const isOption = path.length > 1 && path[0] === "protocol" && typeof preset === "string";
+  const long = isOption ? withValue(text, ["protocol"], { preset }) : text;
+  return withValue(long, path, /^\d+$/.test(value) ? Number(value) : value);
 }
 
 /** A release's own workload follows the preset. Another protocol has neither that nor the same options. */
-export function setPreset(document: Document, preset: string, isSameProtocol: boolean): void {
-  if (!isSameProtocol && isMap(document.get("protocol"))) document.delete("protocol");
-  setField(document, "protocol.preset", preset);
-  const workload = document.get("workload");
-  if (!isSeq(workload)) return;
-  const own = workload.items.filter(isMap).filter((item) => item.has("use"));
-  if (isSameProtocol) for (const item of own) item.setIn(isMap(item.get("use")) ? ["use", "version"] : ["use"], preset);
-  else workload.items = workload.items.filter((item) => !own.some((one) => one === item));
+export function setPreset(text: string, preset: string, isSameProtocol: boolean): string {
+  return writtenItems(text, "workload").reduceRight(
+    (edited, { use }, index) => {
+      if (use === undefined) return edited;
+      if (!isSameProtocol) return withoutValue(edited, ["workload", index]);
+      return withValue(edited, ["workload", index, "use", ...(isMapping(use) ? ["version"] : [])], preset);
+    },
+    isSameProtocol ? setField(text, "protocol.preset", preset) : withValue(text, ["protocol"], preset),
+  );
 }
 
 /** Keeps the faults of the controls valid: halves stay halves, and a node that is gone no longer crashes. */
-export function setNodes(document: Document, nodes: number): void {
-  const isHalves = halvesIn(document);
-  setField(document, "cluster.nodes", `${nodes}`);
-  for (const [index, { crash, partition }] of [...writtenFaults(document).entries()].reverse()) {
-    if ((typeof crash === "number" && crash > nodes) || (isHalves(partition) && nodes < 2))
-      removeFault(document, index);
-    else if (isHalves(partition))
-      document.setIn(["faults", index, "partition"], document.createNode(halvesOf(nodes), { flow: true }));
-  }
+export function setNodes(text: string, nodes: number): string {
+  const isHalves = halvesIn(text);
+  return writtenItems(text, "faults").reduceRight(
+    (edited, { crash, partition }, index) => {
+      if ((typeof crash === "number" && crash > nodes) || (isHalves(partition) && nodes < 2))
+        return withoutValue(edited, ["faults", index]);
+      return isHalves(partition) ? withValue(edited, ["faults", index, "partition"], halvesOf(nodes)) : edited;
+    },
+    setField(text, "cluster.nodes", `${nodes}`),
+  );
 }
 
 export function halvesOf(nodes: number): (string | number)[][] {
   return [[nodes < 4 ? 1 : `1-${nodes >> 1}`], ["rest"]];
 }
 
-/** Returns a test for a partition into halves of the document's present size. */
-function halvesIn(document: Document): (partition: unknown) => boolean {
-  const halves = halvesOf(Number(document.getIn(writtenPath(document, "cluster.nodes")))).join(";");
+/** Returns a test for a partition into halves of the text's present size. */
+export function halvesIn(text: string): (partition: unknown) => boolean {
+  const halves = halvesOf(Number(writtenValue(text, "cluster.nodes"))).join(";");
   return (partition) => Array.isArray(partition) && partition.join(";") === halves;
 }
 
-export function writtenFaults(document: Document): WrittenFault[] {
-  const faults = document.get("faults");
-  return isSeq(faults) ? faults.toJSON().map(Object) : [];
+export function addFault(text: string, fault: WrittenItem): string {
+  const { length } = writtenItems(text, "faults");
+  return withValue(text, ["faults", length], fault);
 }
 
-export function addFault(document: Document, fault: WrittenFault): void {
-  if (!isSeq(document.get("faults"))) document.set("faults", document.createNode([]));
-  document.addIn(["faults"], document.createNode(fault, { flow: true }));
-}
-
-export function removeFault(document: Document, index: number): void {
-  if (!isSeq(document.get("faults"))) return;
-  document.deleteIn(["faults", index]);
-  if (writtenFaults(document).length === 0) document.delete("faults");
-}
-
-/** The faults of a text in words. It need not be a valid scenario, so that a wrong fault can be removed. */
+/** As in "partition in half at 5 s for 5 s". The text need not be valid, so that a wrong fault can be removed. */
 export function listedFaults(text: string): string[] {
-  try {
-    const document = parseDocument(text);
-    return writtenFaults(document)
-      .slice(0, 100)
-      .map((fault) => formatWrittenFault(fault, halvesIn(document)));
-  } catch {
-    // The engine reports what is wrong with the text.
-    return [];
-  }
+  const isHalves = halvesIn(text);
+  return writtenItems(text, "faults")
+    .slice(0, 100)
+    .map((fault) => inWords(isHalves(fault.partition) ? { ...fault, partition: "in half" } : fault));
 }
 
-/** "crash 7 at 5 s", "partition in half at 5 s for 5 s". */
-function formatWrittenFault(fault: WrittenFault, isHalves: (value: unknown) => boolean): string {
-  const plain = (value: unknown) => (isHalves(value) ? "in half" : JSON.stringify(value).replaceAll('"', ""));
-  return Object.entries(fault)
-    .map(([key, value]) => `${key} ${plain(value)}`)
-    .join(" ");
+/** A written value without its punctuation. */
+export function inWords(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inWords).join(",")}]`;
+  return isMapping(value) ? Object.entries(value).flat().map(inWords).join(" ") : String(value);
 }

@@ -25,10 +25,8 @@ export interface PlaygroundData extends PlayScenario {
 export interface PlayRequest extends PlayScenario {
   /** The fields whose values the controls show. */
   readonly fields: readonly string[];
-  /** The visitor has agreed to long runs of up to this many nodes. */
-  readonly approvedNodes: number;
-  /** The pinned scenarios, with the `overrides` of their results. */
-  readonly pinned?: readonly { readonly text: string; readonly overrides: readonly string[] }[];
+  /** The visitor has agreed to a long run of this text. */
+  readonly isApproved: boolean;
 }
 
 /** A valid scenario, before it runs. */
@@ -37,14 +35,14 @@ export interface PlayOutline {
   readonly nodes: number;
   /** By field, written or by default; absent where the scenario has no single value for it. */
   readonly values: Readonly<Record<string, string>>;
+  /** What the text says, with short forms expanded. */
+  readonly written: Readonly<Record<string, unknown>>;
   /** The duration of the run, in nanoseconds. */
   readonly duration: number;
 }
 
 export interface PlayResult {
   readonly heading: string;
-  /** The `--set` assignments that make its `auto` values those of the scenarios beside it. */
-  readonly overrides: readonly string[];
   /** Its column of the scorecard, and the rows that the scenario adds to that. */
   readonly side: ScoredSide;
   readonly addedRows: readonly string[];
@@ -61,14 +59,18 @@ export interface PlayResult {
   readonly recording: Uint8Array;
 }
 
-export type PlayReply =
+export interface PlayedRun {
+  readonly kind: "done";
+  readonly text: string;
+  readonly outline: PlayOutline;
+  readonly result: PlayResult;
+}
+
+/** The last reply to a request. `problem` is a sentence for the status line. */
+export type PlayOutcome =
+  | PlayedRun
+  | { readonly kind: "invalid" | "large" | "failed"; readonly problem: string; readonly mistakes?: readonly Mistake[] };
+
+export type PlayProgress =
   | { readonly kind: "valid"; readonly outline: PlayOutline }
-  | { readonly kind: "progress"; readonly share: number }
-  | {
-      readonly kind: "done";
-      readonly result: PlayResult;
-      /** By text, all that were run: also the pinned scenarios whose `auto` values changed. */
-      readonly repeated: ReadonlyMap<string, PlayResult>;
-    }
-  | { readonly kind: "invalid"; readonly mistakes: readonly Mistake[] }
-  | { readonly kind: "large" | "failed"; readonly reason: string };
+  | { readonly kind: "progress"; readonly share: number };

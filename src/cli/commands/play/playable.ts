@@ -3,12 +3,6 @@ import { readLayers, type ScenarioSource } from "../../../scenario/layers.ts";
 import { completeScenario } from "../../../scenario/parse.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { ScenarioError } from "../../../scenario/scenario-error.ts";
-import {
-  type AutoValues,
-  autoValuesOf,
-  commonValues,
-  pinnedSettings,
-} from "../../../scenario/timeline/auto-settings.ts";
 import { isCodeFile } from "../../../scenario/workload/code-file.ts";
 import { placeOf, type WrittenMapping } from "../../../scenario/written.ts";
 
@@ -26,18 +20,4 @@ export function readPlayable(source: ScenarioSource): { readonly tree: WrittenMa
       `the playground shows at most ${maxRecordedNodes} nodes; "gossipsim run" takes more`,
     );
   return { tree, scenario };
-}
-
-/** The scenarios with equal `auto` values, as `compare` runs them, each with the overrides that it takes. */
-export function withEqualAutos(sources: readonly ScenarioSource[]) {
-  const written = sources.map((source) => ({ source, ...readPlayable(source) }));
-  const sidesWith = (values: AutoValues) =>
-    written.map(({ source, ...own }) => {
-      const has = autoValuesOf(own.scenario);
-      const isEqual =
-        pinnedSettings(own.scenario, { ...has, ...values }).join() === pinnedSettings(own.scenario, has).join();
-      const overrides = isEqual ? [] : pinnedSettings(own.scenario, values);
-      return { text: source.text, overrides, ...(isEqual ? own : readPlayable({ ...source, overrides })) };
-    });
-  return sidesWith(commonValues((values) => sidesWith(values).map(({ scenario }) => scenario), []));
 }

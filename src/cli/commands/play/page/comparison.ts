@@ -8,63 +8,50 @@ import { type ScorecardRow, scorecardOf } from "../../../../report/scorecard/sco
 import { withUnitsTied } from "../../../../report/text-layout.ts";
 import { button, make } from "../../../../report/web/dom.ts";
 import { showFigures } from "../../../../report/web/figures.ts";
-import type { PlayOutline, PlayRequest, PlayResult } from "../messages.ts";
+import { columnNames } from "../column-names.ts";
+import type { PlayedRun, PlayOutcome } from "../messages.ts";
 import { playSettings } from "./settings.ts";
 
-/** A result with the scenario that gave it. */
-export interface PlayedRun {
-  readonly text: string;
-  readonly outline: PlayOutline;
-  readonly faults: readonly string[];
-  readonly result: PlayResult;
-}
+type PinActions = Readonly<Record<"restore" | "unpin", (text: string) => void>>;
 
-const maxPins = 7;
+const titles = new Map(playSettings.map(({ field, label }) => [field, /preset|overlay/.test(field) ? "" : label]));
 
 /** The figures and curves of the latest result, beside those of the pinned ones. */
 export class PinBoard {
   readonly #table = make("div", { class: "scroll pins", tabindex: 0, role: "region", "aria-label": "results" });
   readonly #curves = make("div");
   readonly element = make("div", { class: "board" }, this.#table, this.#curves);
-  readonly pin = button("Pin result", "keep this result, to compare the next ones with it", () => this.#pinLatest());
-  readonly #restore: (text: string) => void;
-  readonly #rerun: () => void;
-  #pinned: PlayedRun[] = [];
-  #latest: PlayedRun | null = null;
+  readonly #actions: PinActions;
   #drawing = new AbortController();
 
-  constructor(restore: (text: string) => void, rerun: () => void) {
-    this.#rerun = rerun;
-    this.#restore = restore;
+  constructor(actions: PinActions) {
+    this.#actions = actions;
   }
 
-  pinned(): NonNullable<PlayRequest["pinned"]> {
-    return this.#pinned.map(({ text, result }) => ({ text, overrides: result.overrides }));
-  }
-
-  show(run: PlayedRun, repeated: ReadonlyMap<string, PlayResult>): void {
-    this.#pinned = this.#pinned.map((pin) => ({ ...pin, result: repeated.get(pin.text) ?? pin.result }));
-    this.#latest = run;
-    this.#draw();
-  }
-
-  #runs(): PlayedRun[] {
-    const latest = this.#latest;
-    return latest === null || this.#pinned.some(({ text }) => text === latest.text)
-      ? this.#pinned
-      : [...this.#pinned, latest];
-  }
-
-  #pinLatest(): void {
-    this.#pinned = this.#runs().slice(-maxPins);
-    this.#draw();
-  }
-
-  #draw(): void {
-    const runs = this.#runs();
-    const labels = labelsOf(runs);
+  show(pins: ReadonlyMap<string, PlayOutcome>, latest: PlayedRun | null): void {
+    const runs = [...pins.values(), ...(latest && !pins.has(latest.text) ? [latest] : [])].filter(
+      (run) => "result" in run,
+    );
+    const notRun = [...pins].flatMap(([text, pin], index) =>
+      "problem" in pin
+        ? make("p", { class: "warning" }, ...this.#buttons(text, `pin ${index + 1}`), ` ${pin.problem}`)
+        : [],
+    );
+    this.#drawing.abort();
+    this.#curves.replaceChildren();
+    this.#table.replaceChildren(...notRun);
+    if (runs.length === 0) return;
+    const labels = columnNames(runs, titles);
     const looks = categoryLooks(runs.length);
-    const heads = runs.map((run, index) => this.#head(run, labels[index] ?? "", looks[index]?.colour ?? ""));
+    const heads = runs.map((run, index) =>
+      make(
+        "th",
+        { scope: "col", class: run.text === latest?.text ? "number latest" : "number" },
+        make("span", { class: "key", style: `background: ${looks[index]?.colour}` }),
+        ...(pins.has(run.text) ? this.#buttons(run.text, labels[index] ?? "") : [labels[index] ?? ""]),
+        run.result.series.loss ? make("span", { class: "worse" }, " (incomplete)") : null,
+      ),
+    );
     const head = make("tr", {}, make("th", { scope: "col", colspan: 2 }, "run"), ...heads);
     const sides = runs.map(({ result }) => result.side);
     const rows = rowsFor(
@@ -72,7 +59,7 @@ export class PinBoard {
       runs.flatMap(({ result }) => result.addedRows),
     );
     const card = scorecardOf(sides, rows, { isCompared: runs.length > 1, moreSeeds: "write seeds: 10" });
-    this.#table.replaceChildren(
+    this.#table.append(
       make("table", {}, make("thead", {}, head), ...byGroup(shownRows(card)).map(bodyOf)),
       ...(runs.length > 1 ? [make("p", { class: "note" }, card.footnotes.join("; ").replaceAll("`", ""))] : []),
     );
@@ -85,7 +72,6 @@ export class PinBoard {
       updatesPicture(series, words) ?? [],
       curvePictures(series, { ...words, bands: bandsOf(timelines, end) }),
     ].flat();
-    this.#drawing.abort();
     this.#drawing = new AbortController();
     showFigures(
       this.#curves,
@@ -94,24 +80,12 @@ export class PinBoard {
     );
   }
 
-  #head(run: PlayedRun, label: string, colour: string): HTMLElement {
-    const restore = button(label, "go back to this scenario", () => this.#restore(run.text));
-    const unpin = button("unpin", `unpin ${label}`, () => {
-      this.#pinned = this.#pinned.filter((other) => other !== run);
-      this.#draw();
-      this.pin.focus();
-      // The others may have followed its `auto` values.
-      if (this.#runs().some(({ result }) => result.overrides.length > 0) || this.pin.disabled) this.#rerun();
-    });
+  #buttons(text: string, label: string): HTMLElement[] {
+    const restore = button(label, "go back to this scenario", () => this.#actions.restore(text));
+    const unpin = button("unpin", `unpin ${label}`, () => this.#actions.unpin(text));
     restore.className = "plain";
     unpin.className = "unpin";
-    return make(
-      "th",
-      { scope: "col", class: run.text === this.#latest?.text ? "number latest" : "number" },
-      make("span", { class: "key", style: `background: ${colour}` }),
-      ...(this.#pinned.includes(run) ? [restore, unpin] : [label]),
-      run.result.series.loss ? make("span", { class: "worse" }, " (incomplete)") : null,
-    );
+    return [restore, unpin];
   }
 }
 
@@ -133,23 +107,4 @@ function bodyOf(rows: readonly ScorecardRow[]): HTMLElement {
     ),
   );
   return make("tbody", {}, ...lines);
-}
-
-/** Names each run by what sets it apart from the others. */
-function labelsOf(runs: readonly PlayedRun[]): string[] {
-  const differs = (of: (run: PlayedRun) => string | undefined) =>
-    new Set(runs.flatMap((run) => of(run) ?? [])).size > 1;
-  const varied = playSettings.filter(({ field }) => differs(({ outline }) => outline.values[field]));
-  const labels = runs.map(({ outline: { values, name }, faults }) => {
-    const settings = (
-      varied.length === 0 && !differs((run) => run.faults.join()) ? playSettings.slice(0, 2) : varied
-    ).flatMap(({ field, label }) =>
-      values[field] === undefined ? [] : /preset|overlay/.test(field) ? values[field] : `${label} ${values[field]}`,
-    );
-    const ofFaults = faults.length === 1 ? faults : [`${faults.length || "no"} faults`];
-    return [...settings, ...(differs((run) => run.faults.join()) ? ofFaults : [])].join(", ") || name;
-  });
-  return labels.map((label, index) =>
-    labels.indexOf(label) === labels.lastIndexOf(label) ? label : `${label} (${index + 1})`,
-  );
 }

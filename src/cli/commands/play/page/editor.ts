@@ -16,10 +16,7 @@ export class ScenarioEditor {
   readonly #mistakes = make("ul", { id: "mistakes" });
 
   constructor(onInput: () => void) {
-    this.#area.addEventListener("input", () => {
-      this.showMistakes([]);
-      onInput();
-    });
+    this.#area.addEventListener("input", onInput);
     this.element = make(
       "section",
       {},
@@ -34,7 +31,14 @@ export class ScenarioEditor {
   }
 
   set text(text: string) {
-    this.#area.value = text;
+    const old = this.text;
+    if (text !== old) {
+      // The caret goes to the end of what has changed.
+      let end = text.length;
+      while (end > 0 && text[end - 1] === old[end - 1 + old.length - text.length]) end--;
+      this.#area.value = text;
+      this.#area.selectionEnd = end;
+    }
     this.showMistakes([]);
   }
 

@@ -1,4 +1,4 @@
-import type { PlayReply, PlayRequest } from "../messages.ts";
+import type { PlayOutcome, PlayProgress, PlayRequest } from "../messages.ts";
 
 /** Stops a run that nobody agreed to and that the worker's own limits miss, such as one with very costly events. */
 const unaskedMs = 30_000;
@@ -14,26 +14,26 @@ export class PlayEngine {
     this.#url = URL.createObjectURL(new Blob([code.slice()], { type: "text/javascript" }));
   }
 
-  /** Cancels the run before it. */
-  run(request: PlayRequest, onReply: (reply: PlayReply) => void): void {
+  /** Cancels the run before it, whose promise never settles. */
+  run(request: PlayRequest, onProgress: (progress: PlayProgress) => void): Promise<PlayOutcome> {
     this.cancel();
     const worker = this.#worker ?? new Worker(this.#url);
     [this.#worker, this.#isBusy] = [worker, true];
-    const abandon = (kind: "large" | "failed", reason: string) => {
-      this.cancel();
-      onReply({ kind, reason });
-    };
-    worker.onmessage = ({ data }: MessageEvent<PlayReply>) => {
-      // A run that was cut short may leave state behind, so its worker is not used again.
-      if (data.kind === "large" || data.kind === "failed") return abandon(data.kind, data.reason);
-      this.#isBusy = data.kind === "valid" || data.kind === "progress";
-      if (!this.#isBusy) clearTimeout(this.#timer);
-      onReply(data);
-    };
-    worker.onerror = ({ message }) => abandon("failed", message ?? "this browser does not start the engine");
-    if (request.approvedNodes === 0)
-      this.#timer = setTimeout(() => abandon("large", `over ${unaskedMs / 1000} s of work`), unaskedMs);
     worker.postMessage(request);
+    return new Promise((resolve) => {
+      const finish = (outcome: PlayOutcome) => {
+        // A run that was cut short may leave state behind, so its worker is not used again.
+        this.#isBusy = outcome.kind === "large" || outcome.kind === "failed";
+        this.cancel();
+        resolve(outcome);
+      };
+      worker.onmessage = ({ data }: MessageEvent<PlayProgress | PlayOutcome>) =>
+        data.kind === "valid" || data.kind === "progress" ? onProgress(data) : finish(data);
+      worker.onerror = ({ message = "this browser does not start the engine" }) =>
+        finish({ kind: "failed", problem: `The run failed: ${message}` });
+      const problem = `This is a large run (over ${unaskedMs / 1000} s of work). It may take minutes.`;
+      if (!request.isApproved) this.#timer = setTimeout(() => finish({ kind: "large", problem }), unaskedMs);
+    });
   }
 
   cancel(): void {

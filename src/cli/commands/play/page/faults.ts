@@ -1,7 +1,8 @@
 import { exactDuration } from "../../../../kernel/units.ts";
 import { button, make } from "../../../../report/web/dom.ts";
-import { addFault, halvesOf, removeFault, type ScenarioEdit, writtenFaults } from "../edits.ts";
-import { type PlayPanel, withUnit } from "./settings.ts";
+import { addFault, halvesIn, halvesOf, writtenItems, writtenValue } from "../edits.ts";
+import { withoutValue } from "../yaml-splice.ts";
+import { type ApplyEdit, type PlayPanel, withUnit } from "./settings.ts";
 
 export interface FaultPanel extends PlayPanel {
   /** Lists the scenario's faults, each with a button that removes it. */
@@ -10,26 +11,27 @@ export interface FaultPanel extends PlayPanel {
   onNodeClick(event: Event): void;
 }
 
-export function makeFaults(apply: (edit: ScenarioEdit) => void): FaultPanel {
+export function makeFaults(apply: ApplyEdit): FaultPanel {
   const [at, length] = [make("input"), make("input", { title: 'a duration, or "never" for a lasting partition' })];
   const node = make("input", { type: "number", min: 1, value: 2, "aria-label": "node to crash" });
   const byClick = make("input", { type: "checkbox", checked: true });
   const list = make("ul", { class: "chips", "aria-label": "faults" });
   let nodes = 0;
   const timeIn = (input: HTMLInputElement) => withUnit(input.value, "s");
-  const toggleCrash = (id: number) =>
-    apply((document) => {
-      const index = writtenFaults(document).findIndex(({ crash }) => crash === id);
-      if (index >= 0) removeFault(document, index);
-      else addFault(document, { crash: id, at: timeIn(at) });
+  const crashNode = (id: number, mayRevive: boolean) =>
+    apply((text) => {
+      const index = writtenItems(text, "faults").findIndex(({ crash, restart }) => crash === id && !restart);
+      if (index < 0) return addFault(text, { crash: id, at: timeIn(at) });
+      if (!mayRevive) throw new Error(`Node ${id} crashes already.`);
+      return withoutValue(text, ["faults", index]);
     });
-  const crash = button("Crash node", "crash this node, or undo its crash", () => toggleCrash(Number(node.value)));
+  const crash = button("Crash node", "crash this node", () => crashNode(Number(node.value), false));
   const partition = button("Partition", "split the cluster in half", () =>
-    apply((document) => {
-      const same = writtenFaults(document).findIndex((fault) => "partition" in fault && fault.at === timeIn(at));
-      if (same >= 0) removeFault(document, same);
-      addFault(document, {
-        partition: halvesOf(nodes),
+    apply((text) => {
+      const isHalves = halvesIn(text);
+      const same = writtenItems(text, "faults").findIndex((it) => isHalves(it.partition) && it.at === timeIn(at));
+      return addFault(withoutValue(text, ["faults", same]), {
+        partition: halvesOf(Number(writtenValue(text, "cluster.nodes")) || nodes),
         at: timeIn(at),
         ...(["", "never"].includes(timeIn(length)) ? {} : { for: timeIn(length) }),
       });
@@ -37,7 +39,7 @@ export function makeFaults(apply: (edit: ScenarioEdit) => void): FaultPanel {
   );
   const chip = (text: string, index: number) => {
     const remove = button("×", `remove ${text}`, () => {
-      apply((document) => removeFault(document, index));
+      apply((scenario) => withoutValue(scenario, ["faults", index]));
       partition.focus();
     });
     return make("li", {}, make("span", {}, text), remove);
@@ -61,11 +63,15 @@ export function makeFaults(apply: (edit: ScenarioEdit) => void): FaultPanel {
       // A default value gives way to whatever the visitor has typed.
       for (const input of [at, length]) input.defaultValue = exactDuration(rounded);
     },
-    list: (faults) => list.replaceChildren(...faults.map(chip)),
+    list(faults) {
+      const chips = faults.map(chip);
+      // A button that is replaced while it is pressed loses the click.
+      if (chips.map((one) => one.textContent).join("") !== list.textContent) list.replaceChildren(...chips);
+    },
     onNodeClick(event) {
       if (!byClick.checked) return;
       event.preventDefault();
-      toggleCrash((event as CustomEvent<number>).detail);
+      crashNode((event as CustomEvent<number>).detail, true);
     },
   };
 }

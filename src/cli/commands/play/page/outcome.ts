@@ -8,8 +8,7 @@ import { save } from "../../../../report/web/downloads.ts";
 import { spreadingUpdate } from "../../../../report/web/opening.ts";
 import { RunModel } from "../../../../report/web/run-model.ts";
 import { startViewer } from "../../../../report/web/viewer.ts";
-import type { PlayResult, PlayScenario } from "../messages.ts";
-import type { PlayedRun } from "./comparison.ts";
+import type { PlayedRun, PlayResult } from "../messages.ts";
 
 /** Shows a run in the viewer, on the first update after its last fault, with the summary above the viewer's charts. */
 export function showPlayed(root: HTMLElement, result: PlayResult, signal: AbortSignal): void {
@@ -27,27 +26,23 @@ export function showPlayed(root: HTMLElement, result: PlayResult, signal: AbortS
   root.querySelector(".panels")?.before(make("dl", { class: "settings summary" }, ...rows));
 }
 
-/** The scenario of a result as a file, and the command that gives the same run. */
-export function takeAway({ text, outline, result }: PlayedRun, files: PlayScenario["files"]): HTMLElement[] {
-  const name = `${outline.name}.yaml`;
-  const downloads = [[name, text] as const, ...files].map(([path, content]) =>
-    button(`Download ${path}`, `save as ${path}`, () =>
-      save(path.split("/").at(-1) ?? path, new Blob([content], { type: "application/octet-stream" })),
+/** Saves what `content` gives at the time of the click, under the name in the button's label. */
+export function downloadButton(path: string, content: () => string): HTMLElement {
+  const download = button(`Download ${path}`, "save this file", () =>
+    save(
+      download.innerText.replace(/^Download (.*\/)?/, ""),
+      new Blob([content()], { type: "application/octet-stream" }),
     ),
   );
+  return download;
+}
+
+/** The command that gives the same run. */
+export function commandOf({ outline, result }: PlayedRun): HTMLElement[] {
+  const fingerprint = make("code", { id: "fingerprint" }, result.fingerprint);
   return [
-    make("h2", {}, "Reproduce"),
-    ...downloads.flatMap((download) => [download, make("span", {}, " ")]),
-    copyableCommand(
-      `npx gossipsim run ${name}${result.overrides.map((setting) => ` --set ${setting}`).join("")} --verbose`,
-    ),
-    make(
-      "p",
-      { class: "note" },
-      "It gives the same run, with fingerprint ",
-      make("code", { id: "fingerprint" }, result.fingerprint),
-      ". The address of this page also carries the scenario.",
-    ),
+    copyableCommand(`npx gossipsim run ${outline.name}.yaml --verbose`),
+    make("p", { class: "note" }, "It gives the same run, with fingerprint ", fingerprint, "."),
   ];
 }
 

@@ -1,7 +1,8 @@
 import { parseTime } from "../../../../report/web/clock-text.ts";
 import { make } from "../../../../report/web/dom.ts";
-import { type ScenarioEdit, setField, setNodes, setPreset, writtenPath } from "../edits.ts";
+import { type ScenarioEdit, setField, setNodes, setPreset, writtenValue } from "../edits.ts";
 import type { PlaygroundData, PlayOutline } from "../messages.ts";
+import { hasDraft } from "./undo.ts";
 
 interface Setting {
   readonly field: string;
@@ -37,24 +38,27 @@ export interface PlayPanel {
   show(outline: PlayOutline): void;
 }
 
-export function makeSettings({ presets, shapes }: PlaygroundData, apply: (edit: ScenarioEdit) => void): PlayPanel {
+/** `control` is the field of a setting, and is absent for a fault. */
+export type ApplyEdit = (edit: ScenarioEdit, control?: string, isSlider?: boolean) => void;
+
+export function makeSettings({ presets, shapes }: PlaygroundData, apply: ApplyEdit): PlayPanel {
   const protocolOf = (preset: unknown) => Object.values(presets).findIndex((names) => names.includes(String(preset)));
-  const change = (field: string, value: string) =>
-    apply((document) => {
-      if (field === "protocol.preset") {
-        // Without a preset, a scenario runs the first protocol.
-        const before = Math.max(0, protocolOf(document.getIn(writtenPath(document, field))));
-        setPreset(document, value, before === protocolOf(value));
-      } else if (field === "cluster.nodes" && /^\d{1,4}$/.test(value)) setNodes(document, Number(value));
-      else setField(document, field, value);
-    });
+  const changed = (text: string, field: string, value: string) => {
+    // Without a preset, a scenario runs the first protocol.
+    if (field === "protocol.preset")
+      return setPreset(text, value, Math.max(0, protocolOf(writtenValue(text, field))) === protocolOf(value));
+    if (field === "cluster.nodes" && /^\d{1,4}$/.test(value)) return setNodes(text, Number(value));
+    // The shape that is written keeps its settings.
+    return writtenValue(text, `${field}.kind`) === value ? text : setField(text, field, value);
+  };
   const listed: Record<string, string[]> = {
     "protocol.preset": Object.values(presets).flat(),
     "cluster.overlay": [selfOrganizing, ...shapes],
   };
   const rows = playSettings.map((setting) => {
     const choices = listed[setting.field] ?? setting.choices;
-    const onChange = (value: string) => change(setting.field, value);
+    const onChange = (value: string, isSlider = false) =>
+      apply((text) => changed(text, setting.field, value), setting.field, isSlider);
     return choices === undefined ? sliderRow(setting, onChange) : choiceRow(setting, choices, onChange);
   });
   return {
@@ -89,22 +93,14 @@ function choiceRow(setting: Setting, choices: readonly string[], onChange: (valu
   };
 }
 
-function sliderRow(setting: Setting, onChange: (value: string) => void): PlayPanel {
+function sliderRow(setting: Setting, onChange: (value: string, isSlider: boolean) => void): PlayPanel {
   const { field, label, steps = [], unit } = setting;
   const slider = make("input", { type: "range", min: 0, max: steps.length - 1, "aria-label": `${label} slider` });
   const input = make("input", { id: field, spellcheck: "false", autocomplete: "off" });
-  let isTyping = false;
-  const commit = (text: string) => {
-    isTyping = false;
-    input.value = withUnit(text, unit);
-    onChange(input.value);
-  };
-  slider.addEventListener("input", () => commit(`${steps[Number(slider.value)]}`));
-  input.addEventListener("change", () => commit(input.value));
-  for (const type of ["input", "blur"])
-    input.addEventListener(type, () => {
-      isTyping = type === "input";
-    });
+  const write = (value: string) => Object.assign(input, { value, defaultValue: value });
+  const commit = (text: string, isSlider: boolean) => onChange(write(withUnit(text, unit)).value, isSlider);
+  slider.addEventListener("input", () => commit(`${steps[Number(slider.value)]}`, true));
+  input.addEventListener("change", () => commit(input.value, false));
   const element = rowOf(setting, slider, input);
   return {
     element,
@@ -113,8 +109,8 @@ function sliderRow(setting: Setting, onChange: (value: string) => void): PlayPan
       // A fixed overlay never tightens, so the hop limit would do nothing.
       element.hidden =
         value === undefined || (field === "protocol.maxHops" && values["cluster.overlay"] !== selfOrganizing);
-      if (value === undefined || isTyping) return;
-      input.value = value;
+      if (value === undefined || hasDraft(input)) return;
+      write(value);
       slider.value = `${steps.findLastIndex((step) => step <= numberIn(value, unit))}`;
       slider.setAttribute("aria-valuetext", value);
     },

@@ -1,4 +1,4 @@
 import type { PlayRequest } from "../messages.ts";
 import { playRun } from "../play-run.ts";
 
-addEventListener("message", ({ data }: MessageEvent<PlayRequest>) => playRun(data, (reply) => postMessage(reply)));
+addEventListener("message", ({ data }: MessageEvent<PlayRequest>) => postMessage(playRun(data, postMessage)));
