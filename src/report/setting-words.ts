@@ -11,6 +11,7 @@ const fields: readonly (readonly [path: RegExp, title: string, phrase?: string])
   [/overlay\.within(?:\.kind)?$/, "topology within sites"],
   [/overlay\.between(?:\.kind)?$/, "topology between sites"],
   [/overlay\.rewired$/, "links rewired", "# of the links rewired"],
+  [/^network\.zones(?:\.count)?$/, "zones per region", "#-zone regions"],
   [/^cluster\.descriptors$/, "membership gossip"],
   [/^cluster\.join$/, "join list"],
   [/^cluster\.start\.within$/, "start window"],

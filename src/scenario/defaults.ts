@@ -52,6 +52,10 @@ export const defaults = {
   propagation: "200 km/ms",
   /** Two hosts of one data centre, or of two in the same city: 20 km of fibre. */
   within: "0.1 ms",
+  /** Clouds keep the zones of a region within a round trip of about a millisecond. */
+  betweenZones: "0.5 ms",
+  /** In every version. */
+  zoneLocality: "region={region},zone={zone}",
   /** Network maps draw them there. */
   missing: "neighbours",
   /** Fixed, so that all runs of a scenario have the same sites. */

@@ -446,7 +446,6 @@ const otherWords: ReadonlyMap<string, readonly string[]> = new Map([
   ["members", ["nodes"]],
   ["servers", ["nodes"]],
   ["regions", ["names"]],
-  ["zones", ["names"]],
   ["datacenters", ["names"]],
   ["delay", ["latency"]],
   ["bandwidth", ["rate"]],

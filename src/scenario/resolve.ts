@@ -117,9 +117,9 @@ function resolveTimed(
   }
   const readings: string[] = [];
   const readFileAt = namedFiles(tree, read, readings, context.remarks);
-  const { declared, sites, siteNames, nodes, graph } = resolveLayout(written, hasKnownSites, readFileAt, context);
+  const { declared, sites, named, nodes, graph } = resolveLayout(written, hasKnownSites, readFileAt, context);
   const localities = resolveLocalities({ ...defaultLocality(tree, nodes), ...declared.cluster }, nodes, problems);
-  const names = resolveNodeNames(nodes, siteNames, localities, problems, graph?.ids);
+  const names = resolveNodeNames(nodes, named, localities, problems, graph?.ids);
   const join = problems.attempt(() => resolveJoin(declared.cluster.join, nodes, names, readFileAt, problems), nobody);
   const choice = chooseProtocol(declared, tree, { readFileAt, context });
   const { settings: protocol, timers, ownWorkload } = choice;

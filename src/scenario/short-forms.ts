@@ -17,6 +17,7 @@ export const shortForms: readonly ShortForm[] = [
   { short: "protocol", long: ["protocol.preset"] },
   { short: "network.latency", long: ["network.sites.latency"] },
   { short: "network.host", long: ["network.host.up", "network.host.down"] },
+  { short: "network.zones", long: ["network.zones.count"] },
   { short: "stop", long: ["stop.when"], implies: { settle: "0 s", timeHousekeeping: false } },
 ];
 

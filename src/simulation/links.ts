@@ -1,6 +1,7 @@
 import type { Scheduler } from "../kernel/scheduler.ts";
 import { directRoute, Links, type Route, type SiteLink } from "../network/fabric/links.ts";
 import { Routes } from "../network/fabric/routes.ts";
+import { endOfSite, regionLatency, regionNames, regionOfSite, sitesOfEnd } from "../scenario/network/regions.ts";
 import type { LinkLimit, NetworkSettings } from "../scenario/network/settings.ts";
 import { latencyAlong } from "../scenario/sites/graph-sites.ts";
 import type { Link } from "../scenario/sites/settings.ts";
@@ -10,16 +11,23 @@ const unlimited = Number.POSITIVE_INFINITY;
 
 /** What a scenario says of the links between its sites; undefined where they are latencies that never change. */
 export function linksOf(network: NetworkSettings): Links | undefined {
-  const { sites, latency, links: graph, limits, loss, latencyChanges = [], reroute } = network;
+  const { links: graph, limits, loss, latencyChanges = [], reroute } = network;
   if (graph === null && limits.length === 0 && loss === 0 && latencyChanges.length === 0) return undefined;
   const changes = { hasChangingLatencies: latencyChanges.length > 0, hasChangingRoutes: reroute !== undefined };
+  const { length: regions } = regionNames(network);
   const found =
-    graph === null ? pairsOf(network) : [...graph, ...pairsOf(network).filter(({ from, to }) => from === to)];
+    graph === null
+      ? pairsOf(network)
+      : [...graph, ...pairsOf(network).filter(({ from, to }) => from === to || from >= regions)];
   const limitOf = new Map(limits.map((limit) => [`${limit.from} ${limit.to}`, limit]));
   const links = found.map((link) => described(link, limitOf.get(`${link.from} ${link.to}`)));
-  // Between hosts of one site there is no link of the graph, but there may be losses.
-  const within = directRoute(links);
-  const route = graph === null ? within : routesAlong(sites.length, latency, graph, within);
+  const direct = directRoute(links);
+  const across = graph === null ? direct : routesAlong(regions, regionLatency(network), graph);
+  const route: Route = (from, to) => {
+    const [a, b] = [regionOfSite(network, from), regionOfSite(network, to)];
+    // Within a region there is no link of the graph, but there may be losses.
+    return a === b ? direct(endOfSite(network, from), endOfSite(network, to)) : across(a, b);
+  };
   return new Links({ links, route, loss, ...changes });
 }
 
@@ -34,19 +42,18 @@ function described(link: Link, limit: LinkLimit | undefined): SiteLink {
 }
 
 /** The pairs of sites of which more is known than a latency, each with a link of its own. */
-function pairsOf({ sites, latency, limits, latencyChanges = [] }: NetworkSettings): Link[] {
-  const pairs = new Set([...limits, ...latencyChanges].map(({ from, to }) => from * sites.length + to));
-  return [...pairs].map((pair) => ({
-    from: Math.floor(pair / sites.length),
-    to: pair % sites.length,
-    latency: latency[pair] ?? 0,
-    rate: unlimited,
-  }));
+function pairsOf(network: NetworkSettings): Link[] {
+  const { sites, latency, limits, latencyChanges = [] } = network;
+  const pairs = new Map([...limits, ...latencyChanges].map((link) => [`${link.from} ${link.to}`, link]));
+  return [...pairs.values()].map(({ from, to }) => {
+    const [a = 0, b = 0] = [from, to].map((end) => sitesOfEnd(network, end)[0]);
+    return { from, to, latency: latency[a * sites.length + b] ?? 0, rate: unlimited };
+  });
 }
 
-function routesAlong(siteCount: number, latency: readonly number[], links: readonly Link[], within: Route): Route {
+function routesAlong(siteCount: number, latency: readonly number[], links: readonly Link[]): Route {
   const routes = new Routes({ siteCount, latency, links });
-  return (from, to) => (from === to ? within(from, to) : routes.links(from, to));
+  return (from, to) => routes.links(from, to);
 }
 
 /** Changes latencies when the scenario says so. */
@@ -89,16 +96,18 @@ export class Rerouting {
   #routeNow(): Route {
     const isDown = ({ from, to }: Link) => (this.#down.get(`${from} ${to}`) ?? 0) > 0;
     if (!this.#graph.some(isDown)) return this.#original;
-    const siteCount = this.#network.sites.length;
+    const siteCount = regionNames(this.#network).length;
     const links = this.#graph.map((link) => (isDown(link) ? { ...link, latency: unlimited } : link));
     const latency = latencyAlong(
       siteCount,
       this.#graph.filter((link) => !isDown(link)),
       0,
     );
-    const around = routesAlong(siteCount, latency, links, this.#original);
-    // Where no path is left, packets are lost on the old one.
-    return (from, to) =>
-      Number.isFinite(latency[from * siteCount + to]) ? around(from, to) : this.#original(from, to);
+    const around = routesAlong(siteCount, latency, links);
+    return (from, to) => {
+      const [a, b] = [regionOfSite(this.#network, from), regionOfSite(this.#network, to)];
+      // Where no path is left, packets are lost on the old one.
+      return a !== b && Number.isFinite(latency[a * siteCount + b]) ? around(a, b) : this.#original(from, to);
+    };
   }
 }

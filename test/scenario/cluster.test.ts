@@ -174,7 +174,7 @@ test("a group can start later, but not after the end", () => {
 describe("names", () => {
   const nodes = ["a", "a", "b"].map((group, index) => ({ site: index === 0 ? 0 : 1, group }));
   const inGraph = new Map(Object.entries({ a: 3, hub: 2, "1-2": 3 }));
-  const { seek } = resolveNodeNames(nodes, ["a", "x"], { locality: [] }, undefined, inGraph);
+  const { seek } = resolveNodeNames(nodes, { sites: ["a", "x"] }, { locality: [] }, undefined, inGraph);
 
   test.each([
     [1, [1]],

@@ -2,11 +2,13 @@ import { assertDefined } from "../../kernel/assert.ts";
 import { sum, sumBy } from "../../kernel/sum.ts";
 import { type Duration, millisecond, second, type Time } from "../../kernel/time.ts";
 import type { RateLimit } from "../../network/fabric/host-queue.ts";
+import type { Border } from "./borders.ts";
 
-/** Wire bytes that wait for a link, and those of them that are bound for another site. */
+/** Wire bytes that wait for a link, and those of them that are bound for another site or region. */
 export interface Waiting {
   wire: number;
   crossSiteWire: number;
+  crossRegionWire: number;
 }
 
 /** A count of the bytes that one link has carried in the current bin. */
@@ -23,7 +25,7 @@ interface Meter {
 /** The bytes that wait for the same links. */
 interface Flow {
   readonly meters: readonly Meter[];
-  readonly isCrossSite: boolean;
+  readonly border: Border;
   bytes: number;
   /** The bytes that each sender has added to the flow in all. */
   readonly added: Map<number, number>;
@@ -48,7 +50,13 @@ export class WireBacklog {
   readonly #charged: Float64Array;
   /** The waiting bytes that no update pays for, at the end of each bin. */
   readonly uncharged: number[] = [];
-  readonly #dropped = { wire: 0, crossSiteWire: 0, uncharged: 0, bySender: new Map<number, number>() };
+  readonly #dropped = {
+    wire: 0,
+    crossSiteWire: 0,
+    crossRegionWire: 0,
+    uncharged: 0,
+    bySender: new Map<number, number>(),
+  };
 
   /** `start` is the time in the run from which the times given to all methods count. */
   constructor(bin: Duration, nodes: number, start: Time) {
@@ -85,17 +93,17 @@ export class WireBacklog {
     return true;
   }
 
-  add(time: Time, from: number, limits: readonly RateLimit[], bytes: number, isCrossSite: boolean): void {
+  add(time: Time, from: number, limits: readonly RateLimit[], bytes: number, border: Border): void {
     this.#advance(time);
     this.#offered[from] = (this.#offered[from] ?? 0) + bytes;
     // An acknowledgement may be reported after its bin has closed. It has waited since, if anything has.
     for (let index = Math.floor(time / this.#bin); this.#backlogs[index]?.wire; index++)
-      addTo(assertDefined(this.#backlogs[index]), bytes, isCrossSite);
+      addTo(assertDefined(this.#backlogs[index]), bytes, border);
     const meters = limits.map((limit) => this.#meterOf(limit));
     const rest = bytes - this.#carry(time, meters, bytes);
     if (rest === 0) return;
-    const key = `${isCrossSite} ${meters.map(({ id }) => id)}`;
-    const flow = this.#flows.get(key) ?? { meters, isCrossSite, bytes: 0, added: new Map() };
+    const key = `${border} ${meters.map(({ id }) => id)}`;
+    const flow = this.#flows.get(key) ?? { meters, border, bytes: 0, added: new Map() };
     this.#flows.set(key, flow);
     flow.bytes += rest;
     flow.added.set(from, (flow.added.get(from) ?? 0) + rest);
@@ -156,7 +164,7 @@ export class WireBacklog {
         if (lost === 0) continue;
         meter.dropped += lost;
         flow.bytes -= lost;
-        addTo(dropped, lost, flow.isCrossSite);
+        addTo(dropped, lost, flow.border);
         for (const [node, bytes] of bySender(flow, lost)) {
           dropped.bySender.set(node, (dropped.bySender.get(node) ?? 0) + bytes);
           dropped.uncharged += bytes - this.#chargedOf(node, bytes);
@@ -188,11 +196,12 @@ export class WireBacklog {
   }
 
   #drain(time: Time): Waiting {
-    const waiting = { wire: this.#dropped.wire, crossSiteWire: this.#dropped.crossSiteWire };
+    const { wire, crossSiteWire, crossRegionWire } = this.#dropped;
+    const waiting = { wire, crossSiteWire, crossRegionWire };
     for (const [key, flow] of this.#flows) {
       flow.bytes -= this.#carry(time, flow.meters, flow.bytes);
       if (flow.bytes === 0) this.#flows.delete(key);
-      addTo(waiting, flow.bytes, flow.isCrossSite);
+      addTo(waiting, flow.bytes, flow.border);
     }
     return waiting;
   }
@@ -222,7 +231,8 @@ function surelyFits({ bytesPerMillisecond, carried }: Meter, elapsed: Duration, 
   return (carried + bytes + 1) * millisecond <= bytesPerMillisecond * elapsed;
 }
 
-function addTo(waiting: Waiting, bytes: number, isCrossSite: boolean): void {
+function addTo(waiting: Waiting, bytes: number, border: Border): void {
   waiting.wire += bytes;
-  if (isCrossSite) waiting.crossSiteWire += bytes;
+  if (border !== null) waiting.crossSiteWire += bytes;
+  if (border === "region") waiting.crossRegionWire += bytes;
 }

@@ -1,5 +1,6 @@
 import { type Duration, millisecond, type Time } from "../../kernel/time.ts";
 import type { Payer } from "../../network/observer.ts";
+import type { Borders } from "../bytes/borders.ts";
 import { NodeSums } from "../bytes/node-sums.ts";
 import type { Span } from "../bytes/phases.ts";
 import type { SpreadVersion } from "../spread/version.ts";
@@ -162,10 +163,7 @@ export class CohortShare implements Payer {
 
 /** The settings and the state that all ledgers of a run share. */
 export interface LedgerFrame {
-  /** The site of each node, by its id - 1. */
-  readonly sites: Int32Array;
-  /** Whether the nodes are at several sites. If not, `sites` is skipped, whose look-ups can miss the cache. */
-  readonly hasSites: boolean;
+  readonly borders: Borders;
   readonly bin: Duration;
   readonly window: Span;
   /** The counter of all wire bytes of the run, which needs to know whose bytes wait for a full link. */
@@ -178,6 +176,7 @@ export interface LedgerFrame {
 export class ByteLedger {
   total = 0;
   crossSite = 0;
+  crossRegion = 0;
   readonly bySender: NodeSums;
   /** The bytes in each bin from time 0. */
   readonly byBin: number[] = [];
@@ -187,22 +186,23 @@ export class ByteLedger {
 
   constructor(frame: LedgerFrame) {
     this.frame = frame;
-    this.bySender = new NodeSums(frame.sites.length);
+    this.bySender = new NodeSums(frame.borders.sites.length);
   }
 
   /** The ledger's sums so far. Earlier bins do not change, so those are shared. */
   copy(): ByteLedger {
-    const { total, crossSite, byBin } = this;
-    const copy = Object.assign(new ByteLedger(this.frame), { total, crossSite, byBin });
+    const { total, crossSite, crossRegion, byBin } = this;
+    const copy = Object.assign(new ByteLedger(this.frame), { total, crossSite, crossRegion, byBin });
     for (const [index, bytes] of this.bySender.sums().entries()) copy.bySender.add(index + 1, bytes);
     return copy;
   }
 
   addToSums(from: number, to: number, bytes: number): void {
-    const { sites, hasSites } = this.frame;
+    const border = this.frame.borders.between(from, to);
     this.total += bytes;
     this.bySender.add(from, bytes);
-    if (hasSites && sites[from - 1] !== sites[to - 1]) this.crossSite += bytes;
+    if (border !== null) this.crossSite += bytes;
+    if (border === "region") this.crossRegion += bytes;
   }
 
   add(time: Time, from: number, to: number, bytes: number): void {

@@ -1,13 +1,14 @@
 import { formatDuration, formatPercent, formatPpm, formatRate } from "../../kernel/units.ts";
 import { type NodeSite, type NodeWords, nodeSitesOf, nodeWords } from "../../scenario/cluster/node-words.ts";
 import type { LinkReach } from "../../scenario/faults/settings.ts";
+import { type Regional, regionNames } from "../../scenario/network/regions.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 
 /** The names of a fault's targets in reports. */
 export interface Names {
   readonly nodes: NodeWords;
-  /** The name of each site, by its index. */
+  /** The name of each site, or region, by its index. */
   readonly sites: readonly string[];
 }
 
@@ -15,10 +16,10 @@ export interface Names {
 export function namesOf(
   scenario: Pick<Scenario, "faultTargets"> & {
     readonly cluster: { readonly places: readonly NodeSite[] };
-    readonly network: Pick<Scenario["network"], "sites">;
+    readonly network: Regional;
   },
 ): Names {
-  return { nodes: nodeWords(scenario.cluster.places, scenario.faultTargets), sites: scenario.network.sites };
+  return { nodes: nodeWords(scenario.cluster.places, scenario.faultTargets), sites: regionNames(scenario.network) };
 }
 
 /** Names the effects of a scenario's faults as its author names nodes and sites: `partition of west from east`. */

@@ -79,6 +79,10 @@ export class BeforeFaultsProbe implements Probe {
       metrics: {
         until,
         ...Object.assign({}, ...times.map(({ metrics }) => metrics)),
+        ...(measured.bytes.hasZones && {
+          "steady.crossRegionWirePerSecond": null,
+          "steady.crossZoneWirePerSecond": null,
+        }),
         ...steadyValues(steady),
         ...costValues({ ...busiestSince(calmSince(steadyFrom(0))), ...(costs && { costs }), steady: steady.traffic }),
         ...Object.fromEntries(ofKinds.map(({ name, bytes }) => [name, bytes])),

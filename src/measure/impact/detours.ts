@@ -2,6 +2,7 @@ import type { Time } from "../../kernel/time.ts";
 import { isPermanent } from "../../scenario/faults/fault-end.ts";
 import { type DescribedFault, isCut, linksHit } from "../../scenario/faults/kinds.ts";
 import type { LinkReach } from "../../scenario/faults/settings.ts";
+import { regionNames } from "../../scenario/network/regions.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { latencyAlong } from "../../scenario/sites/graph-sites.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
@@ -21,7 +22,7 @@ export function cutsWithoutDetour(time: Time, effect: FaultEffect, scenario: Sce
     .filter((fault) => "within" in fault && fault.at + fault.within <= time && isPermanent(fault, faults, time))
     .flatMap((fault) => failedLinkOf(fault) ?? [])
     .filter(({ from, to }) => !covers(own, from, to));
-  const sites = [...network.sites.keys()];
+  const sites = regionNames(network);
   const routesWithout = (down: readonly SiteLink[]) => {
     const links = (network.links ?? []).filter(({ from, to }) => !down.some((link) => covers(link, from, to)));
     const latency = latencyAlong(sites.length, links, 0);

@@ -1,6 +1,7 @@
 import { Routes } from "../../network/fabric/routes.ts";
 import { isCut, linksHit } from "../../scenario/faults/kinds.ts";
 import type { LinkReach } from "../../scenario/faults/settings.ts";
+import { regionLatency, regionNames, regionOfSite } from "../../scenario/network/regions.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { FaultEffect } from "../../simulation/faults/fault-effect.ts";
 
@@ -18,19 +19,19 @@ export function cutsOf(effect: FaultEffect, scenario: Cluster): Cut[] {
 export function endsOf(reach: LinkReach, { cluster, network }: Cluster): Cut[] {
   if (reach.kind === "between") return [[reach.from, reach.to]];
   if (reach.kind === "nodes") return [[reach.nodes, cluster.nodes.map((_, index) => index + 1)]];
-  const { sites, latency, links } = network;
+  const { links } = network;
   if (links === null)
     return cutsBetweenSites((from, to) => from === reach.from && to === reach.to, { cluster, network });
-  const routes = new Routes({ siteCount: sites.length, latency, links });
+  const routes = new Routes({ siteCount: regionNames(network).length, latency: regionLatency(network), links });
   const isOnLink = (index: number) => links[index]?.from === reach.from && links[index]?.to === reach.to;
   return cutsBetweenSites((from, to) => routes.links(from, to).some(isOnLink), { cluster, network });
 }
 
-/** The cuts between the nodes of all pairs of sites that `isHit`. Senders with the same destinations share one cut. */
+/** The cuts between the nodes of all pairs of sites, or regions, that `isHit`. Senders with the same destinations share one cut. */
 export function cutsBetweenSites(isHit: (from: number, to: number) => boolean, { cluster, network }: Cluster): Cut[] {
-  const sites = [...network.sites.keys()];
+  const sites = [...regionNames(network).keys()];
   const members: number[][] = sites.map(() => []);
-  for (const [index, { site }] of cluster.nodes.entries()) members[site]?.push(index + 1);
+  for (const [index, { site }] of cluster.nodes.entries()) members[regionOfSite(network, site)]?.push(index + 1);
   const byDestinations = new Map<string, { from: number[]; to: number[] }>();
   for (const from of sites) {
     const to = sites.filter((site) => isHit(from, site));

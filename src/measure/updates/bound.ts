@@ -1,10 +1,10 @@
 import { assertDefined } from "../../kernel/assert.ts";
 import type { Duration } from "../../kernel/time.ts";
+import { linkEndNames, withLinkLatencies } from "../../scenario/network/regions.ts";
 import type { NetworkSettings } from "../../scenario/network/settings.ts";
 import type { FixedConnection } from "../../scenario/overlay/settings.ts";
 import { hasOverlay } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { withLinkLatencies } from "../../scenario/sites/graph-sites.ts";
 import type { Probe } from "../../simulation/trace.ts";
 
 /** The least time in which any protocol could bring an info from one node to another. */
@@ -122,12 +122,14 @@ function shorten(times: Float64Array, count: number): void {
 
 /** The least latency between any two sites during the run, row-major. */
 function leastLatencies(network: NetworkSettings): readonly Duration[] {
-  const { sites, latencyChanges = [] } = network;
+  const { latencyChanges = [] } = network;
   if (latencyChanges.length === 0) return network.latency;
+  const { length } = linkEndNames(network);
   const least = new Map<number, Duration>();
   for (const { from, to, latency } of latencyChanges) {
-    const pair = from * sites.length + to;
+    const pair = from * length + to;
     least.set(pair, Math.min(latency, least.get(pair) ?? latency));
   }
-  return withLinkLatencies(network, (pair, stated) => Math.min(stated, least.get(pair) ?? stated)).latency;
+  return withLinkLatencies(network, (from, to, stated) => Math.min(stated, least.get(from * length + to) ?? stated))
+    .latency;
 }

@@ -1,4 +1,5 @@
 import { isHousekeepingKey, isProtocolsOwn } from "../../scenario/cockroach/keys.ts";
+import { regionNames } from "../../scenario/network/regions.ts";
 import { isCockroach } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
@@ -112,7 +113,8 @@ export function kindOfTemplate(template: string, { network, cluster }: Scenario)
   const escaped = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
   const anyOf = (names: readonly string[]) => `(?:${[...new Set(names)].map(escaped).join("|")})`;
   const parts = template.split(/(\{\w+\})/).map((part) => {
-    if (part === "{site}") return anyOf(network.sites);
+    if (part === "{site}" || part === "{region}") return anyOf(regionNames(network));
+    if (part === "{zone}") return anyOf(network.sites);
     if (part === "{group}") return anyOf(cluster.nodes.map(({ group }) => group));
     return part.startsWith("{") ? "\\d+" : escaped(part);
   });

@@ -36,7 +36,7 @@ function memberlistTunable({ preset, metrics }: TuningContext): Tunable {
   const isAsked = (names: RegExp) => metrics.some((name) => names.test(name));
   const all = {
     ...dissemination,
-    ...(preset === "dskit" && isAsked(/crossSite/) ? { zoneAwareRouting: [false, true] } : {}),
+    ...(preset === "dskit" && isAsked(/cross(?:Site|Region|Zone)/) ? { zoneAwareRouting: [false, true] } : {}),
     ...(isAsked(/^recovery\./) ? repair : {}),
     ...(isAsked(/^detection\.dead/) ? detection : {}),
   };

@@ -1,6 +1,6 @@
 import { isOf, metricByName } from "../../scenario/metrics/catalog.ts";
 import { isApplicable } from "../../scenario/metrics/meaning.ts";
-import { crossSiteMetric, spansSites } from "../cross-site.ts";
+import { crossSiteMetric, spansSites, withParts } from "../cross-site.ts";
 import { absentMetric, describeMetric } from "../format.ts";
 import { isPending, type Report } from "./report.ts";
 import type { ReportedScenario } from "./reported-scenario.ts";
@@ -16,7 +16,7 @@ export const keyMetrics: ReadonlySet<string> = new Set([
   "coldStart.bytesPerNode",
   "steady.bytesPerSecond",
   "steady.bytesPerSecondPerNode",
-  crossSiteMetric,
+  ...withParts(crossSiteMetric),
   "bytes.total",
   "bytes.wire",
   "bytes.perNode.p99",

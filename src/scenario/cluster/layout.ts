@@ -1,14 +1,22 @@
-import { millisecond } from "../../kernel/time.ts";
+import { type Duration, millisecond } from "../../kernel/time.ts";
+import { parseDuration } from "../../kernel/units.ts";
 import type { Context } from "../context.ts";
+import { defaults } from "../defaults.ts";
 import type { ReadFileAt } from "../named-file.ts";
+import type { Regional } from "../network/regions.ts";
 import { clusterOfGraph, type GraphCluster, readOverlayFile } from "../overlay/file/overlay-file.ts";
+import type { OverlayFile } from "../overlay/file/settings.ts";
+import { matchSites } from "../overlay/file/site-match.ts";
 import { sizeOfEdges } from "../overlay/written-edges.ts";
 import type { Declared } from "../schema.ts";
-import { formsOfSites } from "../sites/schema.ts";
+import { type DeclaredSites, formsOfSites } from "../sites/schema.ts";
 import type { Sites } from "../sites/settings.ts";
 import { resolveSites } from "../sites/sites.ts";
+import { withZones } from "../sites/zones.ts";
 import { resolveNodes, statedSize } from "./cluster.ts";
+import type { DeclaredCluster } from "./schema.ts";
 import type { NodePlace } from "./settings.ts";
+import { spreadOverZones, withRegionNames, zoneDealer } from "./zone-spread.ts";
 
 /** The sites and the nodes at them. They are resolved together, since an overlay's file may supply both. */
 export interface ClusterLayout<Fields> {
@@ -16,7 +24,7 @@ export interface ClusterLayout<Fields> {
   readonly declared: Fields;
   readonly sites: Sites;
   /** Null where mistakes leave the sites, or the names in the overlay's file, unknown. */
-  readonly siteNames: readonly string[] | null;
+  readonly named: Regional | null;
   readonly nodes: readonly NodePlace[];
   readonly graph: GraphCluster | undefined;
 }
@@ -29,25 +37,66 @@ export function resolveLayout<Fields extends Declared>(
   context: Context,
 ): ClusterLayout<Fields> {
   const { problems } = context;
-  const stated = written.network.sites;
-  const read =
+  const { zones } = written.network;
+  const { overlay } = written.cluster;
+  const hasFile = typeof overlay === "object" && "file" in overlay;
+  if (zones && hasFile && !written.network.sites)
+    problems.add(["network", "zones"], "needs network.sites: the graph gives each node a site of its own");
+  const stated = written.network.sites ?? (zones && !hasFile ? oneRegion(zones.latency) : undefined);
+  const listed =
     stated && hasKnownSites ? problems.attempt(() => resolveSites(stated, readFileAt, problems), null) : null;
+  const read = listed && zones ? problems.attempt(() => withZones(listed, zones, problems), null) : listed;
   const file = problems.attempt(() => readOverlayFile(written, readFileAt, problems), null);
   if (stated === undefined && file === undefined && hasKnownSites)
     problems.add(["network"], `expected { latency: 5 ms }, or "sites" with ${formsOfSites}`);
   const known = read ?? file?.network?.sites;
-  const graph = file && known && problems.attempt(() => clusterOfGraph(file, written.cluster, known, context), null);
-  if (graph && known) return { declared: written, sites: known, siteNames: known.names, nodes: graph.nodes, graph };
+  const graph =
+    file && known && problems.attempt(() => placedGraph(file, written.cluster, known, listed ?? known, context), null);
+  if (graph && known) return { declared: written, sites: known, named: namesOf(known), nodes: graph.nodes, graph };
   const isSized = statedSize(written.cluster) !== undefined;
   const isOfGraph = stated !== undefined && "graph" in stated;
   if (!isSized && (file === null || (isOfGraph && read === null))) problems.throwIfAny();
   const size = isSized
     ? undefined
-    : (file?.count ?? (isOfGraph ? read?.names.length : sizeOfEdges(written.cluster.overlay, read?.names ?? [])));
+    : (file?.count ?? (isOfGraph ? listed?.names.length : sizeOfEdges(overlay, read?.names ?? [])));
   const isSound = known !== undefined && file === undefined;
-  const [declared, sites] = isSound ? [written, known] : [withoutSites(written), unknownSites];
-  const nodes = resolveNodes({ ...(size && { nodes: size }), ...declared.cluster }, sites.names, problems);
-  return { declared, sites, siteNames: isSound ? sites.names : null, nodes, graph: undefined };
+  const [declared, sites] = isSound
+    ? [written, known]
+    : [withoutSites(written), { ...unknownSites, ...(zones && { regions: unknownSites.names }) }];
+  const named = namesOf(sites);
+  const placed = resolveNodes({ ...(size && { nodes: size }), ...declared.cluster }, sites.names, problems);
+  const nodes = zones ? withRegionNames(spreadOverZones(placed, declared.cluster, named), named) : placed;
+  return { declared, sites, named: isSound ? named : null, nodes, graph: undefined };
+}
+
+function oneRegion(betweenZones: Duration): DeclaredSites {
+  return { latency: Math.min(parseDuration(defaults.within), betweenZones) };
+}
+
+function namesOf({ names, regions }: Sites): Regional {
+  return { sites: names, ...(regions && { regions }) };
+}
+
+/** A graph's nodes may be named after zones, or after the `listed` sites, whose zones they then fill in turn. */
+function placedGraph(
+  file: OverlayFile,
+  cluster: DeclaredCluster,
+  sites: Sites,
+  listed: Sites,
+  context: Context,
+): GraphCluster {
+  if (sites === listed) return clusterOfGraph(file, cluster, sites, context);
+  const matched = (some: Sites) => matchSites(file, some).filter((home) => home >= 0).length;
+  const [network, inZones] = [namesOf(sites), matched(sites)];
+  const isByRegion = matched(listed) > inZones;
+  const graph = clusterOfGraph(file, cluster, isByRegion ? listed : sites, context);
+  const nextZone = zoneDealer(network);
+  const nodes = isByRegion
+    ? graph.nodes.map((place) => ({ ...place, site: nextZone(place.site) }))
+    : inZones > 0
+      ? graph.nodes
+      : spreadOverZones(graph.nodes, cluster, network);
+  return { ...graph, nodes: withRegionNames(nodes, network) };
 }
 
 /** Stands for sites that mistakes leave unknown, while the rest of the scenario is searched for more. */

@@ -1,5 +1,6 @@
 import { messageMarks } from "../message-marks.ts";
 import { nearestName, suggestion } from "../nearest-name.ts";
+import { linkEndNames, type Regional } from "../network/regions.ts";
 import type { Problems } from "../problems.ts";
 import { indexOfName, nameFinder, tidyName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
@@ -16,7 +17,7 @@ export interface NodeNames {
   findAll(names: string | number | readonly (string | number)[], path: FieldPath): readonly number[];
   /** The ids, or in words what is wrong with the name. */
   seek(name: string | number): readonly number[] | string;
-  /** The names of groups and sites, and `all`. Any other name is that of a region. */
+  /** The names of groups, sites and zones, and `all`. Any other name is that of an implied region. */
   readonly known: readonly string[];
   /** The names of the nodes in the overlay's file. */
   readonly ofGraph: readonly string[];
@@ -31,22 +32,24 @@ export function nodeIdIn(text: string): number | undefined {
 }
 
 /**
- * `knownSites` is null where mistakes leave them unknown: then any text may be the name of one, and means no node.
+ * `network` is null where mistakes leave the sites unknown: then any text may be the name of one, and means no node.
  * `inGraph` holds the ids of the nodes that the overlay's file names.
  */
 export function resolveNodeNames(
   nodes: readonly NodePlace[],
-  knownSites: readonly string[] | null,
+  network: Regional | null,
   localities: Localities,
   problems: Problems,
   inGraph: ReadonlyMap<string, number> = new Map(),
 ): NodeNames {
-  const sites = knownSites ?? [];
+  const sites = network?.sites ?? [];
+  const places = network === null ? [] : linkEndNames(network);
   const ids = nodes.map((_, index) => index + 1);
-  const named = new Map<string, number[]>(sites.map((site) => [site, []]));
+  const named = new Map<string, number[]>(places.map((name) => [name, []]));
   // A group comes before a site of the same name: it is what the scenario's author named.
   const groups = new Map<string, number[]>();
-  nodes.forEach(({ site, group }, index) => {
+  nodes.forEach(({ site, region, group }, index) => {
+    if (region !== undefined) named.get(region)?.push(index + 1);
     named.get(sites[site] ?? "")?.push(index + 1);
     if (group === "") return;
     const members = groups.get(group) ?? [];
@@ -55,7 +58,7 @@ export function resolveNodeNames(
   });
   for (const [group, members] of groups) named.set(group, members);
   named.set("all", ids);
-  const known = [...new Set(["all", ...groups.keys(), ...sites])];
+  const known = [...new Set(["all", ...groups.keys(), ...places])];
   const ofGraph = [...inGraph.keys()];
   const regions = new Regions(nodes, sites, localities);
 
@@ -71,7 +74,7 @@ export function resolveNodeNames(
       if (range !== undefined) return range;
       const id = inGraph.get(name) ?? inGraph.get(ofGraph[nameFinder(ofGraph)(name)] ?? "");
       if (id !== undefined) return [id];
-      if (knownSites === null) return [];
+      if (network === null) return [];
       const nearest = nearestName(name, [...known, ...regions.names(), ...ofGraph]);
       return `${messageMarks.unknownName} ${show(name)}${suggestion(name, nearest === undefined ? known : [nearest])}`;
     }

@@ -80,6 +80,8 @@ export interface NodePlace {
   readonly group: string;
   /** Index into `network.sites`. */
   readonly site: number;
+  /** Where that site is a zone, the name of its region. */
+  readonly region?: string;
   /** Which cluster it belongs to, from 1; 0 while there is but one, whose id everybody leaves out. */
   readonly cluster: number;
   /** Its start is so much later than that of the others. */

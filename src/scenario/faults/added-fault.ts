@@ -22,7 +22,7 @@ export function resolveAddedFault(fields: object, scenario: Scenario, now: Time)
   const { data, error } = faultSchema.safeParse(plainValue(assertDefined(writtenAt(tree, path))), uncompiled);
   for (const issue of error?.issues ?? []) problems.add([...path, ...(issue.path as FieldPath)], issue.message);
   problems.throwIfAny();
-  const names = resolveNodeNames(cluster.nodes, network.sites, cluster, problems);
+  const names = resolveNodeNames(cluster.nodes, network, cluster, problems);
   const context = createContext(tree, duration, problems);
   const [resolved] = resolveFaults(
     [assertDefined(data)],

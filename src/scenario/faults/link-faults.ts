@@ -4,7 +4,8 @@ import { nodeNames } from "../cluster/node-fields.ts";
 import type { NodeNames } from "../cluster/node-names.ts";
 import type { Context } from "../context.ts";
 import { enumOf, hasKey, isMapping, listOf, mapping, oneOf, paragraphs, positiveDurationOr } from "../fields.ts";
-import { checkLink } from "../network/links.ts";
+import { whyNoLink } from "../network/links.ts";
+import { regionNames } from "../network/regions.ts";
 import type { NetworkSettings } from "../network/settings.ts";
 import { indexOfName } from "../spelling.ts";
 import type { FieldPath } from "../written.ts";
@@ -106,11 +107,11 @@ function resolveReach(
   const [sender, receiver] = [assertDefined(sides[0]), assertDefined(sides[1])];
   const senderPath: FieldPath = oneWay ? [...path, "from"] : [...path, "between", 0];
   const receiverPath: FieldPath = oneWay ? [...path, "to"] : [...path, "between", 1];
-  const siteOf = (side: typeof sender) => (typeof side === "string" ? indexOfName(network.sites, side) : -1);
+  const siteOf = (side: typeof sender) => (typeof side === "string" ? indexOfName(regionNames(network), side) : -1);
   const [from, to] = [siteOf(sender), siteOf(receiver)];
   if (network.links !== null && from >= 0 && to >= 0 && from !== to) {
-    const words = `from ${network.sites[from]} to ${network.sites[to]}`;
-    checkLink(network.links, from, to, { path: receiverPath, words, problems });
+    const problem = whyNoLink(network, from, to);
+    if (problem !== null) problems.add(receiverPath, problem);
     return { kind: "link", from, to, oneWay };
   }
   const senders = names.findAll(sender, senderPath);

@@ -150,62 +150,62 @@ const spread = group({ qualifiers: anyPart }, [
   }),
 ]);
 
-const traffic = group(
-  {
-    family: "traffic",
-    qualifiers: nodesAndWindow,
-    instrument: "bytes",
-    layer: "payload",
-    nothing: "there was no whole bin",
-  },
-  [
-    ...always([
-      metric("bytes.total", "B", "payload bytes sent", { rate: "steady.bytesPerSecond", bound: "bound.bytes" }),
-      metric("bytes.wire", "B", "bytes on the wire", { layer: "wire", rate: "steady.wirePerSecond" }),
-      metric("bytes.crossSite", "B", "payload bytes sent between sites", { isBilled: true }),
-      metric("bytes.messages", "count", "messages sent"),
-      ...group({ partOf: "bytes.total" }, [
-        metric("bytes.infos", "B", "infos", { qualifiers: anyPart, instrument: "infos", needs: ["contents"] }),
-        metric("bytes.stamps", "B", "high-water stamps", { needs: ["cockroach"] }),
-        metric("bytes.identity", "B", "identity", { needs: ["cockroach"] }),
-        metric("bytes.envelope", "B", "envelope", { needs: ["contents"] }),
-      ]),
-      ...distribution("bytes.perNode", "B", "sent per node", { words: ofNodes, rate: "bytes.wirePerSecondPerNode" }),
-      ...distribution("bytes.perNodeDown", "B", "received per node", { words: ofNodes }),
-    ]),
-    metric("bytes.wireRate", "B/s", "rate on the wire", { layer: "wire" }),
-    metric("bytes.crossSiteWireRate", "B/s", "rate on the wire between sites", { layer: "wire", isBilled: true }),
-    ...distribution("bytes.perLink", "B", "sent from one node to another", { nothing: unsent }),
-    ...distribution("bytes.perSitePair", "B", "sent from one site to another, or within one", { nothing: unsent }),
-    ...distribution("bytes.perSecond", "B/s", "payload sent, bin by bin"),
-    ...distribution("bytes.wirePerSecond", "B/s", "on the wire, bin by bin", { layer: "wire" }),
-    ...distribution("bytes.wirePerSecondPerNode", "B/s", "rate on the wire per node", {
-      words: ofNodes,
-      layer: "wire",
-    }),
-    metric("bytes.busiestNode", "count", "id of the busiest node", { worse: "neither", nothing: unsent }),
-    ...group(
-      { always: true, needs: ["cockroach"] },
-      cockroachKinds.flatMap((kind) => [
-        metric(`bytes.${kind}`, "B", `messages of kind ${kind}`),
-        metric(`messages.${kind}`, "count", `messages of kind ${kind}`),
-      ]),
-    ),
-    ...group({ always: true, layer: "wire", partOf: "bytes.wire" }, [
-      metric("wire.protobuf", "B", "on the wire: payload"),
-      metric("wire.compression", "B", "on the wire: added by compression"),
-      metric("wire.framing", "B", "on the wire: framing", { needs: ["cockroach"] }),
-      metric("wire.tls", "B", "on the wire: TLS records", { needs: ["cockroach"] }),
-      metric("wire.headers", "B", "on the wire: TCP/IP headers"),
-      metric("wire.acknowledgements", "B", "on the wire: packets with an acknowledgement only"),
-      metric("wire.handshake", "B", "on the wire: handshakes"),
-      metric("wire.heartbeat", "B", "on the wire: heartbeats", { needs: ["cockroach"] }),
-      metric("wire.retransmitted", "B", "on the wire: retransmitted"),
-    ]),
-  ],
-);
+const asTraffic = {
+  family: "traffic",
+  qualifiers: nodesAndWindow,
+  instrument: "bytes",
+  nothing: "there was no whole bin",
+} as const;
 
-const costs = group({ qualifiers: ["window"], instrument: "costs", needs: ["contents"], nothing: uncarried }, [
+const traffic = group({ ...asTraffic, layer: "payload" }, [
+  ...always([
+    metric("bytes.total", "B", "payload bytes sent", { rate: "steady.bytesPerSecond", bound: "bound.bytes" }),
+    metric("bytes.wire", "B", "bytes on the wire", { layer: "wire", rate: "steady.wirePerSecond" }),
+    metric("bytes.crossSite", "B", "payload bytes sent between sites", { isBilled: true }),
+    metric("bytes.messages", "count", "messages sent"),
+    ...group({ partOf: "bytes.total" }, [
+      metric("bytes.infos", "B", "infos", { qualifiers: anyPart, instrument: "infos", needs: ["contents"] }),
+      metric("bytes.stamps", "B", "high-water stamps", { needs: ["cockroach"] }),
+      metric("bytes.identity", "B", "identity", { needs: ["cockroach"] }),
+      metric("bytes.envelope", "B", "envelope", { needs: ["contents"] }),
+    ]),
+    ...distribution("bytes.perNode", "B", "sent per node", { words: ofNodes, rate: "bytes.wirePerSecondPerNode" }),
+    ...distribution("bytes.perNodeDown", "B", "received per node", { words: ofNodes }),
+  ]),
+  metric("bytes.wireRate", "B/s", "rate on the wire", { layer: "wire" }),
+  metric("bytes.crossSiteWireRate", "B/s", "rate on the wire between sites", { layer: "wire", isBilled: true }),
+  ...distribution("bytes.perLink", "B", "sent from one node to another", { nothing: unsent }),
+  ...distribution("bytes.perSitePair", "B", "sent from one site to another, or within one", { nothing: unsent }),
+  ...distribution("bytes.perSecond", "B/s", "payload sent, bin by bin"),
+  ...distribution("bytes.wirePerSecond", "B/s", "on the wire, bin by bin", { layer: "wire" }),
+  ...distribution("bytes.wirePerSecondPerNode", "B/s", "rate on the wire per node", {
+    words: ofNodes,
+    layer: "wire",
+  }),
+  metric("bytes.busiestNode", "count", "id of the busiest node", { worse: "neither", nothing: unsent }),
+  ...group(
+    { always: true, needs: ["cockroach"] },
+    cockroachKinds.flatMap((kind) => [
+      metric(`bytes.${kind}`, "B", `messages of kind ${kind}`),
+      metric(`messages.${kind}`, "count", `messages of kind ${kind}`),
+    ]),
+  ),
+  ...group({ always: true, layer: "wire", partOf: "bytes.wire" }, [
+    metric("wire.protobuf", "B", "on the wire: payload"),
+    metric("wire.compression", "B", "on the wire: added by compression"),
+    metric("wire.framing", "B", "on the wire: framing", { needs: ["cockroach"] }),
+    metric("wire.tls", "B", "on the wire: TLS records", { needs: ["cockroach"] }),
+    metric("wire.headers", "B", "on the wire: TCP/IP headers"),
+    metric("wire.acknowledgements", "B", "on the wire: packets with an acknowledgement only"),
+    metric("wire.handshake", "B", "on the wire: handshakes"),
+    metric("wire.heartbeat", "B", "on the wire: heartbeats", { needs: ["cockroach"] }),
+    metric("wire.retransmitted", "B", "on the wire: retransmitted"),
+  ]),
+]);
+
+const asCosts = { qualifiers: ["window"], instrument: "costs", needs: ["contents"], nothing: uncarried } as const;
+
+const costs = group(asCosts, [
   ...group({ family: "traffic", layer: "wire" }, [
     ...group({ qualifiers: keysAndWindow, isOfUpdates: true }, [
       metric("bytes.wirePerUpdate", "B", "on the wire per update", { isByKind: true }),
@@ -495,6 +495,20 @@ export const usualEntries = [
 
 /** The metrics that only other protocols, or the user's code, add. Counts of views are of events at each observer. */
 export const furtherEntries = [
+  ...group({ needs: ["zones"], layer: "wire", isBilled: true }, [
+    ...group({ ...asCosts, family: "traffic", qualifiers: keysAndWindow, isOfUpdates: true }, [
+      metric("bytes.crossRegionWirePerUpdate", "B", "on the wire per update, between regions"),
+      metric("bytes.crossZoneWirePerUpdate", "B", "on the wire per update, between a region's zones"),
+    ]),
+    ...group(asTraffic, [
+      metric("bytes.crossRegionWireRate", "B/s", "rate on the wire between regions"),
+      metric("bytes.crossZoneWireRate", "B/s", "rate on the wire between a region's zones"),
+    ]),
+    ...group({ ...asSteady, layer: "wire" }, [
+      metric("steady.crossRegionWirePerSecond", "B/s", "steady traffic, on the wire between regions"),
+      metric("steady.crossZoneWirePerSecond", "B/s", "steady traffic, on the wire between a region's zones"),
+    ]),
+  ]),
   ...group({ ...asMembership, qualifiers: nodesAndWindow, instrument: "views", always: true }, [
     ...group({ needs: ["hosted"] }, [
       metric("membership.suspicions", "count", "suspicions, at all observers"),

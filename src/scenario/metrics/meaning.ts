@@ -9,10 +9,16 @@ export interface MetricContext {
   /** Every protocol but CockroachDB's has its settings in `options`. */
   readonly protocol: object;
   readonly workload?: readonly object[];
+  /** It has `regions` where there are zones. */
+  readonly network?: object;
 }
 
 /** Why the runs of a scenario do not have a metric; null if they do. */
-export function whyNotApplicable(name: string, { cluster, protocol, workload }: MetricContext): string | null {
+export function whyNotApplicable(
+  name: string,
+  { cluster, protocol, workload, network = {} }: MetricContext,
+): string | null {
+  if (needs(name, "zones") && !("regions" in network)) return "has no meaning without network.zones";
   const hasApplication = workload?.some((item) => "module" in item);
   if (needs(name, "application")) return hasApplication ? null : "has no meaning without an application";
   if (isCockroach(protocol)) {
@@ -40,6 +46,8 @@ export function dueMetrics(values: object): readonly string[] {
   if (names.some((name) => isOf(name, "protocol"))) return names;
   return [
     ...metrics.map(({ name }) => name),
-    ...names.filter((name) => needs(name, "memberLists") || needs(name, "gauges") || addedShareIn(name)),
+    ...names.filter(
+      (name) => needs(name, "memberLists") || needs(name, "gauges") || needs(name, "zones") || addedShareIn(name),
+    ),
   ];
 }

@@ -72,6 +72,7 @@ export type Need =
   /** Nodes that list their members: those of another protocol, the library, or an application. */
   | "memberLists"
   | "application"
+  | "zones"
   /** Code that can call `host.gauge`. */
   | "gauges"
   | "membership"

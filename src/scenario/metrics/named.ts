@@ -48,8 +48,8 @@ export function metricNamesOfList(list: string): string[] {
 
 /** Null unless tables have such a row although it is no metric, as for one kind of key. */
 export function whyOnlyRow(name: string): string | null {
-  if (/^(?:monthly bill|across sites a month)(?:, with faults)?$/.test(name))
-    return `${show(name)} is no metric; it follows from "across sites, steady", so name that`;
+  const bill = /^(?:monthly bill(?:, (regions|zones))?|across sites a month)(?:, with faults)?$/.exec(name);
+  if (bill) return `${show(name)} is no metric; it follows from "across ${bill[1] ?? "sites"}, steady", so name that`;
   if (name.startsWith("info size, ")) return `${show(name)} is no metric; only a baseline with a threshold judges it`;
   const kind = kindIn(name);
   if (kind === null || metricByName.has(name)) return null;

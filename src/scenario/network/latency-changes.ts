@@ -5,20 +5,19 @@ import { suggestion } from "../nearest-name.ts";
 import { readAll } from "../scenario-error.ts";
 import { siteNameOf } from "../sites/latencies/cells.ts";
 import { readLatency } from "../sites/latency-value.ts";
-import type { Link } from "../sites/settings.ts";
 import { nameFinder } from "../spelling.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { directionIn, endIn, latencyRank, unitIn, unitName } from "../table/headings.ts";
 import { cellText, failAt, type TableRow } from "../table/rows.ts";
 import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
+import { amongZones, whyNoLink } from "./links.ts";
+import { type Linked, linkEndNames } from "./regions.ts";
 import type { LatencyChange } from "./settings.ts";
 
 /** What the changes are read against. */
 export interface LatencyChangeOptions {
-  readonly sites: readonly string[];
-  /** The links between the sites where they are a graph; null: each pair has one. */
-  readonly graph: readonly Link[] | null;
+  readonly network: Linked;
   /** The duration of the run. */
   readonly duration: Duration;
 }
@@ -109,7 +108,7 @@ class ChangeReader {
   constructor(table: HeadedTable<Column>, options: LatencyChangeOptions) {
     this.#table = table;
     this.#options = options;
-    this.#find = nameFinder(options.sites);
+    this.#find = nameFinder(linkEndNames(options.network));
     const heading = table.heading("latency");
     this.#isRoundTrip = (directionIn(heading) ?? (/ping/i.test(heading) ? "round-trip" : "one-way")) === "round-trip";
     this.#unit = unitIn(heading);
@@ -131,7 +130,8 @@ class ChangeReader {
     const link = { from, to, latency: Math.round(this.#isRoundTrip ? value / 2 : value) };
     const links = this.#isRoundTrip && from !== to ? [link, { ...link, from: to, to: from }] : [link];
     readAll(links, (each) => this.#checkLink(row, each.from, each.to));
-    return { at, links };
+    const ofZones = links.flatMap((each) => amongZones(this.#options.network, each));
+    return { at, links: ofZones.filter((each) => each.from !== each.to || each.from === from) };
   }
 
   describe(): string {
@@ -152,14 +152,13 @@ class ChangeReader {
     return failAt(
       row,
       this.#table.index(column),
-      `no site is called ${show(text)}${suggestion(text, this.#options.sites)}`,
+      `no site is called ${show(text)}${suggestion(text, linkEndNames(this.#options.network))}`,
     );
   }
 
   #checkLink(row: TableRow, from: number, to: number): void {
-    const { graph, sites } = this.#options;
-    if (graph === null || graph.some((link) => link.from === from && link.to === to)) return;
-    failAt(row, this.#table.index("from"), `there is no link from ${sites[from]} to ${sites[to]}`);
+    const problem = whyNoLink(this.#options.network, from, to);
+    if (problem !== null) failAt(row, this.#table.index("from"), problem);
   }
 
   #wrong(row: TableRow, column: Column, expected: string): never {

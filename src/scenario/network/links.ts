@@ -5,10 +5,10 @@ import { hasKey, isMapping, listOf, mapping, oneOf, positiveDuration, rate, shar
 import type { ReadFileAt } from "../named-file.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
-import type { Link } from "../sites/settings.ts";
 import { indexOfName } from "../spelling.ts";
 import { type FieldPath, show } from "../written.ts";
 import { jitterSchema, resolveJitter } from "./jitter.ts";
+import { endOfSite, type Linked, linkEndNames, type Regional, regionOfSite, sitesOfEnd } from "./regions.ts";
 import type { LinkLimit } from "./settings.ts";
 
 const siteName = () => text("the name of a site");
@@ -49,21 +49,12 @@ export interface DescribedLink extends LinkLimit {
   readonly latency: Duration | null;
 }
 
-/** One entry for each direction. `graph` is what links there are; null where every pair of sites has one. */
+/** One entry for each direction. */
 export function resolveLinks(
   declared: Declared,
-  {
-    sites,
-    graph,
-    readFileAt,
-    problems,
-  }: {
-    sites: readonly string[];
-    graph: readonly Link[] | null;
-    readFileAt: ReadFileAt;
-    problems: Problems;
-  },
+  { network, readFileAt, problems }: { network: Linked; readFileAt: ReadFileAt; problems: Problems },
 ): DescribedLink[] {
+  const sites = linkEndNames(network);
   const seen = new Set<string>();
   return declared.flatMap((link, index) => {
     const path: FieldPath = ["network", "links", index];
@@ -81,18 +72,21 @@ export function resolveLinks(
       "between" in link
         ? bothDirections(link.between, path, find, problems)
         : [{ from: find(link.from, ["from"]), to: find(link.to, ["to"]) }];
-    return directions.map(({ from, to }, index): DescribedLink => {
+    return directions.flatMap(({ from, to }, index): DescribedLink[] => {
       const words = `from ${sites[from]} to ${sites[to]}`;
       if (seen.has(words)) problems.add(path, `duplicate link ${words}`);
       seen.add(words);
       // Where there is no link at all, one message says so.
-      if (index === 0 || hasLink(graph, to, from)) checkLink(graph, from, to, { path, words, problems });
-      return { from, to, latency, rate, loss, ...(jitter === undefined ? {} : { jitter }) };
+      const problem = whyNoLink(network, from, to);
+      if (problem !== null && (index === 0 || whyNoLink(network, to, from) === null)) problems.add(path, problem);
+      const links = amongZones(network, { from, to, latency, rate, loss, ...(jitter === undefined ? {} : { jitter }) });
+      // The latency within a region is that between its zones.
+      return links.map((each) => (each.from === each.to && each.from !== from ? { ...each, latency: null } : each));
     });
   });
 }
 
-/** Indices into the sites; -1 after a problem. */
+/** Indices into `linkEndNames`; -1 after a problem. */
 interface Direction {
   readonly from: number;
   readonly to: number;
@@ -117,17 +111,20 @@ function bothDirections(
   ];
 }
 
-function hasLink(graph: readonly Link[] | null, from: number, to: number): boolean {
-  return graph === null || graph.some((link) => link.from === from && link.to === to);
+/** Why there is no link between two of the `linkEndNames`; null if there is one, or if an end is unknown (-1). */
+export function whyNoLink(network: Linked, from: number, to: number): string | null {
+  if (from < 0 || to < 0) return null;
+  const [names, { links, regions }] = [linkEndNames(network), network];
+  const missing = `there is no link from ${names[from]} to ${names[to]}`;
+  const [a = 0, b = 0] = [from, to].map((end) => regionOfSite(network, sitesOfEnd(network, end)[0] ?? 0));
+  if (regions !== undefined && a === b) return (a === from) === (b === to) ? null : missing;
+  if (a !== from || b !== to) return `${missing}; zones share their regions' link, from ${names[a]} to ${names[b]}`;
+  return links === null || links.some((link) => link.from === from && link.to === to) ? null : missing;
 }
 
-/** Adds a problem where the sites are a graph in which there is no such link. */
-export function checkLink(
-  graph: readonly Link[] | null,
-  from: number,
-  to: number,
-  { path, words, problems }: { path: FieldPath; words: string; problems: Problems },
-): void {
-  if (from < 0 || to < 0) return;
-  if (!hasLink(graph, from, to)) problems.add(path, `there is no link ${words}`);
+/** A link from a region to itself stands for all pairs of its zones. */
+export function amongZones<One extends Direction>(network: Regional, link: One): One[] {
+  if (link.from !== link.to || link.from < 0 || link.from >= endOfSite(network, 0)) return [link];
+  const ends = sitesOfEnd(network, link.from).map((site) => endOfSite(network, site));
+  return ends.flatMap((from) => ends.map((to) => ({ ...link, from, to })));
 }

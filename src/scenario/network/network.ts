@@ -3,12 +3,12 @@ import { defaults } from "../defaults.ts";
 import type { ReadFileAt } from "../named-file.ts";
 import type { Problems } from "../problems.ts";
 import type { ProtocolChoice } from "../protocol/rules.ts";
-import { withLinkLatencies } from "../sites/graph-sites.ts";
 import type { Sites } from "../sites/settings.ts";
 import { show } from "../written.ts";
 import { resolveJitter } from "./jitter.ts";
 import { parseLatencyChanges } from "./latency-changes.ts";
-import { type DescribedLink, resolveLinks } from "./links.ts";
+import { amongZones, type DescribedLink, resolveLinks } from "./links.ts";
+import { type Linked, linkEndNames, withLinkLatencies } from "./regions.ts";
 import type { DeclaredNetwork } from "./schema.ts";
 import type { LinkLimit, NetworkSettings, TransportSettings } from "./settings.ts";
 
@@ -32,6 +32,7 @@ export function resolveNetwork(
   }
   const {
     links: _,
+    zones,
     buffer = "unlimited",
     latencyChanges,
     connectTimeout = usual.connectTimeout,
@@ -39,13 +40,12 @@ export function resolveNetwork(
     slowStartAfterIdle,
     ...rest
   } = declared;
-  const described = resolveLinks(declared.links, {
-    sites: resolved.sites.names,
-    graph: resolved.sites.links,
-    readFileAt,
-    problems,
-  });
-  const sites = withLatencies(resolved.sites, described);
+  const { sites } = resolved;
+  const { regions } = sites;
+  const stated = { sites: sites.names, ...(regions && { regions }), latency: sites.latency, links: sites.links };
+  const described = resolveLinks(declared.links, { network: stated, readFileAt, problems });
+  if (typeof declared.pricePerGB === "object" && zones === undefined)
+    problems.add(["network", "pricePerGB"], 'expected one number: two prices go with "network.zones"');
   if (declared.reroute !== undefined && sites.links === null)
     problems.add(["network", "reroute"], "goes with sites that are a graph: others have one link for each pair");
   if (buffer !== "unlimited" && declared.congestionWindow === "none")
@@ -53,7 +53,7 @@ export function resolveNetwork(
       ["network", "buffer"],
       "does not go with `congestionWindow: none`, which imitates Shadow: TCP could not slow down for a full buffer",
     );
-  const changed = latencyChanges === undefined ? null : resolveChanges(sites, readFileAt, context);
+  const changed = latencyChanges === undefined ? null : resolveChanges(stated, readFileAt, context);
   return {
     ...rest,
     ...(buffer !== "unlimited" && { buffer }),
@@ -61,13 +61,15 @@ export function resolveNetwork(
     keepalive: { heartbeat, silence },
     connectTimeout,
     writeQuota,
-    sites: sites.names,
-    latency: sites.latency,
-    links: sites.links,
+    ...stated,
+    ...withLatencies(stated, described),
     ...(sites.positions === undefined ? {} : { positions: sites.positions }),
     remarks: [...sites.remarks, ...(changed?.remarks ?? [])],
     ...siteHosts(sites, context),
-    limits: withFileLimits(described, sites.limits ?? []),
+    limits: withFileLimits(
+      described,
+      (sites.limits ?? []).flatMap((limit) => amongZones(stated, limit)),
+    ),
     ...(changed === null ? {} : { latencyChanges: changed.changes }),
     jitter: problems.attempt(() => resolveJitter(declared.jitter, ["network", "jitter"], { readFileAt, problems }), {
       kind: "none",
@@ -90,25 +92,25 @@ function siteHosts({ hosts = [] }: Sites, { written }: Context): Pick<NetworkSet
 }
 
 function resolveChanges(
-  { names, links }: Sites,
+  network: Linked,
   readFileAt: ReadFileAt,
   { duration, problems }: Context,
 ): ReturnType<typeof parseLatencyChanges> | null {
   const path = ["network", "latencyChanges"];
-  return problems.attempt(() => parseLatencyChanges(readFileAt(path), { sites: names, graph: links, duration }), null);
+  return problems.attempt(() => parseLatencyChanges(readFileAt(path), { network, duration }), null);
 }
 
 /**
  * What the scenario says of a link's latency takes precedence over the sites' file; paths then are the shortest over
  * these links.
  */
-function withLatencies(sites: Sites, described: readonly DescribedLink[]): Sites {
-  const count = sites.names.length;
+function withLatencies(network: Linked, described: readonly DescribedLink[]): Pick<Linked, "latency" | "links"> {
+  const count = linkEndNames(network).length;
   const stated = new Map(
     described.flatMap(({ from, to, latency }) => (latency === null ? [] : [[from * count + to, latency] as const])),
   );
-  if (stated.size === 0) return sites;
-  return { ...sites, ...withLinkLatencies(sites, (pair, latency) => stated.get(pair) ?? latency) };
+  if (stated.size === 0) return network;
+  return withLinkLatencies(network, (from, to, latency) => stated.get(from * count + to) ?? latency);
 }
 
 /** What the sites' file says of a link holds where the scenario says nothing of it. */

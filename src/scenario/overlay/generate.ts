@@ -7,6 +7,7 @@ import {
   type DeclaredShape,
   type Fail,
   type NodePlacement,
+  nodesByRegion,
   nodesBySite,
   planShape,
   type ShapeDefinition,
@@ -62,10 +63,10 @@ export function redrawsByLatency(overlay: FixedOverlay | undefined): boolean {
 export function nothingToFollow({ kind }: DeclaredShape, placement: NodePlacement): string[] {
   const follows = shapes.get(kind)?.follows;
   if (follows === undefined) return [];
-  const sites = [...nodesBySite(placement).keys()];
+  const sites = [...(follows === "sites" ? nodesByRegion : nodesBySite)(placement).keys()];
   if (sites.length === 1)
     return [
-      `the ${kind} overlay follows the network, but all nodes are in one site; list several in \`network.sites\``,
+      `the ${kind} overlay follows the network, but all nodes are in one ${placement.regions ? "region" : "site"}; list several in \`network.sites\``,
     ];
   const { roundTrip } = placement;
   return follows === "latencies" && sites.every((a) => sites.every((b) => roundTrip(a, b) === roundTrip(a, a)))

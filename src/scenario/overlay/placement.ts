@@ -11,14 +11,20 @@ export interface Placed {
     | { readonly nodes: number; readonly places: readonly NodeSite[] };
   readonly network: {
     readonly sites: readonly string[];
+    readonly regions?: readonly string[];
     readonly latency: readonly Duration[] | { readonly kind: string; readonly rows?: readonly (readonly Duration[])[] };
   };
 }
 
-export function placementOf({ cluster, network: { sites, latency } }: Placed): NodePlacement {
+export function placementOf({ cluster, network: { sites, regions, latency } }: Placed): NodePlacement {
   const oneWay = (from: number, to: number) =>
     assertDefined("kind" in latency ? latency.rows?.[from]?.[to] : latency[from * sites.length + to]);
-  return { siteOf: sitesOfNodes(cluster, sites), siteNames: sites, roundTrip: (a, b) => oneWay(a, b) + oneWay(b, a) };
+  return {
+    siteOf: sitesOfNodes(cluster, sites),
+    siteNames: sites,
+    ...(regions && { regions }),
+    roundTrip: (a, b) => oneWay(a, b) + oneWay(b, a),
+  };
 }
 
 function sitesOfNodes(cluster: Placed["cluster"], sites: readonly string[]): number[] {

@@ -1,6 +1,7 @@
 import type * as z from "zod";
 import type { Random } from "../../kernel/random.ts";
 import type { Duration } from "../../kernel/time.ts";
+import { regionOfSite } from "../network/regions.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
 import type { FieldPath } from "../written.ts";
 
@@ -18,6 +19,8 @@ export interface NodePlacement {
   /** By node, counted from 0: an index into `siteNames`. */
   readonly siteOf: readonly number[];
   readonly siteNames: readonly string[];
+  /** As in `NetworkSettings`. */
+  readonly regions?: readonly string[];
   readonly roundTrip: (site: number, other: number) => Duration;
 }
 
@@ -76,6 +79,14 @@ export function planShape(definition: ShapeDefinition, declared: DeclaredShape, 
   const shape: DeclaredShape = { ...declared, ...definition.complete?.(declared, input) };
   const mostEdges = definition.mostEdges?.(shape, input) ?? 2 * input.count;
   return { shape, mostEdges, edges: () => definition.edges(shape, input) };
+}
+
+/** Like `nodesBySite`. A region's nodes are ordered by zone, so that evenly spaced ones lie in different zones. */
+export function nodesByRegion(placement: NodePlacement): Map<number, number[]> {
+  const { siteOf, siteNames: sites, regions = sites } = placement;
+  const byRegion = nodesBySite({ ...placement, siteOf: siteOf.map((site) => regionOfSite({ sites, regions }, site)) });
+  for (const nodes of byRegion.values()) nodes.sort((a, b) => (siteOf[a] ?? 0) - (siteOf[b] ?? 0));
+  return byRegion;
 }
 
 /** The nodes of each site that has any, in the order of the sites' first nodes. */

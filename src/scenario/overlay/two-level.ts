@@ -3,7 +3,14 @@ import { sumBy } from "../../kernel/sum.ts";
 import { defaults } from "../defaults.ts";
 import type { Edge } from "../sites/graph-shapes.ts";
 import { show } from "../written.ts";
-import { type DeclaredShape, defineShape, nodesBySite, planShape, type ShapeInput, type ShapeTable } from "./shape.ts";
+import {
+  type DeclaredShape,
+  defineShape,
+  nodesByRegion,
+  planShape,
+  type ShapeInput,
+  type ShapeTable,
+} from "./shape.ts";
 import type { WrittenShape } from "./shape-schema.ts";
 
 interface Levels {
@@ -15,7 +22,7 @@ interface Levels {
 /** The entry of the two-level overlay, whose levels take any shape of `table`. */
 export function twoLevel<Table extends ShapeTable>(table: Table) {
   return defineShape({
-    description: "One shape within each site, and another between the sites' gateways.",
+    description: "One shape within each site or region, and another between their gateways.",
     synonyms: ["hierarchical", "hierarchy", "two-tier", "regional", "clustered"],
     fields({ count, shape }) {
       const level = shape<WrittenShape<Table, unknown> | typeof defaults.overlayLevel>(table);
@@ -42,10 +49,11 @@ export function twoLevel<Table extends ShapeTable>(table: Table) {
 /** A graph for each site, one for the sites' first gateways, one for their second gateways, and so on. */
 function subgraphs(levels: Levels, table: ShapeTable, input: ShapeInput) {
   const { gateways } = levels;
-  const sites = [...nodesBySite(input)];
+  const sites = [...nodesByRegion(input)];
+  const noun = input.regions ? "region" : "site";
   const largest = sites.reduce((most, [, nodes]) => Math.max(most, nodes.length), 0);
   if (gateways > largest)
-    input.fail(["gateways"], `expected at most ${largest}, the nodes of the largest site, found ${gateways}`);
+    input.fail(["gateways"], `expected at most ${largest}, the nodes of the largest ${noun}, found ${gateways}`);
   const subgraph = (level: "within" | "between", index: number, nodes: readonly number[], where: string) => {
     if (nodes.length < 2) return [];
     const plan = planShape(assertDefined(table[levels[level].kind]), levels[level], {
@@ -63,10 +71,10 @@ function subgraphs(levels: Levels, table: ShapeTable, input: ShapeInput) {
   );
   return [
     ...sites.flatMap(([site, nodes], index) =>
-      subgraph("within", index, nodes, `in site ${show(input.siteNames[site])}`),
+      subgraph("within", index, nodes, `in ${noun} ${show((input.regions ?? input.siteNames)[site])}`),
     ),
     ...layers.flatMap((nodes, index) =>
-      subgraph("between", index, nodes, `with one node for each of ${sites.length} sites`),
+      subgraph("between", index, nodes, `with one node for each of ${sites.length} ${noun}s`),
     ),
   ];
 }

@@ -22,25 +22,6 @@ export function latencyAlong(siteCount: number, links: readonly Link[], within: 
 }
 
 /**
- * Replaces the latencies of individual links by `latencyOf`, and recomputes a graph's shortest paths. `links` is null
- * if every pair of sites has its own link.
- */
-export function withLinkLatencies(
-  { latency, links }: { readonly latency: readonly Duration[]; readonly links: readonly Link[] | null },
-  latencyOf: (pair: number, stated: Duration) => Duration,
-): { readonly latency: readonly Duration[]; readonly links: readonly Link[] | null } {
-  if (links === null) return { latency: latency.map((stated, pair) => latencyOf(pair, stated)), links };
-  const count = Math.sqrt(latency.length);
-  const changed = links.map((link) => ({ ...link, latency: latencyOf(link.from * count + link.to, link.latency) }));
-  const along = latencyAlong(count, changed, 0);
-  const isWithin = (pair: number) => pair % (count + 1) === 0;
-  return {
-    latency: latency.map((within, pair) => (isWithin(pair) ? within : assertDefined(along[pair]))),
-    links: changed,
-  };
-}
-
-/**
  * The parts in which every site can reach every other: the largest first, equal ones by their first site; sites in
  * ascending order.
  */

@@ -148,6 +148,11 @@ const generatedSchema = mapping({
     .describe(`Seed of the graph and its latencies (default ${defaults.sitesSeed}), which are the same in all runs.`),
 });
 
+export const zonesSchema = mapping({
+  count: whole(1, 26).describe("Zones in each region, named like `eu-a`."),
+  latency: duration().prefault(defaults.betweenZones).describe("One-way latency between the zones of a region."),
+});
+
 export const formsOfSites =
   "{ latency: 5 ms }, { rtt: matrix.csv }, { graphml: network.graphml } or { generate: ring, count: 9, latency: 5 ms }";
 

@@ -1,7 +1,7 @@
 import type { Coordinates } from "../../kernel/sphere.ts";
 import type { Duration } from "../../kernel/time.ts";
 
-/** One direction of a link between two sites, which are indices into `sites`. */
+/** One direction of a link between two sites, or two regions, which are indices into `linkEndNames`. */
 export interface Link {
   readonly from: number;
   readonly to: number;
@@ -28,6 +28,8 @@ export interface SiteLimit {
 
 export interface Sites {
   readonly names: readonly string[];
+  /** As in `NetworkSettings`; absent without zones. */
+  readonly regions?: readonly string[];
   /** Mean one-way latency, row-major: `latency[from * names.length + to]`. */
   readonly latency: readonly Duration[];
   /** The links that `latency` leads over; null: every pair of sites has one of its own. */

@@ -1,3 +1,5 @@
+import { assertDefined } from "../../kernel/assert.ts";
+import { withPlace } from "../cluster/placeholders.ts";
 import type { Cluster } from "../cluster/settings.ts";
 import { suggestion } from "../nearest-name.ts";
 import type { Problems } from "../problems.ts";
@@ -47,12 +49,10 @@ function byPlace(
   places: Cluster["nodes"],
   sites: readonly string[],
 ): KeyForm[] {
-  if (!/\{(?:group|site)\}/.test(key)) return [{ form: key, nodes: from, of: of ?? [] }];
+  if (!/\{(?:group|site|region|zone)\}/.test(key)) return [{ form: key, nodes: from, of: of ?? [] }];
   const forms = new Map<string, number[]>();
   for (const node of from) {
-    const form = key
-      .replaceAll("{site}", sites[places[node - 1]?.site ?? 0] ?? "")
-      .replaceAll("{group}", places[node - 1]?.group ?? "");
+    const form = withPlace(key, assertDefined(places[node - 1]), sites);
     const nodes = forms.get(form) ?? [];
     nodes.push(node);
     forms.set(form, nodes);

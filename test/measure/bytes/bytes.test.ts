@@ -109,30 +109,31 @@ test("bytes from a node to itself never wait", () => {
 describe("the backlog", () => {
   test("of flows that share a link drains in order, and apart from that of other links", () => {
     const [backlog, shared] = [new WireBacklog(s, 2, 0), limit(100)];
-    backlog.add(0, 1, [shared], 150, false);
-    backlog.add(0, 1, [shared], 80, true);
-    backlog.add(0, 1, [limit(10)], 25, false);
+    backlog.add(0, 1, [shared], 150, null);
+    backlog.add(0, 1, [shared], 60, "site");
+    backlog.add(0, 1, [shared], 20, "region");
+    backlog.add(0, 1, [limit(10)], 25, null);
     expect(backlog.finish(2 * s)).toEqual([
-      { wire: 50 + 80 + 15, crossSiteWire: 80 },
-      { wire: 30 + 5, crossSiteWire: 30 },
+      { wire: 50 + 80 + 15, crossSiteWire: 80, crossRegionWire: 20 },
+      { wire: 30 + 5, crossSiteWire: 30, crossRegionWire: 20 },
     ]);
   });
 
   test("gets late acknowledgements only in the bins that had one", () => {
     const [backlog, link] = [new WireBacklog(s, 2, 0), limit(100)];
-    backlog.add(s, 1, [link], 350, false);
+    backlog.add(s, 1, [link], 350, null);
     backlog.waitingAt(4 * s);
-    backlog.add(0.5 * s, 1, [link], 1, false);
-    backlog.add(2.5 * s, 1, [link], 7, false);
+    backlog.add(0.5 * s, 1, [link], 1, null);
+    backlog.add(2.5 * s, 1, [link], 7, null);
     expect(backlog.finish(4.25 * s).map(({ wire }) => wire)).toEqual([0, 250, 157, 57, 33]);
   });
 
   test("keeps for ever what a full buffer has dropped of it, and nothing else", () => {
     const [backlog, link] = [new WireBacklog(s, 2, 0), { ...limit(100), droppedBytes: 7 }];
-    backlog.add(0, 1, [link], 1000, true);
+    backlog.add(0, 1, [link], 1000, "site");
     backlog.charge(1, 800);
     link.droppedBytes += 750;
-    backlog.add(4 * s, 2, [link], 150, true);
+    backlog.add(4 * s, 2, [link], 150, "site");
     expect(backlog.finish(6 * s).map(({ crossSiteWire }) => crossSiteWire)).toEqual([900, 800, 750, 750, 800, 750]);
     expect(backlog.uncharged.at(-1)).toBe(750 * 0.2);
     expect([...backlog.carriedOf(Float64Array.of(1000, 150), 6 * s)]).toEqual([250, 150]);
@@ -140,7 +141,7 @@ describe("the backlog", () => {
 
   test("leaves at once when its limit is lifted", () => {
     const backlog = new WireBacklog(s, 2, 10 * s);
-    backlog.add(0, 1, [limit(100, 12 * s)], 1000, false);
+    backlog.add(0, 1, [limit(100, 12 * s)], 1000, null);
     expect(backlog.finish(3 * s).map(({ wire }) => wire)).toEqual([900, 800, 0]);
   });
 

@@ -69,6 +69,31 @@ describe("an update that crosses each link of a tree once", () => {
     });
   });
 
+  // Of r regions with z zones of n nodes, a line crosses each border once, and a star's hub reaches every node directly.
+  const [r, z, n] = [3, 4, 2];
+  test.each([
+    ["line", r - 1, r * (z - 1)],
+    ["star", (r - 1) * z * n, (z - 1) * n],
+    ["two-level", r - 1, r * (z - 1) * n],
+  ])("in a %s crosses %i borders of regions and %i of zones", { tags: "slow" }, (overlay, regions, zones) => {
+    const { metrics, measurements } = runOf({
+      duration: "30 s",
+      network: { sites: { names: ["a", "b", "c"], latency: "10 ms" }, zones: z },
+      cluster: { nodes: r * z * n, overlay },
+      workload: [{ ...once, from: 5, every: "500 ms" }],
+      expect: { "across zones": { max: "1 GB/s", from: "20 s", to: "26 s" } },
+    });
+    for (const [border, count] of Object.entries({ Region: regions, Zone: zones, Site: regions + zones })) {
+      expect(metrics[`bytes.cross${border}WirePerUpdate`]).toBeCloseTo(count * copy, 6);
+      expect(metrics[`steady.cross${border}WirePerSecond`]).toBe(2 * count * copy);
+    }
+    expect(measurements.expected[0].value).toBe(2 * zones * copy);
+  });
+
+  test("has no parts across regions and zones in a network without zones", () => {
+    expect(Object.keys(runOf({}).metrics).filter((name) => /cross(?:Region|Zone)/.test(name))).toEqual([]);
+  });
+
   test("costs as much when the last updates are still under way at the end", () => {
     const { metrics } = runOf({
       duration: "8 s",

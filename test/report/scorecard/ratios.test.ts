@@ -245,6 +245,21 @@ test("the bill has the ratio of rate times price, and none without a price", () 
   expect(cells[2].text).toBe("–");
 });
 
+test.each([
+  [{ regions: 0.02, zones: 0.01 }, ["51.84", "77.76", "129.60"]],
+  [0.02, ["51.84", "155.52", "207.36"]],
+])("with zones at %j, 2,592 and 7,776 GB a month have a bill each", (pricePerGB, bills) => {
+  const rates = Object.entries({ Region: 1e6, Zone: 3e6, Site: 4e6 });
+  const { runs } = reportWith([
+    Object.fromEntries(rates.map(([to, rate]) => [`steady.cross${to}WirePerSecond`, rate])),
+  ]);
+  const rows = scorecardOf([{ name: "", runs, pricePerGB }], rowsFor(runs)).rows.filter(({ label }) =>
+    /bill/.test(label),
+  );
+  expect(rows.map(({ label }) => label)).toEqual(["monthly bill, regions", "monthly bill, zones", "monthly bill"]);
+  expect(rows.map(({ cells }) => cells[0].text)).toEqual(bills);
+});
+
 test("the monthly volume has the ratio of its rate", () => {
   const side = (rate) => times(2, { "steady.crossSiteWirePerSecond": rate });
   const { cells } = cardOf({ a: side(3000), b: side(1000) }).rows.find(({ label }) => label === "across sites a month");

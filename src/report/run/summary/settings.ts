@@ -4,6 +4,7 @@ import { namesOf } from "../../../measure/faults/fault-words.ts";
 import { formatIds } from "../../../scenario/cluster/node-words.ts";
 import type { Join } from "../../../scenario/cluster/settings.ts";
 import { faultSeries } from "../../../scenario/faults/series.ts";
+import { linkEndNames } from "../../../scenario/network/regions.ts";
 import type { JitterSettings, LinkLimit, TransportSettings } from "../../../scenario/network/settings.ts";
 import { shippedWith } from "../../../scenario/protocol/registry.ts";
 import { isCockroach } from "../../../scenario/protocol/settings.ts";
@@ -38,11 +39,12 @@ function formatFaults(scenario: ReportedScenario): string[] {
 function cluster(scenario: ReportedScenario): string {
   const { cluster, network, protocol, duration, stop } = scenario;
   const used = new Set(cluster.places.map(({ site }) => site)).size;
-  const sites = countOf(used, "site");
+  const sites = countOf(used, network.regions ? "zone" : "site");
+  const regions = network.regions ? ` in ${countOf(network.regions.length, "region")}` : "";
   const of = used < network.sites.length ? ` of ${network.sites.length}` : "";
   const until = stop === null ? "" : `, or until ${formatDuration(stop.settle)} after membership is complete`;
   return [
-    `${countOf(cluster.nodes, "node")} at ${sites}${of}`,
+    `${countOf(cluster.nodes, "node")} at ${sites}${of}${regions}`,
     formatOverlayFacts(scenario) ?? formatJoin(cluster.join, !isCockroach(protocol)),
     ...(cluster.initialConnections ? [countOf(cluster.initialConnections.length, "initial connection")] : []),
     ...(cluster.descriptors || !isCockroach(protocol) ? [] : ["nodes publish no descriptors"]),
@@ -135,7 +137,8 @@ function formatLinks(links: readonly Link[]): string {
   return `along the shortest path over ${countOf(links.length, "link")} (each direction counted) ${of}`;
 }
 
-function lossAndLimits({ loss, limits, sites, buffer }: ReportedScenario["network"]): string[] {
+function lossAndLimits(network: ReportedScenario["network"]): string[] {
+  const [{ loss, limits, buffer }, sites] = [network, linkEndNames(network)];
   const sameJitter = (link: LinkLimit, other: LinkLimit) =>
     JSON.stringify(link.jitter) === JSON.stringify(other.jitter);
   const isBack = (link: LinkLimit, other: LinkLimit) =>

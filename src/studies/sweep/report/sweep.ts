@@ -6,6 +6,7 @@ import type { SetUp } from "../../../report/scorecard/set-up.ts";
 import type { Expectation } from "../../../scenario/expect/settings.ts";
 import { type MetricName, metrics, metricsNamed } from "../../../scenario/metrics/catalog.ts";
 import type { Metric } from "../../../scenario/metrics/metric.ts";
+import type { Price } from "../../../scenario/network/settings.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Axis, PointLevels } from "../../../scenario/sweep/sweep.ts";
 
@@ -43,7 +44,7 @@ export interface SweepResult {
   /** The scenario's `sweep.metrics`, and the rows that its `scorecard` adds. */
   readonly asked?: readonly string[] | undefined;
   readonly added?: readonly string[] | undefined;
-  readonly pricePerGB?: number | undefined;
+  readonly pricePerGB?: Price | undefined;
   /**
    * The finished runs of a point in the order of the seeds. Read anew at each call: 10,000 runs need not be in memory
    * at once.
