@@ -1,5 +1,6 @@
 import { microsecond, type Time } from "../../kernel/time.ts";
 import { hasMemberLists } from "../../scenario/cockroach/library-nodes.ts";
+import { regionNameOf } from "../../scenario/network/regions.ts";
 import { isProgram } from "../../scenario/protocol/settings.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Driver } from "../../simulation/driver.ts";
@@ -155,6 +156,7 @@ export function recorder(
         endTime,
         nodes,
         sites: network.sites,
+        ...(network.regions && { siteRegions: network.sites.map((_, site) => regionNameOf(network, site)) }),
         groups,
         releases: releases.names,
         keys,

@@ -9,6 +9,8 @@ export interface RecordingHeader {
   readonly endTime: Time;
   readonly nodes: number;
   readonly sites: readonly string[];
+  /** Where the sites are zones, the name of each one's region. */
+  readonly siteRegions?: readonly string[];
   readonly groups: readonly string[];
   readonly releases: readonly string[];
   /** The keys of which versions were recorded. The column `versionKey` indexes this list. */

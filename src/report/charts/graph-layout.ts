@@ -3,6 +3,7 @@ import type { OverlayShape } from "../../scenario/overlay/settings.ts";
 import { fitPlaces, type Layout, layoutNodes } from "../web/layout.ts";
 import { pathLayout } from "../web/path-layout.ts";
 import { type NodePoint, shapePlaces } from "../web/shape-layout.ts";
+import { zoneCircles } from "../web/zone-layout.ts";
 import type { GraphLink } from "./picture.ts";
 
 export interface UnplacedGraph {
@@ -10,6 +11,8 @@ export interface UnplacedGraph {
   readonly nodeSite: readonly number[];
   /** Those that have nodes, in a plane of any scale. */
   readonly sites: readonly (NodePoint & { readonly name: string })[];
+  /** Where they are zones, the name of each one's region. */
+  readonly siteRegions?: readonly string[] | undefined;
   /** Null without a fixed overlay. */
   readonly shape: OverlayShape | null;
   readonly links: readonly GraphLink[];
@@ -20,7 +23,7 @@ export interface UnplacedGraph {
 /** The replay's layouts: by site, or else by the overlay's shape. Crowds are arranged along the update's path. */
 export function graphLayout(graph: UnplacedGraph, width: number, height: number): Layout {
   const { nodeSite, sites, shape, links } = graph;
-  const isGrouped = sites.length > 1 && sites.length < nodeSite.length;
+  const isGrouped = sites.length > 1 && (sites.length < nodeSite.length || graph.siteRegions !== undefined);
   if (isGrouped) return bySite(graph, width, height);
   const nodeRadius = Math.min(12, (0.21 * height) / Math.sqrt(nodeSite.length));
   if (shape?.kind === "tree" && shape.children > 1 && nodeSite.length > maxLayeredTree) {
@@ -71,12 +74,14 @@ function byShape({ nodeSite: { length }, shape, links, path }: UnplacedGraph): N
 }
 
 function bySite(graph: UnplacedGraph, width: number, height: number): Layout {
-  const { nodeSite, sites } = graph;
+  const { nodeSite, sites, siteRegions } = graph;
+  const siteNames = sites.map(({ name }) => name);
   const layout = layoutNodes({
     width,
     height,
     nodeSite,
-    siteNames: sites.map(({ name }) => name),
+    siteNames,
+    siteRegions,
     siteX: sites.map(({ x }) => x),
     siteY: sites.map(({ y }) => y),
   });
@@ -86,7 +91,8 @@ function bySite(graph: UnplacedGraph, width: number, height: number): Layout {
     const [from = 0, to] = link.map((node) => nodeSite[node - 1]);
     if (from === to) members[from]?.links.push(link);
   }
-  const circles = apart(layout.sites);
+  const outer = apart(layout.regions ?? layout.sites);
+  const circles = siteRegions ? zoneCircles(outer, siteNames, siteRegions) : outer;
   let nodeRadius = 12;
   for (const [site, { x, y, radius }] of circles.entries()) {
     const { nodes, links } = assertDefined(members[site]);
@@ -98,7 +104,7 @@ function bySite(graph: UnplacedGraph, width: number, height: number): Layout {
       layout.y[node] = y + (radius - 1.6 * own) * place.y;
     }
   }
-  return { ...layout, nodeRadius, sites: circles };
+  return { ...layout, nodeRadius, sites: circles, ...(siteRegions && { regions: outer }) };
 }
 
 /** Shrinks the circles until there is room for names and links between them. */

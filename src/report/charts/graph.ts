@@ -4,6 +4,7 @@ import { sumBy } from "../../kernel/sum.ts";
 import { visibleLine } from "../safe-text.ts";
 import { wrap } from "../text-layout.ts";
 import { maxNamedSites } from "../web/layout.ts";
+import { zoneLabels } from "../web/zone-layout.ts";
 import { type ArrivalScale, rampColour } from "./arrival-scale.ts";
 import type { DrawnNode, Graph, GraphLink } from "./picture.ts";
 import { colours, font } from "./style.ts";
@@ -122,13 +123,16 @@ function fitted(graph: Graph, { width, height, above }: Frame): Graph {
   const zoom = Math.max(0.01, Math.min(room.x / graph.width, room.y / graph.height, 14 / graph.nodeRadius));
   const [left, top] = [(width - zoom * graph.width) / 2, (above + height - zoom * graph.height) / 2];
   const moved = ({ x, y }: Pick<DrawnNode, "x" | "y">) => ({ x: left + zoom * x, y: top + zoom * y });
+  const zoomed = (circles: Graph["sites"]) =>
+    circles.map((one) => ({ ...one, ...moved(one), radius: zoom * one.radius }));
   return {
     ...graph,
     width: zoom * graph.width,
     height: zoom * graph.height,
     nodeRadius: zoom * graph.nodeRadius,
     nodes: graph.nodes.map((node) => ({ ...node, ...moved(node) })),
-    sites: graph.sites.map((site) => ({ ...site, ...moved(site), radius: zoom * site.radius })),
+    sites: zoomed(graph.sites),
+    ...(graph.regions && { regions: zoomed(graph.regions) }),
   };
 }
 
@@ -166,9 +170,9 @@ function drawHeading(ctx: Context, graph: Graph, width: number): void {
   }
 }
 
-function drawSites(ctx: Context, { sites }: Graph): void {
-  ctx.fillStyle = "#f0f0ee";
-  for (const { x, y, radius } of sites) {
+function drawSites(ctx: Context, { sites, regions = [] }: Graph): void {
+  for (const [index, { x, y, radius }] of [...regions, ...sites].entries()) {
+    ctx.fillStyle = index < regions.length ? "#e2e2de" : regions.length > 0 ? "#f8f8f6" : "#f0f0ee";
     ctx.beginPath();
     ctx.arc(x, y, radius, 0, 2 * Math.PI);
     ctx.fill();
@@ -237,7 +241,10 @@ function drawNames(ctx: Context, graph: Graph, scale: ArrivalScale | null, frame
   // A node that has a site to itself is named through that.
   const named = nodes.flatMap(({ name, x, y }) => (name && sites.length < nodes.length ? { name, x, y, radius } : []));
   const taken: PlacedName[] = [];
-  if (sites.length <= maxNamedSites) drawBeside(ctx, sites, frame, taken);
+  const outer = graph.regions ?? sites;
+  if (outer.length <= maxNamedSites) drawBeside(ctx, outer, frame, taken);
+  Object.assign(ctx, { font: font(10), fillStyle: colours.ink });
+  for (const { name, x, y } of zoneLabels(sites, graph.regions)) ctx.fillText(name, x, y);
   if (named.length <= maxNamedNodes) drawBeside(ctx, named, frame, taken);
   ctx.restore();
 }

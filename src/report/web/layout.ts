@@ -1,18 +1,23 @@
 import { sumBy } from "../../kernel/sum.ts";
 import type { NodePoint } from "./shape-layout.ts";
+import { type Circles, zoneCircles } from "./zone-layout.ts";
 
 /** Where nodes are drawn, in pixels, with a circle around those of each site. */
 export interface Layout {
   readonly x: Float64Array;
   readonly y: Float64Array;
   readonly nodeRadius: number;
-  readonly sites: readonly { readonly x: number; readonly y: number; readonly radius: number; readonly name: string }[];
+  readonly sites: Circles;
+  /** Where the sites are zones, the circles around them. */
+  readonly regions?: Circles;
 }
 
 export interface Placement {
   readonly width: number;
   readonly height: number;
   readonly siteNames: readonly string[];
+  /** Where the sites are zones, the name of each one's region. */
+  readonly siteRegions?: readonly string[] | undefined;
   /** In a plane of any scale. */
   readonly siteX: ArrayLike<number>;
   readonly siteY: ArrayLike<number>;
@@ -24,9 +29,17 @@ export interface Placement {
  * Sites where their latencies put them, moved apart until their circles do not overlap; the nodes of each in a ring, or
  * a disk if they are many.
  */
-export function layoutNodes({ width, height, siteNames, siteX, siteY, nodeSite }: Placement): Layout {
+export function layoutNodes(placement: Placement): Layout {
+  const { width, height, siteNames, siteRegions, siteX, siteY, nodeSite } = placement;
   const members: number[][] = siteNames.map(() => []);
   for (let node = 1; node <= nodeSite.length; node++) members[nodeSite[node - 1] ?? 0]?.push(node);
+  if (siteRegions !== undefined) {
+    const { sites: regions, nodeRadius: largest } = layoutNodes(byRegion(placement, siteRegions));
+    const sites = zoneCircles(regions, siteNames, siteRegions);
+    const fitting = sites.map(({ radius }, site) => radius / siteRadius(members[site]?.length ?? 0, 1, Infinity));
+    const nodeRadius = Math.max(1, Math.min(largest, ...fitting));
+    return { ...placeNodes(members, sites, nodeRadius, 1), nodeRadius, sites, regions };
+  }
   const room = Math.min(width, height);
   let nodeRadius = Math.max(
     1.5,
@@ -48,8 +61,33 @@ export function layoutNodes({ width, height, siteNames, siteX, siteY, nodeSite }
   }
   // A site that has the picture for itself fills its width.
   const stretch = circles.length > 1 ? 1 : Math.max(1, Math.min(maxStretch, (width / 2 - 28) / (room / 2 - 28)));
-  const x = new Float64Array(nodeSite.length + 1);
-  const y = new Float64Array(nodeSite.length + 1);
+  return { ...placeNodes(members, circles, nodeRadius, stretch), nodeRadius, sites: circles };
+}
+
+/** The regions as sites, each at the place of one of its zones, which are close together. */
+function byRegion(placement: Placement, siteRegions: readonly string[]): Placement {
+  const { width, height, siteX, siteY, nodeSite } = placement;
+  const siteNames = [...new Set(siteRegions)];
+  const firsts = siteNames.map((name) => siteRegions.indexOf(name));
+  const regionOf = siteRegions.map((name) => siteNames.indexOf(name));
+  return {
+    width,
+    height,
+    siteNames,
+    siteX: firsts.map((site) => siteX[site] ?? 0),
+    siteY: firsts.map((site) => siteY[site] ?? 0),
+    nodeSite: Array.from(nodeSite, (site) => regionOf[site] ?? 0),
+  };
+}
+
+function placeNodes(
+  members: readonly number[][],
+  circles: readonly Circle[],
+  nodeRadius: number,
+  stretch: number,
+): Pick<Layout, "x" | "y"> {
+  const x = new Float64Array(sumBy(members, ({ length }) => length) + 1);
+  const y = new Float64Array(x.length);
   for (const [site, nodes] of members.entries()) {
     const circle = circles[site];
     if (circle === undefined) continue;
@@ -59,7 +97,7 @@ export function layoutNodes({ width, height, siteNames, siteX, siteY, nodeSite }
       y[node] = circle.y + distance * Math.sin(angle);
     }
   }
-  return { x, y, nodeRadius, sites: circles };
+  return { x, y };
 }
 
 /** The names of more sites than this would cover the picture. */

@@ -10,6 +10,7 @@ import { type NodePoint, shapePlaces } from "./shape-layout.ts";
 import type { ViewStore } from "./store.ts";
 import { theme } from "./theme.ts";
 import { afterglow, speedOf, type View } from "./view.ts";
+import { zoneLabels } from "./zone-layout.ts";
 
 /** The picture of the cluster at the view's moment. */
 export class Overlay {
@@ -151,6 +152,7 @@ export class Overlay {
           width,
           height,
           siteNames: this.#run.header.sites,
+          siteRegions: this.#run.header.siteRegions,
           siteX: this.#run.column("siteX"),
           siteY: this.#run.column("siteY"),
           nodeSite: this.#run.column("nodeSite"),
@@ -211,11 +213,11 @@ function distanceToLine({ x, y }: Layout, { client, server }: RecordedConnection
   return Math.hypot(ax + along * (bx - ax) - px, ay + along * (by - ay) - py);
 }
 
-function drawSites(context: CanvasRenderingContext2D, { sites }: Layout): void {
-  if (sites.length === 1 || sites.length > maxNamedSites) return;
+function drawSites(context: CanvasRenderingContext2D, { sites, regions = [] }: Layout): void {
+  if (sites.length === 1 || (regions.length || sites.length) > maxNamedSites) return;
   context.lineWidth = 1;
   context.strokeStyle = theme().line;
-  for (const { x, y, radius } of sites) {
+  for (const { x, y, radius } of [...regions, ...sites]) {
     context.beginPath();
     context.arc(x, y, radius, 0, 2 * Math.PI);
     context.stroke();
@@ -223,8 +225,8 @@ function drawSites(context: CanvasRenderingContext2D, { sites }: Layout): void {
 }
 
 /** Above the connections, with a halo: names must stay readable. */
-function nameSites(context: CanvasRenderingContext2D, { sites }: Layout): void {
-  if (sites.length === 1 || sites.length > maxNamedSites) return;
+function nameSites(context: CanvasRenderingContext2D, { sites, regions }: Layout): void {
+  if (sites.length === 1 || (regions ?? sites).length > maxNamedSites) return;
   const { ink, surface } = theme();
   context.font = "600 12px system-ui, sans-serif";
   context.textAlign = "center";
@@ -232,9 +234,11 @@ function nameSites(context: CanvasRenderingContext2D, { sites }: Layout): void {
   context.lineJoin = "round";
   context.strokeStyle = surface;
   context.fillStyle = ink;
-  for (const { x, y, radius, name } of sites) {
-    context.strokeText(visibleText(name), x, y - radius - 5);
-    context.fillText(visibleText(name), x, y - radius - 5);
+  const above = (regions ?? sites).map(({ x, y, radius, name }) => ({ x, y: y - radius - 5, name }));
+  const inside = zoneLabels(sites, regions).map((label) => ({ ...label, y: label.y + 4 }));
+  for (const { x, y, name } of [...above, ...inside]) {
+    context.strokeText(visibleText(name), x, y);
+    context.fillText(visibleText(name), x, y);
   }
 }
 

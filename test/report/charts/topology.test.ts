@@ -53,6 +53,15 @@ test("a site without nodes changes no node's site or position", () => {
 });
 
 describe("the figure `topology`", { tags: "slow" }, () => {
+  test.each([4, 6, 24])("%i nodes lie inside their zones, and zones inside their regions", (count) => {
+    const network = "{ sites: { names: [eu, us], latency: 40 ms }, zones: 3 }";
+    const { nodes, sites, regions, nodeRadius } = graphOf(simulated(`nodes: ${count}, overlay: line`, { network }));
+    const around = (circles: Graph["sites"], { x, y }: { x: number; y: number }, radius: number) =>
+      circles.filter((one) => Math.hypot(one.x - x, one.y - y) + radius <= one.radius).map(({ name }) => name);
+    for (const node of nodes) expect(around(sites, node, nodeRadius)).toEqual([node.site]);
+    for (const zone of sites) expect(around(regions, zone, zone.radius)).toEqual([zone.name.slice(0, 2)]);
+  });
+
   test("a node's arrival time is its distance from the publisher", () => {
     const picture = pictureOf({ ring: simulated("nodes: 5, overlay: ring") });
     const [nodes, edges] = figureTables(picture).map(({ text }) => text().trim().split("\n"));

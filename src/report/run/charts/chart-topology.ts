@@ -2,6 +2,7 @@ import { formatCount, formatDuration } from "../../../kernel/units.ts";
 import { linkPairs, maxTopologyNodes, pathOf, type TopologyMeasurement } from "../../../measure/members/topology.ts";
 import { siteLayout } from "../../../measure/recording/site-layout.ts";
 import type { SampleUpdate } from "../../../measure/spread/sample-update.ts";
+import { regionNameOf } from "../../../scenario/network/regions.ts";
 import { graphLayout, type UnplacedGraph } from "../../charts/graph-layout.ts";
 import type { DrawnNode, Graph, GraphLink, Picture } from "../../charts/picture.ts";
 import { countOf } from "../../format.ts";
@@ -56,9 +57,9 @@ const emptyGraph = { width: 1, height: 0, nodeRadius: 1, nodes: [], sites: [], p
 function topologyGraph(scenario: ReportedScenario, topology: TopologyMeasurement, aspect: number): Graph {
   const { update } = topology;
   const [links, path] = [distinct(linkPairs(topology)), distinct(pathOf(update))];
-  const { sites, nodeSite } = sitesOf(scenario, topology);
+  const { sites, siteRegions, nodeSite } = sitesOf(scenario, topology);
   const shape = scenario.cluster.overlay?.shape ?? null;
-  const layout = graphLayout({ sites, nodeSite, shape, links, path }, 420 * aspect, 420);
+  const layout = graphLayout({ sites, siteRegions, nodeSite, shape, links, path }, 420 * aspect, 420);
   const { moved, ...size } = cropped(layout);
   const outcomeOf = outcomes(update);
   const nodes = nodeSite.map((site, index): DrawnNode => {
@@ -79,6 +80,8 @@ function topologyGraph(scenario: ReportedScenario, topology: TopologyMeasurement
   const cutPairs = new Set(cutLinks.map(pairOf));
   const oneWay = distinct(cutLinks.filter((_, index) => topology.cut?.oneWay[index]));
   const cut = [...path, ...others].filter((link) => cutPairs.has(pairOf(link)));
+  const placed = (circles: Layout["sites"]) =>
+    circles.map(({ name, x, y, radius }) => ({ name, ...moved(x, y), radius: rounded(radius) }));
   const cutCount = links.length > 0 ? formatCount(cut.length) : countOf(cut.length, "hop");
   return {
     title: "",
@@ -88,9 +91,10 @@ function topologyGraph(scenario: ReportedScenario, topology: TopologyMeasurement
     nodeRadius,
     nodes,
     sites:
-      sites.length === nodes.length
+      sites.length === nodes.length && !layout.regions
         ? nodes.map(({ site, name = site, x, y }) => ({ name, x, y, radius: nodeRadius }))
-        : layout.sites.map(({ name, x, y, radius }) => ({ name, ...moved(x, y), radius: rounded(radius) })),
+        : placed(layout.sites),
+    ...(layout.regions && { regions: placed(layout.regions) }),
     path,
     links: others,
     ...(cut.length > 0 && { cut }),
@@ -137,7 +141,7 @@ function captionOf(links: number, cut: string, nodes: readonly DrawnNode[]): str
 function sitesOf(
   { cluster, network }: ReportedScenario,
   { map }: TopologyMeasurement,
-): Pick<UnplacedGraph, "sites" | "nodeSite"> {
+): Pick<UnplacedGraph, "sites" | "siteRegions" | "nodeSite"> {
   const names = [...new Set(cluster.places.map(({ site }) => site))];
   const indices = names.map((name) => network.sites.indexOf(name));
   const rows = network.latency.kind === "rows" ? network.latency.rows : null;
@@ -145,7 +149,8 @@ function sitesOf(
   const places = map ? indices.map((site) => map[site]) : siteLayout({ sites: names, latency });
   const nodeSite = new Array<number>(cluster.nodes).fill(0);
   for (const { site, nodes } of cluster.places) for (const id of nodes) nodeSite[id - 1] = names.indexOf(site);
-  return { nodeSite, sites: names.map((name, at) => ({ name, x: 0, y: 0, ...places[at] })) };
+  const siteRegions = network.regions && indices.map((site) => regionNameOf(network, site));
+  return { nodeSite, siteRegions, sites: names.map((name, at) => ({ name, x: 0, y: 0, ...places[at] })) };
 }
 
 /** The layout's bounding box, and the move that puts its corner at the origin. */
@@ -153,7 +158,7 @@ function cropped(layout: Layout) {
   const range = (axis: "x" | "y") => {
     const ends = [
       ...[...layout[axis].slice(1)].flatMap((at) => [at - layout.nodeRadius, at + layout.nodeRadius]),
-      ...layout.sites.flatMap((site) => [site[axis] - site.radius, site[axis] + site.radius]),
+      ...(layout.regions ?? layout.sites).flatMap((site) => [site[axis] - site.radius, site[axis] + site.radius]),
     ];
     return [Math.min(...ends), Math.max(...ends)] as const;
   };
