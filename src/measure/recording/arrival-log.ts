@@ -12,16 +12,14 @@ interface RecordedKey {
   /** The newest version's timestamp, kept apart because that version is nearly always the one that arrives. */
   newestTime: ClockTime | null;
   newest: number;
-  /** The last `maxOlder` versions before the newest, oldest first. Still older ones are hardly ever under way. */
-  older: readonly { readonly valueTime: ClockTime | null; readonly version: number }[];
+  /** The recorded versions before the newest, by timestamp. A fault may hold back any of them. */
+  older?: Map<ClockTime | null, number>;
   /** The nodes that got the newest version, or a later one, after the end of the run. */
   lateHolders?: Set<number>;
 }
 
 /** The version number that stands for a version that is not recorded. */
 const notRecorded = -1;
-
-const maxOlder = 7;
 
 interface RecordedVersion {
   readonly key: RecordedKey;
@@ -163,7 +161,6 @@ export class ArrivalLog {
       versions: 0,
       newestTime: null,
       newest: notRecorded,
-      older: [],
     };
     this.#keys[key.index] = recorded;
     return recorded;
@@ -175,10 +172,7 @@ export class ArrivalLog {
     const ttl = Number.isFinite(expiry) && expiry < maxTime ? Math.max(0, Math.round(expiry - time)) + 1 : 0;
     const isPinned = key.isFeatured && this.#pinned++ < this.#featured.versions;
     const version = { key, index, isPinned, origin, publishedAt: time, ttl };
-    if (index > 0) {
-      const newest = { valueTime: key.newestTime, version: key.newest };
-      key.older = [...key.older.slice(key.older.length < maxOlder ? 0 : 1), newest];
-    }
+    if (key.newest !== notRecorded) key.older = (key.older ?? new Map()).set(key.newestTime, key.newest);
     key.newestTime = info.record.time;
     key.newest = this.#keeps(version) ? this.#versions.push(version) - 1 : notRecorded;
     return key.newest;
@@ -236,7 +230,9 @@ export class ArrivalLog {
     for (const key of this.#keys) {
       if (key === undefined) continue;
       key.newest = renumbered(key.newest);
-      key.older = key.older.map(({ valueTime, version }) => ({ valueTime, version: renumbered(version) }));
+      for (const [valueTime, version] of key.older ?? [])
+        if (renumbered(version) === notRecorded) key.older?.delete(valueTime);
+        else key.older?.set(valueTime, renumbered(version));
     }
   }
 }
@@ -245,5 +241,5 @@ export class ArrivalLog {
 const maxTime = 4e15;
 
 function olderVersion({ older }: RecordedKey, valueTime: ClockTime): number {
-  return older.findLast((entry) => entry.valueTime === valueTime)?.version ?? notRecorded;
+  return older?.get(valueTime) ?? notRecorded;
 }
