@@ -1,15 +1,15 @@
 import { type CheckedScenario, failsCheck, type Recording } from "../check/checked.ts";
 import { detailsOf, suspectSeed } from "../check/details.ts";
-import { overallOf } from "../check/overall.ts";
+import { largestChanges, overallOf } from "../check/overall.ts";
 import {
   deliveryCaveat,
   formatBandwidth,
   formatStates,
-  leadingRows,
   type OverviewCell,
   type OverviewRow,
   overviewOf,
 } from "../check/overview.ts";
+import { bySize } from "../compare/comparison.ts";
 import type { MeanValue } from "../compare/mean-value.ts";
 import { countOf } from "../format.ts";
 import { changeTable, codeInText, commandBlock } from "./blocks.ts";
@@ -22,14 +22,13 @@ type CommandOf = (checked: CheckedScenario, seed: number) => string;
 
 /**
  * The results of a check as a page: a list of the scenarios, the worst first, each with bars for before and after, and
- * its details, which are unfolded for the worst failures.
+ * its details, which are unfolded if it is the only one.
  */
 export function checkPage(
   all: readonly CheckedScenario[],
   { recording, commandOf }: { readonly recording: Recording; readonly commandOf: CommandOf },
 ): Page {
   const rows = overviewOf(all, recording);
-  const leading = leadingRows(rows);
   const title = `${rows.some(({ fails }) => fails) ? "Check failed. " : ""}${countOf(all.length, "scenario")}: ${formatStates(rows)}`;
   const bandwidth = formatBandwidth(all);
   return {
@@ -39,7 +38,7 @@ export function checkPage(
     body: html`
 <header class="intro"><h1>${title}</h1></header>
 <p class="note">Upper bar: the baseline; lower bar: now.</p>
-<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, leading.includes(row), recording, commandOf))}</div>
+<div id="scenarios">${rows.map((row, index) => entry(row, `scenario-${index}`, rows.length === 1, recording, commandOf))}</div>
 ${bandwidth === null ? null : html`<div class="verdict"><p>Bandwidth: ${codeInText(bandwidth)}</p></div>`}`,
   };
 }
@@ -57,7 +56,13 @@ ${checked.subject === undefined ? null : html`<p class="note">${[checked.subject
 function tagsOf({ checked, state }: OverviewRow): string[] {
   const { comparison } = checked;
   const overall = comparison === null || comparison.verdict === "same" ? "" : overallOf(comparison);
-  const directions = ["worse", "better"].filter((direction) => overall === direction || overall === "a trade-off");
+  // Without an overall verdict, as with one seed, the largest change gives the direction, and so does any over 5 %.
+  const moved = (comparison === null ? [] : largestChanges(comparison).sort(bySize)).filter(
+    ({ isTolerated, relative }, index) => !isTolerated && (index === 0 || Math.abs(relative ?? 1) > 0.05),
+  );
+  const directions = ["worse", "better"].filter(
+    (way) => overall === way || overall === "a trade-off" || moved.some(({ direction }) => direction === way),
+  );
   return [state, ...directions, deliveryCaveat(checked)].filter((tag) => tag !== null);
 }
 

@@ -11,8 +11,8 @@ import {
   Tooltip,
 } from "chart.js";
 import type { Time } from "../../kernel/time.ts";
-import { clockText, tickText } from "./clock-text.ts";
-import { make, setText } from "./dom.ts";
+import { clockText, ticksOf } from "./clock-text.ts";
+import { make, setText, swatch } from "./dom.ts";
 import { downloadButtons } from "./downloads.ts";
 import { drawFaults, type FaultSpan } from "./fault-spans.ts";
 import { type Points, valueAt } from "./reported-series.ts";
@@ -117,7 +117,6 @@ export class PanelChart {
     const panel = this.#panel;
     const { muted, line } = theme();
     const look = { ticks: { color: muted }, grid: { color: line } };
-    const span = () => this.#view.to - this.#view.from;
     return new Chart(this.#canvas, {
       type: "line",
       plugins: [
@@ -155,13 +154,8 @@ export class PanelChart {
             min: this.#view.from,
             max: this.#view.to,
             grid: look.grid,
-            ticks: {
-              ...look.ticks,
-              maxTicksLimit: 6,
-              maxRotation: 0,
-              includeBounds: false,
-              callback: (value) => tickText(Number(value), span() / 8),
-            },
+            afterBuildTicks: (scale) => Object.assign(scale, { ticks: ticksOf(this.#view, 6) }),
+            ticks: { ...look.ticks, maxRotation: 0, callback: (_, index) => ticksOf(this.#view, 6)[index]?.label },
           },
           y: {
             type: panel.look === "points" ? "logarithmic" : "linear",
@@ -177,7 +171,7 @@ export class PanelChart {
           legend: { display: false },
           tooltip: {
             callbacks: {
-              title: ([item]) => clockText(item?.parsed.x ?? 0, span()),
+              title: ([item]) => clockText(item?.parsed.x ?? 0, this.#view),
               label: ({ dataset, parsed }) => `${dataset.label}: ${panel.format(parsed.y ?? 0)}`,
             },
           },
@@ -193,11 +187,10 @@ export class PanelChart {
     this.#cursor.style.transform = `translateX(${pixel}px)`;
   }
 
-  #legendEntry(index: number, { label, colour, isDashed }: Series): HTMLElement {
+  #legendEntry(index: number, { label, colour }: Series): HTMLElement {
     const value = make("span", { class: "value" });
     this.#values[index] = value;
-    const swatch = make("span", { class: `swatch series-${colour + 1}${isDashed ? " dashed" : ""}` });
-    const toggle = make("button", { type: "button", "aria-pressed": "true" }, swatch, label, " ", value);
+    const toggle = make("button", { type: "button", "aria-pressed": "true" }, swatch(colour), label, " ", value);
     toggle.addEventListener("click", () => {
       const chart = this.#drawn?.chart;
       if (chart === undefined) return;

@@ -2,14 +2,15 @@ import type { Time } from "../../kernel/time.ts";
 import { clockText, parseTime } from "./clock-text.ts";
 import { button, make, setText } from "./dom.ts";
 import type { Movement } from "./movement.ts";
-import { categoriesOf, colourNames } from "./node-colours.ts";
+import { colourNames, coloursOf } from "./node-colours.ts";
+import { following } from "./opening.ts";
 import type { RunModel } from "./run-model.ts";
 import type { Shown } from "./stage.ts";
 import type { ViewStore } from "./store.ts";
 import type { NodeColour } from "./view.ts";
 
 /** The row above the picture: time on the left, what to look at on the right. */
-export function makeControls(store: ViewStore, run: RunModel, movement: Movement, end: Time): Shown {
+export function makeControls(store: ViewStore, runs: readonly RunModel[], movement: Movement, end: Time): Shown {
   const parts = [
     playButton(movement),
     clock(store, end),
@@ -20,9 +21,9 @@ export function makeControls(store: ViewStore, run: RunModel, movement: Movement
     plain(button("+", "zoom in (+)", () => movement.zoom(0.5))),
     plain(button("all", "show the whole run (0)", movement.whole)),
     plain(make("span", { class: "space" })),
-    colourChoice(store, run),
-    nodeField(store, run),
-    keyField(store, run),
+    colourChoice(store, runs),
+    nodeField(store, runs),
+    keyField(store, runs),
   ];
   return {
     element: make(
@@ -57,13 +58,13 @@ function playButton({ toggle }: Movement): Shown {
 
 function clock(store: ViewStore, end: Time): Shown {
   const element = make("input", { class: "clock", "aria-label": "time", size: 9, spellcheck: "false" });
-  const text = () => clockText(store.view.time, store.view.to - store.view.from);
   element.addEventListener("change", () => {
     const time = parseTime(element.value);
-    if (time === null) element.value = text();
-    else store.update({ time: Math.min(end, time), isPlaying: false });
+    element.setCustomValidity(time === null ? "Type a time such as 3.2 s, 800 ms or 12:35." : "");
+    if (time !== null) store.update({ time: Math.min(end, time), isPlaying: false });
+    element.reportValidity();
   });
-  return field(element, text);
+  return field(element, () => clockText(store.view.time, store.view));
 }
 
 const speeds: readonly (readonly [label: string, nanosecondsPerSecond: number])[] = [
@@ -77,40 +78,30 @@ const speeds: readonly (readonly [label: string, nanosecondsPerSecond: number])[
 
 function speedChoice(store: ViewStore): Shown {
   const options = [["", "speed: auto"], ...speeds.map(([label, size]) => [String(size), label] as const)] as const;
-  return plain(choice("speed", options, (value) => store.update({ speed: value === "" ? null : Number(value) })));
+  const element = choice("speed", options, (value) => store.update({ speed: value === "" ? null : Number(value) }));
+  return field(element, () => String(store.view.speed ?? ""));
 }
 
-function colourChoice(store: ViewStore, run: RunModel): Shown {
-  const colours = (Object.keys(colourNames) as NodeColour[]).filter(
-    (colour) => (colour !== "known" || run.header.hasMembership) && (categoriesOf(run, colour)?.length ?? 2) > 1,
-  );
+function colourChoice(store: ViewStore, runs: readonly RunModel[]): Shown {
   const element = choice(
     "colour nodes by",
-    colours.map((name) => [name, `colours: ${colourNames[name]}`] as const),
+    coloursOf(runs).map((name) => [name, `colours: ${colourNames[name]}`] as const),
     (value) => store.update({ colour: value as NodeColour, key: null }),
   );
-  element.append(make("option", { value: "", hidden: true }, "colours: followed key"));
-  return {
-    element,
-    show({ key, colour }) {
-      const value = key === null ? colour : "";
-      if (element.value !== value) element.value = value;
-    },
-  };
+  element.append(make("option", { value: "", hidden: true }, "colours: update"));
+  return field(element, () => (store.view.key === null ? store.view.colour : ""));
 }
 
-function nodeField(store: ViewStore, run: RunModel): Shown {
-  const { nodes } = run.header;
+function nodeField(store: ViewStore, runs: readonly RunModel[]): Shown {
   const element = make("input", {
     type: "number",
     min: 1,
-    max: nodes,
+    max: Math.max(...runs.map(({ header }) => header.nodes)),
     placeholder: "node",
     "aria-label": "select a node",
   });
   element.addEventListener("change", () => {
-    const id = Number(element.value);
-    store.update({ node: id >= 1 && id <= nodes ? id : null, link: null });
+    if (element.reportValidity()) store.update({ node: Number(element.value) || null, link: null });
   });
   return field(element, () => String(store.view.node ?? ""));
 }
@@ -118,7 +109,7 @@ function nodeField(store: ViewStore, run: RunModel): Shown {
 /** The maximum number of suggested keys. */
 const maxOffered = 3000;
 
-function keyField(store: ViewStore, run: RunModel): Shown {
+function keyField(store: ViewStore, runs: readonly RunModel[]): Shown {
   const element = make("input", {
     list: "keys",
     type: "search",
@@ -126,23 +117,28 @@ function keyField(store: ViewStore, run: RunModel): Shown {
     "aria-label": "follow a key",
     spellcheck: "false",
   });
-  element.addEventListener("change", () => {
-    const text = element.value.trim();
-    store.update({ key: text === "" ? null : text });
-  });
+  element.addEventListener("change", () =>
+    store.update(following(runs, element.value.trim() || null, store.view.time)),
+  );
+  const keys = [...new Set(runs.flatMap(({ header }) => header.keys))];
   const list = make("datalist", { id: "keys" });
-  const offer = () => list.append(...run.header.keys.slice(0, maxOffered).map((key) => make("option", { value: key })));
+  const offer = () => list.append(...keys.slice(0, maxOffered).map((key) => make("option", { value: key })));
   element.addEventListener("focus", offer, { once: true });
   const { show } = field(element, () => store.view.key ?? "");
   return { element: make("span", { class: "keys" }, element, list), show };
 }
 
 /** A field that shows the view, except while somebody types into it. */
-function field(element: HTMLInputElement, text: () => string): Shown {
+function field(element: HTMLInputElement | HTMLSelectElement, text: () => string): Shown {
+  let isEdited = false;
+  for (const type of ["input", "change", "blur"]) element.addEventListener(type, () => (isEdited = type === "input"));
   return {
     element,
-    show() {
-      if (document.activeElement !== element) element.value = text();
+    show({ isPlaying }) {
+      // A running clock would move the caret of whoever is about to type.
+      if (isEdited || element.value === text() || (isPlaying && document.activeElement === element)) return;
+      element.value = text();
+      element.setCustomValidity("");
     },
   };
 }

@@ -3,29 +3,45 @@
 import type { Duration, Time } from "../../kernel/time.ts";
 import { wildcard } from "../../scenario/wildcard.ts";
 import type { ReportedModel } from "./reported-series.ts";
-import type { Version } from "./run-model.ts";
+import type { RecordedArrival, Version } from "./run-model.ts";
+
+type Receipt = RecordedArrival & { readonly version: Version };
+
+/** A key's versions, newest first, each with what first brought it or a newer one to each node. The map is reused. */
+function* receipts({ run, data }: ReportedModel, key: string): Generator<[Version, ReadonlyMap<number, Receipt>]> {
+  const first = new Map<number, Receipt>();
+  for (const version of run.versionsOf(key).toReversed()) {
+    for (const arrival of run.arrivalsOf(version, data.header.closedAt))
+      if (arrival.time <= (first.get(arrival.node)?.time ?? arrival.time))
+        first.set(arrival.node, { ...arrival, version });
+    yield [version, first];
+  }
+}
+
+/** By node: how it first got a version or, if it skipped that, a newer one. A node that missed it has no entry. */
+export function receiptsOf(model: ReportedModel, wanted: Version): ReadonlyMap<number, Receipt> {
+  for (const [version, first] of receipts(model, model.run.header.keys[wanted.key] ?? ""))
+    if (version === wanted) return first;
+  return new Map();
+}
 
 /**
  * For the `wanted` versions of a key: when each node first had it or a newer one, ascending; infinity for never. The
  * nodes are those that were live at the publication, unless they went down without it.
  */
-export function deliveryTimes(
-  { run, data }: ReportedModel,
-  key: string,
-  wanted: ReadonlySet<Version>,
-): Map<Version, Time[]> {
+export function deliveryTimes(model: ReportedModel, key: string, wanted: ReadonlySet<Version>): Map<Version, Time[]> {
+  const { run, data } = model;
   // For housekeeping, a newer version counts however late it comes.
   const isPerishable = data.header.keys?.some((pattern) => wildcard(pattern)(key)) ?? false;
-  const heldFrom = new Map<number, Time>();
   const found = new Map<Version, Time[]>();
-  for (const version of run.versionsOf(key).toReversed()) {
-    if (run.header.thinned.versions > 1) heldFrom.clear();
-    for (const { node, time } of run.arrivalsOf(version, data.header.closedAt))
-      heldFrom.set(node, Math.min(time, heldFrom.get(node) ?? time));
+  for (const [version, first] of receipts(model, key)) {
     if (!wanted.has(version)) continue;
     const times: Time[] = [];
     for (let node = 1; node <= run.header.nodes; node++) {
-      const time = heldFrom.get(node) ?? Number.POSITIVE_INFINITY;
+      const receipt = first.get(node);
+      // A thinned recording may lack the newer version that came first.
+      const isKnown = receipt !== undefined && (receipt.version === version || run.header.thinned.versions === 1);
+      const time = isKnown ? receipt.time : Number.POSITIVE_INFINITY;
       const isExpired = isPerishable && node !== version.origin && time >= version.expires;
       if (run.staysLive(node, version.time, time)) times.push(isExpired ? Number.POSITIVE_INFINITY : time);
     }

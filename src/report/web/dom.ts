@@ -25,6 +25,30 @@ export function button(label: string, title: string, onClick: () => void): HTMLB
   return made;
 }
 
+/** A square in one of the theme's colours for series. */
+export function swatch(index: number): HTMLElement {
+  return make("span", { class: "swatch series", style: `background: var(--series-${index + 1})` });
+}
+
+/**
+ * Gives `parent` these children, but keeps the elements that it has where it can, so that none loses the focus or a
+ * click. Of their listeners, only `onclick` is carried over.
+ */
+export function patch(parent: Element, children: readonly Node[]): void {
+  for (const extra of [...parent.childNodes].slice(children.length)) extra.remove();
+  for (const [index, child] of children.entries()) {
+    const old = parent.childNodes[index];
+    if (old === undefined) parent.append(child);
+    else if (old instanceof HTMLElement && child instanceof HTMLElement && old.tagName === child.tagName) {
+      for (const name of old.getAttributeNames()) if (!child.hasAttribute(name)) old.removeAttribute(name);
+      for (const { name, value } of child.attributes)
+        if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+      old.onclick = child.onclick;
+      patch(old, [...child.childNodes]);
+    } else if (!old.isEqualNode(child)) old.replaceWith(child);
+  }
+}
+
 /** Sets the text only if it is another one: the browser then has nothing to lay out. */
 export function setText(element: Element, text: string): void {
   const visible = visibleText(text);

@@ -1,4 +1,4 @@
-import { Chart, type TooltipItem } from "chart.js";
+import { type ActiveElement, Chart, type TooltipItem } from "chart.js";
 import { formatDuration } from "../../kernel/units.ts";
 import { arrivalScale } from "../charts/arrival-scale.ts";
 import { formatTick } from "../charts/axis.ts";
@@ -9,7 +9,7 @@ import { graphKey } from "../charts/graph-key.ts";
 import { legendOf, legendTitleOf } from "../charts/legend.ts";
 import { drawKey, keyWidth } from "../charts/markers.ts";
 import { layOut, panelConfig } from "../charts/panel.ts";
-import type { Curve, DrawnNode, Graph, Panel, Picture, Point } from "../charts/picture.ts";
+import type { Curve, DrawnNode, Graph, Panel, Picture } from "../charts/picture.ts";
 import { graphGrid } from "../charts/style.ts";
 import { make } from "./dom.ts";
 import { downloadButtons } from "./downloads.ts";
@@ -18,9 +18,14 @@ import { downloadButtons } from "./downloads.ts";
 const scale = 0.82;
 
 /** Draws figures with the code that draws their files, each panel in the size that the page gives it. */
-export function showFigures(root: HTMLElement, pictures: readonly Picture[], signal?: AbortSignal): void {
+export function showFigures(
+  root: HTMLElement,
+  pictures: readonly Picture[],
+  signal?: AbortSignal,
+  picker?: Picker,
+): void {
   root.classList.add("charts");
-  root.replaceChildren(...pictures.map((picture) => figureOf(picture, signal)));
+  root.replaceChildren(...pictures.map((picture) => figureOf(picture, signal, { picker })));
 }
 
 /** Like `showFigures`, with one legend above all figures for the series that several of them have. */
@@ -54,19 +59,19 @@ function isSameEntry(a: Curve, b: Curve): boolean {
   return a.label === b.label && a.look.colour === b.look.colour;
 }
 
-/** Makes the points of a figure selectable. */
-interface Picker {
+/** Makes the points of a figure that have an `index` selectable. */
+export interface Picker {
   /** Drawn behind the curves, and left out of downloads. */
   readonly highlights: readonly Curve[];
-  /** The lines of a point's tooltip. */
-  describe(point: Point): string[];
-  pick(point: Point): void;
+  /** The lines of a point's tooltip, below its values. */
+  describe(index: number): string[];
+  pick(index: number): void;
 }
 
 export function figureOf(
   picture: Picture,
   signal: AbortSignal | undefined,
-  { picker, shared }: { readonly picker?: Picker; readonly shared?: SharedLegend } = {},
+  { picker, shared }: { readonly picker?: Picker | undefined; readonly shared?: SharedLegend } = {},
 ): HTMLElement {
   const { file, title, notes, graphs = [] } = picture;
   const hidden = new Set<string>();
@@ -168,33 +173,35 @@ function drawPanel(plot: HTMLElement, panel: Panel, picker: Picker | undefined):
     const tick = panel[on].ticks?.find((tick) => tick.value === (tick.name === undefined ? value : Math.round(value)));
     return [tick?.label ?? [formatTick(value), laidOut[on].unit.name]].flat().join(" ");
   };
+  const indexOf = (hits: readonly ActiveElement[]) =>
+    hits.flatMap(({ datasetIndex, index }) => panel.curves[datasetIndex]?.points[index]?.index ?? []).slice(0, 1);
+  const isPickable = picker !== undefined && panel.curves.some(({ points }) => points[0]?.index !== undefined);
   const callbacks = {
-    title: ([item]: TooltipItem<"line">[]) => (item && !picker ? valueOn("x", item) : ""),
+    title: ([item]: TooltipItem<"line">[]) => (item ? valueOn("x", item) : ""),
     label: (item: TooltipItem<"line">) => {
       const curve = panel.curves[item.datasetIndex];
       const point = curve?.points[item.dataIndex];
-      if (picker && point) return picker.describe(point);
       return `${curve?.label || panel.y.title}: ${point?.isOffScale ? point.caveat : valueOn("y", item)}`;
     },
+    footer: () => indexOf(chart.getActiveElements()).flatMap((index) => picker?.describe(index) ?? []),
   };
   // A highlight repeats the point above it.
   const filter = ({ datasetIndex }: TooltipItem<"line">) =>
     !picker?.highlights.some((one) => one === panel.curves[datasetIndex]);
-  const chart = new Chart(canvas, {
+  const chart: Chart = new Chart(canvas, {
     ...config,
     options: {
       ...options,
       devicePixelRatio: 2 * scale * devicePixelRatio,
-      interaction: { mode: "nearest", intersect: picker !== undefined },
+      interaction: { mode: "nearest", intersect: isPickable },
       plugins: { ...options?.plugins, tooltip: { callbacks, filter } as object },
-      onHover: (_, { length }) => canvas.style.setProperty("cursor", picker && length > 0 ? "pointer" : ""),
+      onHover: (_, hits) => canvas.style.setProperty("cursor", isPickable && indexOf(hits).length > 0 ? "pointer" : ""),
     },
   });
   // Picking may destroy the chart, which its own `onClick` would not survive.
   canvas.addEventListener("click", (event) => {
-    const [hit] = chart.getElementsAtEventForMode(event, "nearest", { intersect: true }, false);
-    const point = hit && panel.curves[hit.datasetIndex]?.points[hit.index];
-    if (point) picker?.pick(point);
+    for (const index of indexOf(chart.getElementsAtEventForMode(event, "nearest", { intersect: true }, false)))
+      picker?.pick(index);
   });
   return chart;
 }

@@ -3,10 +3,10 @@ import { formatBytes, formatCount, formatDuration, formatPercent } from "../../k
 import type { RecordingHeader } from "../../measure/recording/recording.ts";
 import type { RunDataColumn } from "../html/run-data.ts";
 import { clockText } from "./clock-text.ts";
-import { deliveryTimes, timeToReach } from "./deliveries.ts";
-import { make } from "./dom.ts";
+import { deliveryTimes, receiptsOf, timeToReach } from "./deliveries.ts";
+import { make, patch } from "./dom.ts";
 import { type LinkPhase, linksAt } from "./link-phases.ts";
-import { slowMotionOf } from "./opening.ts";
+import { following, slowMotionOf } from "./opening.ts";
 import { membershipSeries, type Points, type ReportedModel, trafficSeries, valueAt } from "./reported-series.ts";
 import type { RecordedArrival, RecordedConnection, Version } from "./run-model.ts";
 import { lastAtOrBefore } from "./steps.ts";
@@ -42,37 +42,42 @@ export class Inspector {
   readonly #membership: Points;
   readonly #traffic: Points;
 
-  /** Which of several runs it is about. */
-  readonly #title: HTMLElement | null;
-
-  constructor(model: ReportedModel, store: ViewStore, isNamed: boolean) {
+  constructor(model: ReportedModel, store: ViewStore) {
     this.#model = model;
     this.#store = store;
-    this.#title = isNamed ? make("p", { class: "run-name" }, model.name) : null;
     this.#membership = membershipSeries(model);
     this.#traffic = trafficSeries(model, ["wire"]);
     this.#events = eventsOf(model.run.links);
     this.#eventTimes = this.#events.map(({ time }) => time);
   }
 
-  show(view: View): void {
-    const selected =
-      view.link !== null
-        ? this.#link(view, view.link)
-        : view.node !== null
-          ? this.#node(view, view.node)
-          : this.#cluster(view);
-    const focused = document.activeElement instanceof HTMLElement ? document.activeElement.dataset.goto : undefined;
-    this.element.replaceChildren(
-      ...(this.#title === null ? [] : [this.#title]),
-      ...(view.key === null ? [] : this.#key(view, view.key)),
-      ...selected,
-    );
-    // Buttons are recreated, so the focus has to be restored.
-    if (focused !== undefined) this.element.querySelector<HTMLElement>(`[data-goto="${CSS.escape(focused)}"]`)?.focus();
+  /** Whether this run has the selected node or connection. */
+  has({ node, link }: View): boolean {
+    const { run } = this.#model;
+    return link === null ? node !== null && node <= run.header.nodes : run.attempts(...link).length > 0;
   }
 
-  #cluster({ time, from, to }: View): Node[] {
+  show(view: View): void {
+    // A button keeps its place and its meaning while it is pressed.
+    if (this.element.querySelector("button:active") !== null) return;
+    const { node, link, key } = view;
+    const isNode = node !== null && this.has(view);
+    // What changes with the time comes last, so that the key's buttons stay in place.
+    const parts = [
+      link !== null ? this.#link(view, link) : node !== null ? this.#answer(view, node) : [],
+      key === null ? [] : this.#key(view, key),
+      isNode ? this.#node(view, node) : this.#cluster(view),
+    ].map((part) => make("div", {}, ...part));
+    patch(this.element, parts);
+  }
+
+  /** Scrolls no further than it takes to show what it first says of the selection. */
+  reveal(): void {
+    this.element.firstElementChild?.scrollIntoView({ block: "nearest" });
+  }
+
+  #cluster(view: View): Node[] {
+    const { time } = view;
     const { run, data } = this.#model;
     const nodes = Array.from({ length: run.header.nodes }, (_, index) => index + 1);
     const states = nodes.map((node) => run.stateOf(node, time));
@@ -80,8 +85,9 @@ export class Inspector {
     const open = run.links.filter(({ opened, ended }) => opened <= time && ended > time).length;
     const bytes = valueAt(this.#traffic, time) ?? 0;
     const faults = run.header.faults.filter((fault) => fault.from <= time && (fault.to === null || time < fault.to));
+    const advice = `Select a node${run.hasOverlay ? " or a connection" : ""} in the picture for details.`;
     return [
-      ...(this.#title === null ? [make("h3", {}, `Cluster at ${clockText(time, to - from)}`)] : []),
+      make("h3", {}, `Cluster at ${clockText(time, view)}`),
       facts([
         [
           "nodes up",
@@ -94,30 +100,19 @@ export class Inspector {
         ["wire bytes", `${formatBytes(bytes)}/s`],
         ...faults.map(({ words }) => ["fault", words] as const),
       ]),
-      ...(run.hasOverlay ? [make("h4", {}, "Latest connection events"), this.#latestEvents(time, to - from)] : []),
-      ...(this.#title === null
-        ? [
-            make(
-              "p",
-              { class: "note" },
-              `Select a node${run.hasOverlay ? " or a connection" : ""} in the picture for details.`,
-            ),
-          ]
-        : []),
-      ...thinnedNotes(run.header).map((words) => make("p", { class: "note" }, words)),
+      ...(run.hasOverlay ? [make("h4", {}, "Latest connection events"), this.#latestEvents(view)] : []),
+      ...[advice, ...thinnedNotes(run.header)].map((words) => make("p", { class: "note" }, words)),
     ];
   }
 
-  #latestEvents(time: number, span: number): HTMLElement {
-    const latest = lastAtOrBefore(this.#eventTimes, time);
-    // Two runs share the height of one.
-    const count = this.#title === null ? 7 : 4;
-    const events = this.#events.slice(Math.max(0, latest + 1 - count), latest + 1).reverse();
+  #latestEvents(view: View): HTMLElement {
+    const end = lastAtOrBefore(this.#eventTimes, view.time) + 1;
+    const events = this.#events.slice(Math.max(0, end - 7), end).reverse();
     const items = events.map((event) =>
       make(
         "li",
         {},
-        make("time", {}, clockText(event.time, span)),
+        make("time", {}, clockText(event.time, view)),
         " ",
         this.#goTo(event.client),
         " → ",
@@ -128,9 +123,41 @@ export class Inspector {
     return make("ol", { class: "events" }, ...items);
   }
 
+  /** What became of the followed update at a node, over the whole run. */
+  #answer(view: View, node: number): Node[] {
+    const { run } = this.#model;
+    const version = run.followed(view);
+    const say = (...words: (Node | string)[]) => [
+      make("h3", {}, `Node ${node}`, this.#close()),
+      make("p", { class: "outcome" }, ...words),
+    ];
+    if (!this.has(view)) return say("This run has no such node.");
+    if (version === null) return say("Follow a key to see when its update came here.");
+    const how = ({ time, from }: RecordedArrival) => [
+      ` at ${clockText(time, view)}`,
+      ...(from === 0 ? [] : [" from node ", this.#goTo(from)]),
+      time > run.header.endTime ? ", after the end of the run" : "",
+    ];
+    const update = make("code", {}, view.key);
+    const first = receiptsOf(this.#model, version).get(node);
+    const why = this.#isOwed(version, node) ? ": it never arrived." : ": the node was down, or went down without it.";
+    if (first === undefined)
+      return say(run.header.thinned.versions > 1 ? "Missed or skipped " : "Missed ", update, why);
+    if (first.version !== version) return say("Skipped ", update, ": a newer update came", ...how(first), ".");
+    const again = run.arrivalsOf(version).findLast((one) => one.node === node && one.time > first.time);
+    const later = again ? ["; after a restart, again", ...how(again)] : [];
+    if (node === version.origin) return say("Published ", update, ...how(first), ...later, ".");
+    const delay = `, ${formatDuration(first.time - version.time)} after its publication`;
+    return say("Received ", update, ...how(first), delay, ...later, ".");
+  }
+
+  #isOwed({ time }: Version, node: number): boolean {
+    return this.#model.run.staysLive(node, time, this.#model.run.header.endTime);
+  }
+
   #node(view: View, node: number): Node[] {
     const { run, data } = this.#model;
-    const { time, from, to } = view;
+    const { time } = view;
     const { sites, groups, releases, hasMembership } = run.header;
     const total = (name: RunDataColumn) => formatBytes(data.columns[name]?.[node - 1] ?? 0);
     const links = [...linksAt(run, time, afterglow(view))].flatMap(([phase, found]) =>
@@ -140,7 +167,7 @@ export class Inspector {
     const taken = this.#arrivals.all.filter(({ arrival }) => arrival.time <= time);
     const group = groups[run.column("nodeGroup")[node - 1] ?? 0] ?? "";
     return [
-      make("h3", {}, `Node ${node}`, this.#close()),
+      make("h3", {}, `Node ${node} at ${clockText(time, view)}`),
       facts([
         ["state", run.stateOf(node, time)],
         ...(sites.length > 1 ? [["site", sites[run.column("nodeSite")[node - 1] ?? 0] ?? ""] as const] : []),
@@ -172,10 +199,10 @@ export class Inspector {
             make(
               "li",
               {},
-              make("time", {}, clockText(arrival.time, to - from)),
+              make("time", {}, clockText(arrival.time, view)),
               " ",
-              this.#followKey(run.header.keys[version.key] ?? ""),
-              arrival.from === 0 ? " published here" : " from ",
+              this.#follow(run.header.keys[version.key] ?? "", version.time),
+              arrival.from !== 0 ? " from " : node === version.origin ? " published here" : null,
               arrival.from === 0 ? null : this.#goTo(arrival.from),
             ),
           ),
@@ -204,42 +231,30 @@ export class Inspector {
   #linkItem(link: RecordedConnection, phase: LinkPhase, node: number): HTMLElement {
     const isClient = link.client === node;
     const other = isClient ? link.server : link.client;
-    const show = make(
-      "button",
-      { type: "button", class: "plain", "data-goto": `link ${link.client} ${link.server}` },
-      phase,
-    );
-    show.addEventListener("click", () => this.#store.update({ link: [link.client, link.server], node: null }));
+    const show = this.#button(phase, { link: [link.client, link.server], node: null });
     return make("li", {}, isClient ? "to " : "from ", this.#goTo(other), " ", show);
   }
 
   #link(view: View, [client, server]: readonly [number, number]): Node[] {
-    const { time, from, to } = view;
+    const { time } = view;
     const { run } = this.#model;
-    const attempts = run.links.filter((link) => link.client === client && link.server === server);
+    const attempts = run.attempts(client, server);
     const current = attempts.findLast(({ dialled }) => dialled <= time) ?? attempts[0];
+    const heading = make("h3", {}, "Connection ", this.#goTo(client), " → ", this.#goTo(server), this.#close());
+    if (current === undefined) return [heading, make("p", { class: "outcome" }, "This run has no such connection.")];
+    const { dialled, cause, opened, ended, end } = current;
     const [there, back] = [run.trafficOf(client, server), run.trafficOf(server, client)];
-    const span = to - from;
     const { pairFrame } = run.header;
     const rate = ({ byFrame }: typeof there) =>
       `${formatBytes(((byFrame[Math.floor(time / pairFrame)] ?? 0) * 1e9) / pairFrame)}/s`;
     const [up, down] = [rates(view, there.byFrame, pairFrame), rates(view, back.byFrame, pairFrame)];
     const max = Math.max(1, ...up, ...down);
     return [
-      make("h3", {}, "Connection ", this.#goTo(client), " → ", this.#goTo(server), this.#close()),
+      heading,
       facts([
-        ...(current === undefined
-          ? []
-          : ([
-              ["dialled", `${clockText(current.dialled, span)} (${current.cause})`],
-              ["connected", Number.isFinite(current.opened) ? clockText(current.opened, span) : "never"],
-              [
-                "ended",
-                Number.isFinite(current.ended)
-                  ? `${clockText(current.ended, span)}: ${current.end}`
-                  : "not before the end of the run",
-              ],
-            ] as const)),
+        ["dialled", `${clockText(dialled, view)} (${cause})`],
+        ["connected", Number.isFinite(opened) ? clockText(opened, view) : "never"],
+        ["ended", Number.isFinite(ended) ? `${clockText(ended, view)}: ${end}` : "not before the end of the run"],
         ...(attempts.length > 1 ? [["attempts", String(attempts.length)] as const] : []),
         [`${client} sent`, `${formatCount(there.messages)} messages, ${formatBytes(there.bytes)}; now ${rate(there)}`],
         [`${server} sent`, `${formatCount(back.messages)} messages, ${formatBytes(back.bytes)}; now ${rate(back)}`],
@@ -249,77 +264,74 @@ export class Inspector {
     ];
   }
 
-  #key({ time, from, to }: View, key: string): Node[] {
+  #key(view: View, key: string): Node[] {
     const { run } = this.#model;
-    const version = run.versionAt(key, time);
-    if (version === null) return this.#unknownKey(key);
+    const { nodes, thinned } = run.header;
+    const version = run.followed(view);
+    const heading = make("h3", {}, "Key ", make("code", {}, key), this.#close("stop following the key", { key: null }));
+    if (version === null) {
+      const near = run.keysLike(key).flatMap((each) => [" ", this.#follow(each, view.time)]);
+      const advice = near.length > 0 ? [" Try one of these:", ...near] : [];
+      return [heading, make("p", {}, "This key was never published, or is not in the recording.", ...advice)];
+    }
+    const receipts = receiptsOf(this.#model, version);
+    const times = [...receipts.values()]
+      .flatMap((one) => (one.version === version ? one.time : []))
+      .sort((a, b) => a - b);
+    const skipped = receipts.size - times.length;
+    const absent = Array.from({ length: nodes }, (_, index) => index + 1).filter((node) => !receipts.has(node));
+    const missed = absent.filter((node) => this.#isOwed(version, node)).length;
+    // A thinned recording may lack the newer update that a node got.
+    const lost = thinned.versions > 1 ? "missed or skipped" : "missed by";
+    const others = { "skipped by": skipped, [lost]: missed, "down without it": absent.length - missed };
     const owed = deliveryTimes(this.#model, key, new Set([version])).get(version) ?? [];
-    const times = owed.filter(Number.isFinite);
-    const reached = lastAtOrBefore(times, time) + 1;
+    const delays = [0.5, 0.99, 1].map((share) => timeToReach(version, owed, share));
+    const delaysText = delays.map((took) => (took === null ? "–" : formatDuration(took))).join(" / ");
     const versions = run.versionsOf(key);
-    const delayOf = (share: number) => {
-      const took = timeToReach(version, owed, share);
-      return took === null ? "–" : formatDuration(took);
-    };
-    const jump = (label: string, to: Version | undefined) => {
-      const made = make("button", { type: "button", disabled: to === undefined, "data-goto": label }, label);
-      made.addEventListener("click", () => to !== undefined && this.#store.update({ time: to.time, isPlaying: false }));
-      return made;
-    };
-    const replay = make("button", { type: "button", "data-goto": "slow motion" }, "▶ slow motion");
-    replay.addEventListener("click", () => this.#store.update(slowMotionOf(run, version)));
     const place = versions.indexOf(version);
-    const stop = make("button", { type: "button", class: "close", "aria-label": "stop following the key" }, "×");
-    stop.addEventListener("click", () => this.#store.update({ key: null }));
+    const newest = run.versionAt(key, view.time) ?? version;
+    const jump = (label: string, to: Version | undefined) =>
+      this.#button(label, to && { time: to.time, published: to.time, isPlaying: false }, { disabled: !to });
     return [
-      make("h3", {}, "Key ", make("code", {}, key), stop),
-      // Above the facts, whose height varies, so that the buttons stay in place and in sight.
+      heading,
       make(
         "p",
         { class: "buttons" },
-        replay,
+        this.#button("▶ slow motion", slowMotionOf(run, version), {}),
         jump("previous update", versions[place - 1]),
         jump("publication", version),
         jump("next update", versions[place + 1]),
       ),
       facts([
-        ["published", `${clockText(version.time, to - from)} by node ${version.origin}`],
-        ["received by", `${reached} of ${owed.length} nodes so far, ${times.length} in total`],
-        ["delivered", formatPercent(owed.length > 1 ? Math.max(0, times.length - 1) / (owed.length - 1) : 1)],
-        ["to 50 / 99 / 100 %", `${delayOf(0.5)} / ${delayOf(0.99)} / ${delayOf(1)}`],
+        ["published", `${clockText(version.time, view)} by node ${version.origin}`],
+        ["received by", `${lastAtOrBefore(times, view.time) + 1} of ${nodes} nodes so far, ${times.length} in total`],
+        ...Object.entries(others).flatMap(([name, count]) =>
+          count > 0 ? [[name, `${count} of ${nodes} nodes`] as const] : [],
+        ),
+        ["to 50 / 99 / 100 %", delaysText + (skipped > 0 && thinned.versions === 1 ? ", counting newer updates" : "")],
+        ...(newest.time > version.time
+          ? [["newest update", this.#button(clockText(newest.time, view), { published: newest.time })] as const]
+          : []),
       ]),
-      ...convergenceCurve(times, owed.length, time),
-    ];
-  }
-
-  #unknownKey(key: string): Node[] {
-    const near = this.#model.run.keysLike(key).flatMap((each) => [" ", this.#followKey(each)]);
-    return [
-      make("h3", {}, "Key ", make("code", {}, key)),
-      make(
-        "p",
-        {},
-        "This key was never published, or is not in the recording.",
-        ...(near.length > 0 ? [" Try one of these:", ...near] : []),
-      ),
+      ...convergenceCurve(times, nodes, view.time),
     ];
   }
 
   #goTo(node: number): HTMLElement {
-    const made = make("button", { type: "button", class: "plain", "data-goto": `node ${node}` }, String(node));
-    made.addEventListener("click", () => this.#store.update({ node, link: null }));
-    return made;
+    return this.#button(String(node), { node, link: null });
   }
 
-  #followKey(key: string): HTMLElement {
-    const made = make("button", { type: "button", class: "plain key", "data-goto": `key ${key}` }, key);
-    made.addEventListener("click", () => this.#store.update({ key }));
-    return made;
+  #follow(key: string, time: Time): HTMLElement {
+    return this.#button(key, following([this.#model.run], key, time));
   }
 
-  #close(): HTMLElement {
-    const made = make("button", { type: "button", class: "close", "aria-label": "back to the cluster" }, "×");
-    made.addEventListener("click", () => this.#store.update({ node: null, link: null }));
+  #close(label = "back to the cluster", change: Partial<View> = { node: null, link: null }): HTMLElement {
+    return this.#button("×", change, { class: "close", "aria-label": label });
+  }
+
+  #button(label: string, change: Partial<View> = {}, attributes: object = { class: "plain" }): HTMLElement {
+    const made = make("button", { type: "button", ...attributes }, label);
+    made.onclick = () => this.#store.update(change);
     return made;
   }
 }
@@ -352,7 +364,7 @@ function thinnedNotes({ thinned, hasMembership, nodes }: RecordingHeader): strin
   ];
 }
 
-function facts(rows: readonly (readonly [string, string])[]): HTMLElement {
+function facts(rows: readonly (readonly [string, string | Node])[]): HTMLElement {
   return make("dl", {}, ...rows.flatMap(([name, value]) => [make("dt", {}, name), make("dd", {}, value)]));
 }
 

@@ -22,8 +22,6 @@ function start(): void {
     difference === null ? [] : [{ time: difference, label: "first difference", kind: "difference" as const }];
   const figures = [...document.querySelectorAll<HTMLElement>(".chart")].flatMap(({ dataset }) => dataset.figure ?? []);
   startViewer(viewer, models, { marks, figures });
-  // A link to a moment is a link to the replay, which may stand below the scorecard.
-  if (location.hash !== "" && viewer.getBoundingClientRect().top > innerHeight / 2) viewer.scrollIntoView();
 }
 
 function readModel(suffix: string): ReportedModel | null {

@@ -1,6 +1,6 @@
 import { microsecond } from "../../kernel/time.ts";
 import type { ColumnName } from "../../measure/recording/recording.ts";
-import type { NodeState, RecordedArrival, RunModel } from "./run-model.ts";
+import type { NodeState, RecordedArrival, RunModel, Version } from "./run-model.ts";
 import { scaleSteps, theme } from "./theme.ts";
 import type { NodeColour, View } from "./view.ts";
 
@@ -30,11 +30,21 @@ export const colourNames: Readonly<Record<NodeColour, string>> = {
   release: "release",
 };
 
+/** The colourings that tell something about one of the runs. */
+export function coloursOf(runs: readonly RunModel[]): NodeColour[] {
+  return (Object.keys(colourNames) as NodeColour[]).filter((colour) =>
+    runs.some(
+      (run) => (colour !== "known" || run.header.hasMembership) && (categoriesOf(run, colour)?.length ?? 2) > 1,
+    ),
+  );
+}
+
 /** `other`: a run that is shown beside it, on the same scale. */
 export function colourNodes(run: RunModel, view: View, other: RunModel | null): NodeLook {
   const { nodes } = run.header;
   const states = [undefined, ...Array.from({ length: nodes }, (_, index) => run.stateOf(index + 1, view.time))];
-  if (view.key !== null && run.keyIndex(view.key) >= 0) return { states, ...followKey(run, view.key, view) };
+  const followed = run.followed(view);
+  if (followed !== null) return { states, ...follow(run, followed, view) };
   const values = nodeValues(run, view);
   const most = scaleEnd([run, other], view.colour);
   const isCategory = categoriesOf(run, view.colour) !== null;
@@ -114,18 +124,18 @@ function highOf(run: RunModel, name: ColumnName): number {
   return high;
 }
 
-/** Nodes that have the newest version are dark, those with an older one light. */
-function followKey(run: RunModel, key: string, { time }: View): Pick<NodeLook, "fills" | "tree"> {
+/** Nodes that received the version are dark, those with an older one light, and those that skipped it in between. */
+function follow(run: RunModel, followed: Version, { time }: View): Pick<NodeLook, "fills" | "tree"> {
   const fills: (Fill | null)[] = new Array<Fill | null>(run.header.nodes + 1).fill(null);
-  const newest = run.versionAt(key, time);
-  if (newest === null) return { fills, tree: [] };
-  for (const version of run.versionsOf(key)) {
-    if (version.time > newest.time) break;
-    if (version.expires <= time) continue;
+  const arrivals = run.arrivalsOf(followed, time);
+  const receivers = new Set(arrivals.map(({ node }) => node));
+  for (const version of run.versionsOf(run.header.keys[followed.key] ?? "")) {
+    if (version.time > time || version.expires <= time) continue;
     for (const { node, time: arrived } of run.arrivalsOf(version))
-      if (run.remembers(node, arrived, time)) fills[node] = scaleFill(version === newest ? 1 : 0.25);
+      if (run.remembers(node, arrived, time))
+        fills[node] = scaleFill(version.time < followed.time ? 0.25 : receivers.has(node) ? 1 : 0.5);
   }
-  return { fills, tree: run.arrivalsOf(newest).filter(({ from, time: arrived }) => from > 0 && arrived <= time) };
+  return { fills, tree: arrivals.filter(({ from }) => from > 0) };
 }
 
 function scaleFill(share: number): Fill {

@@ -256,8 +256,8 @@ const phases: readonly { phase: LinkPhase; dash: readonly number[]; width: numbe
 ];
 
 function colourOfPhase(phase: LinkPhase): string {
-  const { open, opening, forwarded, refused, culled, cut, muted } = theme();
-  const colours = { open, opening, forwarded, refused, culled, cut, closed: muted, failed: muted };
+  const { open, forwarded, refused, culled, cut, muted } = theme();
+  const colours = { open, opening: open, forwarded, refused, culled, cut, closed: muted, failed: muted };
   return colours[phase];
 }
 
@@ -295,8 +295,10 @@ function drawSelectedLinks(
   const isSelected = ({ client, server }: RecordedConnection) =>
     link !== null ? client === link[0] && server === link[1] : client === node || server === node;
   const selected = [...byPhase.values()].flat().filter(isSelected);
-  strokeLinks(context, layout, selected, { colour: theme().accent, width: 2 });
-  fillArrows(context, layout, selected, 1.5);
+  // A grey band leaves the look of each connection as it is, and cannot be taken for the path of an update.
+  context.globalAlpha = 0.25;
+  strokeLinks(context, layout, selected, { colour: theme().muted, width: 7 });
+  context.globalAlpha = 1;
   return selected;
 }
 
@@ -339,8 +341,8 @@ export function showsMessages(run: RunModel, view: View): boolean {
 }
 
 /** The followed update; null if there is none, or it has no known path. */
-export function versionWithPath(run: RunModel, { key, time }: View): Version | null {
-  const version = key === null ? null : run.versionAt(key, time);
+export function versionWithPath(run: RunModel, view: View): Version | null {
+  const version = run.followed(view);
   return version !== null && firstSteps(run.arrivalsOf(version)).length > 0 ? version : null;
 }
 

@@ -9,7 +9,8 @@ import {
   type RecordingHeader,
 } from "../../measure/recording/recording.ts";
 import type { FixedOverlay } from "../../scenario/overlay/settings.ts";
-import { lastAtOrBefore, NodeSteps } from "./steps.ts";
+import { NodeSteps } from "./steps.ts";
+import type { View } from "./view.ts";
 
 export type NodeState = Exclude<(typeof nodeStates)[number], "suspended">;
 export type LinkCause = (typeof linkCauses)[number];
@@ -39,7 +40,7 @@ export interface Version {
 
 export interface RecordedArrival {
   readonly node: number;
-  /** 0: it was published there. */
+  /** 0: it was published there, or the protocol names no sender. */
   readonly from: number;
   readonly time: Time;
 }
@@ -58,7 +59,8 @@ export class RunModel {
   readonly #columns: Readonly<Record<string, Float64Array>>;
   readonly #states: NodeSteps;
   readonly #known: NodeSteps;
-  readonly #versionsOfKey: readonly (readonly number[])[];
+  readonly #versionsOfKey = new Map<string | undefined, Version[]>();
+  readonly #arrivals = new Map<Version, RecordedArrival[]>();
   readonly #releases: NodeSteps;
   readonly #cuts: readonly {
     readonly from: Time;
@@ -123,9 +125,8 @@ export class RunModel {
       firstArrival = endArrival;
       return version;
     });
-    const versionsOfKey: number[][] = header.keys.map(() => []);
-    for (const [index, { key }] of this.versions.entries()) versionsOfKey[key]?.push(index);
-    this.#versionsOfKey = versionsOfKey;
+    for (const key of header.keys) this.#versionsOfKey.set(key, []);
+    for (const version of this.versions) this.#versionsOfKey.get(header.keys[version.key])?.push(version);
     this.#cuts = header.faults.flatMap(({ from, to, cuts }) =>
       cuts.map(([a, b]) => ({ from, to: to ?? Number.POSITIVE_INFINITY, a: new Set(a), b: new Set(b) })),
     );
@@ -170,6 +171,11 @@ export class RunModel {
   cutsAt(time: Time): (a: number, b: number) => boolean {
     const cuts = this.#cuts.filter(({ from, to }) => from <= time && time < to);
     return (one, other) => cuts.some(({ a, b }) => (a.has(one) && b.has(other)) || (a.has(other) && b.has(one)));
+  }
+
+  /** In the order of time. */
+  attempts(client: number, server: number): RecordedConnection[] {
+    return this.links.filter((link) => link.client === client && link.server === server);
   }
 
   /** Whether its protocol has lasting connections. */
@@ -229,10 +235,6 @@ export class RunModel {
     return Array.from(pairs, (pair) => ({ client: from[pair] ?? 0, server: to[pair] ?? 0 }));
   }
 
-  keyIndex(key: string): number {
-    return this.header.keys.indexOf(key);
-  }
-
   /** A few recorded keys that begin as `key` does, those with the longest common beginning. */
   keysLike(key: string): readonly string[] {
     for (let length = key.length; length > 0; length--) {
@@ -247,20 +249,40 @@ export class RunModel {
    * key.
    */
   versionAt(key: string, time: Time): Version | null {
-    const indices = this.#versionsOfKey[this.keyIndex(key)] ?? [];
-    const times = indices.map((index) => this.versions[index]?.time ?? 0);
-    return this.versions[indices[Math.max(0, lastAtOrBefore(times, time))] ?? -1] ?? null;
+    const versions = this.versionsOf(key);
+    return versions.findLast((version) => version.time <= time) ?? versions[0] ?? null;
+  }
+
+  /** The update that a view follows; null if it follows none, or an unknown key. */
+  followed({ key, published }: Pick<View, "key" | "published">): Version | null {
+    const distance = ({ time }: Version) => Math.abs(time - published);
+    const [first = null, ...others] = key === null ? [] : this.versionsOf(key);
+    return first && others.reduce((nearest, one) => (distance(one) <= distance(nearest) ? one : nearest), first);
   }
 
   versionsOf(key: string): readonly Version[] {
-    return (this.#versionsOfKey[this.keyIndex(key)] ?? []).flatMap((index) => this.versions[index] ?? []);
+    return this.#versionsOfKey.get(key) ?? [];
   }
 
-  /** Without the copies that had expired when they came, which no node could read. */
-  arrivalsOf({ firstArrival, endArrival, time, expires }: Version, until = this.header.endTime): RecordedArrival[] {
-    const arrivals: RecordedArrival[] = [];
-    for (let i = firstArrival; i < endArrival; i++) arrivals.push(this.#arrival(i, time));
-    return arrivals.filter((arrival) => arrival.time <= until && (arrival.from === 0 || arrival.time < expires));
+  /**
+   * Without the copies that had expired when they came, which no node could read, or that a node still had: it stores
+   * one again if it comes by a shorter path.
+   */
+  arrivalsOf(version: Version, until = this.header.endTime): RecordedArrival[] {
+    const arrivals = this.#arrivals.get(version) ?? this.#readArrivals(version);
+    this.#arrivals.set(version, arrivals);
+    return arrivals.filter(({ time }) => time <= until);
+  }
+
+  #readArrivals({ firstArrival, endArrival, time, expires }: Version): RecordedArrival[] {
+    const latest = new Map<number, Time>();
+    return Array.from({ length: endArrival - firstArrival }, (_, i) => this.#arrival(firstArrival + i, time)).filter(
+      ({ node, from, time }) => {
+        const isHeld = this.remembers(node, latest.get(node) ?? Number.POSITIVE_INFINITY, time);
+        latest.set(node, time);
+        return !isHeld && (from === 0 || time < expires);
+      },
+    );
   }
 
   /** Whether a node still has at `time` what it took in at `arrival`: a restart empties its memory. */

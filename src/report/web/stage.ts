@@ -1,5 +1,5 @@
 import { formatBytes, formatCount, formatDuration, formatPercent } from "../../kernel/units.ts";
-import { make, setText } from "./dom.ts";
+import { make, patch, setText, swatch } from "./dom.ts";
 import { categoryCount } from "./kind-groups.ts";
 import type { LinkPhase } from "./link-phases.ts";
 import { categoriesOf, scaleEnd } from "./node-colours.ts";
@@ -44,7 +44,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
       ),
     ),
   );
-  const line = (phase: LinkPhase, text: string) =>
+  const line = (phase: LinkPhase | "different", text: string) =>
     make("li", { class: `phase-${phase}` }, make("span", { class: "swatch" }), text);
   const messages = make("li", { class: "messages" }, make("span", { class: "swatch" }), "recent messages");
   const ofLines = make(
@@ -56,6 +56,7 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
   );
   const ofNodes = nodeLegend(run, other);
   const ofConnections = run.hasOverlay ? ofLinks : ofLines;
+  if (other !== null) ofConnections.append(line("different", "differs from the other run"));
   const ofOrigin = make("span", {}, make("span", { class: "swatch publisher" }), "publisher");
   const byPath = make("input", { type: "checkbox" });
   byPath.addEventListener("change", () => store.update({ isByPath: byPath.checked }));
@@ -91,24 +92,18 @@ export function makeStage({ name, run }: ReportedModel, store: ViewStore, other:
 /** What the colours of nodes mean. */
 function nodeLegend(run: RunModel, other: RunModel | null): Shown {
   const element = make("div", { class: "nodes-legend" });
-  let shown = "";
   return {
     element,
-    show({ colour, key }) {
-      const isFollowing = key !== null && run.keyIndex(key) >= 0;
-      const now = isFollowing ? "key" : colour;
-      if (now === shown) return;
-      shown = now;
-      element.replaceChildren(...(isFollowing ? keyLegend() : colourLegend(run, other, colour)));
-    },
+    show: (view) => patch(element, run.followed(view) ? keyLegend() : colourLegend(run, other, view.colour)),
   };
 }
 
 function keyLegend(): Node[] {
   const entry = (look: string, text: string) => make("span", {}, make("span", { class: `swatch ${look}` }), text);
   return [
-    entry("has-newest", "has the newest update"),
-    entry("has-older", "an older one"),
+    entry("holds", "received it"),
+    entry("holds newer", "skipped it"),
+    entry("holds older", "has an older one"),
     entry("way", "its path"),
     entry("way latest", "just now"),
   ];
@@ -126,7 +121,7 @@ function colourLegend(run: RunModel, other: RunModel | null, colour: NodeColour)
   }
   // More names than colours say nothing.
   if (names.length > categoryCount) return [];
-  return names.map((name, index) => make("span", {}, make("span", { class: `swatch series-${index + 1}` }), name));
+  return names.map((name, index) => make("span", {}, swatch(index), name));
 }
 
 const scaleText: Partial<Record<NodeColour, (value: number) => string>> = {

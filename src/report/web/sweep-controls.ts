@@ -13,10 +13,12 @@ export interface PlaneChoice {
   isShown(point: SweepPoint): boolean;
 }
 
-export function planeControls(
-  data: SweepData,
-  onChange: () => void,
-): { readonly element: HTMLElement; choice(): PlaneChoice } {
+export function planeControls(data: SweepData): {
+  readonly element: HTMLElement;
+  /** By their names in the address. */
+  readonly fields: Record<string, HTMLInputElement | HTMLSelectElement>;
+  choice(): PlaneChoice;
+} {
   const ofMetrics = (label: string, chosen: number) =>
     make(
       "select",
@@ -40,9 +42,9 @@ export function planeControls(
     ),
   }));
   const front = make("input", { type: "checkbox", checked: true });
-  const inputs = [x, y, colour, ...filters.map(({ select }) => select), front];
-  for (const input of inputs) input.addEventListener("change", onChange);
+  const only = Object.fromEntries(filters.map(({ axis, select }) => [`axis${axis + 1}`, select]));
   return {
+    fields: { x, y, colour, front, ...only },
     element: make(
       "div",
       { class: "controls", role: "group", "aria-label": "chart options" },

@@ -1,57 +1,48 @@
+import { assertDefined } from "../../kernel/assert.ts";
 import { isWide } from "../charts/axis.ts";
 import type { Curve, Look, Picture } from "../charts/picture.ts";
 import { categoryLooks, colours } from "../charts/style.ts";
 import { formatMetric } from "../format.ts";
 import type { SweepData, SweepPoint } from "../html/sweep-data.ts";
+import { enter, keepInAddress } from "./address.ts";
 import { copyableCommand } from "./command-block.ts";
 import { make } from "./dom.ts";
-import { figureOf } from "./figures.ts";
+import { figureOf, type Picker } from "./figures.ts";
 import { type PlaneChoice, planeControls } from "./sweep-controls.ts";
 import { frontsOf, type PlanePoint } from "./sweep-fronts.ts";
 
-/** The points of a sweep in a plane of two of its metrics, with their Pareto front. */
-export function startPlane(root: HTMLElement, data: SweepData): void {
+/** The points of a sweep in a plane of two of its metrics, with their Pareto front. Returns how other charts pick one. */
+export function startPlane(root: HTMLElement, data: SweepData): Picker {
   const plane = make("div", { class: "plane" });
-  const details = make("div", { class: "inspector" }, make("p", { class: "note" }, howToOpen(data)));
-  const controls = planeControls(data, () => draw());
+  const details = make("div", { class: "inspector" });
+  const controls = planeControls(data);
   const points = make(
     "select",
     { "aria-label": "point", class: "points" },
     make("option", { value: "" }, "select a point"),
-    ...data.points.map((point, index) => make("option", { value: index }, nameOf(data, point))),
+    ...data.points.map((point, index) => make("option", { value: index + 1 }, nameOf(data, point))),
   );
   root.replaceChildren(controls.element, make("div", { class: "stages" }, plane, make("div", {}, points, details)));
 
-  let selected: number | null = null;
   let drawing = new AbortController();
-  const select = (index: number) => {
-    const point = data.points[index];
-    if (point === undefined) return;
-    selected = index;
-    points.value = String(index);
-    details.replaceChildren(...detailsOf(data, point));
-    history.replaceState(null, "", `#point=${index + 1}`);
-    draw();
-  };
-  const pick = ({ index, point: { page } }: PlanePoint) => {
-    select(index);
+  const pick = (index: number) => {
+    enter(points, String(index + 1));
+    const page = data.points[index]?.page;
     // In a tab of its own, so that one can look at several.
-    if (page !== null) window.open(page, "_blank", "noopener");
+    if (page) window.open(page, "_blank", "noopener");
+    else details.scrollIntoView({ block: "nearest" });
   };
-  const draw = () => {
-    const choice = controls.choice();
-    const shown = shownPoints(data, choice);
-    const highlights = highlightsOf(data, choice, shown, selected);
-    const describe = ({ point }: PlanePoint) => tooltipOf(data, choice, point);
+  const picker: Picker = { highlights: [], describe: (index) => tooltipOf(data, index), pick };
+  keepInAddress({ point: points, ...controls.fields }, () => {
+    const [choice, selected] = [controls.choice(), Number(points.value) - 1];
+    const [shown, point] = [shownPoints(data, choice), data.points[selected]];
+    details.replaceChildren(...(point ? detailsOf(data, point) : [make("p", { class: "note" }, howToOpen(data))]));
     drawing.abort();
     drawing = new AbortController();
-    const picker = { highlights, describe, pick };
-    plane.replaceChildren(figureOf(planePicture(data, choice, shown), drawing.signal, { picker }));
-  };
-  points.addEventListener("change", () => points.value !== "" && select(Number(points.value)));
-  const named = /^#point=(\d+)$/.exec(location.hash);
-  if (named === null) draw();
-  else select(Number(named[1]) - 1);
+    const own = { ...picker, highlights: highlightsOf(data, choice, shown, selected) };
+    plane.replaceChildren(figureOf(planePicture(data, choice, shown), drawing.signal, { picker: own }));
+  });
+  return picker;
 }
 
 function planePicture(data: SweepData, choice: PlaneChoice, shown: readonly PlanePoint[]): Picture {
@@ -92,12 +83,7 @@ function shownPoints(data: SweepData, { x, y, isShown }: PlaneChoice): PlanePoin
 }
 
 /** Discs behind the selected point and the points of the Pareto fronts. */
-function highlightsOf(
-  data: SweepData,
-  choice: PlaneChoice,
-  shown: readonly PlanePoint[],
-  selected: number | null,
-): Curve[] {
+function highlightsOf(data: SweepData, choice: PlaneChoice, shown: readonly PlanePoint[], selected: number): Curve[] {
   const fronts = choice.hasFront ? frontsOf(data, shown, choice) : [];
   const hasNumbers = data.axes.some(({ isTask, isNamed, levels }) => !isTask && !isNamed && levels.length > 1);
   const [kind, look] = [hasNumbers ? "line" : "dots", { colour: "#c4c4c4", dash: [6, 4] }] as const;
@@ -114,10 +100,10 @@ function settingsOf({ axes }: SweepData, { levels }: SweepPoint): string[] {
 
 const nameOf = (data: SweepData, point: SweepPoint) => settingsOf(data, point).join(" · ");
 
-function tooltipOf(data: SweepData, { x, y }: PlaneChoice, point: SweepPoint): string[] {
+function tooltipOf(data: SweepData, index: number): string[] {
+  const point = assertDefined(data.points[index]);
   return [
     ...settingsOf(data, point),
-    ...[x, y].map((metric) => `${data.metrics[metric]?.label}: ${formatValue(data, point, metric)}`),
     ...point.warnings.map((warning) => warning.replace(/:.*/s, "")),
     point.page === null ? "Click for the command that shows its run" : "Click to open its run",
   ];

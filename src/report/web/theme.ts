@@ -12,7 +12,6 @@ export interface Theme {
   readonly surface: string;
   readonly accent: string;
   readonly open: string;
-  readonly opening: string;
   readonly forwarded: string;
   readonly refused: string;
   readonly culled: string;
@@ -54,7 +53,6 @@ function readTheme(): Theme {
     surface: colour("surface"),
     accent: colour("accent"),
     open: colour("open"),
-    opening: colour("opening"),
     forwarded: colour("forwarded"),
     refused: colour("refused"),
     culled: colour("culled"),

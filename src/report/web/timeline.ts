@@ -1,7 +1,7 @@
 import type { Time } from "../../kernel/time.ts";
 import { formatBytes } from "../../kernel/units.ts";
 import { visibleText } from "../safe-text.ts";
-import { clockText, tickText } from "./clock-text.ts";
+import { clockText, ticksOf } from "./clock-text.ts";
 import { fitCanvas, make, setText, shownSize } from "./dom.ts";
 import { drawFaults } from "./fault-spans.ts";
 import type { TimelineMark } from "./marks.ts";
@@ -50,7 +50,7 @@ export class Timeline {
     if (Number(this.#slider.min) !== from) this.#slider.min = String(from);
     if (Number(this.#slider.max) !== to) this.#slider.max = String(to);
     this.#slider.value = String(time);
-    this.#slider.setAttribute("aria-valuetext", clockText(time, to - from));
+    this.#slider.setAttribute("aria-valuetext", clockText(time, view));
     const { width, height } = shownSize(this.#canvas);
     const drawn = [from, to, width, height, window.devicePixelRatio, theme()];
     if (drawn.some((each, index) => each !== this.#drawn[index])) {
@@ -97,7 +97,10 @@ export class Timeline {
     const time = this.#timeAt(clientX);
     const near = this.#marks.filter((mark) => Math.abs(mark.time - time) < ((to - from) / width) * 6);
     const rates = this.#traffic.map((rates) => `${formatBytes(valueAt(rates, time) ?? 0)}/s`);
-    setText(this.#hint, [clockText(time, to - from), rates.join(" | "), ...near.map(({ label }) => label)].join(" · "));
+    setText(
+      this.#hint,
+      [clockText(time, { from, to }), rates.join(" | "), ...near.map(({ label }) => label)].join(" · "),
+    );
     this.#hint.hidden = false;
     const half = this.#hint.offsetWidth / 2;
     this.#hint.style.left = `${Math.max(half, Math.min(width - half, clientX - left))}px`;
@@ -182,24 +185,12 @@ export class Timeline {
       const label = visibleText(mark.label);
       if (context.measureText(label).width <= room) context.fillText(label, at + 8, top - 3);
     }
-    this.#drawAxis(context, { from, to, width, height, x });
-  }
-
-  #drawAxis(
-    context: CanvasRenderingContext2D,
-    { from, to, width, height, x }: { from: Time; to: Time; width: number; height: number; x: (time: Time) => number },
-  ): void {
-    const { muted } = theme();
-    const wanted = ((to - from) * 90) / width;
-    const power = 10 ** Math.floor(Math.log10(wanted));
-    const step = [1, 2, 5, 10].map((digit) => digit * power).find((size) => size >= wanted) ?? wanted;
     context.fillStyle = muted;
-    context.font = "11px system-ui, sans-serif";
-    for (let tick = Math.ceil(from / step) * step; tick <= to; tick += step) {
-      const at = x(tick);
-      context.fillRect(at, height - 16, 1, 4);
+    for (const { value, label } of ticksOf({ from, to }, width / 80)) {
+      const at = x(value);
+      context.fillRect(at, base, 1, 4);
       context.textAlign = at < 16 ? "left" : at > width - 24 ? "right" : "center";
-      context.fillText(tickText(tick, step), at, height - 2);
+      context.fillText(label, at, height - 2);
     }
   }
 }

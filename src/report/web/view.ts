@@ -13,14 +13,16 @@ export interface View {
   /** Client and server of the selected connection. */
   readonly link: readonly [number, number] | null;
   readonly key: string | null;
+  /** When the followed update of `key` was published. Of two runs, each follows its update nearest to that. */
+  readonly published: Time;
   /** Whether nodes are arranged along the path of the followed update. */
   readonly isByPath: boolean;
   readonly colour: NodeColour;
   readonly isPlaying: boolean;
   /** Virtual nanoseconds that pass in a second; null: as many as take the visible part through in 20 s. */
   readonly speed: number | null;
-  /** Overrides the speed while the spread of one version is replayed. */
-  readonly slowMotion?: { readonly until: Time; readonly speed: number } | null;
+  /** Overrides the speed: moments that are played at an even pace, and the share of them that has been played. */
+  readonly slowMotion?: { readonly times: readonly Time[]; readonly played: number } | null;
 }
 
 /** Virtual nanoseconds that pass in a second. */

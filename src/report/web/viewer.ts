@@ -6,12 +6,13 @@ import { makeControls } from "./controls.ts";
 import { make, onCanvasResize } from "./dom.ts";
 import { Inspector } from "./inspector.ts";
 import { marksOf, type TimelineMark } from "./marks.ts";
-import type { Movement } from "./movement.ts";
-import { makeMovement } from "./movement.ts";
-import { spreadingInAll, spreadingUpdate } from "./opening.ts";
+import { type Movement, makeMovement } from "./movement.ts";
+import { coloursOf } from "./node-colours.ts";
+import { following, spreadingInAll, spreadingUpdate } from "./opening.ts";
 import { panelsOf } from "./panels.ts";
 import { needsPathLayout } from "./path-layout.ts";
 import type { ReportedModel } from "./reported-series.ts";
+import type { RunModel } from "./run-model.ts";
 import { makeStage } from "./stage.ts";
 import { atLeisure, ViewStore } from "./store.ts";
 import { onThemeChange } from "./theme.ts";
@@ -48,99 +49,123 @@ export function startViewer(
   const faults = models.flatMap(({ run }) => run.header.faults).sort((a, b) => a.from - b.from);
   const { membershipTime, settledTime } = first.data.header;
   const start = moreMarks[0]?.time ?? faults[0]?.from ?? membershipTime ?? settledTime ?? end;
-  const store = new ViewStore({
+  const runs = models.map(({ run }) => run);
+  const usual: View = {
     time: start,
     from: 0,
     to: end,
     node: null,
     link: null,
     key: null,
+    published: 0,
     isByPath: models.some(({ run }) => needsPathLayout(run)),
     colour: first.run.header.hasMembership ? "known" : "traffic",
     isPlaying: false,
     speed: null,
-  });
-  store.update(embedded?.opening ?? openingOf(models, moreMarks.length > 0, end));
+  };
+  const viewAt = (hash: string): View => {
+    const named = within(viewOfAddress(hash), runs, usual);
+    return { ...usual, ...(Object.keys(named).length > 0 ? named : openingOf(models, moreMarks.length > 0)) };
+  };
+  const store = new ViewStore(embedded ? { ...usual, ...embedded.opening } : viewAt(location.hash));
   const { signal } = embedded ?? new AbortController();
 
   const timeline = new Timeline(models, marks, store);
   const movement = makeMovement(store, timeline, marks, end);
   listenToKeys(store, movement, signal);
-  const controls = makeControls(store, first.run, movement, end);
-  const stages = models.map((model) => makeStage(model, store, models.find((other) => other !== model)?.run ?? null));
-  const inspectors = models.map((model) => new Inspector(model, store, models.length > 1));
+  const controls = makeControls(store, runs, movement, end);
+  const sides = models.map((model) => {
+    const stage = makeStage(model, store, runs.find((run) => run !== model.run) ?? null);
+    const inspector = new Inspector(model, store);
+    return { stage, inspector, element: make("div", { class: "side" }, stage.element, inspector.element) };
+  });
+  let [clicked] = sides;
+  for (const side of sides) side.element.addEventListener("click", () => (clicked = side));
   const charts = panelsOf(models)
     .filter(({ name, figure = name }) => !figures.includes(figure) && !figures.includes(`replay.${name}`))
     .map((panel) => new PanelChart(panel, faults, store.view, (time) => store.update({ time, isPlaying: false })));
   const panels = make("div", { class: "panels" }, ...charts.map(({ element }) => element));
   root.replaceChildren(
     controls.element,
-    make(
-      "div",
-      { class: `stages stages-${models.length}` },
-      ...stages.map(({ element }) => element),
-      make("div", { class: "inspectors" }, ...inspectors.map(({ element }) => element)),
-    ),
+    make("div", { class: `stages stages-${models.length}` }, ...sides.map(({ element }) => element)),
     make("div", { class: "dock" }, timeline.element),
     figures.length === 0 ? panels : make("details", {}, make("summary", {}, "More charts"), panels),
   );
 
   const showText = () => {
-    for (const stage of stages) stage.showCounts();
-    for (const inspector of inspectors) inspector.show(store.view);
+    for (const { stage } of sides) stage.showCounts();
+    for (const { inspector } of sides) inspector.show(store.view);
     for (const chart of charts) chart.showValues();
   };
   const showTextSoon = atLeisure(showText);
-  store.listen((view) => {
+  const reveal = (view: View) => {
+    showText();
+    [clicked, ...sides].find((side) => side?.inspector.has(view))?.inspector.reveal();
+  };
+  store.listen((view, before) => {
+    if (view.node !== before.node || view.link !== before.link) reveal(view);
     controls.show(view);
-    for (const stage of stages) stage.show(view);
+    for (const { stage } of sides) stage.show(view);
     timeline.show(view);
     for (const chart of charts) chart.show(view);
     showTextSoon();
   });
   showText();
-  if (embedded === undefined) keepAddress(store, first, end);
+  if (embedded === undefined) {
+    const arrive = () => {
+      // A link to a moment is a link to the replay, which may stand far below the scorecard.
+      if (location.hash === "") return;
+      if (Math.abs(root.getBoundingClientRect().top) > innerHeight / 2) root.scrollIntoView();
+      reveal(store.view);
+    };
+    window.addEventListener("hashchange", ({ newURL }) => {
+      // By the time that the event comes, the old view may have been written over the new address.
+      store.update(viewAt(new URL(newURL).hash));
+      arrive();
+    });
+    arrive();
+    keepAddress(store, usual);
+  }
   onCanvasResize(() => store.update({}), { signal });
   onThemeChange(() => store.update({}), { signal });
   for (const chart of charts) {
     onThemeChange(() => chart.applyTheme(), { signal });
     signal.addEventListener("abort", () => chart.destroy());
   }
-  play(store, end, signal);
+  play(store, signal);
   drawWhenSeen(charts, signal);
   return store;
 }
 
-/** What the address names, or else a spreading update. */
-function openingOf(models: readonly ReportedModel[], differs: boolean, end: Time): Partial<View> {
+/** A spreading update. */
+function openingOf(models: readonly ReportedModel[], differs: boolean): Partial<View> {
   const model = models.find(({ run }) => !run.hasOverlay) ?? assertDefined(models[0]);
-  const named = within(viewOfAddress(location.hash), assertDefined(models[0]), end);
-  if (Object.keys(named).length > 0) return named;
   const fault = model.run.header.faults[0]?.from;
   if (model.data.header.keys !== null) return spreadingInAll(models, fault);
   // A difference or a fault matters more than the protocol's own keys.
   return (differs || fault !== undefined) && model.run.hasOverlay ? {} : (spreadingUpdate(model) ?? {});
 }
 
-/** Leaves out what an address names and the run does not have. */
-function within(view: Partial<View>, { run }: ReportedModel, end: Time): Partial<View> {
-  const { nodes } = run.header;
-  const isLink = (a: number, b: number) => run.links.some(({ client, server }) => client === a && server === b);
-  const { time, from, to, node, link, ...rest } = view;
-  const isNode = (id: number) => id >= 1 && id <= nodes;
+/** Leaves out what an address names and no run has. */
+function within(view: Partial<View>, runs: readonly RunModel[], { time: start, to: end }: View): Partial<View> {
+  const isLink = (a: number, b: number) => runs.some((run) => run.attempts(a, b).length > 0);
+  const { time, from, to, node, link, colour, ...rest } = view;
+  const isNode = (id: number) => runs.some(({ header }) => id <= header.nodes);
   return {
+    ...(rest.key && following(runs, rest.key, time ?? start)),
     ...rest,
+    ...(colour && coloursOf(runs).includes(colour) && { colour }),
     ...(time === undefined ? {} : { time: Math.min(time, end) }),
     ...(from === undefined || to === undefined || from >= end ? {} : { from, to: Math.min(to, end) }),
     ...(node && isNode(node) ? { node, link: null } : {}),
     // An address written by hand may name the two ends in either order.
+    ...(link && isLink(link[1], link[0]) ? { link: [link[1], link[0]], node: null } : {}),
     ...(link && isLink(...link) ? { link, node: null } : {}),
-    ...(link && !isLink(...link) && isLink(link[1], link[0]) ? { link: [link[1], link[0]], node: null } : {}),
   };
 }
 
 /** Moves the time on while the view says so. */
-function play(store: ViewStore, end: Time, signal: AbortSignal): void {
+function play(store: ViewStore, signal: AbortSignal): void {
   let last: number | null = null;
   let isRunning = false;
   const frame = (now: number) => {
@@ -150,9 +175,11 @@ function play(store: ViewStore, end: Time, signal: AbortSignal): void {
     if (isPlaying && last !== null) {
       // After the browser was suspended, the run continues where it was.
       const passed = Math.min(100, now - last);
-      const stop = slowMotion?.until ?? Math.min(to, end);
-      const next = Math.min(stop, time + ((slowMotion?.speed ?? speedOf(store.view)) * passed) / 1000);
-      store.update({ time: next, isPlaying: next < stop });
+      if (slowMotion) store.update(slowly(slowMotion.times, slowMotion.played + passed / 4000));
+      else {
+        const next = Math.min(to, time + (speedOf(store.view) * passed) / 1000);
+        store.update({ time: next, isPlaying: next < to });
+      }
     }
     last = isPlaying ? now : null;
     // A paused page asks for no frames, which would keep the processor busy.
@@ -166,22 +193,18 @@ function play(store: ViewStore, end: Time, signal: AbortSignal): void {
   });
 }
 
-/** The address names what is shown, once it no longer changes. */
-function keepAddress(store: ViewStore, model: ReportedModel, end: Time): void {
-  // By the time that the event comes, the old view may have been written over the new address.
-  window.addEventListener("hashchange", ({ newURL }) =>
-    store.update(within(viewOfAddress(new URL(newURL).hash), model, end)),
-  );
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let isFirst = true;
-  store.listen((view) => {
-    if (isFirst) {
-      isFirst = false;
-      return;
-    }
-    clearTimeout(timer);
-    if (view.isPlaying) return;
-    timer = setTimeout(() => history.replaceState(null, "", addressOfView(view, end)), 250);
+function slowly(times: readonly Time[], played: number): Partial<View> {
+  const place = Math.min(1, played) * (times.length - 1);
+  const [last = 0, next = last] = times.slice(Math.floor(place), Math.floor(place) + 2);
+  return { time: last + (next - last) * (place % 1), isPlaying: played < 1, slowMotion: { times, played } };
+}
+
+/** The address names what is shown, from the first change on. It does not follow a running clock. */
+function keepAddress(store: ViewStore, usual: View): void {
+  const write = atLeisure(() => history.replaceState(null, "", addressOfView(store.view, usual)));
+  store.listen((view, before) => {
+    const now = addressOfView(view.isPlaying ? { ...view, time: before.time } : view, usual);
+    if (now !== addressOfView(before, usual) || view.isPlaying !== before.isPlaying) write();
   });
 }
 

@@ -116,7 +116,7 @@ describe.skipIf(isMissing)("the interactive report in Chromium", () => {
     await page.getByLabel("time", { exact: true }).first().fill("2.9 s");
     await page.keyboard.press("Enter");
     await expect.poll(() => shownValue(page, "received by")).toContain("6 of 6 nodes so far");
-    await expect.poll(() => page.url()).toContain("#t=2900ms&node=5&key=hello:1");
+    await expect.poll(() => page.url()).toContain("#t=2900ms&node=5&key=hello:1&published=2s");
 
     const again = await open(file, "#t=3.5s&node=2&key=hello:1");
     expect(await again.locator(".inspector").textContent()).toContain("Node 2");

@@ -105,7 +105,7 @@ describe.skipIf(lacksTool("chromium"))("at 1400 × 900", () => {
     await open(text, "run", "--no-charts");
     expect(await page.locator("main").innerText()).not.toContain("`");
     await page.locator(".inspector h3").first().waitFor();
-    const panel = (await page.locator(".inspectors").boundingBox())!;
+    const panel = (await page.locator(".inspector").boundingBox())!;
     const bottoms = await page.evaluate(() =>
       [...document.querySelectorAll(".inspector .buttons button")].map((one) => one.getBoundingClientRect().bottom),
     );

@@ -3,8 +3,9 @@ import { second } from "../../../src/kernel/time.ts";
 import { html } from "../../../src/report/html/markup.ts";
 import { packData, renderPage } from "../../../src/report/html/page.ts";
 import { addressOfView, viewOfAddress } from "../../../src/report/web/address.ts";
-import { parseTime, tickText } from "../../../src/report/web/clock-text.ts";
+import { clockText, parseTime, ticksOf } from "../../../src/report/web/clock-text.ts";
 import { layoutNodes } from "../../../src/report/web/layout.ts";
+import fc from "../../property.ts";
 
 describe("markup", () => {
   test("inserted values are always text", () => {
@@ -24,21 +25,12 @@ describe("markup", () => {
 });
 
 describe("an address", () => {
-  const view = {
-    time: 3.2 * second,
-    from: second,
-    to: 5 * second,
-    node: 17,
-    link: null,
-    key: "store:4 <b>&=#",
-    colour: "known",
-    isPlaying: false,
-    speed: null,
-  } as const;
-
-  test("restores the time, node and key", () => {
-    const { time, from, to, node, key } = view;
-    expect(viewOfAddress(addressOfView(view, 60 * second))).toEqual({ time, from, to, node, key });
+  test("restores the whole view", () => {
+    const usual = { from: 0, to: 60 * second, colour: "known", isByPath: true };
+    const followed = { key: "store:4 <b>&=#+%3A", published: 3 * second + 1 };
+    const looks = { colour: "site", isByPath: false, speed: 1e6 };
+    const view = { time: 3.2 * second, from: second, to: 5 * second, node: 17, ...followed, ...looks };
+    expect(viewOfAddress(addressOfView({ ...view, link: null }, usual))).toEqual(view);
   });
 
   test("can be written by hand", () => {
@@ -47,13 +39,28 @@ describe("an address", () => {
   });
 });
 
-test("times have the displayed precision, and are read as typed", () => {
-  expect([
-    tickText(1.5 * second, 0.1 * second),
-    tickText(20 * second, 5 * second),
-    tickText(723.5 * second, second / 2),
-  ]).toEqual(["1.5 s", "20 s", "12:03.5"]);
-  expect(["800 ms", "2", "1.5 s", "x"].map(parseTime)).toEqual([0.8 * second, 2 * second, 1.5 * second, null]);
+test.each([
+  [0, 2, 4, "0.0 s|0.5 s|1.0 s|1.5 s|2.0 s"],
+  [0, 1800, 4, "0:00|10:00|20:00|30:00"],
+  [590, 700, 5, "10:00|10:30|11:00|11:30"],
+  [719, 720, 2, "11:59.0|11:59.5|12:00.0"],
+  [0, 7200, 3, "0:00:00|1:00:00|2:00:00"],
+])("an axis from %d to %d s has round times in one form", (from, to, count, labels) => {
+  const ticks = ticksOf({ from: from * second, to: to * second }, count);
+  expect(ticks.map(({ label }) => label).join("|")).toBe(labels);
+});
+
+test("the clock takes what it shows, and durations", () => {
+  const moment = fc.integer({ min: 0, max: 4e14 });
+  fc.assert(
+    fc.property(moment, fc.integer({ min: 1e6, max: 4e14 }), (from, span) => {
+      const text = clockText(from, { from, to: from + span });
+      expect(text).not.toMatch(/:60/);
+      expect(Math.abs((parseTime(text) ?? Number.NaN) - from)).toBeLessThanOrEqual(span / 1000);
+    }),
+  );
+  const typed = ["800 ms", "2", "1.5 s", "12:35", "x", "1:", "1.2.3"];
+  expect(typed.map(parseTime)).toEqual([0.8 * second, 2 * second, 1.5 * second, 755 * second, null, null, null]);
 });
 
 test.each([

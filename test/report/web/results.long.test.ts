@@ -58,6 +58,33 @@ describe.skipIf(isMissing)("at 390 px", () => {
     expect(await shown()).toEqual(["beyond-tolerance", "tolerated"]);
   });
 
+  test("a check of several scenarios opens on all of them, and its filter has an address", async () => {
+    const text = (latency: number, size: number) =>
+      `version: 2\nnodes: 5\nnetwork: { latency: ${latency} ms }\nworkload: [{ key: k, size: ${size} B }]\n`;
+    const limit = "expect: { median update: { max: 100 ms } }\n";
+    const before = { slower: text(5, 9) + limit, larger: text(5, 9), faster: text(20, 9), same: text(5, 9) };
+    const folder = folderWith(Object.fromEntries(Object.entries(before).map(([name, all]) => [`${name}.yaml`, all])));
+    const check = ["check", ...Object.keys(before).map((name) => `${name}.yaml`)];
+    await gossipsim(folder, [...check, "--update"]);
+    for (const [name, all] of Object.entries({
+      slower: text(90, 9) + limit,
+      larger: text(5, 900),
+      faster: text(19, 9),
+    }))
+      writeFileSync(join(folder, `${name}.yaml`), all);
+    await gossipsim(folder, check);
+    const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+    await page.goto(`file://${folder}/reports/report.html`);
+    const last = (await page.locator(".checked").last().boundingBox())!;
+    expect(last.y + last.height).toBeLessThan(800);
+    const shown = async () => (await page.locator(".checked:visible .scenario strong").allTextContents()).sort();
+    await page.getByRole("button", { name: /^worse/ }).click();
+    await page.reload();
+    expect(await shown()).toEqual(["larger", "slower"]);
+    await page.goto(`file://${folder}/reports/report.html#show=better`);
+    await expect.poll(shown).toContain("faster");
+  });
+
   test.each([
     ["compare", "overlays-compared", [], /\d×.*one seed cannot show noise/s],
     ["sweep", "overlays-sweep", ["--pages", "0"], /\d×.*3\sof 3\spoints meet expect/s],

@@ -77,6 +77,7 @@ function scatterPicture(statistics: SweepAnalysis, name: MetricName): Picture | 
       const dots = points.map((point) => ({
         x: at(point.levels),
         y: meanAt(point, name) ?? Number.NaN,
+        index: point.point,
         ...caveatOf(point, [name]),
       }));
       return {
