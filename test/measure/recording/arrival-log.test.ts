@@ -46,10 +46,10 @@ test("an expiry that is too far away to store counts as none", () => {
   expect(log.columns().versionTtl).toEqual([0]);
 });
 
-test("only the last eight versions of a key are followed", () => {
+test("a version is followed however many newer ones there are", () => {
   const log = logOf(99);
   for (const info of publish(log, Array(10).fill("a"))) log.stored(10, 2, relayed(info));
-  expect([...log.columns().versionArrivals]).toEqual([1, 1, 2, 2, 2, 2, 2, 2, 2, 2]);
+  expect([...log.columns().versionArrivals]).toEqual(Array(10).fill(2));
 });
 
 test.for([

@@ -106,17 +106,6 @@ describe("a recording", () => {
   });
 });
 
-test("a version is recorded wherever it arrives, however many newer ones were published meanwhile", () => {
-  const { model, measurements } = recordedRun(`name: fast
-duration: 6 s
-cluster: { nodes: 3, overlay: line }
-network: { sites: { latency: 400 ms } }
-workload: [{ key: k, from: 1, at: 4 s, every: 50 ms, size: 9 B }]`);
-  // Sixteen updates are published in the time that one takes to the far end.
-  expect(measurements.dissemination.deliveries).toBeGreaterThan(16);
-  expect(model.arrivalsOf(model.versionsOf("k")[0]!).map(({ node }) => node)).toEqual([1, 2, 3]);
-});
-
 test("thinning spares the updates of a measured key", () => {
   const often = smallScenario.replace(
     '"hello:1", from: 1, at: 2 s',

@@ -99,7 +99,7 @@ describe("a metric against the parameters", () => {
       [300, "2/15"],
       [1000, "5/15"],
     ]);
-    expect(linesOf(picture)[1]?.points[4]).toEqual({ x: 1000, y: Number.NaN });
+    expect(linesOf(picture)[1]?.points[4]).toEqual({ x: 1000, y: Number.NaN, index: 9 });
   });
 
   it("mentions unfinished runs and omitted panels", { tags: "slow" }, () => {
