@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { nodeSitesOf, nodeWords } from "../../src/scenario/cluster/node-words.ts";
 import { filledIn } from "../../src/scenario/cluster/placeholders.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
+import { linksOf } from "../../src/simulation/links.ts";
 import { parse, refusal } from "./support.ts";
 
 const ms = 1e6;
@@ -17,6 +19,7 @@ network:
 const files = {
   "rtt.csv": ",eu,us\neu,4,80\nus,90,0.4\n",
   "hosts.csv": "from,to\neu-1,eu-2\neu-2,us-1\nus-1,us-2\n",
+  "changes.csv": "time,from,to,one_way_ms\n1,eu,us,70\n1,eu,eu,3\n1,us-a,us-b,2\n",
   "zonal.csv": "from,to\neu-c,us-b\n",
 };
 
@@ -45,12 +48,26 @@ test.each([
   }
 });
 
+test("latencies change between regions, and between zones", () => {
+  const { network } = zoned("network.latencyChanges=changes.csv");
+  const links = linksOf(network);
+  for (const { from, to, latency } of network.latencyChanges) links.setLatency(from, to, latency);
+  const now = (pair: string) => links.latency(...pair.split(" ").map((name) => network.sites.indexOf(name)));
+  const pairs = ["eu-c us-b", "eu-c eu-a", "us-a us-b", "eu-a eu-a", "us-b eu-c"];
+  expect(pairs.map(now)).toEqual([70 * ms, 3 * ms, 2 * ms, null, null]);
+});
+
 test("a latency within a site that exceeds that between zones is not lowered silently", () => {
-  expect(zoned("network.sites.within=2 ms").remarks.join()).toContain("hosts of one zone are at most 500 us apart");
+  expect(zoned("network.sites.within=2 ms").remarks.join()).toContain("within a zone is lowered to 500 us");
   expect(zoned().remarks).toEqual([]);
 });
 
 describe("nodes", () => {
+  test("are described by whole regions, and then by zones", () => {
+    const { cluster, network } = zoned();
+    expect(nodeWords(nodeSitesOf(cluster.nodes, network.sites))([1, 2, 7, 8, 9, 10, 11, 12])).toBe("us and eu-a");
+  });
+
   test.each(["even", "round-robin"])("placed %s keep their regions, and zones differ by one node at most", (rule) => {
     for (let count = 1; count <= 20; count++) {
       const overrides = [`nodes=${count}`, `cluster.placement=${rule}`];

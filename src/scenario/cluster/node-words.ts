@@ -7,6 +7,8 @@ export interface NodeSite {
   readonly group: string;
   /** Name of the site. */
   readonly site: string;
+  /** Where that is a zone, the name of its region. */
+  readonly region?: string;
   /** Node ids. */
   readonly nodes: readonly number[];
 }
@@ -15,11 +17,16 @@ export interface NodeSite {
 export function nodeSitesOf(nodes: readonly NodePlace[], sites: readonly string[]): NodeSite[] {
   const found = new Map<string, NodeSite & { readonly nodes: number[] }>();
   let ids: number[] = [];
-  nodes.forEach(({ group, site }, index) => {
+  nodes.forEach(({ group, site, region }, index) => {
     const before = nodes[index - 1];
     if (before?.site !== site || before.group !== group) {
       const key = `${site} ${group}`;
-      const place = found.get(key) ?? { group, site: sites[site] ?? String(site), nodes: [] };
+      const place = found.get(key) ?? {
+        group,
+        site: sites[site] ?? String(site),
+        ...(region && { region }),
+        nodes: [],
+      };
       found.set(key, place);
       ids = place.nodes;
     }
@@ -64,10 +71,11 @@ export function nodeWords(places: readonly NodeSite[], preferred: readonly Named
  * mentioned.
  */
 function namedSets(places: readonly NodeSite[]): NamedNodes[] {
-  const groups = setsBy(places, ({ group }) => group).filter(({ name }) => name !== "");
+  const groups = setsBy(places, ({ group }) => group);
+  const regions = setsBy(places, ({ region = "" }) => region);
   const sites = setsBy(places, ({ site }) => site);
-  const sets = sites.length > 1 ? [...groups, ...sites] : groups;
-  return sets.sort(largestFirst);
+  const sets = sites.length > 1 ? [...groups, ...regions, ...sites] : groups;
+  return sets.filter(({ name }) => name !== "").sort(largestFirst);
 }
 
 function largestFirst(a: NamedNodes, b: NamedNodes): number {

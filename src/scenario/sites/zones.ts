@@ -22,9 +22,10 @@ export function withZones(regions: Sites, { count, latency }: z.output<typeof zo
   problems.throwIfAny();
   const regionOf = names.map((_, site) => Math.floor(site / count));
   const stated = (from: number, to: number) => assertDefined(regions.latency[from * length + to]);
-  // A published table's diagonal is measured across a region, and may exceed the latency between its zones.
   const isCapped = regions.names.some((_, region) => stated(region, region) > latency);
-  const capped = `hosts of one zone are at most ${exactDuration(latency)} apart, as zones are (network.zones.latency), although network.sites gives more`;
+  const capped = `the latency within a zone is lowered to ${exactDuration(latency)}, that between zones (\`network.zones.latency\`)`;
+  // A published table's diagonal is measured across a whole region, so that is no cause for doubt.
+  const note = regions.file !== undefined && regions.links === null ? "remarks" : "warnings";
   const { positions, hosts } = regions;
   return {
     ...regions,
@@ -37,6 +38,6 @@ export function withZones(regions: Sites, { count, latency }: z.output<typeof zo
     ...(hosts && {
       hosts: hosts.flatMap((host) => zones.map((_, zone) => ({ ...host, site: host.site * count + zone }))),
     }),
-    ...(isCapped && { warnings: [...(regions.warnings ?? []), capped] }),
+    ...(isCapped && { [note]: [...(regions[note] ?? []), capped] }),
   };
 }
