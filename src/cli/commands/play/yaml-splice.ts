@@ -26,7 +26,10 @@ export function withValue(text: string, path: FieldPath, value: unknown): string
     return spliced(text, at, at, last ? `, ${added}` : ` ${added} `);
   }
   const indent = " ".repeat(start - lineStart(text, start));
-  return spliced(text, lineEnd(text, end), lineEnd(text, end), `\n${indent}${isSeq(parent) ? "- " : ""}${added}`);
+  // A new list has a line for each item.
+  const block = Array.isArray(value) ? [`${key}:`, ...value.map((item) => `  - ${inLine(item)}`)] : [added];
+  const lines = (isSeq(parent) ? [`- ${added}`] : block).map((line) => `\n${indent}${line}`);
+  return spliced(text, lineEnd(text, end), lineEnd(text, end), lines.join(""));
 }
 
 /** The text without what is at `path`, and without the parents that this leaves empty. */

@@ -48,7 +48,7 @@ export class PinBoard {
         "th",
         { scope: "col", class: run.text === latest?.text ? "number latest" : "number" },
         make("span", { class: "key", style: `background: ${looks[index]?.colour}` }),
-        ...(pins.has(run.text) ? this.#buttons(run.text, labels[index] ?? "") : [labels[index] ?? ""]),
+        ...(pins.has(run.text) ? this.#buttons(run.text, labels[index] ?? "") : [withUnitsTied(labels[index] ?? "")]),
         run.result.series.loss ? make("span", { class: "worse" }, " (incomplete)") : null,
       ),
     );
@@ -81,7 +81,7 @@ export class PinBoard {
   }
 
   #buttons(text: string, label: string): HTMLElement[] {
-    const restore = button(label, "go back to this scenario", () => this.#actions.restore(text));
+    const restore = button(withUnitsTied(label), "go back to this scenario", () => this.#actions.restore(text));
     const unpin = button("unpin", `unpin ${label}`, () => this.#actions.unpin(text));
     restore.className = "plain";
     unpin.className = "unpin";

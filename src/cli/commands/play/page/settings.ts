@@ -100,7 +100,10 @@ function sliderRow(setting: Setting, onChange: (value: string, isSlider: boolean
   const write = (value: string) => Object.assign(input, { value, defaultValue: value });
   const commit = (text: string, isSlider: boolean) => onChange(write(withUnit(text, unit)).value, isSlider);
   slider.addEventListener("input", () => commit(`${steps[Number(slider.value)]}`, true));
-  input.addEventListener("change", () => commit(input.value, false));
+  // Firefox sends no `change` for a value that was undone and is typed again.
+  const commitDraft = () => hasDraft(input) && commit(input.value, false);
+  for (const type of ["change", "blur"]) input.addEventListener(type, commitDraft);
+  input.addEventListener("keydown", ({ key }) => key === "Enter" && commitDraft());
   const element = rowOf(setting, slider, input);
   return {
     element,

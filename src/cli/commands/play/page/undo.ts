@@ -26,5 +26,5 @@ export class UndoHistory<State> {
 
 /** Whether a text field holds typing that is not in the scenario, which is for the browser to undo. */
 export function hasDraft(field: unknown): boolean {
-  return field instanceof HTMLInputElement && field.type === "text" && field.value !== field.defaultValue;
+  return field instanceof HTMLInputElement && /text|number/.test(field.type) && field.value !== field.defaultValue;
 }
