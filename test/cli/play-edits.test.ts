@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { columnNames } from "../../src/cli/commands/play/column-names.ts";
+import { columnTitles } from "../../src/cli/commands/play/column-titles.ts";
 import { addFault, editedText, setField, setNodes, setPreset } from "../../src/cli/commands/play/edits.ts";
-import { withoutValue } from "../../src/cli/commands/play/yaml-splice.ts";
+import { withoutValueAt } from "../../src/cli/commands/play/yaml-splice.ts";
 
 const data = {
   cluster: { nodes: 16, overlay: { kind: "random", degree: 3 } },
@@ -17,6 +17,7 @@ const data = {
 const commented = (text: string) => text.replace(/.$/gm, (last, at) => `${last}  # note ${at}.`);
 const styles = {
   block: commented(stringify(data)),
+  "Windows line ends": commented(stringify(data)).replaceAll("\n", "\r\n"),
   "unindented lists": commented(stringify(data, { indent: 4, indentSeq: false })),
   "one line": `${stringify(data, { collectionStyle: "flow", lineWidth: 0 }).trim()} # note`,
   JSON: commented(JSON.stringify(data, null, 2)),
@@ -39,7 +40,7 @@ describe.each(Object.entries(styles))("controls keep comments and other fields i
     [(it) => setField(it, "seed", "3"), { seed: 3 }],
     [(it) => setPreset(it, "consul-lan", false), { protocol: "consul-lan", workload: workload.slice(1) }],
     [(it) => addFault(it, crash), { faults: [...faults, crash] }],
-    [(it) => withoutValue(withoutValue(it, ["faults", 1]), ["faults", 0]), { faults: undefined }],
+    [(it) => withoutValueAt(withoutValueAt(it, ["faults", 1]), ["faults", 0]), { faults: undefined }],
   ])("edit %$", (edit, changes) => {
     const edited = editedText(text, edit);
     expect(parse(edited)).toEqual({ ...data, ...changes });
@@ -74,5 +75,5 @@ test.each([
   ],
 ])("columns are named by how they differ: %j", (texts, names) => {
   const runs = texts.map((text) => ({ text, outline: { written: parse(text), values: { seed: "1" } } }));
-  expect(columnNames(runs, new Map())).toEqual(names);
+  expect(columnTitles(runs, new Map())).toEqual(names);
 });

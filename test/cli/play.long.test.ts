@@ -127,11 +127,7 @@ describe.skipIf(lacksTool("chromium"))("the playground in Chromium", () => {
     });
     expect(await yaml()).toContain("{ crash: 1, at: 2 s }");
     await expectReproduced(folder);
-    const rows = await page.locator(".pins thead .number").allInnerTexts();
-    expect(rows).toEqual([
-      expect.stringContaining("no faults"),
-      expect.stringContaining("crash 1 at 2 s (incomplete)"),
-    ]);
+    expect(await columns()).toEqual(["no faults", "crash 1 at 2 s (incomplete)"]);
 
     await button("remove crash 1 at 2 s").click();
     await button("Partition").click();

@@ -1,7 +1,8 @@
 // The playground's controls edit the scenario's text, and change nothing in it but their own values.
 import { parse } from "yaml";
+import { isRecord } from "../../../kernel/json.ts";
 import { shortForms } from "../../../scenario/short-forms.ts";
-import { withoutValue, withValue } from "./yaml-splice.ts";
+import { withoutValueAt, withValueAt } from "./yaml-splice.ts";
 
 /** Throws an `Error` that says why it cannot change the text. */
 export type ScenarioEdit = (text: string) => string;
@@ -11,13 +12,9 @@ export type WrittenItem = Readonly<Record<string, unknown>>;
 
 /** Throws unless the text is a YAML mapping before and after. */
 export function editedText(text: string, edit: ScenarioEdit): string {
-  const edited = isMapping(valueAt(text, [])) ? edit(text) : "";
-  if (!isMapping(valueAt(edited, []))) throw new Error("The controls cannot change this YAML.");
+  const edited = isRecord(valueAt(text, [])) ? edit(text) : "";
+  if (!isRecord(valueAt(edited, []))) throw new Error("The controls cannot change this YAML.");
   return edited;
-}
-
-export function isMapping(value: unknown): value is WrittenItem {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** Undefined in a text that does not parse, whose mistake the engine reports. */
@@ -33,10 +30,10 @@ function valueAt(text: string, path: readonly string[]): unknown {
 function writtenPath(text: string, field: string): string[] {
   const short = shortForms.find(({ long }) => long.join() === field)?.short.split(".") ?? [];
   const value = valueAt(text, short);
-  return value === undefined || isMapping(value) ? field.split(".") : short;
+  return value === undefined || isRecord(value) ? field.split(".") : short;
 }
 
-export function writtenValue(text: string, field: string): unknown {
+export function fieldValue(text: string, field: string): unknown {
   return valueAt(text, writtenPath(text, field));
 }
 
@@ -48,11 +45,11 @@ export function writtenItems(text: string, list: "faults" | "workload"): Written
 /** An empty value removes the field, which restores its default. */
 export function setField(text: string, field: string, value: string): string {
   const path = writtenPath(text, field);
-  if (value === "") return withoutValue(text, path);
+  if (value === "") return withoutValueAt(text, path);
   const preset = valueAt(text, ["protocol"]);
   const isOption = path.length > 1 && path[0] === "protocol" && typeof preset === "string";
-  const long = isOption ? withValue(text, ["protocol"], { preset }) : text;
-  return withValue(long, path, /^\d+$/.test(value) ? Number(value) : value);
+  const long = isOption ? withValueAt(text, ["protocol"], { preset }) : text;
+  return withValueAt(long, path, /^\d+$/.test(value) ? Number(value) : value);
 }
 
 /** A release's own workload follows the preset. Another protocol has neither that nor the same options. */
@@ -60,10 +57,10 @@ export function setPreset(text: string, preset: string, isSameProtocol: boolean)
   return writtenItems(text, "workload").reduceRight(
     (edited, { use }, index) => {
       if (use === undefined) return edited;
-      if (!isSameProtocol) return withoutValue(edited, ["workload", index]);
-      return withValue(edited, ["workload", index, "use", ...(isMapping(use) ? ["version"] : [])], preset);
+      if (!isSameProtocol) return withoutValueAt(edited, ["workload", index]);
+      return withValueAt(edited, ["workload", index, "use", ...(isRecord(use) ? ["version"] : [])], preset);
     },
-    isSameProtocol ? setField(text, "protocol.preset", preset) : withValue(text, ["protocol"], preset),
+    isSameProtocol ? setField(text, "protocol.preset", preset) : withValueAt(text, ["protocol"], preset),
   );
 }
 
@@ -73,8 +70,8 @@ export function setNodes(text: string, nodes: number): string {
   return writtenItems(text, "faults").reduceRight(
     (edited, { crash, partition }, index) => {
       if ((typeof crash === "number" && crash > nodes) || (isHalves(partition) && nodes < 2))
-        return withoutValue(edited, ["faults", index]);
-      return isHalves(partition) ? withValue(edited, ["faults", index, "partition"], halvesOf(nodes)) : edited;
+        return withoutValueAt(edited, ["faults", index]);
+      return isHalves(partition) ? withValueAt(edited, ["faults", index, "partition"], halvesOf(nodes)) : edited;
     },
     setField(text, "cluster.nodes", `${nodes}`),
   );
@@ -86,13 +83,13 @@ export function halvesOf(nodes: number): (string | number)[][] {
 
 /** Returns a test for a partition into halves of the text's present size. */
 export function halvesIn(text: string): (partition: unknown) => boolean {
-  const halves = halvesOf(Number(writtenValue(text, "cluster.nodes"))).join(";");
+  const halves = halvesOf(Number(fieldValue(text, "cluster.nodes"))).join(";");
   return (partition) => Array.isArray(partition) && partition.join(";") === halves;
 }
 
 export function addFault(text: string, fault: WrittenItem): string {
   const { length } = writtenItems(text, "faults");
-  return withValue(text, ["faults", length], fault);
+  return withValueAt(text, ["faults", length], fault);
 }
 
 /** As in "partition in half at 5 s for 5 s". The text need not be valid, so that a wrong fault can be removed. */
@@ -106,5 +103,5 @@ export function listedFaults(text: string): string[] {
 /** A written value without its punctuation. */
 export function inWords(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(inWords).join(",")}]`;
-  return isMapping(value) ? Object.entries(value).flat().map(inWords).join(" ") : String(value);
+  return isRecord(value) ? Object.entries(value).flat().map(inWords).join(" ") : String(value);
 }

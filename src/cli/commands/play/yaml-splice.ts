@@ -3,13 +3,13 @@ import { isAlias, isCollection, isMap, isPair, isSeq, Lexer, type Node, parseDoc
 import type { FieldPath } from "../../../scenario/written.ts";
 
 /** The text with `value` at `path`, whose missing parents are added. */
-export function withValue(text: string, path: FieldPath, value: unknown): string {
+export function withValueAt(text: string, path: FieldPath, value: unknown): string {
   const document = parseDocument(text);
   const [parentPath, key] = [path.slice(0, -1), path.at(-1) as string | number];
   const parent = document.getIn(parentPath, true);
   const entry = typeof key === "number" ? [value] : { [key]: value };
-  if (isAlias(parent)) return withValue(withValue(text, parentPath, parent.toJS(document)), path, value);
-  if (!isCollection(parent)) return withValue(text, parentPath, entry);
+  if (isAlias(parent)) return withValueAt(withValueAt(text, parentPath, parent.toJS(document)), path, value);
+  if (!isCollection(parent)) return withValueAt(text, parentPath, entry);
   const item = isMap(parent) ? parent.items.find((pair) => `${pair.key}` === key) : parent.items[Number(key)];
   if (item !== undefined) {
     const [from, to] = spanOf(text, isPair(item) ? (item.value ?? item) : item);
@@ -33,7 +33,7 @@ export function withValue(text: string, path: FieldPath, value: unknown): string
 }
 
 /** The text without what is at `path`, and without the parents that this leaves empty. */
-export function withoutValue(text: string, path: FieldPath): string {
+export function withoutValueAt(text: string, path: FieldPath): string {
   const [parentPath, key] = [path.slice(0, -1), path.at(-1)];
   const parent = parseDocument(text).getIn(parentPath, true);
   if (!isCollection(parent)) return text;
@@ -41,7 +41,7 @@ export function withoutValue(text: string, path: FieldPath): string {
   const spans = parent.items.map((item) => spanOf(text, item));
   const [before, own, after] = [index - 1, index, index + 1].map((at) => spans[at]);
   if (!own) return text;
-  if (!before && !after) return path.length > 1 ? withoutValue(text, parentPath) : text;
+  if (!before && !after) return path.length > 1 ? withoutValueAt(text, parentPath) : text;
   if (parent.flow && after) return spliced(text, own[0], after[0], "");
   if (parent.flow && before) return spliced(text, before[1], own[1], "");
   const start = isSeq(parent) ? text.lastIndexOf("-", own[0] - 1) : own[0];

@@ -8,7 +8,7 @@ import { type ScorecardRow, scorecardOf } from "../../../../report/scorecard/sco
 import { withUnitsTied } from "../../../../report/text-layout.ts";
 import { button, make } from "../../../../report/web/dom.ts";
 import { showFigures } from "../../../../report/web/figures.ts";
-import { columnNames } from "../column-names.ts";
+import { columnTitles } from "../column-titles.ts";
 import type { PlayedRun, PlayOutcome } from "../messages.ts";
 import { playSettings } from "./settings.ts";
 
@@ -41,7 +41,7 @@ export class PinBoard {
     this.#curves.replaceChildren();
     this.#table.replaceChildren(...notRun);
     if (runs.length === 0) return;
-    const labels = columnNames(runs, titles);
+    const labels = columnTitles(runs, titles);
     const looks = categoryLooks(runs.length);
     const heads = runs.map((run, index) =>
       make(

@@ -1,7 +1,7 @@
 import { exactDuration } from "../../../../kernel/units.ts";
 import { button, make } from "../../../../report/web/dom.ts";
-import { addFault, halvesIn, halvesOf, writtenItems, writtenValue } from "../edits.ts";
-import { withoutValue } from "../yaml-splice.ts";
+import { addFault, fieldValue, halvesIn, halvesOf, writtenItems } from "../edits.ts";
+import { withoutValueAt } from "../yaml-splice.ts";
 import { type ApplyEdit, type PlayPanel, withUnit } from "./settings.ts";
 
 export interface FaultPanel extends PlayPanel {
@@ -23,15 +23,15 @@ export function makeFaults(apply: ApplyEdit): FaultPanel {
       const index = writtenItems(text, "faults").findIndex(({ crash, restart }) => crash === id && !restart);
       if (index < 0) return addFault(text, { crash: id, at: timeIn(at) });
       if (!mayRevive) throw new Error(`Node ${id} crashes already.`);
-      return withoutValue(text, ["faults", index]);
+      return withoutValueAt(text, ["faults", index]);
     });
   const crash = button("Crash node", "crash this node", () => crashNode(Number(node.value), false));
   const partition = button("Partition", "split the cluster in half", () =>
     apply((text) => {
       const isHalves = halvesIn(text);
       const same = writtenItems(text, "faults").findIndex((it) => isHalves(it.partition) && it.at === timeIn(at));
-      return addFault(withoutValue(text, ["faults", same]), {
-        partition: halvesOf(Number(writtenValue(text, "cluster.nodes")) || nodes),
+      return addFault(withoutValueAt(text, ["faults", same]), {
+        partition: halvesOf(Number(fieldValue(text, "cluster.nodes")) || nodes),
         at: timeIn(at),
         ...(["", "never"].includes(timeIn(length)) ? {} : { for: timeIn(length) }),
       });
@@ -39,7 +39,7 @@ export function makeFaults(apply: ApplyEdit): FaultPanel {
   );
   const chip = (text: string, index: number) => {
     const remove = button("×", `remove ${text}`, () => {
-      apply((scenario) => withoutValue(scenario, ["faults", index]));
+      apply((scenario) => withoutValueAt(scenario, ["faults", index]));
       partition.focus();
     });
     return make("li", {}, make("span", {}, text), remove);

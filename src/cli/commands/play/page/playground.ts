@@ -1,6 +1,6 @@
 import { assertDefined, notNull } from "../../../../kernel/assert.ts";
 import { button, make } from "../../../../report/web/dom.ts";
-import { editedText, inWords, listedFaults, type ScenarioEdit, writtenValue } from "../edits.ts";
+import { editedText, fieldValue, inWords, listedFaults, type ScenarioEdit } from "../edits.ts";
 import { fitsInLink, linkedState, linkTo, type PlayState } from "../link.ts";
 import { editedFile, type PlayedRun, type PlaygroundData, type PlayOutcome, type PlayOutline } from "../messages.ts";
 import { PinBoard } from "./comparison.ts";
@@ -167,7 +167,7 @@ export class Playground {
     if (this.#outline === null) return;
     const values = { ...this.#outline.values };
     for (const field of valid ? [] : Object.keys(values))
-      values[field] = inWords(writtenValue(this.#state.text, field) ?? values[field]);
+      values[field] = inWords(fieldValue(this.#state.text, field) ?? values[field]);
     for (const panel of [this.#settings, this.#faults]) panel.show({ ...this.#outline, values });
     this.#download.textContent = `Download ${this.#outline.name}.yaml`;
   }

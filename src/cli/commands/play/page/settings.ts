@@ -1,6 +1,6 @@
 import { parseTime } from "../../../../report/web/clock-text.ts";
 import { make } from "../../../../report/web/dom.ts";
-import { type ScenarioEdit, setField, setNodes, setPreset, writtenValue } from "../edits.ts";
+import { fieldValue, type ScenarioEdit, setField, setNodes, setPreset } from "../edits.ts";
 import type { PlaygroundData, PlayOutline } from "../messages.ts";
 import { hasDraft } from "./undo.ts";
 
@@ -46,10 +46,10 @@ export function makeSettings({ presets, shapes }: PlaygroundData, apply: ApplyEd
   const changed = (text: string, field: string, value: string) => {
     // Without a preset, a scenario runs the first protocol.
     if (field === "protocol.preset")
-      return setPreset(text, value, Math.max(0, protocolOf(writtenValue(text, field))) === protocolOf(value));
+      return setPreset(text, value, Math.max(0, protocolOf(fieldValue(text, field))) === protocolOf(value));
     if (field === "cluster.nodes" && /^\d{1,4}$/.test(value)) return setNodes(text, Number(value));
     // The shape that is written keeps its settings.
-    return writtenValue(text, `${field}.kind`) === value ? text : setField(text, field, value);
+    return fieldValue(text, `${field}.kind`) === value ? text : setField(text, field, value);
   };
   const listed: Record<string, string[]> = {
     "protocol.preset": Object.values(presets).flat(),

@@ -1,11 +1,12 @@
+import { isRecord } from "../../../kernel/json.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
-import { inWords, isMapping, listedFaults, writtenItems } from "./edits.ts";
+import { inWords, listedFaults, writtenItems } from "./edits.ts";
 import type { PlayedRun } from "./messages.ts";
 
 /** Names each run by what sets its text apart, and by its faults. `titles` has the controls' words by field. */
-export function columnNames(runs: readonly PlayedRun[], titles: ReadonlyMap<string, string>): string[] {
+export function columnTitles(runs: readonly PlayedRun[], titles: ReadonlyMap<string, string>): string[] {
   const leaves = (value: unknown, path: string): [string, string][] =>
-    isMapping(value) && !titles.has(path)
+    isRecord(value) && !titles.has(path)
       ? Object.entries(value).flatMap(([key, inner]) => leaves(inner, path === "" ? key : `${path}.${key}`))
       : [[path, inWords(value)]];
   const written = runs.map(({ outline }) => new Map(leaves(outline.written, "")));
