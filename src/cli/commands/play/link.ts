@@ -7,7 +7,7 @@ export interface PlayState {
 }
 
 export function linkTo({ text, pins }: PlayState): string {
-  return `#${new URLSearchParams([["scenario", text], ...pins.map((pin) => ["pin", pin])])}`;
+  return `#${new URLSearchParams([["scenario", text], ...pins.map((pin): [string, string] => ["pin", pin])])}`;
 }
 
 export function linkedState(hash: string): PlayState | null {
