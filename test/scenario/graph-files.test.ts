@@ -52,6 +52,13 @@ describe("graph files", () => {
       }),
     ],
     ["a matrix below a title", "My overlay\n,A,B,C,D\na,0,1,1,1\nb,1,0,0,0\nc,1,0,0,1\nd,1,0,1,0\n"],
+    [
+      "pandas' printed rows",
+      "   source  target\n0       1       2\n1       1       3\n2       1       4\n3       3       4",
+    ],
+    ["a matrix behind row numbers", ",node,a,b,c,d\n0,a,0,1,1,1\n1,b,1,0,0,0\n2,c,1,0,0,1\n3,d,1,0,1,0\n"],
+    ["a title and a margin", ",Links of March 2026,\n,,\n,u,v\n,1,2\n,1,3\n,1,4\n,3,4\n"],
+    ["pandas' split JSON", '{"columns":["source","target"],"index":[0,1,2,3],"data":[[1,2],[1,3],[1,4],[3,4]]}'],
     ["JSON pairs", "[[1,2],[1,3],[1,4],[3,4]]"],
     [
       "DOT by hand",
@@ -66,10 +73,27 @@ describe("graph files", () => {
     expect(edges(4, text)).toBe("1-2 1-3 1-4 3-4");
   });
 
+  test("a written header beats a guess", () => {
+    expect(edges(2, "Source,Target,Type,Id,Weight\n1,2,Undirected,0,1\n")).toBe("1-2");
+  });
+
+  test("the ends of an edge in GML are none of its attributes", () => {
+    const text = "graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 ] ]";
+    const alone = (settings: string) => () =>
+      readWithSweep({
+        file: "s.yaml",
+        text: `version: 2\ncluster: { overlay: { file: g, ${settings} } }`,
+        read: () => text,
+      });
+    expect(read(2, text).scenario.remarks).toEqual([]);
+    expect(alone("")).toThrow("the edges have no latencies; write");
+    expect(alone("column: target, unit: ms")).toThrow('no numbers called "target"');
+  });
+
   test("an ambiguous file names the settings, and each gives its reading", () => {
     const text = "1 2 3\n2 3 4\n3 4 5\n4 5 1\n5 1 2\n";
     expect(read(5, text).scenario.remarks.join()).toMatch(
-      /5 edges \(format: edge-list\).*10 edges \(format: adjacency-list\)/,
+      /read as an edge list.*"format: adjacency-list".*"format: edge-list"/,
     );
     expect(edges(5, text, "format: edge-list")).toBe("1-2 1-5 2-3 3-4 4-5");
     expect(edges(5, text, "format: adjacency-list").split(" ")).toHaveLength(10);
@@ -102,7 +126,7 @@ describe("graph files", () => {
     expect(settingsOf(read(3, text).scenario)).toBe(settingsOf(read(3, text, "header: false").scenario));
     expect(read(3, text, "header: false").scenario.remarks).toEqual([]);
     expect(read(3, `${text}1,0\n`).scenario.remarks).toEqual([expect.stringContaining("directions dropped")]);
-    expect(read(3, "# hosts\n0,1\na,b\nb,c\n").scenario.remarks.join()).toContain("was read as pandas' column numbers");
+    expect(edges(3, "# hosts\n0,1\na,b\nb,c\n")).toBe("1-2 2-3");
   });
 
   test.each([
@@ -134,7 +158,7 @@ describe("graph files", () => {
     ["graph { a -- { b -- c } }", "a -- { b c }"],
     ["graph { subgraph s { b } a -- subgraph s { c } }", "a -- { b c }"],
     ["0 1 1 0\n1 0 x 0\n1 0 0 1\n0 0 1 0\n", 'g:2:5: expected a number in an adjacency matrix, found "x"'],
-    ["0 1 1\n1 0 1\n", "expected an adjacency matrix of 3 rows"],
+    ["0 1 1\n1 0 1\n", "expected an adjacency matrix with as many rows as columns"],
     ["# nothing\n", "found no nodes"],
   ])("refuses %j", (text, message) => {
     expect(() => read(3, text)).toThrow(message);

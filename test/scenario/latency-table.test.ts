@@ -64,6 +64,12 @@ describe("common forms of one matrix", () => {
     ["with the names of rows at the end", square("").replace(/^([^,]*),(.*)$/gm, "$2,$1")],
     ["with names of rows in another spelling", square("").replace(/^us/m, "US").replace("\nap", "\nA P")],
     ["with comments above", `# measured in spring, by hand\n\n${square("")}`],
+    ["behind row numbers", square("From").replace(/^(?=.)/gm, (_, at) => (at === 0 ? "," : `${at},`))],
+    [
+      "as pandas prints a pivot table",
+      `dst us eu ap\nsrc\nus,${first}\neu,${second}\nap,${third}`.replaceAll(",", "  "),
+    ],
+    ["below a title that speaks of from and to", `From site to site\n${square("x").replaceAll(",", " ")}`],
     ["with names above alone", `us,eu,ap\n${values}`],
     ["with names at the side alone", `us,${first}\neu,${second}\nap,${third}\n`],
   ])("%s", (_, text) => {
@@ -80,8 +86,15 @@ describe("common forms of one matrix", () => {
     expect(read(values.replaceAll(",", " ")).milliseconds).toEqual(three);
   });
 
-  test("with numbers as site names", () => {
-    expect(read(`,1,2,3\n1,${first}\n2,${second}\n3,${third}\n`).names).toEqual(["site-1", "site-2", "site-3"]);
+  const numbered = `1,2,3\n1,${first}\n2,${second}\n3,${third}\n`;
+  test.each([
+    `,${numbered}`,
+    `site,${numbered}`,
+    numbered,
+    `  ${numbered.replaceAll(",", "  ")}`,
+    `March 2026\n;${numbered.replaceAll(",", ";").replaceAll(".", ",")}`,
+  ])("with numbers as site names: %j", (text) => {
+    expect(read(text)).toEqual({ names: ["site-1", "site-2", "site-3"], milliseconds: three, remarks: [] });
   });
 
   test("with a column of notes, which is ignored with a remark", () => {
@@ -186,7 +199,7 @@ describe("a list of pairs", () => {
 describe("mistakes are reported together", () => {
   test.each([
     ["", ["m.csv:1:1: expected latencies between sites, found an empty file"]],
-    ["a,b\n", ["m.csv:1:1: expected latencies below the names, found none"]],
+    ["a,b\n", ["m.csv:1:1: expected latencies between sites, found none"]],
     [",Z\uFFFDrich\n", ['m.csv:1:3: this character is not UTF-8; save the file as UTF-8 ("CSV UTF-8" in Excel)']],
     ["# only\n# comments\n", ["m.csv:1:1: expected latencies between sites, found an empty file"]],
     [
@@ -209,6 +222,10 @@ describe("mistakes are reported together", () => {
     [
       ",a,b\na,1,\nb,,1\n",
       ['m.csv:1:1: there is no latency between "a" and "b", nor any path over others (0, -1 and dashes are no values)'],
+    ],
+    [
+      "x a b c\na   2 4\nb 2   6\n",
+      ["m.csv:2:7: expected a value in each column; between spaces, write a dash for none"],
     ],
     ["1,2\n3,4\n5,6\n", ["m.csv:1:1: expected as many rows as columns, found 3 rows and 2 columns of values"]],
   ])("%j", (text, lines) => {
@@ -283,10 +300,18 @@ describe("a square table is one set of sites", () => {
 
   test.each([
     [["LYS", "TRN", "LIM"], 'm.csv:3:3: the row "LYS" differs from the column "Lyon"'],
-    [["Lyon", "Torino", "Lima"], 'm.csv:4:3: the row "Torino" differs from the column "Turin"'],
+    [["Lyon", "Torino", "LIM"], 'm.csv:4:3: the row "Torino" differs from the column "Turin"'],
   ])("or is refused: %j", (rows, message) => {
     expect(refused(table(...rows))).toEqual([expect.stringContaining(message)]);
     expect(read(table(...rows), { layout: "matrix" }).names.length).toBeGreaterThan(3);
+  });
+
+  test("of which a published one may lack a row and a column", () => {
+    const text = "Source,Lyon,Porto,Riga,Turin\nLyon,,30,44,8\nOslo,36,62,20,40\nPorto,30,,70,38\nRiga,44,70,,46";
+    expect(read(text).names).toEqual(["Lyon", "Porto", "Riga", "Turin", "Oslo"]);
+    expect(read(text).milliseconds[4]).toEqual([18, 31, 10, 20, 0.1]);
+    // Azure writes 0 for a region that it has not measured.
+    expect(read(text.replace(/,\d+$/gm, ",0")).names).toEqual(["Lyon", "Porto", "Riga", "Oslo"]);
   });
 
   test.each([",a,b\nb,2,\nc,4,6", ",b,c\na,2,4\nb,,6"])("or a triangle without its diagonal: %j", (text) => {

@@ -222,8 +222,29 @@ describe("a log of hosts", () => {
       ["alpha", "beta", "gamma", "delta", "omega"],
       'o.csv:6:1: no node is left for the host "omega": the cluster has 4',
     ],
+    [["cn[1-3]"], "o.csv:2:1: write out the hosts of the range"],
     [["node-9"], "o.csv:2:1: there is no node 9"],
   ])("refuses %j", (hosts, message) => expect(() => replayed(logOf(...hosts))).toThrow(message));
+
+  test.each([
+    ["ash.example.org birch.example.org", [1, 2]],
+    ['"ash, birch"', [1, 2]],
+    ["Ash; Birch", [1, 2]],
+    [`"['ash', 'birch']"`, [1, 2]],
+    ["2 4", [2, 4]],
+    ["Web server 1", [1]],
+    ['"Paris, FR"', [1]],
+  ])("takes the cell %s for the nodes %j", (cell, nodes) => {
+    expect(replayed(logOf(cell)).faults).toEqual(
+      written(...nodes.map((crash) => ({ at: "10 s", crash, restart: "1 s" }))),
+    );
+  });
+
+  test("lets hosts that went down together come back alone", () => {
+    expect(replayed("time_s,host,event\n1,ash birch,down\n2,ash,up\n4,birch,up").faults).toEqual(
+      written({ at: "1 s", crash: 1, restart: "1 s" }, { at: "1 s", crash: 2, restart: "3 s" }),
+    );
+  });
 
   test("is no log of sites", () => {
     expect(() => replayed("region,start_s,end_s\nasia,1,2")).toThrow('no group or site is called "asia"');

@@ -1,18 +1,15 @@
 import { type Duration, hour, minute, second, type Time } from "../../kernel/time.ts";
 import { formatCount, formatDuration } from "../../kernel/units.ts";
 import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
-import { messageMarks } from "../message-marks.ts";
 import type { ScenarioFile } from "../named-file.ts";
 import { mayBeSlip, nearestName } from "../nearest-name.ts";
-import { nodeNumberIn, nodeOrder } from "../overlay/file/node-ids.ts";
-import { matchNames } from "../overlay/file/site-match.ts";
-import { plainName } from "../spelling.ts";
 import { called, HeadedTable, type TableKind } from "../table/headed-table.ts";
 import { headingWords } from "../table/headings.ts";
 import { cellText, failAt, type TableRow } from "../table/rows.ts";
 import { TimeReader } from "../table/times.ts";
 import { show } from "../written.ts";
 import { maxTimes, outageKinds } from "./fault-fields.ts";
+import { namesInCell, nodesOfHosts } from "./outage-hosts.ts";
 import { type StateColumn, stateColumn } from "./outage-states.ts";
 import type { Fault } from "./settings.ts";
 
@@ -38,9 +35,10 @@ export interface OutageOptions {
  */
 export function parseOutages(source: ScenarioFile, options: OutageOptions): Fault[] {
   const table = new HeadedTable(source, tableKind, options.columns);
-  const rows = table.allRows(maxRows);
-  for (const row of rows) table.checkLength(row);
-  const fail = (problem: string) => failAt(rows[0], table.index("start"), problem);
+  const written = table.allRows(maxRows);
+  for (const row of written) table.checkLength(row);
+  const rows = rowForEachName(table, written, options.names);
+  const fail = (problem: string) => failAt(written[0], table.index("start"), problem);
   const times = new TimeReader(table, { start: "start", end: "end" });
   if (times.isDated && options.at === undefined)
     fail('with dates or Unix times, write "at" beside "replay": when in the run the first outage begins');
@@ -49,6 +47,8 @@ export function parseOutages(source: ScenarioFile, options: OutageOptions): Faul
   const listed = [...hosts].map(([host, node]) => `${show(host)} is ${node}`);
   const some = listed.slice(0, 5).join(", ") + (listed.length > 5 ? ", … (validate lists all)" : "");
   if (hosts.size > 0) table.note(`hosts are given to nodes: ${some}`);
+  const [doubtful] = [...hosts.keys()].filter((host) => /^\p{Ll}+(?: \p{Ll}+)+$|,/u.test(host));
+  if (doubtful) table.note(`${show(doubtful)} is taken for one host; semicolons would separate several`);
   // The order of rows must not affect the run.
   const all = new OutageReader(table, times, hosts, options)
     .read(rows)
@@ -76,6 +76,20 @@ export function parseOutages(source: ScenarioFile, options: OutageOptions): Faul
     ...(late > 0 ? [`${end} leaves out ${late} of ${all.length} outages`] : []),
   ]);
   return outages.map((one) => faultOf(one.at + one.lasts > options.duration ? { ...one, lasts: never } : one));
+}
+
+/** Repeats a row for each name in its cell. */
+function rowForEachName(table: HeadedTable<Column>, rows: readonly TableRow[], names: NodeNames): TableRow[] {
+  const column = table.index("node");
+  const cells = new Set(rows.map((row) => cellText(row, column)));
+  const listed = new Map([...cells].map((cell) => [cell, namesInCell(cell, cells, names)]));
+  return rows.flatMap((row) => {
+    const cell = cellText(row, column);
+    if (/\w\[\d+[-,][-,\d]+\]/.test(cell)) failAt(row, column, `write out the hosts of the range ${show(cell)}`);
+    const [first = cell, ...others] = listed.get(cell) ?? [];
+    const fieldsWith = (text: string) => row.fields.map((field, at) => (at === column ? { ...field, text } : field));
+    return [first, ...others].map((name) => ({ ...row, fields: fieldsWith(name) }));
+  });
 }
 
 const maxRows = 100_000;
@@ -318,40 +332,4 @@ class OutageReader {
 function kindCalled(text: string): OutageKind | undefined {
   const word = headingWords(text).replace(" ", "");
   return outageKinds.find((kind) => kind.toLowerCase() === word);
-}
-
-/**
- * Gives the hosts of a log to nodes as the names of a graph are: `node-3` is node 3, and other names take nodes in
- * alphabetical order, within their site or group if all are named after one. The result has each spelling in `cells`,
- * with its node or with what is wrong. It is empty if the scenario knows any of the names, or names its nodes itself.
- */
-function nodesOfHosts(cells: readonly string[], names: NodeNames): Map<string, number | string> {
-  const spellings = [...new Set(cells)].filter((cell) => cell !== "");
-  const known = names.known.filter((name) => name !== "all");
-  // A misspelt site is no host.
-  const isHost = (name: string) =>
-    nodeIdIn(name) === undefined &&
-    `${names.seek(name)}`.startsWith(messageMarks.unknownName) &&
-    nearestName(name, names.known, mayBeSlip) === undefined;
-  if (names.ofGraph.some((name) => !/^\d+$/.test(name)) || !spellings.every(isHost)) return new Map();
-  const numbers = spellings.map(nodeNumberIn);
-  const first = numbers.includes(0) ? 0 : 1;
-  if (!numbers.some(Number.isNaN)) return new Map(spellings.map((name) => [name, nodeNumberIn(name) + 1 - first]));
-  const hosts = nodeOrder({ names: spellings, labels: new Map() }).map((index) => spellings[index] ?? "");
-  const homes = matchNames(hosts, known);
-  const taken = new Map<string, number>();
-  const used = new Set<number>();
-  return new Map<string, number | string>(
-    hosts.map((host, index) => {
-      const home = homes.includes(-1) ? "all" : (known[homes[index] ?? 0] ?? "all");
-      const pool = names.seek(home);
-      if (typeof pool === "string") return [host, pool];
-      const node = taken.get(plainName(host)) ?? pool.find((id) => !used.has(id));
-      const where = home === "all" ? "the cluster" : show(home);
-      if (node === undefined) return [host, `no node is left for the host ${show(host)}: ${where} has ${pool.length}`];
-      taken.set(plainName(host), node);
-      used.add(node);
-      return [host, node];
-    }),
-  );
 }

@@ -40,7 +40,8 @@ export function parseGml(file: string, text: string): WrittenGraph {
       }
       return index;
     };
-    return { ...element, from: end("source"), to: end("target"), directed };
+    const attributes = new Map([...element.attributes].filter(([name]) => name !== "source" && name !== "target"));
+    return { ...element, attributes, from: end("source"), to: end("target"), directed };
   });
   return { place: reader.placeAt(graph.at), format: "GML", attributes: elementOf(graph).attributes, nodes, edges };
 }

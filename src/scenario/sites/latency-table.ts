@@ -1,17 +1,19 @@
 import { ScenarioError, throwMistakes } from "../scenario-error.ts";
+import { isNumberCell } from "../table/cell-kinds.ts";
+import { type Grid, type GridKind, readGrid } from "../table/grid.ts";
+import { endsIn } from "../table/headings.ts";
 import { statedMark } from "../table/numbers.ts";
 import { refuseConfidential, refuseOtherKinds } from "../table/other-kinds.ts";
-import { failAt } from "../table/rows.ts";
+import { failAt, textsOf } from "../table/rows.ts";
 import { separatorNames } from "../table/split-line.ts";
 import { afterComments, dotFormat, unsupportedGraphFormats } from "./graph-formats.ts";
-import { isNumberCell, isValueCell, LatencyCells, type LatencyTableOptions } from "./latencies/cells.ts";
+import { LatencyCells, type LatencyTableOptions } from "./latencies/cells.ts";
 import { withoutGaps } from "./latencies/gaps.ts";
-import { type Grid, namesEnds, readGrid } from "./latencies/grid.ts";
 import { isJson, readJsonGrid } from "./latencies/json.ts";
 import { layoutOf } from "./latencies/layout.ts";
 import { readMatrix } from "./latencies/matrix.ts";
 import { readPairs } from "./latencies/pairs.ts";
-import { namesCoordinates, placeRows, readPlaces } from "./latencies/places.ts";
+import { isLatencyHeader, placeRows, readPlaces } from "./latencies/places.ts";
 import { formatLatencies, implausibleLatencies, implausibleLoss } from "./latency-value.ts";
 import type { Sites } from "./settings.ts";
 
@@ -31,19 +33,28 @@ export function parseLatencyTable(file: string, text: string, options: LatencyTa
   if (text.length > maxLength) {
     throw new ScenarioError({ file, line: 0, column: 0 }, "it is larger than 32 MiB, which no table of 1,000 sites is");
   }
-  if (isJson(text)) return readJson(file, text, options);
+  const kind = { ...latencyTables, header: options.names && ("words" as const) };
+  if (isJson(text)) {
+    const { column, ...others } = options;
+    const { path, ...grid } = readJsonGrid({ file, text }, kind, column);
+    const format = path.length === 0 ? "in JSON" : `in JSON at ${path.join(".")}`;
+    return readSites(file, grid, format, { decimal: "point", ...(path.includes(column ?? "") ? others : options) });
+  }
   refuseOtherKinds({ file, text }, expected);
   refuseGraphs(file, text);
   refuseConfidential({ file, text }, expected);
-  const places = placeRows({ file, text });
-  if (places !== null) return readPlaces(places, options);
-  const grid = readGrid({ file, text });
+  const grid = readGrid({ file, text }, kind);
   const decimal = options.decimal ?? statedMark(text);
-  return readLatencies(file, grid, `separated by ${separatorNames[grid.separator]}`, {
+  return readSites(file, grid, `separated by ${separatorNames[grid.separator]}`, {
     ...options,
     ...(decimal && { decimal }),
   });
 }
+
+const latencyTables: GridKind = {
+  rate: (cells) => Number(isLatencyHeader(cells)),
+  ofComment: 1,
+};
 
 const expected = 'latencies between sites, such as a table with the columns "from,to,rtt_ms"';
 
@@ -57,41 +68,21 @@ function refuseGraphs(file: string, text: string): void {
   if (other !== undefined) refuse(`this is ${other.name}; expected ${expected}`);
 }
 
-function readJson(file: string, text: string, options: LatencyTableOptions): Omit<Sites, "links"> {
-  const { column, ...others } = options;
-  const { path, ...grid } = readJsonGrid({ file, text }, column);
-  const unused = column !== undefined && path.includes(column) ? others : options;
-  const [header, ...body] = grid.rows;
-  if (header !== undefined && namesCoordinates(header.fields.map((field) => field.text)))
-    return readPlaces([header, ...body], unused);
-  return readLatencies(file, grid, path.length === 0 ? "in JSON" : `in JSON at ${path.join(".")}`, {
-    decimal: "point",
-    ...unused,
-  });
-}
-
 /** `format` says how the file is written. */
-function readLatencies(
-  file: string,
-  { separator, titles, rows, units }: Grid,
-  format: string,
-  options: LatencyTableOptions,
-): Omit<Sites, "links"> {
+function readSites(file: string, grid: Grid, format: string, options: LatencyTableOptions): Omit<Sites, "links"> {
   const start = { file, line: 1, column: 1 };
-  const [first, ...body] = rows;
+  const { separator, titles, header, body } = grid;
+  const places = placeRows(grid);
+  if (places !== null) return readPlaces(places, options);
+  const first = header ?? body[0];
   if (first === undefined) throw new ScenarioError(start, "expected latencies between sites, found an empty file");
-  if (body.length === 0 && !first.fields.some((field) => isValueCell(field.text) && field.text !== "")) {
-    failAt(first, 0, "expected latencies below the names, found none");
-  }
   // The file is not a latency table, and may be confidential, so its contents are not quoted.
-  const isList = namesEnds(first.fields.map((field) => field.text)) && separator !== " ";
-  if (!isList && !rows.some(({ fields }) => fields.some((field) => isNumberCell(field.text)))) {
+  const isList = endsIn(textsOf(first)) !== undefined && separator !== " ";
+  if (!isList && !body.some((row) => textsOf(row).some(isNumberCell)))
     failAt(first, 0, "expected latencies between sites, found none");
-  }
   const cells = new LatencyCells(options, separator, titles);
-  const layout = layoutOf([first, ...body], cells);
-  const written =
-    layout.kind === "pairs" ? readPairs(layout, first, units, cells) : readMatrix(layout, first, units, cells);
+  const layout = layoutOf(grid, cells);
+  const written = layout.kind === "pairs" ? readPairs(layout, first, cells) : readMatrix(layout, first, cells);
   throwMistakes(cells.mistakes);
   if (options.propagation !== undefined && !cells.hasDistances)
     throw new ScenarioError(start, 'there are no columns "lat" and "lon": leave "propagation" out');
@@ -99,7 +90,7 @@ function readLatencies(
   const { limits = [] } = written;
   const warnings = [...implausibleLatencies(sites, "table"), ...implausibleLoss(limits, sites.names)];
   const assumed = cells.assumed();
-  const isUnnamed = layout.kind === "matrix" && layout.header === null && layout.side === null && !options.names;
+  const isUnnamed = layout.kind === "matrix" && header === undefined && layout.side === undefined && !options.names;
   return {
     ...sites,
     ...(limits.length > 0 && { limits }),

@@ -165,7 +165,7 @@ export const sitesSchema = oneOf(
       rtt: filePath("a CSV file").describe(
         paragraphs(
           "File, relative to this file, of round-trip times between sites (inputs.md#latency-tables). Each direction's latency is half of its own entry.",
-          "A matrix has site names in its first row, its first column or both. Names that differ only by case, spacing or Unicode normal form are one site, and Markdown's emphasis is dropped. A square matrix must name its rows like its columns, unless it is a triangle without its diagonal or you write `layout: matrix`.",
+          "A matrix has site names in its first row, its first column or both. Names that differ only by case, spacing or Unicode normal form are one site, and Markdown's emphasis is dropped. A square matrix must name at least half of its rows like its columns, unless you write `layout: matrix`.",
           "In a list, repeated pairs are averaged. Columns of speeds and losses are read as in `network.sites.graphml`, and apply to the listed pairs only. Distances need `unit: km`, or a header such as `length_km`.",
           "Between two sites, -1, dashes and `N/A` mean no value. So does 0, unless the sites of every such pair are equally far from all others: then they get the latency `within`.",
           "JSON may hold maps of maps, records, a matrix beside its names, or a Prometheus instant vector. `column` chooses among several tables. A list of places may be GeoJSON points.",

@@ -1,14 +1,13 @@
 import { formatCount } from "../../kernel/units.ts";
 import type { NamedFile } from "../named-file.ts";
 import { mayBeSlip, nearestName, suggestion } from "../nearest-name.ts";
-import { ScenarioError } from "../scenario-error.ts";
 import { plainName } from "../spelling.ts";
 import { show } from "../written.ts";
-import { isFooter, isUnitRow, repeats } from "./extra-rows.ts";
 import { headingWords, ignoredColumns } from "./headings.ts";
 import { NumberReader, statedMark } from "./numbers.ts";
-import { cellText, commentsAbove, failAt, readRows, sampleSize, separatorOf, type TableRow } from "./rows.ts";
-import { cellsOf, type Separator, separatorNames, splitLine } from "./split-line.ts";
+import { cellText, commentsAbove, failAt, firstOf, readRows, type TableRow, textsOf } from "./rows.ts";
+import { type Separator, separatorNames } from "./split-line.ts";
+import { isBodyRow, isUnitRow, openTable, refuseLongRow, withCorner, writtenHeader } from "./table.ts";
 
 /** How well a heading fits a column: 0 for the column's own name, more for other names, infinite for none. */
 export type Fit = (heading: string) => number;
@@ -59,23 +58,23 @@ export class HeadedTable<Column extends string> {
   constructor(source: NamedFile, kind: TableKind<Column>, named: Readonly<Record<string, string>> = {}) {
     this.#source = source;
     this.#kind = withHeadings(kind, named);
-    const comments = commentsAbove(source.text).slice(-1);
-    this.#separator = separatorOf(source.text, (rows, separator) => {
-      // "ms,note" as one cell is the name of a column, too.
-      const rating = (cells: readonly string[]) =>
-        this.#knownAmong(cells) * (cells.length > 1 && !separator.includes(" ") ? 1.1 : 1);
-      const commented = comments.map(({ text }) => cellsOf(text, separator));
-      return Math.max(0, ...[...rows, ...commented].map(rating));
-    });
-    const top = firstOf(readRows(source, this.#separator, kind.text !== undefined), sampleSize);
-    this.header = this.#findHeader(top);
-    const headings = this.header.fields.slice(0, maxColumns).map(({ text }) => text);
+    const rate = (cells: readonly string[]) => this.#knownAmong(cells);
+    const vocabulary = { rate, ofComment: this.#required.length, hasText: kind.text !== undefined };
+    const { separator, top, commented } = openTable(source, vocabulary);
+    const [first = { file: source.file, line: 1, fields: [] }] = top;
+    // A scenario may name any file, and its first line may be a password: what is no header is not quoted.
+    const problem =
+      top.length > 0 ? `the header ${kind.header}, found other text` : `${kind.what}, found an empty file`;
+    const header = commented ?? writtenHeader(top, rate) ?? failAt(first, 0, `expected ${problem}`);
+    const body = top.filter(({ line }) => line > header.line);
+    this.#separator = separator;
+    this.header = separator.startsWith(" ") ? withCorner(header, body, true) : header;
+    const headings = textsOf(this.header).slice(0, maxColumns);
     for (const name of Object.values(named)) {
       if (!headings.some((heading) => isCalled(heading, name)))
         failAt(this.header, 0, `no column is called ${show(name)}${suggestion(name, headings)}`);
     }
     this.#findColumns(headings);
-    const body = top.filter(({ line }) => line > this.header.line);
     this.#isPadded = body.length > 1 && body.every(({ fields }) => fields.length > this.header.fields.length);
     const [next] = body;
     this.#units = next !== undefined && isUnitRow(next) ? next : undefined;
@@ -93,9 +92,8 @@ export class HeadedTable<Column extends string> {
     const { line } = this.#units ?? this.header;
     const beginsWithText = text !== undefined && this.index(text) === 0;
     for (const row of readRows(this.#source, this.#separator, text !== undefined)) {
-      if (row.line <= line || repeats(this.header, row)) continue;
-      if (!beginsWithText && /^(?:#(?![A-Z])|\/\/)/.test(cellText(row, 0))) continue;
-      if (!isFooter(row) || this.#isComplete(row)) yield row;
+      if (row.line <= line || (!beginsWithText && /^(?:#(?![A-Z])|\/\/)/.test(cellText(row, 0)))) continue;
+      if (isBodyRow(row, this.header, (row) => this.#isComplete(row))) yield row;
     }
   }
 
@@ -118,10 +116,7 @@ export class HeadedTable<Column extends string> {
     const isEmpty = row.fields.slice(expected).every(({ text }) => text === "");
     // An empty last cell may have been pushed out by such a separator, unless all rows end with one.
     const mayBePushed = this.#kind.text !== undefined && !this.#isPadded && cellText(row, expected - 1) !== "";
-    if (row.fields.length <= expected || (isEmpty && !mayBePushed)) return;
-    const mark = this.#separator === "," ? "a comma" : show(this.#separator);
-    const hint = `put a field that has ${mark} in it between quotation marks`;
-    failAt(row, expected, `expected ${expected} fields, one for each column, found ${row.fields.length}; ${hint}`);
+    if (row.fields.length > expected && (!isEmpty || mayBePushed)) refuseLongRow(row, this.header, this.#separator);
   }
 
   /** -1 for an optional column that is not there. */
@@ -200,24 +195,6 @@ export class HeadedTable<Column extends string> {
     return new Set(found.filter((index) => index !== undefined)).size;
   }
 
-  /** The first row that names most columns. Some tools write the header as a comment. */
-  #findHeader(top: readonly TableRow[]): TableRow {
-    const { file, text } = this.#source;
-    const known = (row: TableRow) => this.#knownAmong(row.fields.map((field) => field.text));
-    const [first] = top;
-    if (first === undefined) {
-      throw new ScenarioError({ file, line: 1, column: 1 }, `expected ${this.#kind.what}, found an empty file`);
-    }
-    const best = top.reduce((most, row) => (known(row) > known(most) ? row : most));
-    const comment = commentsAbove(text).at(-1);
-    const fields = splitLine(comment?.text ?? "", this.#separator);
-    const commented = { file, line: comment?.number ?? 0, fields: Array.isArray(fields) ? fields : [] };
-    if (known(best) < this.#required.length && known(commented) >= this.#required.length) return commented;
-    // A scenario may name any file, and its first line may be a password: what is no header is not quoted.
-    if (known(best) === 0) failAt(first, 0, `expected the header ${this.#kind.header}, found other text`);
-    return best;
-  }
-
   #findColumns(headings: readonly string[]): void {
     const { header } = this;
     for (const column of this.#columns) {
@@ -247,7 +224,6 @@ export class HeadedTable<Column extends string> {
     failAt(this.header, headings.length, problem);
   }
 
-  /** Whether the row is data although it begins like a total: a key or a site may be called "max". */
   #isComplete(row: TableRow): boolean {
     const isName = (column: Column) => this.index(column) > 0 || !this.#kind.numbers?.includes(column);
     return this.#required.every((column) => this.text(row, column) !== "" && isName(column));
@@ -286,10 +262,4 @@ function bestFits(headings: readonly string[], fit: Fit): { readonly indices: nu
   const ranks = headings.map(fit);
   const rank = Math.min(...ranks);
   return { indices: Number.isFinite(rank) ? ranks.flatMap((each, index) => (each === rank ? index : [])) : [], rank };
-}
-
-function firstOf<Item>(items: Iterable<Item>, count: number): Item[] {
-  const first: Item[] = [];
-  for (const item of items) if (first.push(item) === count) break;
-  return first;
 }

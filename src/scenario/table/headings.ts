@@ -99,6 +99,12 @@ export function endIn(heading: string): "from" | "to" | undefined {
   return isSource === isTarget ? undefined : isSource ? "from" : "to";
 }
 
+/** The columns of the source and the destination, if a header names both. */
+export function endsIn(headings: readonly string[]): [from: number, to: number] | undefined {
+  const ends = headings.map(endIn);
+  return ends.includes("from") && ends.includes("to") ? [ends.indexOf("from"), ends.indexOf("to")] : undefined;
+}
+
 const latencyWords = /rtt|latenc|\bping\b|delay|round ?trip/;
 const otherMeasures =
   /%|\b(?:loss|lost|pct|percent|jitter|m?dev|std(?:dev)?|sd|var(?:iance)?|count|samples|sent|rcvd|received|packets|timestamp|date|id|port|size|bytes|bandwidth|bw|throughput|[kmg]bps|ttl|hops|distance|km|miles|cost|price|errors?|timeout|interval)\b/;

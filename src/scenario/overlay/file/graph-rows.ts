@@ -1,11 +1,11 @@
 import { formatCount } from "../../../kernel/units.ts";
 import { maxNodes } from "../../cluster/node-fields.ts";
 import type { NamedFile } from "../../named-file.ts";
-import { commentedHeader, namesEnds } from "../../sites/latencies/grid.ts";
 import { bestNamed } from "../../sites/latencies/latency-column.ts";
 import { plainName } from "../../spelling.ts";
-import { readRows, sampleSize, separatorOf, type TableRow } from "../../table/rows.ts";
-import type { Separator } from "../../table/split-line.ts";
+import { type Grid, readGrid } from "../../table/grid.ts";
+import { endsIn, headingWords } from "../../table/headings.ts";
+import { cellText, sampleSize, type TableRow, textsOf, widthOf } from "../../table/rows.ts";
 import { type Attributes, type NamedGraph, refuseGraph } from "./named-graph.ts";
 
 /** What the scenario says about its graph file. */
@@ -21,56 +21,54 @@ export interface GraphHints {
 export interface GraphRow extends TableRow {
   /** The texts of the fields, with whole numbers in their plain form and without empty cells at the end. */
   readonly cells: readonly string[];
-  /** Its line as the file has it. */
+  /** Its line, with networkx's attributes. */
   readonly written: string;
 }
 
-/** The rows of a table of nodes, without comments and networkx's attributes. Throws `ScenarioError`. */
-export function graphRows({ file, text: original }: NamedFile): { rows: GraphRow[]; separator: Separator } {
+export interface GraphGrid extends Grid {
+  readonly header: GraphRow | undefined;
+  readonly body: readonly GraphRow[];
+}
+
+/** A table of nodes, whose cells are without networkx's attributes. Throws `ScenarioError`. */
+export function readGraphGrid({ file, text }: NamedFile, hints: GraphHints): GraphGrid {
   // networkx names the nodes of a grid "(0, 1)", and does not quote them.
-  const hasTuples = /^\([\d, ]+\)[ \t,;]\(|^\([\d, ]+\) \d+$/m.test(original);
-  const written = original.split("\n");
+  const hasTuples = /^\([\d, ]+\)[ \t,;]\(|^\([\d, ]+\) \d+$/m.test(text);
+  const written = text.split("\n");
   const lines = written.map((line) => {
     if (/^\s*%/.test(line)) return "";
     const bare = line.slice(0, /[\s,;]"?\{['"}]/.exec(line)?.index).replace(/ (?:--|<?->) /, "\t");
     return hasTuples ? bare.replace(/\([\d, ]+\)/g, '"$&"') : bare;
   });
-  const text = lines.join("\n");
-  // KONECT mixes spaces and tabs, and a weight may have a decimal comma.
-  const isSplit = (cells: readonly string[]) => cells.length > 1 && !/^\d+\s+\d/.test(cells[0] ?? "");
-  // In "1, 2" or a title, a space is no separator: it has to split clearly more rows than any other.
-  const separator = separatorOf(text, (rows, by) =>
-    by === "," && hasCommasInNames(rows) ? 0 : rows.filter(isSplit).length * (/^ /.test(by) ? 0.5 : 1),
-  );
-  const rows: GraphRow[] = [];
   const distinct: Set<string>[] = [];
-  for (const row of readRows({ file, text }, separator)) {
-    const fields = separator === "|" && /^\s*[|│┃║]/.test(lines[row.line - 1] ?? "") ? row.fields.slice(1) : row.fields;
-    const cells = fields.map(({ text }) => plainNumber(text));
-    if (cells.every((cell) => /^[-–—]?$/.test(cell))) continue;
-    cells.length = cells.findLastIndex(Boolean) + 1;
-    rows.push({ file, line: row.line, fields, written: written[row.line - 1] ?? "", cells });
-    if (lines.length > maxNodes && exceedsNodeLimit(distinct, cells.slice(0, 16)))
+  const check = (row: TableRow) => {
+    if (lines.length > maxNodes && exceedsNodeLimit(distinct, textsOf(row).slice(0, 16)))
       refuseGraph(file, tooManyNodes, row.line);
-  }
-  return { rows, separator };
+  };
+  const isComplete = (row: TableRow) => cellText(row, 1) !== "";
+  const kind = { rate, ofComment: 2, header: hints.header, isComplete, check };
+  const grid = readGrid({ file, text: lines.join("\n") }, kind);
+  const graphRow = (row: TableRow): GraphRow => ({
+    ...row,
+    written: written[row.line - 1] ?? "",
+    cells: textsOf(row)
+      .slice(0, widthOf([row]))
+      .map(plainNumber),
+  });
+  const body = grid.body.map(graphRow).filter(({ cells }) => !cells.every((cell) => /^[-–—]?$/.test(cell)));
+  return { ...grid, header: grid.header && graphRow(grid.header), body };
 }
 
-/** Whether rows that were split at commas are two names and numbers between spaces, as in `Austin,TX Boston,MA 10`. */
-function hasCommasInNames(rows: readonly string[][]): boolean {
-  const [header = [], ...body] = rows.map((cells) => cells.join().split(/ +/));
-  if (rows[0]?.length === 1 && namesEnds(header) && body.every(({ length }) => length === header.length)) return true;
-  // "Core Switch,Rack 1" has the same form.
-  if (rows.every(({ length }) => length === 2)) return false;
-  const isEdge = (cells: readonly string[]) => /^(?:(?!\d+,)\S+ +){2}[-\d][-\d. ]*(?:\p{L}?s)?$/u.test(cells.join());
-  return rows.slice(rows.length > 1 ? 1 : 0).every(isEdge);
-}
+const usualHeaders = /^(?:node (?:knows|peers?|neighbou?rs?)|node ?[a1] node ?[b2]|parent child|child parent)$/;
 
-/** Adds a header that is written as a comment, if it names a latency. */
-export function withCommentedHeader(source: NamedFile, separator: Separator, rows: GraphRow[]): GraphRow[] {
-  const [header] = commentedHeader(source, separator, rows[0]);
-  const cells = header?.fields.map(({ text }) => text) ?? [];
-  return header && bestNamed(cells).length > 0 ? [{ ...header, cells, written: "" }, ...rows] : rows;
+/** 1 for the names of both ends or of a list of neighbours, and 2 if a latency is named too. */
+function rate(cells: readonly string[]): number {
+  const words = cells.map(headingWords);
+  const isHeader =
+    endsIn(words.filter((word) => !/\d/.test(word))) !== undefined ||
+    usualHeaders.test(words.slice(0, 2).join(" ")) ||
+    /^(?:neighbou?rs|peers)$/.test(words[1] ?? "");
+  return isHeader ? 1 + Number(bestNamed(cells).length > 0) : 0;
 }
 
 /** What networkx writes after an edge, as a Python dictionary. */
@@ -97,10 +95,6 @@ function exceedsNodeLimit(distinct: Set<string>[], cells: readonly string[]): bo
 function plainNumber(text: string): string {
   const isNumber = /^\d+(?:\.0*|(?:\.\d+)?e\+\d+)?$/i.test(text);
   return isNumber && Number.isSafeInteger(Number(text)) ? `${Number(text)}` : text;
-}
-
-export function isWholeNumber(cell: string | undefined): boolean {
-  return /^\d+$/.test(cell ?? "");
 }
 
 /** Tables are often typed by hand, so names that differ only by case or spacing are one node. */

@@ -1,114 +1,110 @@
 import type { NamedFile } from "../../named-file.ts";
+import { isWholeNumber } from "../../table/cell-kinds.ts";
 import {
-  looksLikeMatrix,
+  isAdjacencyMatrix,
   markedLists,
   readAdjacencyList,
   readAdjacencyMatrix,
   readMultilineList,
-  refuseDamagedMatrix,
-  refuseDamagedNamedMatrix,
-  squareTableOf,
 } from "./adjacency.ts";
-import { type EdgeLayout, edgeLayoutOf, isRowNumbered, readEdgeList } from "./edge-list.ts";
-import {
-  type GraphHints,
-  type GraphRow,
-  graphRows,
-  isWholeNumber,
-  nodesInColumns,
-  withCommentedHeader,
-} from "./graph-rows.ts";
-import { distinctEdges, NamedGraph, refuseGraph } from "./named-graph.ts";
+import { endsOf, readEdgeList } from "./edge-list.ts";
+import { judgeFirstRow } from "./first-row.ts";
+import { type GraphGrid, type GraphHints, type GraphRow, nodesInColumns, readGraphGrid } from "./graph-rows.ts";
+import { NamedGraph, refuseGraph } from "./named-graph.ts";
 import { numberedIndices } from "./node-ids.ts";
 
-const asEdges = "format: edge-list";
-
-/** One way to read a table, and the setting that asks for it. */
-interface Reading {
-  readonly graph: NamedGraph;
-  readonly setting: string;
-}
-
-/**
- * Reads an edge list, an adjacency list or an adjacency matrix. Plain rows do not say which they are, so every
- * plausible reading is tried, and the cluster's size decides. Throws `ScenarioError`.
- */
+/** Reads an edge list, an adjacency list or an adjacency matrix. Throws `ScenarioError`. */
 export function readGraphTable(source: NamedFile, hints: GraphHints): NamedGraph {
-  const { rows, separator } = graphRows(source);
-  const graph = graphInRows(
-    source,
-    hints.header === undefined ? withCommentedHeader(source, separator, rows) : rows,
-    hints,
-  );
-  const firstEdge = graph.attributes.get(0)?.line ?? 0;
-  graph.table = { separator, titles: rows.filter(({ line }) => line < firstEdge).map(({ written }) => written) };
-  // As SNAP and KONECT say it, or by arrows.
-  if (/^# Directed|^% ?asym|^(?![#%]).* -> /m.test(source.text.slice(0, 4096))) graph.isDirected = true;
-  return graph;
-}
-
-function graphInRows(source: NamedFile, rows: readonly GraphRow[], hints: GraphHints): NamedGraph {
   const { file, text } = source;
   if (/^% ?bip\b/.test(text))
     refuseGraph(file, "this is a bipartite KONECT file, whose two sides share their numbers", 1);
   const format = hints.format ?? (hints.ends === undefined ? formatOf(source) : "edge-list");
-  if (hints.format === undefined && isMetis(rows))
+  const grid = readGraphGrid(source, format === "adjacency-list" ? { header: false, ...hints } : hints);
+  if (hints.format === undefined && grid.header === undefined && isMetis(grid.body))
     refuseGraph(
       file,
       "this is a METIS file; convert it to an edge list, or set cluster.overlay.format if it is not",
       1,
     );
-  const layout = edgeLayoutOf(rows, hints);
-  if (format === "edge-list") return readEdgeList(layout);
-  if (format === "adjacency-matrix")
-    return readAdjacencyMatrix(
-      squareTableOf(rows) ?? refuseGraph(file, "expected an adjacency matrix: a square table of numbers"),
-    );
-  const marked = markedLists(rows);
-  const lists = marked === null ? readMultilineList(rows) : readAdjacencyList(marked);
-  if (format === "adjacency-list")
-    return lists ?? readAdjacencyList(rows.slice(hints.header ? 1 : 0).map(({ cells }) => cells));
-  const readings =
-    lists === null ? plausibleReadings(rows, layout, hints) : [{ graph: lists, setting: "format: adjacency-list" }];
-  const fitting = readings.filter(({ graph }) => hints.count === undefined || graph.names.length === hints.count);
-  const graph = chooseReading(file, fitting) ?? edgesDespiteLooks(layout, readings, hints.count) ?? readings[0]?.graph;
-  if (graph !== undefined) return graph;
-  // A row without two nodes is the likeliest mistake, and this throws with its place.
-  readEdgeList(layout);
-  return refuseGraph(file, "the rows differ in length; set cluster.overlay.format to edge-list or adjacency-list");
+  const graph = graphIn(file, grid, { ...hints, ...(format && { format }) });
+  graph.table = grid;
+  // As SNAP and KONECT say it, or by arrows.
+  if (/^# Directed|^% ?asym|^(?![#%]).* -> /m.test(text.slice(0, 4096))) graph.isDirected = true;
+  return graph;
 }
 
-/**
- * Chooses among a table's possible interpretations: a plain edge list wins with a remark, unless it has self-loops.
- * Throws `ScenarioError`.
- */
-function chooseReading(file: string, fitting: readonly Reading[]): NamedGraph | undefined {
-  const [first] = fitting;
-  if (first === undefined || fitting.length === 1) return first?.graph;
-  const choices = fitting
-    .map(({ graph, setting }) => `${graph.format} of ${distinctEdges(graph.edges).size} edges (${setting})`)
-    .join(" or ");
-  const advice = "add one of these settings to cluster.overlay";
-  if (first.setting !== asEdges || first.graph.edges.some(([a, b]) => a === b))
-    refuseGraph(file, `this could be ${choices}; ${advice}`);
-  first.graph.remarks.push(`the overlay's file could be ${choices}, and was read as the first; ${advice}`);
-  return first.graph;
+/** The scenario decides the layout, or else the header or the syntax, or else the cells. */
+function graphIn(file: string, written: GraphGrid, { count, format, header, ends }: GraphHints): NamedGraph {
+  if (format === undefined || format === "adjacency-list") {
+    const marked = markedLists(written);
+    const lists = marked === null ? readMultilineList(written.body) : readAdjacencyList(marked);
+    if (lists !== null || format !== undefined)
+      return lists ?? readAdjacencyList(written.body.map(({ cells }) => cells));
+  }
+  const isMatrix = (grid: GraphGrid) => (format === undefined ? isAdjacencyMatrix(grid, count) : false);
+  if (isMatrix(written)) return readAdjacencyMatrix(written);
+  const grid = written.header === undefined && header === undefined ? judgeFirstRow(written, count) : written;
+  if (format === "adjacency-matrix" || isMatrix(grid)) return readAdjacencyMatrix(grid);
+  const isEdgeList =
+    format !== undefined || grid.header !== undefined || grid.body.every(({ cells }) => cells.length === 2);
+  const graph = isEdgeList
+    ? readEdgeList(grid, ends?.map((column) => column - 1) ?? endsOf(grid, count))
+    : readPlainRows(file, grid, count);
+  if ("remark" in grid) graph.remarks.unshift(`${grid.remark}`);
+  return graph;
 }
 
-/** Rows that look like something else are still edges if only that gives the cluster's size. */
-function edgesDespiteLooks(
-  layout: EdgeLayout,
-  tried: readonly Reading[],
-  count: number | undefined,
-): NamedGraph | undefined {
-  const { body, ends } = layout;
-  const isEdge = ({ cells }: GraphRow) => new Set(ends.flatMap((end) => cells[end] || [])).size === 2;
-  if (tried.some(({ setting }) => setting === asEdges)) return undefined;
-  if (!body.every(isEdge) || nodesInColumns(body, ends).size !== count) return undefined;
-  const graph = readEdgeList(layout);
-  graph.remarks.push(
-    "only two columns of the overlay's file were read; set cluster.overlay.format to adjacency-list if the others are neighbours, or to edge-list to confirm",
+/** Plain rows of more than two cells are edges with attributes, unless they can only be adjacency lists. */
+function readPlainRows(file: string, grid: GraphGrid, count: number | undefined): NamedGraph {
+  const lists = grid.body.map(({ cells }) => cells);
+  const widths = new Set(lists.map(({ length }) => length));
+  const adjacency = readAdjacencyList(lists);
+  const { names } = adjacency;
+  adjacency.mayBeOther = names.length > lists.length;
+  const hasRowEach = new Set(lists.map(([node]) => node)).size === lists.length;
+  // Further columns that hold anything but nodes are attributes, which some rows may lack.
+  const hasAttributes = names.some(isWholeNumber) && !names.every(isWholeNumber);
+  const hasRepeats = lists.some((list) => new Set(list).size < list.length);
+  const isComplete = !hasRepeats && [count, lists.length].includes(names.length);
+  const mayBeLists = hasRowEach && !hasAttributes && (isComplete || widths.size > 2);
+  const fits = (columns: readonly number[]) => nodesInColumns(grid.body, columns).size === count;
+  const isRagged = widths.has(1) || (widths.size > 2 && names.length === (count ?? names.length));
+  const areLists = isRagged || (count !== undefined && !fits([0, 1]));
+  if ((mayBeLists && areLists) || (hasRowEach && isMutual(lists))) return adjacency;
+  const [sources = [], targets = []] = lists;
+  // PyTorch Geometric writes sources above targets. Unlike in an adjacency list, a row repeats nodes.
+  if (
+    lists.length === 2 &&
+    widths.size === 1 &&
+    hasRepeats &&
+    names.length > 4 &&
+    names.length === (count ?? names.length)
+  ) {
+    const graph = new NamedGraph("an edge list in two rows");
+    for (const [index, name] of sources.entries()) graph.connect(name, targets[index] ?? "");
+    return graph;
+  }
+  // pandas writes row numbers even without a header.
+  const isNumbered = [0, 1].some((first) =>
+    lists.every(([label, a, b], row) => label === `${first + row}` && b && a !== b),
   );
+  const shifted =
+    isNumbered && widths.size === 1 && new Set(lists.map((list) => list[2])).size > 1
+      ? readEdgeList(grid, [1, 2])
+      : undefined;
+  const areNodes =
+    shifted && (numberedIndices(shifted.names, count ?? shifted.names.length) || !shifted.names.some(isWholeNumber));
+  if (areNodes && fits([1, 2]) && !fits([0, 1])) return shifted;
+  const graph = readEdgeList(grid, [0, 1]);
+  const others = [
+    ...(mayBeLists ? ['"format: adjacency-list" if its rows list neighbours'] : []),
+    ...(areNodes && (count === undefined || fits([1, 2]))
+      ? ['"ends: [2, 3]" if its first column numbers the rows']
+      : []),
+  ].join(", or ");
+  const advice = `add to cluster.overlay ${others}, or else "format: edge-list"`;
+  if (others && graph.edges.some(([a, b]) => a === b)) refuseGraph(file, `this is no plain edge list; ${advice}`);
+  if (others) graph.remarks.push(`the overlay's file was read as an edge list; ${advice}`);
   return graph;
 }
 
@@ -132,67 +128,4 @@ function isMutual(lists: readonly (readonly string[])[]): boolean {
   return lists.every(([node = "", ...others]) =>
     others.every((other) => other !== node && neighbours.get(other)?.has(node)),
   );
-}
-
-/** The likeliest first. */
-function plausibleReadings(rows: readonly GraphRow[], layout: EdgeLayout, { count }: GraphHints): Reading[] {
-  const transposed = inTwoRows(rows, count);
-  if (transposed !== null) return [{ graph: transposed, setting: asEdges }];
-  const square = squareTableOf(rows) ?? squareTableOf(layout.body);
-  const isMatrix = square !== null && (looksLikeMatrix(square) || square.left > 0);
-  const matrix = isMatrix ? [{ graph: readAdjacencyMatrix(square), setting: "format: adjacency-matrix" }] : [];
-  const lists = layout.body.map(({ cells }) => cells);
-  const hasLoop = lists.some(([a, b]) => a === b);
-  if (isMatrix && (square.left > 0 || square.rows.length > 3 || hasLoop || count === 2)) return matrix;
-  if (!isMatrix && nodesInColumns(layout.body, layout.ends).size !== count) {
-    refuseDamagedMatrix(rows, count ?? rows.length);
-    refuseDamagedNamedMatrix(rows);
-  }
-  const edgeList = () => ({ graph: readEdgeList(layout), setting: asEdges });
-  const widths = new Set(lists.map(({ length }) => length));
-  const isUniform = widths.size === 1;
-  const header = layout.head?.kind === "header" && layout.remark === undefined ? layout.head.row.cells : null;
-  const isShort = header !== null && widths.has(header.length + 1) && layout.ends.includes(0);
-  if (header !== null || (isUniform && widths.has(2)))
-    return [edgeList(), ...(isShort ? afterRowNumbers(layout, count) : []), ...matrix];
-  const adjacency = { graph: readAdjacencyList(lists), setting: "format: adjacency-list" };
-  const { names } = adjacency.graph;
-  adjacency.graph.mayBeOther = names.length > lists.length;
-  const hasRowEach = new Set(lists.map(([node]) => node)).size === lists.length;
-  if (hasRowEach && isMutual(lists)) return [adjacency];
-  // Further columns that hold anything but nodes are attributes, which some rows may lack.
-  const hasAttributes = names.some(isWholeNumber) && !names.every(isWholeNumber);
-  const mayBeEdges = !widths.has(1) && (hasAttributes || widths.size <= 2);
-  const hasRepeats = lists.some((list) => new Set(list).size < list.length);
-  const mayBeLists =
-    hasRowEach && !(mayBeEdges && (hasRepeats || hasAttributes)) && [count, lists.length].includes(names.length);
-  return [
-    ...(mayBeEdges ? [edgeList()] : []),
-    ...(mayBeLists || (hasRowEach && widths.size > 2 && !hasAttributes) ? [adjacency] : []),
-    ...(isUniform && !widths.has(1) ? afterRowNumbers(layout, count) : []),
-    ...matrix,
-  ];
-}
-
-/** Sources above targets, as in PyTorch Geometric's `edge_index`. Unlike in an adjacency list, a row repeats nodes. */
-function inTwoRows(rows: readonly GraphRow[], count: number | undefined): NamedGraph | null {
-  if (rows.length !== 2) return null;
-  const [from = [], to = []] = rows.map(({ cells }) => cells);
-  const hasRepeats = [from, to].some((cells) => new Set(cells).size < cells.length);
-  const { size } = new Set([...from, ...to]);
-  if (!hasRepeats || from.length !== to.length || size <= 4 || size !== (count ?? size)) return null;
-  const graph = new NamedGraph("an edge list in two rows");
-  for (const [index, name] of from.entries()) graph.connect(name, to[index] ?? "");
-  return graph;
-}
-
-/** pandas writes row numbers even without a header. */
-function afterRowNumbers(layout: EdgeLayout, count: number | undefined): Reading[] {
-  const { body } = layout;
-  if (!isRowNumbered(body) || body.some(({ cells: [, a, b] }) => !a || !b || a === b)) return [];
-  const graph = readEdgeList({ ...layout, ends: [1, 2] });
-  const isWeight = new Set(body.map(({ cells }) => cells[2])).size === 1;
-  const areNodes =
-    numberedIndices(graph.names, count ?? graph.names.length) !== null || !graph.names.some(isWholeNumber);
-  return areNodes && !isWeight ? [{ graph, setting: "ends: [2, 3]" }] : [];
 }

@@ -1,4 +1,5 @@
 import { isMapping } from "../../fields.ts";
+import { asRecords, parseJson } from "../../table/json.ts";
 import { show } from "../../written.ts";
 import { type Attributes, NamedGraph, refuseGraph } from "./named-graph.ts";
 
@@ -6,8 +7,12 @@ type Fail = (problem: string) => never;
 
 /** Reads node-link JSON, Maelstrom's topology, or plain lists and maps. Throws `ScenarioError`. */
 export function readJsonGraph(file: string, text: string, count: number | undefined): NamedGraph {
-  const json = parsed(file, text);
-  const graph = graphIn(json, count, (problem) => refuseGraph(file, problem));
+  const json = parseJson({ file, text });
+  const graph = graphIn(
+    asRecords(json, (columns) => columns.includes("source") && columns.includes("target")),
+    count,
+    (problem) => refuseGraph(file, problem),
+  );
   const { directed, options, graph: properties } = Object(json);
   if (typeof directed === "boolean") graph.isDirected = directed;
   else if (options?.type === "directed") graph.isDirected = true;
@@ -26,8 +31,6 @@ function graphIn(json: unknown, count: number | undefined, fail: Fail): NamedGra
       nodes.map((node, index) => [nameOf(node) ?? `${index}`, adjacency[index]]),
       fail,
     );
-  const pairs = pairsInColumns(json);
-  if (pairs !== null) return nodeLink([], pairs, fail);
   if (topology !== undefined) return neighbourMap("Maelstrom JSON", Object.entries(Object(topology)), fail);
   const entries = Object.entries(Object(json));
   const lists = entries.filter((entry): entry is [string, unknown[]] => Array.isArray(entry[1]));
@@ -73,29 +76,6 @@ function attributesOf(edge: unknown): Attributes {
   return Object.entries({ ...edge, ...Object(edge).attributes })
     .filter(([name, value]) => isScalar(value) && !/^(?:source|target|from|to|name)$/.test(name))
     .map(([name, value]) => [name, String(value)]);
-}
-
-/** pandas' `to_json` writes each column as a map from row numbers to cells. */
-function pairsInColumns(json: unknown): unknown[] | null {
-  const { source, target } = Object(json);
-  if (!isMapping(source) || !isMapping(target) || Object.values(source).some(isMapping)) return null;
-  const columns = Object.entries(Object(json));
-  return Object.keys(source).map((row) =>
-    Object.fromEntries(columns.map(([name, cells]) => [name, Object(cells)[row]])),
-  );
-}
-
-function parsed(file: string, text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    const { message } = error as Error;
-    const at = /position (\d+)/.exec(message)?.[1];
-    const lines = at === undefined ? [] : text.slice(0, Number(at)).split("\n");
-    // Where the parser gives no position, it quotes the text, which may be no graph at all.
-    const detail = at !== undefined || /"(?:nodes|links|edges)"/.test(text) ? `: ${message}` : "";
-    return refuseGraph(file, `not valid JSON${detail}`, lines.length, (lines.at(-1)?.length ?? -1) + 1);
-  }
 }
 
 /** A node is its name, or an object that has one. networkx writes a tuple, as in a grid, as a list. */

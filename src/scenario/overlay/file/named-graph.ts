@@ -1,7 +1,7 @@
 import { ScenarioError } from "../../scenario-error.ts";
 import type { Edge } from "../../sites/graph-shapes.ts";
 import type { WrittenGraph } from "../../sites/written-graph.ts";
-import type { Separator } from "../../table/split-line.ts";
+import type { Grid } from "../../table/grid.ts";
 import { show } from "../../written.ts";
 
 /** By name, as the file writes them. */
@@ -29,8 +29,8 @@ export class NamedGraph {
   mayBeOther = false;
   /** All that a GraphML or GML file says. */
   written: WrittenGraph | undefined;
-  /** What a table's numbers depend on. */
-  table: { readonly separator: Separator; readonly titles: readonly string[] } | undefined;
+  /** The table that it was read from, on which its numbers depend. */
+  table: Grid | undefined;
   /** Assumptions that the user should check. */
   readonly remarks: string[] = [];
   readonly #indices = new Map<string, number>();

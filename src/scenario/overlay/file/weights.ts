@@ -2,7 +2,7 @@ import type { Duration } from "../../../kernel/time.ts";
 import { parseDuration, parseSpeed } from "../../../kernel/units.ts";
 import { defaults } from "../../defaults.ts";
 import { suggestion } from "../../nearest-name.ts";
-import { ScenarioError, throwMistakes } from "../../scenario-error.ts";
+import { throwMistakes } from "../../scenario-error.ts";
 import { graphSites } from "../../sites/graph-file-sites.ts";
 import { latencyAlong, maxSites } from "../../sites/graph-sites.ts";
 import { LatencyCells } from "../../sites/latencies/cells.ts";
@@ -13,6 +13,7 @@ import type { Link, Sites } from "../../sites/settings.ts";
 import { siteNames } from "../../sites/site-names.ts";
 import type { WrittenGraph } from "../../sites/written-graph.ts";
 import { nameFinder } from "../../spelling.ts";
+import { checkWidths } from "../../table/grid.ts";
 import { isDistance } from "../../table/headings.ts";
 import { plainNumber, statedMark } from "../../table/numbers.ts";
 import { cellText, commentsAbove } from "../../table/rows.ts";
@@ -46,7 +47,8 @@ export function ownNetwork(overlay: OverlayFile): OwnNetwork {
   const refuse = (problem: string) => refuseGraph(source.file, `${problem}; ${addSites}`);
   if (count > maxSites) refuse(`a graph can supply the latencies of at most ${maxSites} nodes, and this has ${count}`);
   if (count < overlay.count) refuse(`the graph has latencies for ${count} of the cluster's ${overlay.count} nodes`);
-  checkWidths(overlay);
+  const isUnnamed = settings.column?.startsWith("column ") || graph.table?.header?.fields.length === 2;
+  if (graph.table?.separator === "," && !isUnnamed) checkWidths(graph.table);
   const [first, cutOff] = walkOverlay(count, graph.edges).parts.map(([node = 0]) => show(shownNames(graph)[node]));
   const pair = graph.isQuotable ? `from ${first} to ${cutOff}` : "from some nodes to others";
   if (cutOff !== undefined) refuse(`no path leads ${pair}, so their latency is unknown`);
@@ -142,23 +144,9 @@ function weightedSites(overlay: OverlayFile, column: string, homes: readonly num
   };
 }
 
-/** A number beyond the last heading shows that a comma has split a value or a name. */
-function checkWidths({ source, graph, settings }: OverlayFile): void {
-  if (graph.table?.separator !== "," || settings.column?.startsWith("column ")) return;
-  const isUnnamed = (name = "") => /^column \d+$/.test(name);
-  for (const { line, values } of graph.attributes.values()) {
-    const [[first] = [], ...others] = values;
-    if (!isUnnamed(first) && others.some(([name, text]) => isUnnamed(name) && /^\d/.test(text)))
-      throw new ScenarioError(
-        { file: source.file, line, column: 1 },
-        "more fields than columns; put a number or name that has a comma in it between quotation marks",
-      );
-  }
-}
-
 function cellsOf({ source, graph, settings }: OverlayFile, column: string): LatencyCells {
   const decimal = graph.table === undefined ? "point" : statedMark(source.text);
-  const titles = [...commentsAbove(source.text).map(({ text }) => text), ...(graph.table?.titles ?? [])];
+  const titles = graph.table?.titles ?? commentsAbove(source.text).map(({ text }) => text);
   const cells = new LatencyCells(
     { ...settings, within, ...(decimal && { decimal }) },
     graph.table?.separator ?? ",",

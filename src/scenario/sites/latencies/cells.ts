@@ -13,7 +13,7 @@ import {
   unitInSentence,
   unitName,
 } from "../../table/headings.ts";
-import { type DecimalMark, type NumberContext, NumberReader, plainNumber } from "../../table/numbers.ts";
+import { type DecimalMark, type NumberContext, NumberReader } from "../../table/numbers.ts";
 import { cellText, placeOfField, type TableRow } from "../../table/rows.ts";
 import type { Separator } from "../../table/split-line.ts";
 import { show } from "../../written.ts";
@@ -48,15 +48,6 @@ export interface WrittenLatencies {
   /** The name of the table's layout, such as "a matrix". */
   readonly layout: string;
   readonly limits?: readonly SiteLimit[];
-}
-
-/** Whether a cell is a latency, or stands for none. */
-export function isValueCell(text: string): boolean {
-  return readLatency(plainNumber(text), 1) !== undefined;
-}
-
-export function isNumberCell(text: string): boolean {
-  return typeof readLatency(plainNumber(text), 1) === "number";
 }
 
 /** A number alone would mean a node wherever a scenario names sites. */

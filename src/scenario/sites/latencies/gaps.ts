@@ -1,9 +1,9 @@
 import type { Duration } from "../../../kernel/time.ts";
 import { formatDuration } from "../../../kernel/units.ts";
-import { ScenarioError } from "../../scenario-error.ts";
-import { placeOfField, type TableRow } from "../../table/rows.ts";
+import { failAt, type TableRow } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import type { Sites } from "../settings.ts";
+import { shortestPaths } from "../shortest-paths.ts";
 import type { WrittenLatencies } from "./cells.ts";
 
 /** Fills in what the table leaves out, each with a remark. */
@@ -46,30 +46,19 @@ export function withoutGaps({ place, names, latency }: WrittenLatencies, within:
   return { names, latency: filled.map((value) => value ?? within), remarks };
 }
 
-/** Puts the shortest path over other sites where nothing is known (Floyd 1962). */
 function fillByShortestWays(latency: (Duration | undefined)[], names: readonly string[], place: TableRow): void {
   const size = names.length;
-  const shortest = Float64Array.from(latency, (value) => value ?? Number.POSITIVE_INFINITY);
-  const at = (from: number, to: number): number => shortest[from * size + to] ?? Number.POSITIVE_INFINITY;
-  for (let over = 0; over < size; over++) {
-    for (let from = 0; from < size; from++) {
-      const first = at(from, over);
-      if (from === over || first === Number.POSITIVE_INFINITY) continue;
-      for (let to = 0; to < size; to++) {
-        if (to !== over && first + at(over, to) < at(from, to)) shortest[from * size + to] = first + at(over, to);
-      }
-    }
-  }
-  for (const [index, value] of latency.entries()) {
-    if (value !== undefined) continue;
-    const found = shortest[index] ?? Number.POSITIVE_INFINITY;
-    const [from, to] = [names[Math.floor(index / size)], names[index % size]];
-    if (!Number.isFinite(found)) {
-      throw new ScenarioError(
-        placeOfField(place, 0),
-        `there is no latency between ${show(from)} and ${show(to)}, nor any path over others (0, -1 and dashes are no values)`,
-      );
-    }
-    latency[index] = found;
-  }
+  const endsOf = (pair: number) => ({ from: Math.floor(pair / size), to: pair % size });
+  const links = latency.flatMap((value, pair) =>
+    value === undefined ? [] : { ...endsOf(pair), latency: value, rate: 0 },
+  );
+  for (const [pair, length] of shortestPaths(size, links).entries()) latency[pair] ??= length;
+  const unreached = latency.indexOf(Number.POSITIVE_INFINITY);
+  if (unreached < 0) return;
+  const [from, to] = Object.values(endsOf(unreached)).map((site) => show(names[site]));
+  failAt(
+    place,
+    0,
+    `there is no latency between ${from} and ${to}, nor any path over others (0, -1 and dashes are no values)`,
+  );
 }

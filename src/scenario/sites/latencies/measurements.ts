@@ -52,7 +52,7 @@ export function readMeasurements(
         : `${repeated} of ${samples.size} pairs are in several rows: the mean of their values is used`,
     );
   }
-  const [speeds, losses] = [speedColumn(rows, others, cells), lossColumn(rows, others, cells)];
+  const [speeds, losses] = [speedKind, lossKind].map((kind) => limitColumn(kind, rows, others, cells));
   const used = [unitColumn, speeds?.index, losses?.index];
   cells.note(...ignoredColumns([...others].flatMap(([index, heading]) => (used.includes(index) ? [] : heading))));
   const limits = speeds || losses ? limitsOf([...latencies.keys()], speeds, losses, areParallel ? sum : mean) : [];
@@ -106,59 +106,52 @@ function limitsOf(
   });
 }
 
-type ColumnReader = (
+/** What a column of speeds or losses holds. */
+interface LimitKind {
+  readonly heading: RegExp;
+  /** What the cells are read as, for a remark, and their values. */
+  readonly read: (
+    texts: readonly string[],
+    heading: string,
+    headings: readonly string[],
+  ) => [string, (number | undefined)[]];
+  readonly advice: string;
+}
+
+const speedKind: LimitKind = {
+  heading: /^(?:link |avg |mean )?(?:bandwidth|capacity|bw|speed|rate|[kmg]bps)\b(?! (?:us|util))/,
+  read: (texts, heading) => [
+    `the speeds in ${show(heading)}`,
+    texts.map((text) => readSpeed(Number(text) > 0 ? `${Number(text)} ${speedUnitIn(heading) ?? ""}` : text)),
+  ],
+  advice: 'is no speed; a heading such as "bandwidth_mbps" gives the unit',
+};
+
+const lossKind: LimitKind = {
+  heading: /^(?:avg |mean )?(?:(?:packet ?|pkt )?loss|plr)(?: rate| ratio)?(?: ?%| pct| percent|$)/,
+  read: (texts, heading, headings) => {
+    // Mininet, whose speeds are called "bw", writes losses in percent.
+    const isPercent = /^loss$/i.test(heading) && (headings.includes("bw") || texts.some((text) => Number(text) >= 1));
+    const losses = texts.map((text) => readLoss(text, heading, isPercent));
+    return [`the losses in ${show(heading)}, read ${losses.find(Boolean)?.reading}`, losses.map((loss) => loss?.share)];
+  },
+  advice: 'is no share of one; a heading such as "loss_percent" gives the unit',
+};
+
+function limitColumn(
+  kind: LimitKind,
   rows: readonly Measurement[],
   headings: ReadonlyMap<number, string>,
   cells: LatencyCells,
-) => LimitColumn | undefined;
-
-const speedColumn: ColumnReader = (rows, headings, cells) => {
-  const [index, heading] = firstCalled(
-    headings,
-    /^(?:link |avg |mean )?(?:bandwidth|capacity|bw|speed|rate|[kmg]bps)\b(?! (?:us|util))/,
-  );
-  if (index < 0) return undefined;
+): LimitColumn | undefined {
+  const [index, heading = ""] = [...headings].find(([, name]) => kind.heading.test(headingWords(name))) ?? [];
+  if (index === undefined) return undefined;
   const texts = cells.numbers(rows, index);
-  const values = texts.map((text) =>
-    readSpeed(Number(text) > 0 ? `${Number(text)} ${speedUnitIn(heading) ?? ""}` : text),
-  );
+  const [reading, values] = kind.read(texts, heading, [...headings.values()]);
   const odd = texts.find((text, at) => values[at] === undefined && !isBlank(text));
-  if (odd === undefined) return { index, samples: byPair(rows, values), reading: `the speeds in ${show(heading)}` };
-  cells.note(`${show(odd)} in ${show(heading)} is no speed; a heading such as "bandwidth_mbps" gives the unit`);
-  return undefined;
-};
-
-const lossColumn: ColumnReader = (rows, headings, cells) => {
-  const [index, heading] = firstCalled(
-    headings,
-    /^(?:avg |mean )?(?:(?:packet ?|pkt )?loss|plr)(?: rate| ratio)?(?: ?%| pct| percent|$)/,
-  );
-  if (index < 0) return undefined;
-  const texts = cells.numbers(rows, index);
-  // Mininet, whose speeds are called "bw", writes losses in percent.
-  const isPercent =
-    /^loss$/i.test(heading) && ([...headings.values()].includes("bw") || texts.some((text) => Number(text) >= 1));
-  const losses = texts.map((text) => readLoss(text, heading, isPercent));
-  const odd = texts.find((text, at) => losses[at] === undefined && !isBlank(text));
-  const reading = `the losses in ${show(heading)}, read ${losses.find(Boolean)?.reading}`;
-  if (odd === undefined)
-    return losses.some(Boolean)
-      ? {
-          index,
-          samples: byPair(
-            rows,
-            losses.map((loss) => loss?.share),
-          ),
-          reading,
-        }
-      : undefined;
-  cells.note(`${show(odd)} in ${show(heading)} is no share of one; a heading such as "loss_percent" gives the unit`);
-  return undefined;
-};
-
-/** The index is -1 if no heading matches. */
-function firstCalled(headings: ReadonlyMap<number, string>, words: RegExp): [index: number, heading: string] {
-  return [...headings].find(([, heading]) => words.test(headingWords(heading))) ?? [-1, ""];
+  if (odd !== undefined) cells.note(`${show(odd)} in ${show(heading)} ${kind.advice}`);
+  const samples = byPair(rows, values);
+  return odd === undefined && samples.size > 0 ? { index, samples, reading } : undefined;
 }
 
 /** A failed measurement is written as 0, -1 or a dash. */

@@ -1,10 +1,10 @@
 // Finds the tables in nested data, and lays them out as rows, so that they are read like any other table.
 
 import { isMapping } from "../../fields.ts";
-import { endIn, headingWords } from "../../table/headings.ts";
-import { isNumberCell, isValueCell } from "./cells.ts";
-import { namesEnds } from "./grid.ts";
-import { nameHeadings, namesCoordinates } from "./places.ts";
+import { isNumberCell, isValueCell } from "../../table/cell-kinds.ts";
+import { endIn, endsIn, headingWords } from "../../table/headings.ts";
+import { asRecords } from "../../table/json.ts";
+import { isLatencyHeader, nameHeadings, namesCoordinates } from "./places.ts";
 
 type Cells = readonly (readonly string[])[];
 type Entry = readonly [key: string, value: unknown];
@@ -22,7 +22,8 @@ const maxColumns = 100;
 
 /** The outermost tables in `value`. `names` are those of the sites, where they stand beside it. */
 export function tablesIn(value: unknown, names: readonly string[] = [], path: readonly string[] = []): NestedTable[] {
-  const cells = Array.isArray(value) ? ofList(value, names) : ofMapping(entriesOf(value), names);
+  const records = asRecords(value, isLatencyHeader);
+  const cells = Array.isArray(records) ? ofList(records, names) : ofMapping(entriesOf(value));
   if (cells !== null) return [{ path, cells }];
   if (path.length === maxDepth) return [];
   const entries = entriesOf(value);
@@ -35,65 +36,62 @@ export function tablesIn(value: unknown, names: readonly string[] = [], path: re
 }
 
 function ofList(items: readonly unknown[], names: readonly string[]): Cells | null {
-  if (items.length === 0) return null;
-  if (items.every(isScalarList)) {
+  if (items.length > 0 && items.every(isScalarList)) {
     const rows = items.map((row) => row.map(textOf));
     if (!rows.some((row) => row.some(isNumberCell))) return null;
     return rows.some(({ length }) => length === names.length) ? [names, ...rows] : rows;
   }
-  if (!items.every(isMapping)) return null;
-  const sources = items.map((item): Entry => [nameOf(item, "from") ?? "", item]);
-  const first = [...flattened(items[0]).keys()];
-  const nested = namesEnds(first) ? null : ofSources(sources);
-  if (nested !== null) return nested;
+  if (items.length === 0 || !items.every(isMapping)) return null;
   const cells = tableOf(items.map((item) => flattened(item)));
   const [header = [], row = []] = cells;
+  if (header.length > 2 && endsIn(header)) return cells;
   const isList = row.some(isNumberCell) && row.filter((cell) => !isValueCell(cell)).length > 1;
-  return namesEnds(header) || namesCoordinates(header) || isList ? cells : null;
+  return (
+    ofSources(items.map((item) => [nameOf(item, "from"), item])) ?? (isList || namesCoordinates(header) ? cells : null)
+  );
 }
 
-function ofMapping(entries: readonly Entry[], names: readonly string[]): Cells | null {
+function ofMapping(entries: readonly Entry[]): Cells | null {
   if (entries.length === 0) return null;
   const keys = entries.map(([key]) => key);
-  const values = entries.map(([, value]) => value);
-  // Data frames are written column by column.
-  if ((namesEnds(keys) || namesCoordinates(keys)) && !values.some(isScalar)) {
-    const columns = values.map((column) => Object.values(Object(column)).map(textOf));
-    return [keys, ...(columns[0] ?? []).map((_, row) => columns.map((column) => column[row] ?? ""))];
-  }
-  const rows = values.filter(isScalarList).map((row) => row.map(textOf));
+  const rows = entries.flatMap(([, value]) => (isScalarList(value) ? [value.map(textOf)] : []));
   if (rows.length === keys.length && rows.every((row) => row.length === keys.length && row.every(isValueCell)))
     return [keys, ...rows];
-  return ofSources(entries) ?? ofPlaces(entries) ?? ofJoinedKeys(entries, names);
+  // `{ oslo: { lat: 59.9, lon: 10.8 } }`
+  const places = entries.map(([name, value]) => new Map([["site", name], ...flattened(value)]));
+  const arePlaces = places.every((place) => namesCoordinates([...place.keys()]));
+  return ofSources(entries) ?? (arePlaces ? tableOf(places) : ofJoinedKeys(entries));
 }
 
 /** `{ a: { b: 20 }, b: { a: 21 } }`, also with the destinations in a list, or one level further down. */
 function ofSources(sources: readonly Entry[]): Cells | null {
   const names = new Set(sources.map(([name]) => name));
   const namesSource = (value: unknown) => destinationsOf(value).some(([name]) => name !== "" && names.has(name));
-  const key = sources
-    .flatMap(([, value]) => entriesOf(value))
-    .find(([own, value]) => !names.has(own) && namesSource(value))?.[0];
-  if (key !== undefined)
-    return pairsOf(
-      sources.map(([name, value]) => [name, Object(value)[key]]),
-      key,
-    );
-  return sources.some(([, value]) => namesSource(value)) ? pairsOf(sources) : null;
+  const [key] =
+    sources.flatMap(([, value]) => entriesOf(value)).find(([own, value]) => !names.has(own) && namesSource(value)) ??
+    [];
+  const rows = sources.map(([name, value]): Entry => [name, key === undefined ? value : Object(value)[key]]);
+  return rows.some(([, value]) => namesSource(value)) ? pairsOf(rows, key) : null;
 }
 
 function pairsOf(sources: readonly Entry[], heading?: string): Cells {
-  return tableOf(
-    sources.flatMap(([from, row]) =>
-      destinationsOf(row)
-        .filter(([, value]) => value !== from)
-        .flatMap(([to, value]) => recordsOf(from, to, value, heading)),
-    ),
+  // A record's own name and number are no destinations.
+  const isLabel = (from: string, [key, value]: Entry) =>
+    key === "index" || (textOf(value) === from && !isValueCell(key));
+  const records = sources.flatMap(([from, row]) =>
+    destinationsOf(row).flatMap((entry) => (isLabel(from, entry) ? [] : recordsOf(from, ...entry, heading))),
   );
+  return tableOf(records);
 }
 
 function destinationsOf(row: unknown): Entry[] {
-  return Array.isArray(row) ? row.filter(isMapping).map((each) => [nameOf(each, "to") ?? "", each]) : entriesOf(row);
+  return Array.isArray(row) ? row.filter(isMapping).map((each) => [nameOf(each, "to"), each]) : entriesOf(row);
+}
+
+function nameOf(record: object, end: "from" | "to"): string {
+  const fields = entriesOf(record).filter(([, value]) => isScalar(value));
+  const named = (pattern: RegExp) => fields.filter(([key]) => pattern.test(headingWords(key)));
+  return textOf((fields.find(([key]) => endIn(key) === end) ?? nameHeadings.flatMap(named)[0])?.[1]);
 }
 
 /** A pair has a value, a list of samples, or statistics by name. */
@@ -104,35 +102,21 @@ function recordsOf(from: string, to: string, value: unknown, heading = "latency"
   });
 }
 
-/** `{ oslo: { lat: 59.9, lon: 10.8 } }` */
-function ofPlaces(entries: readonly Entry[]): Cells | null {
-  const isPlace = ([, value]: Entry) => namesCoordinates([...flattened(value).keys()]);
-  return entries.every(isPlace)
-    ? tableOf(entries.map(([name, value]) => new Map([["site", name], ...flattened(value)])))
-    : null;
-}
-
 /** `{ eu-us: 80 }` */
-function ofJoinedKeys(entries: readonly Entry[], names: readonly string[]): Cells | null {
-  // Without names, a hyphen joins two sites only if some site occurs on both sides: "us-east" is no pair.
+function ofJoinedKeys(entries: readonly Entry[]): Cells | null {
+  // A hyphen joins two sites only if some site occurs on both sides: "us-east" is no pair.
   const halves = entries.map(([key]) => key.split(/[-_]/));
   const sources = new Set(halves.map(([from]) => from));
   const areJoined = halves.every(({ length }) => length === 2) && halves.some(([, to]) => sources.has(to));
   const records: FlatRecord[][] = [];
   for (const [key, value] of entries) {
-    const [from, to, more] = areJoined ? key.split(/[-_]/) : endsOf(key, names);
+    const [from, to, more] = key
+      .split(areJoined ? /[-_]/ : /<?[-=]>|[→↔|,:/]|__|--|[ _-]to[ _-]/)
+      .map((end) => end.trim());
     if (!from || !to || more !== undefined || !isMeasurement(value)) return null;
     records.push(recordsOf(from, to, value));
   }
   return tableOf(records.flat());
-}
-
-function endsOf(key: string, names: readonly string[]): string[] {
-  const marked = key.split(/<?[-=]>|[→↔|,:/]|__|--|[ _-]to[ _-]/);
-  if (marked.length > 1) return marked.map((name) => name.trim());
-  // Names may have hyphens of their own.
-  const from = names.find((name) => key.startsWith(name) && names.includes(key.slice(name.length + 1)));
-  return from === undefined ? [] : [from, key.slice(from.length + 1)];
 }
 
 const statistic = /\b(?:avg|mean|average|median|min|max|p ?\d+|rtt|latency|ping|delay)\b/;
@@ -151,16 +135,9 @@ function namesAmong(entries: readonly Entry[]): string[] | undefined {
   const isName = (name: unknown) => typeof name === "string";
   return entries
     .map(([, list]): unknown[] =>
-      Array.isArray(list) ? list.map((item) => (isMapping(item) ? nameOf(item, "from") : item)) : [],
+      Array.isArray(list) ? list.map((item) => (isMapping(item) ? nameOf(item, "from") || null : item)) : [],
     )
     .find((names): names is string[] => names.length > 1 && names.every(isName));
-}
-
-function nameOf(record: object, end: "from" | "to"): string | undefined {
-  const fields = entriesOf(record).filter(([, value]) => isScalar(value));
-  const named = (pattern: RegExp) => fields.filter(([key]) => pattern.test(headingWords(key)));
-  const found = fields.find(([key]) => endIn(key) === end) ?? nameHeadings.flatMap(named)[0];
-  return found && textOf(found[1]);
 }
 
 /** `{ rtt: { avg: 1 } }` has the column "rtt avg". */

@@ -1,20 +1,19 @@
 import { type Coordinates, distance, positionOf } from "../../../kernel/sphere.ts";
 import { parseSpeed } from "../../../kernel/units.ts";
 import { defaults } from "../../defaults.ts";
-import type { NamedFile } from "../../named-file.ts";
 import { readAll } from "../../scenario-error.ts";
-import { isFooter, repeats } from "../../table/extra-rows.ts";
-import { headingWords } from "../../table/headings.ts";
+import { isValueCell } from "../../table/cell-kinds.ts";
+import type { Grid } from "../../table/grid.ts";
+import { endsIn, headingWords } from "../../table/headings.ts";
 import { plainNumber } from "../../table/numbers.ts";
-import { cellText, failAt, readRows, separatorOf, type TableRow, topOf } from "../../table/rows.ts";
-import { cellsOf } from "../../table/split-line.ts";
+import { cellText, failAt, type TableRow, textsOf } from "../../table/rows.ts";
 import { show } from "../../written.ts";
 import { maxSites } from "../graph-sites.ts";
 import { formatLatencies, propagationDelay } from "../latency-value.ts";
 import type { Sites } from "../settings.ts";
-import { isValueCell, type LatencyTableOptions, siteNameOf } from "./cells.ts";
-import { namesEnds } from "./grid.ts";
-import type { Rows } from "./layout.ts";
+import { type LatencyTableOptions, siteNameOf } from "./cells.ts";
+
+type Rows = readonly [header: TableRow, ...TableRow[]];
 
 const latitude = { name: "latitude", heading: /\blat(?:itude)?(?: deg(?:rees)?| n)?$/, max: 90, signs: "NS" };
 const longitude = {
@@ -39,37 +38,28 @@ function columnsOf(headings: readonly string[], pattern: RegExp): number[] {
 
 /** Whether these are the headings of a list of places. A list of pairs may have coordinates too. */
 export function namesCoordinates(headings: readonly string[]): boolean {
-  return (
-    [latitude, longitude].every(({ heading }) => columnsOf(headings, heading).length === 1) && !namesEnds(headings)
-  );
+  return [latitude, longitude].every(({ heading }) => columnsOf(headings, heading).length === 1) && !endsIn(headings);
 }
 
-/** The rows of a list of places, from its header on; null for another table. */
-export function placeRows(source: NamedFile): Rows | null {
-  const separator = separatorOf(source.text, (rows) => {
-    const header = rows.find(namesCoordinates) ?? impliedHeader(rows);
-    return rows.filter(({ length }) => length === header?.length).length;
-  });
-  const top = topOf(source.text.slice(0, 65_536)).sample.map((line) => cellsOf(line, separator));
-  const implied = impliedHeader(top)?.map((text) => ({ text, column: 1 }));
-  if (implied !== undefined) return [{ file: source.file, line: 1, fields: implied }, ...readRows(source, separator)];
-  const isHeader = (cells: string[], index: number) =>
-    namesCoordinates(cells) && cells.length === top[index + 1]?.length;
-  const rows = top.some(isHeader) ? [...readRows(source, separator)] : [];
-  const start = rows.findIndex(({ fields }) => namesCoordinates(fields.map(({ text }) => text)));
-  const header = rows[start];
-  if (header === undefined) return null;
-  const isUnits = ({ fields }: TableRow) => fields.every(({ text }) => /^\W*(?:deg(?:rees)?)?\W*$/.test(text));
-  const body = rows.slice(start + 1).filter((row) => !repeats(header, row) && !isFooter(row) && !isUnits(row));
-  // In a matrix, "LAT" and "LON" are sites.
-  return namesCoordinates(body.map((row) => cellText(row, 0))) ? null : [header, ...body];
+/** Whether these are the headings of a list of pairs or of places. */
+export function isLatencyHeader(headings: readonly string[]): boolean {
+  return (headings.length > 2 && endsIn(headings) !== undefined) || namesCoordinates(headings);
 }
 
-/** Three or more rows of a name and two fractions are neither a matrix nor a list of pairs. */
-function impliedHeader(rows: readonly string[][]): string[] | undefined {
+/** The header and rows of a list of places; null for another table. In a matrix, "LAT" and "LON" are sites. */
+export function placeRows({ header, body, side }: Grid): Rows | null {
+  if (header !== undefined) {
+    const isUnits = (row: TableRow) => textsOf(row).every((text) => /^\W*(?:deg(?:rees)?)?\W*$/.test(text));
+    return side === undefined && namesCoordinates(textsOf(header))
+      ? [header, ...body.filter((row) => !isUnits(row))]
+      : null;
+  }
+  // Three or more rows of a name and two fractions are neither a matrix nor a list of pairs.
   const isPlace = ([name = "", ...numbers]: string[]) =>
     !isValueCell(name) && numbers.length === 2 && numbers.every((cell) => /^-?\d+\.\d+$/.test(cell));
-  return rows.length > 2 && rows.every(isPlace) ? ["name", "lat", "lon"] : undefined;
+  const [first] = body;
+  if (first === undefined || body.length < 3 || !body.map(textsOf).every(isPlace)) return null;
+  return [{ ...first, fields: ["name", "lat", "lon"].map((text) => ({ text, column: 1 })) }, ...body];
 }
 
 /** Sites whose latencies follow from the great circles between them. Throws `ScenarioError`. */

@@ -1,0 +1,60 @@
+import { type NodeNames, nodeIdIn } from "../cluster/node-names.ts";
+import { messageMarks } from "../message-marks.ts";
+import { mayBeSlip, nearestName } from "../nearest-name.ts";
+import { nodeNumberIn, nodeOrder } from "../overlay/file/node-ids.ts";
+import { matchNames } from "../overlay/file/site-match.ts";
+import { plainName } from "../spelling.ts";
+import { show } from "../written.ts";
+
+/**
+ * The names in a cell, which may list several. A name may also have spaces or a comma of its own, as "Web server 1" and
+ * "Paris, FR" do, so words are set apart only if each is a name: by its form, in the scenario, or in one of the `cells`.
+ */
+export function namesInCell(cell: string, cells: ReadonlySet<string>, names: NodeNames): string[] {
+  const isKnown = (text: string) => typeof names.seek(text) !== "string";
+  const isName = (word: string) =>
+    /^[\w.:-]*[\d.-][\w.:-]*$/.test(word) || (word !== cell && cells.has(word)) || isKnown(word);
+  if (!/[\s,;|]|^\[/.test(cell) || isKnown(cell)) return [cell];
+  const parts = cell.replace(/^\[(.*)\]$/, (_, list) => list.replace(/['"]/g, "")).split(/\s*[;|\n]\s*/);
+  return parts.filter(Boolean).flatMap((part) => {
+    const [items, words] = [part.split(/\s*,\s*/).filter(Boolean), part.split(/[\s,]+/).filter(Boolean)];
+    if (items.every((item) => /^[^\s\p{Lu}[\]]+$/u.test(item) || isName(item))) return items;
+    return words.every(isName) ? words : part;
+  });
+}
+
+/**
+ * Gives the hosts of a log to nodes as the names of a graph are: `node-3` is node 3, and other names take nodes in
+ * alphabetical order, within their site or group if all are named after one. The result has each spelling in `cells`,
+ * with its node or with what is wrong. It is empty if the scenario knows any of the names, or names its nodes itself.
+ */
+export function nodesOfHosts(cells: readonly string[], names: NodeNames): Map<string, number | string> {
+  const spellings = [...new Set(cells)].filter((cell) => cell !== "");
+  const known = names.known.filter((name) => name !== "all");
+  // A misspelt site is no host.
+  const isHost = (name: string) =>
+    nodeIdIn(name) === undefined &&
+    `${names.seek(name)}`.startsWith(messageMarks.unknownName) &&
+    nearestName(name, names.known, mayBeSlip) === undefined;
+  if (names.ofGraph.some((name) => !/^\d+$/.test(name)) || !spellings.every(isHost)) return new Map();
+  const numbers = spellings.map(nodeNumberIn);
+  const first = numbers.includes(0) ? 0 : 1;
+  if (!numbers.some(Number.isNaN)) return new Map(spellings.map((name) => [name, nodeNumberIn(name) + 1 - first]));
+  const hosts = nodeOrder({ names: spellings, labels: new Map() }).map((index) => spellings[index] ?? "");
+  const homes = matchNames(hosts, known);
+  const taken = new Map<string, number>();
+  const used = new Set<number>();
+  return new Map<string, number | string>(
+    hosts.map((host, index) => {
+      const home = homes.includes(-1) ? "all" : (known[homes[index] ?? 0] ?? "all");
+      const pool = names.seek(home);
+      if (typeof pool === "string") return [host, pool];
+      const node = taken.get(plainName(host)) ?? pool.find((id) => !used.has(id));
+      const where = home === "all" ? "the cluster" : show(home);
+      if (node === undefined) return [host, `no node is left for the host ${show(host)}: ${where} has ${pool.length}`];
+      taken.set(plainName(host), node);
+      used.add(node);
+      return [host, node];
+    }),
+  );
+}

@@ -1,0 +1,45 @@
+import { refuseBinary } from "../document.ts";
+import { isMapping } from "../fields.ts";
+import type { NamedFile } from "../named-file.ts";
+import { ScenarioError } from "../scenario-error.ts";
+import { isWholeNumber } from "./cell-kinds.ts";
+
+/** Empties the lines of comments and code fences, so that the others keep their numbers. */
+export function withoutComments(text: string): string {
+  return text.replace(/^[ \t]*(?:\/\/|#|```).*/gm, "");
+}
+
+/** Also JSON Lines, and the `NaN` that Python writes. The parser's message is left out, since it quotes the file. */
+export function parseJson({ file, text: written }: NamedFile): unknown {
+  const text = withoutComments(written).replace(/([:,[]\s*)(?:NaN|Infinity)(?=\s*[,\]}])/g, "$1null");
+  const lines = text
+    .split(/[\r\n]/)
+    .map((line) => line.trim())
+    .filter(Boolean);
+  const hasLines = lines.length > 1 && lines.every((line) => line.startsWith("{") && line.endsWith("}"));
+  try {
+    return JSON.parse(hasLines ? `[${lines.join()}]` : text);
+  } catch (error) {
+    refuseBinary(text, (line, column) => ({ file, line, column }));
+    const at = hasLines ? undefined : /position (\d+)/.exec(String(error))?.[1];
+    const above = at === undefined ? [] : text.slice(0, Number(at)).split("\n");
+    throw new ScenarioError({ file, line: above.length, column: (above.at(-1)?.length ?? -1) + 1 }, "not valid JSON");
+  }
+}
+
+/** The rows of a data frame in any of pandas' orients, if `isHeader` knows its columns. Other values stay as they are. */
+export function asRecords(value: unknown, isHeader: (columns: readonly string[]) => boolean): unknown {
+  if (!isMapping(value)) return value;
+  const { columns, data, schema } = Object(value);
+  const [keys, items] = [Object.keys(value), Object.values(value).map(Object)];
+  if (Array.isArray(data) && Array.isArray(columns) && isHeader(columns.map(String)))
+    return data.map((row) => Object.fromEntries(columns.map((name, index) => [name, row?.[index]])));
+  if (Array.isArray(data) && isMapping(schema) && isHeader(Object.keys(Object(data[0])))) return data;
+  if (Object.values(value).some((item) => typeof item !== "object")) return value;
+  const [first = {}] = items;
+  const isFlat = Object.values(first).every((cell) => cell === null || typeof cell !== "object");
+  if (isFlat && keys.every(isWholeNumber) && isHeader(Object.keys(first))) return items;
+  // Sites may be called like columns, but then they are keys on both levels.
+  if (!isFlat || !isHeader(keys) || keys.some((key) => key in first)) return value;
+  return Object.keys(first).map((row) => Object.fromEntries(keys.map((name, index) => [name, items[index][row]])));
+}
