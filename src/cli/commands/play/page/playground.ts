@@ -93,7 +93,7 @@ export class Playground {
   /** A setting that is changed again starts from the same text, so what one value removed comes back with another. */
   #edit(edit: ScenarioEdit, control = "", isSlider = false): void {
     const turned = control !== "" && this.#turned?.control === control ? this.#turned : null;
-    const before = turned?.before ?? this.#state.text;
+    const before = turned?.before ?? this.#editor.text;
     const isDrag = isSlider && turned !== null && this.#root.dataset.state === "running";
     try {
       this.#change({ text: editedText(before, edit) }, isDrag);
