@@ -193,6 +193,7 @@ function drawPanel(plot: HTMLElement, panel: Panel, picker: Picker | undefined):
     options: {
       ...options,
       devicePixelRatio: 2 * scale * devicePixelRatio,
+      elements: { point: { hitRadius: 10 } },
       interaction: { mode: "nearest", intersect: isPickable },
       plugins: { ...options?.plugins, tooltip: { callbacks, filter } as object },
       onHover: (_, hits) => canvas.style.setProperty("cursor", isPickable && indexOf(hits).length > 0 ? "pointer" : ""),

@@ -25,10 +25,15 @@ export function spreadingUpdate(model: ReportedModel, after?: Time): (Followed &
     data.header.keys ? measured.has(run.header.keys[version.key] ?? "") : reachOf(version) > 1,
   );
   const faults = run.header.faults.filter(({ from }) => from >= (after ?? Number.POSITIVE_INFINITY));
-  const isInFault = (first: Time, last: Time) =>
-    faults.some(({ from, to }) => from <= last && first < (to ?? last + 1));
+  const crosses = (version: Version, from: Time, to: Time | null) =>
+    version.time < (to ?? Number.POSITIVE_INFINITY) &&
+    (version.time >= from || (spreadTimes(run, version).at(-1) ?? 0) >= from);
   const wishes: ((version: Version) => boolean)[] = [
-    (version) => faults.length > 0 && isInFault(version.time, spreadTimes(run, version).at(-1) ?? 0),
+    ...faults.map(
+      ({ from, to }) =>
+        (version: Version) =>
+          crosses(version, from, to),
+    ),
     ({ time }) => time >= (after ?? 0),
     (version) => reachOf(version) > 1,
     ({ key }) => run.header.keys[key] !== "sentinel",

@@ -8,7 +8,7 @@ import { Inspector } from "./inspector.ts";
 import { marksOf, type TimelineMark } from "./marks.ts";
 import { type Movement, makeMovement } from "./movement.ts";
 import { coloursOf } from "./node-colours.ts";
-import { following, spreadingInAll, spreadingUpdate } from "./opening.ts";
+import { following, spreadingInAll } from "./opening.ts";
 import { panelsOf } from "./panels.ts";
 import { needsPathLayout } from "./path-layout.ts";
 import type { ReportedModel } from "./reported-series.ts";
@@ -123,7 +123,8 @@ export function startViewer(
       store.update(viewAt(new URL(newURL).hash));
       arrive();
     });
-    arrive();
+    // The figures above get their heights in the first frame.
+    requestAnimationFrame(() => setTimeout(arrive));
     keepAddress(store, usual);
   }
   onCanvasResize(() => store.update({}), { signal });
@@ -141,9 +142,10 @@ export function startViewer(
 function openingOf(models: readonly ReportedModel[], differs: boolean): Partial<View> {
   const model = models.find(({ run }) => !run.hasOverlay) ?? assertDefined(models[0]);
   const fault = model.run.header.faults[0]?.from;
-  if (model.data.header.keys !== null) return spreadingInAll(models, fault);
-  // A difference or a fault matters more than the protocol's own keys.
-  return (differs || fault !== undefined) && model.run.hasOverlay ? {} : (spreadingUpdate(model) ?? {});
+  const opening = spreadingInAll([model, ...models.filter((other) => other !== model)], fault);
+  // A difference, or a fault that none of them meets, matters more than the protocol's own keys.
+  const isTelling = fault === undefined ? !differs || !model.run.hasOverlay : (opening.time ?? 0) >= fault;
+  return model.data.header.keys !== null || isTelling ? opening : {};
 }
 
 /** Leaves out what an address names and no run has. */

@@ -19,6 +19,15 @@ test.each(["memberlist-lan", "cockroach-25.4"])("a page of %s opens on an update
   expect(paths.length).toBeLessThan(11);
 });
 
+test("a page opens on an update that crosses the first fault, whatever lasts longer", () => {
+  const faults = "faults: [{ at: 2 s, partition: [1-5, rest], for: 1 s }, { at: 2100 ms, crash: 7 }]";
+  const { model: run } = recordedRun(
+    scenario("memberlist-lan", '{ key: "k:{seq}", size: 9 B, every: 300 ms }') + faults,
+  );
+  const { published } = spreadingUpdate({ run, data: { header: { keys: ["k:*"] } } }, 2e9)!;
+  expect(published).toSatisfy((time) => time >= 2e9 && time < 3e9);
+});
+
 test("without updates, a page has messages to show", () => {
   const { model } = recordedRun(scenario("memberlist-lan", ""));
   // Every node probes once a second.

@@ -228,7 +228,8 @@ describe.skipIf(lacksTool("chromium"))("a page in use", () => {
       .toEqual(["This run has no such node.", expect.stringMatching(/^Received k at/)]);
     expect(await isInSight(page.locator(".outcome").last())).toBe(true);
     await expect.poll(() => page.url()).toContain("node=7");
-    expect(await isInSight((await visit(page.url(), width)).locator(".outcome").last())).toBe(true);
+    const again = await visit(page.url(), width);
+    await expect.poll(() => isInSight(again.locator(".outcome").last())).toBe(true);
   });
 
   test("a sweep keeps its rows' names on a phone, opens a run from its first chart, and has an address", async () => {
