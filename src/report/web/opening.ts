@@ -12,9 +12,8 @@ export function following(runs: readonly RunModel[], key: string | null, time: T
 }
 
 /**
- * An update of a measured key, at a moment at which it has reached most nodes but not all. It is the first of those that
- * spread most widely: through a fault that begins at `after` or later, or else once the cluster had formed. Null if there
- * is none.
+ * An update of a measured key, at a moment at which it has reached most nodes but not all; null if there is none. It is
+ * the first of those that spread most widely, across the first fault from `after` on, or else in the formed cluster.
  */
 export function spreadingUpdate(model: ReportedModel, after?: Time): (Followed & Pick<View, "time">) | null {
   const { run, data } = model;
@@ -25,15 +24,11 @@ export function spreadingUpdate(model: ReportedModel, after?: Time): (Followed &
     data.header.keys ? measured.has(run.header.keys[version.key] ?? "") : reachOf(version) > 1,
   );
   const faults = run.header.faults.filter(({ from }) => from >= (after ?? Number.POSITIVE_INFINITY));
-  const crosses = (version: Version, from: Time, to: Time | null) =>
+  const crossing = (from: Time, to: Time | null) => (version: Version) =>
     version.time < (to ?? Number.POSITIVE_INFINITY) &&
     (version.time >= from || (spreadTimes(run, version).at(-1) ?? 0) >= from);
   const wishes: ((version: Version) => boolean)[] = [
-    ...faults.map(
-      ({ from, to }) =>
-        (version: Version) =>
-          crosses(version, from, to),
-    ),
+    ...faults.map(({ from, to }) => crossing(from, to)),
     ({ time }) => time >= (after ?? 0),
     (version) => reachOf(version) > 1,
     ({ key }) => run.header.keys[key] !== "sentinel",
