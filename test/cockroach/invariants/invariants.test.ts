@@ -100,6 +100,16 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
       b.store(1, young);
       b.end();
     },
+    (b) => {
+      const [first, ends] = [b.publish(2, "first"), opened(b)];
+      b.take(ends[0], b.send(ends[1], "response-first", { delta: [first] }));
+      b.store(1, first);
+      b.take(ends[0], b.send(ends[1], "response-ack"));
+      const [old, young] = [b.publish(2, "a"), b.publish(2, "b")];
+      b.take(ends[0], withDelta(b.send(ends[1], "response-delta", { delta: [old, young] }), [young]));
+      b.store(1, young);
+      b.end();
+    },
   ],
 
   sender: [(b) => b.send(b.stream(1, 2)[0], "request-first", { sender: 3 })],
@@ -197,6 +207,11 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
       answered(b, [marker]);
       b.send(opened(b)[1], "response-first");
     },
+    (b) => {
+      const ends = answered(b, [b.publish(2, "first")]);
+      b.publish(2, "a");
+      b.send(ends[1], "response-delta", { delta: [b.publish(2, "b")] });
+    },
   ],
   "deltas have nothing extra": [
     (b) => {
@@ -224,6 +239,10 @@ const lies: Readonly<Record<Invariant, readonly ((b: Bench) => void)[]>> = {
     (b) => {
       b.publish(1, "a");
       b.send(b.stream(1, 2)[0], "request-first", { stamps: [] });
+    },
+    (b) => {
+      const ends = answered(b, [b.publish(2, "a")]);
+      b.send(ends[1], "response-delta", { delta: [b.publish(2, "b")], stamps: [] });
     },
   ],
 
