@@ -529,8 +529,8 @@ class Twin {
       (info.value.time < old.value.time || (info.value.time === old.value.time && info.hops >= old.hops))
     )
       return false;
-    this.infos = this.infos.filter((other) => other !== old);
-    this.infos.push(info);
+    if (old === undefined) this.infos.push(info);
+    else this.infos[this.infos.indexOf(old)] = info;
     return true;
   }
 
@@ -557,7 +557,7 @@ const step = fc.oneof(
     weight: 2,
     arbitrary: fc.record({ learn: fc.tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 2000, max: 2012 })) }),
   },
-  { weight: 2, arbitrary: fc.constant({ send: true as const }) },
+  { weight: 2, arbitrary: fc.record({ lists: fc.boolean() }) },
 );
 
 describe("the store compared with a simple model", () => {
@@ -606,6 +606,8 @@ describe("the store compared with a simple model", () => {
               .map(({ hops }) => hops);
             expect(most).toBe(Math.max(0, ...distances));
             expect(store.size).toBe(twin.infos.length);
+            // Reading the keys tidies their list, so only some steps do.
+            if (what.lists) expect(keys(store.held())).toEqual(keys(twin.infos));
             for (const { nodeId, originStamp } of whole) stampMaps.ratchet(remote, nodeId, originStamp);
           }
         }
