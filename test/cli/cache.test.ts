@@ -1,10 +1,11 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import fc from "../property.ts";
 import { isRelease } from "../tier.ts";
 import { cached, filesIn, small } from "./cache-support.ts";
-import { folderWith } from "./support.ts";
+import { folderWith, gossipsim } from "./support.ts";
 
 const run = ["run", "a.yaml", "--no-charts"];
 const json = ["run", "a.yaml", "--json"];
@@ -52,8 +53,17 @@ describe("a finished run", () => {
     const sweep = ["sweep", "a.yaml", "--no-charts", "-q"];
     expect((await cached(folder, sweep)).simulated).toEqual([1, 1, 2, 2]);
     expect((await cached(folder, sweep)).simulated).toEqual([]);
-    await cached(folder, [...sweep, "--no-cache", "--out", "fresh"]);
+    expect((await cached(folder, [...sweep, "--no-cache", "--out", "fresh"])).simulated).toEqual([1, 1, 2, 2]);
     expect(filesIn(folder, "reports/a-sweep")).toEqual(filesIn(folder, "fresh/a-sweep"));
+  });
+
+  test("is repeated for a sweep's pages in no more threads than --jobs", { tags: "slow" }, async () => {
+    const folder = folderWith({ "a.yaml": `${small}seeds: 1\nsweep: { cluster.nodes: [3, 4, 5] }\n` });
+    const sweep = ["sweep", "a.yaml", "--no-charts", "-q", "--jobs", "2"];
+    await gossipsim(folder, [...sweep, "--no-html"]);
+    const createSimulator = vi.fn(async (_: { max: number }) => createInlineSimulator());
+    expect(await gossipsim(folder, sweep, { cores: 8, createSimulator })).toMatchObject({ code: 0 });
+    expect(createSimulator.mock.calls.map(([{ max }]) => max)).toEqual([2]);
   });
 
   test("is repeated once for a recording or a window that it lacks, and then has both", { tags: "slow" }, async () => {

@@ -2,7 +2,6 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { renderPage } from "../../../report/html/page.ts";
 import { visibleText } from "../../../report/safe-text.ts";
-import type { RunCache } from "../../../runner/cache/run-cache.ts";
 import { pageTemplate } from "../../../runner/files/page-template.ts";
 import { interruptedFolder, writeReportFolder } from "../../../runner/files/report-folder.ts";
 import { figuresFile, figuresJson } from "../../../runner/files/stored-figures.ts";
@@ -20,8 +19,9 @@ import type { PageChoice } from "../../report-options.ts";
 import { type ChartFormat, drawCharts } from "../draw-charts.ts";
 import { openFile } from "../open-file.ts";
 import { tableFiles } from "../table-files.ts";
+import type { PageOptions } from "./run-pages.ts";
 
-export interface SweepOutput extends PageChoice {
+export interface SweepOutput extends PageChoice, PageOptions {
   /** Folder of the report, as the user would name it. */
   readonly folder: string;
   readonly charts: ChartFormat;
@@ -29,13 +29,7 @@ export interface SweepOutput extends PageChoice {
   readonly parquet: boolean;
   /** Printed before the runs, and not again. */
   readonly shownRemarks?: readonly string[];
-  /** How many points get a page of their run beside it. */
-  readonly pages: number;
-  /** Holds the runs that were recorded for these pages. */
-  readonly pageRuns?: RunCache;
   readonly verbose: boolean;
-  /** Print nothing but errors, and the JSON asked for. */
-  readonly quiet: boolean;
   /** Print sweep.json instead of the summary. */
   readonly json: boolean;
 }
