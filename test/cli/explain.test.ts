@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import { createInlineSimulator } from "../../src/runner/threads/inline-simulator.ts";
 import { folderWith, gossipsim } from "./support.ts";
 
 const scenario = `name: four
@@ -105,4 +106,29 @@ test("explain times a share of the nodes that the scenario does not name", async
   // Of four nodes, 80 % are all.
   const timeIn = ({ out }) => /[\d.]+ ms/.exec(out)[0];
   expect(timeIn(ofShare)).toBe(timeIn(ofAll));
+});
+
+test.each([
+  ["one case decided", "dissemination.t100.max", [], 2, /reached node/],
+  ["nothing decided", "recovery.membership", [], 1, /No fault occurred/],
+  [
+    "a newer update decided",
+    "dissemination.t100.max",
+    [
+      "workload=[{ key: a, from: 1, at: 2 s, every: 10 s, size: 8 B }]",
+      "duration=40s",
+      "faults=[{ partition: [[3], [rest]], at: 1.5 s, for: 25 s }]",
+    ],
+    2,
+    /skipped +by node 3.*\na at node 3\n +published +at 22/s,
+  ],
+])("explain --metric takes few runs if %s", { tags: "slow" }, async (_, metric, settings, runs, text) => {
+  const inner = createInlineSimulator();
+  const simulator = { ...inner, explain: vi.fn(inner.explain), simulate: vi.fn(inner.simulate) };
+  const args = ["explain", "four.yaml", "--metric", metric, ...settings.flatMap((one) => ["--set", one])];
+  const { out } = await gossipsim(folderWith({ "four.yaml": scenario }), args, {
+    createSimulator: async () => simulator,
+  });
+  expect(out).toMatch(text);
+  expect(simulator.explain.mock.calls.length + simulator.simulate.mock.calls.length).toBe(runs);
 });

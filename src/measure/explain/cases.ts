@@ -55,9 +55,9 @@ function caseProbe(metric: MetricName, hasOverlay: boolean): CaseProbe {
 export function decidingCaseProbe(
   driver: Driver,
   metric: MetricName,
+  measured = measure(driver),
 ): { readonly probes: readonly Probe[]; decidingCase(): DecidingCase | null } {
   const cases: Case[] = [];
-  const measured = measure(driver);
   return {
     probes: [...measured.probes, caseProbe(metric, driver.hasOverlay)(driver, (found) => cases.push(found))].flat(),
     decidingCase() {

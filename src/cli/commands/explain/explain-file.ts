@@ -104,10 +104,8 @@ export async function explainFile(request: ExplainRequest, simulator: Simulator,
     return exitCode.ok;
   }
   const explained = await explainMetric(scenario, question.metric, ask);
-  if (explained === null) {
-    const job = { scenario, seed, wire: "counted" } as const;
-    const { run } = await simulator.simulate(job, () => {});
-    const text = undecidedText(buildReport(scenario, [run]), question.metric, io.textWidth());
+  if ("undecided" in explained) {
+    const text = undecidedText(buildReport(scenario, [explained.undecided]), question.metric, io.textWidth());
     print(text, null);
     if (json && !request.quiet) io.err(visibleText(text));
     return exitCode.ok;

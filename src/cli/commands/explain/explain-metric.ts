@@ -1,4 +1,3 @@
-import type { Time } from "../../../kernel/time.ts";
 import type { DecidingCase } from "../../../measure/explain/cases.ts";
 import type { ConnectionHistory } from "../../../measure/explain/connection-history.ts";
 import type { Spread } from "../../../measure/explain/spread.ts";
@@ -7,6 +6,7 @@ import { connectionText } from "../../../report/explain/connection-text.ts";
 import { decidingCaseText, viewText } from "../../../report/explain/metric-text.ts";
 import { nodeLabels, wordsForNodes } from "../../../report/explain/node-label.ts";
 import { arrivalText, spreadText } from "../../../report/explain/spread-text.ts";
+import type { Run } from "../../../report/run/report.ts";
 import { visibleLine } from "../../../report/safe-text.ts";
 import type { Answer, Question } from "../../../runner/explain.ts";
 import type { MetricName } from "../../../scenario/metrics/catalog.ts";
@@ -26,14 +26,17 @@ export interface ExplainedMetric {
   readonly text: string;
 }
 
-/** Explains the value of a metric that `isExplainable`. Null when no single case decided it. */
+/**
+ * Explains the value of a metric that `isExplainable`. Which case decided it is known only when the run has ended, and
+ * following every case would not fit into memory, so a second run follows that one.
+ */
 export async function explainMetric(
   scenario: Scenario,
   metric: MetricName,
   ask: <Asked extends Question>(question: Asked) => Promise<Answer<Asked>>,
-): Promise<ExplainedMetric | null> {
+): Promise<ExplainedMetric | { readonly undecided: Run }> {
   const decided = await ask({ about: "metric", metric });
-  if (decided === null) return null;
+  if ("undecided" in decided) return decided;
   const label = nodeLabels(scenario);
   const head = visibleLine(decidingCaseText(decided, label));
   const { what } = decided.case;
@@ -53,18 +56,14 @@ export async function explainMetric(
     return { decided, spread: null, arrived: null, history: null, views, text };
   }
   const { key, node, publishedAt, newerFrom } = what;
-  const follow = async (at: Time): Promise<Spread> => {
-    const { spread } = await ask({ about: "key", key, at, restarted: node });
-    if (spread === null) throw new Error(`${key} was published in one run and not in the other`);
-    return spread;
-  };
-  const spread = await follow(publishedAt);
+  const { spread, newer } = await ask({ about: "key", key, at: publishedAt, restarted: node, newerFrom });
+  if (spread === null) throw new Error(`${key} was published in one run and not in the other`);
   const words = wordsForNodes(scenario);
   const textOf = (spread: Spread) =>
     spread.arrivals.some((arrival) => arrival.node === node)
       ? arrivalText(spread, node, label)
       : spreadText(spread, words, label);
-  const arrived = newerFrom === null ? spread : await follow(newerFrom);
+  const arrived = newer ?? spread;
   const texts = [head, textOf(spread), ...(arrived === spread ? [] : [textOf(arrived)])];
   return { decided, spread, arrived, history: null, text: texts.join("\n\n").replace(/\n{3,}/g, "\n\n") };
 }
