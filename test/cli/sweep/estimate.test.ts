@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { createInlineSimulator } from "../../../src/runner/threads/inline-simulator.ts";
 import type { Simulator } from "../../../src/runner/threads/simulator.ts";
 import { parseScenario } from "../../../src/scenario/parse.ts";
@@ -29,6 +29,17 @@ test("the largest clusters are tried, and the others are estimated from them", a
   expect(perRun(2)).toBeCloseTo(8000);
   expect(perRun(0) / 8000).toBeCloseTo(1 / 4, 1);
   expect(perRun(4) / 8000).toBeCloseTo(25, -1);
+});
+
+test.each([
+  [2, 0],
+  [100_000, 1],
+])("a sweep that starts %i small runs takes %i trials first", async (starting, trials) => {
+  const estimate = vi.fn(async () => ({ milliseconds: 50, found: "measured" }) as const);
+  const simulator = { ...createInlineSimulator(), estimate };
+  const { perRun } = await estimateRuns(joining("[20]"), [0, 1], { seed: 1, simulator, width: 1, starting, io });
+  expect(estimate).toHaveBeenCalledTimes(trials);
+  expect(perRun(0)).toBeGreaterThan(0);
 });
 
 const scenarioOf = (text: string) => parseScenario({ file: "x.yaml", text, read: (path) => expect.fail(path) });

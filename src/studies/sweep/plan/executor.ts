@@ -16,7 +16,7 @@ export interface Executor {
   /** Where the runs execute, for messages: `on 2 threads`. */
   readonly where: string;
   /** Estimates the cost of the runs of these points; null when there is no way to tell. */
-  readonly estimate: (points: readonly number[]) => Promise<SweepEstimate | null>;
+  readonly estimate: (points: readonly number[], starting?: number) => Promise<SweepEstimate | null>;
 }
 
 /** The threads of this machine, `jobs` runs at a time (null: one per core), or the workers of a queue. */
@@ -59,7 +59,7 @@ export async function withExecutor<Result>(
     action({
       runner: localRunner(pageRuns ? cachingSeed(simulator, seed, pageRuns) : simulator, width),
       where: `on ${countOf(width, "thread")}`,
-      estimate: (points) => estimateRuns(study, points, { seed, simulator, width, io }),
+      estimate: (points, starting) => estimateRuns(study, points, { seed, simulator, width, starting, io }),
     }),
   );
 }
