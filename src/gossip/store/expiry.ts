@@ -1,5 +1,6 @@
 // biome-ignore-all lint/style/noNonNullAssertion: indices are in range by construction, and this code runs for every event or message.
 
+import type { ExtensionSettings } from "../extension/extension.ts";
 import { later, never, type Stamp, unset } from "../stamp.ts";
 import type { InfoTable } from "./records/info-table.ts";
 import { type Infos, noInfo } from "./records/infos.ts";
@@ -20,8 +21,7 @@ const foresight = 1_000_000_000;
 export class ExpiryQueue {
   readonly #infos: Infos;
   readonly #held: InfoTable;
-  /** The indices of the keys whose infos stay after their expiry; null until there is one. */
-  #retained: Set<number> | null = null;
+  readonly #isRetained: ExtensionSettings["isRetained"] | undefined;
   /** The heap has the infos that expire earlier. */
   #horizon: Stamp = unset;
   /** None of the others expires earlier. */
@@ -31,17 +31,11 @@ export class ExpiryQueue {
   readonly #heapEnds: Stamp[] = [];
   readonly #heapIndices: number[] = [];
 
-  /** `held`: the infos of the store, by the index of their key. */
-  constructor(infos: Infos, held: InfoTable) {
+  /** `held`: the infos of the store, by the index of their key. A retained one never ends, whatever its expiry. */
+  constructor(infos: Infos, held: InfoTable, isRetained?: ExtensionSettings["isRetained"]) {
     this.#infos = infos;
     this.#held = held;
-  }
-
-  /** Whether the key's present info never ends here, whatever its expiry. */
-  retain(index: number, isRetained: boolean): void {
-    this.#retained ??= new Set();
-    if (isRetained) this.#retained.add(index);
-    else this.#retained.delete(index);
+    this.#isRetained = isRetained;
   }
 
   /** The key with this index has got an info that ends at `end`. */
@@ -81,7 +75,8 @@ export class ExpiryQueue {
   }
 
   #endOf(index: number): Stamp {
-    return this.#retained?.has(index) ? never : this.#infos.ttlStampOf(this.#held.infoAt(index));
+    const info = this.#held.infoAt(index);
+    return this.#isRetained?.(this.#infos.recordOf(info)) ? never : this.#infos.ttlStampOf(info);
   }
 
   #push(end: Stamp, index: number): void {

@@ -1,5 +1,5 @@
 import type { GossipOptions } from "../releases/options.ts";
-import { stampEntryLength } from "../stamp.ts";
+import { type Stamp, stampEntryLength } from "../stamp.ts";
 import type { StampEntries } from "../wire/message-stamps.ts";
 import {
   envelopeLength,
@@ -117,18 +117,24 @@ export class PeerViews implements MessageSender {
     return news;
   }
 
-  /** The node's stamps that have changed since the last call or message. */
-  untold(view: PeerView): StampEntries {
+  /** The node's stamps that have changed since the last call or message, or those of them that are wanted. */
+  untold(view: PeerView, isWanted?: (nodeId: number, stamp: Stamp) => boolean): StampEntries {
     const { stampMaps } = this.#records;
     const changed = this.highWater.changedSince(stampMaps.stampVersionOf(view));
     stampMaps.setStampVersion(view, this.highWater.version);
-    return Array.from(changed.values(), (nodeId) => [nodeId, this.highWater.get(nodeId)]);
+    const entries: [number, Stamp][] = [];
+    for (let place = 0; place < changed.length; place++) {
+      const nodeId = changed.at(place);
+      const stamp = this.highWater.get(nodeId);
+      if (isWanted?.(nodeId, stamp) ?? true) entries.push([nodeId, stamp]);
+    }
+    return entries;
   }
 
   /** Like `untold`, without the stamps that have crossed this link already. The peer's own confirms its writes. */
   notImplied(view: PeerView, peerId: number): StampEntries {
     const { stampMaps } = this.#records;
-    return this.untold(view).filter(([id, stamp]) => id === peerId || stampMaps.get(view, id) !== stamp);
+    return this.untold(view, (id, stamp) => id === peerId || stampMaps.get(view, id) !== stamp);
   }
 
   countAsKnown(view: PeerView, delta: Delta): void {

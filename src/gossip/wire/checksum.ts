@@ -37,7 +37,7 @@ export function hasData(rawBytes: Uint8Array): boolean {
 }
 
 const checksumSize = 4;
-const headerSize = 5;
+export const headerSize = 5;
 /** Tag for plain bytes, which all gossiped values have. */
 const bytesTag = 3;
 const checksumNotSet = 0;

@@ -1,4 +1,5 @@
 import protobuf from "protobufjs/light.js";
+import { headerSize } from "../../gossip/wire/checksum.ts";
 import { encodeUtf8 } from "../../gossip/wire/utf8.ts";
 import type { ValueCodec } from "./interface.ts";
 import { isWellFormed, quoted } from "./keys.ts";
@@ -38,7 +39,7 @@ export function dataOf(
  * reads.
  */
 export function valueFrom(key: string, data: Uint8Array, codec?: ValueCodec<unknown, never>): unknown {
-  const [tag] = data;
+  const tag = data[0];
   try {
     if (tag === tags.text || tag === tags.json) {
       if (codec !== undefined) throw new TypeError(`it is ${tag === tags.text ? "a string" : "JSON"}, not bytes`);
@@ -52,8 +53,9 @@ export function valueFrom(key: string, data: Uint8Array, codec?: ValueCodec<unkn
   }
 }
 
-/** Whether an application has published this data. */
-export function isOfApplication([tag]: Uint8Array): boolean {
+/** Whether an application has published this value, which is given with its header. */
+export function isOfApplication(rawBytes: Uint8Array): boolean {
+  const tag = rawBytes[headerSize];
   return tag === tags.bytes || tag === tags.text || tag === tags.json;
 }
 

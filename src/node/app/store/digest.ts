@@ -1,6 +1,7 @@
 import type { Info } from "../../../gossip/info.ts";
 import { nanosecondsSince1970, type Stamp, stampOf } from "../../../gossip/stamp.ts";
 import { keyHash } from "./checkpoint.ts";
+import type { KeyState } from "./key-state.ts";
 
 /** A set of buckets is the bits of one integer. */
 export const buckets = 32;
@@ -10,27 +11,24 @@ export const bucketOf = (key: string): number => Math.floor(keyHash(key) / 0x1_0
 /** A running checksum of which version each key has, in buckets. Tombstones count as no version. */
 export class StoreDigest {
   readonly sums = new Int32Array(buckets);
-  readonly #hashes = new Map<string, number>();
-
   /** The number of keys, those of tombstones included. */
-  get size(): number {
-    return this.#hashes.size;
+  size = 0;
+
+  arrived({ key, record, isEmpty }: Info, state: KeyState): void {
+    record.checksum ??= isEmpty ? 0 : keyHash(`${record.time} ${key}`) | 0;
+    if (state.checksum === null) this.size++;
+    this.#replace(state, record.checksum);
   }
 
-  arrived({ key, value, isEmpty }: Info): void {
-    const hash = isEmpty ? 0 : keyHash(`${value.time} ${key}`) | 0;
-    this.#replace(key, hash);
-    this.#hashes.set(key, hash);
+  forget(state: KeyState): void {
+    if (state.checksum !== null) this.size--;
+    this.#replace(state, null);
   }
 
-  forget(key: string): void {
-    this.#replace(key, 0);
-    this.#hashes.delete(key);
-  }
-
-  #replace(key: string, hash: number): void {
-    const bucket = bucketOf(key);
-    this.sums[bucket] = (this.sums[bucket] ?? 0) ^ (this.#hashes.get(key) ?? 0) ^ hash;
+  #replace(state: KeyState, checksum: number | null): void {
+    const bucket = bucketOf(state.key);
+    this.sums[bucket] = (this.sums[bucket] ?? 0) ^ (state.checksum ?? 0) ^ (checksum ?? 0);
+    state.checksum = checksum;
   }
 }
 

@@ -4,6 +4,7 @@ import { later, never, type Stamp } from "../../../gossip/stamp.ts";
 import { type Duration, millisecond } from "../../../kernel/time.ts";
 import type { Platform } from "../platform.ts";
 import { timeBetween } from "../time.ts";
+import type { KeyState, KeyStates } from "./key-state.ts";
 import { firstOwnership } from "./ownership.ts";
 
 /** A version of a key. Without data it is a tombstone. */
@@ -32,34 +33,39 @@ export function expiryOf(now: Stamp, time: Stamp, ttl: Duration): Stamp {
  */
 export class Expiries {
   readonly #platform: Platform;
-  /** By key. `at` is on the clock of `Platform.elapsed`. */
-  readonly #ends = new Map<string, { readonly time: Stamp; readonly ttlStamp: Stamp; readonly at: number }>();
+  readonly #states: KeyStates;
+  /** The keys that have had a version with a ttl. */
+  readonly #expiring = new Set<string>();
   /** The keys whose values the wall clock may keep beyond their end. */
   #watched = new Set<string>();
-  /** The keys of `#ends` that `takeEnded` has yet to return. */
-  readonly #unswept = new Set<string>();
+  /** The expiring keys that `takeEnded` has yet to return. */
+  readonly #unswept = new Set<KeyState>();
   /** A wall time. */
   #sweptUntil = 0;
 
-  constructor(platform: Platform) {
+  constructor(platform: Platform, states: KeyStates) {
     this.#platform = platform;
+    this.#states = states;
   }
 
-  arrived(info: Info): void {
+  arrived(info: Info, state: KeyState): void {
     const { key, value, ttlStamp } = info;
     if (ttlStamp === never || info.isEmpty || isOdd(ttlStamp)) return;
-    this.#unswept.add(key);
+    if (!state.isUnswept) this.#unswept.add(state);
+    state.isUnswept = true;
     if (this.#endOf(key, info) < never) {
       this.#watched.add(key);
       return;
     }
+    if (state.expiring === null) this.#expiring.add(key);
     const left = Math.max(timeBetween(value.time, ttlStamp), timeBetween(this.#platform.wallTime(), ttlStamp));
-    this.#ends.set(key, { time: value.time, ttlStamp, at: this.#platform.elapsed() + left });
+    state.expiring = info.record;
+    state.endsAt = this.#platform.elapsed() + left;
   }
 
-  forget(key: string): void {
-    this.#ends.delete(key);
-    this.#unswept.delete(key);
+  forget(state: KeyState): void {
+    this.#expiring.delete(state.key);
+    this.#unswept.delete(state);
   }
 
   isOver(key: string, version: KeyVersion): boolean {
@@ -81,18 +87,18 @@ export class Expiries {
     this.#sweptUntil = until;
     const now = this.#platform.elapsed();
     const ended: Info[] = [];
-    for (const key of this.#unswept) {
-      const end = this.#ends.get(key);
-      if (end !== undefined && (end.ttlStamp > until || end.at > now)) continue;
-      this.#unswept.delete(key);
-      const info = gossip.store.peek(key, Number.NEGATIVE_INFINITY);
+    for (const state of this.#unswept) {
+      if (state.expiring !== null && (state.expiring.ttlStamp > until || state.endsAt > now)) continue;
+      this.#unswept.delete(state);
+      state.isUnswept = false;
+      const info = gossip.store.peek(state.key, Number.NEGATIVE_INFINITY);
       if (info !== undefined && !info.isEmpty && this.hasEnded(info)) ended.push(info);
     }
     return ended;
   }
 
   clockStepped(): void {
-    this.#watched = new Set(this.#ends.keys());
+    this.#watched = new Set(this.#expiring);
   }
 
   /** The values that have ended against the wall clock, stripped or not, each once. Other nodes have to be told. */
@@ -110,8 +116,9 @@ export class Expiries {
   }
 
   #endOf(key: string, { value, ttlStamp }: KeyVersion): number {
-    const end = this.#ends.get(key);
-    return end?.ttlStamp === ttlStamp && Math.abs(timeBetween(end.time, value.time)) < writeSpacing ? end.at : never;
+    const state = this.#states.get(key);
+    if (state?.expiring?.ttlStamp !== ttlStamp) return never;
+    return Math.abs(timeBetween(state.expiring.time, value.time)) < writeSpacing ? state.endsAt : never;
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Info, InfoRecord } from "../../../gossip/info.ts";
 import { sentinelKey } from "../../../gossip/keys.ts";
 import { never } from "../../../gossip/stamp.ts";
-import { hasData, valueData } from "../../../gossip/wire/checksum.ts";
+import { hasData } from "../../../gossip/wire/checksum.ts";
 import {
   checkpointPrefix,
   isProtocolKey,
@@ -30,7 +30,7 @@ const sharedPrefixes = [suspectPrefix, rollCallKey, resendPrefix, checkpointPref
 /** Whether an info belongs to the whole cluster, so that any node may publish it again. CockroachDB's never do. */
 export function isShared({ key, value, ttlStamp }: InfoRecord): boolean {
   if (isProtocolKey(key.text)) return sharedPrefixes.some((prefix) => key.text.startsWith(prefix));
-  return hasData(value.bytes) ? isOfApplication(valueData(value.bytes)) : ttlStamp !== never;
+  return hasData(value.bytes) ? isOfApplication(value.bytes) : ttlStamp !== never;
 }
 
 /** Whether an info is a value or a tombstone of the application. */

@@ -1,6 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { memberKey, rollCallKey } from "../../../../src/node/app/keys.ts";
 import { encodeCheckpoint, keyHash, parseCheckpoint } from "../../../../src/node/app/store/checkpoint.ts";
+import { KeyStates } from "../../../../src/node/app/store/key-state.ts";
 import { Lifespans } from "../../../../src/node/app/store/lifespans.ts";
 import { provenanceKey } from "../../../../src/node/app/store/provenance.ts";
 import { ReplacedValues, Tombstones } from "../../../../src/node/app/store/tombstones.ts";
@@ -300,9 +301,8 @@ test("a former member's record counts as a thousandth of the budget, and a membe
 
 /** Each write is an origin, a stamp, and whether it is a tombstone. */
 function after(...writes) {
-  const values = new ReplacedValues();
-  for (const [nodeId, originStamp, isEmpty = false] of writes)
-    values.arrived({ key: "k", nodeId, originStamp, isEmpty });
+  const values = new ReplacedValues(new KeyStates());
+  for (const [nodeId, originStamp, isEmpty = false] of writes) values.arrived("k", { nodeId, originStamp }, isEmpty);
   return values;
 }
 
@@ -329,6 +329,6 @@ test("a key is remembered until the last value of each origin is covered", () =>
 test("a forgotten key has no value left to replace", () => {
   const values = after([1, 10], [2, 20]);
   values.forget("k");
-  values.arrived({ key: "k", nodeId: 3, originStamp: 30, isEmpty: false });
+  values.arrived("k", { nodeId: 3, originStamp: 30 }, false);
   expect(values.has("k")).toBe(false);
 });
